@@ -123,7 +123,7 @@ export function jsonCodec<T>(name: string, schema: z.ZodType<T>): JsonCodec<T> {
       } catch (error) {
         return unreadable(`${name}: ${error instanceof Error ? error.message : 'invalid JSON'}`)
       }
-      const version = schemaOf(json)
+      const version = readSchemaVersion(json)
       if (version !== undefined && version > schemaVersion) {
         return unreadable(
           `${name}: schema ${version} ${writtenByNewer}; this one reads up to ${schemaVersion}`,
@@ -139,7 +139,7 @@ export function jsonCodec<T>(name: string, schema: z.ZodType<T>): JsonCodec<T> {
   }
 }
 
-function schemaOf(json: unknown): number | undefined {
+function readSchemaVersion(json: unknown): number | undefined {
   if (typeof json !== 'object' || json === null || !('schema' in json)) return undefined
   return typeof json.schema === 'number' ? json.schema : undefined
 }
@@ -189,42 +189,42 @@ export function resolveSiblings<T>(
  * next page.
  */
 
-const digits = String(timeMsMax).length
+const timeWidth = String(timeMsMax).length
 
 /** The index prefix of erased posts and comments. No user-facing list queries it. */
-export const erasedShelf = 'erased'
+export const erasedPrefix = 'erased'
 
 /** Builds an index term that sorts newest first. @param prefix - groups terms, e.g. by status. */
-export function newestFirst(shelf: string, ms: number, id: string): string {
-  return inOrderOf(shelf, timeMsMax - ms, id)
+export function newestFirstTerm(prefix: string, ms: number, id: string): string {
+  return oldestFirstTerm(prefix, timeMsMax - ms, id)
 }
 
 /** Builds an index term that sorts oldest first. @param ms - must not be negative. */
-export function inOrderOf(shelf: string, ms: number, id: string): string {
-  return `${shelf}/${timeDigits(ms)}/${id}`
+export function oldestFirstTerm(prefix: string, ms: number, id: string): string {
+  return `${prefix}/${timeDigits(ms)}/${id}`
 }
 
 export function timeDigits(ms: number): string {
-  return String(ms).padStart(digits, '0')
+  return String(ms).padStart(timeWidth, '0')
 }
 
 /** The range of all terms with a prefix. @param after - an exclusive lower bound. */
-export function rangeOf(
-  shelf: string,
+export function termRange(
+  prefix: string,
   after?: string,
 ): { readonly from: string; readonly to: string } {
   // `0` is the character after `/`, so it bounds exactly the terms with this prefix.
-  return { from: after === undefined ? `${shelf}/` : `${after}/`, to: `${shelf}0` }
+  return { from: after === undefined ? `${prefix}/` : `${after}/`, to: `${prefix}0` }
 }
 
 /** The upper bound of a newest-first range that covers everything at or after `ms`. */
-export function lastSince(shelf: string, ms: number): string {
-  return `${shelf}/${timeDigits(timeMsMax - ms)}0`
+export function rangeEndSince(prefix: string, ms: number): string {
+  return `${prefix}/${timeDigits(timeMsMax - ms)}0`
 }
 
 /** Whether the text is a well-formed term with this prefix. Used to validate client-supplied cursors. */
-export function isPlaceOf(shelf: string, text: string): boolean {
-  if (!text.startsWith(`${shelf}/`)) return false
-  const [time = '', id = '', ...rest] = text.slice(shelf.length + 1).split('/')
+export function isTermWithPrefix(prefix: string, text: string): boolean {
+  if (!text.startsWith(`${prefix}/`)) return false
+  const [time = '', id = '', ...rest] = text.slice(prefix.length + 1).split('/')
   return /^\d{16}$/.test(time) && (isId(id) || isHash(id)) && rest.length === 0
 }

@@ -15,7 +15,7 @@ const utf8 = new TextEncoder()
  * @throws on NaN, infinities and lone surrogates, which JSON cannot express. Parsed values have none.
  */
 export function canonicalJson(value: unknown): string {
-  if (typeof value === 'string') return textJson(value)
+  if (typeof value === 'string') return encodeString(value)
   if (typeof value === 'number') {
     assert(Number.isFinite(value), 'numbers must be finite')
     return JSON.stringify(value)
@@ -27,33 +27,33 @@ export function canonicalJson(value: unknown): string {
   // Appending to a string is faster than joining a list.
   let json = ''
   if (Array.isArray(value)) {
-    for (const each of value) json += `${json === '' ? '' : ','}${canonicalJson(each)}`
+    for (const item of value) json += `${json === '' ? '' : ','}${canonicalJson(item)}`
     return `[${json}]`
   }
   const object = value as Readonly<Record<string, unknown>>
-  for (const name of sortedNames(object)) {
+  for (const name of sortedKeys(object)) {
     const member = object[name]
     if (member === undefined) continue
-    json += `${json === '' ? '' : ','}${textJson(name)}:${canonicalJson(member)}`
+    json += `${json === '' ? '' : ','}${encodeString(name)}:${canonicalJson(member)}`
   }
   return `{${json}}`
 }
 
 /** Skips sorting if the keys are already in order, as they are after parsing canonical JSON. */
-function sortedNames(object: object): readonly string[] {
+function sortedKeys(object: object): readonly string[] {
   const names = Object.keys(object)
-  const isSorted = names.every((name, at) => at === 0 || (names[at - 1] ?? '') < name)
+  const isSorted = names.every((name, index) => index === 0 || (names[index - 1] ?? '') < name)
   return isSorted ? names : names.sort()
 }
 
 /**
  * Fast path for strings that need no escaping, such as ids and dates. It saves a fifth of a listing's encoding time.
  */
-const plainWord = /^[\w .:/-]*$/
+const needsNoEscaping = /^[\w .:/-]*$/
 
 /** `JSON.stringify` follows RFC 8785, except that it escapes lone surrogates instead of rejecting them. */
-function textJson(text: string): string {
-  if (plainWord.test(text)) return `"${text}"`
+function encodeString(text: string): string {
+  if (needsNoEscaping.test(text)) return `"${text}"`
   const json = JSON.stringify(text)
   assert(
     !json.includes('\\ud') || !/\p{Surrogate}/u.test(text),
@@ -82,7 +82,7 @@ export function storedBytesAtMost(value: unknown): number {
   if (typeof value !== 'object' || value === null) return 25
   let bytes = 2
   if (Array.isArray(value)) {
-    for (const each of value) bytes += storedBytesAtMost(each) + 1
+    for (const item of value) bytes += storedBytesAtMost(item) + 1
     return bytes
   }
   const object = value as Readonly<Record<string, unknown>>

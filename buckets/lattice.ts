@@ -11,7 +11,7 @@
  * Source: Shapiro, Preguiça, Baquero, Zawirski 2011, "Conflict-free Replicated Data Types".
  */
 
-import { ownNames } from '../src/kernel/own-names.ts'
+import { systemActors } from '../src/kernel/reserved-names.ts'
 import { compareText } from '../src/kernel/text.ts'
 import { canonicalJson } from './canonical-json.ts'
 
@@ -29,19 +29,19 @@ export interface Register<T> {
 type Write = Omit<Register<unknown>, 'value'>
 
 /** The write's clock or, if it undoes an import, the clock of the write it restores. */
-export function countingClock({ clock, by, returnsTo = clock }: Write): number {
-  return by === ownNames.importer ? returnsTo : clock
+export function effectiveClock({ clock, by, returnsTo = clock }: Write): number {
+  return by === systemActors.importer ? returnsTo : clock
 }
 
 /** Gives an imported write a new clock if it would otherwise lose only to the undo of an earlier import. */
-export function importedAgain<T extends Write>(
+export function rebaseImportedWrite<T extends Write>(
   known: Write | undefined,
   write: T,
   nowMs: number,
 ): T {
   if (known === undefined) return write
-  const isHeldBack = write.clock > countingClock(known) && write.clock < known.clock
-  return isHeldBack ? { ...write, clock: nextClock(nowMs, [known.clock]) } : write
+  const losesToUndo = write.clock > effectiveClock(known) && write.clock < known.clock
+  return losesToUndo ? { ...write, clock: nextClock(nowMs, [known.clock]) } : write
 }
 
 /** A deterministic tie-breaker: returns the value with the larger canonical JSON. */
@@ -69,22 +69,22 @@ export function largerBytes(a: Uint8Array, b: Uint8Array): Uint8Array {
 export function unionBy<T>(
   a: readonly T[],
   b: readonly T[],
-  keyOf: (element: T) => string,
+  getKey: (element: T) => string,
   join: (a: T, b: T) => T,
-  compare: (a: T, b: T) => number = (one, other) => compareText(keyOf(one), keyOf(other)),
+  compare: (a: T, b: T) => number = (one, other) => compareText(getKey(one), getKey(other)),
 ): readonly T[] {
-  return [...joinedByKey([...a, ...b], keyOf, join).values()].sort(compare)
+  return [...joinedByKey([...a, ...b], getKey, join).values()].sort(compare)
 }
 
 /** One element for each key; `join` as for `unionBy`. */
 export function joinedByKey<T>(
   elements: readonly T[],
-  keyOf: (element: T) => string,
+  getKey: (element: T) => string,
   join: (a: T, b: T) => T,
 ): ReadonlyMap<string, T> {
   const byKey = new Map<string, T>()
   for (const element of elements) {
-    const key = keyOf(element)
+    const key = getKey(element)
     const other = byKey.get(key)
     byKey.set(key, other === undefined ? element : join(other, element))
   }
@@ -92,7 +92,7 @@ export function joinedByKey<T>(
 }
 
 /** Removes duplicates and sorts. */
-export function textSet(elements: readonly string[]): readonly string[] {
+export function sortedUnique(elements: readonly string[]): readonly string[] {
   return [...new Set(elements)].sort(compareText)
 }
 
@@ -152,7 +152,7 @@ export const timeMsMax = 8_640_000_000_000_000
  * @returns max(now, seen) + 1.
  */
 export function nextClock(nowMs: number, seen: readonly number[]): number {
-  return Math.min(seen.reduce((most, clock) => Math.max(most, clock), nowMs) + 1, timeMsMax)
+  return Math.min(seen.reduce((max, clock) => Math.max(max, clock), nowMs) + 1, timeMsMax)
 }
 
 /** Id, parents and clock, which heads and ancestors both have. */
@@ -196,39 +196,39 @@ export function newestFirst(a: Lineage, b: Lineage): number {
  * Source: Almeida, Shoker, Baquero 2018, "Delta state replicated data types".
  *
  * @param joinHead - merges two copies of one head; keeps the smaller clock.
- * @param extraProofs - further ids that are known to be ancestors, from `revisions`.
+ * @param knownAncestors - further ids that are known to be ancestors, from `revisions`.
  */
 export function joinHeads<H extends Lineage>(
   a: HeadSet<H, Lineage>,
   b: HeadSet<H, Lineage>,
   joinHead: (a: H, b: H) => H,
-  extraProofs: ReadonlySet<string> = new Set(),
+  knownAncestors: ReadonlySet<string> = new Set(),
 ): HeadSet<H, Lineage> {
-  const idOf = (version: Lineage): string => version.id
-  const versions = unionBy(a.heads, b.heads, idOf, joinHead, byClock)
-  const superseded = unionBy(a.ancestors, b.ancestors, idOf, joinLineage, newestFirst)
-  const proven = new Set(extraProofs)
+  const getId = (version: Lineage): string => version.id
+  const versions = unionBy(a.heads, b.heads, getId, joinHead, byClock)
+  const superseded = unionBy(a.ancestors, b.ancestors, getId, joinLineage, newestFirst)
+  const ancestorIds = new Set(knownAncestors)
   for (const version of superseded) {
-    proven.add(version.id)
-    for (const parent of version.parents) proven.add(parent)
+    ancestorIds.add(version.id)
+    for (const parent of version.parents) ancestorIds.add(parent)
   }
-  for (const version of versions) for (const parent of version.parents) proven.add(parent)
-  const heads = versions.filter((version) => !proven.has(version.id))
+  for (const version of versions) for (const parent of version.parents) ancestorIds.add(parent)
+  const heads = versions.filter((version) => !ancestorIds.has(version.id))
   // Ids are hashes that include the parents, so only forged data has a cycle. Keep all versions in that case.
   if (heads.length === 0) return { heads: versions, ancestors: superseded }
-  const dropped = versions.filter((version) => proven.has(version.id)).map(lineageOf)
-  return { heads, ancestors: unionBy(superseded, dropped, idOf, joinLineage, newestFirst) }
+  const dropped = versions.filter((version) => ancestorIds.has(version.id)).map(toLineage)
+  return { heads, ancestors: unionBy(superseded, dropped, getId, joinLineage, newestFirst) }
 }
 
 /** Truncates the ancestors to the newest by (clock, id), for storage. */
 export function newestAncestors<A extends Lineage>(
   ancestors: readonly A[],
-  most: number,
+  max: number,
 ): readonly A[] {
-  return ancestors.length <= most ? ancestors : ancestors.toSorted(newestFirst).slice(0, most)
+  return ancestors.length <= max ? ancestors : ancestors.toSorted(newestFirst).slice(0, max)
 }
 
-function lineageOf(version: Lineage): Lineage {
+function toLineage(version: Lineage): Lineage {
   return { id: version.id, parents: version.parents, clock: version.clock }
 }
 

@@ -51,7 +51,7 @@ export interface Page<D> {
 const segmentsMax = 3
 
 /** A segment, or the directory if there is no `ref`. */
-interface Stop {
+interface ListingPart {
   readonly ref: SegmentRef | undefined
   /** The number of visible entries. */
   readonly count: number
@@ -60,15 +60,15 @@ interface Stop {
 /**
  * The segments (at most two) that `below` or `from` partly hides. Read them first and count them with `countWithin`.
  */
-export function cutByBounds(
+export function findBoundarySegments(
   directory: Directory<unknown>,
   { below, from }: PageRequest,
 ): readonly SegmentRef[] {
-  const cut = [below, from].flatMap((bound) => {
+  const refs = [below, from].flatMap((bound) => {
     const ref = bound === undefined ? undefined : segmentFor(directory, bound)
     return ref === undefined || ref.from === bound ? [] : [ref]
   })
-  return [...new Set(cut)]
+  return [...new Set(refs)]
 }
 
 /** Counts a segment's live entries within the request's bounds. */
@@ -90,36 +90,36 @@ export function planPage(
   request: PageRequest,
   counted: ReadonlyMap<string, number> = new Map(),
 ): PagePlan {
-  const within = stopsWithin(directory, request, counted)
-  const stops = fromCursor(directory, request, within)
+  const within = partsWithinBounds(directory, request, counted)
+  const parts = fromCursor(directory, request, within)
   let skip = 0
   let first = 0
   if (request.cursor === undefined && request.page !== undefined) {
     skip = Math.max(0, request.page - 1) * request.limit
-    while (first < stops.length - 1 && skip >= (stops[first]?.count ?? 0)) {
-      skip -= stops[first]?.count ?? 0
+    while (first < parts.length - 1 && skip >= (parts[first]?.count ?? 0)) {
+      skip -= parts[first]?.count ?? 0
       first++
     }
   }
   const segments: SegmentRef[] = []
   let isDirectoryShown = false
   let expected = -skip
-  let at = first
+  let index = first
   // Few of the first segment's entries may follow the cursor, so its count is unreliable.
-  for (; at < stops.length && (at === first || expected <= request.limit); at++) {
-    const stop = stops[at]
-    if (stop === undefined || (stop.ref !== undefined && segments.length === segmentsMax)) break
-    if (stop.ref === undefined) isDirectoryShown = true
-    else segments.push(stop.ref)
-    const isCertain = stop.ref === undefined || at > first || request.cursor === undefined
-    if (isCertain) expected += stop.count
+  for (; index < parts.length && (index === first || expected <= request.limit); index++) {
+    const part = parts[index]
+    if (part === undefined || (part.ref !== undefined && segments.length === segmentsMax)) break
+    if (part.ref === undefined) isDirectoryShown = true
+    else segments.push(part.ref)
+    const isCertain = part.ref === undefined || index > first || request.cursor === undefined
+    if (isCertain) expected += part.count
   }
   const total = within.reduce((sum, { count }) => sum + count, 0)
-  return { request, segments, isDirectoryShown, skip, hasMore: at < stops.length, total }
+  return { request, segments, isDirectoryShown, skip, hasMore: index < parts.length, total }
 }
 
 /** Builds the page. @param read - the readable segments, by id. */
-export function showPage<D>(
+export function assemblePage<D>(
   directory: Directory<D>,
   plan: PagePlan,
   read: ReadonlyMap<string, Segment<D>>,
@@ -128,28 +128,28 @@ export function showPage<D>(
   const segments = plan.segments.flatMap((ref) => read.get(ref.id) ?? [])
   const planned = new Set(plan.segments.map((ref) => ref.from))
   const isPlanned = (entry: Entry<D>): boolean => {
-    const place = segmentFor(directory, entry.sort)
-    return place === undefined ? plan.isDirectoryShown : planned.has(place.from)
+    const part = segmentFor(directory, entry.sort)
+    return part === undefined ? plan.isDirectoryShown : planned.has(part.from)
   }
-  const all = [directory, ...segments].flatMap((place) => place.entries)
-  const shown = newestOfEach(all)
+  const all = [directory, ...segments].flatMap((part) => part.entries)
+  const shown = latestLiveEntries(all)
     .filter((entry) => isPlanned(entry) && isWithin(entry.sort, request))
     .sort((a, b) => compareText(a.sort, b.sort) || compareText(a.id, b.id))
   if (request.order === 'descending') shown.reverse()
   const entries = shown.slice(plan.skip, plan.skip + request.limit)
   const last = entries.at(-1)
-  const isCut = shown.length > plan.skip + request.limit
+  const isTruncated = shown.length > plan.skip + request.limit
   const next =
-    isCut && last !== undefined
+    isTruncated && last !== undefined
       ? cursorAfter(last.sort, request)
       : plan.hasMore
-        ? cursorBehind(directory, plan)
+        ? cursorAfterSegments(directory, plan)
         : null
   return { entries, next, total: plan.total }
 }
 
 /** The newest entry for each id, excluding tombstones. Other segments may hold older versions. */
-export function newestOfEach<D>(entries: readonly Entry<D>[]): Entry<D>[] {
+export function latestLiveEntries<D>(entries: readonly Entry<D>[]): Entry<D>[] {
   const newest = new Map<string, Entry<D>>()
   for (const entry of entries) {
     const other = newest.get(entry.id)
@@ -175,22 +175,22 @@ export function newestOfEach<D>(entries: readonly Entry<D>[]): Entry<D>[] {
 }
 
 /** Counts the visible entries stored in the directory itself. */
-export function countOwn(
+export function countInlineEntries(
   directory: Directory<unknown>,
   mayShow: (sort: string) => boolean = () => true,
 ): number {
-  const own = directory.entries.filter(({ sort }) => sort >= directory.floor && mayShow(sort))
-  return newestOfEach(own).length
+  const inline = directory.entries.filter(({ sort }) => sort >= directory.floor && mayShow(sort))
+  return latestLiveEntries(inline).length
 }
 
 /** The segments, and the directory, that have entries between `from` and `below`, ascending. */
-function stopsWithin(
+function partsWithinBounds(
   directory: Directory<unknown>,
   request: PageRequest,
   counted: ReadonlyMap<string, number>,
-): readonly Stop[] {
+): readonly ListingPart[] {
   const { below, from } = request
-  const inSegments = directory.segments.flatMap((ref, index): readonly Stop[] => {
+  const inSegments = directory.segments.flatMap((ref, index): readonly ListingPart[] => {
     const begin = index === 0 ? '' : ref.from
     const end = directory.segments[index + 1]?.from ?? directory.floor
     const isHidden =
@@ -199,9 +199,9 @@ function stopsWithin(
       counted.get(ref.id) === 0
     return isHidden ? [] : [{ ref, count: counted.get(ref.id) ?? ref.count }]
   })
-  const isOwnHidden = below !== undefined && directory.floor >= below
-  if (isOwnHidden) return inSegments
-  const count = countOwn(directory, (sort) => isBetween(sort, request))
+  const isDirectoryHidden = below !== undefined && directory.floor >= below
+  if (isDirectoryHidden) return inSegments
+  const count = countInlineEntries(directory, (sort) => isBetween(sort, request))
   return [...inSegments, { ref: undefined, count }]
 }
 
@@ -209,11 +209,11 @@ function stopsWithin(
 function fromCursor(
   directory: Directory<unknown>,
   request: PageRequest,
-  within: readonly Stop[],
-): readonly Stop[] {
+  within: readonly ListingPart[],
+): readonly ListingPart[] {
   const { segments, floor } = directory
   const { order, cursor } = request
-  const isFrom = ({ ref }: Stop): boolean => {
+  const isFrom = ({ ref }: ListingPart): boolean => {
     if (cursor === undefined) return true
     const index = ref === undefined ? segments.length : segments.indexOf(ref)
     if (order === 'descending') {
@@ -221,12 +221,14 @@ function fromCursor(
     }
     return ref === undefined || cursor < (segments[index + 1]?.from ?? floor)
   }
-  const stops = within
+  const parts = within
     .filter(isFrom)
-    .map((stop) =>
-      stop.ref ? stop : { ...stop, count: countOwn(directory, (sort) => isWithin(sort, request)) },
+    .map((part) =>
+      part.ref
+        ? part
+        : { ...part, count: countInlineEntries(directory, (sort) => isWithin(sort, request)) },
     )
-  return order === 'ascending' ? stops : stops.reverse()
+  return order === 'ascending' ? parts : parts.reverse()
 }
 
 function isBetween(sort: string, { below, from }: PageRequest): boolean {
@@ -246,7 +248,7 @@ function cursorAfter(sort: string, request: PageRequest): string {
 }
 
 /** The sort key between the segments that were read and the next one. */
-function cursorBehind(directory: Directory<unknown>, plan: PagePlan): string | null {
+function cursorAfterSegments(directory: Directory<unknown>, plan: PagePlan): string | null {
   const last = plan.segments.at(-1)
   if (plan.request.order === 'descending') return last === undefined ? directory.floor : last.from
   const { segments } = directory

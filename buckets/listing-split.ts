@@ -29,7 +29,7 @@ import {
   mergeDirectories,
   segmentFor,
   segmentId,
-  straysOf,
+  findMisplacedEntries,
 } from './listing.ts'
 import { groupBy } from '../src/kernel/group-by.ts'
 
@@ -52,11 +52,11 @@ export interface Relocation<D> {
  */
 export function planRelocation<D>(
   directory: Directory<D>,
-  place: Listing<D>,
+  part: Listing<D>,
   bytesMax: number = limits.segmentBytesMax,
 ): Relocation<D> | undefined {
-  const layout = cut(directory, place, bytesMax)
-  const moved = straysOf(layout, place)
+  const layout = planSplit(directory, part, bytesMax)
+  const moved = findMisplacedEntries(layout, part)
   if (moved.length === 0) return undefined
   const bySegment = groupBy(moved, ({ sort }) => segmentFor(layout, sort)?.from ?? '')
   const moves = [...bySegment].map(([from, entries]) => ({ ...emptySegment<D>(from), entries }))
@@ -64,13 +64,13 @@ export function planRelocation<D>(
 }
 
 /** Applies the plan to a freshly read directory or segment. */
-export function relocated<L extends Listing<D>, D>(fresh: L, plan: Relocation<D>): L {
-  const gone = new Map(plan.moved.map((entry) => [entryKey(entry), entry]))
-  const kept = fresh.entries.filter((entry) => {
-    const copy = gone.get(entryKey(entry))
+export function applyRelocation<L extends Listing<D>, D>(fresh: L, plan: Relocation<D>): L {
+  const movedByKey = new Map(plan.moved.map((entry) => [entryKey(entry), entry]))
+  const remaining = fresh.entries.filter((entry) => {
+    const copy = movedByKey.get(entryKey(entry))
     return copy === undefined || compareFreshness(entry, copy) > 0
   })
-  const rest = { ...fresh, entries: kept }
+  const rest = { ...fresh, entries: remaining }
   if (rest.kind === 'segment') return rest
   return { ...rest, ...mergeDirectories<D>(rest, plan.directory) }
 }
@@ -82,15 +82,15 @@ export function relocated<L extends Listing<D>, D>(fresh: L, plan: Relocation<D>
  * @param directory - the written directory, merged with concurrent writes.
  * @returns each segment's `from`, with undefined for the directory itself.
  */
-export function placesToCheck(
+export function partsToRecheck(
   directory: Directory<unknown>,
-  place: Listing<unknown>,
+  part: Listing<unknown>,
   plan: Relocation<unknown>,
 ): readonly (string | undefined)[] {
   const froms = directory.segments.map((ref) => ref.from)
   const before = plan.moves.flatMap((move) => froms.filter((from) => from < move.from).slice(-1))
-  const cutPlace = place.kind === 'segment' ? place.from : undefined
-  return [...new Set([cutPlace, ...plan.moves.map((move) => move.from), ...before])]
+  const splitFrom = part.kind === 'segment' ? part.from : undefined
+  return [...new Set([splitFrom, ...plan.moves.map((move) => move.from), ...before])]
 }
 
 /** The approximate size of a segment reference in the directory. */
@@ -102,24 +102,26 @@ const refBytes = 100
  *
  * @param bytesMax - the limit for a short listing.
  */
-export function segmentBytesIn(directory: Directory<unknown>, bytesMax: number): number {
+export function segmentSizeLimit(directory: Directory<unknown>, bytesMax: number): number {
   return Math.max(bytesMax, Math.min(4 * refBytes * directory.segments.length, 8 * bytesMax))
 }
 
 /** Returns the directory layout after splitting `part`, without entries. */
-function cut<D>(directory: Directory<D>, place: Listing<D>, bytesMax: number): Directory<D> {
+function planSplit<D>(directory: Directory<D>, part: Listing<D>, bytesMax: number): Directory<D> {
   const layout: Directory<D> = { ...directory, entries: [] }
-  const own = place.entries.filter((entry) => covers(directory, place, entry.sort))
-  const isSegment = place.kind === 'segment'
-  const chunks = cutEntries(own, isSegment ? segmentBytesIn(directory, bytesMax) : bytesMax)
+  const covered = part.entries.filter((entry) => covers(directory, part, entry.sort))
+  const isSegment = part.kind === 'segment'
+  const chunks = chunkEntries(covered, isSegment ? segmentSizeLimit(directory, bytesMax) : bytesMax)
   if (chunks.length < 2) return layout
   const starts = chunks.map(([first]) => first.sort)
   // A segment keeps its oldest entries, the directory the newest, which most readers want.
   const added = isSegment
-    ? chunks.slice(1).map((chunk, index) => refOf(starts[index + 1] ?? '', chunk))
+    ? chunks.slice(1).map((chunk, index) => createSegmentRef(starts[index + 1] ?? '', chunk))
     : chunks
         .slice(0, -1)
-        .map((chunk, index) => refOf(index === 0 ? directory.floor : (starts[index] ?? ''), chunk))
+        .map((chunk, index) =>
+          createSegmentRef(index === 0 ? directory.floor : (starts[index] ?? ''), chunk),
+        )
         .slice(hasRoom(directory, chunks[0] ?? [], bytesMax) ? 1 : 0)
   const segments = unionBy(
     layout.segments,
@@ -127,7 +129,7 @@ function cut<D>(directory: Directory<D>, place: Listing<D>, bytesMax: number): D
     (ref) => ref.from,
     (old) => old,
   )
-  const floor = place.kind === 'segment' ? layout.floor : (starts.at(-1) ?? layout.floor)
+  const floor = part.kind === 'segment' ? layout.floor : (starts.at(-1) ?? layout.floor)
   return { ...layout, segments, floor }
 }
 
@@ -138,7 +140,7 @@ function hasRoom(
   bytesMax: number,
 ): boolean {
   const last = directory.segments.at(-1)
-  const sizeMax = segmentBytesIn(directory, bytesMax)
+  const sizeMax = segmentSizeLimit(directory, bytesMax)
   if (last === undefined || sizeMax === bytesMax) return false
   return storedBytes(chunk) * (1 + last.count / chunk.length) <= sizeMax
 }
@@ -146,7 +148,7 @@ function hasRoom(
 type Chunk<D> = readonly [Entry<D>, ...Entry<D>[]]
 
 /** Splits entries into equal parts that can still grow. @returns an empty list where everything fits. */
-function cutEntries<D>(entries: readonly Entry<D>[], bytesMax: number): readonly Chunk<D>[] {
+function chunkEntries<D>(entries: readonly Entry<D>[], bytesMax: number): readonly Chunk<D>[] {
   const sized = entries.map((entry) => ({ entry, bytes: storedBytes(entry) + 1 }))
   const total = sized.reduce((sum, { bytes }) => sum + bytes, 0)
   if (total <= bytesMax) return []
@@ -164,7 +166,7 @@ function cutEntries<D>(entries: readonly Entry<D>[], bytesMax: number): readonly
   return chunks
 }
 
-function refOf(from: string, chunk: readonly Entry<unknown>[]): SegmentRef {
+function createSegmentRef(from: string, chunk: readonly Entry<unknown>[]): SegmentRef {
   const count = chunk.filter((entry) => entry.present).length
   return { id: segmentId(from), from, count, clock: 0 }
 }

@@ -20,7 +20,7 @@ import { hashId } from './canonical-json.ts'
 import { joinedByKey, largerJson, later, timeMsMax, unionBy, withUnknown } from './lattice.ts'
 import type { Directory, Entry, Listing, Segment, SegmentRef } from './listing-schema.ts'
 
-export const absentMsMax: number = 30 * 24 * 3_600_000
+export const tombstoneRetentionMs: number = 30 * 24 * 3_600_000
 
 /** Sorts by time, then id, also for times before 1970. */
 export function sortKey(atMs: number, id: string): string {
@@ -55,7 +55,7 @@ export function mergeListings<D>(a: Listing<D>, b: Listing<D>): Listing<D> {
   if (a.kind === 'segment' && b.kind === 'segment') return mergeSegments(a, b)
   // A directory and a segment share a key only if the data is corrupt. Keep all entries in that case.
   const directory = a.kind === 'directory' ? a : b
-  return { ...directory, entries: uniteEntries(a.entries, b.entries) }
+  return { ...directory, entries: mergeEntries(a.entries, b.entries) }
 }
 
 export function mergeDirectories<D>(a: Directory<D>, b: Directory<D>): Directory<D> {
@@ -64,7 +64,7 @@ export function mergeDirectories<D>(a: Directory<D>, b: Directory<D>): Directory
     kind: 'directory',
     floor: a.floor >= b.floor ? a.floor : b.floor,
     segments: unionBy(a.segments, b.segments, (ref) => ref.from, joinRefs),
-    entries: uniteEntries(a.entries, b.entries),
+    entries: mergeEntries(a.entries, b.entries),
   })
 }
 
@@ -73,13 +73,13 @@ export function mergeSegments<D>(a: Segment<D>, b: Segment<D>): Segment<D> {
     schema: 1,
     kind: 'segment',
     from: a.from >= b.from ? a.from : b.from,
-    entries: uniteEntries(a.entries, b.entries),
+    entries: mergeEntries(a.entries, b.entries),
   })
 }
 
 /** Adds or updates entries. */
 export function putEntries<L extends Listing<D>, D>(value: L, entries: readonly Entry<D>[]): L {
-  return { ...value, entries: uniteEntries(value.entries, entries) }
+  return { ...value, entries: mergeEntries(value.entries, entries) }
 }
 
 /** Positive if `a` is newer. With equal clocks, the longer version wins because it contains more revisions. */
@@ -99,13 +99,13 @@ export function compareFreshness(
  * If two servers save the same revision, the post keeps the earlier clock, but an entry may carry the later one. An
  * entry whose version the post already contains is not newer, whatever its clock.
  */
-export function overtake<D>(
+export function supersedeEntry<D>(
   stored: Entry<D>,
   entry: Entry<D>,
-  knows: (version: string) => boolean,
+  hasVersion: (version: string) => boolean,
 ): Entry<D> | undefined {
-  const isIt = stored.version === entry.version && stored.present === entry.present
-  return isIt || !knows(stored.version) ? undefined : { ...entry, clock: stored.clock + 1 }
+  const isSame = stored.version === entry.version && stored.present === entry.present
+  return isSame || !hasVersion(stored.version) ? undefined : { ...entry, clock: stored.clock + 1 }
 }
 
 /** The segment that covers a sort key, or undefined if the directory covers it. */
@@ -113,9 +113,9 @@ export function segmentFor(directory: Directory<unknown>, sort: string): Segment
   if (sort >= directory.floor) return undefined
   const { segments } = directory
   // The first segment also has everything below its `from`.
-  let place = segments[0]
-  for (const ref of segments) if (ref.from <= sort) place = ref
-  return place
+  let segment = segments[0]
+  for (const ref of segments) if (ref.from <= sort) segment = ref
+  return segment
 }
 
 /**
@@ -123,10 +123,13 @@ export function segmentFor(directory: Directory<unknown>, sort: string): Segment
  *
  * Entries that seem to belong earlier are ignored, because a split fills a new segment before the directory lists it.
  */
-export function straysOf<D>(directory: Directory<D>, value: Listing<D>): readonly Entry<D>[] {
+export function findMisplacedEntries<D>(
+  directory: Directory<D>,
+  value: Listing<D>,
+): readonly Entry<D>[] {
   return value.entries.filter((entry) => {
-    const home = segmentFor(directory, entry.sort)
-    return home !== undefined && (value.kind === 'directory' || home.from > value.from)
+    const target = segmentFor(directory, entry.sort)
+    return target !== undefined && (value.kind === 'directory' || target.from > value.from)
   })
 }
 
@@ -136,8 +139,8 @@ export function covers(
   value: Listing<unknown>,
   sort: string,
 ): boolean {
-  const place = segmentFor(directory, sort)
-  return value.kind === 'directory' ? place === undefined : place?.from === value.from
+  const segment = segmentFor(directory, sort)
+  return value.kind === 'directory' ? segment === undefined : segment?.from === value.from
 }
 
 /** Counts the live entries that belong to `value`, for the directory's segment count. */
@@ -147,7 +150,7 @@ export function countPresent(directory: Directory<unknown>, value: Listing<unkno
 }
 
 /** Updates a segment's count. Returns the same object if the count is unchanged. */
-export function noteCount<D>(
+export function withSegmentCount<D>(
   directory: Directory<D>,
   from: string,
   count: number,
@@ -155,10 +158,10 @@ export function noteCount<D>(
 ): Directory<D> {
   const ref = directory.segments.find((other) => other.from === from)
   if (ref === undefined || ref.count === count) return directory
-  const noted = { ...ref, count, clock: Math.max(clock, ref.clock + 1) }
+  const updated = { ...ref, count, clock: Math.max(clock, ref.clock + 1) }
   return {
     ...directory,
-    segments: directory.segments.map((other) => (other === ref ? noted : other)),
+    segments: directory.segments.map((other) => (other === ref ? updated : other)),
   }
 }
 
@@ -169,12 +172,12 @@ export function noteCount<D>(
  */
 export function compact<L extends Listing<unknown>>(value: L, nowMs: number): L {
   const entries = value.entries.filter(
-    (entry) => entry.present || entry.clock >= nowMs - absentMsMax,
+    (entry) => entry.present || entry.clock >= nowMs - tombstoneRetentionMs,
   )
   return entries.length === value.entries.length ? value : { ...value, entries }
 }
 
-export function uniteEntries<D>(
+export function mergeEntries<D>(
   a: readonly Entry<D>[],
   b: readonly Entry<D>[],
 ): readonly Entry<D>[] {

@@ -2,7 +2,7 @@
 
 import { limits } from '../src/kernel/limits.ts'
 import { oneLine, isBlank } from '../src/kernel/text.ts'
-import { textSet } from './lattice.ts'
+import { sortedUnique } from './lattice.ts'
 
 /** Characters that would end a path, or would have to be escaped. */
 const notInSlug = /[\s\p{Cc}\p{Surrogate}/\\?#%<>"'`{}|^[\]:;@&=+$,]/u
@@ -17,15 +17,15 @@ function isPathPart(text: string): boolean {
 }
 
 /** Normalises an entered slug: `Winter Coast` → `winter-coast`. Valid slugs are unchanged. The result may be empty. */
-export function slugKey(typed: string): string {
-  const line = oneLine(typed).toLowerCase().normalize('NFC')
-  return isPathPart(line) ? line : withoutEdges(withDashes(line))
+export function slugKey(input: string): string {
+  const line = oneLine(input).toLowerCase().normalize('NFC')
+  return isPathPart(line) ? line : trimSeparators(withDashes(line))
 }
 
 /** Derives an imported post's slug from its file name or last URL segment: `c++` → `c`. The result may be empty. */
-export function slugOfName(name: string): string {
+export function slugFromImportedName(name: string): string {
   const dashed = withDashes(name.normalize('NFC').toLowerCase()).replace(/-{2,}/g, '-')
-  return withoutEdges(dashed.slice(0, limits.slugCharsMax).replace(/\p{Surrogate}$/u, ''))
+  return trimSeparators(dashed.slice(0, limits.slugCharsMax).replace(/\p{Surrogate}$/u, ''))
 }
 
 /** Removes quotes, and replaces each run of other punctuation with a dash. Dots and underscores are kept. */
@@ -36,7 +36,7 @@ function withDashes(text: string): string {
     .replace(/\.{2,}/g, '.')
 }
 
-function withoutEdges(text: string): string {
+function trimSeparators(text: string): string {
   return text.replace(/^[-.]+|[-.]+$/g, '')
 }
 
@@ -53,8 +53,8 @@ export function slugify(title: string): string {
 }
 
 /** Truncates without splitting a surrogate pair. */
-export function firstCharacters(text: string, most: number): string {
-  return Array.from(text).slice(0, most).join('')
+export function firstCharacters(text: string, max: number): string {
+  return Array.from(text).slice(0, max).join('')
 }
 
 // Tags have a name, as their author wrote it (`CI/CD`), and a key (`ci/cd`), under which they are stored,
@@ -81,20 +81,20 @@ export function tagKey(text: string): string {
  * Derives keys and display names from entered tags. @param known - existing display names, used for tags entered as
  * keys.
  */
-export function taggedWith(written: readonly string[], known: readonly string[] = []): Tagged {
+export function normaliseTags(entered: readonly string[], known: readonly string[] = []): Tagged {
   const names = new Map<string, string>()
-  for (const text of written) {
+  for (const text of entered) {
     const key = tagKey(text)
     // The first of two spellings is kept.
     if (!isBlank(text) && (names.get(key) ?? key) === key) names.set(key, oneLine(text))
   }
-  const unsaid = new Set(written.filter((text) => names.get(text) === text))
+  const enteredAsKeys = new Set(entered.filter((text) => names.get(text) === text))
   for (const text of known) {
     const key = tagKey(text)
-    if (unsaid.delete(key)) names.set(key, oneLine(text))
+    if (enteredAsKeys.delete(key)) names.set(key, oneLine(text))
   }
-  const tags = textSet([...names.keys()])
-  const tagNames = textSet([...names].flatMap(([key, name]) => (name === key ? [] : [name])))
+  const tags = sortedUnique([...names.keys()])
+  const tagNames = sortedUnique([...names].flatMap(([key, name]) => (name === key ? [] : [name])))
   return tagNames.length === 0 ? { tags } : { tags, tagNames }
 }
 
@@ -103,7 +103,7 @@ export function tagName({ tagNames = [] }: Pick<Tagged, 'tagNames'>, key: string
 }
 
 /** The names of all tags, in the order of their keys. */
-export function namesOfTags(tagged: Tagged): readonly string[] {
+export function tagDisplayNames(tagged: Tagged): readonly string[] {
   return tagged.tags.map((key) => tagName(tagged, key))
 }
 

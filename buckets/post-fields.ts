@@ -6,9 +6,9 @@ import { assert } from '../src/kernel/errors.ts'
 import { limits } from '../src/kernel/limits.ts'
 import { compareText, oneLine } from '../src/kernel/text.ts'
 import { timeTextSchema } from './bucket.ts'
-import { textSet } from './lattice.ts'
+import { sortedUnique } from './lattice.ts'
 import { relationSet, type Relation } from './relations.ts'
-import { slugKey, slugify, namesOfTags, taggedWith } from './names.ts'
+import { slugKey, slugify, tagDisplayNames, normaliseTags } from './names.ts'
 
 /** The value of a custom field, such as a recipe's ingredients. */
 export type DataValue = string | number | boolean | readonly string[]
@@ -24,9 +24,9 @@ export const dataValueSchema: z.ZodType<DataValue> = z.union([
 export const postDataSchema: z.ZodType<PostData> = z.record(z.string(), dataValueSchema)
 
 /** Sorts by name and drops empty values, so that equal data serialises identically. */
-export function tidyData(data: PostData): PostData {
-  const said = Object.entries(data).filter(([, value]) => value !== '' && !isEmptyList(value))
-  return Object.fromEntries(said.sort(([a], [b]) => compareText(a, b)))
+export function normaliseData(data: PostData): PostData {
+  const nonEmpty = Object.entries(data).filter(([, value]) => value !== '' && !isEmptyList(value))
+  return Object.fromEntries(nonEmpty.sort(([a], [b]) => compareText(a, b)))
 }
 
 function isEmptyList(value: DataValue): boolean {
@@ -70,16 +70,16 @@ export function isTextField(name: string): name is TextFieldName {
 }
 
 /** Builds a record with one value per text field. */
-export function eachTextField<T>(make: (name: TextFieldName) => T): Record<TextFieldName, T> {
-  const made = textFieldNames.map((name) => [name, make(name)])
-  return Object.fromEntries(made) as Record<TextFieldName, T>
+export function mapTextFields<T>(create: (name: TextFieldName) => T): Record<TextFieldName, T> {
+  const entries = textFieldNames.map((name) => [name, create(name)])
+  return Object.fromEntries(entries) as Record<TextFieldName, T>
 }
 
 /** Returns all text fields, with `""` for missing ones. */
-export function textsOf(fields: {
+export function pickTextFields(fields: {
   readonly [K in TextFieldName]?: string | undefined
 }): Record<TextFieldName, string> {
-  return eachTextField((name) => fields[name] ?? '')
+  return mapTextFields((name) => fields[name] ?? '')
 }
 
 /**
@@ -95,7 +95,7 @@ export interface Flags {
 export type FlagName = keyof Flags
 
 /** Used in the OpenAPI document. */
-export const flagMeanings: Readonly<Record<FlagName, string>> = {
+export const flagDescriptions: Readonly<Record<FlagName, string>> = {
   commentsClosed:
     'Closes the post to new comments. If false, the `comments` and `commentDays` settings apply.',
   pinned: 'Shows the post first on the home page.',
@@ -103,18 +103,18 @@ export const flagMeanings: Readonly<Record<FlagName, string>> = {
     'Excludes the post from listings, feeds, the sitemap, search and email. Its URL still works.',
 }
 
-export const flagNames: readonly FlagName[] = Object.keys(flagMeanings) as readonly FlagName[]
+export const flagNames: readonly FlagName[] = Object.keys(flagDescriptions) as readonly FlagName[]
 
 export function isFlag(name: string): name is FlagName {
-  return name in flagMeanings
+  return name in flagDescriptions
 }
 
-export function eachFlag<T>(make: (name: FlagName) => T): Record<FlagName, T> {
-  return Object.fromEntries(flagNames.map((name) => [name, make(name)])) as Record<FlagName, T>
+export function mapFlags<T>(create: (name: FlagName) => T): Record<FlagName, T> {
+  return Object.fromEntries(flagNames.map((name) => [name, create(name)])) as Record<FlagName, T>
 }
 
-export function flagsOf(fields: Flags): Required<Flags> {
-  return eachFlag((name) => fields[name] === true)
+export function pickFlags(fields: Flags): Required<Flags> {
+  return mapFlags((name) => fields[name] === true)
 }
 
 export type PostStatus = 'draft' | 'published' | 'deleted'
@@ -172,14 +172,14 @@ export interface PostFields extends TextFields, Flags {
 }
 
 /** Fields that are set by the server or by imports, not by authors. */
-const untypedNames = ['carries', 'withdrawn', 'feedId', 'revisedAt'] as const
-export type UntypedFields = Pick<PostFields, (typeof untypedNames)[number]>
+const systemFieldNames = ['carries', 'withdrawn', 'feedId', 'revisedAt'] as const
+export type SystemFields = Pick<PostFields, (typeof systemFieldNames)[number]>
 
-export type TypedFields = Omit<PostFields, keyof UntypedFields>
+export type EditableFields = Omit<PostFields, keyof SystemFields>
 
-export function untypedOf(of: UntypedFields): UntypedFields {
-  const found = untypedNames.map((name) => [name, of[name]] as const)
-  return Object.fromEntries(found.filter(([, value]) => value !== undefined))
+export function pickSystemFields(source: SystemFields): SystemFields {
+  const picked = systemFieldNames.map((name) => [name, source[name]] as const)
+  return Object.fromEntries(picked.filter(([, value]) => value !== undefined))
 }
 
 /** The values for a new post, and for fields that a PUT resets. */
@@ -197,25 +197,28 @@ export const defaultFields: PostFields = {
 }
 
 /** The defaults, including optional fields. */
-const emptyFields: Required<TypedFields> = {
+const emptyFields: Required<EditableFields> = {
   ...defaultFields,
-  ...textsOf({}),
+  ...pickTextFields({}),
   tagNames: [],
   relations: [],
   type: '',
   data: {},
-  ...flagsOf({}),
+  ...pickFlags({}),
 }
 
 /** Returns every editable field, with defaults filled in. `tagNames` holds the display names of all tags. */
-export function typedFieldsOf(fields: PostFields): Required<TypedFields> {
-  const names = Object.keys(emptyFields) as readonly (keyof TypedFields)[]
-  const found = names.map((name) => [name, fields[name] ?? emptyFields[name]])
-  return { ...Object.fromEntries(found), tagNames: namesOfTags(fields) } as Required<TypedFields>
+export function pickEditableFields(fields: PostFields): Required<EditableFields> {
+  const names = Object.keys(emptyFields) as readonly (keyof EditableFields)[]
+  const picked = names.map((name) => [name, fields[name] ?? emptyFields[name]])
+  return {
+    ...Object.fromEntries(picked),
+    tagNames: tagDisplayNames(fields),
+  } as Required<EditableFields>
 }
 
 /** Posts from before a text field was added do not have it. */
-const storedTexts = eachTextField((name) =>
+const storedTexts = mapTextFields((name) =>
   name in defaultFields ? z.string() : z.string().exactOptional(),
 ) as Record<TextFieldName, z.ZodString>
 
@@ -252,7 +255,7 @@ const stored = {
   revisedAt: timeTextSchema.exactOptional(),
   type: z.string().exactOptional(),
   data: postDataSchema.exactOptional(),
-  ...eachFlag(() => z.boolean().exactOptional()),
+  ...mapFlags(() => z.boolean().exactOptional()),
 } satisfies { readonly [Name in keyof PostFields]-?: z.ZodType }
 
 export const postFieldsSchema: z.ZodType<PostFields> = z.looseObject(stored)
@@ -269,7 +272,7 @@ export function postFieldsWith<More>(more: {
 export const allFieldNames = Object.keys(stored) as readonly (keyof PostFields)[]
 
 /** Fields that conflicts and the revision history omit or report under another name. */
-const unnamed = [
+const unreportedFields = [
   'tagNames',
   'relations',
   'carries',
@@ -280,19 +283,19 @@ const unnamed = [
   'data',
 ] as const
 
-export type PostFieldName = Exclude<keyof PostFields, (typeof unnamed)[number]>
+export type PostFieldName = Exclude<keyof PostFields, (typeof unreportedFields)[number]>
 
 export const postFieldNames: readonly PostFieldName[] = allFieldNames.filter(
-  (name): name is PostFieldName => !(unnamed as readonly string[]).includes(name),
+  (name): name is PostFieldName => !(unreportedFields as readonly string[]).includes(name),
 )
 
 export const postFieldNameSchema: z.ZodType<PostFieldName> = z.enum(postFieldNames)
 
 /** Picks the post fields from a larger object, such as a loaded or imported post. */
-export function fieldsOf(of: PostFields): PostFields {
-  const found: Partial<Record<keyof PostFields, unknown>> = {}
-  for (const name of allFieldNames) if (of[name] !== undefined) found[name] = of[name]
-  return found as PostFields
+export function pickPostFields(source: PostFields): PostFields {
+  const picked: Partial<Record<keyof PostFields, unknown>> = {}
+  for (const name of allFieldNames) if (source[name] !== undefined) picked[name] = source[name]
+  return picked as PostFields
 }
 
 /**
@@ -309,38 +312,38 @@ export function normaliseFields(
   const fields = { ...base, ...input }
   const { status, type = '', data = {}, relations = [] } = fields
   const title = oneLine(fields.title)
-  const texts = textsOf(fields)
+  const texts = pickTextFields(fields)
   const normal: PostFields = {
     ...fields,
     title,
-    body: linefeeds(fields.body),
-    ...eachTextField((name) => linefeeds(texts[name]).trim()),
+    body: normaliseText(fields.body),
+    ...mapTextFields((name) => normaliseText(texts[name]).trim()),
     tagNames: [],
-    ...taggedWith(fields.tags, fields.tagNames),
+    ...normaliseTags(fields.tags, fields.tagNames),
     slug: slugKey(fields.slug) || slugify(title),
     author: oneLine(fields.author),
-    publishedAt: fields.publishedAt === null ? null : timeText(fields.publishedAt),
-    aliases: textSet(fields.aliases.map(aliasKey).filter((alias) => alias !== '')),
+    publishedAt: fields.publishedAt === null ? null : toIsoTime(fields.publishedAt),
+    aliases: sortedUnique(fields.aliases.map(aliasKey).filter((alias) => alias !== '')),
     relations: relationSet(relations),
     // Restoring a post clears its withdrawal.
     ...(status === 'deleted' ? {} : { withdrawn: '' }),
-    data: type === '' ? {} : tidyData(data),
+    data: type === '' ? {} : normaliseData(data),
   }
   const empty = allFieldNames.filter(
-    (name) => !(name in defaultFields) && saysNothing(normal[name]),
+    (name) => !(name in defaultFields) && isEmptyValue(normal[name]),
   )
   return Object.fromEntries(
     Object.entries(normal).filter(([name]) => !(empty as readonly string[]).includes(name)),
   ) as unknown as PostFields
 }
 
-function saysNothing(value: unknown): boolean {
+function isEmptyValue(value: unknown): boolean {
   if (typeof value === 'object' && value !== null) return Object.keys(value).length === 0
   return value === undefined || value === '' || value === false
 }
 
 /** Converts line endings to LF, and replaces lone surrogates and NUL. */
-export function linefeeds(text: string): string {
+export function normaliseText(text: string): string {
   return wellFormed(text).replace(/\r\n?/g, '\n').replaceAll('\u0000', '\ufffd')
 }
 
@@ -352,7 +355,7 @@ function aliasKey(text: string): string {
     .replace(/^\/+|\/+$/g, '')
 }
 
-function timeText(text: string): string {
+function toIsoTime(text: string): string {
   const ms = Date.parse(text)
   assert(!Number.isNaN(ms), 'timestamps must be validated before they are normalised')
   return new Date(ms).toISOString()

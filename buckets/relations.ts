@@ -50,29 +50,33 @@ export function slugOfTarget(to: string): string | undefined {
 }
 
 /** Normalises an entered URL, path or name to a stored target. Returns `""` if it is invalid. */
-export function targetKey(typed: string): string {
-  const line = oneLine(typed)
+export function targetKey(input: string): string {
+  const line = oneLine(input)
   if (/^https?:\/\//i.test(line)) return parseUrl(line)?.href ?? ''
   const path = /^\/(post|page|tag|media)s?\/([^/?#]+)/.exec(line)
-  if (path !== null) return named(path[1] === 'page' ? 'post' : path[1], decodeUri(path[2] ?? ''))
+  if (path !== null)
+    return buildTarget(path[1] === 'page' ? 'post' : path[1], decodeUri(path[2] ?? ''))
   const colon = line.indexOf(':')
-  const kind = kinds.find((each) => each === line.slice(0, Math.max(colon, 0)).toLowerCase())
-  return kind === undefined ? named('post', line) : named(kind, line.slice(colon + 1))
+  const kind = kinds.find(
+    (candidate) => candidate === line.slice(0, Math.max(colon, 0)).toLowerCase(),
+  )
+  return kind === undefined ? buildTarget('post', line) : buildTarget(kind, line.slice(colon + 1))
 }
 
-function named(kind: string | undefined, name: string): string {
-  const key = kind === 'post' ? slugKey(name) : kind === 'media' ? spaceless(name) : tagKey(name)
+function buildTarget(kind: string | undefined, name: string): string {
+  const key = kind === 'post' ? slugKey(name) : kind === 'media' ? hyphenate(name) : tagKey(name)
   return key === '' ? '' : `${kind ?? 'post'}:${key}`
 }
 
-const spaceless = (text: string): string => oneLine(text).replaceAll(' ', '-')
+const hyphenate = (text: string): string => oneLine(text).replaceAll(' ', '-')
 
 /** Normalises, sorts and deduplicates relations by (type, target). The first duplicate wins. */
 export function relationSet(relations: readonly Relation[]): readonly Relation[] {
   const byKey = new Map<string, Relation>()
   for (const relation of relations) {
-    const one = normaliseRelation(relation)
-    if (one.type !== '' && one.to !== '' && !byKey.has(keyOf(one))) byKey.set(keyOf(one), one)
+    const normalised = normaliseRelation(relation)
+    if (normalised.type !== '' && normalised.to !== '' && !byKey.has(relationKey(normalised)))
+      byKey.set(relationKey(normalised), normalised)
   }
   return sorted(byKey)
 }
@@ -82,8 +86,8 @@ function normaliseRelation({ type, to, properties = {} }: Relation): Relation {
     .map(([name, value]) => [propertyName(name), propertyValue(value)] as const)
     .filter(([name, value]) => name !== '' && value !== '')
     .sort(([a], [b]) => compareText(a, b))
-  const said = { type: typeKey(type), to: targetKey(to) }
-  return stored.length === 0 ? said : { ...said, properties: Object.fromEntries(stored) }
+  const relation = { type: typeKey(type), to: targetKey(to) }
+  return stored.length === 0 ? relation : { ...relation, properties: Object.fromEntries(stored) }
 }
 
 /** Normalises a relation type: `Part of` → `part-of`. */
@@ -101,10 +105,10 @@ function propertyValue(value: string | number): string | number {
   return /^(?:0|-?[1-9]\d{0,14})$/.test(text) ? Number(text) : text
 }
 
-const keyOf = ({ type, to }: Relation): string => `${type} ${to}`
+const relationKey = ({ type, to }: Relation): string => `${type} ${to}`
 
 const keyed = (relations: readonly Relation[]): ReadonlyMap<string, Relation> =>
-  new Map(relations.map((relation) => [keyOf(relation), relation]))
+  new Map(relations.map((relation) => [relationKey(relation), relation]))
 
 const sorted = (relations: ReadonlyMap<string, Relation>): readonly Relation[] =>
   [...relations].sort(([a], [b]) => compareText(a, b)).map(([, relation]) => relation)
@@ -140,12 +144,12 @@ const linkPattern =
   /(?:https?:\/\/([^\s/<>()[\]"'`]+)|(?<=[(<"']|\]:[ \t]{0,3}))\/(?:posts|pages)\/([^\s/?#<>()[\]"'`]+)/gi
 
 /** Finds the distinct post links in Markdown, ignoring code. */
-export function linksOf(body: string): readonly PostLink[] {
+export function findPostLinks(body: string): readonly PostLink[] {
   if (!/\/(?:posts|pages)\//i.test(body)) return []
   const found = new Map<string, PostLink>()
-  for (const [, host, written = ''] of withoutCode(body).matchAll(linkPattern)) {
+  for (const [, host, rawSlug = ''] of withoutCode(body).matchAll(linkPattern)) {
     // Trailing punctuation belongs to the sentence, not the URL.
-    const slug = decodeUri(written.replace(/[.,:;!*]+$/, ''))
+    const slug = decodeUri(rawSlug.replace(/[.,:;!*]+$/, ''))
       .normalize('NFC')
       .toLowerCase()
     if (!isSlug(slug)) continue
@@ -159,12 +163,12 @@ export function linksOf(body: string): readonly PostLink[] {
 function withoutCode(body: string): string {
   let fence = ''
   const lines = body.split('\n').filter((line) => {
-    const mark = /^ {0,3}(`{3,}|~{3,})/.exec(line)?.[1] ?? ''
+    const delimiter = /^ {0,3}(`{3,}|~{3,})/.exec(line)?.[1] ?? ''
     if (fence === '') {
-      fence = mark
-      return mark === ''
+      fence = delimiter
+      return delimiter === ''
     }
-    if (mark.startsWith(fence)) fence = ''
+    if (delimiter.startsWith(fence)) fence = ''
     return false
   })
   return lines.join('\n').replace(/`[^`\n]*`/g, '')
@@ -175,41 +179,41 @@ function withoutCode(body: string): string {
  *
  * @param isLocal - whether an absolute URL points to this site.
  */
-export function relationsOf(
+export function collectRelations(
   post: { readonly slug: string; readonly body: string; readonly relations?: readonly Relation[] },
-  isOwn: (host: string, slug: string) => boolean,
+  isLocal: (host: string, slug: string) => boolean,
 ): readonly Relation[] {
-  const given = (post.relations ?? []).map((relation) => ({
+  const explicit = (post.relations ?? []).map((relation) => ({
     ...relation,
-    to: ownTarget(relation.to, isOwn),
+    to: toLocalTarget(relation.to, isLocal),
   }))
-  const linked = linksOf(post.body)
-    .filter(({ host, slug }) => host === undefined || isOwn(host, slug))
+  const linked = findPostLinks(post.body)
+    .filter(({ host, slug }) => host === undefined || isLocal(host, slug))
     .map(({ slug }) => ({ type: mentions, to: `post:${slug}` }))
-  return relationSet([...given, ...linked]).filter(({ to }) => to !== `post:${post.slug}`)
+  return relationSet([...explicit, ...linked]).filter(({ to }) => to !== `post:${post.slug}`)
 }
 
 /** Like `collectRelations`, but includes the relations to the post's tags and author. */
-export function allRelationsOf(
-  post: Parameters<typeof relationsOf>[0] & {
+export function collectAllRelations(
+  post: Parameters<typeof collectRelations>[0] & {
     readonly tags: readonly string[]
     readonly author: string
   },
-  isOwn: Parameters<typeof relationsOf>[1],
+  isLocal: Parameters<typeof collectRelations>[1],
 ): readonly Relation[] {
   const author = targetKey(`person:${post.author}`)
   return [
-    ...relationsOf(post, isOwn),
+    ...collectRelations(post, isLocal),
     ...post.tags.map((tag) => ({ type: tagged, to: `tag:${tag}` })),
     ...(author === '' ? [] : [{ type: writtenBy, to: author }]),
   ]
 }
 
 /** `https://blog.example/posts/hello` → `post:hello`, if the URL points to this site. */
-function ownTarget(to: string, isOwn: (host: string, slug: string) => boolean): string {
+function toLocalTarget(to: string, isLocal: (host: string, slug: string) => boolean): string {
   if (kindOfTarget(to) !== 'web') return to
-  const [link] = linksOf(to)
-  return link?.host !== undefined && isOwn(link.host, link.slug) ? `post:${link.slug}` : to
+  const [link] = findPostLinks(to)
+  return link?.host !== undefined && isLocal(link.host, link.slug) ? `post:${link.slug}` : to
 }
 
 /**
@@ -230,34 +234,34 @@ function mainProperty(type: string): string {
 }
 
 /** `part-of` → `part of`. */
-export function typeInWords(type: string): string {
+export function formatRelationType(type: string): string {
   return type.replaceAll('-', ' ')
 }
 
-export function relationLine({ type, to, properties = {} }: Relation): string {
+export function formatRelation({ type, to, properties = {} }: Relation): string {
   const main = mainProperty(type)
-  const said = Object.entries(properties)
+  const propertyTexts = Object.entries(properties)
     .sort(([a], [b]) => Number(b === main) - Number(a === main))
     .map(([name, value]) =>
       name === main && !String(value).includes('=') ? String(value) : `${name} = ${value}`,
     )
   const target = slugOfTarget(to) ?? to
   // An autosaved relation may not have a type yet.
-  const start = type === '' ? target : `${typeInWords(type)}: ${target}`
-  return `${start}${said.length === 0 ? '' : ` (${said.join('; ')})`}`
+  const start = type === '' ? target : `${formatRelationType(type)}: ${target}`
+  return `${start}${propertyTexts.length === 0 ? '' : ` (${propertyTexts.join('; ')})`}`
 }
 
 /** The inverse of `formatRelation`. A missing type is returned as `""`, which the store rejects. */
-export function readRelation(line: string): Relation {
+export function parseRelation(line: string): Relation {
   const [, type = '', rest = line] = /^\s*([^:/]+):(?!\/\/)\s*(.*)$/s.exec(line) ?? []
-  const [, to = rest, said = ''] = /^(.*?)\s+\((.*)\)\s*$/s.exec(rest) ?? []
-  const properties = readProperties(said, mainProperty(type))
+  const [, to = rest, propertyText = ''] = /^(.*?)\s+\((.*)\)\s*$/s.exec(rest) ?? []
+  const properties = parseProperties(propertyText, mainProperty(type))
   const relation = { type: type.trim(), to: to.trim() }
   return Object.keys(properties).length === 0 ? relation : { ...relation, properties }
 }
 
-function readProperties(said: string, main: string): RelationProperties {
-  const parts = said.split(';').flatMap((part) => {
+function parseProperties(text: string, main: string): RelationProperties {
+  const parts = text.split(';').flatMap((part) => {
     const at = part.indexOf('=')
     const [name, value] = at < 0 ? [main, part] : [part.slice(0, at), part.slice(at + 1)]
     return value.trim() === '' ? [] : [[name.trim(), value.trim()] as const]

@@ -18,7 +18,7 @@
 import { z } from 'zod'
 
 import { clockSchema, timeDigits } from './bucket.ts'
-import { later, nextClock, textSet, unionBy } from './lattice.ts'
+import { later, nextClock, sortedUnique, unionBy } from './lattice.ts'
 
 interface Clocked {
   readonly clock: number
@@ -82,7 +82,7 @@ export function writeRetractable<W extends Clocked>(
   const clock = seen === undefined ? write.clock : Math.max(write.clock, nextClock(0, [seen.clock]))
   const causal = {
     id: `${timeDigits(clock)}.${nonce}`,
-    replaced: textSet([...replaced, ...heads.map(({ id }) => id)]).slice(-replacedMax),
+    replaced: sortedUnique([...replaced, ...heads.map(({ id }) => id)]).slice(-replacedMax),
     floor,
   }
   return { ...write, clock, causal }
@@ -101,7 +101,9 @@ export function mergeRetractable<W extends Clocked>(
   const [ours, theirs] = [unpack<W>(a), unpack<W>(b)]
   const floor = Math.max(ours.floor, theirs.floor)
   const floorId = timeDigits(floor)
-  const replaced = textSet([...ours.replaced, ...theirs.replaced]).filter((id) => id >= floorId)
+  const replaced = sortedUnique([...ours.replaced, ...theirs.replaced]).filter(
+    (id) => id >= floorId,
+  )
   const all = unionBy(
     ours.heads,
     theirs.heads,

@@ -12,7 +12,7 @@ import { postFieldNames } from '../buckets/post-fields.ts'
 import type { Location } from '../src/kernel/location.ts'
 import type { CommentRow, PostRow, ClaimRow, UnresolvedRow } from './rows.ts'
 import { ringpostModuleName, type MapName } from './ringpost-mapreduce.ts'
-import { unresolvedOf } from './rows.ts'
+import { parseNotFound } from './rows.ts'
 import { isClock, isId, isText, isTime } from './stored-values.ts'
 import { isJsonObject, type JsonValue } from '../src/kernel/json.ts'
 import { pieces as comments } from './javascript/comments.js'
@@ -23,18 +23,18 @@ import { pieces as slugs } from './javascript/slugs.js'
 // Riak 2.x receives each JavaScript phase as one self-contained function. It is assembled with `toString` from the
 // functions in `javascript/*.js`. Those files are not TypeScript, because a compiler would change their source.
 
-type Piece = (typeof shared)[number] | string
+type SourceFragment = (typeof shared)[number] | string
 
 /** Exposes `postFieldNames` to posts.js, so that the list is defined only once. */
-const namesOfFields = `function postFieldNames() {\n  return ${JSON.stringify(postFieldNames)}\n}`
-const ofPosts: readonly Piece[] = [...shared, namesOfFields, ...posts]
+const fieldNamesSource = `function postFieldNames() {\n  return ${JSON.stringify(postFieldNames)}\n}`
+const postFragments: readonly SourceFragment[] = [...shared, fieldNamesSource, ...posts]
 
 const sources: Readonly<Record<MapName, string>> = {
-  map_posts: phase(ofPosts, "mapPosts(value, keyData, arg, '')"),
-  map_tags: phase(ofPosts, "mapPosts(value, keyData, arg, 'tags')"),
-  map_months: phase(ofPosts, "mapPosts(value, keyData, arg, 'months')"),
-  map_threads: phase([...shared, ...comments], 'mapThreads(value, keyData, arg)'),
-  map_slugs: phase([...shared, ...slugs], 'mapSlugs(value, keyData, arg)'),
+  map_posts: buildPhaseSource(postFragments, "mapPosts(value, keyData, arg, '')"),
+  map_tags: buildPhaseSource(postFragments, "mapPosts(value, keyData, arg, 'tags')"),
+  map_months: buildPhaseSource(postFragments, "mapPosts(value, keyData, arg, 'months')"),
+  map_threads: buildPhaseSource([...shared, ...comments], 'mapThreads(value, keyData, arg)'),
+  map_slugs: buildPhaseSource([...shared, ...slugs], 'mapSlugs(value, keyData, arg)'),
 }
 
 /** @returns the text of an anonymous function. */
@@ -42,7 +42,7 @@ export function javascriptSource(name: MapName): string {
   return sources[name]
 }
 
-function phase(pieces: readonly Piece[], result: string): string {
+function buildPhaseSource(pieces: readonly SourceFragment[], result: string): string {
   return `function (value, keyData, arg) {\n${pieces.map(String).join('\n')}\nreturn ${result}\n}`
 }
 
@@ -66,13 +66,17 @@ export interface JobBucket {
   readonly bucket: string
 }
 
-export function jobInputs(of: JobBucket, keys: readonly string[]): readonly JobInput[] {
-  return keys.map((key) => ({ type: of.type, bucket: of.bucket, key, keyData: key }))
+export function jobInputs(target: JobBucket, keys: readonly string[]): readonly JobInput[] {
+  return keys.map((key) => ({ type: target.type, bucket: target.bucket, key, keyData: key }))
 }
 
 /** @param target - the bucket of all inputs, used to identify missing objects. */
-export function jobPhases(language: JobLanguage, map: MapName, of: JobBucket): readonly JobPhase[] {
-  const arg = [of.type, of.bucket]
+export function jobPhases(
+  language: JobLanguage,
+  map: MapName,
+  target: JobBucket,
+): readonly JobPhase[] {
+  const arg = [target.type, target.bucket]
   return language === 'erlang'
     ? [{ map: { language, module: ringpostModuleName, function: map, arg } }]
     : [{ map: { language, source: javascriptSource(map), arg } }]
@@ -113,21 +117,21 @@ export function parseSlugRows(results: readonly unknown[]): ParsedRows<ClaimRow>
 
 function parseRows<T extends PostRow | CommentRow>(
   results: readonly unknown[],
-  take: (row: readonly unknown[]) => boolean,
+  acceptOther: (row: readonly unknown[]) => boolean,
 ): ParsedRows<T> {
   const rows: T[] = []
   const unresolved: UnresolvedRow[] = []
   const unknown: string[] = []
   for (const result of results) {
-    const row: readonly unknown[] = Array.isArray(result) ? result : (unresolvedOf(result) ?? [])
-    if (isPlaceRow(row)) rows.push(row as unknown as T)
+    const row: readonly unknown[] = Array.isArray(result) ? result : (parseNotFound(result) ?? [])
+    if (isListingRow(row)) rows.push(row as unknown as T)
     else if (isUnresolvedRow(row)) unresolved.push(row)
-    else if (!take(row)) unknown.push(resultExcerpt(result))
+    else if (!acceptOther(row)) unknown.push(resultExcerpt(result))
   }
   return { rows, unresolved, unknown }
 }
 
-function isPlaceRow(row: readonly unknown[]): boolean {
+function isListingRow(row: readonly unknown[]): boolean {
   const [listing, sort, id, clock, version, present] = row
   return (
     row.length === 6 &&
@@ -151,10 +155,10 @@ function isUnresolvedRow(row: readonly unknown[]): row is UnresolvedRow {
   return row.length === 4 && row[0] === 'unresolved' && row.every(isText)
 }
 
-const shownCharsMax = 200
+const excerptCharsMax = 200
 
 function resultExcerpt(result: unknown): string {
   const text =
     isJsonObject(result) || Array.isArray(result) ? JSON.stringify(result) : String(result)
-  return text.length > shownCharsMax ? `${text.slice(0, shownCharsMax)}…` : text
+  return text.length > excerptCharsMax ? `${text.slice(0, excerptCharsMax)}…` : text
 }

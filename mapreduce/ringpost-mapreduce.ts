@@ -21,7 +21,7 @@ import {
   claimRows,
   storedClaimRows,
   unresolved,
-  unresolvedOf,
+  parseNotFound,
 } from './rows.ts'
 import type { CommentRow, PostRow, ClaimRow, UnresolvedRow } from './rows.ts'
 import { readComment, readPost, readSlug } from './stored-values.ts'
@@ -50,28 +50,28 @@ export const ringpostModuleName = 'ringpost_mapreduce'
 
 export const ringpostModule: RingpostModule = {
   map: {
-    map_posts: mapped(readPost, (post) => [...postRows(post), ...claimRows(post)]),
-    map_tags: mapped(readPost, (post) =>
+    map_posts: createMapFunction(readPost, (post) => [...postRows(post), ...claimRows(post)]),
+    map_tags: createMapFunction(readPost, (post) =>
       postRows(post).filter(([index]) => index.startsWith('tag/')),
     ),
-    map_months: mapped(readPost, (post) =>
+    map_months: createMapFunction(readPost, (post) =>
       postRows(post).filter(([index]) => index === 'all' || index.startsWith('month/')),
     ),
-    map_threads: mapped(readComment, commentRows),
-    map_slugs: mapped(readSlug, (claims, key) => storedClaimRows(key, claims)),
+    map_threads: createMapFunction(readComment, commentRows),
+    map_slugs: createMapFunction(readSlug, (claims, key) => storedClaimRows(key, claims)),
   },
   reduce: { reduce_rows: reduceRows },
 }
 
 /** Builds a map function that returns an `unresolved` row for anything `read` rejects. */
-function mapped<T>(
+function createMapFunction<T>(
   read: (bytes: Uint8Array) => T | undefined,
-  rowsOf: (value: T, key: string) => readonly Row[],
+  toRows: (value: T, key: string) => readonly Row[],
 ): (object: MappedObject) => readonly Row[] {
   return (object) => {
     const bytes = onlyValue(object)
     const value = bytes && read(bytes)
-    return value === undefined ? [unresolved(object)] : rowsOf(value, object.key)
+    return value === undefined ? [unresolved(object)] : toRows(value, object.key)
   }
 }
 
@@ -85,7 +85,7 @@ function onlyValue({ values }: MappedObject): Uint8Array | undefined {
 function reduceRows(values: readonly JsonValue[]): readonly JsonValue[] {
   const byText = new Map<string, JsonValue>()
   for (const value of values) {
-    const row = unresolvedOf(value) ?? value
+    const row = parseNotFound(value) ?? value
     byText.set(`${isRow(row) ? '' : '~'}${JSON.stringify(row)}`, row)
   }
   return [...byText].sort(([a], [b]) => compareText(a, b)).map(([, value]) => value)

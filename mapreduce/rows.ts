@@ -15,7 +15,7 @@ import type { CommentValue } from '../buckets/comments/schema.ts'
 import { nextClock } from '../buckets/lattice.ts'
 import { sortKey } from '../buckets/listing.ts'
 import type { PostFields } from '../buckets/post-fields.ts'
-import { claimsOf } from '../buckets/posts/bucket.ts'
+import { latestSlugClaims } from '../buckets/posts/bucket.ts'
 import type { HeldSlug, ListingMembership } from '../buckets/posts/schema.ts'
 import type { Claim } from '../buckets/slugs/bucket.ts'
 import { isText } from './stored-values.ts'
@@ -43,7 +43,7 @@ export function claimRows(post: {
   readonly slugs: readonly HeldSlug[]
   readonly fields: { readonly aliases: readonly string[] }
 }): readonly ClaimRow[] {
-  const rows: ClaimRow[] = claimsOf(post.slugs).map(({ slug, sinceMs, untilMs }) => [
+  const rows: ClaimRow[] = latestSlugClaims(post.slugs).map(({ slug, sinceMs, untilMs }) => [
     'slug',
     slug,
     post.id,
@@ -65,17 +65,17 @@ export function storedClaimRows(key: string, claims: readonly Claim[]): readonly
   ])
 }
 
-export function unresolved(at: Location): UnresolvedRow {
-  return ['unresolved', at.type, at.bucket, at.key]
+export function unresolved(location: Location): UnresolvedRow {
+  return ['unresolved', location.type, location.bucket, location.key]
 }
 
 /**
  * Converts the `not_found` result that Riak returns instead of calling a JavaScript function. It omits the type
  * `default`.
  */
-export function unresolvedOf(answer: unknown): UnresolvedRow | undefined {
-  if (!isJsonObject(answer) || !isJsonObject(answer['not_found'])) return undefined
-  const { bucket_type: type = 'default', bucket, key } = answer['not_found']
+export function parseNotFound(result: unknown): UnresolvedRow | undefined {
+  if (!isJsonObject(result) || !isJsonObject(result['not_found'])) return undefined
+  const { bucket_type: type = 'default', bucket, key } = result['not_found']
   return isText(type) && isText(bucket) && isText(key)
     ? unresolved({ type, bucket, key })
     : undefined
@@ -92,7 +92,7 @@ export type PostRow = readonly [
 ]
 
 /** The listings that a post belongs in. Pages, unpublished posts and unlisted posts belong in none. */
-export function placesOf(fields: PostFields): readonly ListingMembership[] {
+export function deriveMemberships(fields: PostFields): readonly ListingMembership[] {
   if (fields.status !== 'published' || fields.kind !== 'post' || fields.publishedAt === null) {
     return []
   }
@@ -128,10 +128,12 @@ export function postRows(
     readonly fields: PostFields
     readonly clock: number
   },
-  now: readonly ListingMembership[] = placesOf(post.fields),
+  memberships: readonly ListingMembership[] = deriveMemberships(post.fields),
 ): readonly PostRow[] {
-  const current = new Set(now.map(listingOfPlace))
-  const all = new Map([...post.places, ...now].map((place) => [listingOfPlace(place), place]))
+  const current = new Set(memberships.map(membershipKey))
+  const all = new Map(
+    [...post.places, ...memberships].map((membership) => [membershipKey(membership), membership]),
+  )
   const version = post.heads
     .map((head) => head.id)
     .sort()
@@ -146,8 +148,8 @@ export function postRows(
   ])
 }
 
-function listingOfPlace(place: ListingMembership): string {
-  return `${place.atMs} ${place.index}`
+function membershipKey(membership: ListingMembership): string {
+  return `${membership.atMs} ${membership.index}`
 }
 
 export type CommentRow = readonly [
@@ -160,12 +162,12 @@ export type CommentRow = readonly [
 ]
 
 /** Name of the thread that readers see. */
-export function threadOf(postId: string): string {
+export function publicThreadName(postId: string): string {
   return postId
 }
 
 /** Name of the thread with pending comments and spam. */
-export function heldOf(postId: string): string {
+export function heldThreadName(postId: string): string {
   return `${postId}/held`
 }
 
@@ -184,8 +186,15 @@ export function commentRows(comment: CommentValue): readonly CommentRow[] {
   const clock = commentClock(comment)
   const version = commentVersion(comment)
   const rows: readonly CommentRow[] = [
-    [threadOf(comment.postId), sort, comment.id, clock, version, status === 'approved' ? 1 : 0],
-    [heldOf(comment.postId), sort, comment.id, clock, version, isHeld ? 1 : 0],
+    [
+      publicThreadName(comment.postId),
+      sort,
+      comment.id,
+      clock,
+      version,
+      status === 'approved' ? 1 : 0,
+    ],
+    [heldThreadName(comment.postId), sort, comment.id, clock, version, isHeld ? 1 : 0],
   ]
   // Its status never changed, so it was in no other thread from which it would have to be removed.
   const isUntouched = clock <= nextClock(comment.createdAtMs, [])

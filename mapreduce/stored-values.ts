@@ -21,7 +21,7 @@ import { isHash as isSha256 } from '../src/kernel/ids.ts'
 export type JsonObject = Readonly<Record<string, unknown>>
 
 /** The latest time for which a sort key can be computed exactly, ms: in the year 13606. */
-const placeMsMax: number = Number.MAX_SAFE_INTEGER - timeMsMax
+const sortableMsMax: number = Number.MAX_SAFE_INTEGER - timeMsMax
 
 /** Deeper values are left to the store, because engines have different limits. Ours have a depth of 7. */
 const depthMax = 32
@@ -32,27 +32,27 @@ const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 function readObject(bytes: Uint8Array): JsonObject | undefined {
   try {
     const text = decoder.decode(bytes)
-    if (!isPlainText(text)) return undefined
+    if (!isPortableText(text)) return undefined
     const json: unknown = JSON.parse(text)
-    return isJsonObject(json) && isPlainJson(json, depthMax) ? json : undefined
+    return isJsonObject(json) && isPortableJson(json, depthMax) ? json : undefined
   } catch {
     return undefined
   }
 }
 
 /** Escaped surrogates may be unpaired, and in a JavaScript phase a replacement character may hide invalid UTF-8. */
-function isPlainText(text: string): boolean {
+function isPortableText(text: string): boolean {
   return !text.includes('\\ud') && !text.includes('\\uD') && !text.includes('\ufffd')
 }
 
 /** Checks the nesting depth, and that every number is finite. */
-function isPlainJson(value: unknown, depth: number): boolean {
+function isPortableJson(value: unknown, depth: number): boolean {
   if (typeof value === 'number') return Number.isFinite(value)
   if (typeof value !== 'object' || value === null) return true
   if (depth === 0) return false
-  if (Array.isArray(value)) return value.every((element) => isPlainJson(element, depth - 1))
+  if (Array.isArray(value)) return value.every((element) => isPortableJson(element, depth - 1))
   const object = value as JsonObject
-  for (const name in object) if (!isPlainJson(object[name], depth - 1)) return false
+  for (const name in object) if (!isPortableJson(object[name], depth - 1)) return false
   return true
 }
 
@@ -70,18 +70,18 @@ function isHash(value: unknown): value is string {
 }
 
 export function isTime(value: unknown): value is number {
-  return isWhole(value, -timeMsMax, timeMsMax)
+  return isIntegerIn(value, -timeMsMax, timeMsMax)
 }
 
-function isPlaceTime(value: unknown): value is number {
-  return isWhole(value, -timeMsMax, placeMsMax)
+function isSortableTime(value: unknown): value is number {
+  return isIntegerIn(value, -timeMsMax, sortableMsMax)
 }
 
 export function isClock(value: unknown): value is number {
-  return isWhole(value, 0, timeMsMax)
+  return isIntegerIn(value, 0, timeMsMax)
 }
 
-function isWhole(value: unknown, min: number, max: number): value is number {
+function isIntegerIn(value: unknown, min: number, max: number): value is number {
   return typeof value === 'number' && value >= min && value <= max && Number.isInteger(value)
 }
 
@@ -115,12 +115,12 @@ export function readPost(bytes: Uint8Array): StoredPost | undefined {
   const { heads } = post
   if (!Array.isArray(heads) || heads.length !== 1) return undefined
   const head: unknown = heads[0]
-  const isWholeValue =
+  const isValid =
     isHead(head) &&
     isListOf(post['ancestors'], isAncestor) &&
     isListOf(post['slugs'], isSlug) &&
-    isListOf(post['places'], isPlace)
-  if (!isWholeValue) return undefined
+    isListOf(post['places'], isMembership)
+  if (!isValid) return undefined
   return {
     id: post['id'],
     heads: [{ id: head.id }],
@@ -131,13 +131,13 @@ export function readPost(bytes: Uint8Array): StoredPost | undefined {
   }
 }
 
-type WholeHead = JsonObject & {
+type InlineHead = JsonObject & {
   readonly id: string
   readonly fields: PostFields
   readonly clock: number
 }
 
-function isHead(head: unknown): head is WholeHead {
+function isHead(head: unknown): head is InlineHead {
   return (
     isJsonObject(head) &&
     head['isReference'] === undefined &&
@@ -188,18 +188,18 @@ function isConflict(conflict: unknown): boolean {
     isHash(conflict['shown']) &&
     (range === undefined ||
       (isJsonObject(range) &&
-        isLines(range['base']) &&
-        isLines(range['hidden']) &&
-        isLines(range['shown'])))
+        isLineRange(range['base']) &&
+        isLineRange(range['hidden']) &&
+        isLineRange(range['shown'])))
   )
 }
 
 /** `[from, to]`, line numbers. */
-function isLines(value: unknown): boolean {
+function isLineRange(value: unknown): boolean {
   return (
     Array.isArray(value) &&
     value.length === 2 &&
-    value.every((line) => isWhole(line, 0, Number.MAX_SAFE_INTEGER))
+    value.every((line) => isIntegerIn(line, 0, Number.MAX_SAFE_INTEGER))
   )
 }
 
@@ -221,8 +221,8 @@ function isSlug(value: unknown): boolean {
   )
 }
 
-function isPlace(value: unknown): boolean {
-  return isJsonObject(value) && isText(value['index']) && isPlaceTime(value['atMs'])
+function isMembership(value: unknown): boolean {
+  return isJsonObject(value) && isText(value['index']) && isSortableTime(value['atMs'])
 }
 
 /**
@@ -232,16 +232,16 @@ function isPlace(value: unknown): boolean {
 export function readComment(bytes: Uint8Array): CommentValue | undefined {
   const comment = readObject(bytes)
   if (comment === undefined) return undefined
-  const isWhole =
+  const isValid =
     comment['schema'] === 1 &&
     isId(comment['id']) &&
     isId(comment['postId']) &&
     (comment['parent'] === null || isText(comment['parent'])) &&
-    isPlaceTime(comment['createdAtMs']) &&
+    isSortableTime(comment['createdAtMs']) &&
     isTextRegister(comment['text']) &&
     isModeration(comment['moderation']) &&
     (comment['decisions'] === undefined || isSingleDecision(comment['decisions']))
-  return isWhole ? (comment as unknown as CommentValue) : undefined
+  return isValid ? (comment as unknown as CommentValue) : undefined
 }
 
 function isTextRegister(text: unknown): boolean {

@@ -24,7 +24,7 @@ import { mergePasskeys, passkeySetSchema } from './passkeys.ts'
 export type Role = 'admin' | 'editor' | 'author'
 
 /** An account with the same name that was created later on another server and disabled by the merge. */
-export interface RivalAccount {
+export interface DuplicateAccount {
   readonly id: string
   readonly createdAtMs: number
 }
@@ -39,12 +39,15 @@ export interface AuthorValue extends Credentials {
   readonly role: Retractable<Register<Role | 'none'>>
   readonly displayName: Register<string>
   readonly url: Register<string>
-  readonly rivals?: readonly RivalAccount[]
+  readonly rivals?: readonly DuplicateAccount[]
 }
 
 const text = registerSchema(z.string())
 
-const rival: z.ZodType<RivalAccount> = z.looseObject({ id: z.string(), createdAtMs: timeMsSchema })
+const rival: z.ZodType<DuplicateAccount> = z.looseObject({
+  id: z.string(),
+  createdAtMs: timeMsSchema,
+})
 
 const authorSchema: z.ZodType<AuthorValue> = z.looseObject({
   schema: z.literal(1),
@@ -70,8 +73,8 @@ const namePattern = /^[a-z0-9][a-z0-9._-]*$/
  * Normalises a username to its key in the `authors` bucket: `José Lind` → `jose-lind`. Validate the result with
  * `isAccountName`.
  */
-export function accountName(typed: string): string {
-  return fold(typed).trim().replace(/\s+/g, '-')
+export function accountName(input: string): string {
+  return fold(input).trim().replace(/\s+/g, '-')
 }
 
 /** Whether the name is a valid account name. Invalid names need no store lookup. */
@@ -79,7 +82,7 @@ export function isAccountName(name: string): boolean {
   return namePattern.test(name) && name.length <= limits.accountNameCharsMax
 }
 
-const caution: Readonly<Record<AuthorValue['role']['value'], number>> = {
+const roleStrictness: Readonly<Record<AuthorValue['role']['value'], number>> = {
   admin: 0,
   editor: 1,
   author: 2,
@@ -101,8 +104,8 @@ const caution: Readonly<Record<AuthorValue['role']['value'], number>> = {
 export function mergeAuthors(a: AuthorValue, b: AuthorValue): AuthorValue {
   if (accountId(a) === accountId(b)) return mergeRegisters(a, b)
   const [first, second] = accountId(a) < accountId(b) ? [a, b] : [b, a]
-  const rival = { id: accountId(second), createdAtMs: second.createdAtMs }
-  return { ...first, ...rivalsOf([first, second, { rivals: [rival] }]) }
+  const duplicate = { id: accountId(second), createdAtMs: second.createdAtMs }
+  return { ...first, ...mergeDuplicateLists([first, second, { rivals: [duplicate] }]) }
 }
 
 /** Accounts created by early versions have no id and count as the oldest. */
@@ -117,7 +120,7 @@ function mergeRegisters(a: AuthorValue, b: AuthorValue): AuthorValue {
     name: a.name >= b.name ? a.name : b.name,
     ...(a.id === undefined ? {} : { id: a.id }),
     createdAtMs: Math.min(a.createdAtMs, b.createdAtMs),
-    role: mergeRetractable(a.role, b.role, ({ value }) => caution[value]),
+    role: mergeRetractable(a.role, b.role, ({ value }) => roleStrictness[value]),
     ...mergePasswordAndEmail(a, b),
     displayName: later(a.displayName, b.displayName),
     url: later(a.url, b.url),
@@ -127,19 +130,21 @@ function mergeRegisters(a: AuthorValue, b: AuthorValue): AuthorValue {
     ...(passkeys === undefined
       ? {}
       : { passkeys: mergePasskeys(passkeys, b.passkeys ?? passkeys) }),
-    ...rivalsOf([a, b]),
+    ...mergeDuplicateLists([a, b]),
   })
 }
 
-function rivalsOf(values: readonly Pick<AuthorValue, 'rivals'>[]): Pick<AuthorValue, 'rivals'> {
-  const all = values.reduce<readonly RivalAccount[]>(
-    (sum, { rivals = [] }) => unionBy(sum, rivals, ({ id }) => id, earlier),
+function mergeDuplicateLists(
+  values: readonly Pick<AuthorValue, 'rivals'>[],
+): Pick<AuthorValue, 'rivals'> {
+  const all = values.reduce<readonly DuplicateAccount[]>(
+    (sum, { rivals = [] }) => unionBy(sum, rivals, ({ id }) => id, mergeDuplicates),
     [],
   )
   return all.length === 0 ? {} : { rivals: all }
 }
 
-function earlier(a: RivalAccount, b: RivalAccount): RivalAccount {
+function mergeDuplicates(a: DuplicateAccount, b: DuplicateAccount): DuplicateAccount {
   return withUnknown(a, b, { id: a.id, createdAtMs: Math.min(a.createdAtMs, b.createdAtMs) })
 }
 

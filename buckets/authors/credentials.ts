@@ -21,14 +21,14 @@ import {
 } from '../retractable.ts'
 import type { Passkey, PasskeySet } from './passkeys.ts'
 
-interface Seen {
+interface SeenCredentials {
   readonly email: string
   readonly passkeys: readonly string[]
 }
 
 interface PasswordWrite extends Register<string> {
   /** The credentials that were valid at the time. Absent in writes of older servers. */
-  readonly seen?: Seen
+  readonly seen?: SeenCredentials
   /** Set by an administrator or the operator, so it does not depend on the previous password. */
   readonly isImposed?: true
 }
@@ -130,7 +130,7 @@ export function passwordHashes(account: Credentials): readonly string[] {
 function isValid(
   account: Credentials,
   setUnder: readonly string[] | undefined,
-  isAmong: (seen: Seen) => boolean,
+  isAmong: (seen: SeenCredentials) => boolean,
 ): boolean {
   if (setUnder === undefined) return true
   return currentPasswords(account).every(
@@ -148,8 +148,8 @@ export function validPasskeys(account: Credentials): readonly Passkey[] {
 export function validEmail(account: Credentials): string {
   const previous = { value: account.password.seen?.email ?? '', passwordIds: [] }
   const candidates = [previous, ...readHeads<EmailWrite>(account.email).map(({ write }) => write)]
-  const valid = candidates.findLast((each) =>
-    isValid(account, each.passwordIds, ({ email }) => email === each.value),
+  const valid = candidates.findLast((candidate) =>
+    isValid(account, candidate.passwordIds, ({ email }) => email === candidate.value),
   )
   return valid?.value ?? ''
 }

@@ -3,7 +3,7 @@
 import { z } from 'zod'
 
 import { timeMsSchema } from '../bucket.ts'
-import { largerJson, textSet, unionBy, withUnknown } from '../lattice.ts'
+import { largerJson, sortedUnique, unionBy, withUnknown } from '../lattice.ts'
 
 export interface Passkey {
   /** The credential's id, base64url. */
@@ -57,7 +57,7 @@ function mergePasskey(a: Passkey, b: Passkey): Passkey {
 }
 
 export function mergePasskeys(a: PasskeySet, b: PasskeySet): PasskeySet {
-  const removed = textSet([...a.removed, ...b.removed])
+  const removed = sortedUnique([...a.removed, ...b.removed])
   const all = unionBy(a.live, b.live, ({ id }) => id, mergePasskey)
   return withUnknown(a, b, { live: all.filter(({ id }) => !removed.includes(id)), removed })
 }

@@ -47,8 +47,8 @@ const schema: z.ZodType<PresenceValue> = z.looseObject({
 })
 
 /** The key prefix of a post's presence record and working copies. */
-export const togetherPrefix = (postId: string): string => `together/${postId}`
-export const presenceKey = (postId: string): string => `${togetherPrefix(postId)}/windows`
+export const collaborationPrefix = (postId: string): string => `together/${postId}`
+export const presenceKey = (postId: string): string => `${collaborationPrefix(postId)}/windows`
 
 export function mergePresence(a: PresenceValue, b: PresenceValue): PresenceValue {
   const windows = { ...a.windows }

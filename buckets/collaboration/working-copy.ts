@@ -18,7 +18,7 @@ import { siteType } from '../bucket-types.ts'
 import { jsonCodec, timeMsSchema, type Bucket } from '../bucket.ts'
 import { withUnknown } from '../lattice.ts'
 
-export interface SharedTextValue {
+export interface WorkingCopyValue {
   readonly schema: 1
   /** Base64. */
   readonly update: string
@@ -28,42 +28,42 @@ export interface SharedTextValue {
   readonly writers: Readonly<Record<string, string>>
   readonly atMs: number
   /** Describes the edits that were moved from `update` to the `-older` object. */
-  readonly older?: Older | undefined
+  readonly older?: ArchiveSummary | undefined
   /** One of its writers was erased: the document accepts no more updates. A merge preserves the flag. */
   readonly isClosed?: true
 }
 
-export interface Older {
+export interface ArchiveSummary {
   /** The number of archived characters per Yjs client id. */
   readonly clocks: Readonly<Record<string, number>>
   readonly bytes: number
 }
 
-export const bytesIn = (base64: string): Uint8Array => Buffer.from(base64, 'base64')
-export const asBase64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64')
+export const fromBase64 = (base64: string): Uint8Array => Buffer.from(base64, 'base64')
+export const toBase64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64')
 
-export const noUpdate: string = asBase64(Y.mergeUpdates([]))
+export const emptyUpdate: string = toBase64(Y.mergeUpdates([]))
 
 const textName = 'body'
-export const bodyIn = (doc: Y.Doc): Y.Text => doc.getText(textName)
+export const getBodyText = (doc: Y.Doc): Y.Text => doc.getText(textName)
 
 /** Garbage collection is off: snapshots need deleted characters, and every server must encode identical updates. */
 export const newDoc = (): Y.Doc => new Y.Doc({ gc: false })
 
 /** Creates the initial document, with identical item ids on every server. */
-export function seedOf(body: string): Y.Doc {
+export function createSeedDoc(body: string): Y.Doc {
   const doc = newDoc()
   doc.clientID = 0
-  bodyIn(doc).insert(0, body)
+  getBodyText(doc).insert(0, body)
   // Yjs warns if it receives an update with its own client id.
   doc.clientID = 1
   return doc
 }
 
 /** Whether an update contains only plain-text edits of the body, such as a textarea produces. */
-export function isTyping(update: string): boolean {
+export function isPlainTextUpdate(update: string): boolean {
   try {
-    return Y.decodeUpdate(bytesIn(update)).structs.every((struct) => {
+    return Y.decodeUpdate(fromBase64(update)).structs.every((struct) => {
       if (!(struct instanceof Y.Item)) return !(struct instanceof Y.GC)
       const { content, parentSub } = struct
       // Until the update is applied, `parent` holds the name of the shared type.
@@ -78,9 +78,9 @@ export function isTyping(update: string): boolean {
 
 const clientId = z.string().regex(/^\d+$/)
 
-const schema: z.ZodType<SharedTextValue> = z.looseObject({
+const schema: z.ZodType<WorkingCopyValue> = z.looseObject({
   schema: z.literal(1),
-  update: z.string().refine(isTyping, 'is not a plain-text Yjs update'),
+  update: z.string().refine(isPlainTextUpdate, 'is not a plain-text Yjs update'),
   stamp: z.string(),
   writers: z.record(clientId, z.string()),
   atMs: timeMsSchema,
@@ -88,7 +88,10 @@ const schema: z.ZodType<SharedTextValue> = z.looseObject({
   isClosed: z.literal(true).exactOptional(),
 })
 
-export function mergeOlder(a: Older | undefined, b: Older): Older {
+export function mergeArchiveSummaries(
+  a: ArchiveSummary | undefined,
+  b: ArchiveSummary,
+): ArchiveSummary {
   const clocks = { ...a?.clocks }
   for (const [client, clock] of Object.entries(b.clocks)) {
     clocks[client] = Math.max(clock, clocks[client] ?? 0)
@@ -96,26 +99,26 @@ export function mergeOlder(a: Older | undefined, b: Older): Older {
   return { clocks, bytes: Math.max(a?.bytes ?? 0, b.bytes) }
 }
 
-export function mergeSharedTexts(a: SharedTextValue, b: SharedTextValue): SharedTextValue {
+export function mergeWorkingCopies(a: WorkingCopyValue, b: WorkingCopyValue): WorkingCopyValue {
   const writers = { ...a.writers }
   for (const [client, account] of Object.entries(b.writers)) {
     if (account >= (writers[client] ?? '')) writers[client] = account
   }
-  const updates = [a.update, b.update].sort().map(bytesIn)
+  const updates = [a.update, b.update].sort().map(fromBase64)
   return withUnknown(a, b, {
     schema: 1,
-    update: a.update === b.update ? a.update : asBase64(Y.mergeUpdates(updates)),
+    update: a.update === b.update ? a.update : toBase64(Y.mergeUpdates(updates)),
     stamp: a.stamp === b.stamp ? a.stamp : '',
     writers,
     atMs: Math.max(a.atMs, b.atMs),
-    ...(b.older === undefined ? {} : { older: mergeOlder(a.older, b.older) }),
+    ...(b.older === undefined ? {} : { older: mergeArchiveSummaries(a.older, b.older) }),
   })
 }
 
-export const sharedTexts: Bucket<SharedTextValue> = {
+export const workingCopyBucket: Bucket<WorkingCopyValue> = {
   ...siteType,
   ...jsonCodec('working copy', schema),
-  merge: mergeSharedTexts,
+  merge: mergeWorkingCopies,
   tombstone: 'deletion',
   indexes: () => [],
 }

@@ -1,8 +1,14 @@
 /** Merges comments: the latest text, check and report win; decisions follow `decisions.ts`; an erasure wins over all. */
 
-import { ownNames } from '../../src/kernel/own-names.ts'
+import { systemActors } from '../../src/kernel/reserved-names.ts'
 import { commentType } from '../bucket-types.ts'
-import { jsonCodec, erasedShelf, newestFirst, type Bucket, type BucketIndex } from '../bucket.ts'
+import {
+  jsonCodec,
+  erasedPrefix,
+  newestFirstTerm,
+  type Bucket,
+  type BucketIndex,
+} from '../bucket.ts'
 import { canonicalBytes, hashId } from '../canonical-json.ts'
 import { largerJson, lastTime, later, withUnknown } from '../lattice.ts'
 import { isRetracted, mergeDecisions, writeDecision } from './decisions.ts'
@@ -17,19 +23,19 @@ import {
 import { mergeSubmissionTimes, pickOverSubmission } from './submissions.ts'
 
 export function mergeComments(a: CommentValue, b: CommentValue): CommentValue {
-  const of = {
+  const identity = {
     id: a.id >= b.id ? a.id : b.id,
     postId: a.postId >= b.postId ? a.postId : b.postId,
     ...mergeSubmissionTimes(a, b),
   }
   const erased = lastTime(a.erased, b.erased)
-  if (erased !== undefined) return erasedComment(of, erased)
+  if (erased !== undefined) return erasedComment(identity, erased)
   const check = mergeChecks(a.check, b.check)
   const report = mergeReports(a.report, b.report)
   const text = pickOverSubmission(a, b, 'text')?.text ?? later(a.text, b.text)
   const { decisions: _outdated, ...merged } = withUnknown<Omit<CommentValue, 'moderation'>>(a, b, {
     schema: 1,
-    ...of,
+    ...identity,
     parent: largerJson(a.parent, b.parent),
     text,
     // Leave absent fields out: `undefined` is not stored.
@@ -44,12 +50,12 @@ const textHashes = new WeakMap<Omit<CommentText, 'clock'>, string>()
 
 /** Identifies the content that a moderation decision applies to: author, email, URL and body. */
 export function textHash(text: Omit<CommentText, 'clock'>): string {
-  const known = textHashes.get(text)
-  if (known !== undefined) return known
+  const cached = textHashes.get(text)
+  if (cached !== undefined) return cached
   const { author, email, url, body } = text
-  const made = hashId({ author, email, url, body })
-  textHashes.set(text, made)
-  return made
+  const hash = hashId({ author, email, url, body })
+  textHashes.set(text, hash)
+  return hash
 }
 
 /** Returns `pending` if the text has changed since the last moderation decision. */
@@ -84,13 +90,13 @@ export function withoutErased(value: CommentValue): CommentValue {
 }
 
 export function newComment(
-  of: Pick<CommentValue, 'id' | 'postId' | 'parent' | 'createdAtMs'>,
+  identity: Pick<CommentValue, 'id' | 'postId' | 'parent' | 'createdAtMs'>,
   text: CommentText,
   verdict: { readonly status: CommentStatus; readonly by: string },
 ): CommentValue {
   const judged = textHash(text)
   const moderation: Moderation = { ...verdict, judged, clock: text.clock }
-  return { schema: 1, ...of, text, moderation }
+  return { schema: 1, ...identity, text, moderation }
 }
 
 /** Replaces the text. An edited comment is `pending` until it is moderated again. */
@@ -116,7 +122,7 @@ export function moderate(value: CommentValue, decision: Moderation, nonce = ''):
 
 /** Whether a server has deleted the comment as a second copy of another. No moderation list shows it. */
 export function isDuplicate(value: CommentValue): boolean {
-  return value.decisions?.by === ownNames.server && effectiveStatus(value) === 'deleted'
+  return value.decisions?.by === systemActors.server && effectiveStatus(value) === 'deleted'
 }
 
 export const queueField = 'queue_bin'
@@ -128,8 +134,8 @@ export const queueField = 'queue_bin'
  */
 export function queueTerm(value: CommentValue): string {
   const status = isDuplicate(value) ? 'duplicate' : effectiveStatus(value)
-  const shelf = value.erased === undefined ? status : erasedShelf
-  return newestFirst(shelf, value.createdAtMs, value.id)
+  const prefix = value.erased === undefined ? status : erasedPrefix
+  return newestFirstTerm(prefix, value.createdAtMs, value.id)
 }
 
 /**
@@ -148,12 +154,12 @@ export const comments: Bucket<CommentValue> = {
     { field: 'id_bin', value: value.id },
     { field: queueField, value: queueTerm(value) },
     ...checkIndexes(value),
-    ...tellIndexes(value, effectiveStatus(value)),
+    ...notificationIndexes(value, effectiveStatus(value)),
   ],
 }
 
-const nothing = { author: '', email: '', url: '', body: '' }
-const judged = hashId(nothing)
+const emptyText = { author: '', email: '', url: '', body: '' }
+const judged = hashId(emptyText)
 
 /**
  * The tombstone that replaces an erased comment. It wins every merge and contains neither content nor a hash of it.
@@ -177,7 +183,7 @@ export function erasedComment(
     parent: null,
     createdAtMs,
     ...(submittedAtMs === undefined ? {} : { submittedAtMs }),
-    text: { ...nothing, clock },
+    text: { ...emptyText, clock },
     moderation: { status: 'deleted', judged, by: '', clock },
     erased: clock,
   }
@@ -191,34 +197,34 @@ export function erasedComment(
  * A merge keeps the larger JSON value: null, otherwise the later time. Servers that do not know the field therefore
  * merge it identically (`withUnknown`). The same applies to `mailed`.
  */
-export const tellField = 'tell_int'
+export const notificationDueField = 'tell_int'
 
-export function tellIndexes(
+export function notificationIndexes(
   { tellAtMs }: CommentValue,
   status: CommentStatus,
 ): readonly BucketIndex[] {
   const isDue = typeof tellAtMs === 'number' && status === 'approved'
-  return isDue ? [{ field: tellField, value: String(tellAtMs) }] : []
+  return isDue ? [{ field: notificationDueField, value: String(tellAtMs) }] : []
 }
 
 /** Schedules notifications when a comment is approved for the first time. */
-export function notePublished(
+export function scheduleNotification(
   value: CommentValue,
   status: CommentStatus,
   nowMs: number,
 ): CommentValue {
-  const concernsNobody = value.parent === null && value.wantsAnswers !== true
-  if (status !== 'approved' || value.tellAtMs !== undefined || concernsNobody) return value
+  const hasNoRecipients = value.parent === null && value.wantsAnswers !== true
+  if (status !== 'approved' || value.tellAtMs !== undefined || hasNoRecipients) return value
   return { ...value, tellAtMs: nowMs }
 }
 
 /** Removes the notification state, so that a restored export sends no email. */
-export function withoutMail(value: CommentValue): CommentValue {
+export function withoutNotificationState(value: CommentValue): CommentValue {
   const {
-    wantsAnswers: _wish,
+    wantsAnswers: _wantsReplies,
     seenOptOut: _optOut,
     tellAtMs: _time,
-    mailed: _letter,
+    mailed: _mailed,
     ...rest
   } = value
   return rest

@@ -6,12 +6,12 @@
  * `moderation` counts.
  */
 
-import { ownNames } from '../../src/kernel/own-names.ts'
+import { systemActors } from '../../src/kernel/reserved-names.ts'
 import { mergeRetractable, writeRetractable, type Retractable } from '../retractable.ts'
 import type { CommentStatus, CommentValue, Decision, Moderation } from './schema.ts'
 import { isAsSubmitted, pickOverSubmission } from './submissions.ts'
 
-type Decided = Pick<CommentValue, 'moderation' | 'decisions'>
+type DecisionFields = Pick<CommentValue, 'moderation' | 'decisions'>
 
 const severity: Readonly<Record<CommentStatus, number>> = {
   approved: 0,
@@ -25,12 +25,12 @@ function strictness({ status, judged }: Decision): number {
   return severity[status] + (judged === undefined ? severity.deleted : 0)
 }
 
-function readRegister({ moderation, decisions }: Decided): Retractable<Decision> {
+function readRegister({ moderation, decisions }: DecisionFields): Retractable<Decision> {
   const isCurrent = decisions?.clock === moderation.clock && decisions.status === moderation.status
   return isCurrent ? decisions : moderation
 }
 
-function toFields(register: Retractable<Decision>, currentHash: string): Decided {
+function toFields(register: Retractable<Decision>, currentHash: string): DecisionFields {
   const { causal, judged = currentHash, ...decision } = register
   return {
     moderation: { ...decision, judged },
@@ -39,7 +39,11 @@ function toFields(register: Retractable<Decision>, currentHash: string): Decided
 }
 
 /** @param currentHash - the hash of the merged text. */
-export function mergeDecisions(a: CommentValue, b: CommentValue, currentHash: string): Decided {
+export function mergeDecisions(
+  a: CommentValue,
+  b: CommentValue,
+  currentHash: string,
+): DecisionFields {
   const winner = pickOverSubmission(a, b, 'moderation')
   const merged = mergeRetractable<Decision>(
     readRegister(winner ?? a),
@@ -55,9 +59,9 @@ export function writeDecision(
   moderation: Moderation,
   currentHash: string,
   nonce: string,
-): Decided {
+): DecisionFields {
   const { judged, ...retraction } = moderation
-  const isAutomatic = moderation.by === ownNames.check || moderation.by === ownNames.server
+  const isAutomatic = moderation.by === systemActors.check || moderation.by === systemActors.server
   const isRetraction = moderation.status !== 'approved' && !isAutomatic && judged === currentHash
   const seen = isAsSubmitted(value, 'moderation') ? undefined : readRegister(value)
   return toFields(
@@ -78,7 +82,7 @@ export function withCausalHistory(value: CommentValue): CommentValue {
 }
 
 /** Replaces the text hashes in all decisions. */
-export function mapTextHashes(value: CommentValue, map: (hash: string) => string): Decided {
+export function mapTextHashes(value: CommentValue, map: (hash: string) => string): DecisionFields {
   const rehash = <D extends Decision>(decision: D): D =>
     decision.judged === undefined ? decision : { ...decision, judged: map(decision.judged) }
   const moderation = rehash(value.moderation)

@@ -63,7 +63,7 @@ export function checkIndexes({ check, report }: CommentValue): readonly BucketIn
  *
  * @param decision - `judged` is the hash of the moderated text.
  */
-export function reportAfter(
+export function reportAfterDecision(
   { check, report }: Pick<CommentValue, 'check' | 'report'>,
   decision: {
     readonly status: CommentStatus
@@ -79,10 +79,10 @@ export function reportAfter(
   const mayBeSent = before?.state === 'due' && before.tries > 0
   if (mayBeSent && (want === undefined || want === before.want)) return report
   const told = before?.told ?? null
-  const believed = told ?? saidOf(check, judged)
-  const canBeTold = check?.of === judged && check.visitor !== null
-  const isNews = canBeTold && want !== undefined && (mayBeSent || want !== believed)
-  if (isNews) return { want, of: judged, told, state: 'due', tries: 0, dueMs: nowMs, clock }
+  const akismetVerdict = told ?? readVerdict(check, judged)
+  const canReport = check?.of === judged && check.visitor !== null
+  const needsReport = canReport && want !== undefined && (mayBeSent || want !== akismetVerdict)
+  if (needsReport) return { want, of: judged, told, state: 'due', tries: 0, dueMs: nowMs, clock }
   return before?.state === 'due' ? { ...before, state: 'withdrawn', clock } : report
 }
 
@@ -107,7 +107,7 @@ export function claimReport(
  * @param sent - the submitted report. Its clock identifies the decision.
  * @param options.clock - used for a correcting report if another server has reversed the decision meanwhile.
  */
-export function reportToldOf(
+export function markReportAccepted(
   value: Pick<CommentValue, 'check' | 'moderation' | 'report'>,
   sent: Pick<CommentReport, 'want' | 'clock'>,
   { clock, nowMs }: { readonly clock: number; readonly nowMs: number },
@@ -116,13 +116,16 @@ export function reportToldOf(
   if (report === undefined) return undefined
   if (report.clock === sent.clock) return { ...report, told: sent.want, state: 'done' }
   if (report.state !== 'withdrawn') return report
-  const told: CommentReport = { ...report, told: sent.want, state: 'done', clock }
+  const accepted: CommentReport = { ...report, told: sent.want, state: 'done', clock }
   const { status, judged } = moderation
-  return reportAfter({ ...value, report: told }, { status, judged, clock: clock + 1, nowMs })
+  return reportAfterDecision(
+    { ...value, report: accepted },
+    { status, judged, clock: clock + 1, nowMs },
+  )
 }
 
 /** Deletes the IP address and user agent. A pending report needs them, so it is abandoned. */
-export function forgetVisitor(value: CommentValue): CommentValue {
+export function withoutVisitorData(value: CommentValue): CommentValue {
   const { check, report } = value
   if (check === undefined) return value
   return {
@@ -132,7 +135,7 @@ export function forgetVisitor(value: CommentValue): CommentValue {
   }
 }
 
-function saidOf(check: CommentCheck | undefined, judged: string): 'spam' | 'ham' | undefined {
+function readVerdict(check: CommentCheck | undefined, judged: string): 'spam' | 'ham' | undefined {
   if (check?.of !== judged || check.said === 'unknown') return undefined
   return check.said === 'ham' ? 'ham' : 'spam'
 }

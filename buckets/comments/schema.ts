@@ -108,7 +108,7 @@ export interface CommentReport {
 }
 
 /** `question` asks the commenter to confirm notifications. `answer` notifies the parent's author of this reply. */
-export type CommentLetter = 'question' | 'answer'
+export type CommentEmailKind = 'question' | 'answer'
 
 export interface CommentValue {
   readonly schema: 1
@@ -138,7 +138,7 @@ export interface CommentValue {
   /** When its notifications are due (ms), or null once they are sent. See `scheduleNotification`. */
   readonly tellAtMs?: number | null
   /** The notification that is already handled while the other is still pending. */
-  readonly mailed?: CommentLetter
+  readonly mailed?: CommentEmailKind
   /** The clock of the erasure, if this value is a tombstone (`erasedComment`). */
   readonly erased?: number
 }

@@ -10,7 +10,7 @@ import { z } from 'zod'
 
 import { siteType } from '../bucket-types.ts'
 import { hashSchema, jsonCodec, timeMsSchema, type Bucket } from '../bucket.ts'
-import { largerJson, textSet, withUnknown } from '../lattice.ts'
+import { largerJson, sortedUnique, withUnknown } from '../lattice.ts'
 
 /** `applied`: carried out with all nodes up. `verified`: checked again later for concurrent writes. */
 export const erasureStages = { recorded: 0, applied: 1, verified: 2 } as const
@@ -74,10 +74,10 @@ function mergeErasures(a: ErasureValue, b: ErasureValue): ErasureValue {
     withPosts: a.withPosts || b.withPosts,
     counts,
     stage: Math.max(a.stage, b.stage),
-    accounts: textSet([...a.accounts, ...b.accounts]),
-    identities: textSet([...a.identities, ...b.identities]),
-    files: textSet([...a.files, ...b.files]).slice(0, filesMax),
-    fileReferences: textSet([...a.fileReferences, ...b.fileReferences]).slice(0, filesMax),
+    accounts: sortedUnique([...a.accounts, ...b.accounts]),
+    identities: sortedUnique([...a.identities, ...b.identities]),
+    files: sortedUnique([...a.files, ...b.files]).slice(0, filesMax),
+    fileReferences: sortedUnique([...a.fileReferences, ...b.fileReferences]).slice(0, filesMax),
   })
 }
 
@@ -111,7 +111,7 @@ export const recentErasures: Bucket<RecentErasuresValue> = {
     z.looseObject({ schema: z.literal(1), ids: z.array(z.string()) }),
   ),
   merge: (a, b) =>
-    withUnknown(a, b, { schema: 1, ids: textSet([...a.ids, ...b.ids]).slice(-recentMax) }),
+    withUnknown(a, b, { schema: 1, ids: sortedUnique([...a.ids, ...b.ids]).slice(-recentMax) }),
   tombstone: 'nothing',
   indexes: () => [],
 }

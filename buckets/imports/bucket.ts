@@ -46,7 +46,7 @@ export interface SubscriberStep {
 
 export type ImportStep = PostStep | CommentStep | SettingsStep | SubscriberStep
 
-export interface StepsValue {
+export interface ImportLogValue {
   readonly schema: 1
   readonly steps: readonly ImportStep[]
 }
@@ -54,7 +54,7 @@ export interface StepsValue {
 const heads = z.array(hashSchema)
 const decision = z.looseObject({ status: z.enum(statuses), clock: clockSchema })
 
-const schema: z.ZodType<StepsValue> = z.looseObject({
+const schema: z.ZodType<ImportLogValue> = z.looseObject({
   schema: z.literal(1),
   steps: z.array(
     z.discriminatedUnion('kind', [
@@ -71,7 +71,7 @@ const schema: z.ZodType<StepsValue> = z.looseObject({
   ),
 })
 
-export const importSteps: Bucket<StepsValue> = {
+export const importSteps: Bucket<ImportLogValue> = {
   ...siteType,
   ...jsonCodec('import log', schema),
   merge: largerJson,

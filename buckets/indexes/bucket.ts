@@ -36,7 +36,7 @@ export interface CatalogRow {
   /** The tag's display name. Defaults to its key. */
   readonly name?: string
   /** See `conditionalDates`. Absent in values written by older versions. */
-  readonly moments?: readonly Moment[]
+  readonly moments?: readonly DateCount[]
 }
 
 export const postRowSchema: z.ZodType<PostRow> = z.looseObject({
@@ -68,9 +68,9 @@ export const catalogRowSchema: z.ZodType<CatalogRow> = z.looseObject({
  *     tag      { count: 7, moments: [[Tuesday 08:00, 1], [Friday, 2]] }     four published, three scheduled
  *     month    the same, plus posts near the month's boundaries
  */
-export type Moment = readonly [atMs: number, posts: number]
+export type DateCount = readonly [atMs: number, posts: number]
 
-export interface Reckoning {
+export interface CountContext {
   /** `yyyy-mm`, UTC; absent for tags. */
   readonly month?: string | undefined
   readonly nowMs: number
@@ -83,7 +83,7 @@ const westMs = 12 * hourMs
 /** Time zones differ from UTC by whole quarters of an hour, so dates can be rounded to them. */
 const quarterMs = hourMs / 4
 /** The maximum number of dates per listing. Later posts are grouped under the last date. */
-const momentsMax = 160
+const datesMax = 160
 
 /** A range of time, from `lowMs` to before `highMs`. */
 interface Bounds {
@@ -91,47 +91,47 @@ interface Bounds {
   readonly highMs: number
 }
 
-function inner(month: string | undefined): Bounds {
+function zoneIndependentRange(month: string | undefined): Bounds {
   if (month === undefined) return { lowMs: -Infinity, highMs: Infinity }
-  const begins = new Date(`${month}-01T00:00:00Z`)
-  const lowMs = begins.getTime() + westMs
-  return { lowMs, highMs: begins.setUTCMonth(begins.getUTCMonth() + 1) - eastMs }
+  const start = new Date(`${month}-01T00:00:00Z`)
+  const lowMs = start.getTime() + westMs
+  return { lowMs, highMs: start.setUTCMonth(start.getUTCMonth() + 1) - eastMs }
 }
 
 /** Posts in this range always count: they are published, and belong to the month in every time zone. */
-export function boundsOfSure({ month, nowMs }: Reckoning): Bounds {
-  const { lowMs, highMs } = inner(month)
+export function alwaysCountedRange({ month, nowMs }: CountContext): Bounds {
+  const { lowMs, highMs } = zoneIndependentRange(month)
   return { lowMs, highMs: Math.min(highMs, nowMs + 1) }
 }
 
 /**
  * Selects the dates outside `alwaysCountedRange`, ascending and unique. @param all - one listing's dates, in any order.
  */
-export function momentsApart(
-  all: Iterable<Moment>,
-  { month, nowMs }: Reckoning,
-): readonly Moment[] {
-  const { lowMs, highMs } = inner(month)
+export function conditionalDates(
+  all: Iterable<DateCount>,
+  { month, nowMs }: CountContext,
+): readonly DateCount[] {
+  const { lowMs, highMs } = zoneIndependentRange(month)
   const counts = new Map<number, number>()
   for (const [ms, posts] of all) {
-    const isToCome = ms > nowMs
-    if (posts === 0 || (!isToCome && ms >= lowMs && ms < highMs)) continue
-    const kept = isToCome ? ms : Math.floor(ms / quarterMs) * quarterMs
-    counts.set(kept, (counts.get(kept) ?? 0) + posts)
+    const isScheduled = ms > nowMs
+    if (posts === 0 || (!isScheduled && ms >= lowMs && ms < highMs)) continue
+    const roundedMs = isScheduled ? ms : Math.floor(ms / quarterMs) * quarterMs
+    counts.set(roundedMs, (counts.get(roundedMs) ?? 0) + posts)
   }
-  const moments = [...counts].sort(([a], [b]) => a - b)
-  if (moments.length <= momentsMax) return moments
-  const behind = moments.slice(momentsMax - 1)
-  const last = behind.at(-1)?.[0] ?? 0
-  return [...moments.slice(0, momentsMax - 1), [last, countMoments(behind)]]
+  const dates = [...counts].sort(([a], [b]) => a - b)
+  if (dates.length <= datesMax) return dates
+  const overflow = dates.slice(datesMax - 1)
+  const last = overflow.at(-1)?.[0] ?? 0
+  return [...dates.slice(0, datesMax - 1), [last, sumDateCounts(overflow)]]
 }
 
-export function countMoments(moments: readonly Moment[]): number {
-  return moments.reduce((sum, [, posts]) => sum + posts, 0)
+export function sumDateCounts(dates: readonly DateCount[]): number {
+  return dates.reduce((sum, [, posts]) => sum + posts, 0)
 }
 
-export function countToCome(moments: readonly Moment[], nowMs: number): number {
-  return countMoments(moments.filter(([atMs]) => atMs > nowMs))
+export function countScheduled(dates: readonly DateCount[], nowMs: number): number {
+  return sumDateCounts(dates.filter(([atMs]) => atMs > nowMs))
 }
 
 /** Each listing of posts, and its segments. */

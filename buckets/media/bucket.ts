@@ -10,10 +10,10 @@
 
 import { z } from 'zod'
 import { mediaType } from '../bucket-types.ts'
-import { clockSchema, hashSchema, jsonCodec, newestFirst, type Bucket } from '../bucket.ts'
-import { largerJson, textSet, withUnknown } from '../lattice.ts'
+import { clockSchema, hashSchema, jsonCodec, newestFirstTerm, type Bucket } from '../bucket.ts'
+import { largerJson, sortedUnique, withUnknown } from '../lattice.ts'
 import { sha256 } from '../../src/kernel/ids.ts'
-import { digitsOf } from './addresses.ts'
+import { toShortHash } from './urls.ts'
 
 export interface MediaValue {
   readonly schema: 1
@@ -61,20 +61,20 @@ const mediaSchema: z.ZodType<MediaValue> = z.looseObject({
 export function mergeMedia(a: MediaValue, b: MediaValue): MediaValue {
   // A version with another chunk size may have stored the same bytes. Hash, length and chunks belong
   // together, so take all of them from one side.
-  const shape = shapeOf(a) >= shapeOf(b) ? a : b
-  const added = firstOf(a.added, b.added)
+  const layout = layoutKey(a) >= layoutKey(b) ? a : b
+  const added = earlierUpload(a.added, b.added)
   // Both names resolve to the file, so either will do.
   const shortName = [a.shortName, b.shortName].filter((name) => name !== undefined).sort()[0]
   const pixels = a.pixels && b.pixels ? largerJson(a.pixels, b.pixels) : (a.pixels ?? b.pixels)
-  const formerly = textSet([...(a.formerly ?? []), ...(b.formerly ?? [])])
+  const formerly = sortedUnique([...(a.formerly ?? []), ...(b.formerly ?? [])])
   return withUnknown(a, b, {
     schema: 1,
-    hash: shape.hash,
-    byteLength: shape.byteLength,
-    chunkCount: shape.chunkCount,
-    chunkBytes: shape.chunkBytes,
+    hash: layout.hash,
+    byteLength: layout.byteLength,
+    chunkCount: layout.chunkCount,
+    chunkBytes: layout.chunkBytes,
     contentType: a.contentType >= b.contentType ? a.contentType : b.contentType,
-    names: textSet([...a.names, ...b.names]),
+    names: sortedUnique([...a.names, ...b.names]),
     ...(shortName === undefined ? {} : { shortName }),
     ...(added === undefined ? {} : { added }),
     ...(pixels === undefined ? {} : { pixels }),
@@ -82,11 +82,14 @@ export function mergeMedia(a: MediaValue, b: MediaValue): MediaValue {
   })
 }
 
-function shapeOf(value: MediaValue): string {
+function layoutKey(value: MediaValue): string {
   return [value.hash, value.byteLength, value.chunkCount, value.chunkBytes].join(' ')
 }
 
-function firstOf(a: MediaAdded | undefined, b: MediaAdded | undefined): MediaAdded | undefined {
+function earlierUpload(
+  a: MediaAdded | undefined,
+  b: MediaAdded | undefined,
+): MediaAdded | undefined {
   if (a === undefined || b === undefined) return a ?? b
   if (a.atMs !== b.atMs) return a.atMs < b.atMs ? a : b
   return largerJson(a, b)
@@ -94,14 +97,14 @@ function firstOf(a: MediaAdded | undefined, b: MediaAdded | undefined): MediaAdd
 
 export const libraryField = 'added_bin'
 
-export const libraryShelf = 'all'
+export const libraryPrefix = 'all'
 
 /**
  * The index term for the media library, newest first. It uses the time of the first upload, which never changes. Files
  * without a time sort last.
  */
-export function libraryPlace({ hash, added }: Pick<MediaValue, 'hash' | 'added'>): string {
-  return newestFirst(libraryShelf, added?.atMs ?? 0, hash)
+export function libraryTerm({ hash, added }: Pick<MediaValue, 'hash' | 'added'>): string {
+  return newestFirstTerm(libraryPrefix, added?.atMs ?? 0, hash)
 }
 
 /** Uploaded files, key `<hash>`. Chunks have the key `<hash>/<number>`, and are raw bytes. */
@@ -110,7 +113,7 @@ export const media: Bucket<MediaValue> = {
   ...jsonCodec('media', mediaSchema),
   merge: mergeMedia,
   tombstone: 'deletion',
-  indexes: (value) => [{ field: libraryField, value: libraryPlace(value) }],
+  indexes: (value) => [{ field: libraryField, value: libraryTerm(value) }],
 }
 
 /**
@@ -137,19 +140,20 @@ const shortNameSchema: z.ZodType<ShortNameValue> = z.looseObject({
 })
 
 /** The key contains a slash, like a chunk key, so that file listings skip it. */
-export function shortNameKey(digits: string): string {
-  return `short/${digits}`
+export function shortNameKey(shortHash: string): string {
+  return `short/${shortHash}`
 }
 
 /** @param path - as in `MediaValue.formerly`. */
-export function digitsOfPath(path: string): string {
-  return digitsOf(sha256(`formerly ${path}`))
+export function shortHashForPath(path: string): string {
+  return toShortHash(sha256(`formerly ${path}`))
 }
 
 export const shortNames: Bucket<ShortNameValue> = {
   ...mediaType,
   ...jsonCodec('short name', shortNameSchema),
-  merge: (a, b) => withUnknown(a, b, { schema: 1, hashes: textSet([...a.hashes, ...b.hashes]) }),
+  merge: (a, b) =>
+    withUnknown(a, b, { schema: 1, hashes: sortedUnique([...a.hashes, ...b.hashes]) }),
   tombstone: 'deletion',
   indexes: () => [],
 }

@@ -22,15 +22,15 @@ const contentTypes: ReadonlyMap<string, string> = new Map([
 ])
 
 /** Supported extensions, without the dot. */
-export const fileEndings: readonly string[] = [...contentTypes.keys()]
+export const fileExtensions: readonly string[] = [...contentTypes.keys()]
 
 /** Returns the MIME type for a file name or path, or undefined if it is unsupported. */
-export function contentTypeOf(name: string): string | undefined {
+export function contentTypeFromName(name: string): string | undefined {
   return contentTypes.get(/\.(\w+)$/.exec(name)?.[1]?.toLowerCase() ?? '')
 }
 
 /** Returns the extension without the dot, or undefined if the type is unsupported. */
-export function endingOf(contentType: string): string | undefined {
+export function extensionForType(contentType: string): string | undefined {
   return [...contentTypes].find(([, type]) => type === contentType)?.[0]
 }
 
@@ -45,7 +45,7 @@ const brands: readonly (readonly [RegExp, string | undefined])[] = [
   [/^(?:he[iv][cxms]|mif1|msf1|jxl |jp2 |jpx )/, undefined],
 ]
 
-function isoTypeOf(bytes: Uint8Array): string | undefined {
+function sniffIsoType(bytes: Uint8Array): string | undefined {
   const brand = latin1(bytes, 8, 12) + latin1(bytes, 16, 48)
   const known = brands.find(([pattern]) => pattern.test(brand))
   if (known !== undefined) return known[1]
@@ -59,13 +59,15 @@ const boxesMax = 32
 function findBoxes(bytes: Uint8Array, type: string): readonly Uint8Array[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   const found: Uint8Array[] = []
-  for (let at = 0, count = 0; at + 16 <= bytes.length && count < boxesMax; count++) {
-    const declared = view.getUint32(at)
+  for (let offset = 0, count = 0; offset + 16 <= bytes.length && count < boxesMax; count++) {
+    const declared = view.getUint32(offset)
     const header = declared === 1 ? 16 : 8
-    const size = declared === 1 ? Number(view.getBigUint64(at + 8)) : declared || bytes.length - at
-    if (size < header || at + size > bytes.length) break
-    if (latin1(bytes, at + 4, at + 8) === type) found.push(bytes.subarray(at + header, at + size))
-    at += size
+    const size =
+      declared === 1 ? Number(view.getBigUint64(offset + 8)) : declared || bytes.length - offset
+    if (size < header || offset + size > bytes.length) break
+    if (latin1(bytes, offset + 4, offset + 8) === type)
+      found.push(bytes.subarray(offset + header, offset + size))
+    offset += size
   }
   return found
 }
@@ -84,13 +86,13 @@ export function isHeic(bytes: Uint8Array): boolean {
 }
 
 /** Detects the MIME type from the file's magic bytes. Returns undefined if it is unsupported. */
-export function realTypeOf(bytes: Uint8Array): string | undefined {
+export function sniffContentType(bytes: Uint8Array): string | undefined {
   const head = latin1(bytes, 0, 12)
   if (head.startsWith('\x89PNG\r\n\x1a\n')) return 'image/png'
   if (head.startsWith('\xff\xd8\xff')) return 'image/jpeg'
   if (/^GIF8[79]a/.test(head)) return 'image/gif'
   if (head.startsWith('RIFF') && head.endsWith('WEBP')) return 'image/webp'
-  if (head.slice(4, 8) === 'ftyp') return isoTypeOf(bytes)
+  if (head.slice(4, 8) === 'ftyp') return sniffIsoType(bytes)
   if (head.startsWith('\0\0\x01\0')) return 'image/x-icon'
   if (head.startsWith('BM') && bytes.length >= 26 && head.slice(6, 10) === '\0\0\0\0') {
     return 'image/bmp'
@@ -111,7 +113,7 @@ function isSvg(bytes: Uint8Array): boolean {
 }
 
 /** Control characters, lone surrogates, and those that reverse text, which make `gpj.exe` look like `exe.jpg`. */
-const unseen = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\u{FEFF}]/gu
+const invisibleChars = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\u{FEFF}]/gu
 
 /**
  * Strips directories and invisible characters from a file name, and makes its extension match the content.
@@ -119,35 +121,36 @@ const unseen = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\u{FEFF}]/gu
  * @param input - an untrusted name from an upload, URL or import. May be empty.
  * @param contentType - the result of `sniffContentType`.
  */
-export function fileNameOf(given: string, contentType: string): string {
-  const last = given.split(/[/\\]/).at(-1) ?? ''
+export function sanitiseFileName(input: string, contentType: string): string {
+  const last = input.split(/[/\\]/).at(-1) ?? ''
   // defence: names-of-files
   const plain = last
     .normalize('NFC')
-    .replace(unseen, '')
+    .replace(invisibleChars, '')
     .replace(/\s+/g, ' ')
     .replace(/^[. ]+|[. ]+$/g, '')
-  const own = contentTypeOf(plain)
-  const dot = own === undefined ? plain.length : plain.lastIndexOf('.')
-  const ending = own === contentType ? plain.slice(dot) : `.${endingOf(contentType) ?? 'bin'}`
-  return (cut(plain.slice(0, dot)) || 'file') + ending.toLowerCase()
+  const declaredType = contentTypeFromName(plain)
+  const dot = declaredType === undefined ? plain.length : plain.lastIndexOf('.')
+  const extension =
+    declaredType === contentType ? plain.slice(dot) : `.${extensionForType(contentType) ?? 'bin'}`
+  return (truncateStem(plain.slice(0, dot)) || 'file') + extension.toLowerCase()
 }
 
 /** Shortens a name to `fileNameBytesMax`, without splitting a character. */
-function cut(stem: string): string {
-  const signs = Array.from(stem.slice(0, fileNameBytesMax))
+function truncateStem(stem: string): string {
+  const chars = Array.from(stem.slice(0, fileNameBytesMax))
   const encoder = new TextEncoder()
   let byteLength = 0
   let count = 0
-  for (const sign of signs) {
-    byteLength += encoder.encode(sign).length
+  for (const char of chars) {
+    byteLength += encoder.encode(char).length
     if (byteLength > fileNameBytesMax) break
     count++
   }
-  return signs.slice(0, count).join('').trimEnd()
+  return chars.slice(0, count).join('').trimEnd()
 }
 
 /** Returns the original's path for a WordPress thumbnail such as `cat-300x200.jpg`. */
-export function originalOf(path: string): string {
+export function stripThumbnailSuffix(path: string): string {
   return path.replace(/-\d+x\d+(?=\.\w+$)/, '')
 }

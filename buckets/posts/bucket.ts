@@ -9,7 +9,7 @@
 import { limits } from '../../src/kernel/limits.ts'
 import { compareText } from '../../src/kernel/text.ts'
 import { postType } from '../bucket-types.ts'
-import { jsonCodec, inOrderOf, newestFirst, timeDigits, type Bucket } from '../bucket.ts'
+import { jsonCodec, oldestFirstTerm, newestFirstTerm, timeDigits, type Bucket } from '../bucket.ts'
 import { canonicalBytes, storedBytes, storedBytesAtMost } from '../canonical-json.ts'
 import {
   firstTime,
@@ -19,7 +19,7 @@ import {
   newestAncestors,
   unionBy,
   withUnknown,
-  textSet,
+  sortedUnique,
   timeMsMax,
 } from '../lattice.ts'
 import {
@@ -28,7 +28,7 @@ import {
   isReference,
   pickVisibility,
   postSchema,
-  erasedPlace,
+  erasedTerm,
   type Revision,
   type Head,
   type HeldSlug,
@@ -36,7 +36,7 @@ import {
   type PostValue,
   type RevisionReference,
 } from './schema.ts'
-import { isReservedName } from '../../src/kernel/own-names.ts'
+import { isReservedName } from '../../src/kernel/reserved-names.ts'
 
 /** The number of ancestors stored in a post. Older ones are found by reading `revisions`. */
 export const ancestorsMax = 500
@@ -64,12 +64,15 @@ export function addRevision(value: PostValue, revision: Revision): PostValue {
 }
 
 /** Moves heads that were found to be ancestors of other heads to the ancestors. */
-export function dropProven(value: PostValue, proofs: ReadonlySet<string>): PostValue {
-  return joinPosts(value, value, proofs)
+export function dropSupersededHeads(value: PostValue, ancestorIds: ReadonlySet<string>): PostValue {
+  return joinPosts(value, value, ancestorIds)
 }
 
 /** Returns undefined for unknown revisions, including old ancestors that are stored only in `revisions`. */
-export function knows(value: PostValue, revisionId: string): 'head' | 'ancestor' | undefined {
+export function classifyRevision(
+  value: PostValue,
+  revisionId: string,
+): 'head' | 'ancestor' | undefined {
   if (value.heads.some((head) => head.id === revisionId)) return 'head'
   const isAncestor =
     value.ancestors.some(
@@ -93,7 +96,7 @@ export function fitHeads(
   value: PostValue,
   bytesMax: number = limits.postBytesMax,
 ): { readonly value: PostValue; readonly referenced: readonly Revision[] } {
-  let fitted = trimmed(value)
+  let fitted = trimPost(value)
   const referenced: Revision[] = []
   if (storedBytesAtMost(fitted) <= bytesMax) return { value: fitted, referenced }
   let bytes = storedBytes(fitted)
@@ -114,7 +117,7 @@ export function fitHeads(
 }
 
 /** Prepares a value for storage: truncates the ancestors, and strips all content from an erased post. */
-export function trimmed(value: PostValue): PostValue {
+export function trimPost(value: PostValue): PostValue {
   if (value.erased !== undefined) return erasedPost(value.id, value.erased)
   const ancestors = newestAncestors(value.ancestors, ancestorsMax)
   return ancestors === value.ancestors ? value : { ...value, ancestors }
@@ -145,7 +148,7 @@ export function holdSlug(
 }
 
 /** The latest period of each slug: the post's claims in the bucket `slugs`. */
-export function claimsOf(held: readonly HeldSlug[]): readonly HeldSlug[] {
+export function latestSlugClaims(held: readonly HeldSlug[]): readonly HeldSlug[] {
   const latest = new Map<string, HeldSlug>()
   for (const entry of held.toSorted(bySlug)) {
     const other = latest.get(entry.slug)
@@ -156,27 +159,30 @@ export function claimsOf(held: readonly HeldSlug[]): readonly HeldSlug[] {
 }
 
 /** Records the listings that the post is in. */
-export function addPlaces(value: PostValue, places: readonly ListingMembership[]): PostValue {
-  return { ...value, places: unionBy(value.places, places, placeKey, joinPlaces, byPlace) }
+export function addMemberships(value: PostValue, places: readonly ListingMembership[]): PostValue {
+  return {
+    ...value,
+    places: unionBy(value.places, places, membershipKey, joinMemberships, byMembership),
+  }
 }
 
-function joinPosts(a: PostValue, b: PostValue, proofs: ReadonlySet<string>): PostValue {
+function joinPosts(a: PostValue, b: PostValue, ancestorIds: ReadonlySet<string>): PostValue {
   const id = a.id >= b.id ? a.id : b.id
   const erased = lastTime(a.erased, b.erased)
   if (erased !== undefined) return erasedPost(id, erased)
-  const startedBy = firstName(a.startedBy, b.startedBy)
+  const startedBy = smallerName(a.startedBy, b.startedBy)
   return withUnknown<PostValue>(a, b, {
     schema: 1,
     id,
     ...(startedBy === undefined ? {} : { startedBy }),
-    ...joinHeads(a, b, joinHead, proofs),
-    slugs: unionBy(a.slugs, b.slugs, slugKeyOf, joinHeld, bySlug),
-    places: unionBy(a.places, b.places, placeKey, joinPlaces, byPlace),
+    ...joinHeads(a, b, joinHead, ancestorIds),
+    slugs: unionBy(a.slugs, b.slugs, heldSlugKey, joinHeld, bySlug),
+    places: unionBy(a.places, b.places, membershipKey, joinMemberships, byMembership),
   })
 }
 
 /** The names differ only if an id was forged. Choose deterministically. */
-function firstName(a: string | undefined, b: string | undefined): string | undefined {
+function smallerName(a: string | undefined, b: string | undefined): string | undefined {
   return a === undefined || b === undefined ? (a ?? b) : a <= b ? a : b
 }
 
@@ -201,7 +207,7 @@ function referenceTo(head: Revision): RevisionReference {
   return { schema: 1, id, parents, clock, savedAtMs, isReference: true, visibility }
 }
 
-const slugKeyOf = (held: HeldSlug): string => `${String(held.sinceMs)} ${held.slug}`
+const heldSlugKey = (held: HeldSlug): string => `${String(held.sinceMs)} ${held.slug}`
 const bySlug = (a: HeldSlug, b: HeldSlug): number =>
   compareText(a.slug, b.slug) || a.sinceMs - b.sinceMs
 
@@ -212,12 +218,13 @@ function joinHeld(a: HeldSlug, b: HeldSlug): HeldSlug {
   return withUnknown<HeldSlug>(a, b, untilMs === undefined ? known : { ...known, untilMs })
 }
 
-function joinPlaces(a: ListingMembership, b: ListingMembership): ListingMembership {
+function joinMemberships(a: ListingMembership, b: ListingMembership): ListingMembership {
   return withUnknown(a, b, { index: a.index, atMs: a.atMs })
 }
 
-const placeKey = (place: ListingMembership): string => `${String(place.atMs)} ${place.index}`
-const byPlace = (a: ListingMembership, b: ListingMembership): number =>
+const membershipKey = (membership: ListingMembership): string =>
+  `${String(membership.atMs)} ${membership.index}`
+const byMembership = (a: ListingMembership, b: ListingMembership): number =>
   compareText(a.index, b.index) || a.atMs - b.atMs
 
 /** The clock of the newest head. */
@@ -233,12 +240,12 @@ export const posts: Bucket<PostValue> = {
     'post',
     postSchema.transform((value) => mergePosts(value, value)),
   ),
-  encode: (value) => canonicalBytes(trimmed(value)),
+  encode: (value) => canonicalBytes(trimPost(value)),
   merge: mergePosts,
   tombstone: 'deletion',
   indexes: (value) => [
     { field: 'changed_int', value: String(postClock(value)) },
-    ...deskTerms(value).map((term) => ({ field: deskField, value: term })),
+    ...adminListTerms(value).map((term) => ({ field: adminListField, value: term })),
   ],
 }
 
@@ -254,31 +261,37 @@ export const posts: Bucket<PostValue> = {
  * Each head contributes its own terms, so callers must check every result against the merged post.
  */
 
-export const deskField = 'desk_bin'
+export const adminListField = 'desk_bin'
 
-export type Shelf = 'draft' | 'scheduled' | 'published' | 'deleted' | 'conflict' | 'unlisted'
+export type PostStatusFilter =
+  | 'draft'
+  | 'scheduled'
+  | 'published'
+  | 'deleted'
+  | 'conflict'
+  | 'unlisted'
 
 const byStatus = ['draft', 'published', 'deleted'] as const
 
 /** @param writer - an account name or byline, case-insensitive. */
-export function shelfOf(shelf: Shelf, writer?: string): string {
-  return writer === undefined ? shelf : `by/${writerKey(writer)}/${shelf}`
+export function statusIndexPrefix(filter: PostStatusFilter, writer?: string): string {
+  return writer === undefined ? filter : `by/${writerKey(writer)}/${filter}`
 }
 
 /** The lower bound for `scheduled` terms that are still in the future. */
 export function scheduledFrom(nowMs: number, writer?: string): string {
-  return `${shelfOf('scheduled', writer)}/${timeDigits(nowMs)}`
+  return `${statusIndexPrefix('scheduled', writer)}/${timeDigits(nowMs)}`
 }
 
-export function deskTerms(value: PostValue): readonly string[] {
-  if (value.erased !== undefined) return [erasedPlace(value.id, value.erased)]
-  const isSplit = value.heads.length > 1
-  return textSet(
+export function adminListTerms(value: PostValue): readonly string[] {
+  if (value.erased !== undefined) return [erasedTerm(value.id, value.erased)]
+  const hasSeveralHeads = value.heads.length > 1
+  return sortedUnique(
     value.heads.flatMap((head) => {
       const writers = [value.startedBy, isReference(head) ? undefined : head.fields.author]
       const names = new Set(writers.map((name) => name && writerKey(name)).filter(isWriter))
-      const places = placesOf(head, value.id, isSplit)
-      return [...places, ...[...names].flatMap((name) => places.map((at) => `by/${name}/${at}`))]
+      const terms = headTerms(head, value.id, hasSeveralHeads)
+      return [...terms, ...[...names].flatMap((name) => terms.map((term) => `by/${name}/${term}`))]
     }),
   )
 }
@@ -293,21 +306,21 @@ function isWriter(key: string | undefined): key is string {
   return key !== undefined && key !== '' && !isReservedName(key)
 }
 
-function placesOf(head: Head, id: string, isSplit: boolean): readonly string[] {
-  const at = (shelf: Shelf): string => newestFirst(shelf, head.savedAtMs, id)
+function headTerms(head: Head, id: string, hasSeveralHeads: boolean): readonly string[] {
+  const term = (filter: PostStatusFilter): string => newestFirstTerm(filter, head.savedAtMs, id)
   // A reference's status is unknown here, so index it under every status.
   if (isReference(head)) {
-    return [...byStatus.map(at), at('conflict'), inOrderOf('scheduled', timeMsMax, id)]
+    return [...byStatus.map(term), term('conflict'), oldestFirstTerm('scheduled', timeMsMax, id)]
   }
   const { status, publishedAt, unlisted = false } = head.fields
   const publishedAtMs = publishedAt === null ? 0 : Date.parse(publishedAt)
-  const isAhead = status === 'published' && publishedAtMs > head.savedAtMs
+  const isScheduled = status === 'published' && publishedAtMs > head.savedAtMs
   return [
-    at(status),
+    term(status),
     // A deletion and a concurrent edit merge to a draft, although neither head is one.
-    ...(isSplit && status === 'deleted' ? [at('draft')] : []),
-    ...(isAhead ? [inOrderOf('scheduled', publishedAtMs, id)] : []),
-    ...(status === 'published' && unlisted ? [at('unlisted')] : []),
-    ...(isSplit || head.conflicts.length > 0 ? [at('conflict')] : []),
+    ...(hasSeveralHeads && status === 'deleted' ? [term('draft')] : []),
+    ...(isScheduled ? [oldestFirstTerm('scheduled', publishedAtMs, id)] : []),
+    ...(status === 'published' && unlisted ? [term('unlisted')] : []),
+    ...(hasSeveralHeads || head.conflicts.length > 0 ? [term('conflict')] : []),
   ]
 }

@@ -7,7 +7,7 @@ import {
   type PostFieldName,
   type PostFields,
 } from '../post-fields.ts'
-import { namesOfTags } from '../names.ts'
+import { tagDisplayNames } from '../names.ts'
 
 /** Returns the fields that differ from every parent. A first revision is compared with the defaults. */
 export function changedFields(
@@ -15,7 +15,7 @@ export function changedFields(
   fields: PostFields,
 ): readonly PostFieldName[] {
   return postFieldNames.filter((name) => {
-    return isNew(parents, fields, name === 'tags' ? namesOfTags : (of) => of[name])
+    return isNew(parents, fields, name === 'tags' ? tagDisplayNames : (source) => source[name])
   })
 }
 
@@ -32,7 +32,7 @@ export function hasNewData(parents: readonly PostFields[], fields: PostFields): 
 function isNew(
   parents: readonly PostFields[],
   fields: PostFields,
-  read: (of: PostFields) => unknown,
+  read: (source: PostFields) => unknown,
 ): boolean {
   const before = parents.length === 0 ? [defaultFields] : parents
   return before.every((old) => !isSameJson(read(old), read(fields)))
@@ -43,29 +43,29 @@ function isNew(
  * versions recognise. `part` holds the actual name.
  */
 
-export interface ConflictPlace {
+export interface ConflictField {
   readonly field: PostFieldName
   readonly part?: string
 }
 
-const inData = 'data.'
+const dataPrefix = 'data.'
 
-export const dataPart = (name: string): string => `${inData}${name}`
+export const dataPart = (name: string): string => `${dataPrefix}${name}`
 
 /** `data.cookTime` → `cookTime`. Returns undefined for other fields. */
-export function nameInData(part: string | undefined): string | undefined {
-  return part?.startsWith(inData) === true ? part.slice(inData.length) : undefined
+export function customFieldName(part: string | undefined): string | undefined {
+  return part?.startsWith(dataPrefix) === true ? part.slice(dataPrefix.length) : undefined
 }
 
 /** Returns undefined for fields that never conflict. */
-export function conflictPlace(name: string): ConflictPlace | undefined {
-  if (name === 'type' || name.startsWith(inData)) return { field: 'kind', part: name }
-  const field = postFieldNames.find((each) => each === name)
+export function toConflictField(name: string): ConflictField | undefined {
+  if (name === 'type' || name.startsWith(dataPrefix)) return { field: 'kind', part: name }
+  const field = postFieldNames.find((candidate) => candidate === name)
   return field && { field }
 }
 
-export function valueIn(fields: PostFields, name: string): unknown {
-  const ofKind = nameInData(name)
-  if (ofKind !== undefined) return fields.data?.[ofKind]
+export function getFieldValue(fields: PostFields, name: string): unknown {
+  const customName = customFieldName(name)
+  if (customName !== undefined) return fields.data?.[customName]
   return (fields as unknown as Readonly<Record<string, unknown>>)[name]
 }

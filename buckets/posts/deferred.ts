@@ -13,7 +13,7 @@
  * Older versions merge S as an unrelated first revision, and report its differences as conflicts.
  */
 
-import { ownNames } from '../../src/kernel/own-names.ts'
+import { systemActors } from '../../src/kernel/reserved-names.ts'
 import { defaultFields, type PostFields } from '../post-fields.ts'
 import { applyEdit, type Content } from './edit.ts'
 import { restrict } from './retractions.ts'
@@ -86,7 +86,10 @@ export function replaySave(save: Revision, edit: Edit, base: ReplayBase): readon
   const clock = Math.max(save.clock, base.clock + 1)
   const replayed = makeRevision({ ...save, ...content, parents: base.heads, clock })
   const parents = [save.id, replayed.id]
-  return [replayed, makeRevision({ ...content, parents, author: ownNames.merge, clock: clock + 1 })]
+  return [
+    replayed,
+    makeRevision({ ...content, parents, author: systemActors.merge, clock: clock + 1 }),
+  ]
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Applies a save request to its base version. */
 
-import { eachFlag, eachTextField, linefeeds, normaliseFields } from '../post-fields.ts'
-import { untypedOf, type PostFields, type TypedFields } from '../post-fields.ts'
+import { mapFlags, mapTextFields, normaliseText, normaliseFields } from '../post-fields.ts'
+import { pickSystemFields, type PostFields, type EditableFields } from '../post-fields.ts'
 import { isEdited, isRetracted, tagRetractions } from './retractions.ts'
 import { withoutMetadata, type Edit, type Revision } from './schema.ts'
 
@@ -24,7 +24,7 @@ export function applyEdit(
   // The same new content on the same base is a retry, and must make the same revision. A bare retraction can equal an
   // earlier one that was reversed since, so each counts as new.
   const request = isEdited(before, after)
-    ? [author, edit.base, { ...input, body: linefeeds(input.body ?? '') }]
+    ? [author, edit.base, { ...input, body: normaliseText(input.body ?? '') }]
     : edit.nonce
   const { isUnconfirmed } = base.fields
   const wasUnpublished = base.fields.wasUnpublished ?? isRetracted(base.fields, 'unpublished')
@@ -37,10 +37,10 @@ export function applyEdit(
 }
 
 /** What happens to an editable field that a PUT omits. System fields are always kept. */
-const whenAbsent: Readonly<Record<keyof TypedFields, 'kept' | 'reset'>> = {
+const whenAbsent: Readonly<Record<keyof EditableFields, 'kept' | 'reset'>> = {
   title: 'reset',
   body: 'reset',
-  ...eachTextField(() => 'reset'),
+  ...mapTextFields(() => 'reset'),
   tags: 'reset',
   status: 'reset',
   kind: 'reset',
@@ -53,7 +53,7 @@ const whenAbsent: Readonly<Record<keyof TypedFields, 'kept' | 'reset'>> = {
   publishedAt: 'kept',
   tagNames: 'kept',
   // A client that is unaware of a flag must not reopen comments or list an unlisted post.
-  ...eachFlag(() => 'kept'),
+  ...mapFlags(() => 'kept'),
 }
 
 function nextFields(
@@ -63,15 +63,18 @@ function nextFields(
   nowMs: number,
 ): PostFields {
   const { slug } = base
-  const stays = ([name]: [string, unknown]): boolean =>
-    whenAbsent[name as keyof TypedFields] === 'kept'
-  const kept = { ...Object.fromEntries(Object.entries(base).filter(stays)), ...untypedOf(base) }
+  const isPreserved = ([name]: [string, unknown]): boolean =>
+    whenAbsent[name as keyof EditableFields] === 'kept'
+  const preserved = {
+    ...Object.fromEntries(Object.entries(base).filter(isPreserved)),
+    ...pickSystemFields(base),
+  }
   const fields =
-    mode === 'change' ? normaliseFields(input, base) : normaliseFields({ ...kept, ...input })
+    mode === 'change' ? normaliseFields(input, base) : normaliseFields({ ...preserved, ...input })
   const dated = withPublication({ ...fields, slug: fields.slug === '' ? slug : fields.slug }, nowMs)
   // Deleting a crosspost is final, because no content is lost.
-  const isOver = dated.carries !== undefined && dated.status === 'deleted'
-  return isOver ? { withdrawn: new Date(nowMs).toISOString(), ...dated } : dated
+  const isWithdrawn = dated.carries !== undefined && dated.status === 'deleted'
+  return isWithdrawn ? { withdrawn: new Date(nowMs).toISOString(), ...dated } : dated
 }
 
 /** Sets the publication date of a published post that has none. */

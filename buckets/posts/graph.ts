@@ -20,7 +20,7 @@ export interface Graph {
   readonly known: ReadonlyMap<string, Lineage>
 }
 
-export function graphOf(value: PostValue, bases: ReadonlyMap<string, Revision>): Graph {
+export function buildRevisionGraph(value: PostValue, bases: ReadonlyMap<string, Revision>): Graph {
   const known = new Map<string, Lineage>()
   for (const version of [...value.heads, ...value.ancestors, ...bases.values()]) {
     const other = known.get(version.id)
@@ -31,18 +31,18 @@ export function graphOf(value: PostValue, bases: ReadonlyMap<string, Revision>):
 }
 
 /** The ids themselves and all their ancestors, stubs included. */
-export function reach(graph: Graph, ids: Iterable<string>): ReadonlySet<string> {
+export function collectAncestors(graph: Graph, ids: Iterable<string>): ReadonlySet<string> {
   const reached = new Set<string>()
-  const edge = [...ids]
-  for (let id = edge.pop(); id !== undefined; id = edge.pop()) {
+  const stack = [...ids]
+  for (let id = stack.pop(); id !== undefined; id = stack.pop()) {
     if (reached.has(id)) continue
     reached.add(id)
-    edge.push(...(graph.known.get(id)?.parents ?? []))
+    stack.push(...(graph.known.get(id)?.parents ?? []))
   }
   return reached
 }
 
-export interface Nearest {
+export interface MergeBases {
   /** Common ancestors that are not ancestors of other common ancestors, ascending by (clock, id). */
   readonly ids: readonly string[]
   /** The revisions to read next before `ids` is certain, newest candidates only. */
@@ -50,15 +50,15 @@ export interface Nearest {
 }
 
 /** Nearest common ancestors of two sets of revisions. A revision counts as its own ancestor. */
-export function nearestCommon(
+export function findMergeBases(
   graph: Graph,
   left: readonly string[],
   right: readonly string[],
-): Nearest {
-  const fromLeft = reach(graph, left)
-  const fromRight = reach(graph, right)
+): MergeBases {
+  const fromLeft = collectAncestors(graph, left)
+  const fromRight = collectAncestors(graph, right)
   const common = [...fromLeft].filter((id) => fromRight.has(id))
-  const below = reach(
+  const below = collectAncestors(
     graph,
     common.flatMap((id) => graph.known.get(id)?.parents ?? []),
   )
@@ -66,29 +66,29 @@ export function nearestCommon(
   const bounds = clockBounds(graph, new Set([...fromLeft, ...fromRight]))
   // Ancestors of a common ancestor cannot be nearer than it. If one of several nearest ones descends from
   // another, that is found when they are merged into a base.
-  const isUnder = new Set([...common, ...below])
-  const stubs = [...bounds.keys()].filter((id) => !isUnder.has(id))
-  const youngest = stubs.reduce((most, id) => Math.max(most, bounds.get(id) ?? 0), 0)
+  const dominated = new Set([...common, ...below])
+  const stubs = [...bounds.keys()].filter((id) => !dominated.has(id))
+  const newestBound = stubs.reduce((max, id) => Math.max(max, bounds.get(id) ?? 0), 0)
   return {
-    ids: nearest.sort(inOrder(graph)),
-    stubs: stubs.filter((id) => (bounds.get(id) ?? 0) >= youngest).sort(compareText),
+    ids: nearest.sort(revisionOrder(graph)),
+    stubs: stubs.filter((id) => (bounds.get(id) ?? 0) >= newestBound).sort(compareText),
   }
 }
 
 /** Returns the ids that are ancestors of other ids in the list. */
-export function provenAmong(graph: Graph, ids: readonly string[]): ReadonlySet<string> {
-  const proven = new Set<string>()
+export function findSuperseded(graph: Graph, ids: readonly string[]): ReadonlySet<string> {
+  const superseded = new Set<string>()
   for (const id of ids) {
-    const below = reach(graph, graph.known.get(id)?.parents ?? [])
-    for (const other of ids) if (other !== id && below.has(other)) proven.add(other)
+    const below = collectAncestors(graph, graph.known.get(id)?.parents ?? [])
+    for (const other of ids) if (other !== id && below.has(other)) superseded.add(other)
   }
-  return proven
+  return superseded
 }
 
 /** Ascending by (clock, id); unknown revisions come first. */
-export function inOrder(graph: Graph): (a: string, b: string) => number {
-  const versionOf = (id: string): Lineage => graph.known.get(id) ?? { id, parents: [], clock: -1 }
-  return (a, b) => byClock(versionOf(a), versionOf(b))
+export function revisionOrder(graph: Graph): (a: string, b: string) => number {
+  const getVersion = (id: string): Lineage => graph.known.get(id) ?? { id, parents: [], clock: -1 }
+  return (a, b) => byClock(getVersion(a), getVersion(b))
 }
 
 /** An upper bound for the clock of each stub: the smallest clock among its children. */

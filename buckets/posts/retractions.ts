@@ -9,7 +9,7 @@
  */
 
 import { hashId, isSameJson } from '../canonical-json.ts'
-import { textSet } from '../lattice.ts'
+import { sortedUnique } from '../lattice.ts'
 import { textFieldNames, type PostFields } from '../post-fields.ts'
 import type { RevisionFields, Visibility } from './schema.ts'
 
@@ -58,7 +58,7 @@ function withTags(
   choose: (retraction: Retraction) => readonly string[],
 ): RevisionFields {
   const entries = retractions.flatMap((retraction) => {
-    const tags = isInEffect(fields, retraction) ? textSet(choose(retraction)) : []
+    const tags = isInEffect(fields, retraction) ? sortedUnique(choose(retraction)) : []
     return tags.length === 0
       ? []
       : [[retraction, tags.length > tagsMax ? [makeTag(tags)] : tags] as const]

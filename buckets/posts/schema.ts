@@ -14,11 +14,11 @@ import {
   timeMsSchema,
   timeTextSchema,
   jsonCodec,
-  erasedShelf,
-  newestFirst,
+  erasedPrefix,
+  newestFirstTerm,
   type Bucket,
 } from '../bucket.ts'
-import { largerJson, textSet, withUnknown, type Lineage } from '../lattice.ts'
+import { largerJson, sortedUnique, withUnknown, type Lineage } from '../lattice.ts'
 import { compareText } from '../../src/kernel/text.ts'
 import { revisionType } from '../bucket-types.ts'
 import { hashId } from '../canonical-json.ts'
@@ -30,10 +30,10 @@ import {
   defaultFields,
   type PostFields,
 } from '../post-fields.ts'
-import type { ConflictPlace } from './changed-fields.ts'
+import type { ConflictField } from './changed-fields.ts'
 
 /** Two saves changed the same field differently; the later one is shown. Holds ids and line ranges, no text. */
-export interface OpenConflict extends ConflictPlace {
+export interface OpenConflict extends ConflictField {
   /** Hash of all other fields, so that every server gives it the same id. */
   readonly id: string
   /** Revision ids: their common ancestor (null: none), the side not shown, the side shown. */
@@ -120,14 +120,14 @@ export interface Revision {
   /** Wall time of the save, ms. Not part of the id; the smaller of two copies is kept. */
   readonly savedAtMs: number
   /** Present if the body was edited collaboratively. Not part of the id. */
-  readonly together?: WrittenTogether
+  readonly together?: CollaborationInfo
   /** Set when this revision undoes a restore: the previous heads, or empty if the post was new. Not part of the id. */
   readonly returnsTo?: readonly string[]
   /** Not part of the id. The deferred save whose provisional content it is based on. */
   readonly provisional?: string
 }
 
-export interface WrittenTogether {
+export interface CollaborationInfo {
   /** `<working copy>.<snapshot>`: the saved state, so that its edits are not applied a second time. */
   readonly mark: string
   /** The accounts that edited the working copy since the previous save. */
@@ -190,23 +190,23 @@ export const revisionSchema: z.ZodType<Revision> = z.looseObject({
 export function makeRevision(input: Omit<Revision, 'schema' | 'id'>): Revision {
   const content = {
     schema: 1 as const,
-    parents: textSet(input.parents),
+    parents: sortedUnique(input.parents),
     fields: normaliseFields(input.fields),
     author: input.author,
     conflicts: input.conflicts.toSorted((a, b) => compareText(a.id, b.id)),
   }
   const { clock, savedAtMs, together, returnsTo, provisional } = input
-  const marks = {
+  const annotations = {
     ...(together && { together }),
     ...(returnsTo && { returnsTo }),
     ...(provisional && { provisional }),
   }
-  return { ...content, id: hashId(content), clock, savedAtMs, ...marks }
+  return { ...content, id: hashId(content), clock, savedAtMs, ...annotations }
 }
 
 /** Whether the id matches the content hash. Detects modified data. */
-export function isGenuine(revision: Revision): boolean {
-  const { id, ...content } = contentOf(revision)
+export function hasValidHash(revision: Revision): boolean {
+  const { id, ...content } = pickHashedContent(revision)
   return id === hashId(content)
 }
 
@@ -219,14 +219,14 @@ export function makeConflict(content: Omit<OpenConflict, 'id'>): OpenConflict {
 export function joinRevisions(a: Revision, b: Revision): Revision {
   if (a === b) return a
   return withUnknown<Revision>(a, b, {
-    ...largerJson(contentOf(a), contentOf(b)),
+    ...largerJson(pickHashedContent(a), pickHashedContent(b)),
     clock: Math.min(a.clock, b.clock),
     savedAtMs: Math.min(a.savedAtMs, b.savedAtMs),
   })
 }
 
 /** The id, and the fields from which it is made. */
-function contentOf(revision: Revision): Omit<Revision, 'clock' | 'savedAtMs'> {
+function pickHashedContent(revision: Revision): Omit<Revision, 'clock' | 'savedAtMs'> {
   const { schema, id, parents, fields, author, conflicts } = revision
   return { schema, id, parents, fields, author, conflicts }
 }
@@ -345,6 +345,6 @@ export function erasedPost(id: string, clock: number): PostValue {
 }
 
 /** The only admin list term of an erased post. The list never queries this prefix. */
-export function erasedPlace(id: string, clock: number): string {
-  return newestFirst(erasedShelf, clock, id)
+export function erasedTerm(id: string, clock: number): string {
+  return newestFirstTerm(erasedPrefix, clock, id)
 }

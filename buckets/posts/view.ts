@@ -10,12 +10,19 @@
  */
 
 import { assert } from '../../src/kernel/errors.ts'
-import { ownNames } from '../../src/kernel/own-names.ts'
+import { systemActors } from '../../src/kernel/reserved-names.ts'
 import { compareText } from '../../src/kernel/text.ts'
 import { isSameJson } from '../canonical-json.ts'
 import { defaultFields } from '../post-fields.ts'
 import { findDeferredSave } from './deferred.ts'
-import { graphOf, inOrder, nearestCommon, provenAmong, reach, type Graph } from './graph.ts'
+import {
+  buildRevisionGraph,
+  revisionOrder,
+  findMergeBases,
+  findSuperseded,
+  collectAncestors,
+  type Graph,
+} from './graph.ts'
 import { isLater, restrict } from './retractions.ts'
 import {
   makeRevision,
@@ -25,7 +32,7 @@ import {
   type RevisionFields,
   type PostValue,
 } from './schema.ts'
-import { mergeSides, type Side } from './three-fields.ts'
+import { mergeSides, type Side } from './merge-fields.ts'
 
 export interface View {
   readonly fields: RevisionFields
@@ -56,7 +63,7 @@ export function neededBases(
   value: PostValue,
   bases: ReadonlyMap<string, Revision>,
 ): readonly string[] {
-  const heads = new Heads(value, bases)
+  const heads = new HeadMerger(value, bases)
   heads.plan()
   return [...heads.missing].sort()
 }
@@ -67,7 +74,7 @@ export function unreplayedSaves(
   bases: ReadonlyMap<string, Revision>,
 ): readonly string[] {
   const isOrdinary = value.heads.every((head) => !isReference(head) && !findDeferredSave(head))
-  return isOrdinary ? [] : new Heads(value, bases).unreplayed()
+  return isOrdinary ? [] : new HeadMerger(value, bases).unreplayed()
 }
 
 /**
@@ -79,7 +86,7 @@ export function view(
   bases: ReadonlyMap<string, Revision>,
   audience: 'authors' | 'readers' = 'authors',
 ): View | undefined {
-  const heads = new Heads(value, bases)
+  const heads = new HeadMerger(value, bases)
   const merge = heads.plan()
   const isPending = merge === undefined
   const canShow = (id: string): boolean =>
@@ -87,7 +94,7 @@ export function view(
   const shown = isPending ? heads.ids.filter(canShow).slice(-1) : heads.ids
   if (shown[0] === undefined) return undefined
   const provisional = isPending ? heads.deferredSave(shown[0]) : undefined
-  const { fields, conflicts } = isPending ? heads.merging(shown)() : merge()
+  const { fields, conflicts } = isPending ? heads.planMerge(shown)() : merge()
   const latest = value.heads.filter(({ id }) => heads.ids.includes(id))
   const unmerged = latest
     .filter(({ id }) => !shown.includes(id))
@@ -106,26 +113,26 @@ export function view(
 }
 
 /** Finds heads that the given revisions prove to be ancestors of other heads, for `dropSupersededHeads`. */
-export function provenHeads(
+export function findSupersededHeads(
   value: PostValue,
   bases: ReadonlyMap<string, Revision>,
 ): ReadonlySet<string> {
-  return provenAmong(
-    graphOf(value, bases),
+  return findSuperseded(
+    buildRevisionGraph(value, bases),
     value.heads.map((head) => head.id),
   )
 }
 
 /** The merge as a revision: the same on every server, at any time. @throws {AssertionError} on a pending view. */
-export function mergeRevision(seen: View): Revision {
-  assert(!seen.isPending, 'a pending view must not be saved as a merge')
+export function mergeRevision(merged: View): Revision {
+  assert(!merged.isPending, 'a pending view must not be saved as a merge')
   return makeRevision({
-    parents: seen.heads,
-    fields: seen.fields,
-    author: ownNames.merge,
-    conflicts: seen.conflicts,
-    clock: seen.clock + 1,
-    savedAtMs: seen.updatedAtMs,
+    parents: merged.heads,
+    fields: merged.fields,
+    author: systemActors.merge,
+    conflicts: merged.conflicts,
+    clock: merged.clock + 1,
+    savedAtMs: merged.updatedAtMs,
   })
 }
 
@@ -152,7 +159,7 @@ const emptyBase: Side = {
  *
  * Source: the recursive strategy of git's merge-ort.
  */
-class Heads {
+class HeadMerger {
   /** Head ids, excluding ancestors of other heads, ascending by (clock, id). */
   readonly ids: readonly string[]
   /** Revisions to read before anything can be merged. Then more may be needed. */
@@ -162,21 +169,21 @@ class Heads {
   readonly #bases: ReadonlyMap<string, Revision>
 
   constructor(value: PostValue, bases: ReadonlyMap<string, Revision>) {
-    this.#graph = graphOf(value, bases)
+    this.#graph = buildRevisionGraph(value, bases)
     this.#value = value
     this.#bases = bases
     const ids = value.heads.map((head) => head.id)
-    const proven = provenAmong(this.#graph, ids)
-    this.ids = ids.filter((id) => !proven.has(id)).sort(inOrder(this.#graph))
+    const superseded = findSuperseded(this.#graph, ids)
+    this.ids = ids.filter((id) => !superseded.has(id)).sort(revisionOrder(this.#graph))
   }
 
   /** Records missing revisions. Returns a function that merges all heads, or undefined if that is not possible yet. */
   plan(): (() => Side) | undefined {
     if (this.unreplayed().length > 0) {
-      for (const id of this.ids) this.#sideOf(id)
+      for (const id of this.ids) this.#planSide(id)
       return undefined
     }
-    const merge = this.merging(this.ids)
+    const merge = this.planMerge(this.ids)
     return this.missing.size === 0 ? merge : undefined
   }
 
@@ -198,7 +205,7 @@ class Heads {
     const ready = ids.filter((id) => this.deferredSave(id) === undefined)
     for (;;) {
       const waiting = ids.filter((id) => !ready.includes(id))
-      const merged = reach(this.#graph, waiting.length === 0 ? [] : ready)
+      const merged = collectAncestors(this.#graph, waiting.length === 0 ? [] : ready)
       const next = waiting.filter((id) => merged.has(this.deferredSave(id) ?? id))
       if (next.length === 0) return { ready, waiting }
       ready.push(...next)
@@ -211,25 +218,25 @@ class Heads {
    * @param ids - ascending by (clock, id), at least one.
    * @returns the merge, to be called only if nothing is missing.
    */
-  merging(ids: readonly string[], depth = 0): () => Side {
+  planMerge(ids: readonly string[], depth = 0): () => Side {
     const { ready, waiting } = this.#order(ids)
     const ordered = [...ready, ...waiting]
     const [first = '', ...others] = ordered
     return others.reduce((merged, id, index) => {
-      const base = this.#baseOf(ordered.slice(0, index + 1), id, depth)
-      const side = this.#sideOf(id)
+      const base = this.#planBase(ordered.slice(0, index + 1), id, depth)
+      const side = this.#planSide(id)
       return () => mergeSides(base(), merged(), side())
-    }, this.#sideOf(first))
+    }, this.#planSide(first))
   }
 
-  #baseOf(left: readonly string[], right: string, depth: number): () => Side {
-    const nearest = nearestCommon(this.#graph, left, [right])
+  #planBase(left: readonly string[], right: string, depth: number): () => Side {
+    const nearest = findMergeBases(this.#graph, left, [right])
     for (const id of nearest.stubs) this.missing.add(id)
-    const youngest = nearest.ids.at(-1)
+    const newest = nearest.ids.at(-1)
     if (nearest.stubs.length > 0) return () => emptyBase
-    if (youngest === undefined) return this.#duplicateCreate(left, right)
-    if (nearest.ids.length === 1 || depth === depthMax) return this.#sideOf(youngest)
-    return this.merging(nearest.ids, depth + 1)
+    if (newest === undefined) return this.#duplicateCreate(left, right)
+    if (nearest.ids.length === 1 || depth === depthMax) return this.#planSide(newest)
+    return this.planMerge(nearest.ids, depth + 1)
   }
 
   /**
@@ -238,18 +245,18 @@ class Heads {
    */
   #duplicateCreate(left: readonly string[], right: string): () => Side {
     const roots = (ids: readonly string[]): readonly (() => Side)[] =>
-      [...reach(this.#graph, ids)]
+      [...collectAncestors(this.#graph, ids)]
         .filter((id) => this.#graph.known.get(id)?.parents.length === 0)
-        .sort(inOrder(this.#graph))
-        .map((id) => this.#sideOf(id))
+        .sort(revisionOrder(this.#graph))
+        .map((id) => this.#planSide(id))
     const [ours, theirs] = [roots(left), roots([right])]
     const undated = ({ fields }: Side): RevisionFields => ({ ...fields, publishedAt: null })
     return () => {
       for (const one of ours.map((read) => read())) {
-        const twin = theirs
+        const duplicate = theirs
           .map((read) => read())
           .find((other) => isSameJson(undated(one), undated(other)))
-        if (twin !== undefined) return isLater(one.fields, twin.fields) ? one : twin
+        if (duplicate !== undefined) return isLater(one.fields, duplicate.fields) ? one : duplicate
       }
       return emptyBase
     }
@@ -260,7 +267,7 @@ class Heads {
     return head !== undefined && !isReference(head) ? head : this.#bases.get(id)
   }
 
-  #sideOf(id: string): () => Side {
+  #planSide(id: string): () => Side {
     const revision = this.#revision(id)
     if (revision === undefined) this.missing.add(id)
     return () => {

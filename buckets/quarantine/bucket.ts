@@ -75,11 +75,11 @@ export function mergeQuarantine(a: QuarantineValue, b: QuarantineValue): Quarant
 export function quarantineKey(
   value: Pick<QuarantineValue, 'type' | 'bucket' | 'key' | 'bytes'>,
 ): string {
-  const place = new TextEncoder().encode(`${value.type}\n${value.bucket}\n${value.key}\n`)
-  const both = new Uint8Array(place.length + value.bytes.length)
-  both.set(place)
-  both.set(value.bytes, place.length)
-  return sha256(both)
+  const location = new TextEncoder().encode(`${value.type}\n${value.bucket}\n${value.key}\n`)
+  const combined = new Uint8Array(location.length + value.bytes.length)
+  combined.set(location)
+  combined.set(value.bytes, location.length)
+  return sha256(combined)
 }
 
 export const quarantine: Bucket<QuarantineValue> = {

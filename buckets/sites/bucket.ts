@@ -9,7 +9,7 @@ import { z } from 'zod'
 import { siteType } from '../bucket-types.ts'
 import { jsonCodec, registerSchema, clockSchema, type Bucket } from '../bucket.ts'
 import {
-  countingClock,
+  effectiveClock,
   largerJson,
   later,
   unionBy,
@@ -18,8 +18,12 @@ import {
   type Register,
 } from '../lattice.ts'
 import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
-import { mergeKinds, storedKindsSchema, type StoredKind } from './content-types.ts'
-import { lookSchema, type Look } from './theme.ts'
+import {
+  mergeContentTypes,
+  storedContentTypesSchema,
+  type StoredContentType,
+} from './content-types.ts'
+import { themeSettingsSchema, type ThemeSettings } from './theme.ts'
 
 export interface SiteLink {
   readonly name: string
@@ -27,7 +31,7 @@ export interface SiteLink {
 }
 
 /** A redirect from a tag's former URL, e.g. `uebung` for `übung`. */
-export interface TagAddress {
+export interface TagRedirect {
   /** The last segment of the former URL. */
   readonly at: string
   /** The key of the target tag. */
@@ -63,11 +67,11 @@ export interface SiteValue {
   readonly commentDays?: Register<number | null>
   readonly webmentions?: Register<'on' | 'off'>
   readonly views?: Register<'on' | 'off'>
-  readonly look?: Register<Look>
+  readonly look?: Register<ThemeSettings>
   /** Custom content types, merged independently by name. */
-  readonly kinds?: readonly StoredKind[]
+  readonly kinds?: readonly StoredContentType[]
   /** Redirects from the former URLs of imported and renamed tags. Sorted. */
-  readonly tagAddresses?: readonly TagAddress[]
+  readonly tagAddresses?: readonly TagRedirect[]
 }
 
 const text = registerSchema(z.string())
@@ -99,7 +103,7 @@ const settings = {
   commentDays: z.exactOptional(retractable<number | null>(z.int().nullable())),
   webmentions: z.exactOptional(retractable<'on' | 'off'>(z.enum(['on', 'off']))),
   views: z.exactOptional(retractable<'on' | 'off'>(z.enum(['on', 'off']))),
-  look: z.exactOptional(registerSchema<Look>(lookSchema)),
+  look: z.exactOptional(registerSchema<ThemeSettings>(themeSettingsSchema)),
 } satisfies Record<StoredSetting, unknown>
 
 export const storedSettings: readonly StoredSetting[] = Object.keys(settings) as StoredSetting[]
@@ -108,7 +112,7 @@ export const siteSchema: z.ZodType<SiteValue> = z.looseObject({
   schema: z.literal(1),
   isPartial: z.literal(true).exactOptional(),
   ...settings,
-  kinds: storedKindsSchema.exactOptional(),
+  kinds: storedContentTypesSchema.exactOptional(),
   tagAddresses: z
     .array(z.looseObject({ at: z.string(), tag: z.string(), clock: clockSchema.exactOptional() }))
     .exactOptional(),
@@ -134,7 +138,9 @@ function mergeSetting(name: StoredSetting, a: Register<unknown>, b: Register<unk
   const strictness = strictnessBySetting[name]
   if (strictness === undefined) return later(a, b)
   // Undoing an import may return a setting to its default, which retracts nothing.
-  return mergeRetractable(a, b, (write) => (countingClock(write) > 0 ? strictness(write.value) : 0))
+  return mergeRetractable(a, b, (write) =>
+    effectiveClock(write) > 0 ? strictness(write.value) : 0,
+  )
 }
 
 /** Merges each setting separately: a retraction wins over concurrent writes, otherwise the latest write wins. */
@@ -144,7 +150,7 @@ export function mergeSites(a: SiteValue, b: SiteValue): SiteValue {
     const latest = ours && theirs ? mergeSetting(name, ours, theirs) : (ours ?? theirs)
     return latest === undefined ? [] : [[name, latest] as const]
   })
-  const kinds = mergeKinds(a.kinds ?? [], b.kinds ?? [])
+  const kinds = mergeContentTypes(a.kinds ?? [], b.kinds ?? [])
   const tagAddresses = unionBy(
     a.tagAddresses ?? [],
     b.tagAddresses ?? [],

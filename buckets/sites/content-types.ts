@@ -7,11 +7,11 @@
 import { z } from 'zod'
 
 import { registerSchema } from '../bucket.ts'
-import { countingClock, unionBy, withUnknown, type Register } from '../lattice.ts'
+import { effectiveClock, unionBy, withUnknown, type Register } from '../lattice.ts'
 import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
 
 /** A custom field, described in JSON Schema. Arrays contain strings. */
-export interface KindField {
+export interface ContentTypeField {
   readonly type: 'string' | 'number' | 'integer' | 'boolean' | 'array'
   /** The field's label. */
   readonly title?: string
@@ -28,43 +28,43 @@ export interface KindField {
   readonly maximum?: number
 }
 
-export interface KindSchema {
+export interface ContentTypeSchema {
   readonly type: 'object'
   /** The display name. */
   readonly title: string
   /** The fields in display order. They use schema.org property names where possible. */
-  readonly properties: Readonly<Record<string, KindField>>
+  readonly properties: Readonly<Record<string, ContentTypeField>>
   /** The schema.org type, for structured data. */
   readonly 'x-schema-org'?: string
   /** A Markdown template with `{{field}}` placeholders. By default, fields are rendered according to their types. */
   readonly 'x-template'?: string
 }
 
-export interface Kind {
+export interface ContentType {
   /** The identifier that posts refer to, such as `recipe`. */
   readonly name: string
-  readonly schema: KindSchema
+  readonly schema: ContentTypeSchema
 }
 
 /** A null schema deletes the content type. */
-export interface KindChange {
+export interface ContentTypeChange {
   readonly name: string
-  readonly schema: KindSchema | null
+  readonly schema: ContentTypeSchema | null
 }
 
 /** Canonical JSON sorts keys, so the field order is stored separately. */
-type StoredSchema = KindSchema & { readonly 'x-order'?: readonly string[] }
+type StoredSchema = ContentTypeSchema & { readonly 'x-order'?: readonly string[] }
 
-export interface StoredKind {
+export interface StoredContentType {
   readonly name: string
   /** The value is null if the content type was deleted. */
   readonly schema: Retractable<Register<StoredSchema | null>>
 }
 
 /** Matches the template line that is replaced with the post body. */
-export const textLine: RegExp = /^\s*\{\{\s*text\s*\}\}\s*$/m
+export const bodyPlaceholderPattern: RegExp = /^\s*\{\{\s*text\s*\}\}\s*$/m
 
-const fieldSchema: z.ZodType<KindField> = z.looseObject({
+const fieldSchema: z.ZodType<ContentTypeField> = z.looseObject({
   type: z.enum(['string', 'number', 'integer', 'boolean', 'array']),
   title: z.string().exactOptional(),
   description: z.string().exactOptional(),
@@ -76,7 +76,7 @@ const fieldSchema: z.ZodType<KindField> = z.looseObject({
   maximum: z.number().exactOptional(),
 })
 
-export const kindSchema: z.ZodType<KindSchema> = z.looseObject({
+export const contentTypeSchema: z.ZodType<ContentTypeSchema> = z.looseObject({
   type: z.literal('object'),
   title: z.string(),
   properties: z.record(z.string(), fieldSchema),
@@ -84,11 +84,11 @@ export const kindSchema: z.ZodType<KindSchema> = z.looseObject({
   'x-template': z.string().exactOptional(),
 })
 
-const storedSchema: z.ZodType<StoredSchema> = kindSchema.and(
+const storedSchema: z.ZodType<StoredSchema> = contentTypeSchema.and(
   z.looseObject({ 'x-order': z.array(z.string()).exactOptional() }),
 )
 
-export const storedKindsSchema: z.ZodType<readonly StoredKind[]> = z.array(
+export const storedContentTypesSchema: z.ZodType<readonly StoredContentType[]> = z.array(
   z.looseObject({
     name: z.string(),
     schema: retractableSchema(registerSchema(storedSchema.nullable())),
@@ -96,36 +96,36 @@ export const storedKindsSchema: z.ZodType<readonly StoredKind[]> = z.array(
 )
 
 /** Deleting a content type wins over a concurrent edit; undoing its import is an ordinary write. */
-export function mergeKinds(
-  a: readonly StoredKind[],
-  b: readonly StoredKind[],
-): readonly StoredKind[] {
+export function mergeContentTypes(
+  a: readonly StoredContentType[],
+  b: readonly StoredContentType[],
+): readonly StoredContentType[] {
   return unionBy(
     a,
     b,
     ({ name }) => name,
     (one, other) =>
-      withUnknown<StoredKind>(one, other, {
+      withUnknown<StoredContentType>(one, other, {
         name: one.name,
         schema: mergeRetractable(one.schema, other.schema, (write) =>
-          Number(write.value === null && countingClock(write) > 0),
+          Number(write.value === null && effectiveClock(write) > 0),
         ),
       }),
   )
 }
 
-export const storedSchemaOf = (schema: KindSchema): StoredSchema => ({
+export const toStoredSchema = (schema: ContentTypeSchema): StoredSchema => ({
   ...schema,
   'x-order': Object.keys(schema.properties),
 })
 
 /** Returns the content types that are not deleted, with their field order restored. */
-export function kindsOf(stored: readonly StoredKind[]): readonly Kind[] {
+export function activeContentTypes(stored: readonly StoredContentType[]): readonly ContentType[] {
   return stored.flatMap(({ name, schema: { value } }) => {
     if (value === null) return []
     const { 'x-order': order = [], ...schema } = value
-    const place = ([field]: readonly [string, unknown]): number => order.indexOf(field)
-    const fields = Object.entries(schema.properties).sort((a, b) => place(a) - place(b))
+    const position = ([field]: readonly [string, unknown]): number => order.indexOf(field)
+    const fields = Object.entries(schema.properties).sort((a, b) => position(a) - position(b))
     return [{ name, schema: { ...schema, properties: Object.fromEntries(fields) } }]
   })
 }

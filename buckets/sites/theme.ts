@@ -7,7 +7,7 @@
 import { z } from 'zod'
 
 /** A sidebar block. Blocks that are not listed follow in their default order. */
-export interface LookBlock {
+export interface ThemeBlock {
   readonly id: string
   /** If empty, the default title is used. */
   readonly title?: string
@@ -15,13 +15,13 @@ export interface LookBlock {
 }
 
 /** A menu item, identified by URL. Items that are not listed follow in their default order. */
-export interface LookEntry {
+export interface ThemeMenuItem {
   readonly url: string
   readonly isHidden?: boolean
 }
 
 /** Omitted properties use the preset's values. */
-export interface Look {
+export interface ThemeSettings {
   readonly preset?: string
   /** `#rrggbb`. */
   readonly accent?: string
@@ -35,13 +35,13 @@ export interface Look {
   readonly home?: string
   /** `typed` disables smart quotes, dashes and ellipses. */
   readonly punctuation?: string
-  readonly blocks?: readonly LookBlock[]
-  readonly menu?: readonly LookEntry[]
+  readonly blocks?: readonly ThemeBlock[]
+  readonly menu?: readonly ThemeMenuItem[]
   /** Custom CSS, appended to the preset's. */
   readonly css?: string
 }
 
-export const lookSchema: z.ZodType<Look> = z.looseObject({
+export const themeSettingsSchema: z.ZodType<ThemeSettings> = z.looseObject({
   preset: z.string().exactOptional(),
   accent: z.string().exactOptional(),
   fonts: z.string().exactOptional(),
@@ -76,19 +76,22 @@ export type FontsName = (typeof fontNames)[number]
 export type BlockName = (typeof blockNames)[number]
 
 /** Returns `requested` if it is one of `names`, otherwise the first name. */
-export function knownOf<T extends string>(names: readonly T[], given: string | undefined): T {
-  return names.find((name) => name === given) ?? (names[0] as T)
+export function knownOrDefault<T extends string>(
+  names: readonly T[],
+  requested: string | undefined,
+): T {
+  return names.find((name) => name === requested) ?? (names[0] as T)
 }
 
 /** Sorts the items listed in `order` first, followed by the rest. */
-export function ordered<T>(
+export function sortByIdOrder<T>(
   all: readonly T[],
-  idOf: (each: T) => string,
-  named: readonly string[],
+  getId: (item: T) => string,
+  order: readonly string[],
 ): readonly T[] {
-  const rank = (each: T): number => {
-    const place = named.indexOf(idOf(each))
-    return place === -1 ? named.length : place
+  const rank = (item: T): number => {
+    const index = order.indexOf(getId(item))
+    return index === -1 ? order.length : index
   }
   return [...all].sort((a, b) => rank(a) - rank(b))
 }

@@ -45,7 +45,7 @@ export function mergeSlugs(a: SlugValue, b: SlugValue): SlugValue {
   return withUnknown(a, b, { schema: 1, claims })
 }
 
-export function claimed(claims: readonly Claim[]): SlugValue {
+export function fromClaims(claims: readonly Claim[]): SlugValue {
   const none: SlugValue = { schema: 1, claims: [] }
   return claims.reduce((value, claim) => mergeSlugs(value, { schema: 1, claims: [claim] }), none)
 }
@@ -61,19 +61,19 @@ export function owner(value: SlugValue): Claim | undefined {
 }
 
 /** The later open claims. If there are any, the store decides which post keeps the slug. */
-export function losers(value: SlugValue): readonly Claim[] {
+export function laterOpenClaims(value: SlugValue): readonly Claim[] {
   return openClaims(value).slice(1)
 }
 
 /** The most recently closed claim. A slug without open claims redirects to that post. */
 export function formerOwner(value: SlugValue): Claim | undefined {
-  const byLeaving = (a: Claim, b: Claim): number =>
+  const byEndTime = (a: Claim, b: Claim): number =>
     (b.untilMs ?? 0) - (a.untilMs ?? 0) || compareText(a.postId, b.postId)
-  return value.claims.filter((claim) => !isOpen(claim)).sort(byLeaving)[0]
+  return value.claims.filter((claim) => !isOpen(claim)).sort(byEndTime)[0]
 }
 
 /** Returns `<slug>-<end>`, truncating the slug to fit the length limit. */
-export function slugEndingIn(slug: string, end: string | number): string {
+export function withSlugSuffix(slug: string, end: string | number): string {
   const suffix = `-${end}`
   return firstCharacters(slug, limits.slugCharsMax - suffix.length) + suffix
 }

@@ -10,10 +10,10 @@
 import { z } from 'zod'
 
 import { sha256 } from '../../src/kernel/ids.ts'
-import { mailKey } from '../../src/kernel/text.ts'
+import { normaliseEmail } from '../../src/kernel/text.ts'
 import { siteType } from '../bucket-types.ts'
 import { clockSchema, jsonCodec, registerSchema, timeMsSchema, type Bucket } from '../bucket.ts'
-import { lastTime, later, textSet, unionBy, withUnknown, type Register } from '../lattice.ts'
+import { lastTime, later, sortedUnique, unionBy, withUnknown, type Register } from '../lattice.ts'
 import { mergeRetractable, retractableSchema, type Retractable } from '../retractable.ts'
 
 /** The `by` of the opt-out that an erasure writes. It is not a valid account name. */
@@ -27,7 +27,7 @@ export interface PostChoice {
 }
 
 /** The progress of new-comment notifications to a moderator. */
-export interface NewsProgress {
+export interface ModeratorNotificationState {
   /** The watermark: the moderator has been notified of comments up to this time (ms). */
   readonly toldMs: number
   /** An email covering comments up to `untilMs` that the mail server did not accept. It is retried at `againMs`. */
@@ -42,7 +42,7 @@ export interface ReaderValue {
   readonly askedMs?: number
   /** Per-post preferences. They are set through email links, so the number of emails bounds the list. */
   readonly posts?: readonly Retractable<PostChoice>[]
-  readonly news?: Register<NewsProgress>
+  readonly news?: Register<ModeratorNotificationState>
   /** Ids of the erasures of this person, sorted. */
   readonly erasures?: readonly string[]
 }
@@ -68,19 +68,19 @@ const schema: z.ZodType<ReaderValue> = z.looseObject({
 })
 
 /** An opt-out wins over every choice that has not seen it. */
-const caution = (wants: boolean): number => (wants ? 0 : 1)
+const strictness = (wants: boolean): number => (wants ? 0 : 1)
 
 export function mergeReaders(a: ReaderValue, b: ReaderValue): ReaderValue {
   const wants =
     a.wants && b.wants
-      ? mergeRetractable(a.wants, b.wants, ({ value }) => caution(value))
+      ? mergeRetractable(a.wants, b.wants, ({ value }) => strictness(value))
       : (a.wants ?? b.wants)
   const askedMs = lastTime(a.askedMs, b.askedMs)
   const mergeChoices = (one: PostChoice, other: PostChoice): PostChoice =>
-    mergeRetractable(one, other, ({ wants }) => caution(wants))
+    mergeRetractable(one, other, ({ wants }) => strictness(wants))
   const news = a.news && b.news ? later(a.news, b.news) : (a.news ?? b.news)
   const posts = unionBy(a.posts ?? [], b.posts ?? [], ({ id }) => id, mergeChoices)
-  const erasures = textSet([...(a.erasures ?? []), ...(b.erasures ?? [])])
+  const erasures = sortedUnique([...(a.erasures ?? []), ...(b.erasures ?? [])])
   return withUnknown<ReaderValue>(a, b, {
     schema: 1,
     ...(wants && { wants }),
@@ -102,15 +102,15 @@ export const readers: Bucket<ReaderValue> = {
 const hashPattern = /^[0-9a-f]{32}$/
 
 /** An opaque id for an email address, for use in links and keys. */
-export function readerOf(mail: string): string {
-  return sha256(`reader ${mailKey(mail)}`).slice(0, 32)
+export function hashEmail(email: string): string {
+  return sha256(`reader ${normaliseEmail(email)}`).slice(0, 32)
 }
 
-export function isReader(text: string): boolean {
+export function isEmailHash(text: string): boolean {
   return hashPattern.test(text)
 }
 
 /** @param reader - the result of `hashEmail`. */
-export function readerObject(reader: string): string {
+export function readerObjectKey(reader: string): string {
   return `readers/${reader}`
 }

@@ -10,7 +10,13 @@
 import { z } from 'zod'
 
 import { siteType } from '../bucket-types.ts'
-import { inOrderOf, jsonCodec, newestFirst, registerSchema, timeMsSchema } from '../bucket.ts'
+import {
+  oldestFirstTerm,
+  jsonCodec,
+  newestFirstTerm,
+  registerSchema,
+  timeMsSchema,
+} from '../bucket.ts'
 import type { Bucket } from '../bucket.ts'
 import { hashId } from '../canonical-json.ts'
 import {
@@ -18,7 +24,7 @@ import {
   largerJson,
   lastTime,
   later,
-  textSet,
+  sortedUnique,
   withUnknown,
   type Register,
 } from '../lattice.ts'
@@ -41,7 +47,7 @@ const strictness: Readonly<Record<Subscription, number>> = {
 }
 
 /** The double opt-in confirmation email. */
-export interface Question {
+export interface ConfirmationRequest {
   readonly frequency: Frequency
   /** When to send it, or null once the mail server has accepted or rejected it. */
   readonly dueMs: number | null
@@ -68,7 +74,7 @@ export interface SubscriberValue {
   readonly toldMs: number
   /** When the subscribe form was recently submitted with this address, newest first. */
   readonly askedMs: readonly number[]
-  readonly question?: Register<Question>
+  readonly question?: Register<ConfirmationRequest>
   readonly delivery?: Register<Delivery>
   readonly missed?: readonly MissedPost[]
   /** The import time. Posts published before it are not sent. */
@@ -78,7 +84,7 @@ export interface SubscriberValue {
 }
 
 /** The maximum number of confirmation emails per address and month. */
-export const questionsMax = 3
+export const confirmationsMax = 3
 
 const schema: z.ZodType<SubscriberValue> = z.looseObject({
   schema: z.literal(1),
@@ -137,7 +143,7 @@ export function subscriptionState({ subscription }: SubscriberValue): Subscripti
 
 /** A value that has not seen every erasure contributes no personal data. */
 export function mergeSubscribers(a: SubscriberValue, b: SubscriberValue): SubscriberValue {
-  const erasures = textSet([...(a.erasures ?? []), ...(b.erasures ?? [])])
+  const erasures = sortedUnique([...(a.erasures ?? []), ...(b.erasures ?? [])])
   if (erasures.length === 0) return mergeFields(a, b)
   const surviving = (value: SubscriberValue): SubscriberValue =>
     erasures.every((id) => value.erasures?.includes(id) === true)
@@ -160,7 +166,7 @@ function mergeFields(a: SubscriberValue, b: SubscriberValue): SubscriberValue {
     schema: 1,
     email: a.email === '' || b.email === '' ? a.email + b.email : largerJson(a.email, b.email),
     toldMs: Math.max(a.toldMs, b.toldMs),
-    askedMs: askedMs.slice(0, questionsMax),
+    askedMs: askedMs.slice(0, confirmationsMax),
     ...(createdMs === undefined ? {} : { createdMs }),
     ...(subscription && { subscription }),
     ...(question && { question }),
@@ -175,7 +181,7 @@ export const subscriberField = 'subscriber_bin'
 /** The state under which a write is indexed that did not find the subscriber, and so has no email address. */
 export const partialState = 'partial'
 /** Indexes subscribers by pending email task and time. */
-export const letterField = 'letter_bin'
+export const emailTaskField = 'letter_bin'
 /** Active subscribers by the ids of the posts that they have missed. */
 export const missedField = 'missed_bin'
 
@@ -184,7 +190,7 @@ export const missedField = 'missed_bin'
  * `againMs`. `question` sorts by the confirmation's `dueMs`, `unconfirmed` by the last request, and `retry` by the
  * earliest `retryMs` in `missed`.
  */
-export type LetterShelf = Frequency | 'again' | 'retry' | 'question' | 'unconfirmed'
+export type EmailTaskPrefix = Frequency | 'again' | 'retry' | 'question' | 'unconfirmed'
 
 export const isFrequency = (state: string | undefined): state is Frequency =>
   state === 'each' || state === 'weekly'
@@ -192,25 +198,27 @@ export const isFrequency = (state: string | undefined): state is Frequency =>
 function indexTerms(value: SubscriberValue): ReturnType<Bucket<SubscriberValue>['indexes']> {
   if (isErasedSubscriber(value)) return []
   if (value.email === '')
-    return [{ field: subscriberField, value: newestFirst(partialState, 0, '') }]
+    return [{ field: subscriberField, value: newestFirstTerm(partialState, 0, '') }]
   const state = subscriptionState(value)
   const againMs = value.delivery?.value.againMs ?? null
   const dueMs = value.question?.value.dueMs ?? null
-  const shelves: (readonly [LetterShelf, number])[] = []
-  if (state === undefined) shelves.push(['unconfirmed', value.askedMs[0] ?? 0])
-  if (isFrequency(state))
-    shelves.push(againMs === null ? [state, value.toldMs] : ['again', againMs])
+  const tasks: (readonly [EmailTaskPrefix, number])[] = []
+  if (state === undefined) tasks.push(['unconfirmed', value.askedMs[0] ?? 0])
+  if (isFrequency(state)) tasks.push(againMs === null ? [state, value.toldMs] : ['again', againMs])
   const missed = (value.missed ?? []).filter(({ isSent }) => isFrequency(state) && !isSent)
   const retries = missed.flatMap(({ retryMs }) => retryMs ?? [])
-  if (retries.length > 0) shelves.push(['retry', Math.min(...retries)])
-  if (dueMs !== null) shelves.push(['question', dueMs])
+  if (retries.length > 0) tasks.push(['retry', Math.min(...retries)])
+  if (dueMs !== null) tasks.push(['question', dueMs])
   return [
     {
       field: subscriberField,
-      value: newestFirst(state ?? 'unconfirmed', value.createdMs ?? 0, ''),
+      value: newestFirstTerm(state ?? 'unconfirmed', value.createdMs ?? 0, ''),
     },
     ...missed.map(({ id }) => ({ field: missedField, value: id })),
-    ...shelves.map(([shelf, ms]) => ({ field: letterField, value: inOrderOf(shelf, ms, '') })),
+    ...tasks.map(([prefix, ms]) => ({
+      field: emailTaskField,
+      value: oldestFirstTerm(prefix, ms, ''),
+    })),
   ]
 }
 
@@ -235,6 +243,6 @@ export function subscriptionHash({
 export const subscribersPrefix = 'subscribers'
 
 /** @param reader - the result of `hashEmail`. */
-export function subscriberObject(reader: string): string {
+export function subscriberObjectKey(reader: string): string {
   return `${subscribersPrefix}/${reader}`
 }

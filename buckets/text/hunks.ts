@@ -46,16 +46,16 @@ export function diffTokens(
   budget: Budget,
 ): readonly Hunk[] | undefined {
   const numbers = new Map<string, number>()
-  const numberOf = (token: string): number => {
+  const intern = (token: string): number => {
     const known = numbers.get(token)
     if (known !== undefined) return known
     numbers.set(token, numbers.size)
     return numbers.size - 1
   }
-  const texts = { base: base.map(numberOf), side: side.map(numberOf) }
+  const texts = { base: base.map(intern), side: side.map(intern) }
   const hunks: Hunk[] = []
-  const whole: Span = { base: [0, base.length], side: [0, side.length] }
-  return compare(texts, whole, budget, hunks, depthMax) ? joinTouching(hunks) : undefined
+  const fullSpan: Span = { base: [0, base.length], side: [0, side.length] }
+  return compare(texts, fullSpan, budget, hunks, depthMax) ? joinTouching(hunks) : undefined
 }
 
 /** The range of the side that corresponds to one of the base. Includes the whole of each hunk that it touches. */
@@ -63,24 +63,24 @@ export function mapRange(hunks: readonly Hunk[], [from, to]: Range): Range {
   let start = from
   let end = to
   let shift = 0
-  let isMet = false
+  let hasOverlap = false
   for (const { base, side } of hunks) {
     const isInsertion = base[0] === base[1]
-    const isBehind = isInsertion ? base[0] > to : base[0] >= to
-    if (isBehind) break
+    const isAfter = isInsertion ? base[0] > to : base[0] >= to
+    if (isAfter) break
     const isBefore = isInsertion ? base[1] < from : base[1] <= from
     if (!isBefore) {
-      if (!isMet) start = Math.min(from, base[0]) + shift
-      isMet = true
+      if (!hasOverlap) start = Math.min(from, base[0]) + shift
+      hasOverlap = true
       end = Math.max(to, base[1])
     }
     shift = side[1] - base[1]
   }
-  return [isMet ? start : from + shift, end + shift]
+  return [hasOverlap ? start : from + shift, end + shift]
 }
 
 /** The range of each text that remains after removing their common prefix and suffix. */
-export function middlesOf<Name extends string>(
+export function trimCommonEnds<Name extends string>(
   texts: Readonly<Record<Name, readonly string[]>>,
 ): Record<Name, Range> {
   const all = Object.entries<readonly string[]>(texts)
@@ -101,7 +101,7 @@ interface Texts {
 }
 
 function compare(texts: Texts, span: Span, budget: Budget, hunks: Hunk[], depth: number): boolean {
-  const rest = stripped(texts, span)
+  const rest = trimSpan(texts, span)
   const [baseFrom, baseTo] = rest.base
   const [sideFrom, sideTo] = rest.side
   if (baseFrom === baseTo && sideFrom === sideTo) return true
@@ -109,7 +109,7 @@ function compare(texts: Texts, span: Span, budget: Budget, hunks: Hunk[], depth:
     hunks.push(rest)
     return true
   }
-  const anchors = depth === 0 ? [] : anchorsIn(texts, rest)
+  const anchors = depth === 0 ? [] : findAnchors(texts, rest)
   if (anchors.length === 0) return compareByMyers(texts, rest, budget, hunks)
   let base = baseFrom
   let side = sideFrom
@@ -123,7 +123,7 @@ function compare(texts: Texts, span: Span, budget: Budget, hunks: Hunk[], depth:
 }
 
 /** The span without equal tokens at its beginning and end. */
-function stripped({ base, side }: Texts, span: Span): Span {
+function trimSpan({ base, side }: Texts, span: Span): Span {
   let [baseFrom, baseTo] = span.base
   let [sideFrom, sideTo] = span.side
   while (baseFrom < baseTo && sideFrom < sideTo && base[baseFrom] === side[sideFrom]) {
@@ -138,20 +138,23 @@ function stripped({ base, side }: Texts, span: Span): Span {
 }
 
 /** Positions of tokens that occur exactly once in both: the longest list that ascends in both. */
-function anchorsIn({ base, side }: Texts, span: Span): readonly (readonly [number, number])[] {
-  const inBase = onlyOnce(base, span.base)
-  const inSide = onlyOnce(side, span.side)
+function findAnchors({ base, side }: Texts, span: Span): readonly (readonly [number, number])[] {
+  const inBase = uniquePositions(base, span.base)
+  const inSide = uniquePositions(side, span.side)
   const pairs: (readonly [number, number])[] = []
   for (let at = span.base[0]; at < span.base[1]; at++) {
     const token = base[at] ?? -1
     const sideAt = inSide.get(token)
     if (inBase.get(token) === at && sideAt !== undefined && sideAt >= 0) pairs.push([at, sideAt])
   }
-  return longestAscent(pairs)
+  return longestIncreasingSubsequence(pairs)
 }
 
 /** Token → its position; -1 where it occurs more than once. */
-function onlyOnce(tokens: readonly number[], [from, to]: Range): ReadonlyMap<number, number> {
+function uniquePositions(
+  tokens: readonly number[],
+  [from, to]: Range,
+): ReadonlyMap<number, number> {
   const at = new Map<number, number>()
   for (let index = from; index < to; index++) {
     const token = tokens[index] ?? -1
@@ -161,7 +164,7 @@ function onlyOnce(tokens: readonly number[], [from, to]: Range): ReadonlyMap<num
 }
 
 /** Patience sorting: of pairs that ascend in the first number, the longest list that ascends in the second. */
-function longestAscent(
+function longestIncreasingSubsequence(
   pairs: readonly (readonly [number, number])[],
 ): readonly (readonly [number, number])[] {
   const tops: number[] = []

@@ -17,7 +17,7 @@
 import {
   diffTokens,
   mapRange,
-  middlesOf,
+  trimCommonEnds,
   stepsMax,
   isBlank,
   splitLines,
@@ -49,7 +49,7 @@ export function mergeText(base: string, earlier: string, later: string): MergedT
     later: splitLines(later),
   }
   const regions = threeWay(lines.base, lines.earlier, lines.later, budgets())
-  if (regions === undefined) return { text: later, conflicts: [middlesOf(lines)] }
+  if (regions === undefined) return { text: later, conflicts: [trimCommonEnds(lines)] }
   const wordBudgets = budgets()
   const conflicts: TextConflict[] = []
   const parts = regions.map((region) => {
@@ -73,7 +73,7 @@ export function lineMap(from: string, to: string): ((lines: Range) => Range) | u
   return hunks && ((lines) => mapRange(hunks, lines))
 }
 
-export function linesOf(text: string, range: Range): string {
+export function sliceLines(text: string, range: Range): string {
   return splitLines(text)
     .slice(...range)
     .join('')
@@ -122,10 +122,10 @@ function isRewritten(
 ): boolean {
   const count = (tokens: readonly string[]): number =>
     tokens.filter((token) => !isBlank(token)).length
-  const gone = regions
+  const replaced = regions
     .filter((region) => region.kind === side || region.kind === 'same')
     .reduce((sum, region) => sum + count(words.base.slice(...region.base)), 0)
-  return gone * 2 > count(words.base)
+  return replaced * 2 > count(words.base)
 }
 
 /** Creates a separate step budget for each side. */
@@ -187,12 +187,12 @@ export function threeWay(
     const start = Math.min(cursors.earlier.nextStart(), cursors.later.nextStart())
     if (start > at) {
       const to = Math.min(start, base.length)
-      const kept: Range = [at, to]
+      const unchanged: Range = [at, to]
       regions.push({
         kind: 'unchanged',
-        base: kept,
-        earlier: cursors.earlier.keep(kept),
-        later: cursors.later.keep(kept),
+        base: unchanged,
+        earlier: cursors.earlier.keep(unchanged),
+        later: cursors.later.keep(unchanged),
       })
     }
     if (start === Infinity) return regions

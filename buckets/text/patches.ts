@@ -9,12 +9,12 @@ export type Patch = readonly [from: number, to: number, text: string]
 export function wordPatches(before: string, after: string): readonly Patch[] {
   if (before === after) return []
   const budget = { steps: stepsMax }
-  const lines = patchesBy(splitLines, before, [0, before.length, after], { steps: stepsMax })
-  return lines.flatMap((patch) => patchesBy(splitWords, before, patch, budget))
+  const lines = refinePatch(splitLines, before, [0, before.length, after], { steps: stepsMax })
+  return lines.flatMap((patch) => refinePatch(splitWords, before, patch, budget))
 }
 
 /** Splits a patch into smaller ones, or returns it unchanged if the budget runs out. */
-function patchesBy(
+function refinePatch(
   split: (text: string) => readonly string[],
   before: string,
   patch: Patch,

@@ -10,7 +10,7 @@ import { compareText } from '../../src/kernel/text.ts'
 import { tokenType } from '../bucket-types.ts'
 import { clockSchema, jsonCodec, timeMsSchema, type Bucket, type BucketIndex } from '../bucket.ts'
 import { firstTime, largerJson, lastTime, later } from '../lattice.ts'
-import { textSet, unionBy, withUnknown } from '../lattice.ts'
+import { sortedUnique, unionBy, withUnknown } from '../lattice.ts'
 import { accessSchema, mergeAccesses, type StoredAccess } from './accesses.ts'
 
 export type Scope = 'read' | 'write' | 'admin'
@@ -86,7 +86,7 @@ export function isErasedToken({ createdAtMs }: TokenValue): boolean {
   return createdAtMs === 0
 }
 
-const rights: Readonly<Record<Scope, number>> = { read: 0, write: 1, admin: 2 }
+const scopeRank: Readonly<Record<Scope, number>> = { read: 0, write: 1, admin: 2 }
 
 /** Merges tokens: if either copy is erased or revoked, the token is; the smaller of two scopes wins. */
 export function mergeTokens(a: TokenValue, b: TokenValue): TokenValue {
@@ -97,17 +97,17 @@ export function mergeTokens(a: TokenValue, b: TokenValue): TokenValue {
     schema: 1,
     kind: a.kind >= b.kind ? a.kind : b.kind,
     name: a.name >= b.name ? a.name : b.name,
-    scope: rights[a.scope] <= rights[b.scope] ? a.scope : b.scope,
+    scope: scopeRank[a.scope] <= scopeRank[b.scope] ? a.scope : b.scope,
     createdAtMs: Math.min(a.createdAtMs, b.createdAtMs),
     ...(expiresAtMs === undefined ? {} : { expiresAtMs }),
     ...(revokedAtMs === undefined ? {} : { revokedAtMs }),
-    ...sessionPart(a, b),
-    ...appPart(a, b),
+    ...mergeSessionFields(a, b),
+    ...mergeAppFields(a, b),
   })
 }
 
-function appPart(a: TokenValue, b: TokenValue): Partial<TokenValue> {
-  const redemptions = textSet([...(a.redemptions ?? []), ...(b.redemptions ?? [])]).slice(0, 2)
+function mergeAppFields(a: TokenValue, b: TokenValue): Partial<TokenValue> {
+  const redemptions = sortedUnique([...(a.redemptions ?? []), ...(b.redemptions ?? [])]).slice(0, 2)
   const known = unionBy(
     a.known ?? [],
     b.known ?? [],
@@ -117,7 +117,7 @@ function appPart(a: TokenValue, b: TokenValue): Partial<TokenValue> {
   ).slice(0, knownRevisionsMax)
   const accesses = mergeAccesses(a.accesses, b.accesses)
   return {
-    ...larger('app', a.app, b.app),
+    ...pickLarger('app', a.app, b.app),
     ...(redemptions.length === 0 ? {} : { redemptions }),
     ...(known.length === 0 ? {} : { known }),
     ...(accesses.length === 0 ? {} : { accesses }),
@@ -125,17 +125,17 @@ function appPart(a: TokenValue, b: TokenValue): Partial<TokenValue> {
 }
 
 /** Merges the session fields, of which only the time of last use ever changes. */
-function sessionPart(a: TokenValue, b: TokenValue): Partial<TokenValue> {
+function mergeSessionFields(a: TokenValue, b: TokenValue): Partial<TokenValue> {
   const seenAtMs = lastTime(a.seenAtMs, b.seenAtMs)
   return {
-    ...larger('account', a.account, b.account),
-    ...larger('generation', a.generation, b.generation),
-    ...larger('agent', a.agent, b.agent),
+    ...pickLarger('account', a.account, b.account),
+    ...pickLarger('generation', a.generation, b.generation),
+    ...pickLarger('agent', a.agent, b.agent),
     ...(seenAtMs === undefined ? {} : { seenAtMs }),
   }
 }
 
-function larger<Name extends 'account' | 'generation' | 'agent' | 'app'>(
+function pickLarger<Name extends 'account' | 'generation' | 'agent' | 'app'>(
   name: Name,
   a: TokenValue[Name],
   b: TokenValue[Name],
@@ -155,7 +155,7 @@ export function isLive(value: TokenValue, nowMs: number): boolean {
 
 /** Scopes nest: admin ⊃ write ⊃ read. */
 export function allows(scope: Scope, needed: Scope): boolean {
-  return rights[scope] >= rights[needed]
+  return scopeRank[scope] >= scopeRank[needed]
 }
 
 export const tokens: Bucket<TokenValue> = {

@@ -6,9 +6,9 @@ import { createSecureContext } from 'node:tls'
 import { z } from 'zod'
 import { StoreError, systemCode } from '../kernel/errors.ts'
 import type { LogLevel } from '../kernel/ports.ts'
-import { siteNamePattern, unnamedSite } from '../kernel/site-names.ts'
-import { decodedUri, decodeUri, isMailAddress, parseUrl, trimmedParts } from '../kernel/text.ts'
-import { parseAddresses, showAddress } from '../riak/addresses.ts'
+import { siteNamePattern, defaultSiteName } from '../kernel/site-names.ts'
+import { tryDecodeUri, decodeUri, isEmailAddress, parseUrl, trimmedParts } from '../kernel/text.ts'
+import { parseAddresses, formatAddress } from '../riak/addresses.ts'
 import type { MailAccount, MailRate } from '../mail/mailer.ts'
 import type { RiakLogin } from '../riak/riak-kv.ts'
 import { distanceWithin } from '../search/index/edit-distance.ts'
@@ -56,7 +56,7 @@ const secretCharsMin = 32
 const ownNames = /^(?:RINGPOST|RIAK|AKISMET)_/
 
 /** In a mail, brackets stand around an address. */
-const isSender = (text: string): boolean => isMailAddress(text) && !/[<>]/.test(text)
+const isSender = (text: string): boolean => isEmailAddress(text) && !/[<>]/.test(text)
 
 /** @param parse - returns undefined for a text that is not as `expected`. */
 function parsed<T>(expected: string, parse: (text: string) => T | undefined): z.ZodType<T, string> {
@@ -81,7 +81,7 @@ const origin = parsed('an address such as https://blog.example, without a path',
 })
 
 const nodes = parsed('addresses such as riak1:8087,riak2:8087', (text) =>
-  parseAddresses(trimmedParts(text, /[\s,]/)).map(showAddress),
+  parseAddresses(trimmedParts(text, /[\s,]/)).map(formatAddress),
 )
 
 /** The text of the file that the variable names. */
@@ -110,7 +110,7 @@ function isMailServer(url: URL | undefined): boolean {
     url !== undefined &&
     /^smtps?:$/.test(url.protocol) &&
     url.hostname !== '' &&
-    decodedUri(`${url.username}${url.password}`) !== undefined
+    tryDecodeUri(`${url.username}${url.password}`) !== undefined
   )
 }
 
@@ -129,7 +129,7 @@ const variables = {
   RIAK_TLS_CERT: pemFile.optional(),
   RIAK_TLS_KEY: pemFile.optional(),
   ...nodeVariables,
-  RINGPOST_SITE: siteName.default(unnamedSite),
+  RINGPOST_SITE: siteName.default(defaultSiteName),
   RINGPOST_CENTRE: siteName.optional(),
   RINGPOST_SENDING_CENTRE: siteName.optional(),
   RINGPOST_URL: origin.optional(),

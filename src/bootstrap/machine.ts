@@ -1,18 +1,24 @@
 /** Creates the real implementations of all ports, for every command. */
 
-import type { JudgePassword, LogLevel, Passwords, Pictures, PublicWeb } from '../kernel/ports.ts'
+import type {
+  CheckPasswordStrength,
+  LogLevel,
+  Passwords,
+  ImageScaler,
+  PublicWeb,
+} from '../kernel/ports.ts'
 import { publicDownloads } from '../runtime/public-downloads.ts'
 import { scryptPasswords } from '../runtime/scrypt-passwords.ts'
-import { sharpPictures } from '../runtime/sharp-pictures.ts'
+import { sharpImageScaler } from '../runtime/sharp-images.ts'
 import { systemPorts, type SystemPorts } from '../runtime/system-ports.ts'
 import { extname } from 'node:path'
-import { atATime } from '../kernel/async.ts'
+import { limitConcurrency } from '../kernel/async.ts'
 
 export interface Machine extends SystemPorts {
   readonly downloads: PublicWeb
   readonly passwords: Passwords
-  readonly pictures: Pictures
-  readonly judgePassword: JudgePassword
+  readonly pictures: ImageScaler
+  readonly judgePassword: CheckPasswordStrength
 }
 
 export function systemMachine(logLevel: LogLevel): Machine {
@@ -21,7 +27,7 @@ export function systemMachine(logLevel: LogLevel): Machine {
     ...ports,
     downloads: publicDownloads(),
     passwords: scryptPasswords(ports.random),
-    pictures: sharpPictures(ports.log),
+    pictures: sharpImageScaler(ports.log),
     judgePassword: judgePasswords(ports),
   }
 }
@@ -37,11 +43,11 @@ export function judgePasswords({
   threads,
   clock,
   log,
-}: Pick<SystemPorts, 'threads' | 'clock' | 'log'>): JudgePassword {
+}: Pick<SystemPorts, 'threads' | 'clock' | 'log'>): CheckPasswordStrength {
   /** One at a time, because of the memory. */
-  const inTurn = atATime(1)
+  const inTurn = limitConcurrency(1)
 
-  const ask: JudgePassword = (password, known) =>
+  const ask: CheckPasswordStrength = (password, known) =>
     new Promise((answer) => {
       const thread = threads.start(program, {
         stackMiB: 4,

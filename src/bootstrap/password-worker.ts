@@ -2,10 +2,10 @@
 
 import { parentPort, workerData } from 'node:worker_threads'
 
-import { weaknessOf } from '../runtime/password-strength.ts'
+import { findPasswordWeakness } from '../runtime/password-strength.ts'
 
 const { password, known } = workerData as {
   readonly password: string
   readonly known: readonly string[]
 }
-parentPort?.postMessage({ weakness: await weaknessOf(password, known) })
+parentPort?.postMessage({ weakness: await findPasswordWeakness(password, known) })

@@ -2,8 +2,8 @@
 
 import { join } from 'node:path'
 
-import type { WholeFile } from '../kernel/ports.ts'
-import { wholeFile } from '../runtime/whole-file.ts'
+import type { AtomicFile } from '../kernel/ports.ts'
+import { atomicFile } from '../runtime/atomic-file.ts'
 
-export const openStateFile = (dataFolder: string, site: string): WholeFile =>
-  wholeFile(join(dataFolder, 'state', `${site}.json`))
+export const openStateFile = (dataFolder: string, site: string): AtomicFile =>
+  atomicFile(join(dataFolder, 'state', `${site}.json`))

@@ -1,13 +1,13 @@
 /** `ringpost author …`: accounts. Works while a server runs. */
 
-import { ownNames } from '../kernel/own-names.ts'
+import { systemActors } from '../kernel/reserved-names.ts'
 import type { AuthorView, Role } from '../store/blog/blog.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { withBlog, type StoreRequest, type BlogCommand } from './store/open-store.ts'
 import { readPassword } from '../terminal/read-password.ts'
 
 /** The name that the history of an account shows for these changes. */
-const { operator } = ownNames
+const { operator } = systemActors
 
 export async function addAuthor(
   request: StoreRequest,

@@ -1,6 +1,6 @@
 /** `ringpost doctor`: checks the configuration, the cluster and what is stored, and says what to do. */
 
-import { counted } from '../kernel/text.ts'
+import { pluralise } from '../kernel/text.ts'
 import { StoreError } from '../kernel/errors.ts'
 import type { KeyAnswer } from '../spam/spam-check.ts'
 import { judgeKey, lookAtFolder, judgeConfiguration, judgeRuntime } from './checks/configuration.ts'
@@ -47,7 +47,7 @@ export async function examine(request: StoreRequest, options: DoctorOptions): Pr
   await examineOpened(request, options, report)
   const bad = findings.filter(({ state }) => state === 'wrong').length
   if (options.json) terminal.print(JSON.stringify({ findings, wrong: bad }, undefined, 2))
-  if (bad > 0) throw new CommandError(`${counted(bad, 'finding needs', 'findings need')} a hand`)
+  if (bad > 0) throw new CommandError(`${pluralise(bad, 'finding needs', 'findings need')} a hand`)
 }
 
 async function askAkismet({ environment, machine }: StoreRequest): Promise<KeyAnswer> {

@@ -1,8 +1,8 @@
 /** `ringpost erase …`: shows what would be erased, asks, and erases it. Works while a server runs. */
 
 import { createInterface } from 'node:readline/promises'
-import { counted } from '../kernel/text.ts'
-import { ownNames } from '../kernel/own-names.ts'
+import { pluralise } from '../kernel/text.ts'
+import { systemActors } from '../kernel/reserved-names.ts'
 import type {
   Blog,
   ErasureCounts,
@@ -54,13 +54,13 @@ async function erase(
   const progress = showProgress(terminal, machine.clock, 'comments')
   progress.begin(found.counts.comments)
   const done = await blog.erasures
-    .erase(target, ownNames.operator, progress.reached)
+    .erase(target, systemActors.operator, progress.reached)
     .finally(progress.end)
   if (done === undefined) throw new CommandError(nothingFound(target))
   terminal.print(
     `${done.isPending === true ? 'Erasure pending' : 'Erased'}: ${listed(done.counts)}.`,
   )
-  if (found.postsLeft > 0) terminal.tell(`${counted(found.postsLeft, 'post')} of theirs stayed.`)
+  if (found.postsLeft > 0) terminal.tell(`${pluralise(found.postsLeft, 'post')} of theirs stayed.`)
   terminal.tell('Exports and backups still have it: see docs/erasing.md.')
   if (done.isPending === true) {
     terminal.tell(
@@ -89,7 +89,7 @@ export async function eraseAgain({ blog, terminal }: BlogCommand): Promise<void>
   terminal.print(
     written === 0
       ? 'Nothing that was erased has come back.'
-      : `Erased again: ${counted(written, 'object')} had come back.`,
+      : `Erased again: ${pluralise(written, 'object')} had come back.`,
   )
   await tellIfUnsettled(blog, terminal)
 }
@@ -115,7 +115,7 @@ function described(found: ErasurePreview): string {
   if (accounts.length > 0) lines.push(`Accounts: ${accounts.join(', ')}`)
   if (postsLeft > 0) {
     lines.push(
-      `${counted(postsLeft, 'post')} of theirs will stay, with their name (--posts erases them)`,
+      `${pluralise(postsLeft, 'post')} of theirs will stay, with their name (--posts erases them)`,
     )
   }
   return lines.join('\n')
@@ -142,7 +142,7 @@ const names: Readonly<Record<keyof ErasureCounts, string>> = {
 function listed(counts: ErasureCounts): string {
   const parts = (Object.keys(names) as (keyof ErasureCounts)[])
     .filter((name) => (counts[name] ?? 0) > 0)
-    .map((name) => counted(counts[name] ?? 0, names[name]))
+    .map((name) => pluralise(counts[name] ?? 0, names[name]))
   return parts.length === 0 ? 'nothing more' : parts.join(', ')
 }
 

@@ -1,6 +1,6 @@
 /** `ringpost export PATH`: shows the progress; the last line on stdout has the counts. */
 
-import { counted } from '../kernel/text.ts'
+import { pluralise } from '../kernel/text.ts'
 import { exportTo } from '../export/export-to.ts'
 import type { Layout, Manifest } from '../export/format.ts'
 import { PlaceTakenError } from '../export/workspace.ts'
@@ -45,7 +45,7 @@ async function writeExport(
   let told = 0
   const missing = (what: string): void => {
     told += 1
-    if (told <= limits.exportGapsNamed) progress.say(`missing: ${what}`)
+    if (told <= limits.exportMissingListedMax) progress.say(`missing: ${what}`)
   }
   const manifest = await exportTo(place, {
     layout: format,
@@ -93,8 +93,8 @@ function inWords(place: string, error: unknown): unknown {
 function report(place: string, manifest: Manifest, terminal: Terminal): void {
   const { posts, revisions, comments, media } = manifest.counts
   terminal.print(
-    `exported ${counted(posts, 'post')}, ${counted(revisions, 'older revision')}, ` +
-      `${counted(comments, 'comment')}, ${counted(media, 'file')} of media`,
+    `exported ${pluralise(posts, 'post')}, ${pluralise(revisions, 'older revision')}, ` +
+      `${pluralise(comments, 'comment')}, ${pluralise(media, 'file')} of media`,
   )
   if (manifest.complete) return
   throw new CommandError(

@@ -15,7 +15,7 @@ import {
   type GraphTable,
 } from '../export/graph/graph-export.ts'
 import { blocksOf } from '../export/lines.ts'
-import { counted } from '../kernel/text.ts'
+import { pluralise } from '../kernel/text.ts'
 import { publicUrl } from '../bootstrap/environment.ts'
 import { withBlog, type StoreRequest } from './store/open-store.ts'
 import { CommandError } from '../terminal/command-error.ts'
@@ -50,7 +50,7 @@ export async function exportGraph(
   if (missing.length > 0) {
     const named = missing.slice(0, 10).join(', ')
     throw new CommandError(
-      `${counted(missing.length, 'post')} could not be read and may be missing: ${named}. ` +
+      `${pluralise(missing.length, 'post')} could not be read and may be missing: ${named}. ` +
         'Look at `ringpost doctor`, and export again',
     )
   }

@@ -82,8 +82,8 @@ async function bring(archive: ExportArchive, request: StoreRequest, run: ImportR
   let told = 0
   const failed = (what: string, reason: string): void => {
     told += 1
-    if (told <= limits.bringNamedMax) progress.say(`failed: ${what}: ${reason}`)
-    if (told === limits.bringNamedMax) progress.say('failed: further ones are counted only')
+    if (told <= limits.corruptItemsListedMax) progress.say(`failed: ${what}: ${reason}`)
+    if (told === limits.corruptItemsListedMax) progress.say('failed: further ones are counted only')
   }
   const listener = { found: progress.begin, done: progress.reached, failed }
   try {

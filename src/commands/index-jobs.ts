@@ -1,13 +1,13 @@
 /** `ringpost index rebuild` and `ringpost index verify`. */
 
-import { counted } from '../kernel/text.ts'
+import { pluralise } from '../kernel/text.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import type { BlogCommand } from './store/open-store.ts'
 import { showProgress, type Progress } from '../terminal/progress.ts'
 
 export async function rebuildIndexes(command: BlogCommand): Promise<void> {
   const { posts, written } = await runJob(command, (reached) => command.blog.jobs.rebuild(reached))
-  command.terminal.print(`${counted(posts, 'post')} looked at, ${counted(written, 'repair')}`)
+  command.terminal.print(`${pluralise(posts, 'post')} looked at, ${pluralise(written, 'repair')}`)
 }
 
 /** Prints each difference. @throws CommandError (1) if there is one. */
@@ -24,12 +24,12 @@ export async function verifyIndexes(command: BlogCommand): Promise<void> {
   }
   if (!isSettled) {
     throw new CommandError(
-      `${counted(differences.length, 'difference')}, but a node is away or came back lately, and what it has is not found yet: ` +
+      `${pluralise(differences.length, 'difference')}, but a node is away or came back lately, and what it has is not found yet: ` +
         'verify again five minutes after its return, and rebuild only what is left then',
     )
   }
   throw new CommandError(
-    `${counted(differences.length, 'difference')} between the lists and the posts and comments: ` +
+    `${pluralise(differences.length, 'difference')} between the lists and the posts and comments: ` +
       'a running server heals what was just saved within a minute and the rest at night; ' +
       'at once: ringpost index rebuild',
   )

@@ -11,7 +11,7 @@ import {
   type LabTogether,
 } from '../embedded/index.ts'
 import { canTakeBoth, isInPlace, settle } from '../http/admin/merging/settlement.ts'
-import { atATime } from '../kernel/async.ts'
+import { limitConcurrency } from '../kernel/async.ts'
 import { ignoreUnsettled } from '../kernel/errors.ts'
 import type { Blog, ConflictView, SaveResult } from '../store/blog/blog.ts'
 import { CommandError } from '../terminal/command-error.ts'
@@ -67,7 +67,7 @@ export function openLabTexts({ environment, machine }: Opened): LabTexts {
   }
 
   // One at a time: two pages that open at the same time must not both create the post.
-  const inTurn = atATime(1)
+  const inTurn = limitConcurrency(1)
   const begin = async ({ posts }: Blog): Promise<LabText> => {
     const begun = await readText(posts)
     if (begun !== undefined) return begun

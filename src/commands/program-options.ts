@@ -23,8 +23,8 @@ export async function open(
     systemTerminal().tell(`ringpost: ${given} has no effect: the variable is called ${meant}`)
   }
   const { systemMachine } = await import('../bootstrap/machine.ts')
-  const { usualLogLevel } = await import('../runtime/system-ports.ts')
-  const logLevel = environment.logLevel ?? usualLogLevel(kind === 'server')
+  const { defaultLogLevel } = await import('../runtime/system-ports.ts')
+  const logLevel = environment.logLevel ?? defaultLogLevel(kind === 'server')
   return { environment, machine: systemMachine(logLevel) }
 }
 

@@ -8,7 +8,7 @@
 import { join } from 'node:path'
 
 import type { Library, ServedSites } from '../http/app.tsx'
-import { wholeFile } from '../runtime/whole-file.ts'
+import { atomicFile } from '../runtime/atomic-file.ts'
 import { probeDisk, startChecks } from './checks/at-start.ts'
 import { storeToExamine } from './checks/examine-store.ts'
 import { wrongConfiguration, judgeKey } from './checks/configuration.ts'
@@ -97,7 +97,7 @@ async function open(options: ServeOptions, stops: Stop[], ending: Ending): Promi
   if (node !== undefined) await probeDisk(environment.dataFolder, store)
   const itsFaults = () => wrongConfiguration(environment, clock.nowMs())
   const { asked } = pages
-  const file = wholeFile(join(environment.dataFolder, 'sites.json'))
+  const file = atomicFile(join(environment.dataFolder, 'sites.json'))
   const list = await openSiteList(blog.others, file, log)
   // Pages call back into the sites that are made after them: no request comes before `pages.show`.
   const ask: Library['ask'] = (each, path) => sites.ask(each, path)

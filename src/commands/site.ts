@@ -1,6 +1,6 @@
 /** `ringpost site`: the further sites of a server. */
 
-import { ownNames } from '../kernel/own-names.ts'
+import { systemActors } from '../kernel/reserved-names.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import type { BlogCommand } from './store/open-store.ts'
 
@@ -10,7 +10,7 @@ export async function addSite(
   flags: { readonly url: string },
 ): Promise<void> {
   const { url: firstUrl, site: first } = environment
-  const site = await blog.others.add({ name, url: flags.url }, ownNames.operator, firstUrl)
+  const site = await blog.others.add({ name, url: flags.url }, systemActors.operator, firstUrl)
   terminal.print(`${site.name} is shown at ${site.url}, by a running server within seconds.`)
   terminal.tell(
     `To make an account there: ringpost author add YOU --role admin --site ${site.name}`,
@@ -41,6 +41,6 @@ export async function removeSite({ blog, terminal }: BlogCommand, name: string):
     `${url} is not shown any more. Nothing that ${name} holds is deleted; this brings it back:\n` +
       `ringpost site add ${name} --url ${url}`,
   )
-  await blog.others.remove(name, ownNames.operator)
+  await blog.others.remove(name, systemActors.operator)
   terminal.print(`${name} is removed.`)
 }

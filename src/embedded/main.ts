@@ -3,7 +3,7 @@
 
 import { resolve } from 'node:path'
 import { Command } from 'commander'
-import { systemPorts, usualLogLevel } from '../runtime/system-ports.ts'
+import { systemPorts, defaultLogLevel } from '../runtime/system-ports.ts'
 import { runProgram } from '../terminal/run-program.ts'
 import { nodeVariables, readVariables } from '../terminal/variables.ts'
 import type { Host } from './commands/host.ts'
@@ -24,7 +24,7 @@ const host: Host = {
   readEnvironment,
   open: (overrides, kind) => {
     const environment = readEnvironment(overrides)
-    const machine = systemPorts(environment.logLevel ?? usualLogLevel(kind === 'server'))
+    const machine = systemPorts(environment.logLevel ?? defaultLogLevel(kind === 'server'))
     return Promise.resolve({ environment, machine })
   },
 }

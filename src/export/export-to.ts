@@ -16,7 +16,7 @@ import { appendFileSync, createReadStream } from 'node:fs'
 import { join } from 'node:path'
 
 import { sha256, Sha256 } from '../kernel/ids.ts'
-import { digitsOf, filesIn } from '../../buckets/media/addresses.ts'
+import { toShortHash, findMediaUrls } from '../../buckets/media/urls.ts'
 import { media as mediaBucket, type MediaValue } from '../../buckets/media/bucket.ts'
 import { StoreError, assert } from '../kernel/errors.ts'
 import { limits } from '../kernel/limits.ts'
@@ -177,10 +177,10 @@ class ExportRun {
 
   /** A text of the export leads to these files of the blog. */
   link(text: string): void {
-    for (const { mark, path } of filesIn(text)) {
+    for (const { mark, path } of findMediaUrls(text)) {
       const name = decodeUri(path.slice(1))
       if (!isSafeName(name)) continue
-      const digits = digitsOf(mark)
+      const digits = toShortHash(mark)
       const names = this.#linked.get(digits) ?? new Set()
       if (names.size < exportNamesOfFile) this.#linked.set(digits, names.add(name))
     }
@@ -214,14 +214,14 @@ class ExportRun {
       const isPacked = !/^(?:text\/|image\/svg|image\/bmp)/.test(value.contentType)
       // A text may have an older address of the file than the one by which the import finds it.
       const names = new Set([mediaName(value, layout)])
-      for (const name of this.#linked.get(digitsOf(value.hash)) ?? []) names.add(name)
+      for (const name of this.#linked.get(toShortHash(value.hash)) ?? []) names.add(name)
       for (const name of names) await this.add(name, [bytes], isPacked)
     }
   }
 
   #noteGap(what: string): void {
     this.#gapCount += 1
-    if (this.#gapCount <= limits.exportGapsNamed) this.#gaps.push(what)
+    if (this.#gapCount <= limits.exportMissingListedMax) this.#gaps.push(what)
     this.#request.listener.missing(what)
   }
 
@@ -232,7 +232,7 @@ class ExportRun {
     if (nowMs - this.#checkedMs >= exportCheckMs) await this.#checkNodes()
     const workedMs = nowMs - this.#turnMs
     if (!isPaced || workedMs < exportTurnMs) return
-    await sleep(clock, Math.min(workedMs, limits.sweepRestMsMax))
+    await sleep(clock, Math.min(workedMs, limits.sweepPauseMsMax))
     this.#turnMs = clock.monotonicMs()
   }
 

@@ -14,9 +14,9 @@ import { z } from 'zod'
 import { limits } from '../kernel/limits.ts'
 import type { ExportRecord, ExportRecordType } from '../store/blog/blog.ts'
 import { hashPattern } from '../kernel/ids.ts'
-import { parsedJson } from '../kernel/json.ts'
+import { tryParseJson } from '../kernel/json.ts'
 import type { MediaValue } from '../../buckets/media/bucket.ts'
-import { endingOf } from '../../buckets/media/file-types.ts'
+import { extensionForType } from '../../buckets/media/file-types.ts'
 
 /** Nested lists and objects in a record; a valid one has at most eight. */
 const exportDepthMax = 64
@@ -88,7 +88,7 @@ export type ReadManifest =
   | { readonly kind: 'refused'; readonly reason: string }
 
 export function readManifest(text: string): ReadManifest {
-  const json = parsedJson(text)
+  const json = tryParseJson(text)
   const mark = z.looseObject({ ringpostExport: z.int().min(1), program: z.string().optional() })
   const marked = mark.safeParse(json)
   if (!marked.success) return { kind: 'other' }
@@ -129,7 +129,7 @@ const recordSchema = z.looseObject({
 
 /** @returns the reason, as a sentence, where it is no valid record or of an unknown type. */
 export function readRecord(line: string): ExportRecord | string {
-  const json = parsedJson(line)
+  const json = tryParseJson(line)
   if (json === undefined) return 'it is no JSON'
   const parsed = recordSchema.safeParse(json)
   if (!parsed.success) return 'it has not the fields key, type and value'
@@ -187,7 +187,7 @@ export function mediaName(
   value: Pick<MediaValue, 'hash' | 'contentType' | 'names' | 'shortName'>,
   layout: Layout,
 ): string {
-  const ending = endingOf(value.contentType)
+  const ending = extensionForType(value.contentType)
   const plain = `media/${value.hash}${ending === undefined ? '' : `.${ending}`}`
   if (layout === 'json') return plain
   const { names, shortName } = value

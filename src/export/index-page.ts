@@ -17,11 +17,16 @@ import { parseDocument, stringify } from 'yaml'
 import { z } from 'zod'
 
 import { canonicalJson } from '../../buckets/canonical-json.ts'
-import { beginningOfAddress } from '../../buckets/media/addresses.ts'
-import { postDataSchema, eachTextField, textsOf, typedFieldsOf } from '../../buckets/post-fields.ts'
-import { eachFlag, type PostFields } from '../../buckets/post-fields.ts'
-import type { DataValue, PostData, TypedFields } from '../../buckets/post-fields.ts'
-import { readRelation, relationLine, relationSet } from '../../buckets/relations.ts'
+import { mediaUrlStartPattern } from '../../buckets/media/urls.ts'
+import {
+  postDataSchema,
+  mapTextFields,
+  pickTextFields,
+  pickEditableFields,
+} from '../../buckets/post-fields.ts'
+import { mapFlags, type PostFields } from '../../buckets/post-fields.ts'
+import type { DataValue, PostData, EditableFields } from '../../buckets/post-fields.ts'
+import { parseRelation, formatRelation, relationSet } from '../../buckets/relations.ts'
 import type { PostView } from '../store/blog/blog.ts'
 
 export type ExportedPost = PostFields & {
@@ -33,11 +38,12 @@ export type ExportedPost = PostFields & {
 
 /** The way from `posts/<name>/index.md` to the media. */
 const wayToMedia = '../../media/'
-const linkToMedia = beginningOfAddress('/')
-const linkFromFile = beginningOfAddress('\\.\\./\\.\\./')
+const linkToMedia = mediaUrlStartPattern('/')
+const linkFromFile = mediaUrlStartPattern('\\.\\./\\.\\./')
 
 export function showIndex(post: ExportedPost): string {
-  const { title, body, slug, status, kind, type, publishedAt, ...further } = typedFieldsOf(post)
+  const { title, body, slug, status, kind, type, publishedAt, ...further } =
+    pickEditableFields(post)
   const { data, author, tags: _keys, tagNames: tags, aliases, relations, ...others } = further
   const conflicts = (post.conflicts ?? []).map(({ field, hidden }) => ({ field, hidden }))
   const head = {
@@ -52,7 +58,7 @@ export function showIndex(post: ExportedPost): string {
     ...(tags.length === 0 ? {} : { tags }),
     ...Object.fromEntries(Object.entries(others).filter(([, value]) => Boolean(value))),
     ...(aliases.length === 0 ? {} : { aliases: aliases.map((alias) => `/${alias}`) }),
-    ...(relations.length === 0 ? {} : { relations: relations.map(relationLine) }),
+    ...(relations.length === 0 ? {} : { relations: relations.map(formatRelation) }),
     ringpost: {
       id: post.id,
       revision: post.revision,
@@ -70,7 +76,7 @@ export interface ReadIndex {
   readonly id: string
   /** Head revision ids, joined by `.`. */
   readonly revision: string
-  readonly fields: Required<Omit<TypedFields, 'tagNames'>>
+  readonly fields: Required<Omit<EditableFields, 'tagNames'>>
 }
 
 const texts = z.union([z.array(z.string()), z.string().transform((text) => [text])])
@@ -87,10 +93,10 @@ const headSchema = z.looseObject({
   data: postDataSchema.optional(),
   author: z.string().optional(),
   tags: texts.optional(),
-  ...eachTextField(() => z.string().optional()),
+  ...mapTextFields(() => z.string().optional()),
   aliases: texts.optional(),
   relations: texts.optional(),
-  ...eachFlag(() => z.enum(['true', 'false']).optional()),
+  ...mapFlags(() => z.enum(['true', 'false']).optional()),
   ringpost: z.looseObject({ id: z.string(), revision: z.string() }),
 })
 
@@ -122,10 +128,10 @@ export function readIndex(text: string): ReadIndex | string {
     data: head.data ?? {},
     author: head.author ?? '',
     tags: head.tags ?? [],
-    ...textsOf(head),
+    ...pickTextFields(head),
     aliases: (head.aliases ?? []).map((alias) => alias.replace(/^\/+/, '')),
-    relations: relationSet((head.relations ?? []).map(readRelation)),
-    ...eachFlag((name) => head[name] === 'true'),
+    relations: relationSet((head.relations ?? []).map(parseRelation)),
+    ...mapFlags((name) => head[name] === 'true'),
     body: body.replace(linkFromFile, '/media/'),
   }
   return { id: ringpost.id, revision: ringpost.revision, fields }

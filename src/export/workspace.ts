@@ -17,7 +17,7 @@ import { z } from 'zod'
 import { ArchiveError } from './archive.ts'
 import { manifestAt } from './archive-reader.ts'
 import { ignoreMissing } from '../kernel/errors.ts'
-import { parsedJson } from '../kernel/json.ts'
+import { tryParseJson } from '../kernel/json.ts'
 
 export interface Workspace {
   /** Path to write the export to; does not exist yet. */
@@ -77,7 +77,7 @@ async function clearAway(
   const names = await readdir(folder).catch(ignoreMissing)
   if (names === undefined) return
   const mark = await readFile(join(folder, 'owner.json'), 'utf8').catch(() => '')
-  const owner = ownerSchema.safeParse(parsedJson(mark)).data?.pid
+  const owner = ownerSchema.safeParse(tryParseJson(mark)).data?.pid
   if (names.length > 0 && !names.includes('owner.json')) {
     throw new PlaceTakenError(
       `${folder} is in the way, and no export has left it: move it elsewhere`,

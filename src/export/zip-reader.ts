@@ -14,7 +14,7 @@ import { isUtf8 } from 'node:buffer'
 import { crc32 } from 'node:zlib'
 import { Entry, getFileNameLowLevel, openPromise, validateFileName, type ZipFile } from 'yauzl'
 
-import { counted } from '../kernel/text.ts'
+import { pluralise } from '../kernel/text.ts'
 import { limits } from '../kernel/limits.ts'
 import { ArchiveError, chunksOf, inWords, type ArchiveReader } from './archive.ts'
 
@@ -114,7 +114,7 @@ async function directoryOf(zip: ZipFile): Promise<{
     else entries.set(name, entryPosition(name, entry, entries.has(name)))
   }
   const more = strangeCount - strange.length
-  if (more > 0) strange.push(`${counted(more, 'more name')} of this kind`)
+  if (more > 0) strange.push(`${pluralise(more, 'more name')} of this kind`)
   return { entries, strange }
 }
 

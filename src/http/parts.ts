@@ -1,6 +1,6 @@
 /** Creates the services of one site's app, and invalidates their caches when the store changes. */
 
-import type { WholeFile } from '../kernel/ports.ts'
+import type { AtomicFile } from '../kernel/ports.ts'
 import { createSpamJudge } from '../spam/judge.ts'
 import { unsetCheck, type SpamCheck } from '../spam/spam-check.ts'
 import type { StoreChange } from '../store/blog/blog.ts'
@@ -40,9 +40,9 @@ export interface SiteDeps extends Pick<
   /** Absent: no spam check is set up, and every comment of a stranger is held. */
   readonly spam?: { readonly check: SpamCheck; readonly mode: 'act' | 'log' }
   /** Where pages outlive the server, and its version; absent: they do not. */
-  readonly copies?: { readonly file: WholeFile; readonly version: string }
+  readonly copies?: { readonly file: AtomicFile; readonly version: string }
   /** Where `blog.localState` is saved; absent: it is lost at a restart. */
-  readonly stateFile?: WholeFile
+  readonly stateFile?: AtomicFile
 }
 
 /** Pages that depend on these are outdated by the change. */

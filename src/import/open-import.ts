@@ -15,7 +15,7 @@ import { isMarkdownName, isTextName } from './source/file-names.ts'
 import { openXmlFiles, firstBytes, beginningBytes } from './source/xml-files.ts'
 import { systemCode } from '../kernel/errors.ts'
 import { parseUrl } from '../kernel/text.ts'
-import { contentTypeOf, realTypeOf } from '../../buckets/media/file-types.ts'
+import { contentTypeFromName, sniffContentType } from '../../buckets/media/file-types.ts'
 import { extractSingleFile, isZipName, openFolder } from './source/zip-folder.ts'
 
 export interface SourceOptions extends Omit<FormatOptions, 'fetched'> {
@@ -309,7 +309,7 @@ const executableMagic = /^(?:\x7fELF|MZ[^]{6}|\xcf\xfa\xed\xfe|\xca\xfe\xba\xbe)
 
 /** Describes a media file or executable. Returns undefined for anything else. */
 function describeBinaryFile(path: string, beginning: Uint8Array): string | undefined {
-  const type = realTypeOf(beginning) ?? contentTypeOf(path) ?? ''
+  const type = sniffContentType(beginning) ?? contentTypeFromName(path) ?? ''
   const found = media.find(([start]) => type.startsWith(start))
   if (found !== undefined) return `${found[1]}, not a blog export: upload it at /admin/media`
   const isExecutable = executableMagic.test(

@@ -4,7 +4,7 @@ import { OperationError, StoreError, type StoreErrorCode } from './errors.ts'
 import type { Clock, Random, Timer } from './ports.ts'
 
 /** Maps items with bounded concurrency, preserving their order. Rejects with the first error. */
-export async function eachBounded<T, R>(
+export async function mapConcurrent<T, R>(
   items: readonly T[],
   concurrencyMax: number,
   work: (item: T) => Promise<R>,
@@ -13,8 +13,8 @@ export async function eachBounded<T, R>(
   let next = 0
   const worker = async (): Promise<void> => {
     while (next < items.length) {
-      const at = next++
-      results[at] = await work(items[at] as T)
+      const index = next++
+      results[index] = await work(items[index] as T)
     }
   }
   await Promise.all(Array.from({ length: Math.min(concurrencyMax, items.length) }, worker))
@@ -22,9 +22,10 @@ export async function eachBounded<T, R>(
 }
 
 /** Splits items into consecutive batches of at most `countMax`. */
-export function batchesOf<T>(items: readonly T[], countMax: number): readonly (readonly T[])[] {
+export function toBatches<T>(items: readonly T[], countMax: number): readonly (readonly T[])[] {
   const batches: (readonly T[])[] = []
-  for (let at = 0; at < items.length; at += countMax) batches.push(items.slice(at, at + countMax))
+  for (let index = 0; index < items.length; index += countMax)
+    batches.push(items.slice(index, index + countMax))
   return batches
 }
 
@@ -32,7 +33,7 @@ export function batchesOf<T>(items: readonly T[], countMax: number): readonly (r
  * Streams the results of `read` in order, prefetching up to `depth` of them. A failed read throws when the consumer
  * reaches it.
  */
-export async function* ahead<T, R>(
+export async function* prefetch<T, R>(
   items: Iterable<T> | AsyncIterable<T>,
   depth: number,
   read: (item: T) => Promise<R>,
@@ -56,15 +57,15 @@ export class KeyedQueue {
   async run<T>(key: string, task: () => Promise<T>): Promise<T> {
     const before = this.#tails.get(key)
     let release = (): void => undefined
-    const mine = new Promise<void>((resolve) => {
+    const tail = new Promise<void>((resolve) => {
       release = resolve
     })
-    this.#tails.set(key, mine)
+    this.#tails.set(key, tail)
     if (before !== undefined) await before
     try {
       return await task()
     } finally {
-      if (this.#tails.get(key) === mine) this.#tails.delete(key)
+      if (this.#tails.get(key) === tail) this.#tails.delete(key)
       release()
     }
   }
@@ -106,28 +107,28 @@ export function peekable<T>(stream: AsyncGenerator<T>): Peekable<T> {
  *
  * @param waitingMax - the queue limit. Further tasks are rejected with BLOG_OVERLOADED and `overloadMessage`.
  */
-export function atATime(
+export function limitConcurrency(
   count: number,
   waitingMax: number = Infinity,
-  refusal: string = '',
+  overloadMessage: string = '',
 ): <T>(work: () => Promise<T>) => Promise<T> {
   const waiting: (() => void)[] = []
-  let underway = 0
+  let running = 0
   return async (work) => {
     // defence: work-at-once
-    if (underway >= count) {
+    if (running >= count) {
       // defence: work-that-waits
-      if (waiting.length >= waitingMax) throw new OperationError('BLOG_OVERLOADED', refusal)
+      if (waiting.length >= waitingMax) throw new OperationError('BLOG_OVERLOADED', overloadMessage)
       // A finishing task passes its slot on, so `running` does not change.
       await new Promise<void>((resolve) => waiting.push(resolve))
-    } else underway += 1
+    } else running += 1
     try {
       return await work()
     } finally {
       const next = waiting.shift()
       // defence: turns-handed-over
       if (next) next()
-      else underway -= 1
+      else running -= 1
     }
   }
 }
@@ -135,10 +136,10 @@ export function atATime(
 /** A periodic background task. */
 export interface Recurring {
   /** Idempotent. @param delayMs - the delay before the first run. */
-  start(inMs?: number): void
+  start(delayMs?: number): void
   /** Runs the task immediately, unless it is already running. */
-  hurry(): void
-  isUnderWay(): boolean
+  runNow(): void
+  isRunning(): boolean
   /** Resolves when the current run has finished. */
   stop(): Promise<void>
 }
@@ -150,31 +151,31 @@ export function recurring(
   work: () => Promise<void>,
 ): Recurring {
   let timer: Timer | undefined
-  let underWay: Promise<void> | undefined
+  let currentRun: Promise<void> | undefined
   let isStarted = false
-  const schedule = (inMs: number): void => {
+  const schedule = (delayMs: number): void => {
     timer?.cancel()
-    timer = clock.after(inMs, () => {
-      underWay = work().finally(() => {
-        underWay = undefined
+    timer = clock.after(delayMs, () => {
+      currentRun = work().finally(() => {
+        currentRun = undefined
         if (isStarted) schedule(pauseMs())
       })
     })
   }
   return {
-    start(inMs = pauseMs()) {
+    start(delayMs = pauseMs()) {
       if (isStarted) return
       isStarted = true
-      schedule(inMs)
+      schedule(delayMs)
     },
-    hurry() {
-      if (isStarted && underWay === undefined) schedule(0)
+    runNow() {
+      if (isStarted && currentRun === undefined) schedule(0)
     },
-    isUnderWay: () => underWay !== undefined,
+    isRunning: () => currentRun !== undefined,
     async stop() {
       isStarted = false
       timer?.cancel()
-      await underWay
+      await currentRun
     },
   }
 }
@@ -190,7 +191,9 @@ export function jittered(random: Random, ms: number): number {
   return ms * (0.75 + (random.uint32() / 2 ** 32) * 0.25)
 }
 
-export type Waited<T> = { readonly kind: 'done'; readonly value: T } | { readonly kind: 'trailing' }
+export type WaitResult<T> =
+  | { readonly kind: 'done'; readonly value: T }
+  | { readonly kind: 'trailing' }
 
 /**
  * Waits up to `budgetMs` for a promise, without cancelling the work.
@@ -202,8 +205,8 @@ export function waitAtMost<T>(
   clock: Clock,
   budgetMs: number,
   work: Promise<T>,
-  onTrouble: (error: unknown) => void,
-): Promise<Waited<T>> {
+  onError: (error: unknown) => void,
+): Promise<WaitResult<T>> {
   return new Promise((resolve) => {
     const timer = clock.after(budgetMs, () => resolve({ kind: 'trailing' }))
     work.then(
@@ -213,7 +216,7 @@ export function waitAtMost<T>(
       },
       (error: unknown) => {
         timer.cancel()
-        onTrouble(error)
+        onError(error)
         resolve({ kind: 'trailing' })
       },
     )
@@ -228,9 +231,9 @@ export function throwLater(error: unknown): void {
 }
 
 /** The backoff delays of `retryWhileBusy`, long enough in total for a node to restart. */
-const waitsMs = [250, 1_000, 4_000]
+const retryDelaysMs = [250, 1_000, 4_000]
 
-const passingErrors: ReadonlySet<StoreErrorCode> = new Set([
+const transientErrors: ReadonlySet<StoreErrorCode> = new Set([
   'BLOG_QUORUM_UNMET',
   'BLOG_TIMEOUT',
   'BLOG_UNAVAILABLE',
@@ -247,18 +250,19 @@ const passingErrors: ReadonlySet<StoreErrorCode> = new Set([
  */
 export async function retryWhileBusy<T>(
   clock: Clock,
-  ask: () => Promise<T>,
-  isOver: () => boolean = () => false,
+  operation: () => Promise<T>,
+  isCancelled: () => boolean = () => false,
 ): Promise<T> {
-  for (const waitMs of waitsMs) {
+  for (const waitMs of retryDelaysMs) {
     try {
-      return await ask()
+      return await operation()
     } catch (error) {
-      if (!(error instanceof StoreError) || !passingErrors.has(error.code) || isOver()) throw error
+      if (!(error instanceof StoreError) || !transientErrors.has(error.code) || isCancelled())
+        throw error
     }
     await sleep(clock, waitMs)
   }
-  return ask()
+  return operation()
 }
 
 /**
@@ -269,41 +273,41 @@ export async function retryWhileBusy<T>(
  */
 export class Interruption {
   readonly #waits = new Set<() => void>()
-  #isOver = false
+  #isInterrupted = false
 
-  get isOver(): boolean {
-    return this.#isOver
+  get isInterrupted(): boolean {
+    return this.#isInterrupted
   }
 
   /** Settles like `work`, or resolves with undefined when interrupted. */
-  orSooner<T>(work: Promise<T>): Promise<T | undefined> {
+  race<T>(work: Promise<T>): Promise<T | undefined> {
     return new Promise((resolve, reject) => {
-      const leave = (): void => resolve(undefined)
-      if (this.#isOver) leave()
-      else this.#waits.add(leave)
-      work.then(resolve, reject).finally(() => this.#waits.delete(leave))
+      const interrupt = (): void => resolve(undefined)
+      if (this.#isInterrupted) interrupt()
+      else this.#waits.add(interrupt)
+      work.then(resolve, reject).finally(() => this.#waits.delete(interrupt))
     })
   }
 
   /** Interrupts all current and future waits. */
   end(): void {
-    this.#isOver = true
-    for (const leave of this.#waits) leave()
+    this.#isInterrupted = true
+    for (const interrupt of this.#waits) interrupt()
     this.#waits.clear()
   }
 }
 
 /** A minimal event emitter. Listeners are called in registration order. */
-export class Listeners<News extends readonly unknown[] = []> {
-  readonly #all = new Set<(...news: News) => void>()
+export class Listeners<Args extends readonly unknown[] = []> {
+  readonly #listeners = new Set<(...args: Args) => void>()
 
   /** @returns a function that removes the listener. */
-  readonly add = (listener: (...news: News) => void): (() => void) => {
-    this.#all.add(listener)
-    return () => this.#all.delete(listener)
+  readonly add = (listener: (...args: Args) => void): (() => void) => {
+    this.#listeners.add(listener)
+    return () => this.#listeners.delete(listener)
   }
 
-  readonly tell = (...news: News): void => {
-    for (const listener of this.#all) listener(...news)
+  readonly emit = (...args: Args): void => {
+    for (const listener of this.#listeners) listener(...args)
   }
 }

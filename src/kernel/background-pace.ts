@@ -1,6 +1,6 @@
 /** Throttles a server's background work so that it does not slow down requests. CLI commands run unthrottled. */
 
-import { batchesOf, eachBounded, Interruption } from './async.ts'
+import { toBatches, mapConcurrent, Interruption } from './async.ts'
 import { limits } from './limits.ts'
 import type { Clock, Timer } from './ports.ts'
 
@@ -10,14 +10,14 @@ export type Pace = <T>(work: () => Promise<T>) => Promise<T>
 export const unpaced: Pace = (work) => work()
 
 /** Maps items in concurrent batches, pausing after each batch. Preserves their order. */
-export async function eachPaced<T, R>(
+export async function mapPaced<T, R>(
   pace: Pace,
   items: readonly T[],
   work: (item: T) => Promise<R>,
 ): Promise<readonly R[]> {
   const results: R[] = []
-  for (const batch of batchesOf(items, limits.sweepBatch)) {
-    results.push(...(await pace(() => eachBounded(batch, limits.storeConcurrency, work))))
+  for (const batch of toBatches(items, limits.sweepBatch)) {
+    results.push(...(await pace(() => mapConcurrent(batch, limits.storeConcurrency, work))))
   }
   return results
 }
@@ -50,31 +50,31 @@ export interface StoppablePace {
  *
  * @param requestCount - the number of requests served so far. The pause is skipped if none arrived during the work.
  */
-export function restingPace(clock: Clock, asked?: () => number): StoppablePace {
+export function proportionalPace(clock: Clock, requestCount?: () => number): StoppablePace {
   let timer: Timer | undefined
   const stopping = new Interruption()
 
   /** @throws PaceStopped */
   const unlessStopped = async <T>(work: Promise<T>): Promise<T> => {
-    const done = await stopping.orSooner(work)
-    if (stopping.isOver) throw new PaceStopped()
-    return done as T
+    const result = await stopping.race(work)
+    if (stopping.isInterrupted) throw new PaceStopped()
+    return result as T
   }
-  const rest = (ms: number): Promise<void> =>
+  const pause = (ms: number): Promise<void> =>
     new Promise((resolve) => {
       timer = clock.after(ms, resolve)
     })
 
   return {
     pace: async (work) => {
-      if (stopping.isOver) throw new PaceStopped()
+      if (stopping.isInterrupted) throw new PaceStopped()
       const startedMs = clock.monotonicMs()
-      const askedBefore = asked?.()
-      const done = await unlessStopped(work())
-      if (askedBefore !== undefined && asked?.() === askedBefore) return done
-      const restMs = Math.min(clock.monotonicMs() - startedMs, limits.sweepRestMsMax)
-      if (restMs >= 1) await unlessStopped(rest(restMs))
-      return done
+      const countBefore = requestCount?.()
+      const result = await unlessStopped(work())
+      if (countBefore !== undefined && requestCount?.() === countBefore) return result
+      const pauseMs = Math.min(clock.monotonicMs() - startedMs, limits.sweepPauseMsMax)
+      if (pauseMs >= 1) await unlessStopped(pause(pauseMs))
+      return result
     },
     stop() {
       timer?.cancel()

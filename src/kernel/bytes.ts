@@ -10,8 +10,8 @@ export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   if (a === b) return 0
   const shared = Math.min(a.length, b.length)
   if (shared > loopBytesMax) return Buffer.compare(a, b)
-  for (let at = 0; at < shared; at++) {
-    const difference = (a[at] ?? 0) - (b[at] ?? 0)
+  for (let index = 0; index < shared; index++) {
+    const difference = (a[index] ?? 0) - (b[index] ?? 0)
     if (difference !== 0) return difference
   }
   return a.length - b.length
@@ -36,6 +36,6 @@ export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   if (a === b) return true
   if (a.length !== b.length) return false
   if (a.length > loopBytesMax) return Buffer.compare(a, b) === 0
-  for (let at = 0; at < a.length; at++) if (a[at] !== b[at]) return false
+  for (let index = 0; index < a.length; index++) if (a[index] !== b[index]) return false
   return true
 }

@@ -7,7 +7,7 @@
  * Source: Level/abstract-level README "Errors"; jepsen-io/maelstrom doc/protocol.md "Errors".
  */
 
-import { counted } from './text.ts'
+import { pluralise } from './text.ts'
 import type { Fault, Reason } from './faults.ts'
 import type { Log, LogLevel } from './ports.ts'
 
@@ -81,7 +81,7 @@ export class QuorumUnmetError extends StoreError {
     options?: StoreErrorOptions,
   ) {
     super(
-      `${detail.operation}: ${detail.answered} of ${counted(detail.required, 'vnode')} responded`,
+      `${detail.operation}: ${detail.answered} of ${pluralise(detail.required, 'vnode')} responded`,
       options,
     )
     this.outcome = detail.operation === 'write' ? 'indefinite' : 'definite'
@@ -95,15 +95,15 @@ export class QuorumUnmetError extends StoreError {
  * JavaScript is unsupported (Riak 3.0 and later). `not-allowed`: security or a job class forbids it. `failed`: a phase
  * failed.
  */
-export type JobRefusal = 'unknown-function' | 'no-javascript' | 'not-allowed' | 'failed'
+export type JobFailureReason = 'unknown-function' | 'no-javascript' | 'not-allowed' | 'failed'
 
 /** A MapReduce job was rejected or failed. Jobs only read, so the outcome is always definite. */
 export class JobRefusedError extends StoreError {
   readonly code = 'BLOG_REFUSED_BY_RIAK'
   readonly outcome = 'definite'
-  readonly reason: JobRefusal
+  readonly reason: JobFailureReason
 
-  constructor(reason: JobRefusal, message: string, options?: StoreErrorOptions) {
+  constructor(reason: JobFailureReason, message: string, options?: StoreErrorOptions) {
     super(message, options)
     this.reason = reason
   }
@@ -118,11 +118,11 @@ export class OperationError extends StoreError {
 
   constructor(
     code: StoreErrorCode,
-    why: string | Reason,
+    detail: string | Reason,
     outcome: Outcome = 'definite',
     options?: StoreErrorOptions,
   ) {
-    const { message, fault }: Reason = typeof why === 'string' ? { message: why } : why
+    const { message, fault }: Reason = typeof detail === 'string' ? { message: detail } : detail
     super(message, options)
     this.fault = fault
     this.code = code
@@ -162,7 +162,7 @@ export class ErasedPostError extends InvalidInputError {
 }
 
 /** Whether an error concerns a single object, not the store: others can still be read. */
-export function isOfOneObject(error: unknown): error is StoreError {
+export function isSingleObjectError(error: unknown): error is StoreError {
   if (!(error instanceof StoreError)) return false
   return error.code === 'BLOG_UNREADABLE_VALUE' || error.code === 'BLOG_UNSETTLED'
 }

@@ -76,9 +76,11 @@ export const faults = {
 
 export type FaultCode = keyof typeof faults
 
-type GapsIn<Text> = Text extends `${string}{${infer Gap}}${infer Rest}` ? Gap | GapsIn<Rest> : never
+type Placeholders<Text> = Text extends `${string}{${infer Gap}}${infer Rest}`
+  ? Gap | Placeholders<Rest>
+  : never
 type Values<Code extends FaultCode> = Readonly<
-  Record<GapsIn<(typeof faults)[Code]>, string | number>
+  Record<Placeholders<(typeof faults)[Code]>, string | number>
 >
 
 export interface Fault {
@@ -97,7 +99,7 @@ export function reason<Code extends FaultCode>(
   ...[values]: object extends Values<Code> ? [] : [Values<Code>]
 ): Reason {
   const filled: Fault['values'] = values ?? {}
-  const message = faults[code].replace(/\{(\w+)\}/g, (_gap, name: string) =>
+  const message = faults[code].replace(/\{(\w+)\}/g, (_placeholder, name: string) =>
     String(filled[name] ?? ''),
   )
   return { message, fault: { code, values: filled } }

@@ -66,6 +66,6 @@ export class Sha256 {
 }
 
 /** A strong ETag value, without the quotes. */
-export function hashTag(of: string | Uint8Array): string {
-  return hash('sha256', of, 'base64url').slice(0, 22)
+export function hashTag(data: string | Uint8Array): string {
+  return hash('sha256', data, 'base64url').slice(0, 22)
 }

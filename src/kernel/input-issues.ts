@@ -3,7 +3,7 @@
 import { InvalidInputError, type Issue } from './errors.ts'
 import { reason, type Reason } from './faults.ts'
 import { limits } from './limits.ts'
-import { isBlank, oneLine, webAddress, withPlainLineEnds } from './text.ts'
+import { isBlank, oneLine, normaliseWebUrl, withPlainLineEnds } from './text.ts'
 
 const utf8 = new TextEncoder()
 /** Control characters, line separators and lone surrogates. */
@@ -17,8 +17,8 @@ export class Issues {
   readonly #issues: Issue[] = []
 
   /** @param detail - a plain string for errors that only API clients can cause. */
-  add(field: string, why: string | Reason): void {
-    this.#issues.push({ field, ...(typeof why === 'string' ? { message: why } : why) })
+  add(field: string, detail: string | Reason): void {
+    this.#issues.push({ field, ...(typeof detail === 'string' ? { message: detail } : detail) })
   }
 
   /** @throws InvalidInputError with everything that was added. */
@@ -38,8 +38,8 @@ export class Issues {
       this.add(field, reason('tooLong', { count: limit.charsMax }))
       return ''
     }
-    const tidied = oneLine(text)
-    const line = isBlank(tidied) ? '' : tidied
+    const normalised = oneLine(text)
+    const line = isBlank(normalised) ? '' : normalised
     if (limit.isRequired === true && line === '') this.add(field, reason('empty'))
     if (charCount(line) > limit.charsMax)
       this.add(field, reason('tooLong', { count: limit.charsMax }))
@@ -47,13 +47,13 @@ export class Issues {
   }
 
   /** Reads an optional URL, adding `https://` if the scheme is missing. */
-  webAddress(field: string, value: unknown): string {
+  url(field: string, value: unknown): string {
     const line = this.line(field, value, { charsMax: limits.urlCharsMax })
-    const address = line === '' ? '' : webAddress(line)
-    if (address === undefined) {
+    const url = line === '' ? '' : normaliseWebUrl(line)
+    if (url === undefined) {
       this.add(field, reason('webAddress', { example: 'https://mara.example.org' }))
     }
-    return address ?? line
+    return url ?? line
   }
 
   /** Reads a post's former URL path. It is not slugified, because other sites link to it. */

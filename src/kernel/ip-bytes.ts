@@ -12,10 +12,10 @@ export function ipBytes(address: string): Uint8Array | undefined {
   const url = /^[\da-f:.]+$/i.test(address) ? parseUrl(`http://[${address}]`) : undefined
   if (url === undefined) return undefined
   const [head = '', tail = ''] = url.hostname.slice(1, -1).split('::')
-  const groupsOf = (part: string): readonly string[] =>
-    part.split(':').filter((each) => each !== '')
-  const first = groupsOf(head)
-  const last = groupsOf(tail)
+  const splitGroups = (part: string): readonly string[] =>
+    part.split(':').filter((group) => group !== '')
+  const first = splitGroups(head)
+  const last = splitGroups(tail)
   const zeros = Array.from({ length: 8 - first.length - last.length }, () => '0')
   const hex = [...first, ...zeros, ...last].map((group) => group.padStart(4, '0')).join('')
   return Buffer.from(hex, 'hex')

@@ -16,7 +16,7 @@ export function isJsonObject(value: unknown): value is JsonObject {
 }
 
 /** Returns undefined for invalid JSON. */
-export function parsedJson(text: string): unknown {
+export function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {
@@ -28,7 +28,7 @@ export function parsedJson(text: string): unknown {
 export function isSameData(a: unknown, b: unknown): boolean {
   if (a === b) return true
   if (Array.isArray(a) && Array.isArray(b)) {
-    return a.length === b.length && a.every((item, at) => isSameData(item, b[at]))
+    return a.length === b.length && a.every((item, index) => isSameData(item, b[index]))
   }
   if (!isPlain(a) || !isPlain(b)) return false
   const names = Object.keys(a)
@@ -47,6 +47,6 @@ export function jsonBytes(value: unknown): Buffer {
 }
 
 /** @throws SyntaxError */
-export function jsonFrom(bytes: Uint8Array): unknown {
+export function parseJsonBytes(bytes: Uint8Array): unknown {
   return JSON.parse(utf8(bytes))
 }

@@ -1,9 +1,9 @@
 /** BCP 47 language tags and their display names. */
 
 /** Canonicalises a tag: `pt-br` → `pt-BR`. Returns undefined for an invalid one such as `german`. */
-export function languageTag(written: string): string | undefined {
+export function languageTag(input: string): string | undefined {
   try {
-    const [tag] = Intl.getCanonicalLocales(written.trim())
+    const [tag] = Intl.getCanonicalLocales(input.trim())
     return tag !== undefined && /^[a-z]{2,3}\b/.test(tag) ? tag : undefined
   } catch {
     return undefined
@@ -17,20 +17,20 @@ export function languageName(tag: string): string {
   return tag === 'ka' ? name : name.charAt(0).toLocaleUpperCase(tag) + name.slice(1)
 }
 
-const usual =
+const commonTags =
   'af am ar az be bg bn bs ca cs cy da de el en eo es et eu fa fi fr ga gl he hi hr hu hy id is it ja ka kk km ko la ' +
   'lb lo lt lv mk ml mn mr ms mt my nb ne nl nn pa pl pt pt-BR ro ru si sk sl sq sr sv sw ta te th tr uk ur uz vi ' +
   'zh-CN zh-TW'
 
-type Named = readonly (readonly [tag: string, name: string])[]
+type LanguageList = readonly (readonly [tag: string, name: string])[]
 /** Computed lazily, because it takes longer than rendering a page. */
-let named: Named | undefined
+let cachedLanguages: LanguageList | undefined
 
 /** The languages offered in the settings, sorted by name. Any other valid tag is also accepted. */
-export function usualLanguages(): Named {
-  named ??= usual
+export function commonLanguages(): LanguageList {
+  cachedLanguages ??= commonTags
     .split(' ')
     .map((tag) => [tag, languageName(tag)] as const)
     .sort(([, a], [, b]) => a.localeCompare(b, 'en'))
-  return named
+  return cachedLanguages
 }

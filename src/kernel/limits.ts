@@ -31,7 +31,7 @@ export const limits = {
   commentBodyBytesMax: 32_768,
   commentAuthorCharsMax: 100,
   /** Custom fields per content type. */
-  kindFieldsMax: 50,
+  contentTypeFieldsMax: 50,
   /** The largest spam count that can be carried over from a previous blog. */
   spamBeforeMax: 1_000_000_000,
   /** The chunk size of stored files. */
@@ -43,11 +43,11 @@ export const limits = {
   /** Concurrent reads per operation, limited so that one operation cannot starve page requests. */
   storeConcurrency: 8,
   /** The parsed-value cache size for a CLI command with an embedded node, and for each additional site. */
-  parsedBytesAloneMax: 1_048_576,
+  smallParseCacheBytesMax: 1_048_576,
   /** Cache of revision ids whose snapshots are stored, so that they are not stored again. */
   acknowledgedRemembered: 10_000,
   /** An object with this many siblings is logged once. Riak warns at the same number. */
-  siblingsMany: 25,
+  siblingsLogThreshold: 25,
 
   // Sweeps, which periodically recheck recently changed objects
   /** Keys on a page of an index query, and in a MapReduce job. */
@@ -57,7 +57,7 @@ export const limits = {
   /** Sources that are processed together; each listing is written once for all of them. */
   sweepBatch: 64,
   /** After each batch a sweep pauses for as long as the batch took, at most this long. */
-  sweepRestMsMax: 1_000,
+  sweepPauseMsMax: 1_000,
   /** The delay between startup and the first sweep. */
   sweepFirstMs: 3_000,
   /** Consecutive sweeps overlap by this much, to cover writes that were in flight. */
@@ -65,7 +65,7 @@ export const limits = {
 
   // Nightly index verification
   /** If verification has not run for two nights, it runs during the day. */
-  keeperOverdueMs: 172_800_000,
+  verificationOverdueMs: 172_800_000,
   /** The lease for verifying indexes or sending email. Another server takes over when it expires. */
   leaseMs: 600_000,
 
@@ -79,7 +79,7 @@ export const limits = {
   /** When a connection is closed, the client has this long to read the rest. */
   pbLingerMsMax: 10_000,
   /** The delay before rejecting a wrong password, to slow down guessing. */
-  riakRefusalMs: 5_000,
+  riakAuthFailureDelayMs: 5_000,
   /** The timeout for one control command. */
   controlMsMax: 60_000,
   /** Riak's object.siblings.maximum. */
@@ -103,7 +103,7 @@ export const limits = {
   /** Riak's own default of 60 s would be too long for a page. */
   riakTimeoutMsDefault: 4_000,
   /** After a read times out, "not found" is treated as unreliable for this long. */
-  doubtMs: 10_000,
+  suspectAfterTimeoutMs: 10_000,
   /** While nodes are down, pages try a quorum read for this long before falling back to r=1. */
   unsettledReadTimeoutMs: 300,
   /** How long a request waits for listing updates before they continue in the background. */
@@ -113,7 +113,7 @@ export const limits = {
 
   // Ring polling, which detects unreachable nodes
   /** The interval between polls. Each poll makes a few dozen small requests. */
-  ringLookMs: 5_000,
+  ringPollMs: 5_000,
   /** Keys in the first poll: enough to reach each of 20 nodes with 98% probability. */
   ringFirstKeys: 24,
   /** New keys in each later poll, in addition to those that cover the known nodes. */
@@ -126,17 +126,17 @@ export const limits = {
 
   // MapReduce jobs
   /** How long to wait before retrying a rejected kind of job, in case the module has been loaded since. */
-  jobRefusalMs: 3_600_000,
+  rejectedJobRetryMs: 3_600_000,
 
   // Connections to the Riak nodes
   /** A request that should avoid a node waits this long for another one. */
-  riakElsewhereMs: 100,
+  riakOtherNodeWaitMs: 100,
   /** When all nodes are down, a request triggers a probe and fails if no node responds within this time. */
-  riakAskAgainMs: 500,
+  riakReprobeWaitMs: 500,
 
   // Checks of `ringpost doctor` and of a server with RIAK_NODES
   /** The time budget for scanning objects. The check then reports partial results. */
-  checkWalkMs: 7_000,
+  checkScanMs: 7_000,
   /** Example objects listed per finding. */
   checkNamedMax: 5,
   /** Keys that are tried to find one on a certain node. */
@@ -150,17 +150,17 @@ export const limits = {
 
   // Email to moderators
   /** How often a server polls for new comments. */
-  mailLookMs: 60_000,
+  mailPollMs: 60_000,
   /** The initial backoff for a deferred email or an unreachable mail server. It doubles with each attempt. */
   mailRetryMs: 300_000,
   /** The maximum backoff for an unreachable mail server. */
-  mailAwayMsMax: 3_600_000,
+  mailBackoffMsMax: 3_600_000,
   /** Undelivered email is abandoned after five days, as recommended by RFC 5321 §4.5.4.1. */
-  letterMsMax: 432_000_000,
+  emailRetryPeriodMs: 432_000_000,
 
   // Reply notifications
   /** The minimum interval between confirmation requests to one email address. */
-  answerQuestionMs: 86_400_000,
+  replyConfirmationIntervalMs: 86_400_000,
 
   // Accounts and sessions
   accountNameCharsMax: 40,
@@ -180,7 +180,7 @@ export const limits = {
 
   // The editor
   /** The page size of the admin post list. */
-  deskPagePosts: 50,
+  adminPagePosts: 50,
 
   // HTTP requests
   /** JSON: a post whose characters are all escaped, with six bytes for each. */
@@ -200,7 +200,7 @@ export const limits = {
   /** The timeout for fetching a Webmention source. */
   mentionMsMax: 10_000,
   /** Concurrent fetches of Webmention sources. */
-  mentionsAtOnce: 4,
+  mentionConcurrency: 4,
   /** The longest email address allowed by RFC 5321. */
   emailCharsMax: 254,
   /** IP addresses tracked by the rate limiter. */
@@ -221,7 +221,7 @@ export const limits = {
   searchQueryCharsMax: 200,
   /** Total results across all pages. */
   searchResultsMax: 1_000,
-  searchAnswerMsMax: 2_000,
+  searchTimeoutMs: 2_000,
   /** Posts that are indexed together; a search waits for them. */
   searchBatchPosts: 16,
   /** Length of the excerpt around the words that were found. */
@@ -255,7 +255,7 @@ export const limits = {
   /** The cache TTL for a missing page. */
   missingPageFreshMs: 1_000,
   /** Listings may be updated this long after a write. */
-  pageUnrestMs: 2_000,
+  listingLagMs: 2_000,
 
   // Exports
   /** The block size for reading, writing and compressing. */
@@ -263,9 +263,9 @@ export const limits = {
   /** Files in an export. */
   exportFilesMax: 4_000_000,
   /** Missing objects listed in an export's manifest. */
-  exportGapsNamed: 100,
+  exportMissingListedMax: 100,
   /** Corrupt records and files listed in a report. */
-  bringNamedMax: 100,
+  corruptItemsListedMax: 100,
   /** `ringpost doctor` reports the latest export if it is older than this. */
   exportAgeNoteMs: 604_800_000,
 
@@ -277,7 +277,7 @@ export const limits = {
   /** All comments of one post, which are held in memory: some 300,000 of usual length. */
   wxrCommentsCharsMax: 268_435_456,
   /** Tag redirects stored in the site settings. */
-  tagAddressesMax: 2_000,
+  tagRedirectsMax: 2_000,
   /** The total size of an export's reusable blocks (patterns), and of a post after expanding them. */
   wxrSharedCharsMax: 2_097_152,
   /** An export that is one JSON document, such as that of Ghost, needs about three times as much memory. */

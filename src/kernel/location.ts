@@ -6,6 +6,6 @@ export interface Location {
   readonly key: string
 }
 
-export function showLocation(at: Location): string {
-  return `${at.type}/${at.bucket}/${at.key}`
+export function formatLocation(location: Location): string {
+  return `${location.type}/${location.bucket}/${location.key}`
 }

@@ -67,7 +67,7 @@ export interface Disk {
 }
 
 /** A file that is read in full and replaced atomically. */
-export interface WholeFile {
+export interface AtomicFile {
   /** In shared memory, so that it can be passed to a thread. @returns undefined if there is no file. */
   read(): Promise<Uint8Array | undefined>
   /** After a crash the file is either the old or the new one. Survives a power cut. */
@@ -149,7 +149,7 @@ export interface HttpRequest {
   onAbort(aborted: () => void): void
 }
 
-export interface HttpAnswer {
+export interface HttpResponse {
   readonly status: number
   /** Defaults to the standard reason phrase. */
   readonly reason?: string
@@ -173,7 +173,7 @@ export interface HttpNetwork {
       readonly bodyBytesMax: number
       readonly tls?: (() => Promise<TlsIdentity>) | undefined
     },
-    answer: (request: HttpRequest) => Promise<HttpAnswer>,
+    handler: (request: HttpRequest) => Promise<HttpResponse>,
   ): Promise<Listening>
 }
 
@@ -211,13 +211,13 @@ export interface Passwords {
 }
 
 /** Explains why a password is weak, or returns undefined. @param known - the user's names and email addresses. */
-export type JudgePassword = (
+export type CheckPasswordStrength = (
   password: string,
   known: readonly string[],
 ) => Promise<string | undefined>
 
 /** Resizes images. Call `scale` for one image at a time, because it uses a lot of memory. */
-export interface Pictures {
+export interface ImageScaler {
   /** False if the image library is unavailable. */
   canScale(): Promise<boolean>
   /**
@@ -229,7 +229,7 @@ export interface Pictures {
 }
 
 /** Why a file was not fetched. */
-export interface NotFetched {
+export interface FetchFailure {
   /** A human-readable reason, shown after the URL. */
   readonly reason: string
   /** No response was received. */
@@ -247,23 +247,23 @@ export interface FetchOptions {
   readonly agent?: string
   readonly signal?: AbortSignal
   /** Called before the body is read, with the final URL and the `Content-Type` (or '') and `Link` headers. */
-  readonly onAnswer?: (address: string, type: string, links?: string) => void
+  readonly onAnswer?: (url: string, type: string, links?: string) => void
 }
 
 /** Downloads from the public internet, never from this machine or its network. */
 export interface Downloads {
   /** @param url - http or https. @param bytesMax - larger files are rejected. */
-  get(address: string, bytesMax: number, options?: FetchOptions): Promise<Uint8Array | NotFetched>
+  get(url: string, bytesMax: number, options?: FetchOptions): Promise<Uint8Array | FetchFailure>
 }
 
 /** Adds form submission to `Downloads`. */
 export interface PublicWeb extends Downloads {
   /** @returns undefined if the server accepted the form. */
   post(
-    address: string,
+    url: string,
     form: URLSearchParams,
     options?: FetchOptions,
-  ): Promise<NotFetched | undefined>
+  ): Promise<FetchFailure | undefined>
 }
 
 export interface Network {

@@ -3,7 +3,7 @@
 import { parseUrl } from './text.ts'
 
 /** The name of the primary site, unless `RINGPOST_SITE` is set. */
-export const unnamedSite = 'blog'
+export const defaultSiteName = 'blog'
 
 /** The name of a site, which is also its bucket in Riak. */
 export const siteNamePattern: RegExp = /^[\p{L}\p{N}][\p{L}\p{N}._-]{0,62}$/u
@@ -15,7 +15,7 @@ export const siteNamePattern: RegExp = /^[\p{L}\p{N}][\p{L}\p{N}._-]{0,62}$/u
  *
  * @param host - a `Host` header or a URL.
  */
-export function hostNameOf(host: string): string | undefined {
+export function parseHostName(host: string): string | undefined {
   const name = parseUrl(host.includes('://') ? host : `http://${host}`)?.hostname
   return name === undefined || name === '' ? undefined : name.replace(/\.$/, '')
 }

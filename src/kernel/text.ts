@@ -53,8 +53,8 @@ export function isBlank(text: string): boolean {
 }
 
 /** Splits a list filter query into normalised terms. */
-export function wordsOf(find: string): readonly string[] {
-  return folded(find)
+export function parseSearchTerms(query: string): readonly string[] {
+  return foldForSearch(query)
     .split(/\s+/)
     .filter((word) => word !== '')
 }
@@ -62,17 +62,17 @@ export function wordsOf(find: string): readonly string[] {
 /** @param words - the result of `parseSearchTerms`. */
 export function containsAll(texts: readonly string[], words: readonly string[]): boolean {
   if (words.length === 0) return true
-  const text = folded(texts.join('\n'))
+  const text = foldForSearch(texts.join('\n'))
   return words.every((word) => text.includes(word))
 }
 
 /** Removes case and accents, so that "zoe" matches "Zoë". */
-function folded(text: string): string {
+function foldForSearch(text: string): string {
   return text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase()
 }
 
 /** Like `decodeURIComponent`, but returns undefined for an invalid escape. */
-export function decodedUri(text: string): string | undefined {
+export function tryDecodeUri(text: string): string | undefined {
   try {
     return decodeURIComponent(text)
   } catch {
@@ -82,7 +82,7 @@ export function decodedUri(text: string): string | undefined {
 
 /** Like `decodeURIComponent`, but returns invalid input unchanged. */
 export function decodeUri(text: string): string {
-  return decodedUri(text) ?? text
+  return tryDecodeUri(text) ?? text
 }
 
 export function parseUrl(text: string, base?: string | URL): URL | undefined {
@@ -101,12 +101,12 @@ const withoutScheme =
 /**
  * Returns an HTTP(S) URL, adding `https://` if it is missing. Returns undefined for anything else, e.g. `javascript:…`.
  */
-export function webAddress(written: string): string | undefined {
-  const typed = oneLine(written)
+export function normaliseWebUrl(input: string): string | undefined {
+  const line = oneLine(input)
   // Many commenters give no URL, and letting `new URL` throw for each would cost 1% of an import's time.
-  if (typed === '') return undefined
-  const whole = typed.replace(/^\/\//, 'https://')
-  const text = withoutScheme.test(whole) ? `https://${whole}` : whole
+  if (line === '') return undefined
+  const absolute = line.replace(/^\/\//, 'https://')
+  const text = withoutScheme.test(absolute) ? `https://${absolute}` : absolute
   const url = parseUrl(text)
   if (url === undefined) return undefined
   const { protocol, href } = url
@@ -116,15 +116,17 @@ export function webAddress(written: string): string | undefined {
 }
 
 /** Accepts an HTTP(S) URL or a site-relative path. */
-export function webOrOwnAddress(written: string): string | undefined {
-  return oneLine(written).startsWith('/') ? ownAddress(written) : webAddress(oneLine(written))
+export function normaliseUrlOrPath(input: string): string | undefined {
+  return oneLine(input).startsWith('/')
+    ? normaliseLocalPath(input)
+    : normaliseWebUrl(oneLine(input))
 }
 
 /** Accepts only a site-relative path. */
-export function ownAddress(written: string): string | undefined {
-  const typed = oneLine(written)
+export function normaliseLocalPath(input: string): string | undefined {
+  const line = oneLine(input)
   // Reject protocol-relative URLs, which point to another host.
-  return /^\/(?![/\\])\S*$/.test(typed) ? typed : undefined
+  return /^\/(?![/\\])\S*$/.test(line) ? line : undefined
 }
 
 export function isLoopback(host: string): boolean {
@@ -132,12 +134,12 @@ export function isLoopback(host: string): boolean {
 }
 
 /** A rough syntax check. Only sending an email proves that the address exists. */
-export function isMailAddress(text: string): boolean {
+export function isEmailAddress(text: string): boolean {
   return /^[^\s@\p{Cc}]+@[^\s@\p{Cc}]+$/u.test(text)
 }
 
 /** One mailbox at a domain, without quotes, comments or commas: a mailer would read those as other recipients. */
-export function isPlainMailAddress(text: string): boolean {
+export function isPlainEmailAddress(text: string): boolean {
   const [, name = '', domain = ''] = /^([^@]{1,64})@([^@]{3,189})$/.exec(text) ?? []
   return (
     name.split('.').every((part) => /^[\p{L}\p{M}\p{N}#$&'*+/=?^_`{|}~-]+$/u.test(part)) &&
@@ -146,12 +148,12 @@ export function isPlainMailAddress(text: string): boolean {
 }
 
 /** Normalises an email address for comparison. */
-export function mailKey(mail: string): string {
-  return mail.normalize('NFKC').trim().toLowerCase()
+export function normaliseEmail(email: string): string {
+  return email.normalize('NFKC').trim().toLowerCase()
 }
 
 /** Quotes text with `> ` for an email, truncated to `charsMax`. */
-export function quoted(text: string, charsMax: number): string {
+export function quoteForEmail(text: string, charsMax: number): string {
   const shown = text.length > charsMax ? `${text.slice(0, charsMax).trimEnd()} …` : text.trim()
   return shown.replace(/^/gm, '> ')
 }
@@ -194,22 +196,22 @@ export function fold(word: string): string {
 }
 
 /** `1234567` → `1,234,567`. */
-export function grouped(count: number): string {
+export function formatInteger(count: number): string {
   return String(count).replace(/\B(?=(?:\d{3})+$)/g, ',')
 }
 
 /** `1 comment`, `2 comments`. */
-export function counted(count: number, one: string, several = `${one}s`): string {
-  return `${grouped(count)} ${count === 1 ? one : several}`
+export function pluralise(count: number, singular: string, plural = `${singular}s`): string {
+  return `${formatInteger(count)} ${count === 1 ? singular : plural}`
 }
 
 /** `3.4 ms`, `12 ms`. */
-export function inMs(ms: number): string {
+export function formatMs(ms: number): string {
   return `${ms < 10 ? ms.toFixed(1) : Math.round(ms)} ms`
 }
 
 /** `a`, `a and b`, `a, b and c`. */
-export function listed(words: readonly string[]): string {
+export function joinWithAnd(words: readonly string[]): string {
   if (words.length < 2) return words.join('')
   return `${words.slice(0, -1).join(', ')} and ${words.at(-1) ?? ''}`
 }

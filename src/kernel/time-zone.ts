@@ -32,15 +32,15 @@ export function isZone(zone: string | undefined): zone is string {
 }
 
 /** The accepted three-letter names. Others are ambiguous (CST) or ignore daylight saving time (EST). */
-const ownLetters = new Set(['UTC', 'GMT', 'CET', 'EET', 'MET', 'WET'])
+const allowedAbbreviations = new Set(['UTC', 'GMT', 'CET', 'EET', 'MET', 'WET'])
 
 /** Corrects the case of an entered zone name. Returns undefined if it is invalid. */
-export function zoneName(typed: string): string | undefined {
-  const isLetters = /^[a-z]{3}$/i.test(typed) && !ownLetters.has(typed.toUpperCase())
-  if (isLetters || !/^[a-z]/i.test(typed) || !isZone(typed)) return undefined
-  const known = formatOf(typed, 'longOffset')?.resolvedOptions().timeZone
+export function zoneName(input: string): string | undefined {
+  const isAbbreviation = /^[a-z]{3}$/i.test(input) && !allowedAbbreviations.has(input.toUpperCase())
+  if (isAbbreviation || !/^[a-z]/i.test(input) || !isZone(input)) return undefined
+  const known = getFormatter(input, 'longOffset')?.resolvedOptions().timeZone
   // `Intl` may resolve to an outdated alias, such as Asia/Calcutta for Asia/Kolkata. Keep the input then.
-  return known?.toLowerCase() === typed.toLowerCase() ? known : typed
+  return known?.toLowerCase() === input.toLowerCase() ? known : input
 }
 
 /** Outdated names that Node.js still lists, with their current equivalents. */
@@ -54,7 +54,7 @@ const renamedZones: Readonly<Record<string, string>> = {
 }
 
 /** The time zones offered in the settings, sorted. */
-export function usualZones(): readonly string[] {
+export function listTimeZones(): readonly string[] {
   const named = Intl.supportedValuesOf('timeZone').map((zone) => renamedZones[zone] ?? zone)
   return [...new Set(['UTC', ...named])].sort()
 }
@@ -63,8 +63,8 @@ export function usualZones(): readonly string[] {
  * @param localTime - `2013-03-11T16:00:00`; seconds and fractions are optional.
  * @returns ISO 8601 UTC, or undefined if the zone or time is invalid.
  */
-export function momentIn(zone: string, written: string): string | undefined {
-  const wall = Date.parse(`${written}Z`)
+export function localTimeToUtc(zone: string, localTime: string): string | undefined {
+  const wall = Date.parse(`${localTime}Z`)
   const before = offsetAt(zone, wall - dayMs)
   const after = offsetAt(zone, wall + dayMs)
   if (Number.isNaN(wall) || before === undefined || after === undefined) return undefined
@@ -73,7 +73,7 @@ export function momentIn(zone: string, written: string): string | undefined {
 }
 
 /** The English abbreviation shown after a time: `UTC`, `GMT+9`, `EST`. */
-export function zoneLetters(zone: string, ms: number): string {
+export function zoneAbbreviation(zone: string, ms: number): string {
   if (zone === 'UTC' || !isZone(zone) || Number.isNaN(ms)) return 'UTC'
   return zoneText(zone, 'short', ms) ?? zone
 }
@@ -84,14 +84,15 @@ export function monthIn(zone: string, ms: number): string {
 }
 
 /** The start and end of a local month, in epoch ms. @param month - `yyyy-mm`. */
-export function boundsIn(
+export function monthBounds(
   zone: string,
   month: string,
 ): { readonly fromMs: number; readonly untilMs: number } {
   const next = new Date(`${month}-01T00:00:00Z`)
   next.setUTCMonth(next.getUTCMonth() + 1)
-  const beginOf = (day: string): number => Date.parse(momentIn(zone, `${day}T00:00:00`) ?? day)
-  return { fromMs: beginOf(`${month}-01`), untilMs: beginOf(next.toISOString().slice(0, 10)) }
+  const startOfDay = (day: string): number =>
+    Date.parse(localTimeToUtc(zone, `${day}T00:00:00`) ?? day)
+  return { fromMs: startOfDay(`${month}-01`), untilMs: startOfDay(next.toISOString().slice(0, 10)) }
 }
 
 /** The UTC offset in ms, or undefined for an unknown zone. */
@@ -107,11 +108,11 @@ function offsetAt(zone: string, ms: number): number | undefined {
 type ZoneStyle = 'short' | 'longOffset'
 
 function zoneText(zone: string, style: ZoneStyle, ms: number): string | undefined {
-  const parts = formatOf(zone, style)?.formatToParts(ms)
+  const parts = getFormatter(zone, style)?.formatToParts(ms)
   return parts?.find(({ type }) => type === 'timeZoneName')?.value
 }
 
-function formatOf(timeZone: string, timeZoneName: ZoneStyle): Intl.DateTimeFormat | undefined {
+function getFormatter(timeZone: string, timeZoneName: ZoneStyle): Intl.DateTimeFormat | undefined {
   const key = `${timeZoneName} ${timeZone}`
   try {
     const format = formats.get(key) ?? new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName })

@@ -10,7 +10,7 @@
 
 import { KeyedQueue } from '../kernel/async.ts'
 import { StoreError } from '../kernel/errors.ts'
-import { latestEntries } from '../kernel/kept-answers.ts'
+import { createLruCache } from '../kernel/promise-cache.ts'
 import { limits } from '../kernel/limits.ts'
 import type {
   ReplyNotifications,
@@ -48,7 +48,7 @@ export function mustAsk(
   { wants, askedMs }: ReaderChoices,
   nowMs: number,
 ): boolean {
-  const wasAsked = nowMs - askedMs < limits.answerQuestionMs
+  const wasAsked = nowMs - askedMs < limits.replyConfirmationIntervalMs
   return wantsAnswers && email !== '' && wants === undefined && !wasAsked
 }
 
@@ -69,7 +69,7 @@ export function mustTell(
 export function createAnswerMail(options: AnswerMailOptions): MailRounds {
   const { answers, letters, mailer, clock, log } = options
   /** Addresses that got mail within the last hour, with how much. In memory only: it guards against floods. */
-  const lately = latestEntries<{ readonly sinceMs: number; count: number }>(answerReadersMax)
+  const lately = createLruCache<{ readonly sinceMs: number; count: number }>(answerReadersMax)
   /** While a question is under way, a second comment with that address waits for it. */
   const asking = new KeyedQueue()
 
@@ -127,7 +127,7 @@ export function createAnswerMail(options: AnswerMailOptions): MailRounds {
   const follow = async (key: string, signal: AbortSignal): Promise<void> => {
     const published = await answers.read(key)
     const ageMs = (): number => clock.nowMs() - (published?.publishedMs ?? 0)
-    if (published === undefined || ageMs() > limits.letterMsMax) return answers.told(key)
+    if (published === undefined || ageMs() > limits.emailRetryPeriodMs) return answers.told(key)
     const { mailed } = published
     const isAsked =
       mailed === 'question' ||

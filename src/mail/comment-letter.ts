@@ -1,7 +1,7 @@
 /** What moderators read about new comments. Plain text: what readers wrote stays text. */
 
 import { sha256 } from '../kernel/ids.ts'
-import { counted, compareText, quoted } from '../kernel/text.ts'
+import { pluralise, compareText, quoteForEmail } from '../kernel/text.ts'
 import type { QueuedComment } from '../store/blog/blog.ts'
 import type { Letter } from './letters.ts'
 
@@ -16,8 +16,8 @@ export function commentLetter(
   const waiting = news.filter(({ status }) => status === 'pending').length
   const subject =
     waiting === 0
-      ? counted(news.length, 'new comment')
-      : `${counted(waiting, 'comment waits', 'comments wait')} for you`
+      ? pluralise(news.length, 'new comment')
+      : `${pluralise(waiting, 'comment waits', 'comments wait')} for you`
   const shown = news.map((comment) => showComment(comment, url)).join('\n\n')
   const ids = news.map(({ id }) => id).sort(compareText)
   return {
@@ -36,5 +36,5 @@ function showComment(comment: QueuedComment, url: string): string {
   const { id, postId, author, body, post, status } = comment
   const where = post === undefined ? '' : ` on “${post.title}”`
   const link = status === 'pending' ? '(waits for you)' : `${url}/posts/${postId}/comments/${id}`
-  return `${author}${where}:\n${quoted(body, mailTextCharsMax)}\n${link}`
+  return `${author}${where}:\n${quoteForEmail(body, mailTextCharsMax)}\n${link}`
 }

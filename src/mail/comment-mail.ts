@@ -77,7 +77,7 @@ export function createCommentMail(options: CommentMailOptions): MailRounds {
         log.write('info', 'a moderator was told of comments by mail', { comments: theirs.length })
       } catch (error) {
         const waitedMs = clock.nowMs() - letterMs
-        if (error instanceof LetterDeferred && waitedMs < limits.letterMsMax) {
+        if (error instanceof LetterDeferred && waitedMs < limits.emailRetryPeriodMs) {
           const againMs = clock.nowMs() + Math.max(limits.mailRetryMs, waitedMs)
           await answers.noteNews(email, { toldMs, letter: { untilMs: letterMs, againMs } })
           return toldMs

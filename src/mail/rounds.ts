@@ -57,7 +57,7 @@ export function createRounds(
       retryMs = limits.mailRetryMs
     } catch (error) {
       rest(retryMs)
-      retryMs = Math.min(2 * retryMs, limits.mailAwayMsMax)
+      retryMs = Math.min(2 * retryMs, limits.mailBackoffMsMax)
       log.write('warn', failure, { error: String(error) })
     }
   }
@@ -65,7 +65,7 @@ export function createRounds(
   let isHurried = false
   const passes = recurring(
     clock,
-    () => (isHurried ? 0 : jittered(random, limits.mailLookMs)),
+    () => (isHurried ? 0 : jittered(random, limits.mailPollMs)),
     () => {
       isHurried = false
       return pass()
@@ -76,7 +76,7 @@ export function createRounds(
     start() {
       unsubscribe ??= onDue?.(() => {
         isHurried = true
-        passes.hurry()
+        passes.runNow()
       })
       // Soon: what is written before the first look is no news.
       passes.start(jittered(random, limits.sweepFirstMs))

@@ -38,7 +38,7 @@ export function parseAddresses(texts: readonly string[]): readonly NodeAddress[]
   const byName = new Map<string, NodeAddress>()
   for (const text of texts) {
     const address = parseAddress(text)
-    byName.set(showAddress(address), address)
+    byName.set(formatAddress(address), address)
   }
   if (byName.size === 0) {
     throw new OperationError('BLOG_BAD_REQUEST', 'no Riak node address was given')
@@ -46,7 +46,7 @@ export function parseAddresses(texts: readonly string[]): readonly NodeAddress[]
   return [...byName.values()]
 }
 
-export function showAddress(address: NodeAddress): string {
+export function formatAddress(address: NodeAddress): string {
   const host = address.host.includes(':') ? `[${address.host}]` : address.host
   return `${host}:${address.port}`
 }

@@ -6,30 +6,30 @@ import { limits } from '../kernel/limits.ts'
 
 export function pageKeys(
   riak: Pick<RiakKv, 'queryIndex'>,
-  of: { readonly type: string; readonly bucket: string },
+  target: { readonly type: string; readonly bucket: string },
 ): AsyncGenerator<readonly string[]> {
-  return pageIndex(riak, { ...of, field: '$bucket', equals: of.bucket })
+  return pageIndex(riak, { ...target, field: '$bucket', equals: target.bucket })
 }
 
 /** Yields the keys matching a term or range. Each page is deduplicated, because siblings or vnodes may repeat a key. */
 export async function* pageIndex(
   riak: Pick<RiakKv, 'queryIndex'>,
-  of: Pick<IndexQuery, 'type' | 'bucket' | 'field'> &
+  target: Pick<IndexQuery, 'type' | 'bucket' | 'field'> &
     ({ readonly equals: string } | { readonly from: string; readonly to: string }),
 ): AsyncGenerator<readonly string[]> {
-  for await (const entries of pageEntries(riak, of))
+  for await (const entries of pageEntries(riak, target))
     yield [...new Set(entries.map(({ key }) => key))]
 }
 
 /** Yields the keys changed since `sinceMs`, with their change times. A key may appear once per sibling. */
 export async function* pageChanges(
   riak: RiakKv,
-  of: { readonly type: string; readonly bucket: string },
+  target: { readonly type: string; readonly bucket: string },
   sinceMs: number,
 ): AsyncGenerator<readonly { readonly key: string; readonly changedMs: number }[]> {
   // No upper bound, so that writes from a fast clock are included.
   const range = { from: String(Math.max(0, sinceMs)), to: String(Number.MAX_SAFE_INTEGER) }
-  const query = { ...of, field: 'changed_int', ...range, returnTerms: true }
+  const query = { ...target, field: 'changed_int', ...range, returnTerms: true }
   for await (const entries of pageEntries(riak, query)) {
     yield entries.map(({ key, term }) => ({ key, changedMs: Number(term) }))
   }
@@ -53,22 +53,22 @@ export async function* pageEntries(
  */
 export async function unindexedKeys(
   riak: RiakKv,
-  of: Pick<IndexQuery, 'type' | 'bucket'>,
+  target: Pick<IndexQuery, 'type' | 'bucket'>,
   entries: readonly ({ readonly field: string } & (
     | { readonly equals: string }
     | { readonly from: string; readonly to: string }
   ))[],
-  how: { readonly isWanted?: (key: string) => boolean; readonly pace?: Pace } = {},
+  options: { readonly isWanted?: (key: string) => boolean; readonly pace?: Pace } = {},
 ): Promise<readonly string[]> {
-  const { isWanted = () => true, pace = unpaced } = how
+  const { isWanted = () => true, pace = unpaced } = options
   const unindexed = new Set<string>()
   // Read the keys before the index, so that objects written in between are not reported.
-  for await (const keys of pacedPages(pace, pageKeys(riak, of))) {
+  for await (const keys of pacedPages(pace, pageKeys(riak, target))) {
     for (const key of keys) if (isWanted(key)) unindexed.add(key)
   }
   if (unindexed.size === 0) return []
   for (const entry of entries) {
-    for await (const keys of pacedPages(pace, pageIndex(riak, { ...of, ...entry }))) {
+    for await (const keys of pacedPages(pace, pageIndex(riak, { ...target, ...entry }))) {
       for (const key of keys) unindexed.delete(key)
     }
   }

@@ -202,11 +202,11 @@ export interface RiakHealth {
 /** A node's recent latencies in ms, measured by the client. Absent if there are too few samples. */
 export interface NodeTimes {
   readonly address: string
-  readonly reads?: AnswerTimes
-  readonly writes?: AnswerTimes
+  readonly reads?: LatencySummary
+  readonly writes?: LatencySummary
 }
 
-export interface AnswerTimes {
+export interface LatencySummary {
   readonly median: number
   /** The 95th percentile. */
   readonly slow: number

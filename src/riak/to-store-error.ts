@@ -13,7 +13,7 @@ import {
   JobRefusedError,
   OperationError,
   QuorumUnmetError,
-  type JobRefusal,
+  type JobFailureReason,
   type Outcome,
   type StoreError,
   type StoreErrorCode,
@@ -27,7 +27,7 @@ const unsatisfied =
   /^\{(?:r|pr|w|dw|pw|rw|node_confirms)_val_unsatisfied,(?<required>\d+),(?<answered>\d+)\}/
 const insufficient = /^\{insufficient_(?:vnodes|nodes),(?<answered>\d+),need,(?<required>\d+)\}/
 
-interface Meaning {
+interface ErrorRule {
   readonly pattern: RegExp
   readonly code: StoreErrorCode
   /** Comes before Riak's own text in the message. */
@@ -36,7 +36,7 @@ interface Meaning {
   readonly mayBeStored?: true
 }
 
-const meanings: readonly Meaning[] = [
+const errorRules: readonly ErrorRule[] = [
   {
     pattern: /^(?:timeout|\{error,timeout\}|request timed out)/,
     code: 'BLOG_TIMEOUT',
@@ -143,9 +143,9 @@ const meanings: readonly Meaning[] = [
 ]
 
 /** Known MapReduce errors. Any other message means that a phase failed. */
-const jobRefusals: readonly {
+const jobErrorRules: readonly {
   readonly pattern: RegExp
-  readonly reason: JobRefusal
+  readonly reason: JobFailureReason
   readonly description: string
 }[] = [
   {
@@ -170,41 +170,41 @@ const jobRefusals: readonly {
 
 /** @returns undefined for errors that other requests have as well: a timeout, overload, missing vnodes. */
 function toJobError(text: string, node: string | undefined): StoreError | undefined {
-  const known = jobRefusals.find(({ pattern }) => pattern.test(text))
+  const known = jobErrorRules.find(({ pattern }) => pattern.test(text))
   if (known !== undefined) {
-    const message = `mapReduce: ${known.description}: ${cut(text)}`
+    const message = `mapReduce: ${known.description}: ${truncate(text)}`
     return new JobRefusedError(known.reason, message, { node })
   }
-  if (meanings.some(({ pattern }) => pattern.test(text))) return undefined
-  const message = `mapReduce: the job failed: ${cut(failureIn(text))}`
+  if (errorRules.some(({ pattern }) => pattern.test(text))) return undefined
+  const message = `mapReduce: the job failed: ${truncate(extractPhaseError(text))}`
   return new JobRefusedError('failed', message, { node })
 }
 
 /** Riak's report of a failed phase contains the whole input object, which must not get into messages. */
-function failureIn(text: string): string {
+function extractPhaseError(text: string): string {
   try {
     const { phase, error } = JSON.parse(text) as { phase?: unknown; error?: unknown }
     if (error === undefined) return text
-    const what = typeof error === 'string' ? error : JSON.stringify(error)
-    return typeof phase === 'number' ? `phase ${phase}: ${what}` : what
+    const detail = typeof error === 'string' ? error : JSON.stringify(error)
+    return typeof phase === 'number' ? `phase ${phase}: ${detail}` : detail
   } catch {
     return text
   }
 }
 
 /** Returns the riak.conf line that enables the job class named in an "Operation … is not enabled" error. */
-export function settingFor(text: string): string | undefined {
+export function enablingSetting(text: string): string | undefined {
   const found = /Operation '\{(\w+),(\w+)\}' is not enabled/.exec(text)
   return found === null ? undefined : `cluster.job.${found[1]}.${found[2]} = enabled`
 }
 
 /** Extracts the reason from an embedded node's `disk_failure` error. */
-export function diskRefusal(text: string): { readonly refusal: string } | undefined {
+export function parseDiskFailure(text: string): { readonly refusal: string } | undefined {
   const [, refusal] = /^disk_failure: (.*)/s.exec(text) ?? []
   return refusal === undefined ? undefined : { refusal }
 }
 
-function cut(text: string): string {
+function truncate(text: string): string {
   return text.length > textCharsMax ? `${text.slice(0, textCharsMax)}…` : text
 }
 
@@ -220,21 +220,21 @@ export function toStoreError(
   from: { readonly node?: string | undefined; readonly mayBeStored?: boolean } = {},
 ): StoreError {
   const { node } = from
-  const ofJob = call === 'mapReduce' ? toJobError(text, node) : undefined
-  if (ofJob !== undefined) return ofJob
+  const jobError = call === 'mapReduce' ? toJobError(text, node) : undefined
+  if (jobError !== undefined) return jobError
   const operation = callKinds[call] === 'write' ? 'write' : 'read'
   const unmet = (unsatisfied.exec(text) ?? insufficient.exec(text))?.groups
   if (unmet !== undefined) {
     const [required, answered] = [Number(unmet['required']), Number(unmet['answered'])]
     return new QuorumUnmetError({ operation, required, answered }, { node })
   }
-  const meaning = meanings.find(({ pattern }) => pattern.test(text))
-  const isRefusedFirst = meaning !== undefined && !meaning.mayBeStored && from.mayBeStored !== true
-  const outcome: Outcome = operation === 'read' || isRefusedFirst ? 'definite' : 'indefinite'
-  const description = `${meaning?.description ?? 'Riak rejected the request'}: ${cut(text)}`
+  const rule = errorRules.find(({ pattern }) => pattern.test(text))
+  const isRejectedEarly = rule !== undefined && !rule.mayBeStored && from.mayBeStored !== true
+  const outcome: Outcome = operation === 'read' || isRejectedEarly ? 'definite' : 'indefinite'
+  const description = `${rule?.description ?? 'Riak rejected the request'}: ${truncate(text)}`
   return new OperationError(
-    meaning?.code ?? 'BLOG_REFUSED_BY_RIAK',
-    `${call}: ${diskRefusal(text)?.refusal ?? description}`,
+    rule?.code ?? 'BLOG_REFUSED_BY_RIAK',
+    `${call}: ${parseDiskFailure(text)?.refusal ?? description}`,
     outcome,
     { node },
   )

@@ -8,8 +8,8 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
 import { limits } from '../kernel/limits.ts'
-import type { HttpAnswer, HttpNetwork, HttpRequest, Log, TlsIdentity } from '../kernel/ports.ts'
-import { readRequestBody, type BodyBudget, sendAnswer } from './http-send.ts'
+import type { HttpResponse, HttpNetwork, HttpRequest, Log, TlsIdentity } from '../kernel/ports.ts'
+import { readRequestBody, type BodyBudget, sendResponse } from './http-send.ts'
 import { listenAt } from './listen-at.ts'
 import { systemCode } from '../kernel/errors.ts'
 
@@ -33,19 +33,19 @@ export interface HttpOptions {
   readonly lingerMs?: number
 }
 
-type HttpHandler = (request: HttpRequest) => Promise<HttpAnswer>
+type HttpHandler = (request: HttpRequest) => Promise<HttpResponse>
 
 export function httpNetwork(options: HttpOptions = {}): HttpNetwork {
   return {
-    listenHttp: async (at, answer) => {
-      const listener = new HttpListener(options, at, answer)
+    listenHttp: async (at, handler) => {
+      const listener = new HttpListener(options, at, handler)
       return { ...(await listenAt(listener.server, at)), close: () => listener.close() }
     },
   }
 }
 
 /** The requests of one connection. */
-interface Turns {
+interface RequestQueue {
   /** Resolves when the last queued request has been handled. Never rejects. */
   last: Promise<void>
   waiting: number
@@ -55,22 +55,22 @@ class HttpListener {
   readonly server: Server
   readonly #options: HttpOptions
   readonly #bodyBytesMax: number
-  readonly #answer: HttpHandler
-  readonly #sockets = new Map<Socket, Turns>()
+  readonly #handler: HttpHandler
+  readonly #sockets = new Map<Socket, RequestQueue>()
   readonly #budget: BodyBudget = { heldBytes: 0 }
   /** Connections that have sent nothing yet, so their protocol is unknown. */
-  readonly #silent: ReadonlySet<Socket>
+  readonly #undetected: ReadonlySet<Socket>
   #isClosing = false
   #closing: Promise<void> | undefined
 
   constructor(
     options: HttpOptions,
     { bodyBytesMax, tls }: Parameters<HttpNetwork['listenHttp']>[0],
-    answer: HttpHandler,
+    handler: HttpHandler,
   ) {
     this.#options = options
     this.#bodyBytesMax = bodyBytesMax
-    this.#answer = answer
+    this.#handler = handler
     const server = createServer({
       headersTimeout: options.headersMs ?? limits.httpHeadersMs,
       requestTimeout: options.requestMs ?? limits.httpRequestMs,
@@ -89,9 +89,9 @@ class HttpListener {
     server.on('request', (incoming, outgoing) => this.#enqueue(incoming, outgoing, false))
     server.on('checkContinue', (incoming, outgoing) => this.#enqueue(incoming, outgoing, true))
     // Invalid HTTP, headers that are too long, or a client that is too slow.
-    server.on('clientError', (error: Error, socket: Socket) => this.#refuseRaw(error, socket))
+    server.on('clientError', (error: Error, socket: Socket) => this.#onClientError(error, socket))
     this.server = server
-    this.#silent = tls === undefined ? new Set() : alsoOverTls(server, tls)
+    this.#undetected = tls === undefined ? new Set() : acceptTls(server, tls)
   }
 
   close(): Promise<void> {
@@ -102,8 +102,8 @@ class HttpListener {
   async #close(): Promise<void> {
     this.#isClosing = true
     const closed = new Promise((resolve) => this.server.close(resolve))
-    for (const socket of this.#silent) socket.destroy()
-    for (const [socket, turns] of this.#sockets) if (turns.waiting === 0) socket.destroy()
+    for (const socket of this.#undetected) socket.destroy()
+    for (const [socket, queue] of this.#sockets) if (queue.waiting === 0) socket.destroy()
     const timer = setTimeout(() => {
       for (const socket of this.#sockets.keys()) socket.destroy()
     }, this.#options.lingerMs ?? limits.pbLingerMsMax)
@@ -113,21 +113,21 @@ class HttpListener {
 
   #enqueue(incoming: IncomingMessage, outgoing: ServerResponse, mustContinue: boolean): void {
     const { socket } = incoming
-    const turns = this.#sockets.get(socket)
-    if (turns === undefined || turns.waiting >= riakHttpPipelinedMax) {
+    const queue = this.#sockets.get(socket)
+    if (queue === undefined || queue.waiting >= riakHttpPipelinedMax) {
       socket.destroy()
       return
     }
-    turns.waiting++
-    turns.last = turns.last.then(async () => {
+    queue.waiting++
+    queue.last = queue.last.then(async () => {
       try {
         if (!socket.destroyed) await this.#serve(incoming, outgoing, mustContinue)
       } catch (error) {
         this.#options.log?.write('error', 'an HTTP connection broke', { error })
         socket.destroy()
       }
-      turns.waiting--
-      if (this.#isClosing && turns.waiting === 0) socket.destroy()
+      queue.waiting--
+      if (this.#isClosing && queue.waiting === 0) socket.destroy()
     })
   }
 
@@ -154,14 +154,14 @@ class HttpListener {
       this.#options.log?.write('warn', 'a request was rejected as too large', {
         status: read.status,
       })
-      await sendAnswer(outgoing, refusal(read.status), { isLast: true, isUnread: true })
+      await sendResponse(outgoing, rejectionResponse(read.status), { isLast: true, isUnread: true })
       return
     }
     try {
       const request: HttpRequest = {
         method: incoming.method ?? '',
         target: incoming.url ?? '',
-        headers: pairs(incoming.rawHeaders),
+        headers: toHeaderPairs(incoming.rawHeaders),
         body: read.body,
         remote: `${socket.remoteAddress ?? 'unknown'}:${socket.remotePort ?? 0}`,
         isSecure: 'encrypted' in socket,
@@ -170,14 +170,14 @@ class HttpListener {
           else aborts.push(aborted)
         },
       }
-      const response = await this.#answer(request)
-      await sendAnswer(outgoing, response, { isLast: this.#isClosing, isUnread: false })
+      const response = await this.#handler(request)
+      await sendResponse(outgoing, response, { isLast: this.#isClosing, isUnread: false })
     } finally {
       read.release()
     }
   }
 
-  #refuseRaw(error: Error, socket: Socket): void {
+  #onClientError(error: Error, socket: Socket): void {
     const code = systemCode(error)
     const isBusy = (this.#sockets.get(socket)?.waiting ?? 0) > 0
     if (!socket.writable || isBusy || code === 'ECONNRESET') {
@@ -191,16 +191,16 @@ class HttpListener {
   }
 }
 
-function pairs(raw: readonly string[]): readonly (readonly [string, string])[] {
+function toHeaderPairs(raw: readonly string[]): readonly (readonly [string, string])[] {
   const found: (readonly [string, string])[] = []
   for (let at = 0; at + 1 < raw.length; at += 2) found.push([raw[at] ?? '', raw[at + 1] ?? ''])
   return found
 }
 
-function refusal(status: 413 | 503): HttpAnswer {
-  const words =
+function rejectionResponse(status: 413 | 503): HttpResponse {
+  const message =
     status === 413 ? 'The request body is too large.\n' : 'overload: too many large requests.\n'
-  return { status, headers: [['Content-Type', 'text/plain']], body: Buffer.from(words) }
+  return { status, headers: [['Content-Type', 'text/plain']], body: Buffer.from(message) }
 }
 
 /** The type of the record that begins a TLS handshake. */
@@ -214,31 +214,31 @@ const handshake = 22
  *
  * @returns the connections that have sent nothing yet.
  */
-function alsoOverTls(server: Server, identity: () => Promise<TlsIdentity>): ReadonlySet<Socket> {
-  const silent = new Set<Socket>()
+function acceptTls(server: Server, identity: () => Promise<TlsIdentity>): ReadonlySet<Socket> {
+  const undetected = new Set<Socket>()
   const accept = server.listeners('connection')
-  const hand = (socket: Socket): void => {
-    for (const each of accept) Reflect.apply(each, server, [socket])
+  const handOver = (socket: Socket): void => {
+    for (const listener of accept) Reflect.apply(listener, server, [socket])
   }
   const secure = async (socket: Socket): Promise<void> => {
     const { secureSocket } = await import('./tls-server.ts')
-    hand(await secureSocket(socket, await identity()))
+    handOver(await secureSocket(socket, await identity()))
   }
   server.removeAllListeners('connection')
   server.on('connection', (socket: Socket) => {
-    silent.add(socket)
+    undetected.add(socket)
     socket.on('error', () => undefined)
-    socket.on('close', () => silent.delete(socket))
+    socket.on('close', () => undetected.delete(socket))
     socket.setTimeout(server.headersTimeout, () => socket.destroy())
     socket.once('readable', () => {
       const first = socket.read(1) as Buffer | null
       if (first === null) return
-      silent.delete(socket)
+      undetected.delete(socket)
       socket.setTimeout(0)
       socket.unshift(first)
-      if (first[0] !== handshake) hand(socket)
+      if (first[0] !== handshake) handOver(socket)
       else secure(socket).catch(() => socket.destroy())
     })
   })
-  return silent
+  return undetected
 }

@@ -4,7 +4,7 @@ import type { ServerResponse, IncomingMessage } from 'node:http'
 import { setTimeout } from 'node:timers/promises'
 import { Interruption } from '../kernel/async.ts'
 import { limits } from '../kernel/limits.ts'
-import type { HttpAnswer } from '../kernel/ports.ts'
+import type { HttpResponse } from '../kernel/ports.ts'
 import { noBytes } from '../kernel/bytes.ts'
 
 export interface SendOptions {
@@ -15,46 +15,46 @@ export interface SendOptions {
 }
 
 /** Closes the connection of a client that reads nothing for this long. */
-function limitSilence(outgoing: ServerResponse): void {
+function setStallTimeout(outgoing: ServerResponse): void {
   outgoing.socket?.setTimeout(limits.pbStallMsMax)
 }
 
 /** Resolves when the response is flushed or the client disconnects. Never rejects. */
-export async function sendAnswer(
+export async function sendResponse(
   outgoing: ServerResponse,
-  answer: HttpAnswer,
+  response: HttpResponse,
   options: SendOptions,
 ): Promise<void> {
-  const left = new Promise<void>((resolve) => {
+  const closed = new Promise<void>((resolve) => {
     if (outgoing.closed) resolve()
     outgoing.once('close', resolve)
   })
   outgoing.on('error', () => undefined)
   const { socket } = outgoing
   try {
-    writeHead(outgoing, answer, options.isLast)
-    if (!(answer.body instanceof Uint8Array)) await sendPieces(outgoing, answer.body, left)
-    else if (options.isUnread) await dropUnread(outgoing, answer.body, left)
-    else outgoing.write(answer.body)
-    limitSilence(outgoing)
+    writeHead(outgoing, response, options.isLast)
+    if (!(response.body instanceof Uint8Array)) await sendChunks(outgoing, response.body, closed)
+    else if (options.isUnread) await respondAndDrain(outgoing, response.body, closed)
+    else outgoing.write(response.body)
+    setStallTimeout(outgoing)
     outgoing.end()
-    await left
+    await closed
   } catch {
     // The headers are already sent, so only a broken connection can signal an incomplete response.
     socket?.destroy()
   }
 }
 
-function writeHead(outgoing: ServerResponse, answer: HttpAnswer, isLast: boolean): void {
+function writeHead(outgoing: ServerResponse, response: HttpResponse, isLast: boolean): void {
   const isHttp10 = outgoing.req.httpVersion === '1.0'
-  const names = new Set(answer.headers.map(([name]) => name.toLowerCase()))
-  const headers = answer.headers.filter(
+  const names = new Set(response.headers.map(([name]) => name.toLowerCase()))
+  const headers = response.headers.filter(
     ([name]) => !(isHttp10 && name.toLowerCase() === 'transfer-encoding'),
   )
-  const isStream = !(answer.body instanceof Uint8Array)
-  const isBodyless = answer.status === 204 || answer.status === 304
+  const isStream = !(response.body instanceof Uint8Array)
+  const isBodyless = response.status === 204 || response.status === 304
   if (!isStream && !isBodyless && !names.has('content-length')) {
-    headers.push(['Content-Length', String(answer.body.length)])
+    headers.push(['Content-Length', String(response.body.length)])
   }
   const hasLength = names.has('transfer-encoding') || names.has('content-length')
   if (isStream && !isHttp10 && !hasLength) {
@@ -65,25 +65,25 @@ function writeHead(outgoing: ServerResponse, answer: HttpAnswer, isLast: boolean
   else if (!isHttp10) outgoing.removeHeader('connection')
   if (names.has('date')) outgoing.sendDate = false
   const flat = headers.flatMap(([name, value]) => [name, value])
-  if (answer.reason === undefined) outgoing.writeHead(answer.status, flat)
-  else outgoing.writeHead(answer.status, answer.reason, flat)
+  if (response.reason === undefined) outgoing.writeHead(response.status, flat)
+  else outgoing.writeHead(response.status, response.reason, flat)
 }
 
-async function sendPieces(
+async function sendChunks(
   outgoing: ServerResponse,
-  pieces: AsyncIterable<Uint8Array>,
-  left: Promise<void>,
+  chunks: AsyncIterable<Uint8Array>,
+  closed: Promise<void>,
 ): Promise<void> {
-  const iterator = pieces[Symbol.asyncIterator]()
-  const leaving = new Interruption()
-  void left.then(() => leaving.end())
+  const iterator = chunks[Symbol.asyncIterator]()
+  const disconnect = new Interruption()
+  void closed.then(() => disconnect.end())
   try {
     for (;;) {
-      const next = await leaving.orSooner(iterator.next())
+      const next = await disconnect.race(iterator.next())
       if (next === undefined || next.done === true || outgoing.closed) break
       if (next.value.length === 0 || outgoing.write(next.value)) continue
-      limitSilence(outgoing)
-      await leaving.orSooner(new Promise((resolve) => outgoing.once('drain', resolve)))
+      setStallTimeout(outgoing)
+      await disconnect.race(new Promise((resolve) => outgoing.once('drain', resolve)))
       // Producing the next chunk may take longer than the stall timeout.
       outgoing.socket?.setTimeout(0)
     }
@@ -94,16 +94,16 @@ async function sendPieces(
 }
 
 /** Drains the request for a while, because closing the connection now could discard the response. */
-async function dropUnread(
+async function respondAndDrain(
   outgoing: ServerResponse,
   body: Uint8Array,
-  left: Promise<void>,
+  closed: Promise<void>,
 ): Promise<void> {
   const incoming = outgoing.req
   outgoing.write(body)
   const isRead = new Promise((resolve) => incoming.once('end', resolve))
   incoming.resume()
-  await Promise.race([isRead, setTimeout(limits.pbLingerMsMax, undefined, { ref: false }), left])
+  await Promise.race([isRead, setTimeout(limits.pbLingerMsMax, undefined, { ref: false }), closed])
 }
 
 /** Bytes of all bodies that a listener has in memory. */
@@ -141,7 +141,7 @@ export async function readRequestBody(
     return { kind: 'whole', body: noBytes, release: () => undefined }
   }
   return new Promise<ReadBody>((resolve) => {
-    const pieces: Buffer[] = []
+    const chunks: Buffer[] = []
     let bytes = 0
     let isSettled = false
     const settle = (read: ReadBody): void => {
@@ -150,21 +150,21 @@ export async function readRequestBody(
       incoming.off('data', onData)
       if (read.kind !== 'whole') {
         budget.heldBytes -= bytes
-        pieces.length = 0
+        chunks.length = 0
       }
       resolve(read)
     }
-    const onData = (piece: Buffer): void => {
-      bytes += piece.length
-      budget.heldBytes += piece.length
+    const onData = (chunk: Buffer): void => {
+      bytes += chunk.length
+      budget.heldBytes += chunk.length
       if (bytes > bounds.bytesMax) settle({ kind: 'refused', status: 413 })
       else if (budget.heldBytes > bounds.heldBytesMax) settle({ kind: 'refused', status: 503 })
-      else pieces.push(piece)
+      else chunks.push(chunk)
     }
     incoming.on('data', onData)
     incoming.once('end', () => {
-      const [first] = pieces
-      const body = pieces.length === 1 && first !== undefined ? first : Buffer.concat(pieces)
+      const [first] = chunks
+      const body = chunks.length === 1 && first !== undefined ? first : Buffer.concat(chunks)
       let isHeld = true
       const release = (): void => {
         if (isHeld) budget.heldBytes -= bytes

@@ -7,11 +7,11 @@ import { systemCode } from '../kernel/errors.ts'
 import type { Journals, Log } from '../kernel/ports.ts'
 
 /** @param folder - created with the first journal. */
-export function journalsIn(folder: string, log: Log): Journals {
+export function fileJournals(folder: string, log: Log): Journals {
   let hasWarned = false
-  const tried = <T>(act: () => T): T | undefined => {
+  const attempt = <T>(action: () => T): T | undefined => {
     try {
-      return act()
+      return action()
     } catch (error) {
       // Another server with this folder may have removed the file.
       if (hasWarned || systemCode(error) === 'ENOENT') return undefined
@@ -23,28 +23,28 @@ export function journalsIn(folder: string, log: Log): Journals {
   return {
     begin(name) {
       const path = join(folder, name)
-      let file = tried(() => {
+      let file = attempt(() => {
         fs.mkdirSync(folder, { recursive: true, mode: 0o700 })
         return fs.openSync(path, 'a', 0o600)
       })
       const close = (): void => {
-        tried(() => file !== undefined && fs.closeSync(file))
+        attempt(() => file !== undefined && fs.closeSync(file))
         file = undefined
       }
       return {
-        append: (text) => void tried(() => file !== undefined && fs.writeSync(file, text)),
+        append: (text) => void attempt(() => file !== undefined && fs.writeSync(file, text)),
         close,
         remove() {
           close()
-          tried(() => fs.rmSync(path))
+          attempt(() => fs.rmSync(path))
         },
       }
     },
 
     left: () =>
-      (tried(() => fs.readdirSync(folder)) ?? []).map((name) => ({
+      (attempt(() => fs.readdirSync(folder)) ?? []).map((name) => ({
         name,
-        text: tried(() => fs.readFileSync(join(folder, name), 'utf8')) ?? '',
+        text: attempt(() => fs.readFileSync(join(folder, name), 'utf8')) ?? '',
       })),
   }
 }

@@ -18,21 +18,21 @@ import type { Disk, DiskChange, DiskRange, Log } from '../kernel/ports.ts'
 import {
   assertWritable,
   closeView,
-  openedAs,
+  readManifestName,
   openLevel,
   openView,
-  writeRefusal,
+  diagnoseWriteFailure,
   type Db,
   type LevelOptions,
 } from './open-level.ts'
 import { noBytes } from '../kernel/bytes.ts'
 
 /** Reads of up to this many keys are synchronous. */
-const diskReadsAtOnceMax = 8
+const syncReadKeysMax = 8
 /** If synchronous reads take longer on average, reads go to LevelDB's threads for a while. */
 const diskSlowReadMicros = 200
 /** Reads stay asynchronous for this multiple of the average read time. */
-const diskSlowReadRest = 1_000
+const slowReadBackoffFactor = 1_000
 /** The minimum interval between attempts to reopen LevelDB. */
 const diskOpenPauseMs = 1_000
 
@@ -49,7 +49,7 @@ const readAheadEntriesMax = 512
 const readAheadBytes = 262_144
 
 /** The weight of one read in the average. */
-const readShare = 1 / 32
+const readWeight = 1 / 32
 
 /**
  * Opens the store. An existing store on a full or read-only disk opens for reading, and rejects writes until the disk
@@ -62,10 +62,15 @@ export async function openLevelDisk(options: LevelDiskOptions): Promise<Disk> {
   try {
     const db = await openLevel(options)
     const isNew = (await db.keys({ limit: 1 }).all()).length === 0
-    return new LevelDisk(options, db, await openedAs(folder), isNew ? new WrittenKeys() : undefined)
+    return new LevelDisk(
+      options,
+      db,
+      await readManifestName(folder),
+      isNew ? new WrittenKeys() : undefined,
+    )
   } catch (error) {
-    const opened = await openedAs(folder).catch(() => undefined)
-    if (writeRefusal(folder, error) === undefined || opened === undefined) throw error
+    const opened = await readManifestName(folder).catch(() => undefined)
+    if (diagnoseWriteFailure(folder, error) === undefined || opened === undefined) throw error
     const view = await openView(options).catch(() => {
       throw error
     })
@@ -88,7 +93,7 @@ class LevelDisk implements Disk {
   private slowUntilMs = 0
   private isClosed = false
   /** The manifest name when this process opened the store. */
-  private openedAs: string
+  private manifestName: string
   /** Why the store is not writable. */
   private writeError: Error | undefined
   /** The time of the last attempt to reopen, in monotonic ms. */
@@ -99,16 +104,16 @@ class LevelDisk implements Disk {
   constructor(
     options: LevelDiskOptions,
     db: Db,
-    openedAs: string,
+    manifestName: string,
     written?: WrittenKeys,
     writeError?: Error,
   ) {
     this.options = options
     this.slowReadMs = options.slowReadMs ?? diskSlowReadMicros / 1_000
     this.db = db
-    this.openedAs = openedAs
+    this.manifestName = manifestName
     this.written = written
-    if (writeError !== undefined) this.refuse(writeError)
+    if (writeError !== undefined) this.disableWrites(writeError)
   }
 
   async get(key: Uint8Array): Promise<Uint8Array | undefined> {
@@ -119,39 +124,41 @@ class LevelDisk implements Disk {
     const { written } = this
     if (written === undefined) return this.read(keys)
     const isWritten = keys.map((key) => written.mayHave(key))
-    const asked = keys.filter((_, at) => isWritten[at])
-    const values = asked.length === 0 ? [] : await this.read(asked)
-    let at = 0
-    return isWritten.map((isOne) => (isOne ? values[at++] : undefined))
+    const candidates = keys.filter((_, index) => isWritten[index])
+    const values = candidates.length === 0 ? [] : await this.read(candidates)
+    let index = 0
+    return isWritten.map((mayExist) => (mayExist ? values[index++] : undefined))
   }
 
   private async read(keys: readonly Uint8Array[]): Promise<Values> {
-    if (this.db.status !== 'open') await this.openAgain()
-    if (keys.length > diskReadsAtOnceMax) return this.db.getMany([...keys])
+    if (this.db.status !== 'open') await this.tryReopen()
+    if (keys.length > syncReadKeysMax) return this.db.getMany([...keys])
     const values: (Uint8Array | undefined)[] = []
     let startMs = performance.now()
     for (const key of keys) {
       if (startMs < this.slowUntilMs) return this.db.getMany([...keys])
       values.push(this.db.getSync(key))
       const endMs = performance.now()
-      this.noteRead(endMs - startMs, endMs)
+      this.recordReadTime(endMs - startMs, endMs)
       startMs = endMs
     }
     return values
   }
 
-  private noteRead(tookMs: number, nowMs: number): void {
-    this.readMs += (tookMs - this.readMs) * readShare
+  private recordReadTime(tookMs: number, nowMs: number): void {
+    this.readMs += (tookMs - this.readMs) * readWeight
     if (this.readMs <= this.slowReadMs) return
-    this.slowUntilMs = nowMs + this.readMs * diskSlowReadRest
+    this.slowUntilMs = nowMs + this.readMs * slowReadBackoffFactor
     this.readMs = 0
   }
 
   async write(changes: readonly DiskChange[], options: { readonly sync: boolean }): Promise<void> {
     for (let tries = 1; ; tries++) {
-      if (this.writeError !== undefined) await this.openAgain()
+      if (this.writeError !== undefined) await this.tryReopen()
       if (this.writeError === undefined) {
-        await this.put(changes, options).catch((error: unknown) => this.refuse(asError(error)))
+        await this.put(changes, options).catch((error: unknown) =>
+          this.disableWrites(asError(error)),
+        )
       }
       const { writeError } = this
       if (writeError === undefined) return
@@ -159,9 +166,9 @@ class LevelDisk implements Disk {
     }
   }
 
-  private refuse(error: Error): void {
+  private disableWrites(error: Error): void {
     const { folder, log } = this.options
-    const known = writeRefusal(folder, error)
+    const known = diagnoseWriteFailure(folder, error)
     const message = known === undefined ? error.message : `${known.what}; ${known.advice}`
     if (message === this.writeError?.message) return
     log?.write('error', 'the disk is not writable', { reason: message })
@@ -179,7 +186,7 @@ class LevelDisk implements Disk {
   }
 
   /** Reopens at most once per `diskOpenPauseMs`. Concurrent reads and writes share the attempt. */
-  private openAgain(): Promise<void> {
+  private tryReopen(): Promise<void> {
     this.opening ??= this.reopen().finally(() => {
       this.opening = undefined
     })
@@ -188,29 +195,30 @@ class LevelDisk implements Disk {
 
   /** Keeps the current handle open for reads until the directory is known to be writable. */
   private async reopen(): Promise<void> {
-    const isRested = performance.now() - this.openedAtMs > diskOpenPauseMs
-    if (this.isClosed || !isRested) return
+    const mayRetry = performance.now() - this.openedAtMs > diskOpenPauseMs
+    if (this.isClosed || !mayRetry) return
     this.openedAtMs = performance.now()
     const { options, db } = this
     const { folder, log } = options
     try {
       await assertWritable(folder)
-      if ((await openedAs(folder)) !== this.openedAs) throw changedByOthers(folder)
+      if ((await readManifestName(folder)) !== this.manifestName)
+        throw concurrentWriterError(folder)
       if (db.location === folder) await db.close()
       this.db = await openLevel(options)
-      this.openedAs = await openedAs(folder)
+      this.manifestName = await readManifestName(folder)
       this.writeError = undefined
       log?.write('info', 'the disk is writable again', { folder })
       if (db.location !== folder) await closeView(db)
     } catch (error) {
-      this.refuse(asError(error))
+      this.disableWrites(asError(error))
       if (this.db.status !== 'open') this.db = await openView(options)
     }
   }
 
   async *scan(range: DiskRange): AsyncGenerator<readonly [key: Uint8Array, value: Uint8Array]> {
     const { gte, lt, limit = -1, keysOnly = false } = range
-    if (this.db.status !== 'open') await this.openAgain()
+    if (this.db.status !== 'open') await this.tryReopen()
     const buffer = { highWaterMarkBytes: readAheadBytes }
     const iterator = this.db.iterator({ gte, lt, limit, values: !keysOnly, ...buffer })
     try {
@@ -234,7 +242,7 @@ class LevelDisk implements Disk {
 }
 
 /** A restart is required, because cached state such as reserved ids may be out of date. */
-function changedByOthers(folder: string): DiskRefusalError {
+function concurrentWriterError(folder: string): DiskRefusalError {
   const message = `another process wrote to ${folder} while it was not writable: restart this process`
   return new DiskRefusalError(message)
 }
@@ -257,21 +265,21 @@ export class WrittenKeys {
   readonly #bits = new Uint8Array(bits / 8)
 
   add(key: Uint8Array): void {
-    let hash = hashOf(key)
-    const step = stepOf(hash)
+    let hash = hashKey(key)
+    const step = probeStep(hash)
     for (let probe = 0; probe < probes; probe++) {
-      const at = hash & (bits - 1)
-      this.#bits[at >>> 3] = (this.#bits[at >>> 3] ?? 0) | (1 << (at & 7))
+      const index = hash & (bits - 1)
+      this.#bits[index >>> 3] = (this.#bits[index >>> 3] ?? 0) | (1 << (index & 7))
       hash += step
     }
   }
 
   mayHave(key: Uint8Array): boolean {
-    let hash = hashOf(key)
-    const step = stepOf(hash)
+    let hash = hashKey(key)
+    const step = probeStep(hash)
     for (let probe = 0; probe < probes; probe++) {
-      const at = hash & (bits - 1)
-      if (((this.#bits[at >>> 3] ?? 0) & (1 << (at & 7))) === 0) return false
+      const index = hash & (bits - 1)
+      if (((this.#bits[index >>> 3] ?? 0) & (1 << (index & 7))) === 0) return false
       hash += step
     }
     return true
@@ -279,13 +287,14 @@ export class WrittenKeys {
 }
 
 /** FNV-1a with its bits mixed, because only the low ones are used. Unsigned, 32 bits. */
-function hashOf(key: Uint8Array): number {
+function hashKey(key: Uint8Array): number {
   let hash = 0x811c9dc5
-  for (let at = 0; at < key.length; at++) hash = Math.imul(hash ^ (key[at] ?? 0), 0x01000193)
+  for (let index = 0; index < key.length; index++)
+    hash = Math.imul(hash ^ (key[index] ?? 0), 0x01000193)
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b)
   return (hash ^ (hash >>> 13)) >>> 0
 }
 
-function stepOf(hash: number): number {
+function probeStep(hash: number): number {
   return ((hash >>> 17) | (hash << 15)) >>> 0
 }

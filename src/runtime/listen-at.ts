@@ -13,19 +13,19 @@ export function listenAt(
 ): Promise<Omit<Listening, 'close'>> {
   return new Promise((resolve, reject) => {
     server.once('error', (cause) => {
-      const message = `port ${port} at ${host} ${whyNot(cause)}`
+      const message = `port ${port} at ${host} ${describeListenError(cause)}`
       reject(new OperationError('BLOG_UNAVAILABLE', message, 'definite', { cause }))
     })
     server.listen({ host, port, backlog }, () => {
       // Later errors concern only one new connection, for example because no file descriptor is left.
       server.on('error', () => undefined)
-      const at = server.address() as AddressInfo
-      resolve({ host: at.address, port: at.port })
+      const bound = server.address() as AddressInfo
+      resolve({ host: bound.address, port: bound.port })
     })
   })
 }
 
-function whyNot(cause: Error): string {
+function describeListenError(cause: Error): string {
   const code = systemCode(cause)
   if (code === 'EADDRINUSE') return 'is in use by another process'
   return code === 'EACCES' ? 'may not be opened by this user' : `cannot be opened: ${cause.message}`

@@ -4,7 +4,7 @@ import { destination, pino, type DestinationStream } from 'pino'
 import type { Log, LogLevel } from '../kernel/ports.ts'
 
 /** The buffer size while the log is not writable. Further lines are dropped. */
-const logWaitingBytesMax = 1_048_576
+const logBufferBytesMax = 1_048_576
 
 export interface LogOptions {
   /** Lines below it are dropped. */
@@ -24,7 +24,7 @@ function serialisable(fields: Readonly<Record<string, unknown>>): Record<string,
 
 /** Escapes characters that are valid in JSON but that a terminal treats as control codes or line breaks. */
 function escaped(to: DestinationStream): DestinationStream {
-  const code = (sign: string): string => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`
+  const code = (char: string): string => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`
   return {
     write: (line) => {
       to.write(line.replace(/[\u007f-\u009f\u200e\u200f\u2028-\u202e\u2066-\u2069]/g, code))
@@ -36,7 +36,7 @@ function escaped(to: DestinationStream): DestinationStream {
  * Lines that fail to write, e.g. on a full disk, are retried with the next line. Logging errors never stop the process.
  */
 function standardError(): DestinationStream {
-  const to = destination({ fd: 2, sync: true, maxLength: logWaitingBytesMax })
+  const to = destination({ fd: 2, sync: true, maxLength: logBufferBytesMax })
   to.on('error', () => undefined)
   return to
 }
@@ -55,6 +55,6 @@ export function openLog(options: LogOptions): Log {
     escaped(options.to ?? standardError()),
   )
   return {
-    write: (at, event, fields = {}) => logger[at](serialisable(fields), event),
+    write: (lineLevel, event, fields = {}) => logger[lineLevel](serialisable(fields), event),
   }
 }

@@ -22,7 +22,7 @@ interface Block {
 }
 
 /** Binary search for the first index at which `isBelow` is false. */
-function firstNotBelow(length: number, isBelow: (at: number) => boolean): number {
+function firstNotBelow(length: number, isBelow: (position: number) => boolean): number {
   let low = 0
   let high = length
   while (low < high) {
@@ -35,7 +35,7 @@ function firstNotBelow(length: number, isBelow: (at: number) => boolean): number
 
 /** Where `key` is, or would be. */
 function lowerBound(keys: readonly string[], key: string): number {
-  return firstNotBelow(keys.length, (at) => (keys[at] ?? '') < key)
+  return firstNotBelow(keys.length, (position) => (keys[position] ?? '') < key)
 }
 
 export class MemoryDisk implements Disk {
@@ -51,23 +51,23 @@ export class MemoryDisk implements Disk {
   }
 
   get(key: Uint8Array): Promise<Uint8Array | undefined> {
-    return this.isClosed ? Promise.reject(closed()) : Promise.resolve(this.read(latin1(key)))
+    return this.isClosed ? Promise.reject(closedError()) : Promise.resolve(this.read(latin1(key)))
   }
 
   getMany(keys: readonly Uint8Array[]): Promise<readonly (Uint8Array | undefined)[]> {
-    if (this.isClosed) return Promise.reject(closed())
+    if (this.isClosed) return Promise.reject(closedError())
     return Promise.resolve(keys.map((key) => this.read(latin1(key))))
   }
 
   write(changes: readonly DiskChange[]): Promise<void> {
-    if (this.isClosed) return Promise.reject(closed())
+    if (this.isClosed) return Promise.reject(closedError())
     for (const change of changes)
       this.set(latin1(change.key), change.kind === 'put' ? [change.value] : [])
     return Promise.resolve()
   }
 
   async *scan(range: DiskRange): AsyncGenerator<readonly [key: Uint8Array, value: Uint8Array]> {
-    if (this.isClosed) throw closed()
+    if (this.isClosed) throw closedError()
     const { gte, lt, limit = Infinity } = range
     const snapshot = this.blocks.slice()
 
@@ -86,29 +86,29 @@ export class MemoryDisk implements Disk {
   }
 
   private read(name: string): Uint8Array | undefined {
-    const block = this.blocks[this.blockOf(name)]
+    const block = this.blocks[this.findBlock(name)]
     if (block === undefined) return undefined
-    const at = lowerBound(block.keys, name)
-    return block.keys[at] === name ? block.values[at] : undefined
+    const position = lowerBound(block.keys, name)
+    return block.keys[position] === name ? block.values[position] : undefined
   }
 
   /** The block that holds `name`, or that it would go into. */
-  private blockOf(name: string): number {
+  private findBlock(name: string): number {
     const { blocks } = this
     return Math.max(
       0,
-      firstNotBelow(blocks.length, (at) => (blocks[at]?.keys[0] ?? '') <= name) - 1,
+      firstNotBelow(blocks.length, (position) => (blocks[position]?.keys[0] ?? '') <= name) - 1,
     )
   }
 
   /** @param value - one element to store, or none to delete the key. */
   private set(name: string, value: readonly Uint8Array[]): void {
-    const index = this.blockOf(name)
+    const index = this.findBlock(name)
     const old = this.blocks[index] ?? { keys: [], values: [] }
-    const at = lowerBound(old.keys, name)
-    const replaced = old.keys[at] === name ? 1 : 0
-    const keys = old.keys.toSpliced(at, replaced, ...value.map(() => name))
-    const values = old.values.toSpliced(at, replaced, ...value)
+    const position = lowerBound(old.keys, name)
+    const replaced = old.keys[position] === name ? 1 : 0
+    const keys = old.keys.toSpliced(position, replaced, ...value.map(() => name))
+    const values = old.values.toSpliced(position, replaced, ...value)
     const half = blockEntriesMax / 2
     const upper =
       keys.length > blockEntriesMax
@@ -118,7 +118,7 @@ export class MemoryDisk implements Disk {
   }
 }
 
-function closed(): OperationError {
+function closedError(): OperationError {
   return new OperationError('BLOG_UNAVAILABLE', 'the disk is closed')
 }
 
@@ -127,10 +127,10 @@ type Entry = readonly [key: string, value: Uint8Array]
 function* ascending(blocks: readonly Block[], gte: string, lt: string): Generator<Entry> {
   for (const block of blocks) {
     if ((block.keys.at(-1) ?? '') < gte) continue
-    for (let at = lowerBound(block.keys, gte); at < block.keys.length; at++) {
-      const key = block.keys[at] ?? ''
+    for (let position = lowerBound(block.keys, gte); position < block.keys.length; position++) {
+      const key = block.keys[position] ?? ''
       if (key >= lt) return
-      yield [key, block.values[at] ?? noBytes]
+      yield [key, block.values[position] ?? noBytes]
     }
   }
 }

@@ -22,7 +22,7 @@ import { ClassicLevel } from 'classic-level'
 import { diskFull, diskReadOnly, noPermission, OperationError } from '../kernel/errors.ts'
 
 /** The free space required to reopen LevelDB, beyond what log recovery writes. */
-const diskRoomBytesMin = 8_388_608
+const freeBytesMin = 8_388_608
 
 /** LevelDB memory settings, in bytes unless stated otherwise. */
 interface DiskMemory {
@@ -100,7 +100,7 @@ function openingError(folder: string, error: unknown): OperationError {
   return new OperationError('BLOG_UNREADABLE_VALUE', message, 'definite', { cause: error })
 }
 
-const refusals: readonly (readonly [RegExp, reason: string, advice: string])[] = [
+const writeFailures: readonly (readonly [RegExp, reason: string, advice: string])[] = [
   [diskFull, 'its disk is full', 'free 200 MB of disk space'],
   [diskReadOnly, 'its disk is read-only', 'check dmesg for the cause and remount it read-write'],
   [
@@ -111,16 +111,16 @@ const refusals: readonly (readonly [RegExp, reason: string, advice: string])[] =
 ]
 
 /** Why a directory is not writable, and how to fix it. */
-export interface WriteRefusal {
+export interface WriteFailure {
   readonly what: string
   readonly advice: string
 }
 
 /** @param error - a system or LevelDB error. @returns undefined if it has another cause. */
-export function writeRefusal(folder: string, error: unknown): WriteRefusal | undefined {
-  const refusal = refusals.find(([pattern]) => pattern.test(String(error)))
-  if (refusal === undefined) return undefined
-  const [, reason, advice] = refusal
+export function diagnoseWriteFailure(folder: string, error: unknown): WriteFailure | undefined {
+  const failure = writeFailures.find(([pattern]) => pattern.test(String(error)))
+  if (failure === undefined) return undefined
+  const [, reason, advice] = failure
   return {
     what: `${folder} is not writable: ${reason}`,
     advice: `${advice}; writes will resume automatically`,
@@ -134,14 +134,14 @@ const viewFilesMax = 16
 export async function openView(options: LevelOptions): Promise<Db> {
   let view = ''
   let failure: unknown
-  for (const place of [tmpdir(), '/dev/shm']) {
+  for (const parent of [tmpdir(), '/dev/shm']) {
     try {
-      view = await mkdtemp(join(place, 'ringpost-view-'))
+      view = await mkdtemp(join(parent, 'ringpost-view-'))
       const names = (await readdir(options.folder)).filter((name) => !/^(?:LOCK|LOG)/.test(name))
       const link = (name: string) => symlink(resolve(options.folder, name), join(view, name))
       await Promise.all(names.map(link))
-      const db = await openPastUnfinished({ ...options, folder: view }, names)
-      await forbidMerges(view)
+      const db = await openSkippingIncomplete({ ...options, folder: view }, names)
+      await preventCompaction(view)
       return db
     } catch (error) {
       failure = error
@@ -155,14 +155,18 @@ export async function openView(options: LevelOptions): Promise<Db> {
  * Skips files that were incomplete when the disk failed. LevelDB reuses their names and cannot write through the
  * symlink.
  */
-async function openPastUnfinished(options: LevelOptions, links: readonly string[]): Promise<Db> {
+async function openSkippingIncomplete(
+  options: LevelOptions,
+  links: readonly string[],
+): Promise<Db> {
   try {
     return await openLevel(options)
   } catch (error) {
     const unfinished = links.find((name) => String(error).includes(`/${name}: `))
-    if (unfinished === undefined || writeRefusal(options.folder, error) === undefined) throw error
+    if (unfinished === undefined || diagnoseWriteFailure(options.folder, error) === undefined)
+      throw error
     await rm(join(options.folder, unfinished), { force: true })
-    return openPastUnfinished(
+    return openSkippingIncomplete(
       options,
       links.filter((name) => name !== unfinished),
     )
@@ -170,7 +174,7 @@ async function openPastUnfinished(options: LevelOptions, links: readonly string[
 }
 
 /** LevelDB stops compacting after a write error, so occupy the next table file names with directories. */
-async function forbidMerges(view: string): Promise<void> {
+async function preventCompaction(view: string): Promise<void> {
   const last = Math.max(...(await readdir(view)).map((name) => Number(/\d+/.exec(name)?.[0] ?? 0)))
   for (let next = last + 1; next <= last + viewFilesMax; next++) {
     await mkdir(join(view, `${String(next).padStart(6, '0')}.ldb`))
@@ -184,7 +188,7 @@ export async function closeView(db: Db): Promise<void> {
 }
 
 /** The current manifest name. It changes every time a process opens the store. */
-export function openedAs(folder: string): Promise<string> {
+export function readManifestName(folder: string): Promise<string> {
   return readFile(join(folder, 'CURRENT'), 'latin1')
 }
 
@@ -198,9 +202,9 @@ export async function assertWritable(folder: string): Promise<void> {
     await rm(probe, { force: true }).catch(() => undefined)
   }
   const logs = (await readdir(folder)).filter((name) => name.endsWith('.log'))
-  const facts = await Promise.all(logs.map((name) => stat(join(folder, name))))
+  const stats = await Promise.all(logs.map((name) => stat(join(folder, name))))
   const { bavail, bsize } = await statfs(folder)
-  const logBytes = facts.reduce((sum, { size }) => sum + size, 0)
-  if (bavail * bsize > logBytes + diskRoomBytesMin) return
+  const logBytes = stats.reduce((sum, { size }) => sum + size, 0)
+  if (bavail * bsize > logBytes + freeBytesMin) return
   throw new Error('ENOSPC: not enough space to open the store')
 }

@@ -13,12 +13,12 @@ import { limits } from '../kernel/limits.ts'
 /** On a scale of 0 to 4. A score of 3 resists both online guessing and attacks on a stolen hash. */
 const scoreMin = 3
 /** The number of characters analysed at each end of a password. */
-export const passwordCharsJudged = 32
+export const passwordCharsChecked = 32
 
 /** Well-known example passwords and the product name. */
-const knownEverywhere = ['ringpost', 'correcthorsebatterystaple', 'correct horse battery staple']
+const commonInputs = ['ringpost', 'correcthorsebatterystaple', 'correct horse battery staple']
 
-async function openJudge() {
+async function loadEstimator() {
   const [{ ZxcvbnFactory }, common, english] = await Promise.all([
     import('@zxcvbn-ts/core'),
     import('@zxcvbn-ts/language-common'),
@@ -34,21 +34,21 @@ async function openJudge() {
   })
 }
 
-let judge: ReturnType<typeof openJudge> | undefined
+let estimator: ReturnType<typeof loadEstimator> | undefined
 
 /**
  * @param known - the user's names and email addresses, and the blog title.
  * @returns a warning with suggestions, or undefined if the password is strong.
  */
-export async function weaknessOf(
+export async function findPasswordWeakness(
   password: string,
   known: readonly string[],
 ): Promise<string | undefined> {
-  judge ??= openJudge()
-  const zxcvbn = await judge
-  const words = [...knownEverywhere, ...known.flatMap(partsOf)]
-  const judged = endsOf(password).map((part) => zxcvbn.check(part, words))
-  const [best] = judged.sort((a, b) => b.guesses - a.guesses)
+  estimator ??= loadEstimator()
+  const zxcvbn = await estimator
+  const words = [...commonInputs, ...known.flatMap(dictionaryVariants)]
+  const results = sampleEnds(password).map((part) => zxcvbn.check(part, words))
+  const [best] = results.sort((a, b) => b.guesses - a.guesses)
   // defence: weak-passwords
   if (best === undefined || best.score >= scoreMin) return undefined
   const { warning, suggestions } = best.feedback
@@ -56,13 +56,13 @@ export async function weaknessOf(
 }
 
 /** The check takes time that grows with the square of the length, so only both ends of a long password are checked. */
-function endsOf(password: string): readonly string[] {
-  const most = passwordCharsJudged
-  return password.length <= most ? [password] : [password.slice(0, most), password.slice(-most)]
+function sampleEnds(password: string): readonly string[] {
+  const max = passwordCharsChecked
+  return password.length <= max ? [password] : [password.slice(0, max), password.slice(-max)]
 }
 
 /** A text, the same without spaces and punctuation, and each of its words. */
-function partsOf(text: string): readonly string[] {
+function dictionaryVariants(text: string): readonly string[] {
   const words = text.slice(0, limits.authorCharsMax).split(/[^\p{L}\p{N}]+/u)
   return [text, words.join(''), ...words].filter((part) => part.length >= 3)
 }

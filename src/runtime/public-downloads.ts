@@ -18,14 +18,14 @@ import { brotliDecompress, inflateRaw, unzip } from 'node:zlib'
 
 import { systemCode } from '../kernel/errors.ts'
 import { limits } from '../kernel/limits.ts'
-import type { FetchOptions, NotFetched, PublicWeb } from '../kernel/ports.ts'
+import type { FetchOptions, FetchFailure, PublicWeb } from '../kernel/ports.ts'
 import { parseUrl } from '../kernel/text.ts'
 import { ipBytes } from '../kernel/ip-bytes.ts'
 
 /** The total timeout of a download. */
 const fetchMs = 120_000
 /** The inactivity timeout. */
-const fetchSilentMs = 15_000
+const fetchIdleMs = 15_000
 
 interface Address {
   readonly address: string
@@ -41,7 +41,7 @@ export interface DownloadOptions extends FetchOptions {
 }
 
 /** An error with a user-facing message. */
-class Refusal extends Error {
+class DownloadError extends Error {
   readonly status: number | undefined
 
   constructor(reason: string, status?: number) {
@@ -50,34 +50,34 @@ class Refusal extends Error {
   }
 }
 
-interface Exchange extends DownloadOptions {
+interface RequestOptions extends DownloadOptions {
   /** Sent with POST, including after a redirect. */
   readonly form?: URLSearchParams
 }
 
 export function publicDownloads(options: DownloadOptions = {}): PublicWeb {
-  const exchange = async (address: string, bytesMax: number, all: Exchange) => {
-    const late = AbortSignal.timeout(all.wholeMs ?? fetchMs)
-    const signal = all.signal === undefined ? late : AbortSignal.any([late, all.signal])
+  const exchange = async (url: string, bytesMax: number, all: RequestOptions) => {
+    const timeout = AbortSignal.timeout(all.wholeMs ?? fetchMs)
+    const signal = all.signal === undefined ? timeout : AbortSignal.any([timeout, all.signal])
     try {
-      return await follow(address, bytesMax, signal, all)
+      return await fetchWithRedirects(url, bytesMax, signal, all)
     } catch (error) {
       // This reference keeps `timeout` alive. Node.js 20 garbage-collects a signal that only `AbortSignal.any` refers
       // to.
-      return notFetched(error, late.aborted ? late : signal)
+      return toFetchFailure(error, timeout.aborted ? timeout : signal)
     }
   }
   return {
-    get: (address, bytesMax, more) => exchange(address, bytesMax, { ...options, ...more }),
-    async post(address, form, more) {
-      const outcome = await exchange(address, 0, { ...options, ...more, form })
+    get: (url, bytesMax, overrides) => exchange(url, bytesMax, { ...options, ...overrides }),
+    async post(url, form, overrides) {
+      const outcome = await exchange(url, 0, { ...options, ...overrides, form })
       return outcome instanceof Uint8Array ? undefined : outcome
     },
   }
 }
 
-function notFetched(error: unknown, signal: AbortSignal): NotFetched {
-  if (error instanceof Refusal) {
+function toFetchFailure(error: unknown, signal: AbortSignal): FetchFailure {
+  if (error instanceof DownloadError) {
     const { message: reason, status } = error
     return { reason, isUnreachable: false, ...(status === undefined ? {} : { status }) }
   }
@@ -96,15 +96,15 @@ function notFetched(error: unknown, signal: AbortSignal): NotFetched {
   }
 }
 
-async function follow(
-  address: string,
+async function fetchWithRedirects(
+  href: string,
   bytesMax: number,
   signal: AbortSignal,
-  options: Exchange,
+  options: RequestOptions,
 ): Promise<Uint8Array> {
-  let at = allowedUrl(address, undefined, options)
+  let url = allowedUrl(href, undefined, options)
   for (let redirects = 0; redirects <= limits.fetchRedirectsMax; redirects++) {
-    const response = await ask(at, signal, options)
+    const response = await sendRequest(url, signal, options)
     const status = response.statusCode ?? 0
     const { location } = response.headers
     if (options.form !== undefined && ((status >= 200 && status < 300) || status === 303)) {
@@ -113,29 +113,30 @@ async function follow(
     }
     if (status >= 300 && status < 400 && location !== undefined) {
       response.destroy()
-      at = allowedUrl(location, at, options)
+      url = allowedUrl(location, url, options)
       continue
     }
     try {
-      if (status !== 200) throw new Refusal(`the server returned ${status}`, status)
+      if (status !== 200) throw new DownloadError(`the server returned ${status}`, status)
       const { 'content-type': type = '', link = [] } = response.headers
-      options.onAnswer?.(at.href, type, [link].flat().join(', '))
-      return await read(response, bytesMax)
+      options.onAnswer?.(url.href, type, [link].flat().join(', '))
+      return await readBody(response, bytesMax)
     } finally {
       response.destroy()
     }
   }
-  throw new Refusal(`more than ${limits.fetchRedirectsMax} redirects`)
+  throw new DownloadError(`more than ${limits.fetchRedirectsMax} redirects`)
 }
 
 /** @throws DownloadError for a URL that may not be fetched. */
-function allowedUrl(address: string, base: URL | undefined, options: DownloadOptions): URL {
-  const url = parseUrl(address, base)
-  if (url === undefined) throw new Refusal('the URL is invalid')
+function allowedUrl(href: string, base: URL | undefined, options: DownloadOptions): URL {
+  const url = parseUrl(href, base)
+  if (url === undefined) throw new DownloadError('the URL is invalid')
   if (url.protocol !== 'http:' && url.protocol !== 'https:') {
-    throw new Refusal(`the URL uses ${url.protocol}, not http or https`)
+    throw new DownloadError(`the URL uses ${url.protocol}, not http or https`)
   }
-  if (url.username !== '' || url.password !== '') throw new Refusal('the URL contains credentials')
+  if (url.username !== '' || url.password !== '')
+    throw new DownloadError('the URL contains credentials')
   // IP literals bypass the DNS lookup, so check them here. `URL` has normalised forms such as `0x7f.1`.
   const host = url.hostname.replace(/^\[|\]$/g, '')
   if (isIP(host) !== 0) assertAllowed(host, options)
@@ -143,33 +144,37 @@ function allowedUrl(address: string, base: URL | undefined, options: DownloadOpt
 }
 
 function assertAllowed(address: string, { isAllowed = isPublicAddress }: DownloadOptions): void {
-  if (!isAllowed(address)) throw new Refusal(`${address} is not a public IP address`)
+  if (!isAllowed(address)) throw new DownloadError(`${address} is not a public IP address`)
 }
 
-function lookupOf(options: DownloadOptions): LookupFunction {
+function createGuardedLookup(options: DownloadOptions): LookupFunction {
   const resolve = options.resolve ?? ((host: string) => lookup(host, { all: true }))
   const checked = async (host: string): Promise<[Address, ...Address[]]> => {
     const [first, ...others] = await resolve(host)
-    if (first === undefined) throw new Refusal('the host has no IP address')
+    if (first === undefined) throw new DownloadError('the host has no IP address')
     for (const { address } of [first, ...others]) assertAllowed(address, options)
     return [first, ...others]
   }
-  return (host, { all }, answer) => {
+  return (host, { all }, callback) => {
     checked(host).then(
       (found) =>
-        all === true ? answer(null, found) : answer(null, found[0].address, found[0].family),
-      (error: unknown) => answer(error instanceof Error ? error : new Error(String(error)), []),
+        all === true ? callback(null, found) : callback(null, found[0].address, found[0].family),
+      (error: unknown) => callback(error instanceof Error ? error : new Error(String(error)), []),
     )
   }
 }
 
-function ask(url: URL, signal: AbortSignal, options: Exchange): Promise<IncomingMessage> {
-  const { form, silentMs = fetchSilentMs } = options
+function sendRequest(
+  url: URL,
+  signal: AbortSignal,
+  options: RequestOptions,
+): Promise<IncomingMessage> {
+  const { form, silentMs = fetchIdleMs } = options
   return new Promise((resolve, reject) => {
     const request = (url.protocol === 'https:' ? httpsRequest : httpRequest)(url, {
       method: form === undefined ? 'GET' : 'POST',
       agent: false,
-      lookup: lookupOf(options),
+      lookup: createGuardedLookup(options),
       signal,
       timeout: silentMs,
       headers: {
@@ -188,31 +193,33 @@ function ask(url: URL, signal: AbortSignal, options: Exchange): Promise<Incoming
   })
 }
 
-const unzipped = promisify(unzip)
-const inflated = promisify(inflateRaw)
-const unbrotlied = promisify(brotliDecompress)
+const unzipAsync = promisify(unzip)
+const inflateRawAsync = promisify(inflateRaw)
+const brotliDecompressAsync = promisify(brotliDecompress)
 
 /** Some servers compress the body despite `Accept-Encoding: identity`. */
-async function unpacked(bytes: Buffer, encoding: string, bytesMax: number): Promise<Uint8Array> {
+async function decompress(bytes: Buffer, encoding: string, bytesMax: number): Promise<Uint8Array> {
   const bounds = { maxOutputLength: bytesMax }
   switch (encoding.trim().toLowerCase()) {
     case 'identity':
       return bytes
     case 'gzip':
     case 'x-gzip':
-      return unzipped(bytes, bounds)
+      return unzipAsync(bytes, bounds)
     case 'deflate':
       // Some servers omit the zlib header (RFC 1950 §2.2) and send raw deflate data.
-      return ((bytes[0] ?? 0) & 0x0f) === 8 ? unzipped(bytes, bounds) : inflated(bytes, bounds)
+      return ((bytes[0] ?? 0) & 0x0f) === 8
+        ? unzipAsync(bytes, bounds)
+        : inflateRawAsync(bytes, bounds)
     case 'br':
-      return unbrotlied(bytes, bounds)
+      return brotliDecompressAsync(bytes, bounds)
     default:
-      throw new Refusal(`unsupported content encoding “${encoding}”`)
+      throw new DownloadError(`unsupported content encoding “${encoding}”`)
   }
 }
 
-async function read(response: IncomingMessage, bytesMax: number): Promise<Uint8Array> {
-  const tooLarge = (): Refusal => new Refusal(`it is larger than ${bytesMax} bytes`)
+async function readBody(response: IncomingMessage, bytesMax: number): Promise<Uint8Array> {
+  const tooLarge = (): DownloadError => new DownloadError(`it is larger than ${bytesMax} bytes`)
   if (Number(response.headers['content-length'] ?? 0) > bytesMax) throw tooLarge()
   const parts: Uint8Array[] = []
   let bytes = 0
@@ -223,10 +230,12 @@ async function read(response: IncomingMessage, bytesMax: number): Promise<Uint8A
   }
   try {
     const encoding = response.headers['content-encoding'] ?? 'identity'
-    return await unpacked(Buffer.concat(parts), encoding, bytesMax)
+    return await decompress(Buffer.concat(parts), encoding, bytesMax)
   } catch (error) {
     if (systemCode(error) === 'ERR_BUFFER_TOO_LARGE') throw tooLarge()
-    throw error instanceof Refusal ? error : new Refusal('the response cannot be decompressed')
+    throw error instanceof DownloadError
+      ? error
+      : new DownloadError('the response cannot be decompressed')
   }
 }
 
@@ -265,7 +274,7 @@ const special6 = subnets('ipv6', [
 ])
 
 /** The NAT64 prefix. The last 32 bits are an IPv4 address (RFC 6052 §2.1). */
-const translated = subnets('ipv6', [['64:ff9b::', 96]])
+const nat64 = subnets('ipv6', [['64:ff9b::', 96]])
 
 /**
  * Whether an IP address is on the public internet. Returns false for anything that is not an IP address.
@@ -277,7 +286,7 @@ export function isPublicAddress(address: string): boolean {
   if (family === 4) return !special4.check(address, 'ipv4')
   // `%` introduces a zone id, which names a local interface.
   if (family !== 6 || address.includes('%')) return false
-  if (translated.check(address, 'ipv6')) {
+  if (nat64.check(address, 'ipv6')) {
     return isPublicAddress(ipBytes(address)?.subarray(12).join('.') ?? '')
   }
   return global6.check(address, 'ipv6') && !special6.check(address, 'ipv6')

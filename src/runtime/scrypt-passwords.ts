@@ -4,7 +4,7 @@
  *     $scrypt$ln=15,r=8,p=3$<salt>$<hash>       ln: log2 of N; base64 without padding
  *
  * According to OWASP, N = 2^15 with p = 3 is as hard to guess as N = 2^17 with p = 1, but needs 32 MiB instead of 128.
- * It takes some 0.2 s; `passwordsAtOnce` run at the same time.
+ * It takes some 0.2 s; `hashConcurrency` run at the same time.
  *
  * Invariant: checking against an invalid or missing hash takes as long as checking a wrong password.
  *
@@ -12,14 +12,14 @@
  */
 
 import { scrypt, timingSafeEqual, type ScryptOptions } from 'node:crypto'
-import { atATime } from '../kernel/async.ts'
+import { limitConcurrency } from '../kernel/async.ts'
 import type { Random, Passwords } from '../kernel/ports.ts'
 import { promisify } from 'node:util'
 
 /** Each hash needs 32 MiB and one of the four libuv threads, which also serve file I/O. */
-export const passwordsAtOnce = 2
+export const hashConcurrency = 2
 /** The queue limit. Further requests are rejected with BLOG_OVERLOADED. */
-export const passwordsWaiting = 32
+export const hashQueueMax = 32
 
 /** Memory: 128 · N · r bytes. */
 export interface ScryptCost {
@@ -35,17 +35,21 @@ interface Hash {
   readonly hash: Buffer
 }
 
-const usualCost: ScryptCost = { ln: 15, r: 8, p: 3 }
-const hashed = promisify<string, Buffer, number, ScryptOptions, Buffer>(scrypt)
+const defaultCost: ScryptCost = { ln: 15, r: 8, p: 3 }
+const scryptAsync = promisify<string, Buffer, number, ScryptOptions, Buffer>(scrypt)
 const saltBytes = 16
 const hashBytes = 32
 const pattern = /^\$scrypt\$ln=(\d{1,2}),r=(\d{1,2}),p=(\d{1,2})\$([\w+/]{6,86})\$([\w+/]{43})$/
 
 /** @param cost - the cost of new hashes. Existing hashes with a lower cost are reported as `isDated`. */
-export function scryptPasswords(random: Random, cost: ScryptCost = usualCost): Passwords {
-  const inTurn = atATime(passwordsAtOnce, passwordsWaiting, 'too many passwords are being checked')
-  const derive = (password: string, salt: Buffer, at: ScryptCost): Promise<Buffer> =>
-    inTurn(() => derived(password, salt, at))
+export function scryptPasswords(random: Random, cost: ScryptCost = defaultCost): Passwords {
+  const limit = limitConcurrency(
+    hashConcurrency,
+    hashQueueMax,
+    'too many passwords are being checked',
+  )
+  const derive = (password: string, salt: Buffer, parameters: ScryptCost): Promise<Buffer> =>
+    limit(() => deriveKey(password, salt, parameters))
   const freshSalt = (): Buffer => Buffer.from(random.bytes(saltBytes))
   return {
     async hash(password) {
@@ -53,21 +57,21 @@ export function scryptPasswords(random: Random, cost: ScryptCost = usualCost): P
       return encode({ cost, salt, hash: await derive(password, salt, cost) })
     },
     async verify(password, encoded) {
-      const known = decode(encoded)
-      const hash = await derive(password, known?.salt ?? freshSalt(), known?.cost ?? cost)
-      const isRight = known !== undefined && timingSafeEqual(hash, known.hash)
-      return { isRight, isDated: known !== undefined && isLess(known.cost, cost) }
+      const stored = decode(encoded)
+      const hash = await derive(password, stored?.salt ?? freshSalt(), stored?.cost ?? cost)
+      const isRight = stored !== undefined && timingSafeEqual(hash, stored.hash)
+      return { isRight, isDated: stored !== undefined && isCheaper(stored.cost, cost) }
     },
   }
 }
 
-function derived(password: string, salt: Buffer, { ln, r, p }: ScryptCost): Promise<Buffer> {
+function deriveKey(password: string, salt: Buffer, { ln, r, p }: ScryptCost): Promise<Buffer> {
   const N = 2 ** ln
   const maxmem = 128 * N * r + 128 * r * p + 1_048_576
-  return hashed(password, salt, hashBytes, { N, r, p, maxmem })
+  return scryptAsync(password, salt, hashBytes, { N, r, p, maxmem })
 }
 
-function isLess(a: ScryptCost, b: ScryptCost): boolean {
+function isCheaper(a: ScryptCost, b: ScryptCost): boolean {
   return 2 ** a.ln * a.r * a.p < 2 ** b.ln * b.r * b.p
 }
 

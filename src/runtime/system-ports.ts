@@ -30,7 +30,7 @@ export interface SystemPorts {
 }
 
 /** `info` for a server whose log is redirected, and `warn` on a terminal or for CLI commands. */
-export function usualLogLevel(isServer: boolean): LogLevel {
+export function defaultLogLevel(isServer: boolean): LogLevel {
   return isServer && !process.stderr.isTTY ? 'info' : 'warn'
 }
 

@@ -72,14 +72,14 @@ export function tcpNetwork(options: TcpOptions = {}): PeerNetwork {
           socket.destroy()
           reject(new OperationError('BLOG_UNAVAILABLE', `${host}:${port} ${reason}`))
         }
-        const late = (): void => fail('timed out')
-        const refused = (error: Error): void => fail(`cannot be reached: ${error.message}`)
-        socket.setTimeout(timeoutMs, late)
-        socket.once('error', refused)
+        const onTimeout = (): void => fail('timed out')
+        const onError = (error: Error): void => fail(`cannot be reached: ${error.message}`)
+        socket.setTimeout(timeoutMs, onTimeout)
+        socket.once('error', onError)
         socket.once('connect', () => {
           socket.setTimeout(0)
-          socket.off('timeout', late)
-          socket.off('error', refused)
+          socket.off('timeout', onTimeout)
+          socket.off('error', onError)
           resolve(toConnection(socket))
         })
       }),

@@ -7,38 +7,38 @@ import type { Thread, Threads } from '../kernel/ports.ts'
 /**
  * TypeScript sources need a loader unless Node.js strips types. Workers do not inherit it, so each registers its own.
  */
-function programOf(file: URL): URL {
+function resolveEntryPoint(file: URL): URL {
   const { typescript } = process.features as { typescript?: unknown }
   const stripsTypes = typescript !== undefined && typescript !== false
   if (!file.pathname.endsWith('.ts') || stripsTypes) {
     // A worker inherits `--input-type`, with which Node.js rejects a file as the entry point.
-    const isFromText = process.execArgv.some((flag) => flag.startsWith('--input-type'))
-    return isFromText ? moduleOf(`await import(${JSON.stringify(file.href)})`) : file
+    const hasInputType = process.execArgv.some((flag) => flag.startsWith('--input-type'))
+    return hasInputType ? toDataUrl(`await import(${JSON.stringify(file.href)})`) : file
   }
   const loader = import.meta.resolve('tsx/esm/api')
-  const steps = `import { register } from ${JSON.stringify(loader)}
+  const source = `import { register } from ${JSON.stringify(loader)}
     register()
     await import(${JSON.stringify(file.href)})`
-  return moduleOf(steps)
+  return toDataUrl(source)
 }
 
-function moduleOf(source: string): URL {
+function toDataUrl(source: string): URL {
   return new URL(`data:text/javascript,${encodeURIComponent(source)}`)
 }
 
 export function workerThreads(): Threads {
   return {
     start(file, { stackMiB, heapMiB, data }): Thread {
-      const worker = new Worker(programOf(file), {
+      const worker = new Worker(resolveEntryPoint(file), {
         resourceLimits: { stackSizeMb: stackMiB, maxOldGenerationSizeMb: heapMiB },
         workerData: data,
       })
       let receive: ((message: unknown) => void) | undefined
       let ended: ((reason: string) => void) | undefined
       const end = (reason: string): void => {
-        const tell = ended
+        const notify = ended
         ended = undefined
-        tell?.(reason)
+        notify?.(reason)
       }
       worker.on('message', (message: unknown) => receive?.(message))
       worker.on('error', (error) => end(error instanceof Error ? error.message : String(error)))

@@ -14,12 +14,12 @@
  * Invariant: every change up to the mark is in the index. Not here: searching (`search.ts`).
  */
 
-import { batchesOf, waitAtMost } from '../kernel/async.ts'
+import { toBatches, waitAtMost } from '../kernel/async.ts'
 import { StoreError } from '../kernel/errors.ts'
 import { limits } from '../kernel/limits.ts'
-import type { Clock, Log, Threads, Timer, WholeFile } from '../kernel/ports.ts'
+import type { Clock, Log, Threads, Timer, AtomicFile } from '../kernel/ports.ts'
 import type { Blog, PostUpdate } from '../store/blog/blog.ts'
-import { PaceStopped, restingPace, type StoppablePace } from '../kernel/background-pace.ts'
+import { PaceStopped, proportionalPace, type StoppablePace } from '../kernel/background-pace.ts'
 import type { IndexState } from './engine.ts'
 import { batches, searchPost } from './search-post.ts'
 import { startSearchThread, type SearchThread } from './search-thread.ts'
@@ -42,7 +42,7 @@ export interface KeeperDeps {
   readonly clock: Clock
   readonly log: Log
   readonly threads: Threads
-  readonly file: WholeFile
+  readonly file: AtomicFile
   /** The program that runs in the thread. */
   readonly program: URL
   /** How many requests readers have made so far: while none come, all posts are read without rests. */
@@ -127,7 +127,7 @@ export class SearchKeeper {
   /** Returns at once. Idempotent. */
   start(): void {
     if (this.#running !== undefined || this.#isStopping) return
-    this.#pace = restingPace(this.#deps.clock, this.#deps.asked)
+    this.#pace = proportionalPace(this.#deps.clock, this.#deps.asked)
     const { walk, changes } = this.#deps.blog
     this.#unsubscribers = [
       walk.onSeen((news) => this.#hear(news)),
@@ -301,7 +301,7 @@ export class SearchKeeper {
     // The thread indexes a batch while the next one is read: only reading slows pages, so only that is followed by a rest.
     let indexing = Promise.resolve()
     try {
-      for (const ids of batchesOf(unknown, limits.searchBatchPosts)) {
+      for (const ids of toBatches(unknown, limits.searchBatchPosts)) {
         const found = await this.#pace?.pace(() => this.#deps.blog.walk.look(ids))
         await indexing
         indexing = this.#put(thread, [...(found?.values() ?? [])]).then(() => {

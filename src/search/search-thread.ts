@@ -157,7 +157,7 @@ export function startSearchThread(
       if (signal?.aborted === true) return Promise.reject(unwanted())
       const id = ++lastId
       return new Promise<EngineReply>((resolve, reject) => {
-        const msMax = isQuestion ? limits.searchAnswerMsMax : searchSilenceMsMax
+        const msMax = isQuestion ? limits.searchTimeoutMs : searchSilenceMsMax
         const timer = clock.after(msMax, () => expire(id))
         const leave = (): void => {
           take(id)?.reject(unwanted())

@@ -17,9 +17,9 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { pipeline } from 'node:stream/promises'
 
-import { contentTypeOf } from '../../buckets/media/file-types.ts'
+import { contentTypeFromName } from '../../buckets/media/file-types.ts'
 import type { FileToImport, Imports, ImportState } from '../http/app.tsx'
-import { atATime } from '../kernel/async.ts'
+import { limitConcurrency } from '../kernel/async.ts'
 import { ignoreMissing, OperationError } from '../kernel/errors.ts'
 import { reason } from '../kernel/faults.ts'
 import { forServerVariable } from '../terminal/terminal.ts'
@@ -49,7 +49,7 @@ export function startImports(
   let last: Mutable | undefined
   const running = new Set<ChildProcess>()
   /** Two people who ask for the blog at once get it one after the other. */
-  const inTurn = atATime(1)
+  const inTurn = limitConcurrency(1)
 
   /** @param signal - ends it. @returns its exit code. */
   const command = async (
@@ -89,7 +89,7 @@ export function startImports(
     // Texts that came together link to each other and show each other's pictures.
     const areTexts = names.length > 1 && !names.some((name) => ofExport.test(name))
     // Pictures that came with texts are theirs. An export takes none, and the import says where they go.
-    const readable = names.filter((name) => contentTypeOf(name) === undefined)
+    const readable = names.filter((name) => contentTypeFromName(name) === undefined)
     const sources = readable.some((name) => !ofExport.test(name)) ? readable : names
     let isWhole = true
     for (const name of areTexts ? [''] : sources) {

@@ -16,8 +16,8 @@ import {
   type Library,
   type ServedSites,
 } from '../http/app.tsx'
-import { journalsIn } from '../runtime/journals.ts'
-import { wholeFile } from '../runtime/whole-file.ts'
+import { fileJournals } from '../runtime/journals.ts'
+import { atomicFile } from '../runtime/atomic-file.ts'
 import type { Search } from '../search/search.ts'
 import { limits } from '../kernel/limits.ts'
 import type { Blog, OtherSite } from '../store/blog/blog.ts'
@@ -76,8 +76,8 @@ export function openSite(
   const spamCheck = openSpamCheck(environment, machine, url)
   const sender = environment.mail && letterSender(environment.mail, clock)
   const imports = startImports(environment, importFolder)
-  const file = wholeFile(pageCopiesPath(environment.dataFolder, environment.site))
-  blog.views.keepIn(journalsIn(join(environment.dataFolder, 'views', environment.site), log))
+  const file = atomicFile(pageCopiesPath(environment.dataFolder, environment.site))
+  blog.views.keepIn(fileJournals(join(environment.dataFolder, 'views', environment.site), log))
   const app = createApp({
     blog,
     clock,

@@ -2,7 +2,7 @@
 
 import { extname, join } from 'node:path'
 
-import { wholeFile } from '../runtime/whole-file.ts'
+import { atomicFile } from '../runtime/atomic-file.ts'
 import { openSearch, type Search } from '../search/search.ts'
 import type { Blog } from '../store/blog/blog.ts'
 import type { Environment } from '../bootstrap/environment.ts'
@@ -23,7 +23,7 @@ export function startSearch(
   asked: () => number,
 ): Search {
   // It is made again if it is missing, so that backups can leave it out.
-  const file = wholeFile(join(dataFolder, 'search', `${site}.index`))
+  const file = atomicFile(join(dataFolder, 'search', `${site}.index`))
   const search = openSearch({ blog, clock, log, threads, file, program, asked })
   search.start()
   return search
@@ -56,7 +56,7 @@ export class Searches {
       },
       state: () => this.#running.get(site)?.state() ?? asleep,
       find: async (...asked) => {
-        const untilMs = this.#clock.monotonicMs() + limits.searchAnswerMsMax
+        const untilMs = this.#clock.monotonicMs() + limits.searchTimeoutMs
         for (;;) {
           if (isStopped) throw new SearchAwayError('BLOG_UNAVAILABLE', 'The site is being closed.')
           try {

@@ -94,7 +94,7 @@ export function createReportWorker(options: {
       isStarted = true
       unsubscribe = reports.onDue(() => {
         announced++
-        passes.hurry()
+        passes.runNow()
       })
       passes.start(jittered(random, limits.sweepFirstMs))
     },

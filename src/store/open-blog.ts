@@ -1,10 +1,10 @@
 /** The store's composition root: assembles a `Blog` from its modules. */
 
 import { InvalidInputError, ignoreStoreError, ignoreUnsettled } from '../kernel/errors.ts'
-import { latestEntries } from '../kernel/kept-answers.ts'
+import { createLruCache } from '../kernel/promise-cache.ts'
 import { limits } from '../kernel/limits.ts'
 import { Listeners, KeyedQueue } from '../kernel/async.ts'
-import type { Clock, Random, JudgePassword, Log, Passwords } from '../kernel/ports.ts'
+import type { Clock, Random, CheckPasswordStrength, Log, Passwords } from '../kernel/ports.ts'
 import { siteNamePattern } from '../kernel/site-names.ts'
 import { parseUrl } from '../kernel/text.ts'
 import type { RiakKv } from '../riak/riak-kv.ts'
@@ -64,7 +64,7 @@ export interface BlogOptions {
   readonly log: Log
   readonly passwords: Passwords
   /** Rejects weak passwords. If omitted, only the length is checked. */
-  readonly judgePassword?: JudgePassword
+  readonly judgePassword?: CheckPasswordStrength
   /** Name of the blog, used as the Riak bucket of every object: several blogs can share a cluster. */
   readonly site: string
   /** The unique name of this data centre, if its cluster replicates with others. */
@@ -101,7 +101,7 @@ export function assembleBlog(options: BlogOptions): Blog {
   const { firstBlog } = options
   const shared = firstBlog && sharedClusterState.get(firstBlog)
   const cluster = shared?.cluster ?? new ClusterState({ riak, clock, isSingleNode })
-  const parsedBytes = isAlone || firstBlog ? limits.parsedBytesAloneMax : undefined
+  const parsedBytes = isAlone || firstBlog ? limits.smallParseCacheBytesMax : undefined
   const objects = new Objects({ riak, site, clock, log, cluster, parsedBytes })
   const queue = new KeyedQueue()
   const core: StoreCore = { riak, site, clock, random, log, cluster, objects, queue }
@@ -109,13 +109,13 @@ export function assembleBlog(options: BlogOptions): Blog {
   const monitoring = shared ?? openRing(core, { centre, isSingleNode })
   const { centres, noteChange } = monitoring
   const ring = shared === undefined ? monitoring.ring : sharedRing(shared.ring)
-  const { add: onChange, tell: emit } = new Listeners<[StoreChange]>()
+  const { add: onChange, emit } = new Listeners<[StoreChange]>()
   onChange(noteChange)
   const searchListeners = new Listeners<[PostUpdate]>()
-  const { add: onOwnWrite, tell: notifyLocalWrite } = new Listeners<
+  const { add: onOwnWrite, emit: notifyLocalWrite } = new Listeners<
     Parameters<LocalWriteListener>
   >()
-  const derived = latestEntries<number>(limits.sweepRemembered)
+  const derived = createLruCache<number>(limits.sweepRemembered)
 
   const lists = openLists(core)
   const { catalogs, listings, threads } = lists
@@ -123,7 +123,7 @@ export function assembleBlog(options: BlogOptions): Blog {
   const history = new History(objects, log, cluster)
   const source = new PostSource({ objects, history, log, ownHost: parseHost(options.url) })
   const erasedListeners = new Listeners<[postId: string]>()
-  const erased = new ErasedPosts(core, history, erasedListeners.tell)
+  const erased = new ErasedPosts(core, history, erasedListeners.emit)
   const writer = new PostWriter({ source, history, queue, clock, erased, notifyLocalWrite })
   const slugs = new Slugs(objects, queue)
   const absence = new PostAbsence(core)
@@ -137,7 +137,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     emit,
     log,
     derived,
-    notifySearch: searchListeners.tell,
+    notifySearch: searchListeners.emit,
   })
   const desk = openAdminPostList({ ...core, source, onChange })
 
@@ -209,7 +209,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     onChange,
     onOwnWrite,
     onErased: erasedListeners.add,
-    notifySearch: searchListeners.tell,
+    notifySearch: searchListeners.emit,
     readSettings: () => settings.settings().catch(ignoreUnsettled),
   })
 

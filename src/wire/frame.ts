@@ -24,18 +24,18 @@ export type FrameEvent =
 
 const lengthBytes = 4
 /** The initial size of the reassembly buffer, which doubles as needed. */
-const gatherBytesMin = 512
+const bufferBytesMin = 512
 const more: FrameEvent = { kind: 'more' }
-const nothing = new Uint8Array(0)
+const emptyBuffer = new Uint8Array(0)
 
 export class FrameDecoder {
   readonly #frameBytesMax: number
   /** The unread bytes are `#buffer[#start, #end)`. */
-  #buffer: Uint8Array = nothing
+  #buffer: Uint8Array = emptyBuffer
   #start = 0
   #end = 0
   /** Whether `#buffer` was allocated here. Chunks from the socket must not be modified. */
-  #isOwn = false
+  #ownsBuffer = false
 
   /** @param frameBytesMax - the largest length field accepted (code and body). */
   constructor(frameBytesMax: number) {
@@ -49,18 +49,18 @@ export class FrameDecoder {
   }
 
   /** The decoder retains `chunk` without copying it. */
-  push(piece: Uint8Array): void {
+  push(chunk: Uint8Array): void {
     if (this.heldBytes === 0) {
-      this.#buffer = piece
+      this.#buffer = chunk
       this.#start = 0
-      this.#end = piece.length
-      this.#isOwn = false
+      this.#end = chunk.length
+      this.#ownsBuffer = false
       return
     }
-    const needed = this.heldBytes + piece.length
-    if (!this.#isOwn || this.#end + piece.length > this.#buffer.length) this.#grow(needed)
-    this.#buffer.set(piece, this.#end)
-    this.#end += piece.length
+    const needed = this.heldBytes + chunk.length
+    if (!this.#ownsBuffer || this.#end + chunk.length > this.#buffer.length) this.#grow(needed)
+    this.#buffer.set(chunk, this.#end)
+    this.#end += chunk.length
   }
 
   next(): FrameEvent {
@@ -68,7 +68,7 @@ export class FrameDecoder {
     const frameBytes = this.#length()
     if (frameBytes === 0) {
       this.#start += lengthBytes
-      if (this.#start === this.#end) this.#forget()
+      if (this.#start === this.#end) this.#reset()
       return { kind: 'empty' }
     }
     if (frameBytes > this.#frameBytesMax) return { kind: 'too-long', frameBytes }
@@ -82,7 +82,7 @@ export class FrameDecoder {
     }
     this.#start = frameEnd
     // Returned frames lie before `#start`, so the next chunk never overwrites them.
-    if (this.#start === this.#end) this.#forget()
+    if (this.#start === this.#end) this.#reset()
     return frame
   }
 
@@ -95,16 +95,16 @@ export class FrameDecoder {
     )
   }
 
-  #forget(): void {
-    this.#buffer = nothing
+  #reset(): void {
+    this.#buffer = emptyBuffer
     this.#start = 0
     this.#end = 0
-    this.#isOwn = false
+    this.#ownsBuffer = false
   }
 
   /** Moves the unread bytes to a new buffer with space for `needed` bytes. */
   #grow(needed: number): void {
-    let size = gatherBytesMin
+    let size = bufferBytesMin
     while (size < needed) size *= 2
     const held = this.heldBytes
     const larger = Buffer.allocUnsafe(size)
@@ -112,6 +112,6 @@ export class FrameDecoder {
     this.#buffer = larger
     this.#start = 0
     this.#end = held
-    this.#isOwn = true
+    this.#ownsBuffer = true
   }
 }

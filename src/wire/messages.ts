@@ -171,7 +171,7 @@ function buildTypes(): ReadonlyMap<MessageName, protobuf.Type> {
 
 const types = buildTypes()
 
-function typeOf(name: MessageName): protobuf.Type {
+function lookupType(name: MessageName): protobuf.Type {
   const type = types.get(name)
   if (type === undefined) throw new TypeError(`unknown message type ${name}`)
   return type
@@ -181,7 +181,7 @@ function typeOf(name: MessageName): protobuf.Type {
 export function encodeFrame<N extends MessageName>(name: N, message: Messages[N]): Buffer {
   const writer = new BigintWriter()
   writer.raw(emptyHeader)
-  typeOf(name).encode(message, writer)
+  lookupType(name).encode(message, writer)
   // `finish()` would copy the bytes; the writer is not used again, so its buffer can be returned.
   const { buf, pos } = writer
   const frame = Buffer.from(buf.buffer, buf.byteOffset, pos)
@@ -196,7 +196,7 @@ export function encodeFrame<N extends MessageName>(name: N, message: Messages[N]
  */
 export function decodeMessage<N extends MessageName>(name: N, body: Uint8Array): Messages[N] {
   try {
-    return typeOf(name).decode(new BigintReader(body))
+    return lookupType(name).decode(new BigintReader(body))
   } catch (error) {
     throw new MalformedMessageError(name, { cause: error })
   }
@@ -204,23 +204,25 @@ export function decodeMessage<N extends MessageName>(name: N, body: Uint8Array):
 
 // Symbolic quorums are encoded at the top of the uint32 range (riak_pb_kv_codec.erl `encode_quorum/1`).
 
-const quorumWords = {
+const symbolicQuorums = {
   one: 4_294_967_294,
   quorum: 4_294_967_293,
   all: 4_294_967_292,
   default: 4_294_967_291,
 } as const
 
-type Word = keyof typeof quorumWords
-export type WireQuorum = number | Word
+type QuorumName = keyof typeof symbolicQuorums
+export type WireQuorum = number | QuorumName
 
-const words = new Map(Object.entries(quorumWords).map(([word, number]) => [number, word as Word]))
+const quorumNames = new Map(
+  Object.entries(symbolicQuorums).map(([name, number]) => [number, name as QuorumName]),
+)
 
 export function decodeQuorum(value: number): WireQuorum {
-  return words.get(value as (typeof quorumWords)[Word]) ?? value
+  return quorumNames.get(value as (typeof symbolicQuorums)[QuorumName]) ?? value
 }
 
 /** @param value - a number in [0, 2^32 - 6], or a symbolic quorum. */
 export function encodeQuorum(value: WireQuorum): number {
-  return typeof value === 'number' ? value : quorumWords[value]
+  return typeof value === 'number' ? value : symbolicQuorums[value]
 }

@@ -1,8 +1,13 @@
 /** The posts of `mapreduce.tags.*` and of their floor: 10,000 of 2 KB as the store keeps them, each with three tags. */
 
 import { makeRevision } from '../../buckets/posts/schema.ts'
-import { addPlaces, holdSlug, newPost, posts as postBucket } from '../../buckets/posts/bucket.ts'
-import { placesOf } from '../../mapreduce/rows.ts'
+import {
+  addMemberships,
+  holdSlug,
+  newPost,
+  posts as postBucket,
+} from '../../buckets/posts/bucket.ts'
+import { deriveMemberships } from '../../mapreduce/rows.ts'
 import { makeText, seeded } from './blog-data.ts'
 import { defaultFields } from '../../buckets/post-fields.ts'
 
@@ -43,6 +48,6 @@ export function jobPost(n: number): Uint8Array {
     clock: atMs,
     savedAtMs: atMs,
   })
-  const value = addPlaces(newPost(jobKey(n), revision), placesOf(revision.fields))
+  const value = addMemberships(newPost(jobKey(n), revision), deriveMemberships(revision.fields))
   return postBucket.encode({ ...value, slugs: holdSlug([], slug, atMs) })
 }

@@ -2,11 +2,11 @@
 
 import type { Bucket } from '../../buckets/bucket.ts'
 import type { Directory, Entry, Listing, Segment } from '../../buckets/listing-schema.ts'
-import { planRelocation, relocated, segmentBytesIn } from '../../buckets/listing-split.ts'
+import { planRelocation, applyRelocation, segmentSizeLimit } from '../../buckets/listing-split.ts'
 import {
   countPresent,
   emptyDirectory,
-  noteCount,
+  withSegmentCount,
   putEntries,
   segmentId,
   segmentKey,
@@ -58,7 +58,7 @@ export class ListingBuilder<D> {
     this.#take()
     const plan = planRelocation(this.#directory, this.#directory)
     if (plan === undefined) return
-    this.#directory = relocated<Directory<D>, D>(this.#directory, plan)
+    this.#directory = applyRelocation<Directory<D>, D>(this.#directory, plan)
     const moved = this.#bytes / 2
     this.#bytes -= moved
     for (const move of plan.moves) {
@@ -68,7 +68,7 @@ export class ListingBuilder<D> {
       this.#open = isSame ? putEntries<Segment<D>, D>(this.#open ?? move, move.entries) : move
       this.#count(this.#open)
     }
-    if (this.#openBytes > segmentBytesIn(this.#directory, limits.segmentBytesMax)) {
+    if (this.#openBytes > segmentSizeLimit(this.#directory, limits.segmentBytesMax)) {
       this.#split()
     }
   }
@@ -79,7 +79,7 @@ export class ListingBuilder<D> {
     const [move, ...others] = plan?.moves ?? []
     if (plan === undefined || move === undefined || others.length > 0) return
     this.#directory = { ...this.#directory, segments: plan.directory.segments }
-    this.#close(relocated<Segment<D>, D>(this.#open, plan))
+    this.#close(applyRelocation<Segment<D>, D>(this.#open, plan))
     this.#open = move
     this.#openBytes /= 2
     this.#count(move)
@@ -92,6 +92,6 @@ export class ListingBuilder<D> {
 
   #count(segment: Segment<D>): void {
     const count = countPresent(this.#directory, segment)
-    this.#directory = noteCount(this.#directory, segment.from, count, this.#clock)
+    this.#directory = withSegmentCount(this.#directory, segment.from, count, this.#clock)
   }
 }

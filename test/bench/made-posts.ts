@@ -4,18 +4,18 @@
  */
 
 import type { Bucket } from '../../buckets/bucket.ts'
-import { catalogs, momentsApart, postListings } from '../../buckets/indexes/bucket.ts'
+import { catalogs, conditionalDates, postListings } from '../../buckets/indexes/bucket.ts'
 import type { CatalogRow, PostRow } from '../../buckets/indexes/bucket.ts'
 import { nextClock } from '../../buckets/lattice.ts'
 import { emptyDirectory, sortTime } from '../../buckets/listing.ts'
-import { fieldsOf, normaliseFields } from '../../buckets/post-fields.ts'
+import { pickPostFields, normaliseFields } from '../../buckets/post-fields.ts'
 import { newPost, posts as postBucket } from '../../buckets/posts/bucket.ts'
 import { makeRevision } from '../../buckets/posts/schema.ts'
-import { claimed, slugs } from '../../buckets/slugs/bucket.ts'
+import { fromClaims, slugs } from '../../buckets/slugs/bucket.ts'
 import { threads } from '../../buckets/threads/bucket.ts'
-import { threadOf } from '../../mapreduce/rows.ts'
+import { publicThreadName } from '../../mapreduce/rows.ts'
 import type { SourcePost } from '../../src/import/source/import-source.ts'
-import { ownNames } from '../../src/kernel/own-names.ts'
+import { systemActors } from '../../src/kernel/reserved-names.ts'
 import { systemClock } from '../../src/runtime/system-clock.ts'
 import { countEntries, locateInCatalog } from '../../src/store/listings/catalog-counts.ts'
 import { ClusterState } from '../../src/store/objects/cluster-state.ts'
@@ -75,10 +75,10 @@ function seer(nowMs: number): (post: SourcePost) => Promise<MergedPost> {
       parents: [],
       // As an import has it: no date of change is known, so that of publication counts.
       fields: normaliseFields({
-        ...fieldsOf(post),
+        ...pickPostFields(post),
         ...(post.publishedAt === null ? {} : { revisedAt: post.publishedAt }),
       }),
-      author: ownNames.importer,
+      author: systemActors.importer,
       conflicts: [],
       clock: nextClock(nowMs, []),
       savedAtMs: nowMs,
@@ -96,8 +96,8 @@ function putSources(objects: NodeObjects, seen: MergedPost): void {
     objects.put(at, bucket.encode(value), bucket.indexes(value))
   }
   put(postBucket, id, seen.value)
-  for (const { key, claim } of claimRows(seen)) put(slugs, key, claimed([claim]))
-  objects.put({ type: threads.type, bucket: 'blog', key: threadOf(id) }, emptyThread)
+  for (const { key, claim } of claimRows(seen)) put(slugs, key, fromClaims([claim]))
+  objects.put({ type: threads.type, bucket: 'blog', key: publicThreadName(id) }, emptyThread)
 }
 
 class Listings {
@@ -131,7 +131,7 @@ class Listings {
       const into = counts.get(catalog) ?? this.#begin(catalog, catalogs)
       counts.set(catalog, into)
       const dates = times.map((ms): readonly [number, number] => [ms, 1])
-      const moments = momentsApart(dates, { month, nowMs: this.#nowMs })
+      const moments = conditionalDates(dates, { month, nowMs: this.#nowMs })
       const clock = nextClock(this.#nowMs, [])
       into.add({ id, sort: id, clock, version: '', present: true, data: { count, moments } })
     }

@@ -11,7 +11,7 @@ import { join } from 'node:path'
 import { setTimeout as rest } from 'node:timers/promises'
 import { SMTPServer } from 'smtp-server'
 
-import { eachBounded } from '../../src/kernel/async.ts'
+import { mapConcurrent } from '../../src/kernel/async.ts'
 import { openBulkMailer } from '../../src/mail/mailer.ts'
 import { cpuMs } from './machine.ts'
 import { residentMib } from './memory.ts'
@@ -64,7 +64,7 @@ export const mailPart: Part = {
     const half = 'Flour and water.\n'.repeat((letters[0]?.bytes ?? 0) / 2 / 18)
     const letter = { id: 'floor', blog: 'Blog', subject: 'Bread', text: half, html: half }
     const floorMs = performance.now()
-    await eachBounded(addresses.slice(0, floorCount), 4, (to) => mailer.send(letter, to))
+    await mapConcurrent(addresses.slice(0, floorCount), 4, (to) => mailer.send(letter, to))
     const floor = floorCount / secondsSince(floorMs)
     done({
       name,

@@ -7,7 +7,7 @@ import sharp from 'sharp'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { sizeOfPicture } from '../../src/http/markdown/picture-sizes.ts'
-import { sharpPictures } from '../../src/runtime/sharp-pictures.ts'
+import { sharpImageScaler } from '../../src/runtime/sharp-images.ts'
 import { jpegWith, pngWith, secret, webpWith } from '../support/photos.ts'
 import { openTestApp, type TestApp } from '../support/test-app.ts'
 import { asVisitor, hasBrowser, keepPicture, openBrowser } from './chromium.ts'
@@ -56,7 +56,7 @@ describe.skipIf(!hasBrowser)('a photo', { timeout: 120_000 }, () => {
     browser = await openBrowser()
     app = openTestApp({
       publicUrl: 'http://127.0.0.1',
-      pictures: sharpPictures({ write: () => undefined }),
+      pictures: sharpImageScaler({ write: () => undefined }),
     })
     server = serve({ fetch: app.fetch, port: 0, hostname: '127.0.0.1' })
     await new Promise<void>((resolve) => server.once('listening', resolve))

@@ -12,7 +12,7 @@ import { serve } from '@hono/node-server'
 import type { Browser, Page } from 'playwright-core'
 import sharp from 'sharp'
 
-import { sharpPictures } from '../../src/runtime/sharp-pictures.ts'
+import { sharpImageScaler } from '../../src/runtime/sharp-images.ts'
 import { fillOneOfFive } from '../support/five-blogs.ts'
 import { fillPictureBlog } from '../support/picture-blog.ts'
 import { scriptedCheck } from '../support/spam-checks.ts'
@@ -23,7 +23,7 @@ import { takeLabFilm } from './lab-film.ts'
 const folder = fileURLToPath(new URL('../../.github/', import.meta.url))
 const width = 1200
 const height = 870
-const pictures = sharpPictures({ write: () => undefined })
+const pictures = sharpImageScaler({ write: () => undefined })
 const picturesInSight =
   'Promise.all([...document.images].filter((each) => each.getBoundingClientRect().top < innerHeight).map((each) => each.decode()))'
 

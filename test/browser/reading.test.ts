@@ -6,7 +6,7 @@ import type { Browser } from 'playwright-core'
 import sharp from 'sharp'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
-import { sharpPictures } from '../../src/runtime/sharp-pictures.ts'
+import { sharpImageScaler } from '../../src/runtime/sharp-images.ts'
 import { openTestApp, type TestApp } from '../support/test-app.ts'
 import { asVisitor, hasBrowser, openBrowser, overflow } from './chromium.ts'
 
@@ -27,7 +27,7 @@ describe.skipIf(!hasBrowser)('a post with photos', { timeout: 120_000 }, () => {
 
   beforeAll(async () => {
     browser = await openBrowser()
-    const pictures = sharpPictures({ write: () => undefined })
+    const pictures = sharpImageScaler({ write: () => undefined })
     app = openTestApp({ publicUrl: 'http://127.0.0.1', pictures })
     const [wide, tall] = [await photo(1_300, 700), await photo(400, 600)]
     for (const [title, body] of [

@@ -28,7 +28,7 @@ describe(`requests a whole page costs (${small} and ${large} posts)`, () => {
       })
       opened.push({ ...filled, app })
     }
-    stoppedMs = patientClock().monotonicMs() + limits.pageUnrestMs
+    stoppedMs = patientClock().monotonicMs() + limits.listingLagMs
   })
   afterAll(async () => {
     for (const { app, blog } of opened) {

@@ -2,7 +2,7 @@
 
 import sharp from 'sharp'
 
-import type { Look } from '../../buckets/sites/theme.ts'
+import type { ThemeSettings } from '../../buckets/sites/theme.ts'
 import { fillPictureBlog } from './picture-blog.ts'
 import type { TestApp } from './test-app.ts'
 
@@ -10,7 +10,7 @@ interface Told {
   readonly title: string
   readonly tagline: string
   readonly about: string
-  readonly look: Look
+  readonly look: ThemeSettings
   readonly colours: readonly [sky: string, sun: string, ...hills: string[]]
   /** Title, tag and text of each; the newest first. */
   readonly posts: readonly (readonly [title: string, tag: string, body: string])[]

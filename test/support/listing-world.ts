@@ -3,7 +3,7 @@
  * step (one read or one put) at a time, in any order.
  */
 
-import { placesToCheck, planRelocation, relocated } from '../../buckets/listing-split.ts'
+import { partsToRecheck, planRelocation, applyRelocation } from '../../buckets/listing-split.ts'
 import {
   compareFreshness,
   emptyDirectory,
@@ -12,7 +12,7 @@ import {
   mergeListings,
   segmentFor,
   putEntries,
-  uniteEntries,
+  mergeEntries,
 } from '../../buckets/listing.ts'
 import type { Directory, Entry, Listing, Segment } from '../../buckets/listing-schema.ts'
 
@@ -90,14 +90,16 @@ export class ListingWorld {
       for (const move of plan.moves) {
         yield* this.#change(keyOf(move.from), emptySegment(move.from), (stored) => ({
           ...stored,
-          entries: uniteEntries(stored.entries, move.entries),
+          entries: mergeEntries(stored.entries, move.entries),
         }))
       }
-      yield* this.#change(directoryKey, emptyDirectory(), (fresh) => relocated(fresh, plan))
+      yield* this.#change(directoryKey, emptyDirectory(), (fresh) => applyRelocation(fresh, plan))
       if (place !== undefined) {
-        yield* this.#change(keyOf(place), emptySegment(place), (fresh) => relocated(fresh, plan))
+        yield* this.#change(keyOf(place), emptySegment(place), (fresh) =>
+          applyRelocation(fresh, plan),
+        )
       }
-      toCheck.push(...placesToCheck(this.directory(), value, plan))
+      toCheck.push(...partsToRecheck(this.directory(), value, plan))
     }
   }
 
@@ -117,7 +119,7 @@ export class ListingWorld {
   /** Everything that lies anywhere, newest by register. */
   stored(): ReadonlyMap<string, Entry<Row>> {
     const values = [...this.objects.values()].flat().flatMap(({ value }) => value.entries)
-    return new Map(uniteEntries(values, []).map((entry) => [entryKey(entry), entry]))
+    return new Map(mergeEntries(values, []).map((entry) => [entryKey(entry), entry]))
   }
 }
 

@@ -10,10 +10,16 @@ import {
 } from '../../buckets/comments/bucket.ts'
 import type { CommentStatus, CommentText } from '../../buckets/comments/schema.ts'
 import type { PostFields } from '../../buckets/post-fields.ts'
-import { addPlaces, addRevision, holdSlug, newPost, posts } from '../../buckets/posts/bucket.ts'
+import {
+  addMemberships,
+  addRevision,
+  holdSlug,
+  newPost,
+  posts,
+} from '../../buckets/posts/bucket.ts'
 import { makeRevision, type PostValue, type Revision } from '../../buckets/posts/schema.ts'
 import { slugs } from '../../buckets/slugs/bucket.ts'
-import { placesOf } from '../../mapreduce/rows.ts'
+import { deriveMemberships } from '../../mapreduce/rows.ts'
 import type { MappedObject } from '../../mapreduce/ringpost-mapreduce.ts'
 
 /** Words of many scripts; no half surrogates: the codecs write none. */
@@ -86,7 +92,7 @@ export const storedPost: fc.Arbitrary<PostValue> = fc
       })
       const saved = value === undefined ? newPost(id, revision) : addRevision(value, revision)
       const slug = revision.fields.status === 'deleted' ? '' : revision.fields.slug
-      const placed = addPlaces(saved, placesOf(revision.fields))
+      const placed = addMemberships(saved, deriveMemberships(revision.fields))
       value = { ...placed, slugs: holdSlug(placed.slugs, slug, revision.clock) }
       parents = [revision]
     }

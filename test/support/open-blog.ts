@@ -2,7 +2,7 @@
 
 import { expect } from 'vitest'
 import { ringpostModule, ringpostModuleName } from '../../mapreduce/ringpost-mapreduce.ts'
-import type { Clock, JudgePassword, Log, Passwords } from '../../src/kernel/ports.ts'
+import type { Clock, CheckPasswordStrength, Log, Passwords } from '../../src/kernel/ports.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
@@ -65,7 +65,7 @@ export async function blogOn(
     readonly isAlone?: boolean
     readonly passwords?: Passwords
     /** Default: none, for the real one takes a second to begin. */
-    readonly judgePassword?: JudgePassword
+    readonly judgePassword?: CheckPasswordStrength
   } = {},
 ): Promise<Blog> {
   const blog = await openBlog({

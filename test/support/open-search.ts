@@ -1,13 +1,13 @@
 /** Opens a search whose index runs in the test's own thread. */
 
-import type { Clock, Log, Threads, WholeFile } from '../../src/kernel/ports.ts'
+import type { Clock, Log, Threads, AtomicFile } from '../../src/kernel/ports.ts'
 import { openSearch, type Search } from '../../src/search/search.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { recordingLog } from './open-blog.ts'
 import { realClock } from './real-clock.ts'
 import { searchThreads } from '../../src/simulator/world/search-threads.ts'
 
-export interface MemoryFile extends WholeFile {
+export interface MemoryFile extends AtomicFile {
   bytes: Uint8Array | undefined
   failure: Error | undefined
   replacements: number
@@ -34,7 +34,7 @@ export function searchOn(
   options: {
     readonly clock?: Clock
     readonly log?: Log
-    readonly file?: WholeFile
+    readonly file?: AtomicFile
     readonly threads?: Threads
     readonly bytesMax?: number
   } = {},

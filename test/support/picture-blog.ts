@@ -2,7 +2,7 @@
 
 import sharp from 'sharp'
 
-import { mediaPath } from '../../buckets/media/addresses.ts'
+import { mediaPath } from '../../buckets/media/urls.ts'
 import type { CommentStatus } from '../../src/store/blog/blog.ts'
 import type { WatchedBlog } from './watched-blog.ts'
 import type { VirtualClock } from './virtual-clock.ts'

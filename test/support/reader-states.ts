@@ -145,7 +145,7 @@ async function fill({ app, posts }: Stage): Promise<void> {
   )
   await discuss({ app, posts })
   await app.blog.settle()
-  app.clock.advance(limits.pageUnrestMs)
+  app.clock.advance(limits.listingLagMs)
 }
 
 /** Answers upon answers, one to a comment that is not shown, and more than a page of them. */

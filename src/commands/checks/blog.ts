@@ -1,11 +1,11 @@
 /** Checks of the blog itself: its accounts, waiting comments, last export, and further sites. */
 
-import { counted } from '../../kernel/text.ts'
-import { reservedNames } from '../../kernel/own-names.ts'
+import { pluralise } from '../../kernel/text.ts'
+import { reservedNames } from '../../kernel/reserved-names.ts'
 import type { AuthorView, BoundedCount, OtherSite } from '../../store/blog/blog.ts'
 import type { Subject } from './check.ts'
 import { limits } from '../../kernel/limits.ts'
-import { hostNameOf } from '../../kernel/site-names.ts'
+import { parseHostName } from '../../kernel/site-names.ts'
 import { note, ok, wrong, type Finding, ago, type Findings } from './finding.ts'
 
 /** Changes of an account with a reserved name look like those of the program. */
@@ -47,12 +47,12 @@ export function judgeAdministrators(
     return note('nobody can sign in yet, so that nobody can approve comments', link + add)
   }
   if (admins.length === 0) {
-    const what = `${counted(open.length, 'account')}, none of them an administrator: nobody can change settings`
+    const what = `${pluralise(open.length, 'account')}, none of them an administrator: nobody can change settings`
     return note(what, add)
   }
   const others = open.length - admins.length
-  const more = others === 0 ? '' : ` and ${counted(others, 'other account')}`
-  return ok(`${counted(admins.length, 'administrator')}${more} may sign in`)
+  const more = others === 0 ? '' : ` and ${pluralise(others, 'other account')}`
+  return ok(`${pluralise(admins.length, 'administrator')}${more} may sign in`)
 }
 
 export async function checkWaiting({ blog }: Subject): Promise<Findings> {
@@ -78,7 +78,7 @@ export function judgeWaiting({
 }
 
 function some({ count: number, isMore }: BoundedCount, one: string, many: string): string {
-  return isMore ? `more than ${number} ${many}` : counted(number, one, many)
+  return isMore ? `more than ${number} ${many}` : pluralise(number, one, many)
 }
 
 export interface ExportFacts {
@@ -119,13 +119,13 @@ export function judgeSites(others: readonly OtherSite[]): Findings {
   if (others.length === 0) return []
   const byHost = new Map<string, string>()
   const hidden = others.flatMap(({ name, url }) => {
-    const host = hostNameOf(url) ?? url
+    const host = parseHostName(url) ?? url
     const shown = byHost.get(host)
     if (shown === undefined) byHost.set(host, name)
     return shown === undefined ? [] : [{ name, host, shown }]
   })
   if (hidden.length === 0) {
-    return [ok(`${counted(others.length, 'further site')}, each at a name of its own`)]
+    return [ok(`${pluralise(others.length, 'further site')}, each at a name of its own`)]
   }
   return hidden.map(({ name, host, shown }) =>
     wrong(

@@ -12,7 +12,7 @@ import { type Subject, probeAt, askByJob, withProbe, probeContent } from './chec
 import { isRiak2 } from './nodes.ts'
 import { list, ok, wrong, type Finding, note, type Findings } from './finding.ts'
 import type { Random } from '../../kernel/ports.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 
 type PropertyValue = string | number | boolean | undefined
 
@@ -169,7 +169,7 @@ const typesAtOnce = 4
 
 export async function checkDotted({ riak, random, admin }: Subject): Promise<Findings> {
   const types = bucketTypes.flatMap(({ type, props }) => (props.dvv_enabled === true ? [type] : []))
-  const facts = await eachBounded(types, typesAtOnce, (type) => tryType(riak, type, random))
+  const facts = await mapConcurrent(types, typesAtOnce, (type) => tryType(riak, type, random))
   return judgeDotted(facts.flat(), admin)
 }
 

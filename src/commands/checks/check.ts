@@ -4,7 +4,7 @@
  *     Subject ──▶ check.run asks ──facts──▶ judge…, which is pure and easy to test ──▶ findings
  */
 
-import type { Clock, Random, WholeFile } from '../../kernel/ports.ts'
+import type { Clock, Random, AtomicFile } from '../../kernel/ports.ts'
 import type { Location } from '../../kernel/location.ts'
 import type { Content, RiakKv, RiakLogin } from '../../riak/riak-kv.ts'
 import type { Blog } from '../../store/blog/blog.ts'
@@ -30,7 +30,7 @@ export interface StoreToExamine {
   readonly centre?: string | undefined
   readonly sendingCentre?: string | undefined
   /** What the server on this data folder has seen of the site. */
-  readonly stateFile?: WholeFile
+  readonly stateFile?: AtomicFile
 }
 
 /** What the checks can use. */

@@ -9,7 +9,7 @@
  * which of two concurrent edits is the later one.
  */
 
-import { inMs } from '../../kernel/text.ts'
+import { formatMs } from '../../kernel/text.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Random } from '../../kernel/ports.ts'
 import type { AnsweringNode } from './ask-nodes.ts'
@@ -158,7 +158,7 @@ export function judgeWriteTimes(facts: readonly ClockFacts[]): Findings {
   const quickestMs = Math.min(...facts.map(({ tookMs }) => tookMs))
   return facts.flatMap(({ node, address, tookMs }) => {
     if (tookMs < slowMs || tookMs < timesSlower * quickestMs) return []
-    const what = `a write through ${node} (${address}) takes ${inMs(tookMs)}, through another node ${inMs(quickestMs)}`
+    const what = `a write through ${node} (${address}) takes ${formatMs(tookMs)}, through another node ${formatMs(quickestMs)}`
     const advice =
       'the blog asks the others first, so it is still quick. On that machine: the disk (iostat -x 1), swap (free), ' +
       'and the network to the other nodes (ping)'

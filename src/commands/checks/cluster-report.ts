@@ -12,7 +12,7 @@ import { StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { ClusterReport, NodeNumbers, ReportedNode } from '../../http/app.tsx'
 import type { RiakKv } from '../../riak/riak-kv.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { RingView } from '../../store/ring/ring-view.ts'
 import type { AnsweringNode, NodeFacts } from './ask-nodes.ts'
 import { hasNoPreflists } from './cluster.ts'
@@ -83,7 +83,7 @@ async function ownersOf(riak: RiakKv, site: string): Promise<readonly (string | 
   try {
     for (let round = 0; round < ringPictureLooks; round++) {
       const keys = view.nextKeys(limits.ringKeysMax)
-      const told = await eachBounded(keys, limits.storeConcurrency, (key) =>
+      const told = await mapConcurrent(keys, limits.storeConcurrency, (key) =>
         riak.preflist({ type: 'default', bucket: site, key }),
       )
       for (const [index, key] of keys.entries()) view.recordOwners(key, told[index] ?? [])

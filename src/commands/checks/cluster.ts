@@ -15,9 +15,9 @@ import { postType, bucketTypes } from '../../../buckets/bucket-types.ts'
 import { StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Random } from '../../kernel/ports.ts'
-import { judgeNodes, membersOf, type RingReport } from '../../riak/one-cluster.ts'
+import { classifyNodes, ringMembers, type RingReport } from '../../riak/cluster-identity.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import type { AnsweringNode } from './ask-nodes.ts'
 import { probeBucket, withProbe, type Subject, probeAt, probeContent } from './check.ts'
 import { inOneLine, list, note, ok, wrong, type Finding, type Findings } from './finding.ts'
@@ -79,7 +79,7 @@ const lookKeys: readonly string[] = Array.from({ length: checkRingKeys }, (_, at
 
 async function lookAt({ address, node, riak }: AnsweringNode, site: string): Promise<ClusterFacts> {
   try {
-    const looks = await eachBounded(lookKeys, limits.storeConcurrency, (key) => lookUp(riak, key))
+    const looks = await mapConcurrent(lookKeys, limits.storeConcurrency, (key) => lookUp(riak, key))
     const lacks = await lackingOf(riak)
     const hasData = lacks.length > 0 ? false : await hasPosts(riak, site)
     return { address, node, looks, lacks, hasData }
@@ -106,7 +106,7 @@ async function lookUp(riak: RiakKv, key: string): Promise<KeyLook> {
 }
 
 async function lackingOf(riak: RiakKv): Promise<readonly string[]> {
-  const lacks = await eachBounded(bucketTypes, limits.storeConcurrency, async ({ type }) => {
+  const lacks = await mapConcurrent(bucketTypes, limits.storeConcurrency, async ({ type }) => {
     try {
       await riak.typeProps(type)
       return []
@@ -296,16 +296,16 @@ function reportOf({ node, looks = [], lacks = [], hasData }: ClusterFacts): Ring
  * while it was alone. If it is replaced instead, that is lost.
  */
 function tellStrangers(facts: readonly ClusterFacts[], admin: string) {
-  const verdicts = judgeNodes(facts.map(reportOf))
+  const verdicts = classifyNodes(facts.map(reportOf))
   const ours = facts.filter((_, at) => verdicts[at] === undefined)
-  const members = [...new Set(ours.flatMap((each) => membersOf(reportOf(each))))].sort()
+  const members = [...new Set(ours.flatMap((each) => ringMembers(reportOf(each))))].sort()
   const strangers = facts.filter((_, at) => verdicts[at] !== undefined)
   return { ours, strangers: strangers.map((each) => tellStranger(each, members, admin)) }
 }
 
 function tellStranger(facts: ClusterFacts, members: readonly string[], admin: string): Finding {
   const { node, address, lacks = [] } = facts
-  const own = membersOf(reportOf(facts))
+  const own = ringMembers(reportOf(facts))
   const who = `${node} (${address})`
   const kept = `the blog sends ${node} no requests`
   const [member = 'another node'] = members.filter((name) => name !== node)

@@ -4,7 +4,11 @@ import { X509Certificate } from 'node:crypto'
 import { readFile, stat, statfs } from 'node:fs/promises'
 import { dayMs } from '../../kernel/time-zone.ts'
 import { isLoopback } from '../../kernel/text.ts'
-import { assertWritable, writeRefusal, type WriteRefusal } from '../../runtime/open-level.ts'
+import {
+  assertWritable,
+  diagnoseWriteFailure,
+  type WriteFailure,
+} from '../../runtime/open-level.ts'
 import type { Environment } from '../../bootstrap/environment.ts'
 import type { KeyAnswer } from '../../spam/spam-check.ts'
 import { named, note, ok, wrong, type Finding, type Findings } from './finding.ts'
@@ -35,7 +39,7 @@ export function judgeRuntime(version: string): Finding {
 interface DataFolder {
   readonly mode: number
   readonly freeMb: number
-  readonly refusal?: WriteRefusal | undefined
+  readonly refusal?: WriteFailure | undefined
   /** How many files and connections this process may have open; undefined: the system does not say. */
   readonly openFiles?: number | undefined
 }
@@ -46,7 +50,7 @@ export async function lookAtFolder(folder: string): Promise<DataFolder | undefin
     const [{ mode }, { bavail, bsize }] = await Promise.all([stat(folder), statfs(folder)])
     const refusal = await assertWritable(folder).then(
       () => undefined,
-      (error: unknown) => writeRefusal(folder, error),
+      (error: unknown) => diagnoseWriteFailure(folder, error),
     )
     const ownLimits = await readFile('/proc/self/limits', 'utf8').catch(() => '')
     const openFiles = /^Max open files +(\d+)/m.exec(ownLimits)?.[1]

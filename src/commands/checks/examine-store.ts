@@ -2,7 +2,7 @@
 
 import { throwLater, waitAtMost } from '../../kernel/async.ts'
 import { StoreError, type StoreErrorCode } from '../../kernel/errors.ts'
-import { settingFor } from '../../riak/to-store-error.ts'
+import { enablingSetting } from '../../riak/to-store-error.ts'
 import type { Environment } from '../../bootstrap/environment.ts'
 import type { Machine } from '../../bootstrap/machine.ts'
 import {
@@ -213,7 +213,7 @@ const advices: Partial<Record<StoreErrorCode, string>> = {
 }
 
 function adviceFor({ code, message }: StoreError): string {
-  const setting = settingFor(message)
+  const setting = enablingSetting(message)
   if (setting !== undefined) return `${setting} in riak.conf of every node, then restart it`
   return advices[code] ?? 'see what is said of the nodes'
 }

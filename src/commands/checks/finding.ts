@@ -1,6 +1,6 @@
 /** The result of a check, for people and for programs. */
 
-import { listed } from '../../kernel/text.ts'
+import { joinWithAnd } from '../../kernel/text.ts'
 import { limits } from '../../kernel/limits.ts'
 
 /** For `--json`: these names must not change. */
@@ -74,7 +74,7 @@ export function showFinding({ state, what, advice }: Finding): string {
 export function list(names: readonly string[], namedMax = 5): string {
   const named = names.slice(0, namedMax)
   const rest = names.length - named.length
-  return listed(rest > 0 ? [...named, `${rest} more`] : named)
+  return joinWithAnd(rest > 0 ? [...named, `${rest} more`] : named)
 }
 
 /** `5 min ago`, `3 h ago`, `12 days ago`. */

@@ -14,8 +14,8 @@ import { newPost, posts as postBucket } from '../../../buckets/posts/bucket.ts'
 import { makeRevision } from '../../../buckets/posts/schema.ts'
 import { jobInputs, jobPhases, parsePostRows, type JobLanguage } from '../../../mapreduce/job.ts'
 import { ringpostModule, ringpostModuleName } from '../../../mapreduce/ringpost-mapreduce.ts'
-import { eachBounded } from '../../kernel/async.ts'
-import { JobRefusedError, StoreError, type JobRefusal } from '../../kernel/errors.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
+import { JobRefusedError, StoreError, type JobFailureReason } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import { withProbe, type Subject, probeAt } from './check.ts'
@@ -26,7 +26,7 @@ import { inOneLine, list, note, ok, wrong, type Finding, type Findings } from '.
 export type JobAnswer =
   | { readonly kind: 'runs' }
   | { readonly kind: 'differs' }
-  | { readonly kind: 'refused'; readonly reason: JobRefusal; readonly message: string }
+  | { readonly kind: 'refused'; readonly reason: JobFailureReason; readonly message: string }
 
 /** The results at one member. */
 export interface JobFacts {
@@ -61,7 +61,7 @@ function askAddresses(subject: Subject): Promise<readonly JobFacts[]> {
 async function askMembers(subject: Subject): Promise<readonly JobFacts[]> {
   const targets = await targetsOfAllMembers(subject)
   const bytes = samplePost(subject.clock.nowMs())
-  return eachBounded(targets, limits.storeConcurrency, (target) => {
+  return mapConcurrent(targets, limits.storeConcurrency, (target) => {
     const { at } = target
     const values = [{ value: bytes, isTombstone: false }]
     const wanted = sorted(ringpostModule.map.map_posts({ ...at, values }))
@@ -223,7 +223,7 @@ function judgeLacking(
   )
 }
 
-function isRefused(answer: JobAnswer, reason: JobRefusal): boolean {
+function isRefused(answer: JobAnswer, reason: JobFailureReason): boolean {
   return answer.kind === 'refused' && answer.reason === reason
 }
 

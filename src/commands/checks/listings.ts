@@ -3,11 +3,11 @@
  * is time for it. Also reports when a server last did so.
  */
 
-import { counted } from '../../kernel/text.ts'
+import { pluralise } from '../../kernel/text.ts'
 import { StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Blog, IndexDifference, PostEntry } from '../../store/blog/blog.ts'
-import { eachBounded, waitAtMost } from '../../kernel/async.ts'
+import { mapConcurrent, waitAtMost } from '../../kernel/async.ts'
 import type { Subject } from './check.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
 import { ago, named, note, ok, wrong, type Findings, firstFew } from './finding.ts'
@@ -40,7 +40,7 @@ export async function checkListings(subject: Subject): Promise<Findings> {
     blog.keeper.verifiedAtMs(),
   ])
   const { entries, total: posts } = page
-  const ids = await eachBounded(entries, limits.storeConcurrency, async (entry) =>
+  const ids = await mapConcurrent(entries, limits.storeConcurrency, async (entry) =>
     (await isAsListed(blog, entry)) ? [] : [entry.id],
   )
   return [
@@ -60,7 +60,7 @@ async function verify(subject: Subject): Promise<readonly IndexDifference[] | un
   const work = blog.jobs.verify()
   if (isWhole) return work
   let failure: unknown
-  const waited = await waitAtMost(clock, limits.checkWalkMs, work, (error) => {
+  const waited = await waitAtMost(clock, limits.checkScanMs, work, (error) => {
     failure = error
   })
   if (waited.kind === 'done') return waited.value
@@ -70,7 +70,7 @@ async function verify(subject: Subject): Promise<readonly IndexDifference[] | un
 
 export function judgeListings(facts: ListingFacts): Findings {
   const { posts, compared: looked, differing, differences } = facts
-  const about = `listings: ${counted(posts, 'post')}`
+  const about = `listings: ${pluralise(posts, 'post')}`
   const rebuild =
     'ringpost index rebuild heals them at once; a running server does so within a minute, or at night'
   if (differences !== undefined) {
@@ -78,7 +78,7 @@ export function judgeListings(facts: ListingFacts): Findings {
     const all = differences.map(({ object, kind, id, detail }) =>
       wrong(`${object} is ${kind} for ${id}: ${detail}`, rebuild),
     )
-    return firstFew(all, (rest) => `${counted(rest, 'more difference')}: ringpost index verify`)
+    return firstFew(all, (rest) => `${pluralise(rest, 'more difference')}: ringpost index verify`)
   }
   if (differing.length > 0) {
     const what = `${about}, of the newest ${looked} these differ from their posts: ${differing.join(', ')}`
@@ -96,7 +96,7 @@ export function judgeVerification(facts: VerificationFacts): Findings {
   }
   const ageMs = Math.max(0, nowMs - verifiedAtMs)
   const what = `a server last verified the listings ${ago(ageMs)}`
-  if (ageMs <= limits.keeperOverdueMs + dayMs || posts === 0) return [ok(what)]
+  if (ageMs <= limits.verificationOverdueMs + dayMs || posts === 0) return [ok(what)]
   const advice = 'ringpost index verify; a server that runs for ten minutes does it by itself'
   return [note(what, advice)]
 }

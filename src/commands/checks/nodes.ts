@@ -1,6 +1,6 @@
 /** Whether each node of RIAK_NODES answers and runs a known version of Riak, and what to do about one that does not. */
 
-import { inMs } from '../../kernel/text.ts'
+import { formatMs } from '../../kernel/text.ts'
 import type { StoreError } from '../../kernel/errors.ts'
 import { connectFailures } from '../../riak/riak-kv.ts'
 import type { NodeFacts, AnsweringNode } from './ask-nodes.ts'
@@ -16,7 +16,7 @@ export function judgeNodes(
     if (node.kind === 'answers') {
       const { address, node: name, version, roundTripMs } = node
       const kind = of.isEmbedded ? 'the embedded node' : 'node'
-      return ok(`${kind} ${address}: ${name}, Riak ${version}, answers in ${inMs(roundTripMs)}`)
+      return ok(`${kind} ${address}: ${name}, Riak ${version}, answers in ${formatMs(roundTripMs)}`)
     }
     return judgeSilent(node.address, node.error, of)
   })

@@ -6,8 +6,8 @@
 import { StoreError } from '../../kernel/errors.ts'
 import type { Random } from '../../kernel/ports.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
-import { settingFor } from '../../riak/to-store-error.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { enablingSetting } from '../../riak/to-store-error.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { withProbe, type Subject, askByJob, probeAt, probeContent } from './check.ts'
 import { list, ok, wrong, type Findings } from './finding.ts'
 
@@ -36,7 +36,7 @@ const queried = [
 const typesAtOnce = 5
 
 export async function checkIndexes({ riak, site, random, isThorough }: Subject): Promise<Findings> {
-  const answers = await eachBounded(queried, typesAtOnce, (type) => query(riak, type, site))
+  const answers = await mapConcurrent(queried, typesAtOnce, (type) => query(riak, type, site))
   const off = answers.find((answer) => typeof answer === 'object')
   if (off !== undefined) {
     return judgeIndexes({ asked: answers.length, refused: [], isFound: undefined, ...off })
@@ -61,7 +61,7 @@ async function query(
     return 'answered'
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
-    const setting = settingFor(error.message)
+    const setting = enablingSetting(error.message)
     if (setting !== undefined) return { setting }
     if (error.code === 'BLOG_NO_INDEXES') return 'refused'
     if (error.code === 'BLOG_NO_BUCKET_TYPE') return 'no type'

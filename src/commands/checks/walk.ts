@@ -20,7 +20,7 @@ import { sites, otherSites } from '../../../buckets/sites/bucket.ts'
 import { slugs } from '../../../buckets/slugs/bucket.ts'
 import { threads } from '../../../buckets/threads/bucket.ts'
 import { tokens } from '../../../buckets/tokens/bucket.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Random } from '../../kernel/ports.ts'
@@ -29,7 +29,7 @@ import type { RiakKv, Sibling } from '../../riak/riak-kv.ts'
 import type { Subject } from './check.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 import type { Location } from '../../kernel/location.ts'
-import { counted, listed } from '../../kernel/text.ts'
+import { pluralise, joinWithAnd } from '../../kernel/text.ts'
 import {
   inOneLine,
   list,
@@ -109,8 +109,8 @@ export async function walkStore(
   const isAfter = (ms: number): boolean => !isWhole && clock.monotonicMs() - beganMs >= ms
   // Listing all keys of a large blog would take all the time.
   const isListed = (count: number): boolean =>
-    (!isWhole && count >= checkKeysMax) || isAfter(limits.checkWalkMs / 2)
-  const lists = await eachBounded(walked, typesAtOnce, async (type) => {
+    (!isWhole && count >= checkKeysMax) || isAfter(limits.checkScanMs / 2)
+  const lists = await mapConcurrent(walked, typesAtOnce, async (type) => {
     const { keys, ...end } = await listKeys(riak, { type, bucket: site }, isListed)
     const facts: TypeFacts = {
       type,
@@ -130,8 +130,8 @@ export async function walkStore(
     head: boolean,
     judge: (candidate: Candidate, siblings: readonly Sibling[]) => void,
   ) =>
-    eachBounded(candidates, checkReadsAtOnce, async ([key, facts]) => {
-      if (isAfter(limits.checkWalkMs)) return
+    mapConcurrent(candidates, checkReadsAtOnce, async ([key, facts]) => {
+      if (isAfter(limits.checkScanMs)) return
       try {
         const object = await riak.get(
           { type: facts.type, bucket: site, key },
@@ -257,7 +257,7 @@ function judgeSiblings(facts: readonly TypeFacts[], site: string): Findings {
     .filter((each) => each.count > limits.siblingsNote)
     .sort((a, b) => b.count - a.count)
   const looked = facts.reduce((sum, each) => sum + each.looked, 0)
-  const scope = `${counted(looked, 'object')} of ${total(facts)} looked at${isAll(facts) ? '' : ' (--all looks at all)'}`
+  const scope = `${pluralise(looked, 'object')} of ${total(facts)} looked at${isAll(facts) ? '' : ' (--all looks at all)'}`
   if (withSiblings.length === 0) {
     if (total(facts) === '0') return [ok('siblings: nothing is stored yet')]
     if (looked === 0) return [note(`siblings: ${scope}`)]
@@ -267,7 +267,7 @@ function judgeSiblings(facts: readonly TypeFacts[], site: string): Findings {
   }
   const findings = firstFew(
     withSiblings.map((each) => judgeObject(each, site)),
-    (rest) => `${counted(rest, 'more object')} with more than ${limits.siblingsNote} siblings`,
+    (rest) => `${pluralise(rest, 'more object')} with more than ${limits.siblingsNote} siblings`,
   )
   return [...findings, note(`siblings: ${scope}`)]
 }
@@ -289,7 +289,7 @@ function judgeObject(
       ? 'ringpost index rebuild makes them one'
       : 'the next save of it makes them one') +
     '. Writes while nodes are away leave some; if they come back while all are up, another program writes without a context, or dvv_enabled is off'
-  return siblings >= limits.siblingsMany ? wrong(what + near, advice) : note(what, advice)
+  return siblings >= limits.siblingsLogThreshold ? wrong(what + near, advice) : note(what, advice)
 }
 
 function judgeValues(facts: readonly TypeFacts[], site: string): Findings {
@@ -313,7 +313,7 @@ function judgeTombstones(facts: readonly TypeFacts[], site: string): Findings {
   if (places.length === 0) return []
   return [
     note(
-      `${counted(places.length, 'tombstone')}: ${list(places, limits.checkNamedMax)}`,
+      `${pluralise(places.length, 'tombstone')}: ${list(places, limits.checkNamedMax)}`,
       'Ringpost deletes in Riak only what was erased, and Riak removes these within seconds. Else somebody deleted them by hand: a post stays deleted until it is saved again; what is derived: ringpost index rebuild',
     ),
   ]
@@ -325,7 +325,7 @@ function judgeQuarantine(facts: readonly TypeFacts[]): Findings {
   const more = kept.isWhole ? '' : 'more than '
   return [
     note(
-      `quarantine keeps ${more}${counted(kept.keys, 'value')} that could not be read`,
+      `quarantine keeps ${more}${pluralise(kept.keys, 'value')} that could not be read`,
       'each was copied there before something was written beside it; the log of that moment names it ("a stored value cannot be read")',
     ),
   ]
@@ -335,7 +335,7 @@ function judgeFailures(facts: readonly TypeFacts[]): Findings {
   const failed = facts.filter(({ failure }) => failure !== undefined)
   const [first] = failed
   if (first?.failure === undefined) return []
-  const types = listed(failed.map(({ type }) => type))
+  const types = joinWithAnd(failed.map(({ type }) => type))
   return [wrong(`not all of ${types} could be looked at: ${inOneLine(first.failure)}`, 'see above')]
 }
 

@@ -12,7 +12,11 @@
 
 import { bucketTypes } from '../../../buckets/bucket-types.ts'
 import { InvalidInputError, StoreError, ignoreStoreError } from '../../kernel/errors.ts'
-import { connectRiak, type ConnectOptions, type Home } from '../../riak/client/connect-riak.ts'
+import {
+  connectRiak,
+  type ConnectOptions,
+  type ClusterRequirements,
+} from '../../riak/client/connect-riak.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import type { Blog } from '../../store/blog/blog.ts'
 import { openBlog, type BlogOptions } from '../../store/open-blog.ts'
@@ -147,7 +151,7 @@ export function connect(
 }
 
 /** What all nodes of RIAK_NODES must know. */
-export function homeOf(site: string): Home {
+export function homeOf(site: string): ClusterRequirements {
   return { bucket: site, types: bucketTypes.map(({ type }) => type) }
 }
 

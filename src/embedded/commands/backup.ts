@@ -14,9 +14,9 @@ import { failed, plain, type ConsoleAnswer } from '../console/answer.ts'
 import { nodeList } from '../console/ring-reports.ts'
 import type { OwnCommand, LongAnswers } from '../console/control-listener.ts'
 import type { EmbeddedRiakNode } from '../node/node.ts'
-import { counted } from '../../kernel/text.ts'
+import { pluralise } from '../../kernel/text.ts'
 import { limits } from '../../kernel/limits.ts'
-import { syncFolder } from '../../runtime/whole-file.ts'
+import { syncFolder } from '../../runtime/atomic-file.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 import { ByteWriter } from '../terms/byte-fields.ts'
 
@@ -96,7 +96,7 @@ async function backUp(
   return plain(
     `Backing up (${from}) to '${file}'.`,
     nodeList('...from ', owner === undefined ? node.ring().members : [owner]),
-    `Backed up ${counted(objects, 'object')}, ${(bytes / 1e6).toFixed(1)} MB.`,
+    `Backed up ${pluralise(objects, 'object')}, ${(bytes / 1e6).toFixed(1)} MB.`,
   )
 }
 
@@ -107,7 +107,7 @@ async function restore(node: EmbeddedRiakNode, file: string): Promise<ConsoleAns
   const { objects, failures } = await restoreRecords(node, recordsOf(file))
   const lines = [
     `Restoring from '${file}' to cluster to which '${node.name}' belongs.`,
-    `Restored ${counted(objects, 'record')}.`,
+    `Restored ${pluralise(objects, 'record')}.`,
   ]
   if (failures.size === 0) return plain(...lines)
   const why = [...failures].map(([reason, count]) => `${count} could not be restored: ${reason}`)

@@ -18,9 +18,9 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { copyDisk, type CheckpointSize } from '../node/checkpoint.ts'
 import { failed, plain, type ConsoleAnswer } from '../console/answer.ts'
 import type { OwnCommand, LongAnswers } from '../console/control-listener.ts'
-import { counted } from '../../kernel/text.ts'
+import { pluralise } from '../../kernel/text.ts'
 import type { Disk } from '../../kernel/ports.ts'
-import { syncFolder } from '../../runtime/whole-file.ts'
+import { syncFolder } from '../../runtime/atomic-file.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 import { whenFolderIsFree } from './data-folder.ts'
 import type { Laboratory, Tenant } from './host.ts'
@@ -165,7 +165,7 @@ function describe(
   { records, bytes, takenAt }: Checkpoint,
   tenant: Tenant | undefined,
 ): string {
-  const size = `${counted(records, 'record')}, ${(bytes / 1e6).toFixed(1)} MB`
+  const size = `${pluralise(records, 'record')}, ${(bytes / 1e6).toFixed(1)} MB`
   const start =
     tenant === undefined
       ? `a node on it: ringpost riak start --data ${place}`

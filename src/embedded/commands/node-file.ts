@@ -13,7 +13,7 @@ import { mkdir, readFile, readdir, rename, rm, rmdir, stat, writeFile } from 'no
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { z } from 'zod'
-import { parsedJson } from '../../kernel/json.ts'
+import { tryParseJson } from '../../kernel/json.ts'
 import { isAlive } from '../../terminal/processes.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 
@@ -118,7 +118,7 @@ export async function readNodeFiles(dataFolder: string): Promise<readonly NodeFi
 /** @returns undefined if the file is missing or no node file, or its process has ended. */
 export async function readNodeFileAt(path: string): Promise<NodeFile | undefined> {
   const text = await readFile(path, 'utf8').catch(() => '')
-  const parsed = schema.safeParse(parsedJson(text))
+  const parsed = schema.safeParse(tryParseJson(text))
   return parsed.success && isAlive(parsed.data.pid) ? parsed.data : undefined
 }
 

@@ -17,7 +17,7 @@ import { backupQuestion } from './backup.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 import type { NodeEnvironment } from './host.ts'
 import { readNodeFileAt, readNodeFiles, type NodeFile, nodeNamed } from './node-file.ts'
-import { parsedJson, isJsonObject } from '../../kernel/json.ts'
+import { tryParseJson, isJsonObject } from '../../kernel/json.ts'
 
 /** A longer answer does not come from a node. */
 const answerBytesMax = 16_777_216
@@ -137,7 +137,7 @@ export function askAt(
 }
 
 function parseAnswer(line: string): ConsoleAnswer | undefined {
-  const parsed = parsedJson(line)
+  const parsed = tryParseJson(line)
   if (!isJsonObject(parsed)) return undefined
   const { stdout, exitCode, retryAfterMs } = parsed
   if (typeof stdout !== 'string' || typeof exitCode !== 'number') return undefined

@@ -10,7 +10,7 @@ import { describePropError, type BucketPropsMap, type PropValue } from '../ring/
 import type { BucketTypeChange, BucketTypes } from '../ring/bucket-types.ts'
 import { failed, ok, usage, type ConsoleAnswer } from './answer.ts'
 import { printAtom, printTerm } from '../terms/print-term.ts'
-import { parsedJson, isJsonObject } from '../../kernel/json.ts'
+import { tryParseJson, isJsonObject } from '../../kernel/json.ts'
 import helpTexts from './help-texts.json' with { type: 'json' }
 
 /** @param argv - what follows `bucket-type`. */
@@ -142,7 +142,7 @@ type ReadProps =
 /** Reads `{"props":{…}}`; an empty text means no properties. */
 function readProps(json: string): ReadProps {
   if (json === '') return { kind: 'props', props: new Map() }
-  const parsed = parsedJson(json)
+  const parsed = tryParseJson(json)
   if (!isJsonObject(parsed)) return { kind: 'invalid json' }
   const { props } = parsed
   if (!isJsonObject(props)) return { kind: 'no props field found in json' }

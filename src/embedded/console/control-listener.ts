@@ -16,7 +16,7 @@ import { limits } from '../../kernel/limits.ts'
 import type { Clock, Connection, Log, Network, Listening } from '../../kernel/ports.ts'
 import { failed, type ConsoleAnswer } from './answer.ts'
 import { runConsole, type ConsoleNode } from './console.ts'
-import { parsedJson } from '../../kernel/json.ts'
+import { tryParseJson } from '../../kernel/json.ts'
 
 /** Connections of riak-admin. */
 export const controlConnectionsMax = 64
@@ -92,7 +92,7 @@ function readLine(socket: Connection, receive: (line: string) => void): void {
 }
 
 async function answer(options: ControlListenerOptions, line: string): Promise<string | undefined> {
-  const request = controlRequest.safeParse(parsedJson(line)).data
+  const request = controlRequest.safeParse(tryParseJson(line)).data
   if (request === undefined || !isSame(request.secret, options.secret)) {
     options.log.write('warn', 'a control connection was refused')
     return undefined

@@ -11,7 +11,7 @@
  */
 
 import { z } from 'zod'
-import { recurring, batchesOf, type Recurring } from '../../kernel/async.ts'
+import { recurring, toBatches, type Recurring } from '../../kernel/async.ts'
 import { utf8 } from '../../kernel/bytes.ts'
 import type { Disk, DiskChange, Log } from '../../kernel/ports.ts'
 import type { ClusterTimers } from '../ring/cluster-timers.ts'
@@ -242,7 +242,7 @@ export class EntropyManager {
       other,
       count: differing.length,
     })
-    for (const keys of batchesOf(differing.slice(0, repairsMax), repairConcurrency)) {
+    for (const keys of toBatches(differing.slice(0, repairsMax), repairConcurrency)) {
       if (this.#isStopped) break
       await Promise.all(keys.map(repair))
     }

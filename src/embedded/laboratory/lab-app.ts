@@ -15,7 +15,7 @@ import { readFile } from 'node:fs/promises'
 import { z } from 'zod'
 import { utf8 } from '../../kernel/bytes.ts'
 import { jsonBytes } from '../../kernel/json.ts'
-import type { HttpAnswer, HttpNetwork, HttpRequest, Listening } from '../../kernel/ports.ts'
+import type { HttpResponse, HttpNetwork, HttpRequest, Listening } from '../../kernel/ports.ts'
 import { parseUrl } from '../../kernel/text.ts'
 
 export interface LabNode {
@@ -142,9 +142,9 @@ export function createLab(
   nodes: LabNodes,
   texts: Pick<LabTexts, 'read' | 'write' | 'settle' | 'script' | 'together'>,
   port: number,
-): (request: HttpRequest) => Promise<HttpAnswer> {
+): (request: HttpRequest) => Promise<HttpResponse> {
   const hosts = new Set([`127.0.0.1:${port}`, `localhost:${port}`])
-  const answerTo = async (request: HttpRequest, url: URL): Promise<HttpAnswer> => {
+  const answerTo = async (request: HttpRequest, url: URL): Promise<HttpResponse> => {
     const { method } = request
     const text = z.string()
     const file = files.get(url.pathname)
@@ -203,11 +203,11 @@ export function createLab(
   }
 }
 
-function answer(status: number, type: string, body: Uint8Array): HttpAnswer {
+function answer(status: number, type: string, body: Uint8Array): HttpResponse {
   return { status, headers: [['content-type', type], ...headers], body }
 }
 
-function json(value: unknown, status = 200): HttpAnswer {
+function json(value: unknown, status = 200): HttpResponse {
   return answer(status, 'application/json', jsonBytes(value))
 }
 

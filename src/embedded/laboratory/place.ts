@@ -23,7 +23,7 @@ import { readFile, rm, mkdir, writeFile } from 'node:fs/promises'
 import { z } from 'zod'
 import { folderTrouble } from '../../terminal/folder-trouble.ts'
 import type { Random } from '../../kernel/ports.ts'
-import { parsedJson } from '../../kernel/json.ts'
+import { tryParseJson } from '../../kernel/json.ts'
 
 const ownFolder = './lab'
 
@@ -129,7 +129,7 @@ const schema: z.ZodType<LaboratorySettings> = z.object({
 const fileOf = (dataFolder: string): string => join(riakFolder(dataFolder), 'laboratory.json')
 
 export async function readSettings(dataFolder: string): Promise<LaboratorySettings | undefined> {
-  return schema.safeParse(parsedJson(await readFile(fileOf(dataFolder), 'utf8').catch(() => '')))
+  return schema.safeParse(tryParseJson(await readFile(fileOf(dataFolder), 'utf8').catch(() => '')))
     .data
 }
 

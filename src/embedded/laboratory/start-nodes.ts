@@ -10,7 +10,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout } from 'node:timers/promises'
-import { counted } from '../../kernel/text.ts'
+import { pluralise } from '../../kernel/text.ts'
 import { openLab } from './lab-app.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 import { listenForEnding, type Ending } from '../../terminal/ending.ts'
@@ -63,7 +63,7 @@ export async function startNodes(options: StartNodesOptions): Promise<void> {
     await writeSettings(dataFolder, settings)
     // Before the nodes start, which all read it.
     await clusterCookie(dataFolder, settings.cookieFile, options.machine.random)
-    terminal.tell(`starting ${counted(names.length, 'node')}`)
+    terminal.tell(`starting ${pluralise(names.length, 'node')}`)
     const children = await startAll({ ...options, settings }, names)
     watch(children, options, ending)
     await sendOthersAway({ ...options, settings }, children, ending)
@@ -256,7 +256,7 @@ function tellReady(
     terminal.print(`${name} is up: Protocol Buffers on ${pb.host}:${pb.port}${httpAddress}`)
   }
   terminal.print(
-    `${counted(files.length, 'node')} form one cluster, after ${(tookMs / 1_000).toFixed(1)} s`,
+    `${pluralise(files.length, 'node')} form one cluster, after ${(tookMs / 1_000).toFixed(1)} s`,
   )
   if (tenant === undefined) return
   const addresses = files.map(({ pb }) => `${pb.host}:${pb.port}`)

@@ -15,7 +15,7 @@ import { askReport, type SeenNode, type NodeReport } from '../commands/node-repo
 import { isPaused } from './node-process.ts'
 import { riakVersion } from '../node/node-options.ts'
 import { nodeCommand } from './place.ts'
-import { counted } from '../../kernel/text.ts'
+import { pluralise } from '../../kernel/text.ts'
 
 /** @throws CommandError (1) if no node runs. */
 export async function showNodes(dataFolder: string, terminal: Terminal): Promise<void> {
@@ -160,17 +160,17 @@ function summary(reports: readonly NodeReport[]): readonly string[] {
   const claimants = [...new Set(reports.map(({ claimant }) => claimant))]
   const moving = Math.max(...reports.map(({ transfers }) => transfers))
   const running = sum(reports.map(({ active }) => active.length))
-  const now = running === 0 ? '' : ` (${counted(running, 'transfer')} under way)`
+  const now = running === 0 ? '' : ` (${pluralise(running, 'transfer')} under way)`
   const hints = sum(reports.map((report) => report.hints))
   const away = [...new Set(reports.flatMap(({ hintsFor }) => hintsFor))].toSorted()
   return [
-    `${counted(first.members.length, 'member')}, ${reports.length} up; ${agreement}; claimant: ${named(claimants)}`,
+    `${pluralise(first.members.length, 'member')}, ${reports.length} up; ${agreement}; claimant: ${named(claimants)}`,
     moving === 0
       ? `no partition changes its owner${hints === 0 ? now : ''}`
-      : `${counted(moving, 'partition')} on the way to a new owner${now}`,
+      : `${pluralise(moving, 'partition')} on the way to a new owner${now}`,
     hints === 0
       ? 'no hints: nothing is kept for another node'
-      : `hints: ${counted(hints, 'partition')} kept for ${named(away)}${moving === 0 ? now : ''}`,
+      : `hints: ${pluralise(hints, 'partition')} kept for ${named(away)}${moving === 0 ? now : ''}`,
   ]
 }
 

@@ -9,7 +9,7 @@ import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { createInterface } from 'node:readline/promises'
 import { wipeDisk } from '../node/wipe-disk.ts'
-import { counted } from '../../kernel/text.ts'
+import { pluralise } from '../../kernel/text.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 import type { Laboratory } from '../commands/host.ts'
 import {
@@ -144,7 +144,7 @@ export async function wipeNode(lab: Laboratory, text: string): Promise<void> {
   const file = await endForWipe(lab, name)
   const disk = await machine.openDisk(levelFolder(environment.dataFolder, name), 'command')
   const count = await wipeDisk(disk).finally(() => disk.close())
-  terminal.print(`${shortName(name)} has lost all that it stored (${counted(count, 'record')})`)
+  terminal.print(`${shortName(name)} has lost all that it stored (${pluralise(count, 'record')})`)
   if (file !== undefined) await startAgain(lab, file, false)
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { ringIndex } from '../ring/preflist.ts'
-import { batchesOf } from '../../kernel/async.ts'
+import { toBatches } from '../../kernel/async.ts'
 import { atom, chars, isList, tuple, type Term } from '../terms/external-term.ts'
 import type { BucketId } from '../objects/requests.ts'
 import { ErlangError, inputFailed, inputsFailed } from './job-errors.ts'
@@ -19,7 +19,7 @@ const batchInputs = 256
 export async function* streamInputs(context: JobContext, inputs: JobInputs): RowStream {
   switch (inputs.kind) {
     case 'keys':
-      for (const list of batchesOf(inputs.list, batchInputs)) yield { kind: 'terms', list }
+      for (const list of toBatches(inputs.list, batchInputs)) yield { kind: 'terms', list }
       return
     case 'bucket':
       return yield* streamKeys(context, inputs.of, undefined)

@@ -16,7 +16,7 @@ import { isUtf8 } from 'node:buffer'
 import { atom, tuple, type Term, integer } from '../terms/external-term.ts'
 import { struct } from './proplists.ts'
 import { latin1, utf8 } from '../../kernel/bytes.ts'
-import { parsedJson } from '../../kernel/json.ts'
+import { tryParseJson } from '../../kernel/json.ts'
 
 /** Maximum nesting depth of a request. */
 const mapReduceJsonDepthMax = 256
@@ -137,7 +137,7 @@ class JsonReader {
 
   /** An unknown escape keeps its backslash. */
   #unescape(escape: string): string {
-    const text = parsedJson(`"${escape}"`)
+    const text = tryParseJson(`"${escape}"`)
     if (typeof text !== 'string') return escape.startsWith('\\u') ? this.fail() : escape
     return /\p{Surrogate}/u.test(text) ? this.fail() : text
   }

@@ -24,7 +24,7 @@ import { objectTerm } from './object-term.ts'
 import type { MapCall, PhaseCall } from './phase-functions.ts'
 import { readObjects, nextReadCount } from './read-objects.ts'
 import { asTerms, termToJson, jsonToTerm } from './rows.ts'
-import { ahead } from '../../kernel/async.ts'
+import { prefetch } from '../../kernel/async.ts'
 import { writeJson } from './json-writer.ts'
 import type { JsonValue } from '../../kernel/json.ts'
 
@@ -58,7 +58,7 @@ export function workerInputTerm({ target, object }: MapArgument): Term {
 export async function* runMap(context: JobContext, map: MapPhase, source: RowStream): RowStream {
   const { call } = map.phase
   const readBatch = { count: initialReadCount }
-  const reads = ahead(targetBatches(context, map, source, readBatch), 2, async (targets) => {
+  const reads = prefetch(targetBatches(context, map, source, readBatch), 2, async (targets) => {
     const inputs = await readObjects(context.deps, targets)
     readBatch.count = nextReadCount(readBatch.count, inputs)
     return inputs
@@ -198,7 +198,7 @@ async function* javascriptRows(
 ): RowStream {
   let fn: JavascriptFunction | undefined
   const batches = callBatches(context, map, reads)
-  const called = ahead(batches, mapReduceJavascriptCalls, async (batch) => {
+  const called = prefetch(batches, mapReduceJavascriptCalls, async (batch) => {
     const bkey = batch.inputs[0]?.target.bkey ?? undefinedTerm
     fn ??= await loadJavascript(context, call.code, () => workerNotStarted(map.number, bkey))
     return { inputs: batch.inputs, lists: await callBatch(context, map, fn, batch) }

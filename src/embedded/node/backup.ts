@@ -12,7 +12,7 @@
  * Source: basho/riak_kv src/riak_kv_backup.erl.
  */
 
-import { ahead, batchesOf } from '../../kernel/async.ts'
+import { prefetch, toBatches } from '../../kernel/async.ts'
 import { utf8 } from '../../kernel/bytes.ts'
 import type { EmbeddedRiakNode } from './node.ts'
 import { ByteReader, ByteWriter } from '../terms/byte-fields.ts'
@@ -54,7 +54,7 @@ async function* bucketRecords(
   const isWanted = (key: Uint8Array): boolean =>
     owner === undefined || node.preflist(bucketId, key).some((entry) => entry.node === owner)
   for await (const listed of node.listKeys(bucketId, { timeoutMs: listTimeoutMs })) {
-    for (const keys of batchesOf(listed.filter(isWanted), concurrency)) {
+    for (const keys of toBatches(listed.filter(isWanted), concurrency)) {
       const records = keys.map(async (key) => {
         const found = await node.get(bucketId, key, { r: 'all' })
         // Deleted since the keys were listed.
@@ -100,7 +100,7 @@ export async function restoreRecords(
       return error.text === 'no_type' ? `the bucket type ${type} is not active` : error.text
     }
   }
-  for await (const reason of ahead(records, concurrency, restore)) {
+  for await (const reason of prefetch(records, concurrency, restore)) {
     if (reason === undefined) objects++
     else failures.set(reason, (failures.get(reason) ?? 0) + 1)
   }

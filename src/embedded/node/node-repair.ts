@@ -12,7 +12,7 @@
  * Source: basho/riak_kv src/riak_client.erl; OpenRiak/riak_kv docs/OperationsAndTroubleshootingGuide.md.
  */
 
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { noBytes } from '../../kernel/bytes.ts'
 import type { Clock, Disk, Log, Timer } from '../../kernel/ports.ts'
 import type { Bkey } from '../objects/disk-keys.ts'
@@ -163,7 +163,7 @@ export class NodeRepair {
     for await (const keys of missing()) {
       if (this.#isStopped) break
       count += keys.length
-      await eachBounded(keys, repairConcurrency, repair)
+      await mapConcurrent(keys, repairConcurrency, repair)
     }
     return count
   }

@@ -16,7 +16,7 @@
 
 import { latin1 } from '../../kernel/bytes.ts'
 import { OperationError } from '../../kernel/errors.ts'
-import { jsonBytes, jsonFrom } from '../../kernel/json.ts'
+import { jsonBytes, parseJsonBytes } from '../../kernel/json.ts'
 import type { DiskRange } from '../../kernel/ports.ts'
 import type { BucketId } from './requests.ts'
 import { KeyReader, rangeUnder } from './disk-keys.ts'
@@ -66,7 +66,7 @@ export const metaKeys = {
   /** `undefined` for any other key. */
   securityNames: (key: Uint8Array): readonly string[] | undefined => {
     if (!startsWith(key, securityPrefix)) return undefined
-    const names: unknown = jsonFrom(key.subarray(securityPrefix.length))
+    const names: unknown = parseJsonBytes(key.subarray(securityPrefix.length))
     return Array.isArray(names) ? names.map(String) : []
   },
   /** Whether the key is cluster metadata, which is replicated to all members. */
@@ -85,7 +85,7 @@ function startsWith(key: Uint8Array, prefix: Buffer): boolean {
 /** @throws OperationError if the record is corrupt, so that the node does not start with partial state. */
 export function parseRecord(value: Uint8Array, description: string): unknown {
   try {
-    return jsonFrom(value)
+    return parseJsonBytes(value)
   } catch (cause) {
     throw new OperationError(
       'BLOG_UNREADABLE_VALUE',

@@ -330,7 +330,7 @@ export class Peers implements LinkOwner {
     this.#expecting.get(link)?.(node)
     this.#expecting.delete(link)
     void this.#sendStatus(node, [link])
-    if (links.length === 0) this.#listeners.tell(node, true)
+    if (links.length === 0) this.#listeners.emit(node, true)
   }
 
   onFrame(link: PeerLink, node: string, code: number, body: Uint8Array): void {
@@ -372,7 +372,7 @@ export class Peers implements LinkOwner {
     }
     this.#linked.delete(node)
     this.#serving.delete(node)
-    this.#listeners.tell(node, false)
+    this.#listeners.emit(node, false)
     if (this.#members.has(node)) this.#dialSoon(node, 0)
   }
 

@@ -21,7 +21,7 @@ import {
   type PropValue,
 } from './bucket-props.ts'
 import type { ClusterMetadata } from './cluster-metadata.ts'
-import { atATime } from '../../kernel/async.ts'
+import { limitConcurrency } from '../../kernel/async.ts'
 
 export type BucketTypeStatus =
   | { readonly kind: 'undefined' }
@@ -78,7 +78,7 @@ export class BucketTypes {
   private readonly claimant: () => string
   private readonly types = new Map<string, BucketPropsMap>()
   /** Serialises changes to prevent lost updates. */
-  private readonly serially = atATime(1)
+  private readonly serially = limitConcurrency(1)
 
   /** @param claimant - returns the cluster's claimant: a new type stores its name. */
   constructor(metadata: ClusterMetadata, claimant: () => string) {

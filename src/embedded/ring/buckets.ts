@@ -23,7 +23,7 @@ import {
 import { BucketTypes } from './bucket-types.ts'
 import { isDefaultType } from './preflist.ts'
 import type { ClusterMetadata } from './cluster-metadata.ts'
-import { atATime } from '../../kernel/async.ts'
+import { limitConcurrency } from '../../kernel/async.ts'
 
 /** Invalid bucket properties. Protocol Buffers uses the message, and HTTP the individual errors. */
 export class BucketPropsError extends RiakError {
@@ -46,7 +46,7 @@ export class Buckets {
   private readonly overrides = new Map<string, BucketPropsMap>()
   /** Resolved settings by type; by bucket where the bucket has properties of its own. */
   private readonly resolved = new Map<string, BucketSettings>()
-  private readonly serially = atATime(1)
+  private readonly serially = limitConcurrency(1)
 
   /** @param metadata - already loaded. @param claimant - returns the cluster's claimant. */
   constructor(metadata: ClusterMetadata, claimant: () => string) {

@@ -26,7 +26,7 @@ import {
   type MetadataEntry,
   metadataEntrySchema,
 } from './metadata-entry.ts'
-import { atATime, Listeners } from '../../kernel/async.ts'
+import { limitConcurrency, Listeners } from '../../kernel/async.ts'
 import { latin1, toBytes } from '../../kernel/bytes.ts'
 
 /** Long enough for a healthy member to write a record, and short enough for an operator to wait. */
@@ -65,7 +65,7 @@ export class ClusterMetadata {
   private readonly listeners = new Listeners<[keys: readonly Uint8Array[]]>()
   private cluster: MetadataPeers | undefined
   /** Serialises changes to prevent lost updates. */
-  private readonly serially = atATime(1)
+  private readonly serially = limitConcurrency(1)
 
   /** @param node - this node's name. */
   constructor(disk: Disk, random: Random, node: string) {
@@ -199,7 +199,7 @@ export class ClusterMetadata {
     })
     await this.disk.write(changes, { sync: true })
     for (const [name, entry] of entries) this.entries.set(name, entry)
-    this.listeners.tell(entries.map(([name]) => toBytes(name)))
+    this.listeners.emit(entries.map(([name]) => toBytes(name)))
   }
 
   private entriesByName(names: readonly string[]): GossipedEntries {

@@ -10,7 +10,7 @@
 
 import { z } from 'zod'
 import { utf8 } from '../../kernel/bytes.ts'
-import { parsedJson } from '../../kernel/json.ts'
+import { tryParseJson } from '../../kernel/json.ts'
 import type { RingClock, Member, MemberStatus, RingState } from './ring-state.ts'
 import { isRingSize } from './ring.ts'
 
@@ -80,7 +80,7 @@ const ringSchema = z.object({
 })
 
 export function decodeRing(bytes: Uint8Array): RingState | undefined {
-  const { data } = ringSchema.safeParse(parsedJson(utf8(bytes)))
+  const { data } = ringSchema.safeParse(tryParseJson(utf8(bytes)))
   if (data === undefined) return undefined
   const { names, transfers } = data
   let isValid = isRingSize(data.owners.length)

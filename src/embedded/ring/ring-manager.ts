@@ -290,7 +290,7 @@ export class RingManager {
     // The claimant is the first to learn that all members have seen the ring, and broadcasts that.
     const isNewlyReady = ring.claimant === this.self && isReady(ring) && !isReady(before)
     this.#scheduleGossip(isNewlyReady ? 'all' : gossipTo)
-    this.#listeners.tell()
+    this.#listeners.emit()
   }
 
   /** A leaving member marks itself as exiting, once it holds no more data. */
@@ -459,7 +459,7 @@ export class RingManager {
       return
     }
     this.#syncPeers()
-    this.#listeners.tell()
+    this.#listeners.emit()
   }
 
   /** Handles a join request. */

@@ -12,7 +12,7 @@
 
 import { ByteWriter, ByteFieldsError, ByteReader } from './byte-fields.ts'
 import { assert } from '../../kernel/errors.ts'
-import { batchesOf } from '../../kernel/async.ts'
+import { toBatches } from '../../kernel/async.ts'
 
 export interface Atom {
   readonly atom: string
@@ -285,7 +285,7 @@ class TermReader extends ByteReader {
       case 108:
         return this.list(depth)
       case 116:
-        return { map: batchesOf(this.elements(2 * this.uint32(), depth), 2) as TermMap['map'] }
+        return { map: toBatches(this.elements(2 * this.uint32(), depth), 2) as TermMap['map'] }
       default:
         throw new (unsupportedTags.has(tag) ? UnsupportedTermError : TermError)(
           `unknown tag ${tag}`,

@@ -206,7 +206,7 @@ function worldOf(
       return identity
     },
     // A test of a wrong password need not wait as long as an attacker.
-    refusalMs: timers === 'riak' ? limits.riakRefusalMs : 0,
+    refusalMs: timers === 'riak' ? limits.riakAuthFailureDelayMs : 0,
     timers: timers === 'riak' ? riakTimers : quickTimers,
     cookie: (options.nodes ?? 1) > 1 ? random.bytes(24) : undefined,
     settings: {

@@ -261,7 +261,7 @@ export class LocalVnodes implements VnodeTransport {
       for (const [n, step] of steps.entries()) {
         const vnode = vnodes[n]
         if (vnode === undefined) break
-        if (step.kind === 'store') this.watchers.tell(vnode.partition, at, step.before, step.object)
+        if (step.kind === 'store') this.watchers.emit(vnode.partition, at, step.before, step.object)
         if (step.kind === 'reject') notify(vnode, { kind: 'failed', reason: step.reason })
         else notify(vnode, { kind: 'stored', object: step.object })
         this.options.counters.onPut(step.kind === 'store' ? step.changes.length - 1 : 0)
@@ -384,7 +384,7 @@ export class LocalVnodes implements VnodeTransport {
       if (stored === undefined || !canRemove(stored) || !equalVclocks(stored.vclock, seen)) return
       const terms = indexChanges(stored, undefined)
       await this.write(name, objectChanges(to.partition, at, undefined, terms))
-      this.watchers.tell(to.partition, at, stored, undefined)
+      this.watchers.emit(to.partition, at, stored, undefined)
     })
   }
 

@@ -3,14 +3,14 @@
 import { upperFirst } from '../../kernel/text.ts'
 import { isListed } from '../../../buckets/post-fields.ts'
 import {
-  allRelationsOf,
+  collectAllRelations,
   kindOfTarget,
   slugOfTarget,
   targetKey,
 } from '../../../buckets/relations.ts'
 import type { Relation, TargetKind } from '../../../buckets/relations.ts'
 import { tagName } from '../../../buckets/names.ts'
-import { batchesOf } from '../../kernel/async.ts'
+import { toBatches } from '../../kernel/async.ts'
 import type { Blog, PostView } from '../../store/blog/blog.ts'
 
 export type GraphFormat = 'cypher' | 'graphml' | 'csv'
@@ -256,7 +256,7 @@ async function* publishedPosts(
     const ids = page.map(({ id }) => id).filter((id) => !seen.has(id))
     for (const id of ids) seen.add(id)
     // Some at a time: a page of whole texts may be a gigabyte.
-    for (const part of batchesOf(ids, postsAtOnce)) {
+    for (const part of toBatches(ids, postsAtOnce)) {
       const found = await blog.walk.look(part)
       for (const id of part) {
         const news = found.get(id)
@@ -271,7 +271,7 @@ const postsAtOnce = 32
 
 function relationsOfPost({ url }: GraphSource, post: PostView): readonly Relation[] {
   const own = new URL(url).host
-  return allRelationsOf(post, (host) => host === own)
+  return collectAllRelations(post, (host) => host === own)
 }
 
 function nodeOfPost({ url }: GraphSource, post: PostView): NodeItem {

@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { linefeeds } from '../../../buckets/post-fields.ts'
+import { normaliseText } from '../../../buckets/post-fields.ts'
 import { limits } from '../../kernel/limits.ts'
 import { NotSaved } from '../pages/error-pages.tsx'
 import { WebError } from '../request/problem.ts'
@@ -22,7 +22,7 @@ export function wordsTyped(form: URLSearchParams): string {
   const typed = [...form].filter(
     ([name, value]) => !secretField.test(name) && /\S\s+\S/.test(value),
   )
-  return typed.map(([, value]) => linefeeds(value).trim()).join('\n\n')
+  return typed.map(([, value]) => normaliseText(value).trim()).join('\n\n')
 }
 
 function Again({ path, form }: { path: string; form: URLSearchParams }): Child {

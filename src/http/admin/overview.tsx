@@ -4,7 +4,7 @@ import type { Child } from 'hono/jsx'
 
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { BoundedCount, CommentStatus, Shelf } from '../../store/blog/blog.ts'
+import type { BoundedCount, CommentStatus, PostStatusFilter } from '../../store/blog/blog.ts'
 import { useAdminWords } from '../words/speech.ts'
 import { fill } from '../words/words.ts'
 import { editorPath, newPostPath, openConflictsPath, postsPath } from './common/addresses.ts'
@@ -30,7 +30,7 @@ async function readDashboard(visit: AdminVisit) {
   const isAdmin = reaches(signedIn.role, 'admin')
   const by = reaches(signedIn.role, 'editor') ? undefined : signedIn.name
   const mayModerate = reaches(signedIn.role, 'editor')
-  const count = (shelf: Shelf): Promise<BoundedCount | undefined> =>
+  const count = (shelf: PostStatusFilter): Promise<BoundedCount | undefined> =>
     blog.desk.count(shelf, by).catch(ignoreStoreError)
   const unsavedTexts = blog.drafts.of(signedIn.name, { limit: 1 })
   const countComments = async (status: CommentStatus): Promise<BoundedCount | undefined> =>

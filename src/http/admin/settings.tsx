@@ -5,8 +5,8 @@
  * fields at the same time both keep their change.
  */
 
-import { languageName, languageTag, usualLanguages } from '../../kernel/languages.ts'
-import { usualZones } from '../../kernel/time-zone.ts'
+import { languageName, languageTag, commonLanguages } from '../../kernel/languages.ts'
+import { listTimeZones } from '../../kernel/time-zone.ts'
 import type { SiteSettings } from '../../store/blog/blog.ts'
 import {
   parseSetting,
@@ -59,14 +59,14 @@ interface SettingsState {
 
 /** Languages to choose from, and the one that the blog has: `ringpost settings` and the API take any. */
 function languagesWith(tag: string): readonly (readonly [string, string])[] {
-  const usual = usualLanguages()
+  const usual = commonLanguages()
   if (usual.some(([each]) => each === tag)) return usual
   return [[tag, languageTag(tag) === undefined ? tag : languageName(tag)], ...usual]
 }
 
 /** Time zones to choose from, and the one that the blog has, in the letters in which it is stored. */
 function zonesWith(zone: string): readonly (readonly [string, string])[] {
-  return [...new Set([zone, ...usualZones()])].map((each) => [each, each.replaceAll('_', ' ')])
+  return [...new Set([zone, ...listTimeZones()])].map((each) => [each, each.replaceAll('_', ' ')])
 }
 
 function page(visit: AdminVisit, state: SettingsState): Promise<Response> {

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import { typedFieldsOf } from '../../../buckets/post-fields.ts'
+import { pickEditableFields } from '../../../buckets/post-fields.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { DraftView } from '../../store/blog/blog.ts'
 import { existing, WebError } from '../request/problem.ts'
@@ -55,7 +55,7 @@ const draftsSchema = answers('Drafts', 'Unsaved texts of one author, last typed 
 function withTypedFields(draft: DraftView): DraftView {
   const versions = draft.versions.map(({ mark: _mark, ...each }) => ({
     ...each,
-    fields: typedFieldsOf(each.fields),
+    fields: pickEditableFields(each.fields),
   }))
   return { ...draft, versions }
 }

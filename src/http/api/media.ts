@@ -4,7 +4,7 @@ import { z } from 'zod'
 
 import { InvalidInputError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import { mediaPath } from '../../../buckets/media/addresses.ts'
+import { mediaPath } from '../../../buckets/media/urls.ts'
 import { fileShape, takeFile } from '../files/uploads.ts'
 import { endpoint, paging, findWords, type Endpoint } from './endpoint.ts'
 import { answers, nextSchema, timeSchema } from './schema-names.ts'

@@ -7,17 +7,17 @@ import { z } from 'zod'
 
 import {
   postDataSchema,
-  eachFlag,
-  eachTextField,
-  flagMeanings,
+  mapFlags,
+  mapTextFields,
+  flagDescriptions,
   postFieldNameSchema,
   textFields,
-  typedFieldsOf,
+  pickEditableFields,
 } from '../../../buckets/post-fields.ts'
-import type { TypedFields } from '../../../buckets/post-fields.ts'
+import type { EditableFields } from '../../../buckets/post-fields.ts'
 import type { OpenConflict, PostFields } from '../../../buckets/posts/schema.ts'
 import type { Relation } from '../../../buckets/relations.ts'
-import { namesOfTags, type Tagged } from '../../../buckets/names.ts'
+import { tagDisplayNames, type Tagged } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { PostInput, PostView, PostEntry } from '../../store/blog/blog.ts'
 import type { Web } from '../context/app-context.ts'
@@ -54,7 +54,7 @@ const ofKind = {
   data: postDataSchema.describe('What it holds in these fields. It is sent as a whole.'),
 }
 
-const flags = eachFlag((name) => z.boolean().describe(flagMeanings[name]))
+const flags = mapFlags((name) => z.boolean().describe(flagDescriptions[name]))
 
 const resolves = z
   .array(z.string())
@@ -65,7 +65,7 @@ const resolves = z
 const writable = {
   title: text(limits.titleCharsMax),
   body: z.string().describe(`Markdown, at most ${limits.postBodyBytesMax} bytes.`),
-  ...eachTextField((name) => text(textFields[name].charsMax)),
+  ...mapTextFields((name) => text(textFields[name].charsMax)),
   tags: z
     .array(text(limits.tagCharsMax))
     .meta({ maxItems: limits.tagsMax })
@@ -86,7 +86,7 @@ const writable = {
   relations,
   ...ofKind,
   ...flags,
-} satisfies { readonly [Name in Exclude<keyof TypedFields, 'author' | 'aliases'>]: z.ZodType }
+} satisfies { readonly [Name in Exclude<keyof EditableFields, 'author' | 'aliases'>]: z.ZodType }
 
 const { title, body, ...others } = writable
 const further = optional(others)
@@ -123,7 +123,7 @@ export interface EntryShape extends Required<Omit<PostEntry, 'carries' | 'publis
   readonly publishedAt: string | null
 }
 
-export interface PostShape extends EntryShape, Omit<Required<TypedFields>, 'aliases'> {
+export interface PostShape extends EntryShape, Omit<Required<EditableFields>, 'aliases'> {
   readonly html: string
   readonly conflicts: readonly OpenConflict[]
 }
@@ -162,13 +162,13 @@ const tagsAnswered = {
 }
 
 export const savedFields: {
-  readonly [K in keyof TypedFields]-?: z.ZodType<
-    NonNullable<TypedFields[K]> | Extract<TypedFields[K], null>
+  readonly [K in keyof EditableFields]-?: z.ZodType<
+    NonNullable<EditableFields[K]> | Extract<EditableFields[K], null>
   >
 } = {
   title: z.string(),
   body: z.string(),
-  ...eachTextField(() => z.string()),
+  ...mapTextFields(() => z.string()),
   ...tagsAnswered,
   slug: z.string(),
   status,
@@ -242,7 +242,7 @@ export const postsSchema: z.ZodType<PostsShape> = answers('Posts', 'A page of po
 
 export async function postShape(web: Web, post: PostView): Promise<PostShape> {
   const { html } = await web.rendered.render(post)
-  const { aliases: _aliases, ...fields } = typedFieldsOf(post)
+  const { aliases: _aliases, ...fields } = pickEditableFields(post)
   return { ...fields, ...entryShape(post), html, conflicts: post.conflicts }
 }
 
@@ -257,7 +257,7 @@ export function entryShape(post: Listed): EntryShape {
     title: post.title,
     summary: post.summary,
     tags: post.tags,
-    tagNames: namesOfTags(post),
+    tagNames: tagDisplayNames(post),
     status: post.status ?? 'published',
     kind: post.kind,
     author: post.author,

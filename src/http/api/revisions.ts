@@ -5,7 +5,7 @@ import { z } from 'zod'
 import {
   dataValueSchema,
   postFieldNameSchema,
-  typedFieldsOf,
+  pickEditableFields,
 } from '../../../buckets/post-fields.ts'
 import { limits } from '../../kernel/limits.ts'
 import { existing } from '../request/problem.ts'
@@ -103,7 +103,7 @@ export const revisionEndpoints: readonly Endpoint[] = [
       const postId = id()
       const revision = existing(/^[0-9A-Za-z_-]{1,128}$/.exec(param('revision'))?.[0])
       const { fields, ...saved } = existing(await web.blog.posts.revisionAt(postId, revision))
-      return { value: { postId, ...typedFieldsOf(fields), ...saved } }
+      return { value: { postId, ...pickEditableFields(fields), ...saved } }
     },
   }),
   endpoint({

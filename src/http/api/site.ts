@@ -2,8 +2,8 @@
 
 import { z } from 'zod'
 
-import { kindSchema } from '../../../buckets/sites/content-types.ts'
-import { lookSchema } from '../../../buckets/sites/theme.ts'
+import { contentTypeSchema } from '../../../buckets/sites/content-types.ts'
+import { themeSettingsSchema } from '../../../buckets/sites/theme.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { SettingsChange, SiteSettings } from '../../store/blog/blog.ts'
 import { endpoint, type Endpoint } from './endpoint.ts'
@@ -32,9 +32,9 @@ const fields = {
     .describe('Days for which a new post takes comments; null: for ever.'),
   views: z.enum(['on', 'off']).describe('`off`: views are not counted.'),
   webmentions: z.enum(['on', 'off']).describe('`on`: pages that new posts link to are told.'),
-  look: lookSchema.describe('The theme, as a theme file holds it; empty: the usual one.'),
+  look: themeSettingsSchema.describe('The theme, as a theme file holds it; empty: the usual one.'),
   kinds: z
-    .array(z.object({ name: z.string(), schema: kindSchema }))
+    .array(z.object({ name: z.string(), schema: contentTypeSchema }))
     .describe('Kinds of posts with fields of their own, each a JSON Schema.'),
 } satisfies Record<keyof SiteSettings, z.ZodType>
 
@@ -50,7 +50,7 @@ const changeSchema: z.ZodType<SettingsChange> = takesOnly(
   {
     ...optional(fields),
     kinds: z
-      .array(z.object({ name: z.string(), schema: kindSchema.nullable() }))
+      .array(z.object({ name: z.string(), schema: contentTypeSchema.nullable() }))
       .describe('Those that are added or changed; one without a schema (null) is removed.')
       .exactOptional(),
   },

@@ -18,7 +18,7 @@
  * Source: RFC 5861 (stale-while-revalidate, stale-if-error).
  */
 
-import { atATime, waitAtMost } from '../../kernel/async.ts'
+import { limitConcurrency, waitAtMost } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
 import { isStoreAway } from '../request/problem.ts'
@@ -107,7 +107,7 @@ const refreshesAtOnce = 20
 type Due = 'first' | 'afterwards' | false
 
 const renderTurns = (atOnce: number) =>
-  atATime(atOnce, rendersWaitingMax, 'too many pages are being made at once')
+  limitConcurrency(atOnce, rendersWaitingMax, 'too many pages are being made at once')
 
 export interface PageCacheDeps {
   readonly clock: Clock
@@ -133,7 +133,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
 
   function keep(key: string, page: CachedPage, made: Page, madeIn: number): void {
     const now = clock.monotonicMs()
-    const wasJustChanged = now - changes.lastOf(made.dependsOn).atMs < limits.pageUnrestMs
+    const wasJustChanged = now - changes.lastOf(made.dependsOn).atMs < limits.listingLagMs
     const usual = made.isMissing
       ? limits.missingPageFreshMs
       : Math.min(made.freshMs ?? limits.pageFreshMs, limits.pageFreshMs)

@@ -15,8 +15,8 @@ import { promisify } from 'node:util'
 import { gunzip } from 'node:zlib'
 import { z } from 'zod'
 
-import { atATime, recurring, type Recurring } from '../../kernel/async.ts'
-import type { Clock, Log, WholeFile } from '../../kernel/ports.ts'
+import { limitConcurrency, recurring, type Recurring } from '../../kernel/async.ts'
+import type { Clock, Log, AtomicFile } from '../../kernel/ports.ts'
 import type { PageCache, PageCopy } from './page-cache.ts'
 
 /** So many of these are saved on disk, and shown after a restart if the store does not answer. */
@@ -54,7 +54,7 @@ export interface PageCopiesOptions {
   readonly cache: Pick<PageCache, 'copyOf' | 'holds' | 'knows' | 'regulars' | 'restore'>
   readonly clock: Clock
   readonly log: Log
-  readonly file: WholeFile
+  readonly file: AtomicFile
   /** What shapes a page besides stored values: copies with another stamp are not used. */
   readonly stamp: string
   /** Asks for the front page, as a reader would. Never throws. */
@@ -87,7 +87,7 @@ export class PageCopies {
   #savedKeys: readonly string[] = []
   /** `tagsOf` what it holds. */
   #written = ''
-  readonly #inTurn = atATime(1)
+  readonly #inTurn = limitConcurrency(1)
   readonly #turns: Recurring
   readonly #startedAtMs: number
   #isStopped = false

@@ -1,6 +1,6 @@
 /** What readers are written about answers to their comments. Plain text: what others wrote stays text. */
 
-import { quoted } from '../../kernel/text.ts'
+import { quoteForEmail } from '../../kernel/text.ts'
 import type { AnswerLetters } from '../../mail/letters.ts'
 import type { Blog, MailedComment } from '../../store/blog/blog.ts'
 import { commentPath } from '../urls/links.ts'
@@ -51,7 +51,7 @@ export function createAnswerLetters(options: {
       const subject = fill(mail.answered, { name: commenterName(comment, words), post })
       const lines = [
         subject,
-        quoted(comment.body, answerTextCharsMax),
+        quoteForEmail(comment.body, answerTextCharsMax),
         commentLink(comment),
         `${mail.leave}\n${leave}`,
       ]

@@ -4,7 +4,7 @@ import type { Child } from 'hono/jsx'
 import { raw } from 'hono/html'
 
 import type { CommentView } from '../../store/blog/blog.ts'
-import { webAddress } from '../../kernel/text.ts'
+import { normaliseWebUrl } from '../../kernel/text.ts'
 import { isoSeconds, useDates, useSpeech, useWords } from '../words/speech.ts'
 import { fill, fillWith, type Words } from '../words/words.ts'
 import { commentAnchor, commentPath, editCommentPath, replyPath } from '../urls/links.ts'
@@ -118,7 +118,7 @@ export function commenterName(
 }
 
 export function CommentBody({ comment }: { comment: CommentView }): Child {
-  const address = webAddress(comment.url)
+  const address = normaliseWebUrl(comment.url)
   const words = useWords()
   const name = commenterName(comment, words)
   return (

@@ -10,7 +10,7 @@
 
 import { createCipheriv, createDecipheriv, createHash, createHmac } from 'node:crypto'
 
-import { isReader } from '../../../buckets/subscribers/reader.ts'
+import { isEmailHash } from '../../../buckets/subscribers/reader.ts'
 import { isId } from '../../kernel/ids.ts'
 
 const method = 'aes-256-gcm'
@@ -43,7 +43,7 @@ export function subscriptionLink(reader: string, secret: string): string {
 /** @returns undefined where the key is not that of such a link of this blog. */
 export function readerOfKey(key: string, secret: string): string | undefined {
   const reader = openSealed(key, secret) ?? ''
-  return isReader(reader) ? reader : undefined
+  return isEmailHash(reader) ? reader : undefined
 }
 
 function seal(text: string, secret: string): string {
@@ -58,7 +58,7 @@ function seal(text: string, secret: string): string {
 /** @returns undefined where this server has not made the key, or somebody has changed it. */
 export function openMailKey(key: string, secret: string): MailLink | undefined {
   const [reader = '', commentId = ''] = openSealed(key, secret)?.split('.') ?? []
-  return isReader(reader) && isId(commentId) ? { reader, commentId } : undefined
+  return isEmailHash(reader) && isId(commentId) ? { reader, commentId } : undefined
 }
 
 /** @returns the text that `seal` was given. */

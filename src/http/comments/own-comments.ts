@@ -15,7 +15,7 @@ import { generateCookie } from 'hono/cookie'
 
 import type { CommentVisitor } from '../../../buckets/comments/schema.ts'
 import { hashTag } from '../../kernel/ids.ts'
-import { latestEntries } from '../../kernel/kept-answers.ts'
+import { createLruCache } from '../../kernel/promise-cache.ts'
 import type { CommentView } from '../../store/blog/blog.ts'
 import { commentAnchor } from '../urls/links.ts'
 import type { Web } from '../context/app-context.ts'
@@ -102,7 +102,7 @@ export interface Senders {
 }
 
 export function createSenders(): Senders {
-  const known = latestEntries<string>(commentSendersMax)
+  const known = createLruCache<string>(commentSendersMax)
   const commentHash = (
     postId: string,
     { author, body }: { author: string; body: string },

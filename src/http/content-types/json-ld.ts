@@ -5,7 +5,11 @@
  */
 
 import type { DataValue } from '../../../buckets/post-fields.ts'
-import type { Kind, KindField, KindSchema } from '../../../buckets/sites/content-types.ts'
+import type {
+  ContentType,
+  ContentTypeField,
+  ContentTypeSchema,
+} from '../../../buckets/sites/content-types.ts'
 
 /** Properties whose value is a thing of its own, and where the typed text goes in it. */
 const things: Readonly<Record<string, readonly [type: string, property: string]>> = {
@@ -41,7 +45,7 @@ const details: Readonly<Record<string, string>> = {
 }
 
 /** @returns undefined for a kind that schema.org does not have. */
-export function kindJsonLd({ schema }: Kind, post: PostSubject): object | undefined {
+export function kindJsonLd({ schema }: ContentType, post: PostSubject): object | undefined {
   const type = schema['x-schema-org']
   if (type === undefined) return undefined
   const { title, description, html, url, image, author, data } = post
@@ -70,7 +74,7 @@ export function kindJsonLd({ schema }: Kind, post: PostSubject): object | undefi
     : { ...thing, itemReviewed }
 }
 
-function reviewedType({ properties: { itemType } }: KindSchema, data: PostSubject['data']) {
+function reviewedType({ properties: { itemType } }: ContentTypeSchema, data: PostSubject['data']) {
   return itemType && choiceName(itemType, data['itemType'])
 }
 
@@ -85,8 +89,8 @@ function remoteWork({ jobLocationType: isRemote, addressCountry }: PostSubject['
 function propertyValue(
   name: string,
   value: DataValue,
-  field: KindField,
-  schema: KindSchema,
+  field: ContentTypeField,
+  schema: ContentTypeSchema,
   data: PostSubject['data'],
 ): unknown {
   const address = { '@type': 'PostalAddress' }
@@ -119,7 +123,7 @@ function propertyValue(
 }
 
 /** @returns what schema.org calls it; undefined where nobody said. */
-function choiceName(field: KindField, value: DataValue | undefined): string | undefined {
+function choiceName(field: ContentTypeField, value: DataValue | undefined): string | undefined {
   const at = field.enum?.findIndex((choice) => choice === value) ?? -1
   return field['x-schema-org']?.[at]
 }

@@ -1,7 +1,7 @@
 /** Checks what is saved in the fields of a kind. The store takes any, as it may know fewer kinds than another server. */
 
 import type { PostData } from '../../../buckets/post-fields.ts'
-import type { Kind } from '../../../buckets/sites/content-types.ts'
+import type { ContentType } from '../../../buckets/sites/content-types.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { checkData } from '../../store/blog/custom-fields.ts'
 
@@ -12,7 +12,7 @@ import { checkData } from '../../store/blog/custom-fields.ts'
  * @throws InvalidInputError
  */
 export function checkKind(
-  kinds: readonly Kind[],
+  kinds: readonly ContentType[],
   type: string,
   data: PostData,
   place = 'data',

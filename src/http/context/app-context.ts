@@ -1,7 +1,7 @@
 /** What all pages, feeds and API routes of one app share, and what its server does for them. */
 
 import type { ImportCounts } from '../../import/run/import-run.ts'
-import type { Clock, Downloads, Log, Pictures } from '../../kernel/ports.ts'
+import type { Clock, Downloads, Log, ImageScaler } from '../../kernel/ports.ts'
 import type { Search } from '../../search/search.ts'
 import type { SpamJudge } from '../../spam/judge.ts'
 import type { Blog, OtherSite } from '../../store/blog/blog.ts'
@@ -63,7 +63,7 @@ export interface Web {
   /** Absent: `/search` says that there is no search just now. */
   readonly search?: Search
   /** Absent: pictures are sent as they were uploaded. */
-  readonly pictures?: Pictures
+  readonly pictures?: ImageScaler
   /** Absent: pictures of a pasted text stay where they are. */
   readonly downloads?: Downloads
   /** Sends a letter that somebody waits for. Absent: this server sends no mail. */

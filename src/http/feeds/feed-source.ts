@@ -1,12 +1,12 @@
 /** The content of a feed in any format: the newest posts of a listing, in full up to a total size. */
 
-import { markOf } from '../../../buckets/media/addresses.ts'
-import { contentTypeOf } from '../../../buckets/media/file-types.ts'
+import { parseMediaId } from '../../../buckets/media/urls.ts'
+import { contentTypeFromName } from '../../../buckets/media/file-types.ts'
 import { isListed } from '../../../buckets/post-fields.ts'
 import { tagName } from '../../../buckets/names.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import { ownAddress, parseUrl, unescapeHtml } from '../../kernel/text.ts'
+import { normaliseLocalPath, parseUrl, unescapeHtml } from '../../kernel/text.ts'
 import { rebase } from '../markdown/html-cuts.ts'
 import { sha256, isId } from '../../kernel/ids.ts'
 import type { AnyListing, ListingPage, PostView } from '../../store/blog/blog.ts'
@@ -118,14 +118,15 @@ async function episodeIn(web: Web, html: string, page: string): Promise<Episode 
   const [tag, source = ''] = /<audio src="([^"]+)"[^>]*>/.exec(html) ?? []
   const url = parseUrl(unescapeHtml(source), page)
   if (tag === undefined || url === undefined) return undefined
-  const mark = url.host === parseUrl(page)?.host ? markOf(url.pathname) : undefined
+  const mark = url.host === parseUrl(page)?.host ? parseMediaId(url.pathname) : undefined
   if (mark !== undefined) {
     const file = await web.blog.media.open(mark).catch(ignoreStoreError)
     return file && { url: url.href, type: file.contentType, bytes: file.byteLength }
   }
   return {
     url: url.href,
-    type: / data-type="([^"]+)"/.exec(tag)?.[1] ?? contentTypeOf(url.pathname) ?? 'audio/mpeg',
+    type:
+      / data-type="([^"]+)"/.exec(tag)?.[1] ?? contentTypeFromName(url.pathname) ?? 'audio/mpeg',
     bytes: Number(/ data-bytes="(\d+)"/.exec(tag)?.[1] ?? 0),
   }
 }
@@ -199,7 +200,7 @@ export async function readFeed(
   }
   const label =
     name.kind === 'all' ? 'all' : name.kind === 'tag' ? `tag/${name.tag}` : `author/${name.author}`
-  const cover = ownAddress(settings.look.icon ?? settings.look.logo ?? '')
+  const cover = normaliseLocalPath(settings.look.icon ?? settings.look.logo ?? '')
   return {
     id: urnOf(`feed of ${web.blog.site} ${label}`),
     title: at.title === undefined ? settings.title : `${at.title} : ${settings.title}`,

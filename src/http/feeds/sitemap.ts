@@ -18,8 +18,8 @@ import type { Web } from '../context/app-context.ts'
 import { feedHeaders } from './atom.ts'
 import { xmlText as x } from './feed-source.ts'
 import { OperationError } from '../../kernel/errors.ts'
-import { restingPace, type Pace } from '../../kernel/background-pace.ts'
-import { batchesOf, waitAtMost } from '../../kernel/async.ts'
+import { proportionalPace, type Pace } from '../../kernel/background-pace.ts'
+import { toBatches, waitAtMost } from '../../kernel/async.ts'
 import { compareText } from '../../kernel/text.ts'
 
 /* Every published page of a blog, for the sitemap. No listing has them: all posts are read once, then the changed. */
@@ -55,7 +55,7 @@ async function sitePages(web: Web): Promise<readonly SitePage[]> {
     lately: new Map(),
   }
   knownOf.set(blog, known)
-  known.reading ??= readOn(web, known, restingPace(clock).pace).finally(() => {
+  known.reading ??= readOn(web, known, proportionalPace(clock).pace).finally(() => {
     delete known.reading
   })
   let failure: unknown = new OperationError(
@@ -90,7 +90,7 @@ async function readOn({ blog, clock }: Web, known: SitemapState, pace: Pace): Pr
       lately.set(id, atMs)
       changedMs.delete(id)
     }
-    for (const ids of batchesOf([...changedMs.keys()], limits.sweepBatch)) {
+    for (const ids of toBatches([...changedMs.keys()], limits.sweepBatch)) {
       const found = await pace(() => blog.walk.look(ids))
       for (const { post } of found.values()) {
         const isOut = post.status === 'published' && post.unlisted !== true

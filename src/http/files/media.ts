@@ -11,7 +11,7 @@
 import { ReadableStream } from 'node:stream/web'
 import type { Context, Hono } from 'hono'
 
-import { markOf, shortNamePattern } from '../../../buckets/media/addresses.ts'
+import { parseMediaId, shortNamePattern } from '../../../buckets/media/urls.ts'
 import type { Log } from '../../kernel/ports.ts'
 import { isHash } from '../../kernel/ids.ts'
 import type { Media, OpenMedia } from '../../store/blog/blog.ts'
@@ -128,7 +128,7 @@ export function routeMedia(
     const { hash, name } = c.req.param()
     return isHash(hash) ? serve(c, hash, name) : c.notFound()
   })
-  app.get(`/media/:name{${shortNamePattern}}`, (c) => serve(c, markOf(c.req.path) ?? ''))
+  app.get(`/media/:name{${shortNamePattern}}`, (c) => serve(c, parseMediaId(c.req.path) ?? ''))
 }
 
 /** A buffer where one piece holds all; else a stream that reads each piece when it is needed. */

@@ -10,14 +10,14 @@
 
 import type { Context, Hono } from 'hono'
 
-import { markOf, mediaPath } from '../../../buckets/media/addresses.ts'
-import type { Log, Pictures } from '../../kernel/ports.ts'
+import { parseMediaId, mediaPath } from '../../../buckets/media/urls.ts'
+import type { Log, ImageScaler } from '../../kernel/ports.ts'
 import type { Media } from '../../store/blog/blog.ts'
 import { isPictureWidth } from '../markdown/picture-set.ts'
 import type { Env } from '../request/env.ts'
 import { matchesNone } from '../request/headers.ts'
 import { existing, WebError } from '../request/problem.ts'
-import { atATime } from '../../kernel/async.ts'
+import { limitConcurrency } from '../../kernel/async.ts'
 import { headersForGood } from './media.ts'
 
 /** Pictures that wait to be made smaller; readers of further ones get the original. */
@@ -28,17 +28,17 @@ type SmallerMedia = Pick<Media, 'open' | 'smaller' | 'keepSmaller'>
 interface Web {
   readonly blog: { readonly media: SmallerMedia }
   readonly log: Log
-  readonly pictures?: Pictures
+  readonly pictures?: ImageScaler
 }
 
 /** Makes each copy once, whoever asks for it meanwhile. @returns undefined where it cannot be made. */
 function createMaker({ blog: { media }, log, pictures }: Web) {
   const underway = new Map<string, Promise<Uint8Array | undefined>>()
   /** Each holds a whole file in memory. */
-  const inTurn = atATime(1)
+  const inTurn = limitConcurrency(1)
 
   async function make(
-    scaler: Pictures,
+    scaler: ImageScaler,
     mark: string,
     width: number,
   ): Promise<Uint8Array | undefined> {
@@ -75,7 +75,7 @@ export function routeSmallerPictures(app: Hono<Env>, web: Web): void {
 
   /** @param whole - the path of the picture as it was uploaded. */
   const serve = async (c: Context<Env>, whole: string, width: number): Promise<Response> => {
-    const mark = markOf(whole)
+    const mark = parseMediaId(whole)
     if (mark === undefined || !isPictureWidth(width)) throw new WebError('BLOG_NOT_FOUND')
     const tag = `${mark}-w${width}`
     const headers = headersForGood(tag)

@@ -7,8 +7,8 @@
  * `uploadsHeldBytesMax`. A file's type follows from its bytes, never from its name or a header.
  */
 
-import { mediaPath } from '../../../buckets/media/addresses.ts'
-import { fileNameOf, isHeic, realTypeOf } from '../../../buckets/media/file-types.ts'
+import { mediaPath } from '../../../buckets/media/urls.ts'
+import { sanitiseFileName, isHeic, sniffContentType } from '../../../buckets/media/file-types.ts'
 import { InvalidInputError, OperationError } from '../../kernel/errors.ts'
 import { reason } from '../../kernel/faults.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -104,14 +104,14 @@ export async function takeFile(
 ): Promise<{ readonly file: MediaFile; readonly isNew: boolean }> {
   if (bytes.length === 0) throw new InvalidInputError([{ field: 'file', ...reason('fileEmpty') }])
   // defence: real-type-of-files
-  const contentType = realTypeOf(bytes)
+  const contentType = sniffContentType(bytes)
   if (contentType === undefined) {
     throw new WebError('BLOG_NOT_MEDIA', reason(isHeic(bytes) ? 'heic' : 'notMediaKind'))
   }
   const size = contentType.startsWith('image/') ? sizeOfPicture(bytes) : undefined
   return media.put({
     bytes,
-    name: fileNameOf(name, contentType),
+    name: sanitiseFileName(name, contentType),
     contentType,
     by,
     size,

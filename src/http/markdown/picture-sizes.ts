@@ -7,11 +7,11 @@
 
 import { disableTypes, imageSize } from 'image-size'
 
-import { markOf } from '../../../buckets/media/addresses.ts'
-import type { Log, Pictures } from '../../kernel/ports.ts'
+import { parseMediaId } from '../../../buckets/media/urls.ts'
+import type { Log, ImageScaler } from '../../kernel/ports.ts'
 import type { Media } from '../../store/blog/blog.ts'
 import { isTurnedSideways } from '../metadata/turn.ts'
-import { latestEntries } from '../../kernel/kept-answers.ts'
+import { createLruCache } from '../../kernel/promise-cache.ts'
 import { isScalable, withSmaller } from './picture-set.ts'
 
 /** Pictures of a text whose width and height are looked up. */
@@ -70,9 +70,9 @@ interface PictureFacts {
 export function createPictureSizes(deps: {
   readonly media: Pick<Media, 'beginning'>
   readonly log: Log
-  readonly pictures?: Pictures
+  readonly pictures?: ImageScaler
 }): PictureSizes {
-  const known = latestEntries<PictureFacts>(pictureSizesMax)
+  const known = createLruCache<PictureFacts>(pictureSizesMax)
 
   /** @returns false: ask again next time. */
   async function read({ mark, isHere }: PictureMark): Promise<boolean> {
@@ -94,7 +94,7 @@ export function createPictureSizes(deps: {
   return {
     async put(html) {
       const found = [...html.matchAll(picture)].flatMap(([tag, host, path = '']) => {
-        const mark = markOf(path)
+        const mark = parseMediaId(path)
         return mark === undefined ? [] : [{ tag, mark, isHere: host === undefined }]
       })
       if (found.length === 0) return { html, isWhole: true }
@@ -107,7 +107,7 @@ export function createPictureSizes(deps: {
       const asked = [...unknown.values()].slice(0, picturesSized)
       const isWhole = (await Promise.all(asked.map(read))).every(Boolean)
       const sized = html.replace(picture, (tag: string, _host: string, path: string) => {
-        const { size = null, isScalable = false } = known.get(markOf(path) ?? '') ?? {}
+        const { size = null, isScalable = false } = known.get(parseMediaId(path) ?? '') ?? {}
         if (size === null) return tag
         const sizes = ` width="${size.width}" height="${size.height}"`
         const whole = hasSize.test(tag)

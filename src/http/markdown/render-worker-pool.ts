@@ -10,7 +10,7 @@
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
 
-import { atATime } from '../../kernel/async.ts'
+import { limitConcurrency } from '../../kernel/async.ts'
 import type { Clock, Log, Timer } from '../../kernel/ports.ts'
 import { runTask, type RenderTask } from './render-tasks.ts'
 import type { RenderResult } from './render-worker.ts'
@@ -38,7 +38,7 @@ export function createRenderWorker(
   options: { readonly msMax?: number; readonly file?: URL } = {},
 ): RenderWorker {
   const { msMax = renderWorkerMsMax, file = workerFile } = options
-  const inTurn = atATime(1)
+  const inTurn = limitConcurrency(1)
   let worker: Worker | undefined
   /** Resolves when the worker has started, or ended. Until then no text is late. */
   let ready: Promise<unknown> = Promise.resolve()

@@ -9,9 +9,9 @@ import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import { LRUCache } from 'lru-cache'
 
-import { atATime } from '../../kernel/async.ts'
+import { limitConcurrency } from '../../kernel/async.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
-import type { Clock, Log, Pictures } from '../../kernel/ports.ts'
+import type { Clock, Log, ImageScaler } from '../../kernel/ports.ts'
 import type { Media, PostView } from '../../store/blog/blog.ts'
 import { escapeHtml } from '../../kernel/text.ts'
 import { atHome, excerpt, leadText, plainText } from './html-cuts.ts'
@@ -68,7 +68,7 @@ export function createRenderedPosts(
     readonly clock: Clock
     readonly log: Log
     readonly blog: { readonly media: Pick<Media, 'beginning'> }
-    readonly pictures?: Pictures
+    readonly pictures?: ImageScaler
   },
   share = 1,
 ): RenderedPosts {
@@ -78,9 +78,13 @@ export function createRenderedPosts(
   })
   const underway = new Map<string, Promise<Rendering>>()
   const worker = createRenderWorker(deps)
-  const inTurn = atATime(1)
+  const inTurn = limitConcurrency(1)
   // One at a time, so that a page waits for at most one conversion.
-  const queueConversion = atATime(1, conversionsWaitingMax, 'too many HTML conversions are waiting')
+  const queueConversion = limitConcurrency(
+    1,
+    conversionsWaitingMax,
+    'too many HTML conversions are waiting',
+  )
   const pictures = createPictureSizes({ ...deps, media: deps.blog.media })
 
   async function make(post: Omit<RenderedInput, 'revision'>): Promise<Rendering> {

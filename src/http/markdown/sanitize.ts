@@ -8,8 +8,8 @@
 
 import sanitizeHtml from 'sanitize-html'
 
-import { markOf } from '../../../buckets/media/addresses.ts'
-import { contentTypeOf } from '../../../buckets/media/file-types.ts'
+import { parseMediaId } from '../../../buckets/media/urls.ts'
+import { contentTypeFromName } from '../../../buckets/media/file-types.ts'
 import { parseUrl } from '../../kernel/text.ts'
 import { playerOf } from './players.ts'
 
@@ -112,12 +112,12 @@ function imageAttributes(attributes: Attributes, isFirst: boolean): Attributes {
 function playerAttributes(tagName: string, attributes: Attributes): Attributes | undefined {
   if (tagName !== 'audio' && tagName !== 'video') return undefined
   const { src = '', 'data-bytes': bytes = '', 'data-type': type = '' } = attributes
-  if (markOf(src) !== undefined)
+  if (parseMediaId(src) !== undefined)
     return { src, controls: '', preload: tagName === 'video' ? 'metadata' : 'none' }
   const url = parseUrl(src.replace(/^\/\//, 'https://'))
   if (url === undefined || !/^https?:$/.test(url.protocol) || playerOf(src) !== undefined)
     return undefined
-  if ((type || contentTypeOf(url.pathname))?.startsWith(tagName) === false) return undefined
+  if ((type || contentTypeFromName(url.pathname))?.startsWith(tagName) === false) return undefined
   return {
     src: url.href,
     controls: '',

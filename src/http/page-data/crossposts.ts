@@ -11,9 +11,9 @@
  */
 
 import { isListed, type Crosspost } from '../../../buckets/post-fields.ts'
-import { eachBounded, Listeners } from '../../kernel/async.ts'
+import { mapConcurrent, Listeners } from '../../kernel/async.ts'
 import { StoreError } from '../../kernel/errors.ts'
-import { KeptAnswers, latestEntries } from '../../kernel/kept-answers.ts'
+import { PromiseCache, createLruCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type {
@@ -87,7 +87,7 @@ type ListedPost = Pick<PostEntry, 'id' | 'slug' | 'tags' | 'publishedAt'>
 
 export function openCrossposts({ clock, library }: Deps): Crossposts {
   /** What was shown here of each post, keyed by its home. */
-  const shown = latestEntries<ListedPost>(crosspostsRemembered)
+  const shown = createLruCache<ListedPost>(crosspostsRemembered)
 
   /** The post at its home, or what it is here while readers cannot see it there. */
   const homeOf = async (
@@ -106,13 +106,13 @@ export function openCrossposts({ clock, library }: Deps): Crossposts {
     return isListed(home, clock.nowMs()) ? home : 'draft'
   }
 
-  const settings = new KeptAnswers<SiteSettings>(clock, {
+  const settings = new PromiseCache<SiteSettings>(clock, {
     max: limits.sitesReadMax,
     ms: limits.crosspostFreshMs,
   })
   /** Read once for all posts of a page. */
   const settingsOf = (site: string, at: Library): Promise<SiteSettings> =>
-    settings.of(site, async () => (await at.open(site)).settings())
+    settings.getOrLoad(site, async () => (await at.open(site)).settings())
 
   const show = async (own: PostView): Promise<PostView> => {
     const { carries } = own
@@ -154,7 +154,7 @@ export function openCrossposts({ clock, library }: Deps): Crossposts {
     const month = own.publishedAt.slice(0, 7)
     const tags = own.tags.map((tag) => ({ kind: 'tag', tag }) as const)
     const listings = [{ kind: 'all' } as const, ...tags, { kind: 'month', month } as const]
-    listeners.tell({ kind: 'post', id: own.id, slugs: [own.slug], listings })
+    listeners.emit({ kind: 'post', id: own.id, slugs: [own.slug], listings })
   })
 
   return {
@@ -163,7 +163,7 @@ export function openCrossposts({ clock, library }: Deps): Crossposts {
     async entries(entries) {
       if (!entries.some(({ carries }) => carries !== undefined)) return entries
       let failure: StoreError | undefined
-      const found = await eachBounded(entries, crosspostsAtOnce, async (entry) => {
+      const found = await mapConcurrent(entries, crosspostsAtOnce, async (entry) => {
         try {
           return await entryOf(entry)
         } catch (error) {

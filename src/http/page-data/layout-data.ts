@@ -5,10 +5,10 @@
 
 import { isDeepStrictEqual } from 'node:util'
 
-import { markOf } from '../../../buckets/media/addresses.ts'
+import { parseMediaId } from '../../../buckets/media/urls.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
-import { decodedUri } from '../../kernel/text.ts'
+import { tryDecodeUri } from '../../kernel/text.ts'
 import { emptySettings, defaultColophon, defaultTagline } from '../../store/blog/blog.ts'
 import type { Blog, ListingPage, PostEntry, SiteSettings, TagCount } from '../../store/blog/blog.ts'
 import { sizeOfPicture, type PictureSize } from '../markdown/picture-sizes.ts'
@@ -100,7 +100,7 @@ export function createFrames(deps: {
   let logo: { readonly address: string; readonly size: PictureSize | undefined } | undefined
 
   async function sizeOfLogo(address: string): Promise<PictureSize | undefined> {
-    const mark = markOf(address)
+    const mark = parseMediaId(address)
     if (mark === undefined) return undefined
     if (logo?.address === address) return logo.size
     try {
@@ -248,7 +248,7 @@ type Menu = SiteSettings['menu']
 /** @returns undefined for an address that is none of a page. */
 export function pageSlug(url: string): string | undefined {
   const [, slug] = /^\/pages\/([^/?#]+)$/.exec(url) ?? []
-  return slug && decodedUri(slug)
+  return slug && tryDecodeUri(slug)
 }
 
 /** Without pages that readers cannot see; one that was renamed has its new address. */

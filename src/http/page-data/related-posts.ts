@@ -1,7 +1,7 @@
 /** The other posts that a post's page names: related ones, its neighbours in time, and those of its relations. */
 
 import { partOf, slugOfTarget, translationOf, type Relation } from '../../../buckets/relations.ts'
-import { latestEntries } from '../../kernel/kept-answers.ts'
+import { createLruCache } from '../../kernel/promise-cache.ts'
 import { languageTag } from '../../kernel/languages.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
@@ -107,7 +107,7 @@ export function createRelated(deps: {
   readonly log: Log
 }): Related {
   const { blog, clock, log } = deps
-  const kept = latestEntries<{
+  const kept = createLruCache<{
     readonly entries: readonly PostEntry[]
     readonly untilMs: number
   }>(relatedRemembered)

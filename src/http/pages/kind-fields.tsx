@@ -4,8 +4,12 @@ import { raw } from 'hono/html'
 import type { Child } from 'hono/jsx'
 
 import type { DataValue } from '../../../buckets/post-fields.ts'
-import { type Kind, type KindField, textLine } from '../../../buckets/sites/content-types.ts'
-import { webAddress } from '../../kernel/text.ts'
+import {
+  type ContentType,
+  type ContentTypeField,
+  bodyPlaceholderPattern,
+} from '../../../buckets/sites/content-types.ts'
+import { normaliseWebUrl } from '../../kernel/text.ts'
 import type { PostView, SiteSettings } from '../../store/blog/blog.ts'
 import { getInputType } from '../../store/blog/custom-fields.ts'
 import { inWordsOf } from '../markdown/localize-html.ts'
@@ -36,7 +40,7 @@ export function fillTemplate(
   template: string,
   wordsOf: (field: string) => readonly string[],
 ): AroundText {
-  const [above = '', ...below] = template.split(textLine)
+  const [above = '', ...below] = template.split(bodyPlaceholderPattern)
   const render = (part: string, place: string): string => {
     const source = part.split('\n').flatMap((line) => fillLine(line, wordsOf))
     // The text of the post may have headings of the same words.
@@ -84,16 +88,16 @@ export function withKindFields(
 interface FieldValue {
   readonly name: string
   readonly title: string
-  readonly field: KindField
+  readonly field: ContentTypeField
   readonly value: DataValue
 }
 
 interface KindFieldsSource {
   readonly post: Pick<PostView, 'type' | 'data' | 'home'>
-  readonly kinds: readonly Kind[]
+  readonly kinds: readonly ContentType[]
 }
 
-export const kindOf = ({ post, kinds }: KindFieldsSource): Kind | undefined =>
+export const kindOf = ({ post, kinds }: KindFieldsSource): ContentType | undefined =>
   kinds.find(({ name }) => name === post.type) ?? post.home?.kind
 
 /** Fields in the order of the kind. Those that it does not have are not shown: nobody said how. */
@@ -183,7 +187,7 @@ function Value(said: FieldValue): Child {
   const text = wordsOf(said).join(useSpeech().comma)
   const use = getInputType(said.field)
   if (use === 'address') {
-    const url = webAddress(text)
+    const url = normaliseWebUrl(text)
     return url === undefined ? text : <a href={url}>{url.replace(/^https?:\/\/|\/$/g, '')}</a>
   }
   return use === 'date' || use === 'time' ? <time datetime={String(said.value)}>{text}</time> : text

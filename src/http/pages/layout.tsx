@@ -4,10 +4,10 @@ import { isValidElement, type Child } from 'hono/jsx'
 import { raw } from 'hono/html'
 import type { StringBufferWithCallbacks } from 'hono/utils/html'
 
-import { ordered } from '../../../buckets/sites/theme.ts'
+import { sortByIdOrder } from '../../../buckets/sites/theme.ts'
 import { assert } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import { ownAddress, webOrOwnAddress, escapeHtml } from '../../kernel/text.ts'
+import { normaliseLocalPath, normaliseUrlOrPath, escapeHtml } from '../../kernel/text.ts'
 import type { SiteSettings } from '../../store/blog/blog.ts'
 import { noticeSlot, visitorSlot, type Page } from '../cache/cached-page.ts'
 import type { Frame } from '../page-data/layout-data.ts'
@@ -50,7 +50,7 @@ export function navigationOf(
     (entry) => !own.includes(entry) || !menu.some((link) => isInPlaceOf(link, entry)),
   )
   const urls = named.map(({ url }) => url)
-  return ordered(all, ({ url }) => url, urls).map(({ url, name }) => ({
+  return sortByIdOrder(all, ({ url }) => url, urls).map(({ url, name }) => ({
     url,
     name,
     isHidden: named.some((each) => each.url === url && each.isHidden === true),
@@ -71,7 +71,7 @@ const menuLineCharsMax = 42
 
 function Masthead({ frame, navigation, path, isFront }: MastheadProps): Child {
   const { title, tagline, look } = frame.settings
-  const logo = ownAddress(look.logo ?? '')
+  const logo = normaliseLocalPath(look.logo ?? '')
   const picture = <img class="logo" src={logo} alt={title} {...frame.logoSize} />
   const name = <a href="/">{logo === undefined ? title : picture}</a>
   const isInMenu = frame.menu.some(({ url }) => url === path)
@@ -104,7 +104,7 @@ function Masthead({ frame, navigation, path, isFront }: MastheadProps): Child {
                   {label}
                 </a>
               ) : (
-                <a href={webOrOwnAddress(url)}>{label}</a>
+                <a href={normaliseUrlOrPath(url)}>{label}</a>
               )}
             </li>
           ))}
@@ -346,7 +346,7 @@ function colours({ papers }: LookStyle): string {
 
 /** The blog's own icon, or the program's. */
 function iconLink(web: Web, frame: Frame): string {
-  const own = ownAddress(frame.settings.look.icon ?? '')
+  const own = normaliseLocalPath(frame.settings.look.icon ?? '')
   if (own === undefined) {
     return tag('link', { rel: 'icon', href: web.assets.icon.path, type: 'image/svg+xml' })
   }
@@ -387,7 +387,7 @@ function links(web: Web, frame: Frame, head: Head): readonly string[] {
 function cards(web: Web, frame: Frame, head: Head, description: string): readonly string[] {
   const { article, canonical } = head
   const { title: site, language, look } = frame.settings
-  const card = ownAddress(look.card ?? '')
+  const card = normaliseLocalPath(look.card ?? '')
   const image = head.image ?? (card === undefined ? undefined : web.links.absolute(card))
   return [
     property('og:site_name', site),

@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { typeInWords, mentions as plainMention } from '../../../buckets/relations.ts'
+import { formatRelationType, mentions as plainMention } from '../../../buckets/relations.ts'
 import type { RelatedEntry, PostEntry } from '../../store/blog/blog.ts'
 import { isoSeconds, useDates, counted, useSpeech, useWords } from '../words/speech.ts'
 import { languageName } from '../../kernel/languages.ts'
@@ -86,7 +86,7 @@ export function TranslationLine(props: {
 function howRelated({ relations }: RelatedEntry, { how, types }: Words['relations']): string {
   const known = new Map(Object.entries(types))
   const own = relations.map(({ type }) => type).filter((type) => type !== plainMention)
-  const said = own.map((type) => known.get(type) ?? typeInWords(type)).join(', ')
+  const said = own.map((type) => known.get(type) ?? formatRelationType(type)).join(', ')
   return said === '' ? '' : fill(how, { how: said })
 }
 

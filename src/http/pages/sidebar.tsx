@@ -3,14 +3,14 @@
 import { raw } from 'hono/html'
 import type { Child } from 'hono/jsx'
 
-import { markOf } from '../../../buckets/media/addresses.ts'
+import { parseMediaId } from '../../../buckets/media/urls.ts'
 import {
   blockNames,
-  ordered,
+  sortByIdOrder,
   type BlockName,
-  type LookBlock,
+  type ThemeBlock,
 } from '../../../buckets/sites/theme.ts'
-import { webOrOwnAddress } from '../../kernel/text.ts'
+import { normaliseUrlOrPath } from '../../kernel/text.ts'
 import type { SiteSettings, TagCount } from '../../store/blog/blog.ts'
 import type { Frame } from '../page-data/layout-data.ts'
 import { tagPath } from '../urls/links.ts'
@@ -94,14 +94,14 @@ function SpamReport({ frame, killed }: { frame: Frame; killed: number }): Child 
 }
 
 export function Portrait({ src }: { src: string }): Child {
-  const isOurs = markOf(src) !== undefined && /\.(?:jpe?g|png|webp|avif)$/i.test(src)
+  const isOurs = parseMediaId(src) !== undefined && /\.(?:jpe?g|png|webp|avif)$/i.test(src)
   const path = isOurs ? smallerPath(src, 240) : src
   return <img class="portrait" src={path} alt="" width="96" height="96" decoding="async" />
 }
 
 /** A link only where the address is a web address: another program may have stored anything. */
 function Tool({ name, url }: { name: string; url: string }): Child {
-  const address = webOrOwnAddress(url)
+  const address = normaliseUrlOrPath(url)
   return address === undefined ? <>{name}</> : <a href={address}>{name}</a>
 }
 
@@ -111,7 +111,7 @@ function blocksOf(frame: Frame): Readonly<Record<BlockName, Child>> {
   const { about, colophon, stuff } = frame.settings
   const sorted = [...stuff].sort((a, b) => speech.compare(a.name, b.name))
   const killed = frame.spamKilled ?? 0
-  const picture = webOrOwnAddress(frame.settings.aboutPicture)
+  const picture = normaliseUrlOrPath(frame.settings.aboutPicture)
   return {
     about:
       about === '' && picture === undefined ? null : (
@@ -149,12 +149,12 @@ function blocksOf(frame: Frame): Readonly<Record<BlockName, Child>> {
 /** All blocks, in the order of the theme, with what it says of them. */
 export function blocksInOrder(
   settings: SiteSettings,
-): readonly (LookBlock & { readonly id: BlockName })[] {
+): readonly (ThemeBlock & { readonly id: BlockName })[] {
   const { blocks = [] } = settings.look
   // The spam report waits for its tick; whoever has filled in its settings wants it.
   const isAsked = settings.spamSince !== null || settings.spamBefore > 0
   const ids = blocks.map(({ id }) => id)
-  return ordered(blockNames, (id) => id, ids).map((id) => ({
+  return sortByIdOrder(blockNames, (id) => id, ids).map((id) => ({
     ...(blocks.find((block) => block.id === id) ??
       (id === 'spam' && !isAsked ? { isHidden: true } : {})),
     id,

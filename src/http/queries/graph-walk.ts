@@ -11,7 +11,7 @@
 
 import { isListed } from '../../../buckets/post-fields.ts'
 import {
-  allRelationsOf,
+  collectAllRelations,
   kindOfTarget,
   slugOfTarget,
   tagged,
@@ -21,7 +21,7 @@ import {
   type TargetKind,
 } from '../../../buckets/relations.ts'
 import { tagName } from '../../../buckets/names.ts'
-import { eachBounded, waitAtMost } from '../../kernel/async.ts'
+import { mapConcurrent, waitAtMost } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { parseUrl } from '../../kernel/text.ts'
@@ -129,7 +129,7 @@ class GraphWalk {
     for (let depth = 1; depth <= this.#request.depth && level.length > 0; depth++) {
       // Whoever is not reached before the time is over stays in this list.
       for (const { id } of level) this.#unfinished.add(id)
-      await eachBounded(level, limits.storeConcurrency, (node) => this.#expand(node, depth))
+      await mapConcurrent(level, limits.storeConcurrency, (node) => this.#expand(node, depth))
       level = [...this.#nodes.values()].filter((node) => node.depth === depth)
     }
   }
@@ -158,10 +158,10 @@ class GraphWalk {
   async #follow(node: GraphNode, depth: number): Promise<boolean> {
     const post = await this.#postOf(node.id)
     if (post === undefined) return node.kind !== 'post' || postIdIn(node.id) === undefined
-    const wanted = allRelationsOf(post, isOwnHost(this.#web)).filter(({ type }) =>
+    const wanted = collectAllRelations(post, isOwnHost(this.#web)).filter(({ type }) =>
       this.#isWanted(type),
     )
-    const taken = await eachBounded(wanted, limits.storeConcurrency, async (relation) => {
+    const taken = await mapConcurrent(wanted, limits.storeConcurrency, async (relation) => {
       if (!this.#mayCall()) return false
       const target = await this.#target(relation.to, depth, post)
       return target === undefined || this.#relate(node, target, relation)

@@ -5,7 +5,7 @@ import { isIP, isIPv4 } from 'node:net'
 import type { Context } from 'hono'
 
 import { ipBytes } from '../../kernel/ip-bytes.ts'
-import { latestEntries } from '../../kernel/kept-answers.ts'
+import { createLruCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { Env, NodeBindings } from './env.ts'
@@ -115,7 +115,7 @@ export function createRateLimit(options: {
   readonly addressesMax: number
 }): RateLimit {
   const { clock, burst, refillMs } = options
-  const buckets = latestEntries<Bucket>(options.addressesMax)
+  const buckets = createLruCache<Bucket>(options.addressesMax)
   return {
     take(address) {
       const now = clock.monotonicMs()

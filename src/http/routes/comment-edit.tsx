@@ -10,7 +10,7 @@ import type { Context } from 'hono'
 
 import { ignoreStoreError, InvalidInputError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import { ownNames } from '../../kernel/own-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 import { withHeaders } from '../cache/cached-page.ts'
 import {
   bodyOf,
@@ -110,7 +110,7 @@ async function save(edit: Edit, form: Form, budgets: CommentBudgets): Promise<Re
 }
 
 async function remove({ web, path, own, comment }: Edit): Promise<Response> {
-  await web.blog.comments.moderate(comment.id, 'deleted', ownNames.author)
+  await web.blog.comments.moderate(comment.id, 'deleted', systemActors.author)
   const others = own.filter(({ id }) => id !== comment.id)
   return backToPost(web, path, '?comment=deleted#comment-notice', others)
 }

@@ -9,7 +9,7 @@ import type { Context } from 'hono'
 
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import { ownNames } from '../../kernel/own-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 import type { ReaderChoice } from '../../store/blog/blog.ts'
 import { openMailKey } from '../comments/mail-link.ts'
 import type { Web } from '../context/app-context.ts'
@@ -37,7 +37,7 @@ async function answer(web: Web, c: Context<Env>, choice?: ReaderChoice): Promise
   const reading = readComment(web, commentId)
   const needsPost = choice === 'mail' || choice === 'post'
   const comment = await (needsPost ? reading : reading.catch(ignoreStoreError))
-  if (choice === 'none') await subscribers.choose(reader, 'left', ownNames.author)
+  if (choice === 'none') await subscribers.choose(reader, 'left', systemActors.author)
   const choices =
     choice === undefined
       ? await answers.choicesOf(reader)

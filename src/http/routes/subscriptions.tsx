@@ -10,8 +10,8 @@ import type { Child } from 'hono/jsx'
 
 import { OperationError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import { ownNames } from '../../kernel/own-names.ts'
-import { isPlainMailAddress, mailKey } from '../../kernel/text.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
+import { isPlainEmailAddress, normaliseEmail } from '../../kernel/text.ts'
 import type { Subscriber } from '../../store/blog/blog.ts'
 import { withHeaders } from '../cache/cached-page.ts'
 import { isHoneypotFilled } from '../comments/comment-draft.ts'
@@ -26,7 +26,7 @@ import { createRateLimit, senderOf, type RateLimit } from '../request/sender.ts'
 
 /** `ana+1@` and `a.na@` reach the mailbox of `ana@` at many providers. */
 function mailboxOf(email: string): string {
-  return mailKey(email).replace(/^[^@]*/, (name) => name.replace(/\+.*|\./g, ''))
+  return normaliseEmail(email).replace(/^[^@]*/, (name) => name.replace(/\+.*|\./g, ''))
 }
 
 export function subscribeHandler(web: Web): (c: Context<Env>) => Promise<Response> {
@@ -34,7 +34,7 @@ export function subscribeHandler(web: Web): (c: Context<Env>) => Promise<Respons
   const budget = (burst: number, refillMs: number): RateLimit =>
     createRateLimit({ clock, burst, refillMs, addressesMax: limits.rateAddressesMax })
   const senders = budget(5, 600_000)
-  const mailboxes = budget(3, limits.answerQuestionMs)
+  const mailboxes = budget(3, limits.replyConfirmationIntervalMs)
   // Many senders together must not ruin the name of the mail server either.
   const everybody = budget(300, 12_000)
 
@@ -51,7 +51,7 @@ export function subscribeHandler(web: Web): (c: Context<Env>) => Promise<Respons
     const email = (form.get('email') ?? '').trim()
     const frequency = form.get('frequency') === 'weekly' ? 'weekly' : 'each'
     const again = (error: string): Child => <SubscribeForm {...{ email, frequency, error }} />
-    if (!isPlainMailAddress(email)) {
+    if (!isPlainEmailAddress(email)) {
       return web.pages.privately(c, newsletterPage(web, again(words.faults.email), 422))
     }
     const waitSeconds =
@@ -95,6 +95,6 @@ export async function receiveSubscription(web: Web, c: Context<Env>): Promise<Re
   const choice = (await readForm(c, limits.formBytesMax)).get('choice')
   const subscription = choice === 'each' || choice === 'weekly' ? choice : 'left'
   return show(web, c, (reader) =>
-    web.blog.subscribers.choose(reader, subscription, ownNames.author),
+    web.blog.subscribers.choose(reader, subscription, systemActors.author),
   )
 }

@@ -11,8 +11,8 @@
 
 import type { Context } from 'hono'
 
-import { mediaPath } from '../../../buckets/media/addresses.ts'
-import { contentTypeOf } from '../../../buckets/media/file-types.ts'
+import { mediaPath } from '../../../buckets/media/urls.ts'
+import { contentTypeFromName } from '../../../buckets/media/file-types.ts'
 import type { MediaFile } from '../../store/blog/blog.ts'
 import { withHeaders, type Page } from '../cache/cached-page.ts'
 import { addressAbove, meantBy, postPart, slugGuess, usualAddress } from './old-addresses.ts'
@@ -24,7 +24,7 @@ import { postPath } from '../urls/links.ts'
 import { WebError } from '../request/problem.ts'
 import type { Web } from '../context/app-context.ts'
 import type { Env } from '../request/env.ts'
-import { decodedUri } from '../../kernel/text.ts'
+import { tryDecodeUri } from '../../kernel/text.ts'
 
 /** A longer path gets a 404 without a read. */
 const pathCharsMax = 1_024
@@ -55,8 +55,8 @@ export async function serveUnknown(
 
 /** A picture or another file of the site that was imported: other sites link to them, and show them. */
 async function formerFile(web: Web, path: string): Promise<MediaFile | undefined> {
-  const former = decodedUri(path)?.normalize('NFC').slice(1) ?? ''
-  if (former.length > pathCharsMax || contentTypeOf(former) === undefined) return undefined
+  const former = tryDecodeUri(path)?.normalize('NFC').slice(1) ?? ''
+  if (former.length > pathCharsMax || contentTypeFromName(former) === undefined) return undefined
   return web.blog.media.formerlyAt(former)
 }
 
@@ -70,7 +70,7 @@ function tidy(path: string): string {
 }
 
 async function oldPage(web: Web, path: string, number: number): Promise<Page> {
-  const old = decodedUri(path)?.slice(1)
+  const old = tryDecodeUri(path)?.slice(1)
   if (old === undefined || old.length > pathCharsMax) return missingPage(web, [])
   const bare = old.replace(/^\/+|\/+$/g, '')
   const imported = await aliasPage(web, [...new Set([old, bare])], [])

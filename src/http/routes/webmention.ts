@@ -10,10 +10,10 @@
 
 import type { Context, Hono } from 'hono'
 
-import { atATime } from '../../kernel/async.ts'
+import { limitConcurrency } from '../../kernel/async.ts'
 import { ignoreStoreError, OperationError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import { ownNames } from '../../kernel/own-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 import type { Downloads, Timer } from '../../kernel/ports.ts'
 import { decodeUri, parseUrl } from '../../kernel/text.ts'
 import { demandOpen } from '../comments/admission.ts'
@@ -96,7 +96,7 @@ async function follow(
     if (isShown) {
       // Without its title it is another text: if the page comes back, the mention waits for a moderator again.
       await comments.edit(known.id, { body: `${mentionedIn}: ${source.host}` })
-      await comments.moderate(known.id, 'deleted', ownNames.author, { postId })
+      await comments.moderate(known.id, 'deleted', systemActors.author, { postId })
     }
     return say(200, `The mention is removed: ${why}`)
   }
@@ -116,7 +116,11 @@ export function mentionHandler(
   web: Web,
   { comments: budget }: CommentBudgets,
 ): (c: Context<Env>) => Promise<Response> {
-  const turn = atATime(limits.mentionsAtOnce, mentionsWaitingMax, 'many pages are being read')
+  const turn = limitConcurrency(
+    limits.mentionConcurrency,
+    mentionsWaitingMax,
+    'many pages are being read',
+  )
 
   return async (c) => {
     const { downloads, clock, log } = web

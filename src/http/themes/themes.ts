@@ -11,10 +11,10 @@ import {
   deviceFonts,
   fontNames,
   homeNames,
-  knownOf,
+  knownOrDefault,
   presetNames,
   type FontsName,
-  type Look,
+  type ThemeSettings,
   type PresetName,
 } from '../../../buckets/sites/theme.ts'
 import type { Assets } from '../files/assets.ts'
@@ -154,23 +154,23 @@ function fontRules(assets: Assets, pair: FontPair): string {
 }
 
 /** The pair that was chosen, else that of the preset; undefined: the fonts of the reader's device. */
-function pairOf(look: Look): FontPair | undefined {
+function pairOf(look: ThemeSettings): FontPair | undefined {
   const chosen = fontNames.find((name) => name === look.fonts)
   const name = chosen ?? (look.fonts === deviceFonts ? undefined : presetOf(look).fonts)
   return name === undefined ? undefined : fontPairs[name]
 }
 
-const presetOf = (look: Look): Preset => presets[knownOf(presetNames, look.preset)]
+const presetOf = (look: ThemeSettings): Preset => presets[knownOrDefault(presetNames, look.preset)]
 
-export const leadWidthsOf = (look: Look): Preset['leadWidths'] => presetOf(look).leadWidths
+export const leadWidthsOf = (look: ThemeSettings): Preset['leadWidths'] => presetOf(look).leadWidths
 
 /** The accent, where it is one. */
-function accentOf({ accent = '' }: Look): string | undefined {
+function accentOf({ accent = '' }: ThemeSettings): string | undefined {
   return /^#[0-9a-f]{6}$/i.test(accent) ? accent : undefined
 }
 
 /** The preset's colours, with the accent as it can be read on them. */
-export function paletteOf(look: Look, scheme: 'light' | 'dark'): Palette {
+export function paletteOf(look: ThemeSettings, scheme: 'light' | 'dark'): Palette {
   const { isTinted = false, [scheme]: own } = presetOf(look)
   const accent = accentOf(look)
   if (accent === undefined) return own
@@ -182,7 +182,7 @@ export function paletteOf(look: Look, scheme: 'light' | 'dark'): Palette {
   return { ...palette, link: readable(accent, [palette.paper, palette.raised], towards) }
 }
 
-function colourRules(look: Look): string {
+function colourRules(look: ThemeSettings): string {
   const rules = (['light', 'dark'] as const).map((scheme) => {
     const colours = Object.entries(paletteOf(look, scheme)).map(([name, hex]) => `--${name}:${hex}`)
     return `:root{${colours.join(';')}}`
@@ -209,14 +209,14 @@ export interface LookStyle {
   readonly papers: { readonly light: string; readonly dark: string }
 }
 
-export function styleOf(assets: Assets, look: Look): LookStyle {
+export function styleOf(assets: Assets, look: ThemeSettings): LookStyle {
   const { looks, fonts, stylesheet, inlineStyle } = assets
-  const name = knownOf(presetNames, look.preset)
+  const name = knownOrDefault(presetNames, look.preset)
   const pair = pairOf(look)
   const own = [
     name === 'quiet' && accentOf(look) === undefined ? '' : colourRules(look),
     pair === undefined ? '' : fontRules(assets, pair),
-    knownOf(homeNames, look.home) === 'full' ? '' : looks.home,
+    knownOrDefault(homeNames, look.home) === 'full' ? '' : looks.home,
     (look.logo ?? '') === '' ? '' : looks.logo,
     looks[name],
     embeddable(look.css ?? ''),

@@ -85,7 +85,7 @@ export const appPaths = {
   xmlRpc: '/xmlrpc',
 } as const
 
-export { linkSigns } from '../../../buckets/link-signs.ts'
+export { responseSymbols } from '../../../buckets/response-symbols.ts'
 
 /** With whole addresses, and with the two links that IndieAuth had before its metadata: many apps know no others. */
 export function appLinks(links: Links): readonly Readonly<Record<string, string>>[] {

@@ -10,9 +10,15 @@
 import { createContext, useContext, type Child } from 'hono/jsx'
 
 import type { FaultCode, Reason } from '../../kernel/faults.ts'
-import { latestEntries } from '../../kernel/kept-answers.ts'
-import { grouped, listed } from '../../kernel/text.ts'
-import { isZone, monthNames, wallMs, weekdayNames, zoneLetters } from '../../kernel/time-zone.ts'
+import { createLruCache } from '../../kernel/promise-cache.ts'
+import { formatInteger, joinWithAnd } from '../../kernel/text.ts'
+import {
+  isZone,
+  monthNames,
+  wallMs,
+  weekdayNames,
+  zoneAbbreviation,
+} from '../../kernel/time-zone.ts'
 import { isRightToLeft, nearest, spokenIn, translated, english, fill, fillWith } from './words.ts'
 import type { Spoken, AdminWords, Forms, Gaps, Words } from './words.ts'
 
@@ -46,9 +52,9 @@ export function englishIn(zone: string, isRtl = false): Speech {
     dates: englishDates(zone),
     isEnglish: true,
     isRightToLeft: isRtl,
-    number: grouped,
+    number: formatInteger,
     form: ({ one, other }, count) => (count === 1 ? (one ?? other) : other),
-    list: listed,
+    list: joinWithAnd,
     comma: ', ',
     stop: '.',
     compare: (a, b) => a.localeCompare(b, 'en'),
@@ -96,7 +102,7 @@ function firstOf(liked: readonly string[]): string {
 }
 
 /** Making one takes longer than a page. */
-const made = latestEntries<AdminSpeech>(100)
+const made = createLruCache<AdminSpeech>(100)
 
 /** @param liked - tags, the best first. @param zone - an IANA name. */
 export async function speechTo(liked: readonly string[], zone: string): Promise<AdminSpeech> {
@@ -247,9 +253,9 @@ function englishDates(zone: string): SiteDates {
     shortDate: (iso) => shown(iso, shortDay),
     shortDateOfYear: (iso) => shown(iso, (at) => `${shortDay(at)}, ${at.getUTCFullYear()}`),
     commentDate,
-    exactDate: (iso) => `${commentDate(iso)} ${zoneLetters(zone, Date.parse(iso))}`,
+    exactDate: (iso) => `${commentDate(iso)} ${zoneAbbreviation(zone, Date.parse(iso))}`,
     timeOfDay,
-    exactTime: (ms) => `${timeOfDay(ms)} ${zoneLetters(zone, ms)}`,
+    exactTime: (ms) => `${timeOfDay(ms)} ${zoneAbbreviation(zone, ms)}`,
     month: (month) => `${monthOfYear(month.slice(5))} ${month.slice(0, 4)}`,
     monthOfYear,
     shortMonth: (number) => monthOfYear(number).slice(0, 3),

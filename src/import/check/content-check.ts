@@ -1,6 +1,6 @@
 /** Compares a post's source with its rendered HTML, and describes what the import lost or left unconverted. */
 
-import { markOf } from '../../../buckets/media/addresses.ts'
+import { parseMediaId } from '../../../buckets/media/urls.ts'
 import { firstCharacters } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
 import { decodeUri, oneLine, unique } from '../../kernel/text.ts'
@@ -155,7 +155,8 @@ function findBrokenFiles({ media }: Content, notes: readonly Note[]): readonly N
   const reported = new Set(notes.map(({ text }) => decodeUri(text.replace(/ is .*|: .*/, ''))))
   return unique(media.map(decodeUri))
     .filter(
-      (url) => !/^(?:[a-z]+:|\/\/)/i.test(url) && markOf(url) === undefined && !reported.has(url),
+      (url) =>
+        !/^(?:[a-z]+:|\/\/)/i.test(url) && parseMediaId(url) === undefined && !reported.has(url),
     )
     .map((url) => ({
       kind: missingFiles.absent,

@@ -1,7 +1,7 @@
 /** A rendered post, indexed to look up whether it contains a piece of text or a URL from its source. */
 
-import { markOf, nameInAddress } from '../../../buckets/media/addresses.ts'
-import { contentTypeOf, originalOf } from '../../../buckets/media/file-types.ts'
+import { parseMediaId, fileNameFromUrl } from '../../../buckets/media/urls.ts'
+import { contentTypeFromName, stripThumbnailSuffix } from '../../../buckets/media/file-types.ts'
 import { decodeUri, parseUrl, unescapeHtml } from '../../kernel/text.ts'
 import { extractPath, normalizeHost } from '../text/slugs.ts'
 import { splitWords, wordPairs } from '../text/words.ts'
@@ -22,7 +22,7 @@ const normalizeUrl = (url: string): string =>
 
 /** Imported files get a new path, and may be replaced by their full-size original. */
 const fileName = (url: string): string =>
-  originalOf(nameInAddress(url.slice(-300)) ?? '').replace(/\.\w+$/, '')
+  stripThumbnailSuffix(fileNameFromUrl(url.slice(-300)) ?? '').replace(/\.\w+$/, '')
 
 const lettersOnly = (text: string): string =>
   text
@@ -58,9 +58,9 @@ export class RenderedPost {
     this.#urls = new Set(urls)
     this.#text = [text, labels, metadata].join('\n')
     this.#letters = lettersOnly(this.#text)
-    this.#files = new Set(urls.filter((url) => markOf(url) !== undefined).map(fileName))
+    this.#files = new Set(urls.filter((url) => parseMediaId(url) !== undefined).map(fileName))
     this.#rewrittenLinks = links.filter(
-      (url) => /^\/(?:posts|pages)\//.test(url) || contentTypeOf(url) !== undefined,
+      (url) => /^\/(?:posts|pages)\//.test(url) || contentTypeFromName(url) !== undefined,
     ).length
     this.#oldHosts = oldHosts
   }
@@ -101,7 +101,8 @@ export class RenderedPost {
       this.mentions(normal.replace(/^(?:\.{0,2}\/|\{\w+\})+/, ''))
     )
       return true
-    if (contentTypeOf(extractPath(url)) !== undefined) return this.mentions(originalOf(normal))
+    if (contentTypeFromName(extractPath(url)) !== undefined)
+      return this.mentions(stripThumbnailSuffix(normal))
     const parsed = parseUrl(url.replace(/^\/\//, 'https://'))
     if (parsed === undefined || this.#oldHosts.has(normalizeHost(parsed.host)))
       return this.#rewrittenLinks-- > 0

@@ -14,7 +14,7 @@ import { decodeText, describeEncodingError, readExportBytes } from '../source/de
 import { SourceError, type ImportSource } from '../source/import-source.ts'
 import { createMemoryFolder } from '../source/source-folder.ts'
 import { parseCsv, detectSeparator } from '../text/csv.ts'
-import { parsedJson, type JsonObject } from '../../kernel/json.ts'
+import { tryParseJson, type JsonObject } from '../../kernel/json.ts'
 import { escapeAttribute, escapeText, imageHtml, linkHtml } from '../html/escape-html.ts'
 import { asArray, asNumber, asObject, asString } from '../text/json-values.ts'
 import type { FormatOptions } from '../source/resolve-files.ts'
@@ -154,7 +154,7 @@ const decorationTags: Readonly<Record<string, string>> = {
 
 /** @returns undefined if the JSON is not Ricos, such as Wix's older format. */
 function ricosToHtml(json: string): string | undefined {
-  const { nodes } = asObject(parsedJson(json))
+  const { nodes } = asObject(tryParseJson(json))
   return Array.isArray(nodes) && nodes.length > 0 ? renderChildren(nodes, 0) : undefined
 }
 

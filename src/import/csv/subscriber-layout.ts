@@ -1,7 +1,7 @@
 /** Finds the delimiter, the header and the email column of a subscriber file from its first rows. */
 
 import type { Clock } from '../../kernel/ports.ts'
-import { isPlainMailAddress } from '../../kernel/text.ts'
+import { isPlainEmailAddress } from '../../kernel/text.ts'
 import { SourceError } from '../source/import-source.ts'
 import { streamCsv } from './csv-stream.ts'
 import { normalizeLabel } from './subscriber-status.ts'
@@ -33,7 +33,7 @@ export interface Layout {
 export function parseEmail(cell = ''): string | undefined {
   const bare = (/^[^@]*<([^<>]+)>$/.exec(cell)?.[1] ?? cell).trim().replace(/^mailto:/i, '')
   const email = formula.test(bare) ? bare.replace(/^'/, '') : bare
-  return isPlainMailAddress(email) ? email : undefined
+  return isPlainEmailAddress(email) ? email : undefined
 }
 
 const countFilled = (row: Row): number => row.filter((cell) => cell !== '').length

@@ -5,7 +5,7 @@
  * Source: github.com/joomla/joomla-cms (installation/sql/mysql, components/com_content).
  */
 
-import { parsedJson } from '../../kernel/json.ts'
+import { tryParseJson } from '../../kernel/json.ts'
 import { escapeText, leadImageHtml } from '../html/escape-html.ts'
 import { asObject, asString } from '../text/json-values.ts'
 import { asWordPressHtml } from '../old-blog/old-post.ts'
@@ -82,7 +82,7 @@ function resolveStatus(
 
 /** Joins the lead image, the intro text and the full text. */
 function buildBody(article: Article): string {
-  const images = asObject(parsedJson(article.images))
+  const images = asObject(tryParseJson(article.images))
   const source = asString(images['image_fulltext']) || asString(images['image_intro'])
   const alt = asString(images['image_fulltext_alt']) || asString(images['image_intro_alt'])
   // Joomla 4 and later append the image's size and folder after a `#`.

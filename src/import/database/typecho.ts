@@ -4,7 +4,7 @@
  * Source: github.com/typecho/typecho (install/Mysql.sql, var/Widget/Contents).
  */
 
-import { parsedJson } from '../../kernel/json.ts'
+import { tryParseJson } from '../../kernel/json.ts'
 import { escapeText } from '../html/escape-html.ts'
 import { asObject, asString } from '../text/json-values.ts'
 import { fromUnixTime } from '../old-blog/old-post.ts'
@@ -43,7 +43,7 @@ function* readRecords(tables: Tables<typeof schema>): Iterable<OldRecord> {
   yield { kind: 'site', address: option('siteUrl') }
   const hours = Number(option('timezone')) / 3_600
   const zone = Number.isInteger(hours) ? `Etc/GMT${hours > 0 ? '-' : '+'}${Math.abs(hours)}` : 'UTC'
-  const routes = asObject(parsedJson(option('routingTable')))
+  const routes = asObject(tryParseJson(option('routingTable')))
   const users = tables.by('users', 'uid')
   const metas = tables.by('metas', 'mid')
   const relationships = tables.all('relationships', 'cid')

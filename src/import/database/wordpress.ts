@@ -4,7 +4,7 @@
  * Source: github.com/WordPress/wordpress-develop (src/wp-admin/includes/export.php, schema.php, link-template.php).
  */
 
-import { parsedJson } from '../../kernel/json.ts'
+import { tryParseJson } from '../../kernel/json.ts'
 import { asObject, asString } from '../text/json-values.ts'
 import { Tables, type CmsAdapter } from './cms-adapter.ts'
 import {
@@ -56,7 +56,7 @@ function* readRecords(tables: Tables<typeof schema>): Iterable<OldRecord> {
   const relationships = tables.all('term_relationships', 'object_id')
   const taxonomies = tables.by('term_taxonomy', 'term_taxonomy_id')
   const names = tables.by('terms', 'term_id')
-  const { table_post: tablePosts } = asObject(parsedJson(option('tablepress_tables')))
+  const { table_post: tablePosts } = asObject(tryParseJson(option('tablepress_tables')))
   const tableIds = new Map(
     Object.entries(asObject(tablePosts)).map(([id, post]) => [asString(post), id]),
   )

@@ -13,7 +13,7 @@
 import { StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Blog, CommentView, Posts } from '../../store/blog/blog.ts'
-import { eachBounded, retryWhileBusy, batchesOf } from '../../kernel/async.ts'
+import { mapConcurrent, retryWhileBusy, toBatches } from '../../kernel/async.ts'
 import { compareText } from '../../kernel/text.ts'
 import type { SourceComment } from '../source/import-source.ts'
 import { ReportBuilder, type ImportOptions, type ImportReport } from '../run/import-run.ts'
@@ -86,7 +86,7 @@ class DisqusRun {
     }
     const wanted = [...new Set(threads.values())].filter(({ comments }) => comments > 0)
     const found = new Map<ScannedThread, string>()
-    const results = await eachBounded(
+    const results = await mapConcurrent(
       wanted,
       limits.storeConcurrency,
       async (thread) => [thread, await findThreadPost(retryingPosts, thread)] as const,
@@ -134,7 +134,7 @@ class DisqusRun {
 
   async #flush(buffer: readonly BufferedComment[]): Promise<void> {
     const byPost = [...groupBy(buffer, ({ postId }) => postId)]
-    await eachBounded(byPost, limits.storeConcurrency, async ([postId, entries]) => {
+    await mapConcurrent(byPost, limits.storeConcurrency, async ([postId, entries]) => {
       const comments = entries.map(({ comment }) => comment)
       try {
         await this.#importToPost(postId, comments)
@@ -158,7 +158,7 @@ class DisqusRun {
       else if (duplicateId !== comment.id) this.#duplicateIds.set(comment.id, duplicateId)
     }
     this.#tally.counts.unchanged += comments.length - fresh.length
-    for (const part of batchesOf(fresh, commentBatchSize)) {
+    for (const part of toBatches(fresh, commentBatchSize)) {
       // The parent comment may already be stored under a different id.
       const batch = part.map((item) => ({
         ...item,

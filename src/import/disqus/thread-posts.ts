@@ -7,7 +7,7 @@
 
 import type { Posts, PostView, PostLocator } from '../../store/blog/blog.ts'
 import { extractIdQuery, extractPath } from '../text/slugs.ts'
-import { slugOfName } from '../../../buckets/names.ts'
+import { slugFromImportedName } from '../../../buckets/names.ts'
 import { unique } from '../../kernel/text.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
 
@@ -101,7 +101,7 @@ function listLookupKeys({ link, identifier }: ThreadPage): readonly PostLocator[
   const isUrl = /^https?:\/\//i.test(reference) || reference.includes('/')
   const urls = [link, ...(isUrl ? [reference] : [])]
   const aliases = urls.flatMap(listAliases)
-  const slugs = [...urls.map(slugFromPath), ...(isUrl ? [] : [slugOfName(reference)])]
+  const slugs = [...urls.map(slugFromPath), ...(isUrl ? [] : [slugFromImportedName(reference)])]
   const numbers = [number, /^\d{1,12}$/.exec(reference)?.[0]].flatMap((item) =>
     item === undefined ? [] : [`?p=${item}`],
   )
@@ -130,5 +130,5 @@ function slugFromPath(url: string): string {
   if (listPath.test(path)) return ''
   const name = path.slice(path.lastIndexOf('/') + 1).replace(pageExtension, '')
   // A bare number is a day or year in a date archive.
-  return /^\d{1,4}$/.test(name) ? '' : slugOfName(name)
+  return /^\d{1,4}$/.test(name) ? '' : slugFromImportedName(name)
 }

@@ -4,7 +4,7 @@
  * Many feeds contain only the newest posts, and some only excerpts. Truncated posts are imported as drafts.
  */
 
-import { contentTypeOf } from '../../../buckets/media/file-types.ts'
+import { contentTypeFromName } from '../../../buckets/media/file-types.ts'
 import { escapeAttribute, escapeText, linkHtml } from '../html/escape-html.ts'
 import { detectDecoder, readExportText } from '../source/decode-text.ts'
 import { SourceError, type ImportSource, type SourceListener } from '../source/import-source.ts'
@@ -16,10 +16,10 @@ import { extractPath } from '../text/slugs.ts'
 import { asWordPressHtml, type OldPost, type OldRecord } from '../old-blog/old-post.ts'
 import { openOldBlog, type ReadRecords } from '../old-blog/old-blog-source.ts'
 import { DomUtils } from 'htmlparser2'
-import { parsedJson } from '../../kernel/json.ts'
+import { tryParseJson } from '../../kernel/json.ts'
 import { isElement, writeHtml } from '../html/html-tree.ts'
 import { asArray, asObject, asString, stringFields } from '../text/json-values.ts'
-import { counted, parseUrl } from '../../kernel/text.ts'
+import { pluralise, parseUrl } from '../../kernel/text.ts'
 import { mediaType, type Enclosure } from '../text/attachments.ts'
 import { isImagePath } from '../text/links.ts'
 
@@ -44,7 +44,7 @@ export async function openFeed(path: string, options: FormatOptions): Promise<Im
         listener?.noted(path, { kind: 'feeds that continue in another file', text })
       }
     }
-    const text = `found ${counted(count, 'entry', 'entries')}: compare this with the old blog`
+    const text = `found ${pluralise(count, 'entry', 'entries')}: compare this with the old blog`
     listener?.noted(path, { kind: 'feeds that may contain only the newest posts', text })
   }
   return openOldBlog(path, read, options)
@@ -159,7 +159,7 @@ function slugFromUrl(url: string): string {
     .replace(/\.(?:html?|php|aspx?)$/, '')
   const name = path.split('/').at(-1) ?? ''
   // Podcast entries may link directly to an audio file.
-  const isName = /\p{L}/u.test(name) && !/[?#]/.test(url) && contentTypeOf(name) === undefined
+  const isName = /\p{L}/u.test(name) && !/[?#]/.test(url) && contentTypeFromName(name) === undefined
   return isName ? name : ''
 }
 
@@ -294,7 +294,7 @@ function readAtomText(entry: XmlElement, name: string): string {
 
 /** @throws SourceError if the JSON is not a JSON Feed. */
 function readJsonEntries(json: string, path: string): readonly FeedPart[] {
-  const feed = asObject(parsedJson(json))
+  const feed = asObject(tryParseJson(json))
   if (!Array.isArray(feed['items']))
     throw new SourceError(`${path} is not a JSON Feed: "items" is missing`)
   const readAuthor = (holder: typeof feed): string =>

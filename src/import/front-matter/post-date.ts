@@ -2,7 +2,7 @@
 
 import { oneLine } from '../../kernel/text.ts'
 import type { PostStatus } from '../../../buckets/post-fields.ts'
-import { momentIn } from '../../kernel/time-zone.ts'
+import { localTimeToUtc } from '../../kernel/time-zone.ts'
 import type { DateSource } from '../source/import-source.ts'
 import type { Note } from '../text/notes.ts'
 import { dateFromPath, readDate } from '../text/dates.ts'
@@ -164,7 +164,7 @@ function parseDateField(
 }
 
 function toUtc(written: string, zone: string | undefined): string | undefined {
-  return zone === undefined ? undefined : momentIn(zone, written)
+  return zone === undefined ? undefined : localTimeToUtc(zone, written)
 }
 
 /** Resolves Eleventy's date keywords: `Last Modified`, `Created` and `git Created`. */

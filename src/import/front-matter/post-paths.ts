@@ -7,7 +7,7 @@
  */
 
 import { extractIdQuery, extractPath } from '../text/slugs.ts'
-import { slugOfName } from '../../../buckets/names.ts'
+import { slugFromImportedName } from '../../../buckets/names.ts'
 import { isTable, type MetadataTable, type MetadataValue } from './parse-metadata.ts'
 import { stripExtension } from '../source/file-names.ts'
 import { upperFirst } from '../../kernel/text.ts'
@@ -41,7 +41,7 @@ export function derivePostPaths(head: MetadataTable, path: string): PostPaths {
     hasPermalink ||= name !== 'slug'
     if (parts.length > 1 || extractIdQuery(value) !== undefined) addAlias(aliases, value)
     if (explicitSlug === '')
-      explicitSlug = slugOfName(stripExtension(parts.at(-1) ?? '').replace(/\.php$/i, ''))
+      explicitSlug = slugFromImportedName(stripExtension(parts.at(-1) ?? '').replace(/\.php$/i, ''))
   }
   const slug = explicitSlug === '' ? slugFromFile(path) : explicitSlug
   return {
@@ -66,7 +66,7 @@ const hashnodeId = /^c[a-z\d]{24}$/
 
 /** `2013/03/11-Hello World.md` → `hello-world`. */
 export function slugFromFile(path: string): string {
-  const slug = slugOfName(getBaseName(path))
+  const slug = slugFromImportedName(getBaseName(path))
   return hashnodeId.test(slug) ? '' : slug
 }
 

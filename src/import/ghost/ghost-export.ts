@@ -13,7 +13,7 @@ import { asArray, asObject, asNumber, asString, stringFields } from '../text/jso
 import { isJsonObject, type JsonObject } from '../../kernel/json.ts'
 import { stat } from 'node:fs/promises'
 import { basename, dirname } from 'node:path'
-import { contentTypeOf } from '../../../buckets/media/file-types.ts'
+import { contentTypeFromName } from '../../../buckets/media/file-types.ts'
 import { limits } from '../../kernel/limits.ts'
 import { detectDecoder, assertSize, readExportBytes } from '../source/decode-text.ts'
 import { openSourceFolder, importedFile, type SourceFolder } from '../source/source-folder.ts'
@@ -173,7 +173,7 @@ function decodeExport(path: string, bytes: Uint8Array): string {
 function createFileFinder(folder: SourceFolder, roots: readonly string[]): GhostFiles['find'] {
   return async (target) => {
     const inner = contentPath.exec(extractPath(target))?.[1]
-    const contentType = contentTypeOf(inner ?? '')
+    const contentType = contentTypeFromName(inner ?? '')
     if (inner === undefined || contentType === undefined) return undefined
     const candidates = roots.flatMap((root) =>
       listSizeVariants(inner).flatMap((wanted) => [`${root}content/${wanted}`, root + wanted]),

@@ -21,12 +21,12 @@ import {
   postPath,
 } from '../text/slugs.ts'
 import type { MovedUrls } from '../text/slugs.ts'
-import { slugOfName, type Tagged } from '../../../buckets/names.ts'
+import { slugFromImportedName, type Tagged } from '../../../buckets/names.ts'
 import { readGhostExport, openGhostFiles, type GhostPost, type GhostFiles } from './ghost-export.ts'
 import { asArray, asObject, asString, stringFields } from '../text/json-values.ts'
 import { parse } from 'yaml'
 import { noteDraft, type Note } from '../text/notes.ts'
-import { parsedJson, type JsonObject } from '../../kernel/json.ts'
+import { tryParseJson, type JsonObject } from '../../kernel/json.ts'
 import { parseTimeZone, readDate } from '../text/dates.ts'
 import { TagRedirects } from '../text/plain-text.ts'
 import { groupBy } from '../../kernel/group-by.ts'
@@ -96,7 +96,7 @@ async function planPosts(
     if (ids.has(id)) id = derivedId('import', 'ghost', sourceKey, String(number))
     ids.add(id)
     const wanted =
-      slugOfName(asString(fields['slug'])) ||
+      slugFromImportedName(asString(fields['slug'])) ||
       (await slugFromTitle(asString(fields['title']), id, importedSlug)) ||
       id.toLowerCase()
     const old = buildOldPaths(post, permalinks)
@@ -161,7 +161,7 @@ function readOriginal(fields: JsonObject): OriginalPost {
     text:
       html ||
       field('markdown') ||
-      extractJsonText(parsedJson(field('lexical') || field('mobiledoc'))).join('\n'),
+      extractJsonText(tryParseJson(field('lexical') || field('mobiledoc'))).join('\n'),
     syntax: html === '' ? 'markdown' : 'html',
     fields: [['feature_image', field('feature_image')]],
   }
@@ -218,7 +218,7 @@ function readRedirects(
   yaml: string | undefined,
   note: (note: Note) => void,
 ): ReadonlyMap<string, string> {
-  const rows = asArray(parsedJson(json ?? '')).map(asObject)
+  const rows = asArray(tryParseJson(json ?? '')).map(asObject)
   const tables = Object.values(asObject(tryParseYaml(yaml ?? ''))).map(asObject)
   const pairs = [
     ...rows.map(({ from, to }) => [from, to]),

@@ -12,7 +12,7 @@ import type { Note } from '../text/notes.ts'
 import { isCard, readCard, type BodyPart } from './cards.ts'
 import { escapeText, escapeAttribute } from '../html/escape-html.ts'
 import { asArray, asObject, asNumber, asString } from '../text/json-values.ts'
-import { parsedJson, isJsonObject, type JsonObject } from '../../kernel/json.ts'
+import { tryParseJson, isJsonObject, type JsonObject } from '../../kernel/json.ts'
 
 /** The format bits of a text node, outermost tag first. */
 const formats: readonly (readonly [bit: number, name: string])[] = [
@@ -33,7 +33,7 @@ class TooDeep extends Error {}
 
 /** @returns undefined if the JSON is not a Lexical document or is nested too deeply. */
 export function readLexical(json: string, notes: Note[]): readonly BodyPart[] | undefined {
-  const root = asObject(asObject(parsedJson(json))['root'])
+  const root = asObject(asObject(tryParseJson(json))['root'])
   if (!Array.isArray(root['children'])) return undefined
   try {
     return renderBlocks(asArray(root['children']), notes, 0)

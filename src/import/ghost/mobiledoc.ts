@@ -8,7 +8,7 @@ import type { Note } from '../text/notes.ts'
 import { readCard, type BodyPart } from './cards.ts'
 import { escapeText, escapeAttribute } from '../html/escape-html.ts'
 import { asArray, asObject, asNumber, asString } from '../text/json-values.ts'
-import { parsedJson, type JsonObject } from '../../kernel/json.ts'
+import { tryParseJson, type JsonObject } from '../../kernel/json.ts'
 
 const markupSection = 1
 const imageSection = 2
@@ -18,7 +18,7 @@ const sectionTags = /^(?:p|h[1-6]|blockquote|aside)$/
 const markupTags = /^(?:a|b|code|em|i|s|strong|sub|sup|u|mark|del)$/
 
 export function readMobiledoc(json: string, notes: Note[]): readonly BodyPart[] | undefined {
-  const document = asObject(parsedJson(json))
+  const document = asObject(tryParseJson(json))
   if (!Array.isArray(document['sections'])) return undefined
   return asArray(document['sections']).flatMap((section) =>
     renderSection(asArray(section), document, notes),

@@ -4,7 +4,7 @@ import { limits } from '../../kernel/limits.ts'
 import type { Note } from '../text/notes.ts'
 import { htmlToMarkdown } from './html-to-markdown.ts'
 import { applyFallbacks } from './fallbacks.ts'
-import { oneLine, isMailAddress, webAddress } from '../../kernel/text.ts'
+import { oneLine, isEmailAddress, normaliseWebUrl } from '../../kernel/text.ts'
 import type { CommentToImport } from '../../store/blog/blog.ts'
 import { htmlToLine } from './html-tree.ts'
 import { escapeCode } from './escape-html.ts'
@@ -61,12 +61,12 @@ export function commentAuthor(
   email: string,
   url: string,
 ): Pick<CommentToImport, 'author' | 'email' | 'url'> {
-  const website = webAddress(url) ?? ''
+  const website = normaliseWebUrl(url) ?? ''
   return {
     author:
       truncate(oneLine(sanitizeText(htmlToLine(name), [])), limits.commentAuthorCharsMax) ||
       'Anonymous',
-    email: isMailAddress(email) && email.length <= limits.emailCharsMax ? email : '',
+    email: isEmailAddress(email) && email.length <= limits.emailCharsMax ? email : '',
     url: website.length <= limits.urlCharsMax ? website : '',
   }
 }

@@ -5,7 +5,11 @@
  */
 
 import { decodeUri } from '../../kernel/text.ts'
-import { contentTypeOf, endingOf, realTypeOf } from '../../../buckets/media/file-types.ts'
+import {
+  contentTypeFromName,
+  extensionForType,
+  sniffContentType,
+} from '../../../buckets/media/file-types.ts'
 import { limits } from '../../kernel/limits.ts'
 import { missingFiles, type ImportedFile } from '../source/import-source.ts'
 import { importedFile, type FoundFile, type SourceFolder } from '../source/source-folder.ts'
@@ -34,7 +38,7 @@ export async function findImage(
   if (/^[a-z][a-z\d+.-]*:|^\/\/|^#/i.test(rawTarget.trim())) return undefined
   const target = rawTarget.replace(importAlias, '/src/')
   const inside = resolveInFolder(path, target)
-  const contentType = contentTypeOf(inside ?? target)
+  const contentType = contentTypeFromName(inside ?? target)
   if (contentType === undefined) return findExtensionless(folder, inside)
   const file = await locateFile(folder, path, target, inside ?? '', isVault)
   if (file === undefined) {
@@ -96,9 +100,9 @@ async function findExtensionless(
   if (inside === undefined || !/(?:^|\/)[^/.]+$/.test(inside)) return undefined
   const file = await folder.find(inside)
   if (file === undefined || file.byteLength > limits.mediaBytesMax) return undefined
-  const contentType = realTypeOf(await file.bytes())
+  const contentType = sniffContentType(await file.bytes())
   if (contentType?.startsWith('image/') !== true) return undefined
-  return importedFile(file, contentType, `${file.name}.${endingOf(contentType) ?? ''}`)
+  return importedFile(file, contentType, `${file.name}.${extensionForType(contentType) ?? ''}`)
 }
 
 function byName({ pictures: images }: SourceFolder, target: string): string | undefined {

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto'
 import { limits } from '../../kernel/limits.ts'
-import { counted, compareText } from '../../kernel/text.ts'
+import { pluralise, compareText } from '../../kernel/text.ts'
 import type {
   ImportSource,
   SourceItem,
@@ -30,7 +30,7 @@ import { isNotebook, notebookToMarkdown } from './notebook.ts'
 import { openSite } from '../sites/open-site.ts'
 import { skipReasons, type Site } from '../sites/site.ts'
 import type { SourceFolder } from '../source/source-folder.ts'
-import { parsedJson } from '../../kernel/json.ts'
+import { tryParseJson } from '../../kernel/json.ts'
 import { asObject, asString } from '../text/json-values.ts'
 import { isFoundBySlug } from '../sites/patterns.ts'
 import { parseTimeZone, inferTimeZone, type OffsetTime } from '../text/dates.ts'
@@ -82,7 +82,7 @@ export function markdownSource(files: SourceFolder): ImportSource {
       const { planned, leftOut } = await planPosts(folder)
       reportUnsupportedFiles(folder)
       if (planned.length === 0 && leftOut === files.files.length) {
-        const origin = site?.seen.origin ?? counted(leftOut, 'file')
+        const origin = site?.seen.origin ?? pluralise(leftOut, 'file')
         listener.noted(origin, { kind: 'nothing found', text: explainEmptyImport(files, site) })
       }
       const total = files.files.length - leftOut
@@ -328,7 +328,7 @@ async function useFrozenOutput(folder: SourceFolder, path: string, text: string)
   const freezeFolder = `_freeze/${stripExtension(path)}`
   const json = await folder.readData(`${freezeFolder}/execute-results/html.json`)
   if (json === undefined) return text
-  const { hash, result } = asObject(parsedJson(json))
+  const { hash, result } = asObject(tryParseJson(json))
   if (hash !== createHash('md5').update(text).digest('hex')) return text
   const rendered = asString(asObject(result)['markdown'])
   return (

@@ -13,10 +13,10 @@ import { isTable, type MetadataTable } from '../front-matter/parse-metadata.ts'
 import { codeBlock } from '../html/escape-markdown.ts'
 import { fencedRanges, applyEdits, type Edit } from '../text/fences.ts'
 import type { Note } from '../text/notes.ts'
-import { parsedJson, type JsonObject } from '../../kernel/json.ts'
+import { tryParseJson, type JsonObject } from '../../kernel/json.ts'
 import { htmlToMarkdown } from '../html/html-to-markdown.ts'
 import { asArray, asNumber, asObject, asString } from '../text/json-values.ts'
-import { counted } from '../../kernel/text.ts'
+import { pluralise } from '../../kernel/text.ts'
 
 const options = /^(?:#|\/\/|--|%%)\|.*\n?/gm
 const cell = /^([ \t]*)[`~]{3,}\s*\{(=?)\s*(\.?)([\w+#-]+)([^{}\n]*)\}[^\n]*\n/
@@ -67,7 +67,7 @@ export function convertCodeCells(text: string, head: MetadataTable, notes: Note[
     edits.push([start, end, rendered.replace(/^(?=.)/gm, indent)])
   }
   if (computed > 0) {
-    const text = `the output of ${counted(computed, 'code cell')} is not in this file`
+    const text = `the output of ${pluralise(computed, 'code cell')} is not in this file`
     notes.push({ kind: 'posts with missing code output', text })
   }
   return applyEdits(text, edits)
@@ -93,7 +93,7 @@ export function notebookToMarkdown(
   json: string,
   range: readonly [from?: number, to?: number | undefined] = [],
 ): string | undefined {
-  const { cells, worksheets, metadata } = asObject(parsedJson(json))
+  const { cells, worksheets, metadata } = asObject(tryParseJson(json))
   // Before version 4, cells were nested in worksheets.
   const all = Array.isArray(cells)
     ? cells

@@ -7,7 +7,7 @@
  * Source: github.com/writefreely/writefreely (export.go, posts.go, collections.go).
  */
 
-import { parsedJson, type JsonObject } from '../../kernel/json.ts'
+import { tryParseJson, type JsonObject } from '../../kernel/json.ts'
 import { markdownSource } from './markdown-source.ts'
 import { SourceError, type ImportSource } from '../source/import-source.ts'
 import { createMemoryFolder } from '../source/source-folder.ts'
@@ -15,7 +15,7 @@ import { readExportText } from '../source/decode-text.ts'
 import { asArray, asObject, asString } from '../text/json-values.ts'
 
 export async function openWriteFreely(path: string): Promise<ImportSource> {
-  const data = asObject(parsedJson(await readExportText(path)))
+  const data = asObject(tryParseJson(await readExportText(path)))
   const drafts = asArray(data['posts']).map((post) => toMarkdownFile(asObject(post), 'draft'))
   const posts = asArray(data['collections']).flatMap((item) => {
     const { alias, posts: collectionPosts, public: isPublic } = asObject(item)

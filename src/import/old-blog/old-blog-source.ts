@@ -12,7 +12,7 @@ import {
   type ImportedFile,
   type ImportPlan,
 } from '../source/import-source.ts'
-import { contentTypeOf, originalOf } from '../../../buckets/media/file-types.ts'
+import { contentTypeFromName, stripThumbnailSuffix } from '../../../buckets/media/file-types.ts'
 import { limits } from '../../kernel/limits.ts'
 import { parseUrl } from '../../kernel/text.ts'
 import { htmlToLine } from '../html/html-tree.ts'
@@ -134,7 +134,7 @@ const fileHosts =
 
 function isUpload(target: string, { hosts, site }: PostPlan): boolean {
   const host = parseUrl(target, parseUrl(site))?.host ?? ''
-  const isFile = contentTypeOf(extractPath(target)) !== undefined
+  const isFile = contentTypeFromName(extractPath(target)) !== undefined
   return (
     /\/(?:uploads|files)\//.test(target) ||
     fileHosts.test(host) ||
@@ -209,14 +209,14 @@ async function findUpload(
   target: string,
 ): Promise<ImportedFile | 'too large' | undefined> {
   const path = extractPath(target).replace(/^.*?(?:wp-content\/uploads|uploads|files|public)\//, '')
-  const contentType = contentTypeOf(path)
+  const contentType = contentTypeFromName(path)
   if (contentType === undefined || path.split('/').includes('..')) return undefined
   // Fall back to the original if a resized image is missing.
-  const found = (await uploads.find(path)) ?? (await uploads.find(originalOf(path)))
+  const found = (await uploads.find(path)) ?? (await uploads.find(stripThumbnailSuffix(path)))
   if (found === undefined) return undefined
   if (found.byteLength > limits.mediaBytesMax) return 'too large'
   return {
     ...(await importedFile(found, contentType)),
-    formerly: [originalOf(extractPath(target))],
+    formerly: [stripThumbnailSuffix(extractPath(target))],
   }
 }

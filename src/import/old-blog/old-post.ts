@@ -5,7 +5,7 @@
  * An absent or empty string means that the value is unknown.
  */
 
-import { momentIn, wallMs } from '../../kernel/time-zone.ts'
+import { localTimeToUtc, wallMs } from '../../kernel/time-zone.ts'
 import type { Enclosure, SourceField } from '../text/attachments.ts'
 
 export type OldStatus =
@@ -154,7 +154,7 @@ const toSqlDate = (iso: string): string => iso.slice(0, 19).replace('T', ' ')
 /** @param localTime - such as `2013-03-11 16:00:00`, in `zone`. */
 export function fromLocalTime(localTime: string | undefined, zone: string): OldDate {
   const iso = localTime?.replace(' ', 'T')
-  const moment = iso === undefined ? undefined : momentIn(zone, iso)
+  const moment = iso === undefined ? undefined : localTimeToUtc(zone, iso)
   return iso === undefined || moment === undefined
     ? {}
     : { local: toSqlDate(iso), utc: toSqlDate(moment) }

@@ -12,7 +12,7 @@ import {
   uniqueSlugs,
   postPath,
 } from '../text/slugs.ts'
-import { slugify, slugOfName } from '../../../buckets/names.ts'
+import { slugify, slugFromImportedName } from '../../../buckets/names.ts'
 import { htmlToLine } from '../html/html-tree.ts'
 import type { OldImage, OldFile, OldPost, OldRecord } from './old-post.ts'
 import { tableKey, findTableKeys } from './shortcodes.ts'
@@ -133,7 +133,7 @@ const getFallbackKey = ({ number = '', title, published }: OldPost): readonly st
 
 /** Squarespace exports a slug as `2023/4/5/name` or `name.html`. */
 const explicitSlug = ({ slug = '' }: OldPost): string =>
-  slugOfName(extractPath(slug).replace(/^.*\/|\.html?$/g, ''))
+  slugFromImportedName(extractPath(slug).replace(/^.*\/|\.html?$/g, ''))
 
 /** Lists a post's old URLs: its permalink, former slugs and `?p=` forms. */
 export function listAliases(post: OldPost): readonly string[] {

@@ -7,7 +7,7 @@ import { escapeCode, escapeMinimal } from '../html/escape-html.ts'
 import { convertDialect } from '../text/dialects.ts'
 import { truncate, sanitizeText } from '../text/plain-text.ts'
 import { autop } from '../html/autop.ts'
-import { parsedJson, type JsonObject } from '../../kernel/json.ts'
+import { tryParseJson, type JsonObject } from '../../kernel/json.ts'
 import { replaceEnclosed, isInside, replaceOutside, type Range } from '../text/fences.ts'
 import { asArray, asObject, asString } from '../text/json-values.ts'
 import { convertPostHtml } from '../html/post-html.ts'
@@ -161,7 +161,7 @@ function findCodeRanges(html: string): readonly Range[] {
 /** @param json - the block editor's footnotes; empty where there are none. */
 function footnotesHtml(json: string, notes: Note[]): string {
   if (json === '' || json === '[]') return ''
-  const items = asArray(parsedJson(json)).flatMap((item) => {
+  const items = asArray(tryParseJson(json)).flatMap((item) => {
     const { id, content } = asObject(item)
     const isValid =
       typeof id === 'string' && typeof content === 'string' && /^[\w-]{1,80}$/.test(id)
@@ -266,7 +266,7 @@ const stripNoResults = (text: string): string =>
 
 function parseVoidBlock(inner: string): VoidBlock | undefined {
   const [, name, json = ''] = /^\s*wp:([a-z][\w/-]{0,80})(?:\s([\s\S]*))?\/\s*$/.exec(inner) ?? []
-  return name === undefined ? undefined : { name, attributes: asObject(parsedJson(json)) }
+  return name === undefined ? undefined : { name, attributes: asObject(tryParseJson(json)) }
 }
 
 function renderBlockLink({ name, attributes }: VoidBlock): string | undefined {

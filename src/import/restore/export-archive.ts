@@ -10,7 +10,7 @@ import { openArchive, manifestIn, manifestAt } from '../../export/archive-reader
 import { readSumLine, sumsName, type Manifest } from '../../export/format.ts'
 import { linesOf, hashed } from '../../export/lines.ts'
 import { openZip } from '../../export/zip-reader.ts'
-import { counted } from '../../kernel/text.ts'
+import { pluralise } from '../../kernel/text.ts'
 import { limits } from '../../kernel/limits.ts'
 import { Sha256 } from '../../kernel/ids.ts'
 
@@ -76,7 +76,7 @@ async function verifyChecksums(
   const damage = [...archive.strange]
   let unlisted = 0
   const report = (message: string): void => {
-    if (damage.length < limits.bringNamedMax) damage.push(message)
+    if (damage.length < limits.corruptItemsListedMax) damage.push(message)
     else unlisted += 1
   }
   const records: string[] = []
@@ -115,7 +115,7 @@ async function verifyChecksums(
   if (hash.digest() !== manifest.sums) {
     damage.unshift(`${sumsName}: ${changed}`)
   }
-  if (unlisted > 0) damage.push(`${counted(unlisted, 'more file')} missing or modified`)
+  if (unlisted > 0) damage.push(`${pluralise(unlisted, 'more file')} missing or modified`)
   return { damage, records, edited }
 }
 

@@ -16,7 +16,7 @@ import { subscribersPrefix } from '../../../buckets/subscribers/subscriber.ts'
 import { ArchiveError } from '../../export/archive.ts'
 import { readRecord, mediaName } from '../../export/format.ts'
 import { bytesOf, linesOf, readSmallFile } from '../../export/lines.ts'
-import { atATime, retryWhileBusy } from '../../kernel/async.ts'
+import { limitConcurrency, retryWhileBusy } from '../../kernel/async.ts'
 import { InvalidInputError, StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
@@ -25,7 +25,7 @@ import { isItemError, createLogEntry, type LogEntry } from '../run/import-target
 import type { ExportArchive } from './export-archive.ts'
 import type { ImportOptions } from '../run/import-run.ts'
 import { changedFields, readIndex } from '../../export/index-page.ts'
-import { ownNames } from '../../kernel/own-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 
 /** The maximum number of records in flight. */
 const concurrency = 48
@@ -100,7 +100,7 @@ class RestoreRun {
   #broken = 0
   readonly #running = new Set<Promise<void>>()
   /** Media files may be large: one is in memory at a time. */
-  readonly #serially = atATime(1)
+  readonly #serially = limitConcurrency(1)
   #inFlightChars = 0
   #stoppedBy: Error | undefined
 
@@ -283,7 +283,7 @@ async function saveEditedPage(
   const saved = await posts.save(id, changed, {
     ifMatch: revision.split('.'),
     mode: 'change',
-    by: ownNames.importer,
+    by: systemActors.importer,
   })
   return saved?.changed === true ? 'updated' : 'unchanged'
 }

@@ -12,7 +12,7 @@
  */
 
 import {
-  fieldsOf,
+  pickPostFields,
   flagNames,
   normaliseFields,
   type FlagName,
@@ -39,7 +39,7 @@ import {
 } from '../source/import-source.ts'
 import { type Note, CountedNotes, type CountedKind } from '../text/notes.ts'
 import { lastImported, isItemError, ImportTarget } from './import-target.ts'
-import { ownNames } from '../../kernel/own-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 
 export { createLogEntry } from './import-target.ts'
 export { undoImport, type UndoOutcome } from './undo-import.ts'
@@ -213,7 +213,9 @@ class Run {
     const zone = plan.timeZone === undefined ? undefined : zoneName(plan.timeZone)
     const guess = { isGuess: true }
     if (zone !== undefined)
-      await this.#write((blog) => blog.changeSettings({ timeZone: zone }, ownNames.importer, guess))
+      await this.#write((blog) =>
+        blog.changeSettings({ timeZone: zone }, systemActors.importer, guess),
+      )
     await this.#saveTagRedirects(plan.tagAddresses ?? new Map())
     const posts = plan.posts()
     // All workers take posts from one generator.
@@ -238,8 +240,8 @@ class Run {
   }
 
   async #saveTagRedirects(redirects: ReadonlyMap<string, string>): Promise<void> {
-    if (redirects.size > limits.tagAddressesMax) {
-      const text = `${redirects.size - limits.tagAddressesMax} of them will not redirect`
+    if (redirects.size > limits.tagRedirectsMax) {
+      const text = `${redirects.size - limits.tagRedirectsMax} of them will not redirect`
       this.#tally.noted('tags', { kind: 'tag redirects beyond the limit', text })
     }
     if (redirects.size === 0 || this.#stoppedBy !== undefined) return
@@ -346,7 +348,7 @@ function toStoredFields(post: SourcePost, body: string): PostFields {
   const revisedAt = resolveRevisedAt(post)
   // Pages have no comments and cannot be pinned.
   const pageFlags = post.kind === 'page' ? { commentsClosed: false, pinned: false } : {}
-  const fields = { ...fieldsOf(post), ...pageFlags, body }
+  const fields = { ...pickPostFields(post), ...pageFlags, body }
   return normaliseFields(
     checkPostInput(revisedAt === undefined ? fields : { ...fields, revisedAt }, 'whole'),
   )

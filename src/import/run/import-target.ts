@@ -6,12 +6,12 @@
  * out of the listings.
  */
 
-import { digitsOf, markOf, nameInAddress } from '../../../buckets/media/addresses.ts'
-import { postFieldNames, flagsOf, type PostFields } from '../../../buckets/post-fields.ts'
-import { retryWhileBusy, atATime } from '../../kernel/async.ts'
+import { toShortHash, parseMediaId, fileNameFromUrl } from '../../../buckets/media/urls.ts'
+import { postFieldNames, pickFlags, type PostFields } from '../../../buckets/post-fields.ts'
+import { retryWhileBusy, limitConcurrency } from '../../kernel/async.ts'
 import { ignoreStoreError, InvalidInputError, StoreError } from '../../kernel/errors.ts'
 import { derivedId } from '../../kernel/ids.ts'
-import { ownNames } from '../../kernel/own-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type {
   Blog,
@@ -27,7 +27,7 @@ import type { ImportedFile, SourcePost } from '../source/import-source.ts'
 import { findDestinations, replaceDestinations } from '../text/links.ts'
 import { matchScore } from './post-identity.ts'
 
-const by = ownNames.importer
+const by = systemActors.importer
 /** The maximum number of unrelated posts that may share one key. */
 const collisionsMax = 1_000
 
@@ -57,7 +57,7 @@ export class ImportTarget {
   readonly #isDryRun: boolean
   readonly #withRetry: <T>(operation: () => Promise<T>) => Promise<T>
   readonly #entry: LogEntry
-  readonly #serially = atATime(1)
+  readonly #serially = limitConcurrency(1)
   /** The files stored and redirects created in this run. Many posts may use the same file. */
   readonly #stored = new Set<string>()
   readonly #redirected = new Set<string>()
@@ -226,7 +226,7 @@ export class ImportTarget {
     const { feedId: _feedId, revisedAt: _guessed, ...changes } = input
     const revisedAt = existing?.revision === last.revisionId ? post.revisedAt : undefined
     // Reset optional fields explicitly, or the store would keep the old tag spellings and flags.
-    const fields = { tagNames: [], ...flagsOf({}), ...changes, ...(revisedAt && { revisedAt }) }
+    const fields = { tagNames: [], ...pickFlags({}), ...changes, ...(revisedAt && { revisedAt }) }
     await this.#begin()
     const options = { ifMatch: [last.revisionId], mode: 'replace', by } as const
     const saved = await this.write(({ posts }) => posts.save(id, fields, options))
@@ -306,20 +306,20 @@ function reuseStoredMedia(existing: string, wanted: string): string {
   const byDigits = new Map<string, string>()
   const byName = new Map<string, string>()
   for (const { target } of findDestinations(existing)) {
-    const mark = markOf(target)
+    const mark = parseMediaId(target)
     if (mark === undefined) continue
-    byDigits.set(digitsOf(mark), target)
-    const name = nameInAddress(target)
+    byDigits.set(toShortHash(mark), target)
+    const name = fileNameFromUrl(target)
     if (name === undefined) continue
     // Two files of one name cannot be told apart.
     const known = byName.get(name) ?? target
     byName.set(name, known === target ? target : '')
   }
   return replaceDestinations(wanted, (target) => {
-    const mark = markOf(target)
+    const mark = parseMediaId(target)
     const isExternal = mark === undefined && /^(?:https?:\/)?\/(?!media\/)/.test(target)
-    const name = isExternal ? nameInAddress(target) : undefined
-    const file = mark === undefined ? byName.get(name ?? '') : byDigits.get(digitsOf(mark))
+    const name = isExternal ? fileNameFromUrl(target) : undefined
+    const file = mark === undefined ? byName.get(name ?? '') : byDigits.get(toShortHash(mark))
     return file || undefined
   })
 }

@@ -12,11 +12,11 @@
 
 import { isDeepStrictEqual } from 'node:util'
 
-import { typedFieldsOf, type PostFields } from '../../../buckets/post-fields.ts'
-import { batchesOf, eachBounded, retryWhileBusy } from '../../kernel/async.ts'
+import { pickEditableFields, type PostFields } from '../../../buckets/post-fields.ts'
+import { toBatches, mapConcurrent, retryWhileBusy } from '../../kernel/async.ts'
 import { OperationError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import { ownNames } from '../../kernel/own-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { Blog, ImportStep, LoggedImport, PostInput, PostStep } from '../../store/blog/blog.ts'
 import type { RevisionSummary, ImportUndoCounts } from '../../store/blog/blog.ts'
@@ -64,8 +64,8 @@ export async function undoImport(
   }
   const newPosts = new Set<string>()
   let done = 0
-  for (const batch of batchesOf([...ids], postBatchSize)) {
-    await eachBounded(batch, postBatchSize, (id) =>
+  for (const batch of toBatches([...ids], postBatchSize)) {
+    await mapConcurrent(batch, postBatchSize, (id) =>
       retryWhileBusy(clock, async () => {
         const change = await findChange(blog, logged, id, restored.get(id))
         if (change?.isNew === true) newPosts.add(id)
@@ -95,7 +95,7 @@ async function undoPost(logged: LoggedImport, change: Change, options: UndoOptio
   if (plan.save !== undefined && !isDryRun) {
     const { input, ifMatch } = plan.save
     const returnsTo = change.isCopy ? change.heads : undefined
-    const saveOptions = { ifMatch, returnsTo, mode: 'change', by: ownNames.importer } as const
+    const saveOptions = { ifMatch, returnsTo, mode: 'change', by: systemActors.importer } as const
     const saved = await blog.posts.save(id, input, saveOptions)
     if (fate === 'deleted' && saved !== undefined && saved.post.status !== 'deleted')
       fate = 'changed'
@@ -130,7 +130,7 @@ async function findChange(
   for await (const revision of listRevisions(blog.posts, id)) {
     latest ??= revision
     const savedMs = Date.parse(revision.savedAt)
-    if (revision.by !== ownNames.importer || savedMs > untilMs) continue
+    if (revision.by !== systemActors.importer || savedMs > untilMs) continue
     if (savedMs < sinceMs) break
     imported.push(revision)
   }
@@ -160,12 +160,12 @@ async function planUndo(blog: Blog, logged: LoggedImport, change: Change): Promi
     const post = await blog.posts.read(id)
     if (post === undefined) return 'done'
     // The store changes a slug that is already taken.
-    const isAutomaticSlug = latest.by === ownNames.slugs || latest.by === ownNames.importer
+    const isAutomaticSlug = latest.by === systemActors.slugs || latest.by === systemActors.importer
     const matchesCurrent = (fields: PostFields | undefined, isAnySlug: boolean): boolean =>
       fields !== undefined &&
       isDeepStrictEqual(
-        typedFieldsOf(isAnySlug ? { ...fields, slug: post.slug } : fields),
-        typedFieldsOf(post),
+        pickEditableFields(isAnySlug ? { ...fields, slug: post.slug } : fields),
+        pickEditableFields(post),
       )
     const isDeleted = post.status === 'deleted'
     if (isNew ? isDeleted : matchesCurrent(before, false)) return 'done'
@@ -176,7 +176,10 @@ async function planUndo(blog: Blog, logged: LoggedImport, change: Change): Promi
   }
   if (before !== undefined && !isNew) {
     const { revisedAt } = before
-    const input = { ...typedFieldsOf(before), ...(revisedAt === undefined ? {} : { revisedAt }) }
+    const input = {
+      ...pickEditableFields(before),
+      ...(revisedAt === undefined ? {} : { revisedAt }),
+    }
     return { fate: 'restored', save: { input, ifMatch } }
   }
   if (await hasCommentSince(blog, id, logged.sinceMs)) return { fate: 'commented' }
@@ -196,7 +199,7 @@ async function excludeReplied(
     steps.flatMap((step) => (step.kind === 'comment' ? getPostId(step.key) : [])),
   )
   const answered = new Set<string>()
-  await eachBounded([...posts], limits.storeConcurrency, async (postId) => {
+  await mapConcurrent([...posts], limits.storeConcurrency, async (postId) => {
     const parents = new Map<string, string | null>()
     const toKeep = new Set<string | null | undefined>()
     for (let cursor: string | null | undefined; cursor !== null;) {

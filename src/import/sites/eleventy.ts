@@ -8,11 +8,11 @@
  * Source: 11ty.dev/docs (data-cascade, data-template-dir, permalinks, dates, ignores).
  */
 
-import { counted } from '../../kernel/text.ts'
+import { pluralise } from '../../kernel/text.ts'
 import { slugFromFile } from '../front-matter/post-paths.ts'
 import { isTable, parseMetadata, type MetadataTable } from '../front-matter/parse-metadata.ts'
 import { readNames, getString, getList } from '../front-matter/accessors.ts'
-import { slugOfName } from '../../../buckets/names.ts'
+import { slugFromImportedName } from '../../../buckets/names.ts'
 import {
   readFirstFile,
   normalizeFolder,
@@ -62,7 +62,7 @@ export async function openEleventy(folder: SiteFolder): Promise<Site | undefined
   return {
     seen: {
       origin,
-      text: `detected an Eleventy site with ${counted(data.size, 'data file')}; JavaScript is not evaluated`,
+      text: `detected an Eleventy site with ${pluralise(data.size, 'data file')}; JavaScript is not evaluated`,
     },
     isLiquid: true,
     place: (text) => classifyFile(eleventy, text),
@@ -170,6 +170,6 @@ function buildOldUrl(
     if (format !== undefined) return strftime(format, permalinkValues.written)
     const text = variables.get(name) ?? getString(head, name.toLowerCase())
     if (text === undefined || filter === '') return text
-    return /^(?:slug|slugify|slugify\(\))$/.test(filter) ? slugOfName(text) : undefined
+    return /^(?:slug|slugify|slugify\(\))$/.test(filter) ? slugFromImportedName(text) : undefined
   })
 }

@@ -17,7 +17,7 @@ import {
 } from '../front-matter/accessors.ts'
 import { markUnpublished } from '../front-matter/publication.ts'
 import { stripExtension } from '../source/file-names.ts'
-import { slugOfName } from '../../../buckets/names.ts'
+import { slugFromImportedName } from '../../../buckets/names.ts'
 import {
   listAncestors,
   readSectionMetadata,
@@ -131,10 +131,13 @@ function buildPermalink(
 ): string | undefined {
   const section = location.folders[0]?.toLowerCase() ?? '/'
   const pattern = getString(getTable(permalinks, 'page'), section) ?? getString(permalinks, section)
-  const folders = location.folders.map(slugOfName)
+  const folders = location.folders.map(slugFromImportedName)
   if (pattern === undefined)
-    return [...folders, permalinkValues.slug || slugOfName(location.name)].join('/')
-  const [title, name] = [slugOfName(permalinkValues.title), slugOfName(location.name)]
+    return [...folders, permalinkValues.slug || slugFromImportedName(location.name)].join('/')
+  const [title, name] = [
+    slugFromImportedName(permalinkValues.title),
+    slugFromImportedName(location.name),
+  ]
   const values = new Map([
     ['section', folders[0] ?? ''],
     ['title', title],

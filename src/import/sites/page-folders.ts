@@ -24,7 +24,7 @@ import { splitLanguage, type Languages } from './sections.ts'
 import { readConfig, inferContentType, skipReasons } from './site.ts'
 import type { ClassifiedFile, Site, SiteFolder, SiteFile } from './site.ts'
 import { formatDestination } from '../html/escape-markdown.ts'
-import { parsedJson } from '../../kernel/json.ts'
+import { tryParseJson } from '../../kernel/json.ts'
 
 export async function openGrav(folder: SiteFolder): Promise<Site | undefined> {
   // The folder `user` alone is often kept in a repository.
@@ -316,7 +316,7 @@ export async function openBludit(folder: SiteFolder): Promise<Site | undefined> 
 /** Reads the JSON that follows the PHP access guard on the first line. */
 async function readDatabase(folder: SiteFolder, path: string): Promise<MetadataTable | undefined> {
   const text = (await folder.readData(path)) ?? ''
-  const value = parsedJson(text.replace(/^<\?php[^\n]*\n/, ''))
+  const value = tryParseJson(text.replace(/^<\?php[^\n]*\n/, ''))
   return typeof value === 'object' && value !== null ? toMetadataTable(value) : undefined
 }
 

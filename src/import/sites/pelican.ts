@@ -4,7 +4,7 @@
  */
 
 import { slugFromFile } from '../front-matter/post-paths.ts'
-import { slugOfName } from '../../../buckets/names.ts'
+import { slugFromImportedName } from '../../../buckets/names.ts'
 import { dateFromPath } from '../text/dates.ts'
 import { readFrontMatter } from '../front-matter/front-matter.ts'
 import type { MetadataTable } from '../front-matter/parse-metadata.ts'
@@ -100,9 +100,11 @@ function buildOldUrl(
     readSetting(config, name) ?? (name === 'PAGE_URL' ? 'pages/{slug}.html' : '{slug}.html')
   const category = head.get('category')
   return replaceAllOrFail(pattern, /\{(\w+)(?::([^{}]*))?\}/g, ([, part = '', format]) => {
-    if (part === 'slug') return slug || slugOfName(title)
+    if (part === 'slug') return slug || slugFromImportedName(title)
     if (part === 'date' && format !== undefined) return strftime(format, written)
-    return part === 'category' && typeof category === 'string' ? slugOfName(category) : undefined
+    return part === 'category' && typeof category === 'string'
+      ? slugFromImportedName(category)
+      : undefined
   })
 }
 

@@ -26,7 +26,7 @@ import {
   getString,
 } from '../front-matter/accessors.ts'
 import { markUnpublished } from '../front-matter/publication.ts'
-import { slugOfName } from '../../../buckets/names.ts'
+import { slugFromImportedName } from '../../../buckets/names.ts'
 import { createFeedIds, matchesGlob } from './patterns.ts'
 
 export interface ContentRoot {
@@ -232,7 +232,11 @@ export async function openZola(folder: SiteFolder): Promise<Site | undefined> {
     roots: [{ folder: 'content', language: undefined }],
     languages: { known, first },
     address: ({ folders, name, language }, { slug }) =>
-      [language ?? '', ...folders.map(slugOfName), slug || slugFromFile(`${name}.md`)].join('/'),
+      [
+        language ?? '',
+        ...folders.map(slugFromImportedName),
+        slug || slugFromFile(`${name}.md`),
+      ].join('/'),
   })
   return { ...site, hasTags: true, ...createFeedIds(getString(config.table, 'base_url')) }
 }

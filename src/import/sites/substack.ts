@@ -6,7 +6,7 @@
  * Source: exports that people have published.
  */
 
-import { parsedJson } from '../../kernel/json.ts'
+import { tryParseJson } from '../../kernel/json.ts'
 import { escapeAttribute, escapeText, linkHtml } from '../html/escape-html.ts'
 import { isElement, parseHtml } from '../html/html-tree.ts'
 import { parseCsv } from '../text/csv.ts'
@@ -67,7 +67,7 @@ function convertEmbeds(html: string): string {
       .replace(/<div\b[^<>]*\sdata-attrs="[^"]*"[^<>]*>\s*<\/div>/g, (card) => {
         const [node] = parseHtml(card) ?? []
         const json = node !== undefined && isElement(node) ? node.attribs['data-attrs'] : ''
-        const attributes = asObject(parsedJson(json ?? ''))
+        const attributes = asObject(tryParseJson(json ?? ''))
         const formula = asString(attributes['persistentExpression'])
         if (formula !== '') return `<p>$$${escapeText(formula)}$$</p>`
         const { images, caption } = asObject(attributes['gallery'])

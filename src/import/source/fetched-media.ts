@@ -11,10 +11,10 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-import { atATime } from '../../kernel/async.ts'
+import { limitConcurrency } from '../../kernel/async.ts'
 import { sha256 } from '../../kernel/ids.ts'
-import { markOf, nameInAddress } from '../../../buckets/media/addresses.ts'
-import { fileNameOf, realTypeOf } from '../../../buckets/media/file-types.ts'
+import { parseMediaId, fileNameFromUrl } from '../../../buckets/media/urls.ts'
+import { sanitiseFileName, sniffContentType } from '../../../buckets/media/file-types.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Downloads } from '../../kernel/ports.ts'
 import { decodeUri, parseUrl } from '../../kernel/text.ts'
@@ -60,14 +60,16 @@ export function skipStoredMedia(
   if (storedBody?.includes('/media/') !== true) return fetched
   const byName = (text: string, isStored: boolean): ReadonlyMap<string | undefined, string[]> =>
     groupBy(
-      [...findLinkTargets(text)].filter((target) => (markOf(target) !== undefined) === isStored),
-      nameInAddress,
+      [...findLinkTargets(text)].filter(
+        (target) => (parseMediaId(target) !== undefined) === isStored,
+      ),
+      fileNameFromUrl,
     )
   const [stored, wanted] = [byName(storedBody, true), byName(body, false)]
   return {
     ...fetched,
     fetch: (url, notes) => {
-      const name = nameInAddress(url)
+      const name = fileNameFromUrl(url)
       const isKnown =
         name !== undefined && stored.get(name)?.length === 1 && wanted.get(name)?.length === 1
       return isKnown ? Promise.resolve(undefined) : fetched.fetch(url, notes)
@@ -79,7 +81,7 @@ export async function openFetchedMedia(downloads: Downloads): Promise<FetchedMed
   const folder = await mkdtemp(join(tmpdir(), 'ringpost-fetched-'))
   const requests = new Map<string, Promise<ImportedFile | string>>()
   const failures = new Map<string, number>()
-  const limit = atATime(fetchConcurrency)
+  const limit = limitConcurrency(fetchConcurrency)
 
   const fetchOne = async (url: string): Promise<ImportedFile | string> => {
     const host = parseUrl(url)?.host ?? ''
@@ -92,13 +94,16 @@ export async function openFetchedMedia(downloads: Downloads): Promise<FetchedMed
       return response.reason
     }
     failures.delete(host)
-    const contentType = realTypeOf(response)
+    const contentType = sniffContentType(response)
     if (contentType === undefined) return 'not an image, document, video or audio file'
     const hash = sha256(response)
     const path = join(folder, hash)
     await writeFile(path, response, { mode: 0o600 })
     // The name in the address, with the ending that fits its real type.
-    const name = fileNameOf(decodeUri(new URL(url).pathname.replace(/^.*\//, '')), contentType)
+    const name = sanitiseFileName(
+      decodeUri(new URL(url).pathname.replace(/^.*\//, '')),
+      contentType,
+    )
     return { hash, name, contentType, bytes: () => readFile(path) }
   }
 

@@ -10,8 +10,8 @@
 import { sha256 } from '../../kernel/ids.ts'
 import { missingFiles, SourceError, type ImportedFile, type ResolvedBody } from './import-source.ts'
 import type { Note } from '../text/notes.ts'
-import { mediaPath, shortNameOf } from '../../../buckets/media/addresses.ts'
-import { endingOf, contentTypeOf } from '../../../buckets/media/file-types.ts'
+import { mediaPath, buildShortName } from '../../../buckets/media/urls.ts'
+import { extensionForType, contentTypeFromName } from '../../../buckets/media/file-types.ts'
 import { extractPath } from '../text/slugs.ts'
 import { replaceDestinations, findLinkTargets } from '../text/links.ts'
 import { parseUrl } from '../../kernel/text.ts'
@@ -42,7 +42,7 @@ export async function resolveFiles(
       ...file,
       formerly: isAbsolute ? [...formerly, extractPath(target)] : formerly,
     })
-    replacements.set(target, mediaPath({ ...file, shortName: shortNameOf(file) }))
+    replacements.set(target, mediaPath({ ...file, shortName: buildShortName(file) }))
   }
   const linked =
     files.size === 0 ? body : replaceDestinations(body, (target) => replacements.get(target))
@@ -53,7 +53,7 @@ function decodeDataUri(uri: string): ImportedFile | undefined {
   const head = /^data:(image\/[\w.+-]+);base64,/i.exec(uri.slice(0, 100))
   if (head === null) return undefined
   const contentType = (head[1] ?? '').toLowerCase()
-  const extension = endingOf(contentType)
+  const extension = extensionForType(contentType)
   const bytes = new Uint8Array(Buffer.from(uri.slice(head[0].length), 'base64'))
   if (extension === undefined || bytes.length === 0) return undefined
   const name = `picture.${extension}`
@@ -109,7 +109,7 @@ export function createUploadFinder(
     }
     if (file !== undefined) return file
     const url = parseUrl(target, parseUrl(address))
-    const isFile = url !== undefined && contentTypeOf(url.pathname) !== undefined
+    const isFile = url !== undefined && contentTypeFromName(url.pathname) !== undefined
     if (downloader !== undefined && isFile) return downloader.fetch(url.href, notes)
     if (downloader !== undefined && url === undefined) {
       notes.push({ kind: unknownSite, text })

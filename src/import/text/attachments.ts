@@ -1,6 +1,6 @@
 /** Adds to a post's body what its source stores in separate fields: a podcast episode, or the target of a link post. */
 
-import { contentTypeOf } from '../../../buckets/media/file-types.ts'
+import { contentTypeFromName } from '../../../buckets/media/file-types.ts'
 import { escapeHtml, unescapeHtml } from '../../kernel/text.ts'
 import { findLinkTargets } from './links.ts'
 
@@ -17,7 +17,7 @@ export interface Enclosure {
 export function mediaType({ url, type = '' }: Enclosure): string | undefined {
   const path = url.replace(/[?#].*/s, '')
   const [, other] = /\.(aac|flac|opus|wav)$/i.exec(path) ?? []
-  const candidates = [type, contentTypeOf(path), other && `audio/${other.toLowerCase()}`]
+  const candidates = [type, contentTypeFromName(path), other && `audio/${other.toLowerCase()}`]
   return candidates.find((item) => /^(?:audio|video)\/[\w.+-]+$/.test(item ?? ''))
 }
 
@@ -52,7 +52,7 @@ export function withEnclosure(body: string, enclosure: Enclosure | undefined): s
   if (players.some((tag) => unescapeHtml(tag).includes(url))) return body
   const element = type.startsWith('audio') ? 'audio' : 'video'
   const size = /^[1-9]\d*$/.test(bytes) ? ` data-bytes="${bytes}"` : ''
-  const typed = type === contentTypeOf(url) ? '' : ` data-type="${type}"`
+  const typed = type === contentTypeFromName(url) ? '' : ` data-type="${type}"`
   return `<${element} src="${escapeHtml(url)}" controls${size}${typed}></${element}>\n\n${body}`
 }
 

@@ -3,7 +3,7 @@
  * time. Long `data:` URIs have been taken out before (`InlineFiles`).
  */
 
-import { contentTypeOf } from '../../../buckets/media/file-types.ts'
+import { contentTypeFromName } from '../../../buckets/media/file-types.ts'
 import { isInside, replaceOutside, codeRanges, applyEdits, type Range } from './fences.ts'
 
 export interface Destination {
@@ -80,7 +80,7 @@ export const videoUrlPrefixes: Readonly<Record<string, string>> = {
 
 /** Returns a `<video>` or `<audio>` element, or undefined for other file types. */
 export function playerTag(url: string): string | undefined {
-  const [, element] = /^(video|audio)\//.exec(contentTypeOf(url) ?? '') ?? []
+  const [, element] = /^(video|audio)\//.exec(contentTypeFromName(url) ?? '') ?? []
   return element && `<${element} src="${url.replace(/"/g, '%22')}" controls></${element}>`
 }
 
@@ -97,4 +97,4 @@ export function convertGists(text: string, code: readonly Range[] = []): string 
 }
 
 export const isImagePath = (url: string): boolean =>
-  contentTypeOf(url)?.startsWith('image/') === true
+  contentTypeFromName(url)?.startsWith('image/') === true

@@ -1,9 +1,9 @@
 /** Normalises imported bodies, titles, authors and tags so that the store accepts them. */
 
 import { limits } from '../../kernel/limits.ts'
-import { counted, isBlank, oneLine, withPlainLineEnds, decodedUri } from '../../kernel/text.ts'
+import { pluralise, isBlank, oneLine, withPlainLineEnds, tryDecodeUri } from '../../kernel/text.ts'
 import type { Note } from './notes.ts'
-import { taggedWith, tagKey, firstCharacters, type Tagged } from '../../../buckets/names.ts'
+import { normaliseTags, tagKey, firstCharacters, type Tagged } from '../../../buckets/names.ts'
 
 /** Control characters, which the store refuses; tab and line feed are allowed. */
 const unprintable = /[\u0000-\u0008\u000c\u000e-\u001f\u007f]|\p{Surrogate}/gu
@@ -22,7 +22,7 @@ export function sanitizeText(text: string, notes: Note[]): string {
   if (removed > 0) {
     notes.push({
       kind: 'posts with control characters removed',
-      text: `${counted(removed, 'control character')} removed`,
+      text: `${pluralise(removed, 'control character')} removed`,
     })
   }
   if (clean.includes('\uFFFD')) {
@@ -98,7 +98,7 @@ export function importTags(names: readonly string[], notes: Note[]): Tagged {
     const text = `${fitting.length} tags: the first ${limits.tagsMax} were kept`
     notes.push({ kind: 'posts with too many tags', text })
   }
-  return taggedWith(fitting.slice(0, limits.tagsMax))
+  return normaliseTags(fitting.slice(0, limits.tagsMax))
 }
 
 /** Collects old tag slugs that cannot be derived from the name, such as `/category/novosti/` for "Новости". */
@@ -108,7 +108,7 @@ export class TagRedirects {
 
   /** @param name - the tag's display name. */
   add(rawSlug: string, name: string): void {
-    const slug = (decodedUri(rawSlug) ?? rawSlug).normalize('NFC').toLowerCase()
+    const slug = (tryDecodeUri(rawSlug) ?? rawSlug).normalize('NFC').toLowerCase()
     const [tag] = importTags([name], []).tags
     if (slug === '' || tag === undefined || tagKey(slug) === tag || this.found.has(slug)) return
     this.found.set(slug, tag)

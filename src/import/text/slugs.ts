@@ -1,7 +1,7 @@
 /** Assigns slugs to imported posts, and rewrites links between them to their new URLs. */
 
 import { decodeUri } from '../../kernel/text.ts'
-import { slugify, slugOfName } from '../../../buckets/names.ts'
+import { slugify, slugFromImportedName } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Note } from './notes.ts'
 import { replaceOutside, codeRanges } from './fences.ts'
@@ -21,7 +21,7 @@ export async function slugFromTitle(
   importedSlug: (id: string) => Promise<string | undefined>,
 ): Promise<string> {
   const slug = slugify(title)
-  const asName = slugOfName(title)
+  const asName = slugFromImportedName(title)
   if (slug === asName) return slug
   const storedSlug = (await importedSlug(id)) ?? ''
   const usesNameRule =

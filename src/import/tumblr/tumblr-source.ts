@@ -20,7 +20,7 @@ import { openFolder, isZipName } from '../source/zip-folder.ts'
 import { asWordPressHtml } from '../old-blog/old-post.ts'
 import type { OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
 import { openOldBlog, type Uploads, type ReadRecords } from '../old-blog/old-blog-source.ts'
-import { contentTypeOf } from '../../../buckets/media/file-types.ts'
+import { contentTypeFromName } from '../../../buckets/media/file-types.ts'
 import { escapeAttribute, escapeText } from '../html/escape-html.ts'
 import { extractPath } from '../text/slugs.ts'
 
@@ -172,7 +172,7 @@ async function useExportedMedia(html: string, id: string, folder: Uploads): Prom
   for (let at = 1; at < parts.length; at += 2) {
     const url = parts[at] ?? ''
     const extension =
-      contentTypeOf(url) === undefined ? 'mp4' : extractPath(url).replace(/^.*\./s, '')
+      contentTypeFromName(url) === undefined ? 'mp4' : extractPath(url).replace(/^.*\./s, '')
     for (const suffix of at === 1 ? ['_0', ''] : [`_${(at - 1) / 2}`]) {
       const name = `media/${id}${suffix}.${extension}`
       if ((await folder.find(name)) !== undefined) parts[at] = `/${name}`

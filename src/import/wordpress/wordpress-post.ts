@@ -3,7 +3,7 @@
 import type { Row } from '../text/csv.ts'
 import type { OldTerm, OldStatus, OldRecord, OldPost, OldComment } from '../old-blog/old-post.ts'
 import { asArray, asString, asObject } from '../text/json-values.ts'
-import { parsedJson } from '../../kernel/json.ts'
+import { tryParseJson } from '../../kernel/json.ts'
 import { tableKey, cellsHtml } from '../old-blog/shortcodes.ts'
 
 export const postColumns =
@@ -92,8 +92,8 @@ export function* convertWordPressPost(post: WordPressPost): Generator<OldRecord>
     yield { kind: 'file', file: { ...image, ...page, post: row.post_parent } }
   } else if (type === 'tablepress_table') {
     // Its rows are JSON: `[["Day","Hours"],["Monday","9 to 12"]]`.
-    const cells = asArray(parsedJson(row.post_content)).map((item) => asArray(item).map(asString))
-    const { table_head: head } = asObject(parsedJson(first('_tablepress_table_options') ?? ''))
+    const cells = asArray(tryParseJson(row.post_content)).map((item) => asArray(item).map(asString))
+    const { table_head: head } = asObject(tryParseJson(first('_tablepress_table_options') ?? ''))
     const key = tableKey(first('_tablepress_export_table_id') ?? number)
     yield { kind: 'shared', key, html: cellsHtml(cells, head !== false && head !== 0) }
   } else if (type === 'wp_block') {

@@ -7,10 +7,10 @@
  * told twice, which Webmention allows.
  */
 
-import { batchesOf, eachBounded } from '../../kernel/async.ts'
+import { toBatches, mapConcurrent } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
-import { ownNames } from '../../kernel/own-names.ts'
-import type { NotFetched, PublicWeb } from '../../kernel/ports.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
+import type { FetchFailure, PublicWeb } from '../../kernel/ports.ts'
 import { sha256 } from '../../kernel/ids.ts'
 import { unique } from '../../kernel/text.ts'
 import { createRounds, withLease, type MailRounds } from '../rounds.ts'
@@ -37,7 +37,7 @@ export interface MentionOptions extends RoundsOptions {
 
 const nothingSent: MentionProgress = { source: '', version: '', links: [], waiting: [], tries: 0 }
 
-const mayPass = ({ isUnreachable, status = 0 }: NotFetched): boolean =>
+const mayPass = ({ isUnreachable, status = 0 }: FetchFailure): boolean =>
   isUnreachable || status === 408 || status === 429 || status >= 500
 
 function withDue(progress: MentionProgress, dueMs: number | undefined): MentionProgress {
@@ -81,7 +81,7 @@ export function createMentionSender(options: MentionOptions): MailRounds {
   const send = async (progress: MentionProgress, round: Round): Promise<readonly string[]> => {
     const { tell } = await import('./tell.ts')
     const { source, waiting, tries } = progress
-    const left = await eachBounded(waiting, limits.mentionsAtOnce, async (target) => {
+    const left = await mapConcurrent(waiting, limits.mentionConcurrency, async (target) => {
       if (round.isOver()) return [target]
       const outcome = await tell(web, { source, target }, round.signal)
       if (outcome === 'told') log.write('info', 'a webmention was sent', { source, target })
@@ -94,7 +94,7 @@ export function createMentionSender(options: MentionOptions): MailRounds {
   }
 
   const follow = async (post: PostView, sinceMs: number, round: Round): Promise<void> => {
-    if (post.startedBy === ownNames.importer || post.carries !== undefined) return
+    if (post.startedBy === systemActors.importer || post.carries !== undefined) return
     const stored = await mentions.read(post.id)
     const isNew = post.status === 'published' && Date.parse(post.publishedAt ?? '') >= sinceMs
     if (stored === undefined && !isNew) return
@@ -134,13 +134,13 @@ export function createMentionSender(options: MentionOptions): MailRounds {
     if (sinceMs === undefined) return
     // Changes from another data centre arrive late, with their original times.
     const lagsMs = (blog.ring.state().otherCentres ?? []).map(({ ageMs }) => Math.ceil(ageMs))
-    const completeMs = clock.nowMs() - Math.min(Math.max(0, ...lagsMs), limits.letterMsMax)
+    const completeMs = clock.nowMs() - Math.min(Math.max(0, ...lagsMs), limits.emailRetryPeriodMs)
     const ids = await postsToFollow(sinceMs)
     if (ids.length === 0) return
     await withLease(mentions.work, clock, async () => {
       // While nodes are away an index may miss changes: they are looked for again.
       const { isSettled } = await blog.health()
-      for (const batch of batchesOf(ids, limits.storeConcurrency)) {
+      for (const batch of toBatches(ids, limits.storeConcurrency)) {
         for (const { post, isErased } of (await blog.walk.look(batch)).values()) {
           if (round.isOver()) return
           if (isErased !== true) await follow(post, sinceMs, round)

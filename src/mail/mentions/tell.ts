@@ -8,7 +8,7 @@ import { Parser } from 'htmlparser2'
 import LinkHeader from 'http-link-header'
 
 import { limits } from '../../kernel/limits.ts'
-import type { NotFetched, PublicWeb } from '../../kernel/ports.ts'
+import type { FetchFailure, PublicWeb } from '../../kernel/ports.ts'
 import { parseUrl } from '../../kernel/text.ts'
 
 export interface Mention {
@@ -43,7 +43,7 @@ async function discover(
   web: PublicWeb,
   target: string,
   signal: AbortSignal,
-): Promise<URL | NotFetched | undefined> {
+): Promise<URL | FetchFailure | undefined> {
   const page = { address: target, type: '', links: '' }
   const bytes = await web.get(target, limits.mentionBytesMax, {
     ...askingAs(signal),
@@ -69,7 +69,7 @@ export async function tell(
   web: PublicWeb,
   { source, target }: Mention,
   signal: AbortSignal,
-): Promise<'told' | 'none' | NotFetched> {
+): Promise<'told' | 'none' | FetchFailure> {
   const endpoint = await discover(web, target, signal)
   if (!(endpoint instanceof URL)) return endpoint ?? 'none'
   const form = new URLSearchParams({ source, target })

@@ -62,7 +62,8 @@ export function planEmail(
 
 function planRetry(subscriber: Subscriber, due: readonly DuePost[], nowMs: number): EmailPlan {
   const isExpired = ({ id, sinceMs }: MissedPost): boolean =>
-    nowMs - sinceMs > limits.letterMsMax && !due.some((post) => post.id === id && !post.isExpired)
+    nowMs - sinceMs > limits.emailRetryPeriodMs &&
+    !due.some((post) => post.id === id && !post.isExpired)
   const waiting = (subscriber.missed ?? [])
     .filter(({ retryMs }) => retryMs !== null && retryMs <= nowMs)
     .sort((a, b) => (a.retryMs ?? 0) - (b.retryMs ?? 0))

@@ -39,7 +39,7 @@ export function createPostMail(options: SubscriberMailOptions): MailRounds {
 
   /** A pause with nothing left to send ends, or stays as a notice if its post has expired. */
   const endIdlePause = async ({ pause, ...rest }: SendingState, schedule: Schedule) => {
-    if (pause === undefined || (await isAnyWaiting(schedule, limits.letterMsMax))) return
+    if (pause === undefined || (await isAnyWaiting(schedule, limits.emailRetryPeriodMs))) return
     const isExpired = schedule.each.some((post) => post.isExpired && post.atMs === rest.stalledMs)
     if (isExpired && pause.isExpired) return
     await newsletter.saveStatus({

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 
 import { retryWhileBusy, sleep } from '../../kernel/async.ts'
-import { KeptAnswers } from '../../kernel/kept-answers.ts'
+import { PromiseCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
 import type {
   DeliveryProgress,
@@ -41,9 +41,9 @@ export class PostRound {
   readonly #round: Round
   readonly #mustWait: (schedule: Schedule) => boolean
   readonly #breaker: CircuitBreaker
-  readonly #schedules: KeptAnswers<Schedule>
-  readonly #posts: KeptAnswers<PostView | undefined>
-  readonly #templates: KeptAnswers<(reader: string) => Letter>
+  readonly #schedules: PromiseCache<Schedule>
+  readonly #posts: PromiseCache<PostView | undefined>
+  readonly #templates: PromiseCache<(reader: string) => Letter>
   /** What this round has stored: while nodes are down, a read may not show it. By reader, and by `reader/post`. */
   readonly #watermarks = new Map<string, number>()
   readonly #missed = new Map<string, MissedPost>()
@@ -64,9 +64,9 @@ export class PostRound {
     this.#round = round
     this.#mustWait = mustWait
     this.#breaker = new CircuitBreaker(state, clock)
-    this.#schedules = new KeptAnswers(clock, { max: 1, ms: refreshMs })
-    this.#posts = new KeptAnswers(clock, { max: 100, ms: refreshMs })
-    this.#templates = new KeptAnswers(clock, { max: 8, ms: limits.mailLookMs })
+    this.#schedules = new PromiseCache(clock, { max: 1, ms: refreshMs })
+    this.#posts = new PromiseCache(clock, { max: 100, ms: refreshMs })
+    this.#templates = new PromiseCache(clock, { max: 8, ms: limits.mailPollMs })
     this.#saved = state
     this.#recent = state.recent ?? []
   }
@@ -106,7 +106,7 @@ export class PostRound {
 
   #schedule(): Promise<Schedule> {
     const { newsletter } = this.#options.blog
-    return this.#schedules.of('', async () => {
+    return this.#schedules.getOrLoad('', async () => {
       // Two servers that took the lease concurrently find that out here.
       this.#hasLease &&= await newsletter.postWork.take()
       await this.#saveState()
@@ -163,7 +163,7 @@ export class PostRound {
     }
     const plan = this.#plan(subscriber, schedule[state])
     const found = await Promise.all(
-      plan.posts.map(({ id }) => this.#posts.of(id, () => blog.newsletter.post(id))),
+      plan.posts.map(({ id }) => this.#posts.getOrLoad(id, () => blog.newsletter.post(id))),
     )
     const posts = found.filter((post) => post !== undefined)
     if (posts.length === 0) {
@@ -176,7 +176,7 @@ export class PostRound {
       return false
     }
     const version = posts.map(({ id, revision }) => `${id}/${revision}`).join(' ')
-    const template = await this.#templates.of(version, () => letters.posts(posts))
+    const template = await this.#templates.getOrLoad(version, () => letters.posts(posts))
 
     const waitMs = rateWaitMs(this.#recent, rate, clock.nowMs())
     this.#isStopped ||= waitMs > rateSleepMsMax || this.#mustWait(schedule)
@@ -224,7 +224,7 @@ export class PostRound {
     if (plan.posts.some(({ id }) => this.#missed.get(`${reader}/${id}`)?.isSent === true)) return
     const failures = Math.max(...plan.posts.map((post) => post.failures)) + 1
     const isDropped = failure.isMailboxMissing && (isConclusive || failures >= missingReportsMax)
-    const longestMs = failure.kind === 'unavailable' ? limits.mailAwayMsMax : backoffMsMax
+    const longestMs = failure.kind === 'unavailable' ? limits.mailBackoffMsMax : backoffMsMax
     const backoffMs = Math.min(limits.mailRetryMs * 2 ** (failures - 1), longestMs)
     const retryMs = isDropped ? null : this.#options.clock.nowMs() + backoffMs
     const missed = plan.posts.map((post) => ({ ...post, failures, retryMs }))

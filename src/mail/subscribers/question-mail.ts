@@ -26,7 +26,7 @@ export function createQuestionMail(options: SubscriberMailOptions): MailRounds {
   const retryMs = (failure: Failure | undefined, askedMs: number): number | null => {
     if (failure === undefined || failure.isMailboxMissing) return null
     const waitedMs = Math.max(limits.mailRetryMs, clock.nowMs() - askedMs)
-    const longestMs = failure.kind === 'unavailable' ? limits.mailAwayMsMax : Infinity
+    const longestMs = failure.kind === 'unavailable' ? limits.mailBackoffMsMax : Infinity
     return clock.nowMs() + Math.min(waitedMs, longestMs)
   }
 
@@ -40,7 +40,7 @@ export function createQuestionMail(options: SubscriberMailOptions): MailRounds {
         await subscribers.note(reader, {})
         return false
       }
-      const isStale = clock.nowMs() - askedMs > limits.letterMsMax
+      const isStale = clock.nowMs() - askedMs > limits.emailRetryPeriodMs
       const failure = isStale ? undefined : await deliver(await letters.question(subscriber), email)
       failuresInRow = failure === undefined || failure.isAboutMailbox ? 0 : failuresInRow + 1
       if (failuresInRow > 0) connections = 1

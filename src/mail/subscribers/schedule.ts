@@ -42,7 +42,7 @@ export async function readSchedule(
       // An announcement may be ahead of this server's clock.
       const dueMs = frequency === 'each' ? Math.min(post.atMs, nowMs) : weeklyMs(post.atMs, zone)
       if (dueMs > nowMs) continue
-      const isExpired = nowMs - Math.max(dueMs, post.renewedMs ?? 0) > limits.letterMsMax
+      const isExpired = nowMs - Math.max(dueMs, post.renewedMs ?? 0) > limits.emailRetryPeriodMs
       if (!isExpired) isPublic ??= (await blog.newsletter.post(post.id)) !== undefined
       if (isPublic !== false) schedule[frequency].push({ ...post, dueMs, isExpired })
     }

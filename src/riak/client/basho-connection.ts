@@ -12,12 +12,12 @@
 import type { Socket, LookupFunction } from 'node:net'
 import type { RiakLogin } from '../riak-kv.ts'
 import {
-  Answers,
+  ResponseDecoder,
   type Connection,
   type ConnectionOptions,
   type MakeConnection,
 } from './connection.ts'
-import { signIn } from './sign-in.ts'
+import { authenticate } from './authenticate.ts'
 import { lookup as dnsLookup } from 'node:dns'
 import { assert } from '../../kernel/errors.ts'
 import Module, { createRequire } from 'node:module'
@@ -44,12 +44,12 @@ type ClientConnectionClass = new (
 /** The client passes only port and host to `connect`: this adds the lookup. */
 function addLookup(socket: Socket): void {
   const connect = socket.connect.bind(socket) as (...args: readonly unknown[]) => Socket
-  const together = (port: number, host: string, connected: () => void): Socket =>
+  const connectWithLookup = (port: number, host: string, connected: () => void): Socket =>
     connect({ port, host, lookup }, connected)
-  Object.assign(socket, { connect: together })
+  Object.assign(socket, { connect: connectWithLookup })
 }
 
-function repairConnection(ClientConnection: ClientConnectionClass) {
+function patchConnection(ClientConnection: ClientConnectionClass) {
   return class PatchedConnection extends ClientConnection {
     readonly #options: ConnectionOptions
 
@@ -57,26 +57,26 @@ function repairConnection(ClientConnection: ClientConnectionClass) {
       // Calls have their own deadlines, so a per-request socket timer would be pure overhead.
       super({ ...options, cork: false, requestTimeout: 0 })
       this.#options = options
-      const answers = new Answers()
+      const decoder = new ResponseDecoder()
       this._buildProtobufArray = (data) =>
-        answers.take(data).map(({ code, message }) => ({ msgCode: code, protobuf: message }))
+        decoder.decode(data).map(({ code, message }) => ({ msgCode: code, protobuf: message }))
     }
 
     override connect(): void {
       const socket = this._connection
       const { login } = this.#options
       if (socket !== null && login !== undefined) {
-        void this.#signIn(socket, login)
+        void this.#authenticate(socket, login)
         return
       }
       if (socket !== null) addLookup(socket)
       super.connect()
     }
 
-    async #signIn(plain: Socket, login: RiakLogin): Promise<void> {
+    async #authenticate(plain: Socket, login: RiakLogin): Promise<void> {
       const { remoteAddress: host, remotePort: port } = this.#options
       try {
-        const socket = await signIn(plain, { login, host, port, lookup })
+        const socket = await authenticate(plain, { login, host, port, lookup })
         // The base class also calls `connect`. The socket is already connected, so just run its callback.
         const connect = (_port: number, _host: string, connected: () => void): void => {
           queueMicrotask(() => {
@@ -116,21 +116,21 @@ type LookupCallback = Parameters<LookupFunction>[2]
  * is down is probed every second, so its lookups would starve file I/O. Results are not cached, so a container's new IP
  * address is picked up immediately.
  */
-export function sharedLookup(ask: LookupFunction = dnsLookup): LookupFunction {
+export function sharedLookup(resolveName: LookupFunction = dnsLookup): LookupFunction {
   const waiting = new Map<string, LookupCallback[]>()
-  return (name, options, answer) => {
+  return (name, options, callback) => {
     const { all, family, hints } = options
-    const question = JSON.stringify([name, all, family, hints])
-    const others = waiting.get(question)
+    const key = JSON.stringify([name, all, family, hints])
+    const others = waiting.get(key)
     if (others !== undefined) {
-      others.push(answer)
+      others.push(callback)
       return
     }
-    const asking = [answer]
-    waiting.set(question, asking)
-    ask(name, options, (...result) => {
-      waiting.delete(question)
-      for (const one of asking) one(...result)
+    const callbacks = [callback]
+    waiting.set(key, callbacks)
+    resolveName(name, options, (...result) => {
+      waiting.delete(key)
+      for (const waiter of callbacks) waiter(...result)
     })
   }
 }
@@ -164,19 +164,19 @@ export function requireQuietly(file: string, unused: readonly string[] = []): un
   )
   const path = require.resolve(`basho-riak-client/${file}`)
   const { resolve } = createRequire(path)
-  const standIns = ['winston', ...unused].map((name) => resolve(name))
-  const present = standIns.map((name) => require.cache[name])
-  for (const name of standIns) {
-    const standIn = new Module(name)
-    standIn.exports = silentLogger()
-    standIn.loaded = true
-    require.cache[name] = standIn
+  const stubPaths = ['winston', ...unused].map((name) => resolve(name))
+  const present = stubPaths.map((name) => require.cache[name])
+  for (const name of stubPaths) {
+    const stub = new Module(name)
+    stub.exports = silentLogger()
+    stub.loaded = true
+    require.cache[name] = stub
   }
   try {
     return require(path)
   } finally {
-    for (const [at, name] of standIns.entries()) {
-      const before = present[at]
+    for (const [index, name] of stubPaths.entries()) {
+      const before = present[index]
       if (before === undefined) Reflect.deleteProperty(require.cache, name)
       else require.cache[name] = before
     }
@@ -185,10 +185,10 @@ export function requireQuietly(file: string, unused: readonly string[] = []): un
   }
 }
 
-let loaded: ReturnType<typeof repairConnection> | undefined
+let loaded: ReturnType<typeof patchConnection> | undefined
 
 /** Loads the client at the first call. */
 export const makeConnection: MakeConnection = (options) => {
-  loaded ??= repairConnection(requireQuietly(connectionFile, replaced) as ClientConnectionClass)
+  loaded ??= patchConnection(requireQuietly(connectionFile, replaced) as ClientConnectionClass)
   return new loaded(options)
 }

@@ -16,12 +16,12 @@ import type { MakeConnection, PbRequest } from './connection.ts'
 import { Dispatcher } from './dispatcher.ts'
 import type { Call } from './job.ts'
 import { makeConnection } from './basho-connection.ts'
-import type { Home } from './ring-guard.ts'
+import type { ClusterRequirements } from './ring-guard.ts'
 import type { RiakLogin } from '../riak-kv.ts'
 import * as requests from './requests.ts'
 import type * as kv from '../riak-kv.ts'
 
-export type { Home }
+export type { ClusterRequirements }
 
 export interface ConnectOptions {
   /** `host:port`, `host` (port 8087), `[ipv6]:port`. */
@@ -39,7 +39,7 @@ export interface ConnectOptions {
    * Enables the ring guard: a node whose ring differs from the others', or that lacks these bucket types, gets no
    * requests. If omitted, every responding node is used.
    */
-  readonly home?: Home | undefined
+  readonly home?: ClusterRequirements | undefined
   /** Default: the connections of basho-riak-client. */
   readonly makeConnection?: MakeConnection
 }
@@ -62,14 +62,14 @@ export async function connectRiak(options: ConnectOptions): Promise<kv.RiakKv> {
     dispatcher.stop()
     throw error
   }
-  return callsOn(dispatcher)
+  return createClient(dispatcher)
 }
 
 type SendOptions = Partial<
   Pick<Call, 'isRepeatable' | 'bytes' | 'avoid' | 'everywhere' | 'owners'>
 > & { readonly timeoutMs?: number | undefined }
 
-function callsOn(dispatcher: Dispatcher): kv.RiakKv {
+function createClient(dispatcher: Dispatcher): kv.RiakKv {
   /** By default, a request is retried if its connection breaks. */
   const send = <T>(
     kind: kv.CallKind,
@@ -96,44 +96,44 @@ function callsOn(dispatcher: Dispatcher): kv.RiakKv {
    *
    * @returns undefined if the preflist is unavailable.
    */
-  const ownersOf = async (at: Location): Promise<readonly string[] | undefined> => {
-    const asked = send('preflist', { timeoutMs: limits.riakElsewhereMs }, () =>
-      requests.preflist(at),
+  const findOwners = async (location: Location): Promise<readonly string[] | undefined> => {
+    const pending = send('preflist', { timeoutMs: limits.riakOtherNodeWaitMs }, () =>
+      requests.preflist(location),
     )
-    return asked.then((preflist) => preflist.map(({ node }) => node), ignoreStoreError)
+    return pending.then((preflist) => preflist.map(({ node }) => node), ignoreStoreError)
   }
 
   return {
     ping: async (options = {}) => send('ping', options, requests.ping),
     serverInfo: async (options = {}) => send('serverInfo', options, requests.serverInfo),
-    async get(at, options = {}) {
-      checkLocation(at)
+    async get(location, options = {}) {
+      checkLocation(location)
       checkQuorum('r', options.r)
       checkQuorum('pr', options.pr)
-      const found = await send('get', options, (ms) => requests.get(at, options, ms))
+      const found = await send('get', options, (ms) => requests.get(location, options, ms))
       if (found === options.known) return found
       const isDeleted = found?.siblings.every((sibling) => sibling.isTombstone) === true
       return isDeleted && options.deletedContext === false ? undefined : found
     },
-    async put(at, content, options = {}) {
-      checkLocation(at)
+    async put(location, content, options = {}) {
+      checkLocation(location)
       checkContent(content)
       for (const name of ['w', 'dw', 'pw'] as const) checkQuorum(name, options[name])
       const { timeoutMs, avoid, isRepeatable = false } = options
-      const owners = avoid === undefined ? undefined : await ownersOf(at)
-      const how = { timeoutMs, avoid, isRepeatable, owners, bytes: content.value.length }
-      return send('put', how, (ms) => requests.put(at, content, options, ms))
+      const owners = avoid === undefined ? undefined : await findOwners(location)
+      const sendOptions = { timeoutMs, avoid, isRepeatable, owners, bytes: content.value.length }
+      return send('put', sendOptions, (ms) => requests.put(location, content, options, ms))
     },
-    async delete(at, options = {}) {
-      checkLocation(at)
+    async delete(location, options = {}) {
+      checkLocation(location)
       checkQuorum('rw', options.rw)
       // A second delete could remove what was written after the first.
       const once = { ...options, isRepeatable: false }
-      return send('delete', once, (ms) => requests.del(at, options, ms))
+      return send('delete', once, (ms) => requests.del(location, options, ms))
     },
-    async listKeys(of, options = {}) {
-      checkBucket(of)
-      return send('listKeys', options, (ms) => requests.listKeys(of, ms))
+    async listKeys(target, options = {}) {
+      checkBucket(target)
+      return send('listKeys', options, (ms) => requests.listKeys(target, ms))
     },
     async listBuckets(type, options = {}) {
       checkType(type)
@@ -145,17 +145,17 @@ function callsOn(dispatcher: Dispatcher): kv.RiakKv {
       const everywhere = { ...query, everywhere: true }
       return send('queryIndex', everywhere, (ms) => requests.queryIndex(query, ms))
     },
-    async bucketProps(of) {
-      checkBucket(of)
-      return send('bucketProps', {}, () => requests.bucketProps(of))
+    async bucketProps(target) {
+      checkBucket(target)
+      return send('bucketProps', {}, () => requests.bucketProps(target))
     },
-    async setBucketProps(of, props) {
-      checkBucket(of)
-      return send('setBucketProps', {}, () => requests.setBucketProps(of, props))
+    async setBucketProps(target, props) {
+      checkBucket(target)
+      return send('setBucketProps', {}, () => requests.setBucketProps(target, props))
     },
-    async resetBucketProps(of) {
-      checkBucket(of)
-      return send('resetBucketProps', {}, () => requests.resetBucketProps(of))
+    async resetBucketProps(target) {
+      checkBucket(target)
+      return send('resetBucketProps', {}, () => requests.resetBucketProps(target))
     },
     async typeProps(type) {
       checkType(type)
@@ -165,26 +165,27 @@ function callsOn(dispatcher: Dispatcher): kv.RiakKv {
       checkType(type)
       return send('setTypeProps', {}, () => requests.setTypeProps(type, props))
     },
-    async preflist(at, options = {}) {
-      checkLocation(at)
-      return send('preflist', options, () => requests.preflist(at))
+    async preflist(location, options = {}) {
+      checkLocation(location)
+      return send('preflist', options, () => requests.preflist(location))
     },
     async mapReduce(job) {
       checkJob(job)
       const { avoid, timeoutMs = jobTimeoutMsDefault } = job
       return send('mapReduce', { avoid, timeoutMs }, (ms) => requests.mapReduce(job, ms))
     },
-    async updateCounter(at, amount, options = {}) {
-      checkLocation(at)
+    async updateCounter(location, amount, options = {}) {
+      checkLocation(location)
       // Protocol Buffers would round any other number.
-      if (!Number.isSafeInteger(amount)) refuse(`a counter increment must be an integer: ${amount}`)
+      if (!Number.isSafeInteger(amount))
+        throwBadRequest(`a counter increment must be an integer: ${amount}`)
       // Increments are not idempotent.
       const once = { ...options, isRepeatable: false }
-      return send('updateCounter', once, (ms) => requests.updateCounter(at, amount, ms))
+      return send('updateCounter', once, (ms) => requests.updateCounter(location, amount, ms))
     },
-    async fetchCounter(at, options = {}) {
-      checkLocation(at)
-      return send('fetchCounter', options, (ms) => requests.fetchCounter(at, ms))
+    async fetchCounter(location, options = {}) {
+      checkLocation(location)
+      return send('fetchCounter', options, (ms) => requests.fetchCounter(location, ms))
     },
     health: () => dispatcher.health(),
     times: () => dispatcher.times(),
@@ -206,18 +207,18 @@ const jobTimeoutMsDefault = 20_000
 const fieldPattern = /^[^A-Z]+_(bin|int)$/
 const integerPattern = /^-?\d+$/
 /** A lone surrogate has no UTF-8 form, so two different keys could collide. */
-const halfCharacter = /\p{Surrogate}/u
+const loneSurrogate = /\p{Surrogate}/u
 
-function refuse(message: string): never {
+function throwBadRequest(message: string): never {
   throw new OperationError('BLOG_BAD_REQUEST', message)
 }
 
-function checkName(what: string, name: string): void {
-  if (name === '') refuse(`${what} is empty`)
-  if (halfCharacter.test(name)) refuse(`${what} is not well-formed Unicode`)
+function checkName(label: string, name: string): void {
+  if (name === '') throwBadRequest(`${label} is empty`)
+  if (loneSurrogate.test(name)) throwBadRequest(`${label} is not well-formed Unicode`)
 
   if (Buffer.byteLength(name) > limits.keyBytesMax) {
-    refuse(`${what} is longer than ${limits.keyBytesMax} bytes`)
+    throwBadRequest(`${label} is longer than ${limits.keyBytesMax} bytes`)
   }
 }
 
@@ -225,21 +226,21 @@ function checkType(type: string): void {
   checkName('the bucket type', type)
 }
 
-function checkBucket(of: { readonly type: string; readonly bucket: string }): void {
-  checkType(of.type)
-  checkName('the bucket', of.bucket)
+function checkBucket(target: { readonly type: string; readonly bucket: string }): void {
+  checkType(target.type)
+  checkName('the bucket', target.bucket)
 }
 
-function checkLocation(at: Location): void {
-  checkBucket(at)
-  checkName('the key', at.key)
+function checkLocation(location: Location): void {
+  checkBucket(location)
+  checkName('the key', location.key)
 }
 
 /** @param name - the option name for the error message, e.g. `r` or `dw`. */
 function checkQuorum(name: string, quorum: kv.Quorum | undefined): void {
   if (typeof quorum !== 'number') return
   if (!Number.isInteger(quorum) || quorum < 0 || quorum > 255) {
-    refuse(`${name} is not a number of vnodes: ${quorum}`)
+    throwBadRequest(`${name} is not a number of vnodes: ${quorum}`)
   }
 }
 
@@ -247,7 +248,7 @@ function checkQuorum(name: string, quorum: kv.Quorum | undefined): void {
 export function checkTimeout(timeoutMs: number | undefined): number {
   if (timeoutMs === undefined) return limits.riakTimeoutMsDefault
   if (!Number.isFinite(timeoutMs) || timeoutMs < 1) {
-    refuse(`timeoutMs is not a positive number: ${timeoutMs}`)
+    throwBadRequest(`timeoutMs is not a positive number: ${timeoutMs}`)
   }
   return Math.min(Math.ceil(timeoutMs), riakTimeoutMsMax)
 }
@@ -258,24 +259,25 @@ function checkJob({ inputs, query }: kv.MapReduceJob): void {
     else checkIndexQuery(inputs)
   } else {
     // Riak also rejects an empty list.
-    if (inputs.length === 0) refuse('a job needs at least one input')
-    for (const at of inputs) checkLocation(at)
+    if (inputs.length === 0) throwBadRequest('a job needs at least one input')
+    for (const location of inputs) checkLocation(location)
   }
-  if (query.length === 0) refuse('a job needs at least one phase')
+  if (query.length === 0) throwBadRequest('a job needs at least one phase')
 }
 
 function checkTerm({ field, value }: kv.IndexEntry): void {
   if (field.endsWith('_int') && !integerPattern.test(value)) {
-    refuse(`index ${field}: not a decimal integer: "${value}"`)
+    throwBadRequest(`index ${field}: not a decimal integer: "${value}"`)
   }
 }
 
 function checkIndexEntry(entry: kv.IndexEntry): void {
   if (!fieldPattern.test(entry.field)) {
-    refuse(`an index field must be lower case and end in _bin or _int: "${entry.field}`)
+    throwBadRequest(`an index field must be lower case and end in _bin or _int: "${entry.field}`)
   }
   checkTerm(entry)
-  if (halfCharacter.test(entry.value)) refuse(`index ${entry.field}: not well-formed Unicode`)
+  if (loneSurrogate.test(entry.value))
+    throwBadRequest(`index ${entry.field}: not well-formed Unicode`)
 }
 
 /** @throws OperationError `BLOG_TOO_LARGE` over `limits.objectBytesMax`. */
@@ -286,7 +288,7 @@ function checkContent(content: kv.Content): void {
       `the value is ${content.value.length} bytes; the limit is ${limits.objectBytesMax}`,
     )
   }
-  if (content.contentType === '') refuse('the content type is empty')
+  if (content.contentType === '') throwBadRequest('the content type is empty')
   for (const entry of content.indexes ?? []) checkIndexEntry(entry)
 }
 
@@ -295,21 +297,21 @@ function checkIndexQuery(query: kv.IndexQuery): void {
   checkBucket(query)
   const isSpecial = query.field === '$key' || query.field === '$bucket'
   if (!isSpecial && !fieldPattern.test(query.field)) {
-    refuse(
+    throwBadRequest(
       `an index must be $key, $bucket, or a lower-case name ending in _bin or _int: "${query.field}`,
     )
   }
   const isRange = query.from !== undefined && query.to !== undefined
   const hasRangePart = query.from !== undefined || query.to !== undefined
-  if (hasRangePart && !isRange) refuse('an index range needs both ends')
+  if (hasRangePart && !isRange) throwBadRequest('an index range needs both ends')
   if (isRange === (query.equals !== undefined)) {
-    refuse('an index query needs either equals, or from and to')
+    throwBadRequest('an index query needs either equals, or from and to')
   }
   for (const value of [query.equals, query.from, query.to]) {
     if (value !== undefined) checkTerm({ field: query.field, value })
   }
   const { maxResults = 1 } = query
   if (!Number.isInteger(maxResults) || maxResults < 1) {
-    refuse(`maxResults is not a positive integer: ${maxResults}`)
+    throwBadRequest(`maxResults is not a positive integer: ${maxResults}`)
   }
 }

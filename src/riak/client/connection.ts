@@ -33,7 +33,7 @@ export interface PbRequest<T> extends Command {
   receive(message: unknown): { readonly value: T } | undefined
 }
 
-export type Ending<T = unknown> =
+export type ExchangeResult<T = unknown> =
   | { readonly kind: 'done'; readonly value: T }
   /** Riak returned an error response. */
   | { readonly kind: 'refused'; readonly text: string }
@@ -48,10 +48,10 @@ export interface Exchange<T = unknown> {
   /** The request was already sent, pipelined with the previous one. */
   readonly isSent?: boolean
   /** Called when the node has sent nothing on any connection for a while. */
-  silent?(): void
+  onUnresponsive?(): void
   /** Called if the connection is reusable. @returns a follow-up exchange to run on it. */
-  next?(ending: Ending<T>): Exchange | undefined
-  end(ending: Ending<T>): void
+  next?(result: ExchangeResult<T>): Exchange | undefined
+  end(result: ExchangeResult<T>): void
 }
 
 /**
@@ -81,7 +81,7 @@ export type MakeConnection = (options: ConnectionOptions) => Connection
  * A connection and its state. Keeping the state in Maps would slow garbage collection, because it changes on every
  * request.
  */
-export interface Link {
+export interface PooledConnection {
   readonly connection: Connection
   state: 'opening' | 'idle' | 'in flight' | 'gone'
   exchange?: Exchange | undefined
@@ -90,11 +90,11 @@ export interface Link {
 }
 
 /** Interprets a response message. @returns undefined if more messages follow. */
-export function endingOf(
+export function interpretResponse(
   request: PbRequest<unknown>,
   code: number,
   message: unknown,
-): Ending | undefined {
+): ExchangeResult | undefined {
   if (code === messageCodes.RpbErrorResp) {
     return { kind: 'refused', text: utf8((message as Message<'RpbErrorResp'> | null)?.errmsg) }
   }
@@ -106,7 +106,7 @@ export function endingOf(
   } catch (error) {
     return error instanceof StoreError
       ? { kind: 'rejected', error }
-      : { kind: 'broken', reason: describe(error) }
+      : { kind: 'broken', reason: describeCloseReason(error) }
   }
 }
 
@@ -114,18 +114,18 @@ export function endingOf(
  * Errors that make a connection unusable: Riak is about to close it, or rejects all its requests because security was
  * enabled when it opened.
  */
-export const endsConnection: RegExp =
+export const fatalErrorPattern: RegExp =
   /^Error processing (?:incoming|stream) message|^Security is enabled/
 
 /**
  * Errors from a starting or stopping node, which handles only pings for about a second. The second pattern occurs when
  * a node stops on a full disk and loses its ETS tables before its connections.
  */
-export const hasNoServices: RegExp =
+export const notReadyPattern: RegExp =
   /^Unknown message code: (?:9|11|13|25)$|^Error processing incoming message: error:badarg:\[\{ets,/
 
 /** Why a connection ended, for messages. */
-export function describe(reason: unknown): string {
+export function describeCloseReason(reason: unknown): string {
   if (reason instanceof Error) {
     const code = (reason as NodeJS.ErrnoException).code
     return code === undefined || reason.message.includes(code)
@@ -157,24 +157,24 @@ export interface PbResponse {
 const frameBytesMax = 0x4000_0000
 
 /** Splits a byte stream into responses and decodes them without copying. */
-export class Answers {
+export class ResponseDecoder {
   readonly #frames = new FrameDecoder(frameBytesMax)
 
   /** @throws if a response cannot be decoded. The connection is then unusable. */
-  take(chunk: Uint8Array): readonly PbResponse[] {
+  decode(chunk: Uint8Array): readonly PbResponse[] {
     this.#frames.push(chunk)
-    const answers: PbResponse[] = []
+    const responses: PbResponse[] = []
     for (;;) {
       const event = this.#frames.next()
-      if (event.kind === 'more') return answers
+      if (event.kind === 'more') return responses
       if (event.kind === 'too-long') throw new Error(connectFailures.otherProtocol)
       if (event.kind === 'empty') throw new Error('response without a message code')
-      answers.push({ code: event.code, message: decoded(event.code, event.body) })
+      responses.push({ code: event.code, message: decodeBody(event.code, event.body) })
     }
   }
 }
 
-function decoded(code: number, body: Uint8Array): unknown {
+function decodeBody(code: number, body: Uint8Array): unknown {
   if (body.length === 0) return null
   const name = nameOfCode(code)
   if (name === undefined) throw new Error(`response with unknown code ${code}`)

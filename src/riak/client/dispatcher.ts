@@ -24,18 +24,18 @@ import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log, Timer } from '../../kernel/ports.ts'
 import type { NodeAddress } from '../addresses.ts'
 import { callKinds, noCalls, type CallKind, type NodeTimes, type RiakHealth } from '../riak-kv.ts'
-import { diskRefusal, toStoreError } from '../to-store-error.ts'
-import { inCompany } from './company.ts'
-import { deadline, type Ending, type Exchange } from './connection.ts'
-import { Job, lastRank, type Call, type Result, type Try } from './job.ts'
-import { LateAnswers } from './late-answers.ts'
+import { parseDiskFailure, toStoreError } from '../to-store-error.ts'
+import { withMembershipCheck } from './membership-check.ts'
+import { deadline, type ExchangeResult, type Exchange } from './connection.ts'
+import { Job, lastRank, type Call, type Result, type Attempt } from './job.ts'
+import { HedgingPolicy } from './hedging.ts'
 import { NodePool, type NodePoolOptions } from './node-pool.ts'
-import { RingGuard, type Home } from './ring-guard.ts'
+import { RingGuard, type ClusterRequirements } from './ring-guard.ts'
 
 /** The maximum number of attempts for a repeatable request. */
 const riakAttemptsMax = 3
 /** A slow node gets requests only once every other node has this many in flight. */
-const riakBusy = 16
+const busyThreshold = 16
 /** How long requests wait for a reconnection after the last node goes down. */
 const riakReconnectMs = 1_000
 /** Extra time after a call's timeout, so that Riak's own timeout error can arrive. */
@@ -48,7 +48,7 @@ interface DispatcherOptions extends Omit<NodePoolOptions, 'address' | 'onReady' 
   readonly addresses: readonly NodeAddress[]
   readonly log: Log
   /** If omitted, every responding node is used. */
-  readonly home?: Home | undefined
+  readonly home?: ClusterRequirements | undefined
 }
 
 export class Dispatcher {
@@ -57,25 +57,25 @@ export class Dispatcher {
   readonly #pools: readonly NodePool[]
 
   readonly #guard: RingGuard | undefined
-  readonly #late: LateAnswers
+  readonly #hedging: HedgingPolicy
   /** Requests sent so far. */
   readonly counts: Record<CallKind, number> = { ...noCalls }
   /** Waiting jobs, in FIFO order. */
   readonly #queue = new Set<Job>()
   /** Jobs to retry, which take priority. */
-  readonly #again = new Set<Job>()
+  readonly #retries = new Set<Job>()
   /** Jobs that are waiting because the only free node is one they should avoid. */
   readonly #parked = new Set<Job>()
   /** Slow attempts that need a free connection to a second node. */
-  readonly #lateAndWaiting = new Set<Try>()
+  readonly #pendingHedges = new Set<Attempt>()
 
   #waitingBytes = 0
-  #turn = 0
+  #nextPool = 0
   #up: number
   #changedAtMs: number
-  #lostTimer: Timer | undefined
+  #failFastTimer: Timer | undefined
   /** All nodes have been down for a while, so requests fail fast. */
-  #isLost = false
+  #failsFast = false
   #isStopped = false
   #disk: Pick<RiakHealth, 'refusal'> = {}
   #isPumping = false
@@ -89,7 +89,7 @@ export class Dispatcher {
     const callbacks = { onReady: this.#pump, onChange: this.#poolChanged, examine }
     this.#pools = addresses.map((address) => new NodePool({ ...options, ...callbacks, address }))
     this.#guard = isGuarded ? new RingGuard(clock, home, this.#pools) : undefined
-    this.#late = new LateAnswers(clock, addresses.length)
+    this.#hedging = new HedgingPolicy(clock, addresses.length)
     this.#up = this.#pools.length
     this.#changedAtMs = this.#clock.monotonicMs()
   }
@@ -97,7 +97,7 @@ export class Dispatcher {
   /** Resolves once each node has been tried. @throws OperationError if none responds. */
   async start(options: { readonly mayBeDown: boolean }): Promise<void> {
     await Promise.all(this.#pools.map((pool) => pool.start()))
-    if (this.#up === 0 && !options.mayBeDown) throw this.#nobodyAnswers()
+    if (this.#up === 0 && !options.mayBeDown) throw this.#unreachableError()
   }
 
   health(): RiakHealth {
@@ -109,7 +109,7 @@ export class Dispatcher {
   }
 
   times(): readonly NodeTimes[] {
-    return this.#late.times(this.#pools.map(({ name }) => name))
+    return this.#hedging.times(this.#pools.map(({ name }) => name))
   }
 
   submit<T>(call: Call<T>): Promise<T> {
@@ -121,7 +121,7 @@ export class Dispatcher {
         else resolve(result.value as T)
       })
       job.deadline = deadline(this.#clock, lifeMs, () => this.#expire(job))
-      this.#wait(job, this.#queue)
+      this.#enqueue(job, this.#queue)
     })
   }
 
@@ -129,7 +129,7 @@ export class Dispatcher {
   stop(): void {
     if (this.#isStopped) return
     this.#isStopped = true
-    this.#lostTimer?.cancel()
+    this.#failFastTimer?.cancel()
 
     this.#guard?.stop()
     for (const job of this.#waitingJobs()) {
@@ -151,7 +151,7 @@ export class Dispatcher {
   }
 
   /** Uses BLOG_SECURITY_ON if any node reported it, because retrying cannot fix that. */
-  #nobodyAnswers(): OperationError {
+  #unreachableError(): OperationError {
     const reasons = this.#pools.map(({ name, lastFailure }) => `${name} (${lastFailure.reason})`)
     const isSecured = this.#pools.some(({ lastFailure }) => lastFailure.code === 'BLOG_SECURITY_ON')
     const code = isSecured ? 'BLOG_SECURITY_ON' : 'BLOG_UNAVAILABLE'
@@ -159,39 +159,39 @@ export class Dispatcher {
   }
 
   get #waiting(): number {
-    return this.#parked.size + this.#again.size + this.#queue.size
+    return this.#parked.size + this.#retries.size + this.#queue.size
   }
 
-  #wait(job: Job, queue: Set<Job>): void {
+  #enqueue(job: Job, queue: Set<Job>): void {
     job.state = 'waiting'
 
     this.#waitingBytes += job.call.bytes
     queue.add(job)
-    if (this.#isLost) this.#askAgain(job)
+    if (this.#failsFast) this.#probeOrFail(job)
     else this.#pump()
   }
 
   /** Probes all nodes before rejecting a request, in case one has recovered. */
-  #askAgain(job: Job): void {
-    const refuse = (): void => {
-      if (!this.#isLost || job.state !== 'waiting') return
-      const { code, message } = this.#nobodyAnswers()
+  #probeOrFail(job: Job): void {
+    const fail = (): void => {
+      if (!this.#failsFast || job.state !== 'waiting') return
+      const { code, message } = this.#unreachableError()
       this.#fail(job, code, message)
     }
-    job.lastChance = this.#clock.after(limits.riakAskAgainMs, refuse)
-    void Promise.all(this.#pools.map((pool) => pool.askAgain())).then(refuse)
+    job.probeTimer = this.#clock.after(limits.riakReprobeWaitMs, fail)
+    void Promise.all(this.#pools.map((pool) => pool.probeIfDown())).then(fail)
   }
 
   #waitingJobs(): readonly Job[] {
-    return [...this.#parked, ...this.#again, ...this.#queue]
+    return [...this.#parked, ...this.#retries, ...this.#queue]
   }
 
-  #endWait(job: Job): void {
+  #dequeue(job: Job): void {
     if (job.state !== 'waiting') return
-    job.parking?.cancel()
-    job.lastChance?.cancel()
+    job.parkTimer?.cancel()
+    job.probeTimer?.cancel()
     this.#parked.delete(job)
-    this.#again.delete(job)
+    this.#retries.delete(job)
     this.#queue.delete(job)
     this.#waitingBytes -= job.call.bytes
   }
@@ -206,8 +206,8 @@ export class Dispatcher {
         const pool = this.#choose(job)
         if (pool !== undefined && this.#rank(job, pool) < lastRank) this.#send(job, pool)
       }
-      for (const one of this.#lateAndWaiting) this.#askTwice(one)
-      if (this.#drain(this.#again)) this.#drain(this.#queue)
+      for (const attempt of this.#pendingHedges) this.#sendHedge(attempt)
+      if (this.#drain(this.#retries)) this.#drain(this.#queue)
     } finally {
       this.#isPumping = false
     }
@@ -226,26 +226,26 @@ export class Dispatcher {
   }
 
   #send(job: Job, pool: NodePool): void {
-    if (callKinds[job.call.kind] === 'short read') this.#late.earn()
-    this.#try(job, pool)
+    if (callKinds[job.call.kind] === 'short read') this.#hedging.refill()
+    this.#startAttempt(job, pool)
   }
 
   /** Lets the job wait a moment for another node. @returns false if there is none. */
   #park(job: Job): boolean {
-    if (job.parking !== undefined) return false
+    if (job.parkTimer !== undefined) return false
     const others = this.#pools.filter((pool) => pool.isUp && this.#rank(job, pool) < lastRank)
     if (others.length === 0) return false
     others.some((pool) => pool.grow())
-    job.parking = this.#clock.after(limits.riakElsewhereMs, () => {
+    job.parkTimer = this.#clock.after(limits.riakOtherNodeWaitMs, () => {
       if (!this.#parked.delete(job)) return
-      this.#again.add(job)
+      this.#retries.add(job)
       this.#pump()
     })
     this.#parked.add(job)
     return true
   }
 
-  #try(job: Job, pool: NodePool): void {
+  #startAttempt(job: Job, pool: NodePool): void {
     const sentMs = this.#clock.monotonicMs()
     const { kind, isRepeatable } = job.call
     let request: Exchange['request']
@@ -255,36 +255,38 @@ export class Dispatcher {
       const reason = error instanceof Error ? error.message : String(error)
       return this.#fail(job, 'BLOG_BAD_REQUEST', reason)
     }
-    this.#endWait(job)
+    this.#dequeue(job)
     this.counts[kind]++
     job.state = 'in flight'
     job.attempts++
     job.pool = pool
-    const one: Try = { job, pool, sentMs, isLate: false }
-    job.tries = [...job.tries, one]
+    const attempt: Attempt = { job, pool, sentMs, isLate: false }
+    job.pendingAttempts = [...job.pendingAttempts, attempt]
     // Hedging needs a second node.
-    if (this.#pools.length > 1 && isWatched(kind)) {
-      one.watch = this.#late.watch(kind, () => {
-        one.isLate = true
+    if (this.#pools.length > 1 && tracksLatency(kind)) {
+      attempt.hedgeTimer = this.#hedging.watch(kind, () => {
+        attempt.isLate = true
         pool.lateCount++
-        if (kind !== 'put') this.#askSecond(one)
+        if (kind !== 'put') this.#scheduleHedge(attempt)
       })
     }
     const exchange: Exchange = {
       request,
-      silent: () => {
-        if (kind === 'put' && isRepeatable) this.#askSecond(one)
+      onUnresponsive: () => {
+        if (kind === 'put' && isRepeatable) this.#scheduleHedge(attempt)
       },
-      end: (ending) => this.#ended(one, ending),
+      end: (result) => this.#onResult(attempt, result),
     }
-    const { company } = pool
-    one.link = pool.send(
-      company ? inCompany(exchange, kind, company, () => pool.recheck()) : exchange,
+    const { membershipCheck } = pool
+    attempt.link = pool.send(
+      membershipCheck
+        ? withMembershipCheck(exchange, kind, membershipCheck, () => pool.recheck())
+        : exchange,
     )
   }
 
   #rank(job: Job, pool: NodePool): number {
-    return job.rank(pool, this.#late.isSlow(job.call.kind, this.#pools.indexOf(pool)))
+    return job.rank(pool, this.#hedging.isSlow(job.call.kind, this.#pools.indexOf(pool)))
   }
 
   /**
@@ -297,7 +299,7 @@ export class Dispatcher {
     let bestIndex = 0
     const { length } = this.#pools
     for (let step = 0; step < length; step++) {
-      const index = (this.#turn + step) % length
+      const index = (this.#nextPool + step) % length
       const pool = this.#pools[index]
       if (pool?.hasFree() !== true) continue
       const rank = this.#rank(job, pool)
@@ -308,92 +310,97 @@ export class Dispatcher {
       if (rank === 0) break
     }
     if (best === undefined || bestRank === lastRank) return best
-    const isRested = (pool: NodePool): boolean =>
-      pool.isUp && pool.count('in flight') < riakBusy && this.#rank(job, pool) === 0
-    if (bestRank > 0 && this.#pools.some(isRested)) return undefined
-    this.#turn = bestIndex + 1
+    const hasCapacity = (pool: NodePool): boolean =>
+      pool.isUp && pool.count('in flight') < busyThreshold && this.#rank(job, pool) === 0
+    if (bestRank > 0 && this.#pools.some(hasCapacity)) return undefined
+    this.#nextPool = bestIndex + 1
     return best
   }
 
-  #ended(one: Try, ending: Ending): void {
-    const { job, pool } = one
+  #onResult(attempt: Attempt, result: ExchangeResult): void {
+    const { job, pool } = attempt
     const { kind, everywhere = false } = job.call
-    this.#end(one)
-    if (ending.kind === 'broken') return this.#broken(job, ending.reason)
-    if (ending.kind === 'rejected') return this.#failed(job, ending.error)
-    if (ending.kind === 'refused') {
-      this.#disk = diskRefusal(ending.text) ?? this.#disk
+    this.#finishAttempt(attempt)
+    if (result.kind === 'broken') return this.#onConnectionLost(job, result.reason)
+    if (result.kind === 'rejected') return this.#onError(job, result.error)
+    if (result.kind === 'refused') {
+      this.#disk = parseDiskFailure(result.text) ?? this.#disk
       const mayBeStored = job.attempts > 1 && callKinds[kind] === 'write'
-      const error = toStoreError(ending.text, kind, { node: pool.name, mayBeStored })
+      const error = toStoreError(result.text, kind, { node: pool.name, mayBeStored })
       // Another node may succeed: this one may be partitioned, or may have joined without the bucket types yet.
-      const mayOthers =
+      const canRetryElsewhere =
         error.code === 'BLOG_NO_BUCKET_TYPE' || (error.code === 'BLOG_QUORUM_UNMET' && everywhere)
-      if (!mayOthers || !this.#askNext(one)) this.#failed(job, error)
+      if (!canRetryElsewhere || !this.#retryOnNextNode(attempt)) this.#onError(job, error)
       return
     }
-    const isMissing = ending.value === undefined
+    const isMissing = result.value === undefined
     if (kind === 'put') this.#disk = {}
     // Do not record misses, which may have waited for all vnodes.
-    if (isWatched(kind) && !(isMissing && kind === 'get')) {
-      this.#late.answered(kind, this.#pools.indexOf(pool), this.#clock.monotonicMs() - one.sentMs)
+    if (tracksLatency(kind) && !(isMissing && kind === 'get')) {
+      this.#hedging.recordLatency(
+        kind,
+        this.#pools.indexOf(pool),
+        this.#clock.monotonicMs() - attempt.sentMs,
+      )
     }
-    if (!(isMissing && everywhere && this.#askNext(one))) this.#settle(job, ending)
+    if (!(isMissing && everywhere && this.#retryOnNextNode(attempt))) this.#settle(job, result)
   }
 
   /** Cleans up after a response or a lost connection. */
-  #end(one: Try): void {
-    const { job } = one
-    if (!job.tries.includes(one)) return
-    one.watch?.cancel()
-    if (one.isLate) one.pool.lateCount--
-    this.#lateAndWaiting.delete(one)
-    job.tries = job.tries.filter((other) => other !== one)
-    if (job.state === 'settled' && job.tries.length === 0) job.deadline?.cancel()
+  #finishAttempt(attempt: Attempt): void {
+    const { job } = attempt
+    if (!job.pendingAttempts.includes(attempt)) return
+    attempt.hedgeTimer?.cancel()
+    if (attempt.isLate) attempt.pool.lateCount--
+    this.#pendingHedges.delete(attempt)
+    job.pendingAttempts = job.pendingAttempts.filter((other) => other !== attempt)
+    if (job.state === 'settled' && job.pendingAttempts.length === 0) job.deadline?.cancel()
   }
 
-  #askSecond(one: Try): void {
-    const { job } = one
-    const isAlone = job.state === 'in flight' && job.tries.length === 1
-    if (!isAlone || job.attempts >= riakAttemptsMax) return
-    this.#lateAndWaiting.add(one)
-    this.#askTwice(one)
-    if (!this.#lateAndWaiting.has(one)) return
-    for (const pool of this.#pools) if (pool !== one.pool && pool.grow()) return
+  #scheduleHedge(attempt: Attempt): void {
+    const { job } = attempt
+    const isOnlyAttempt = job.state === 'in flight' && job.pendingAttempts.length === 1
+    if (!isOnlyAttempt || job.attempts >= riakAttemptsMax) return
+    this.#pendingHedges.add(attempt)
+    this.#sendHedge(attempt)
+    if (!this.#pendingHedges.has(attempt)) return
+    for (const pool of this.#pools) if (pool !== attempt.pool && pool.grow()) return
   }
 
   /** Sends the hedged request if a second node is free and the budget allows it. */
-  #askTwice(one: Try): void {
-    const other = this.#choose(one.job)
-    if (other === undefined || other === one.pool) return
-    this.#lateAndWaiting.delete(one)
-    if (one.job.state === 'in flight' && this.#late.mayAsk()) this.#try(one.job, other)
+  #sendHedge(attempt: Attempt): void {
+    const other = this.#choose(attempt.job)
+    if (other === undefined || other === attempt.pool) return
+    this.#pendingHedges.delete(attempt)
+    if (attempt.job.state === 'in flight' && this.#hedging.tryAcquire())
+      this.#startAttempt(attempt.job, other)
   }
 
   /** Retries on another node after a miss that stored nothing. @returns false if all nodes have been tried. */
-  #askNext({ job, pool }: Try): boolean {
-    if (job.state === 'settled' || !job.noteMiss(pool, this.#pools)) return false
-    if (job.tries.length === 0) this.#wait(job, this.#again)
+  #retryOnNextNode({ job, pool }: Attempt): boolean {
+    if (job.state === 'settled' || !job.recordMiss(pool, this.#pools)) return false
+    if (job.pendingAttempts.length === 0) this.#enqueue(job, this.#retries)
     return true
   }
 
   /** Fails the job, unless a hedged attempt may still succeed. */
-  #failed(job: Job, error: StoreError): void {
+  #onError(job: Job, error: StoreError): void {
     if (job.state === 'settled') return
     job.error ??= error
-    const isOver = error.code === 'BLOG_TIMEOUT'
-    if (isOver || job.tries.length === 0) this.#settle(job, { error: job.error })
+    const isTimeout = error.code === 'BLOG_TIMEOUT'
+    if (isTimeout || job.pendingAttempts.length === 0) this.#settle(job, { error: job.error })
   }
 
-  #broken(job: Job, reason: string): void {
-    if (job.state === 'settled' || job.tries.length > 0) return
+  #onConnectionLost(job: Job, reason: string): void {
+    if (job.state === 'settled' || job.pendingAttempts.length > 0) return
     if (job.error !== undefined) return this.#settle(job, { error: job.error })
     const mayRepeat = job.call.isRepeatable && job.attempts < riakAttemptsMax && !this.#isStopped
-    if (mayRepeat) this.#wait(job, this.#again)
+    if (mayRepeat) this.#enqueue(job, this.#retries)
     else this.#fail(job, 'BLOG_UNAVAILABLE', `the connection to Riak broke: ${reason}`)
   }
 
   #expire(job: Job): void {
-    const { tries } = job
+    const { pendingAttempts } = job
     if (job.state === 'in flight') {
       if (job.error === undefined) this.#fail(job, 'BLOG_TIMEOUT', 'timed out waiting for Riak')
       else this.#settle(job, { error: job.error })
@@ -402,9 +409,10 @@ export class Dispatcher {
         this.#fail(job, 'BLOG_OVERLOADED', 'no connection to Riak became free in time')
       } else this.#fail(job, 'BLOG_UNAVAILABLE', 'no Riak node can be reached')
     }
-    for (const one of tries) {
-      if (one.link !== undefined && job.tries.includes(one)) one.pool.abandon(one.link)
-      this.#end(one)
+    for (const attempt of pendingAttempts) {
+      if (attempt.link !== undefined && job.pendingAttempts.includes(attempt))
+        attempt.pool.abandon(attempt.link)
+      this.#finishAttempt(attempt)
     }
   }
 
@@ -414,10 +422,10 @@ export class Dispatcher {
 
   #settle(job: Job, result: Result): void {
     if (job.state === 'settled') return
-    this.#endWait(job)
+    this.#dequeue(job)
     job.state = 'settled'
     // Keep the deadline while attempts are pending, because it also closes their connections.
-    if (job.tries.length === 0) job.deadline?.cancel()
+    if (job.pendingAttempts.length === 0) job.deadline?.cancel()
     job.settle(result)
   }
 
@@ -427,11 +435,11 @@ export class Dispatcher {
     let missing = this.#waiting - opening
     if (missing <= 0) return
     // A node that hangs still accepts connections, because its kernel does.
-    const isAnyPrompt = this.#pools.some((pool) => pool.isUp && pool.lateCount === 0)
+    const isAnyResponsive = this.#pools.some((pool) => pool.isUp && pool.lateCount === 0)
     for (let idleTurns = 0; missing > 0 && idleTurns < this.#pools.length;) {
-      const pool = this.#pools[this.#turn % this.#pools.length]
-      this.#turn = (this.#turn + 1) % this.#pools.length
-      if (pool !== undefined && !(isAnyPrompt && pool.lateCount > 0) && pool.grow()) {
+      const pool = this.#pools[this.#nextPool % this.#pools.length]
+      this.#nextPool = (this.#nextPool + 1) % this.#pools.length
+      if (pool !== undefined && !(isAnyResponsive && pool.lateCount > 0) && pool.grow()) {
         missing--
         idleTurns = 0
       } else idleTurns++
@@ -440,22 +448,22 @@ export class Dispatcher {
 
   readonly #poolChanged = (pool: NodePool, reason: string): void => {
     const node = pool.name
-    const trouble = pool.isStranger ? 'a Riak node was excluded' : 'a Riak node is unreachable'
-    if (pool.isDown) this.#log.write('warn', trouble, { node, reason })
+    const event = pool.isStranger ? 'a Riak node was excluded' : 'a Riak node is unreachable'
+    if (pool.isDown) this.#log.write('warn', event, { node, reason })
     else this.#log.write('info', 'a Riak node is reachable', { node })
     this.#changedAtMs = this.#clock.monotonicMs()
     this.#up = this.#pools.filter((other) => !other.isDown).length
-    this.#lostTimer?.cancel()
-    this.#isLost = false
+    this.#failFastTimer?.cancel()
+    this.#failsFast = false
     if (this.#up > 0 || this.#isStopped) return
-    this.#lostTimer = this.#clock.after(riakReconnectMs, () => {
-      this.#isLost = true
-      for (const job of this.#waitingJobs()) this.#askAgain(job)
+    this.#failFastTimer = this.#clock.after(riakReconnectMs, () => {
+      this.#failsFast = true
+      for (const job of this.#waitingJobs()) this.#probeOrFail(job)
     })
   }
 }
 
 /** Whether this kind of call has uniform latency, so that a slow response indicates a slow node. */
-function isWatched(kind: CallKind): boolean {
+function tracksLatency(kind: CallKind): boolean {
   return kind === 'put' || callKinds[kind] === 'short read'
 }

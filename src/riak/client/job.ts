@@ -3,7 +3,7 @@
 import { OperationError, type StoreError, type StoreErrorCode } from '../../kernel/errors.ts'
 import type { Timer } from '../../kernel/ports.ts'
 import { callKinds, type CallKind } from '../riak-kv.ts'
-import type { Link, PbRequest } from './connection.ts'
+import type { PooledConnection, PbRequest } from './connection.ts'
 import type { NodePool } from './node-pool.ts'
 
 export interface Call<T = unknown> {
@@ -25,13 +25,13 @@ export interface Call<T = unknown> {
 }
 
 /** One attempt at a call, on one node. */
-export interface Try {
+export interface Attempt {
   readonly job: Job
   readonly pool: NodePool
   readonly sentMs: number
-  link?: Link
+  link?: PooledConnection
   /** Fires when the response is overdue. */
-  watch?: Timer
+  hedgeTimer?: Timer
   isLate: boolean
 }
 
@@ -48,12 +48,12 @@ export class Job {
   deadline: Timer | undefined
   state: 'waiting' | 'in flight' | 'settled' = 'waiting'
   /** Limits the wait for an alternative to the avoided node. Set only once. */
-  parking: Timer | undefined
+  parkTimer: Timer | undefined
   /** Limits the wait while all nodes are down. */
-  lastChance: Timer | undefined
+  probeTimer: Timer | undefined
   attempts = 0
   /** Attempts still awaiting a response (at most two), even after the call has settled. */
-  tries: readonly Try[] = []
+  pendingAttempts: readonly Attempt[] = []
   /** The first error, held while a hedged attempt may still succeed. */
   error: StoreError | undefined
   /** The node of the latest attempt. */
@@ -71,7 +71,7 @@ export class Job {
   rank(pool: NodePool, isSlow: boolean): number {
     const { owners, avoid } = this.call
     const late = pool.lateCount + (isSlow ? 1 : 0)
-    const isOwner = owners?.includes(pool.company?.node ?? '') === true
+    const isOwner = owners?.includes(pool.membershipCheck?.node ?? '') === true
     const isAvoided = pool.name === avoid
     if (pool === this.pool || this.#missedBy.includes(pool) || (isAvoided && !isOwner))
       return lastRank
@@ -82,7 +82,7 @@ export class Job {
   }
 
   /** Records that a node could not serve the call. @returns whether to try another. */
-  noteMiss(pool: NodePool, pools: readonly NodePool[]): boolean {
+  recordMiss(pool: NodePool, pools: readonly NodePool[]): boolean {
     // A node is tried twice only if all others were busy.
     if (this.#missedBy.includes(pool)) return false
     this.#missedBy.push(pool)

@@ -24,21 +24,21 @@
 
 import type { Clock, Random, Timer } from '../../kernel/ports.ts'
 import { assert, type StoreErrorCode } from '../../kernel/errors.ts'
-import { type NodeAddress, showAddress } from '../addresses.ts'
+import { type NodeAddress, formatAddress } from '../addresses.ts'
 import type { RiakLogin } from '../riak-kv.ts'
 import { limits } from '../../kernel/limits.ts'
 import { toStoreError } from '../to-store-error.ts'
-import type { Company } from './company.ts'
+import type { MembershipCheck } from './membership-check.ts'
 import {
   deadline,
-  describe,
-  endingOf,
-  endsConnection,
-  hasNoServices,
+  describeCloseReason,
+  interpretResponse,
+  fatalErrorPattern,
+  notReadyPattern,
   type Exchange,
-  type Link,
+  type PooledConnection,
   type MakeConnection,
-  type Ending,
+  type ExchangeResult,
 } from './connection.ts'
 import * as requests from './requests.ts'
 
@@ -62,7 +62,7 @@ export const riakBackoffMsMax = 1_000
 /** The minimum backoff for a starting node, which needs its CPU. */
 const riakStartingMs = 250
 /** The interval for rechecking a node of another cluster, in case it has joined. */
-const ringStrangerMs = 3_000
+const foreignRecheckMs = 3_000
 /** An in-process node that misses a ping is not down; the process is just busy. */
 const inProcessProbeMs = 60_000
 
@@ -89,28 +89,28 @@ export class NodePool {
   readonly #openingMs: number
   readonly #clock: Clock
 
-  readonly #links = new Set<Link>()
+  readonly #links = new Set<PooledConnection>()
   /** The most recently used one is last and is used next, so that the others can expire. */
-  #idle: Link[] = []
-  #pauseMs = riakBackoffMsMin
+  #idle: PooledConnection[] = []
+  #backoffMs = riakBackoffMsMin
   #probedMs = -Infinity
 
   #state: 'checking' | 'up' | 'down' | 'stopped' = 'checking'
   /** `needed`: a connection was lost since the node was last admitted. */
-  #examination: 'needed' | 'running' | 'passed' = 'needed'
-  #probe: { timer: Timer; link: Link | undefined } | undefined
+  #verification: 'needed' | 'running' | 'passed' = 'needed'
+  #probe: { timer: Timer; link: PooledConnection | undefined } | undefined
   #timer: Timer | undefined
   #receivedMs = 0
   #growAfterMs = 0
   #isNew = true
   /** Callbacks waiting for the probe result. */
-  readonly #awaiting: (() => void)[] = []
+  readonly #probeWaiters: (() => void)[] = []
   /** Its last probe failed. */
   isDown = false
   /** The node responds but belongs to a different cluster. */
   isStranger = false
   /** Undefined as long as no other node is known to share its ring. */
-  company: Company | undefined
+  membershipCheck: MembershipCheck | undefined
   /** Why the last probe failed. */
   lastFailure: { readonly reason: string; readonly code: StoreErrorCode } = {
     reason: '',
@@ -120,7 +120,7 @@ export class NodePool {
   lateCount = 0
 
   constructor(options: NodePoolOptions) {
-    this.name = showAddress(options.address)
+    this.name = formatAddress(options.address)
     this.#options = options
     this.#probeMs = options.isInProcess === true ? inProcessProbeMs : riakProbeMs
     this.#openingMs = options.login === undefined ? this.#probeMs : riakSignInMs
@@ -133,7 +133,7 @@ export class NodePool {
   }
 
   /** How many of its connections are in this state. */
-  count(state: Link['state']): number {
+  count(state: PooledConnection['state']): number {
     return [...this.#links].filter((link) => link.state === state).length
   }
 
@@ -145,28 +145,28 @@ export class NodePool {
   /** Resolves when the first probe has succeeded or failed. */
   start(): Promise<void> {
     return new Promise((resolve) => {
-      this.#awaiting.push(resolve)
+      this.#probeWaiters.push(resolve)
       this.#startProbe(undefined)
     })
   }
 
   /** Probes a node that is down, unless it was just probed. Resolves when the result is known. */
-  askAgain(): Promise<void> {
-    const isAsked = this.#probe !== undefined || this.#examination === 'running'
+  probeIfDown(): Promise<void> {
+    const isProbing = this.#probe !== undefined || this.#verification === 'running'
     // Do not make a request wait for a node that has just failed or whose probe is already overdue.
     const sinceMs = this.#clock.monotonicMs() - this.#probedMs
-    const mayHelp = isAsked ? sinceMs < limits.riakAskAgainMs : sinceMs >= riakBackoffMsMin
+    const mayHelp = isProbing ? sinceMs < limits.riakReprobeWaitMs : sinceMs >= riakBackoffMsMin
     if (this.#state !== 'down' || this.isStranger || !mayHelp) return Promise.resolve()
     return new Promise((resolve) => {
-      this.#awaiting.push(resolve)
-      if (isAsked) return
+      this.#probeWaiters.push(resolve)
+      if (isProbing) return
       this.#timer?.cancel()
       this.#reprobe()
     })
   }
 
   /** Sends a request on an idle connection. Call it only if `hasFree()`. @returns the connection, for `abandon`. */
-  send(exchange: Exchange): Link {
+  send(exchange: Exchange): PooledConnection {
     const link = this.#idle.pop()
     assert(link !== undefined, 'send() requires a free connection')
     this.#execute(link, exchange)
@@ -174,38 +174,38 @@ export class NodePool {
   }
 
   /** Like `send`, but in any state of the node; opens a connection if none is free. */
-  ask<T>(exchange: Exchange<T>): void {
+  sendInAnyState<T>(exchange: Exchange<T>): void {
     const idle = this.#idle.pop()
-    const opened = (link: Link): void => this.#execute(link, exchange)
+    const opened = (link: PooledConnection): void => this.#execute(link, exchange)
     // If it does not open, the exchange ends as broken.
     if (idle === undefined) this.#open(opened).exchange = exchange
     else opened(idle)
   }
 
   /** Marks the node as a verified cluster member. */
-  admit(company?: Company): void {
-    if (this.#examination !== 'running') return
-    this.company = company
-    this.#examination = 'passed'
+  admit(membershipCheck?: MembershipCheck): void {
+    if (this.#verification !== 'running') return
+    this.membershipCheck = membershipCheck
+    this.#verification = 'passed'
     this.isStranger = false
-    this.#pauseMs = riakBackoffMsMin
+    this.#backoffMs = riakBackoffMsMin
     this.#enter('up', '')
   }
 
   /** Excludes the node after verification. @param isForeign - false if verification merely timed out. */
-  reject(reason: string, isStranger: boolean): void {
-    if (this.#examination === 'needed' || this.#state === 'stopped') return
-    const isNews = this.isDown && isStranger && !this.isStranger
-    this.#examination = 'needed'
-    this.isStranger = isStranger
+  reject(reason: string, isForeign: boolean): void {
+    if (this.#verification === 'needed' || this.#state === 'stopped') return
+    const hasChanged = this.isDown && isForeign && !this.isStranger
+    this.#verification = 'needed'
+    this.isStranger = isForeign
     this.lastFailure = { reason, code: 'BLOG_UNAVAILABLE' }
-    this.#giveUp(reason)
-    if (isNews) this.#options.onChange(this, reason)
+    this.#markDown(reason)
+    if (hasChanged) this.#options.onChange(this, reason)
   }
 
   /** Suspends new requests until the node is verified again. */
   recheck(): void {
-    if (this.#examination === 'passed') this.#examination = 'needed'
+    if (this.#verification === 'passed') this.#verification = 'needed'
     this.#suspect()
   }
 
@@ -219,7 +219,7 @@ export class NodePool {
   }
 
   /** Closes a connection whose request has passed its deadline, and probes the node. */
-  abandon(link: Link): void {
+  abandon(link: PooledConnection): void {
     if (link.state === 'gone') return
     this.#close(link)
     this.#suspect()
@@ -233,10 +233,10 @@ export class NodePool {
     this.#probe?.timer.cancel()
     this.#probe = undefined
     this.#closeAll('the client was stopped')
-    this.#tellVerdict()
+    this.#notifyProbeWaiters()
   }
 
-  #execute(link: Link, exchange: Exchange): void {
+  #execute(link: PooledConnection, exchange: Exchange): void {
     link.state = 'in flight'
     link.exchange = exchange
     link.sinceMs = this.#clock.monotonicMs()
@@ -245,7 +245,7 @@ export class NodePool {
   }
 
   /** Attaches listeners before connecting, because a socket may close immediately. */
-  #open(opened: (link: Link) => void): Link {
+  #open(opened: (link: PooledConnection) => void): PooledConnection {
     const { address, login, makeConnection } = this.#options
     const connection = makeConnection({
       remoteAddress: address.host,
@@ -253,8 +253,13 @@ export class NodePool {
       connectionTimeout: this.#openingMs,
       login,
     })
-    const link: Link = { connection, state: 'opening', sinceMs: this.#clock.monotonicMs() }
-    const lost = (_connection: unknown, reason: unknown): void => this.#lost(link, describe(reason))
+    const link: PooledConnection = {
+      connection,
+      state: 'opening',
+      sinceMs: this.#clock.monotonicMs(),
+    }
+    const lost = (_connection: unknown, reason: unknown): void =>
+      this.#onConnectionLost(link, describeCloseReason(reason))
     connection.on('connectFailed', lost).on('connectionClosed', lost)
     connection.on('connected', () => {
       // Connecting proves nothing, because the kernel also accepts connections for a hung process.
@@ -269,7 +274,7 @@ export class NodePool {
   }
 
   /** Closes a connection. @returns the request that was in flight on it. */
-  #close(link: Link): Exchange | undefined {
+  #close(link: PooledConnection): Exchange | undefined {
     const { exchange } = link
 
     if (link.state === 'idle') this.#idle = this.#idle.filter((other) => other !== link)
@@ -280,41 +285,41 @@ export class NodePool {
     return exchange
   }
 
-  #lost(link: Link, reason: string): void {
+  #onConnectionLost(link: PooledConnection, reason: string): void {
     if (link.state === 'gone') return
     const exchange = this.#close(link)
-    const isBeingExamined = this.#examination === 'running'
-    this.#examination = 'needed'
+    const isVerifying = this.#verification === 'running'
+    this.#verification = 'needed'
     if (this.#probe?.link === link) this.#probeFailed(reason)
-    else if (isBeingExamined) this.#probeLater()
+    else if (isVerifying) this.#probeLater()
     else this.#suspect()
     exchange?.end({ kind: 'broken', reason })
   }
 
-  #receive(link: Link, code: number, message: unknown): void {
+  #receive(link: PooledConnection, code: number, message: unknown): void {
     this.#receivedMs = this.#clock.monotonicMs()
     const { exchange } = link
     // After an unsolicited message, responses could be matched to the wrong requests.
-    if (exchange === undefined) return this.#lost(link, 'an unexpected message')
-    const ending = endingOf(exchange.request, code, message)
-    if (ending === undefined) return
-    if (ending.kind === 'refused' && hasNoServices.test(ending.text)) {
+    if (exchange === undefined) return this.#onConnectionLost(link, 'an unexpected message')
+    const result = interpretResponse(exchange.request, code, message)
+    if (result === undefined) return
+    if (result.kind === 'refused' && notReadyPattern.test(result.text)) {
       const reason = 'it is starting or stopping'
       this.#close(link)
       this.#waitUntilReady(reason)
       return exchange.end({ kind: 'broken', reason })
     }
-    const isFit =
-      ending.kind === 'refused' ? !endsConnection.test(ending.text) : ending.kind === 'done'
-    const next = isFit ? exchange.next?.(ending) : undefined
+    const isReusable =
+      result.kind === 'refused' ? !fatalErrorPattern.test(result.text) : result.kind === 'done'
+    const next = isReusable ? exchange.next?.(result) : undefined
     if (next?.isSent !== true) link.connection.executeDone()
     if (next !== undefined) return this.#execute(link, next)
-    if (isFit) this.#release(link)
+    if (isReusable) this.#release(link)
     else this.#close(link)
-    exchange.end(ending)
+    exchange.end(result)
   }
 
-  #release(link: Link): void {
+  #release(link: PooledConnection): void {
     link.state = 'idle'
     link.exchange = undefined
     link.sinceMs = this.#receivedMs
@@ -330,21 +335,21 @@ export class NodePool {
   }
 
   /** @param spare - an idle connection to ping on. If undefined, a new one is opened. */
-  #startProbe(spare: Link | undefined): void {
+  #startProbe(spare: PooledConnection | undefined): void {
     this.#probedMs = this.#clock.monotonicMs()
-    const patienceMs = spare === undefined ? this.#openingMs : this.#probeMs
-    const timer = deadline(this.#clock, patienceMs, () => this.#probeSilent())
+    const timeoutMs = spare === undefined ? this.#openingMs : this.#probeMs
+    const timer = deadline(this.#clock, timeoutMs, () => this.#probeTimedOut())
     const probe = { timer, link: spare }
     this.#probe = probe
     if (spare === undefined) probe.link = this.#open((link) => this.#ping(link))
     else this.#ping(spare)
   }
 
-  #ping(link: Link): void {
-    const end = (ending: Ending): void => {
-      if (ending.kind === 'done') return this.#probeSucceeded()
-      if (ending.kind === 'broken') return this.#probeFailed(ending.reason)
-      const error = ending.kind === 'refused' ? toStoreError(ending.text, 'ping') : ending.error
+  #ping(link: PooledConnection): void {
+    const end = (result: ExchangeResult): void => {
+      if (result.kind === 'done') return this.#probeSucceeded()
+      if (result.kind === 'broken') return this.#probeFailed(result.reason)
+      const error = result.kind === 'refused' ? toStoreError(result.text, 'ping') : result.error
       this.#probeFailed(error.message, error.code)
     }
     this.#execute(link, { request: requests.ping(), end })
@@ -355,30 +360,30 @@ export class NodePool {
     this.#probe.timer.cancel()
     this.#probe = undefined
     this.#timer?.cancel()
-    const hasPassed = this.#examination === 'passed'
-    this.#examination = 'running'
-    if (hasPassed || this.#options.examine === undefined) this.admit(this.company)
+    const hasPassed = this.#verification === 'passed'
+    this.#verification = 'running'
+    if (hasPassed || this.#options.examine === undefined) this.admit(this.membershipCheck)
     else this.#options.examine(this)
   }
 
   /** The probe timed out: the node hangs, and its other connections are closed as well. */
-  #probeSilent(): void {
+  #probeTimedOut(): void {
     const isOpening = this.#probe?.link?.state === 'opening'
     const reason = isOpening ? 'connection timed out' : 'ping timed out'
-    if (this.#endProbe(reason)) this.#giveUp(reason)
+    if (this.#endProbe(reason)) this.#markDown(reason)
   }
 
   /** Backs off from a starting or stopping node. Its requests go to other nodes. */
   #waitUntilReady(reason: string): void {
-    const isGivenUp = this.#state === 'down' && this.#examination !== 'running'
-    if (isGivenUp || this.#state === 'stopped') return
+    const isAlreadyDown = this.#state === 'down' && this.#verification !== 'running'
+    if (isAlreadyDown || this.#state === 'stopped') return
     this.#endProbe(reason)
-    this.#pauseMs = Math.max(this.#pauseMs, riakStartingMs)
-    this.#giveUp(reason)
+    this.#backoffMs = Math.max(this.#backoffMs, riakStartingMs)
+    this.#markDown(reason)
   }
 
-  #giveUp(reason: string): void {
-    this.#examination = 'needed'
+  #markDown(reason: string): void {
+    this.#verification = 'needed'
     this.#enter('down', reason)
     this.#closeAll(reason)
   }
@@ -397,7 +402,7 @@ export class NodePool {
 
   #probeFailed(reason: string, code?: StoreErrorCode): void {
     if (!this.#endProbe(reason, code)) return
-    if (this.#links.size === 0) return this.#giveUp(reason)
+    if (this.#links.size === 0) return this.#markDown(reason)
     // The node refuses new connections: it has hit a limit, or is about to drop the others too. In-flight requests may
     // still succeed, and the next ping uses an existing connection.
     this.#growAfterMs = this.#clock.monotonicMs() + riakWatchMs
@@ -406,10 +411,10 @@ export class NodePool {
 
   #probeLater(): void {
     this.#timer?.cancel()
-    let pauseMs = ringStrangerMs
+    let pauseMs = foreignRecheckMs
     if (!this.isStranger) {
-      pauseMs = this.#pauseMs * (0.5 + this.#options.random.uint32() / 2 ** 32)
-      this.#pauseMs = Math.min(this.#pauseMs * 2, riakBackoffMsMax)
+      pauseMs = this.#backoffMs * (0.5 + this.#options.random.uint32() / 2 ** 32)
+      this.#backoffMs = Math.min(this.#backoffMs * 2, riakBackoffMsMax)
     }
     this.#timer = this.#clock.after(pauseMs, this.#reprobe)
   }
@@ -421,15 +426,15 @@ export class NodePool {
     this.#timer?.cancel()
     if (state === 'up') this.#timer = this.#clock.after(riakWatchMs, this.#watch)
     else this.#probeLater()
-    const isNews = this.#isNew || wasDown !== this.isDown
+    const hasChanged = this.#isNew || wasDown !== this.isDown
     this.#isNew = false
-    if (isNews) this.#options.onChange(this, reason)
-    this.#tellVerdict()
+    if (hasChanged) this.#options.onChange(this, reason)
+    this.#notifyProbeWaiters()
     if (state === 'up') this.#options.onReady()
   }
 
-  #tellVerdict(): void {
-    for (const tell of this.#awaiting.splice(0)) tell()
+  #notifyProbeWaiters(): void {
+    for (const notify of this.#probeWaiters.splice(0)) notify()
   }
 
   readonly #reprobe = (): void => {
@@ -443,12 +448,12 @@ export class NodePool {
     this.#timer = this.#clock.after(riakWatchMs, this.#watch)
     const nowMs = this.#clock.monotonicMs()
     this.#expireIdle(nowMs)
-    const silentMs = nowMs - this.#receivedMs
-    const flights = [...this.#links].filter((link) => link.state === 'in flight')
-    if (silentMs < (flights.length > 0 ? riakWatchMs : riakKeepAliveMs)) return
-    if (flights.length > 0 && flights.every((link) => nowMs - link.sinceMs < riakWatchMs)) return
+    const inactiveMs = nowMs - this.#receivedMs
+    const inFlight = [...this.#links].filter((link) => link.state === 'in flight')
+    if (inactiveMs < (inFlight.length > 0 ? riakWatchMs : riakKeepAliveMs)) return
+    if (inFlight.length > 0 && inFlight.every((link) => nowMs - link.sinceMs < riakWatchMs)) return
     this.#state = 'checking'
-    for (const { exchange } of this.#links) exchange?.silent?.()
+    for (const { exchange } of this.#links) exchange?.onUnresponsive?.()
     this.#startProbe(this.#idle.pop())
   }
 

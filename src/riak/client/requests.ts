@@ -17,25 +17,25 @@ import {
 } from '../../wire/messages.ts'
 import type { PbRequest } from './connection.ts'
 import { utf8, noBytes } from '../../kernel/bytes.ts'
-import { type JsonValue, parsedJson } from '../../kernel/json.ts'
+import { type JsonValue, tryParseJson } from '../../kernel/json.ts'
 import type * as kv from '../riak-kv.ts'
 
 type Bucket = Pick<Location, 'type' | 'bucket'>
 
 /** Results of a job, as JSON; 1,000 posts with a hundred tags take some 15 MB. */
-export const jobAnswerBytesMax = 33_554_432
+export const jobResultBytesMax = 33_554_432
 
 /** A request with a single, possibly empty, response message. */
 function single<N extends MessageName, A extends MessageName, T>(
   name: N,
   message: Messages[N],
-  answer: A,
-  decode: (answer: Messages[A]) => T,
+  response: A,
+  decode: (response: Messages[A]) => T,
 ): PbRequest<T> {
   const header = encodeFrame(name, message)
   return {
     name,
-    expectedCode: messageCodes[answer],
+    expectedCode: messageCodes[response],
     getRiakMessage: () => ({ header }),
     receive: (received) => ({ value: decode(received ?? {}) }),
   }
@@ -47,15 +47,15 @@ function single<N extends MessageName, A extends MessageName, T>(
 function streamed<N extends MessageName, A extends MessageName, T>(
   name: N,
   message: Messages[N],
-  answer: A,
-  take: (part: Messages[A]) => readonly T[],
+  response: A,
+  extract: (part: Messages[A]) => readonly T[],
 ): PbRequest<readonly T[]> {
   const items: T[] = []
   return {
-    ...single(name, message, answer, nothing),
+    ...single(name, message, response, nothing),
     receive: (part) => {
       if (part === null) throw new Error('empty message in a streamed response')
-      for (const item of take(part as Messages[A])) items.push(item)
+      for (const item of extract(part as Messages[A])) items.push(item)
       return (part as { done?: boolean }).done === true ? { value: items } : undefined
     },
   }
@@ -65,13 +65,13 @@ const nothing = (): undefined => undefined
 const bytes = (text: string): Uint8Array => Buffer.from(text)
 const texts = (names: readonly Uint8Array[] = []): string[] => names.map((name) => utf8(name))
 
-function optional(quorum: kv.Quorum | undefined): number | undefined {
+function optionalQuorum(quorum: kv.Quorum | undefined): number | undefined {
   return quorum === undefined ? undefined : encodeQuorum(quorum)
 }
 
 /** `get` and `put` inline these fields, because a message built with a spread is ten times slower to encode. */
-function bucketOf(of: Bucket): { readonly type: Uint8Array; readonly bucket: Uint8Array } {
-  return { type: bytes(of.type), bucket: bytes(of.bucket) }
+function encodeBucket(target: Bucket): { readonly type: Uint8Array; readonly bucket: Uint8Array } {
+  return { type: bytes(target.type), bucket: bytes(target.bucket) }
 }
 
 export function ping(): PbRequest<void> {
@@ -90,24 +90,24 @@ export function get(
   options: kv.GetOptions,
   timeout: number,
 ): PbRequest<kv.Fetched | undefined> {
-  const isOfFirstOwner = options.firstOwnerOnly === true
+  const isFirstOwnerOnly = options.firstOwnerOnly === true
   const message = {
     type: bytes(at.type),
     bucket: bytes(at.bucket),
     key: bytes(at.key),
-    r: optional(options.r),
-    pr: optional(options.pr),
+    r: optionalQuorum(options.r),
+    pr: optionalQuorum(options.pr),
     basic_quorum: options.basicQuorum ?? false,
     notfound_ok: options.notFoundOk ?? true,
     if_modified: options.known?.context,
     head: options.head ?? false,
     deletedvclock: options.deletedContext ?? true,
     timeout,
-    sloppy_quorum: isOfFirstOwner ? false : undefined,
-    n_val: isOfFirstOwner ? 1 : undefined,
+    sloppy_quorum: isFirstOwnerOnly ? false : undefined,
+    n_val: isFirstOwnerOnly ? 1 : undefined,
   }
-  return single('RpbGetReq', message, 'RpbGetResp', (answer) =>
-    answer.unchanged === true ? options.known : decodeFetched(answer),
+  return single('RpbGetReq', message, 'RpbGetResp', (response) =>
+    response.unchanged === true ? options.known : decodeFetched(response),
   )
 }
 
@@ -123,9 +123,9 @@ export function put(
     key: bytes(at.key),
     vclock: options.context,
     content: contentMessage(content),
-    w: optional(options.w),
-    dw: optional(options.dw),
-    pw: optional(options.pw),
+    w: optionalQuorum(options.w),
+    dw: optionalQuorum(options.dw),
+    pw: optionalQuorum(options.pw),
     return_body: options.returnBody ?? false,
     return_head: false,
     if_not_modified: options.ifNotModified ?? false,
@@ -138,12 +138,18 @@ export function put(
 
 export function del(at: Location, options: kv.DeleteOptions, timeout: number): PbRequest<void> {
   const { context: vclock, rw } = options
-  const message = { ...bucketOf(at), key: bytes(at.key), vclock, rw: optional(rw), timeout }
+  const message = {
+    ...encodeBucket(at),
+    key: bytes(at.key),
+    vclock,
+    rw: optionalQuorum(rw),
+    timeout,
+  }
   return single('RpbDelReq', message, 'RpbDelResp', nothing)
 }
 
-export function listKeys(of: Bucket, timeout: number): PbRequest<readonly string[]> {
-  const message = { ...bucketOf(of), timeout }
+export function listKeys(target: Bucket, timeout: number): PbRequest<readonly string[]> {
+  const message = { ...encodeBucket(target), timeout }
   return streamed('RpbListKeysReq', message, 'RpbListKeysResp', (part) => texts(part.keys))
 }
 
@@ -162,7 +168,7 @@ export function queryIndex(query: kv.IndexQuery, timeout: number): PbRequest<kv.
       ? { qtype: range, range_min: bytes(from), range_max: bytes(to) }
       : { qtype: exact, key: bytes(equals) }
   const message = {
-    ...bucketOf(query),
+    ...encodeBucket(query),
     index: bytes(query.field),
     ...terms,
     // For an exact query Riak returns no terms: they are added below.
@@ -189,17 +195,17 @@ export function queryIndex(query: kv.IndexQuery, timeout: number): PbRequest<kv.
   return { ...request, receive }
 }
 
-export function bucketProps(of: Bucket): PbRequest<kv.BucketProps> {
-  return single('RpbGetBucketReq', bucketOf(of), 'RpbGetBucketResp', decodeProps)
+export function bucketProps(target: Bucket): PbRequest<kv.BucketProps> {
+  return single('RpbGetBucketReq', encodeBucket(target), 'RpbGetBucketResp', decodeProps)
 }
 
-export function setBucketProps(of: Bucket, props: kv.BucketProps): PbRequest<void> {
-  const message = { ...bucketOf(of), props: propsMessage(props) }
+export function setBucketProps(target: Bucket, props: kv.BucketProps): PbRequest<void> {
+  const message = { ...encodeBucket(target), props: propsMessage(props) }
   return single('RpbSetBucketReq', message, 'RpbSetBucketResp', nothing)
 }
 
-export function resetBucketProps(of: Bucket): PbRequest<void> {
-  return single('RpbResetBucketReq', bucketOf(of), 'RpbResetBucketResp', nothing)
+export function resetBucketProps(target: Bucket): PbRequest<void> {
+  return single('RpbResetBucketReq', encodeBucket(target), 'RpbResetBucketResp', nothing)
 }
 
 export function typeProps(type: string): PbRequest<kv.BucketProps> {
@@ -212,9 +218,9 @@ export function setTypeProps(type: string, props: kv.BucketProps): PbRequest<voi
 }
 
 export function preflist(at: Location): PbRequest<readonly kv.PreflistEntry[]> {
-  const message = { ...bucketOf(at), key: bytes(at.key) }
-  return single('RpbGetBucketKeyPreflistReq', message, 'RpbGetBucketKeyPreflistResp', (answer) =>
-    (answer.preflist ?? []).map(({ partition = 0, node, primary = false }) => ({
+  const message = { ...encodeBucket(at), key: bytes(at.key) }
+  return single('RpbGetBucketKeyPreflistReq', message, 'RpbGetBucketKeyPreflistResp', (response) =>
+    (response.preflist ?? []).map(({ partition = 0, node, primary = false }) => ({
       partition,
       node: utf8(node),
       isPrimary: primary,
@@ -230,22 +236,22 @@ export function mapReduce(job: kv.MapReduceJob, timeout: number): PbRequest<read
     request: bytes(JSON.stringify({ inputs, query, timeout })),
     content_type: bytes('application/json'),
   }
-  const answering = query.findLastIndex(
+  const resultPhase = query.findLastIndex(
     (phase, at) => ('map' in phase ? phase.map : phase.reduce).keep ?? at === query.length - 1,
   )
   let size = 0
   return streamed('RpbMapRedReq', message, 'RpbMapRedResp', ({ phase = 0, response }) => {
     size += response?.length ?? 0
-    if (size <= jobAnswerBytesMax)
-      return response && phase === answering ? decodeRows(response) : []
-    const reason = `mapReduce: more than ${jobAnswerBytesMax} bytes of results`
+    if (size <= jobResultBytesMax)
+      return response && phase === resultPhase ? decodeRows(response) : []
+    const reason = `mapReduce: more than ${jobResultBytesMax} bytes of results`
     throw new OperationError('BLOG_TOO_LARGE', reason)
   })
 }
 
 /** Numbers beyond 2^53 are rounded. */
 export function fetchCounter(at: Location, timeout: number): PbRequest<number | undefined> {
-  const message = { ...bucketOf(at), key: bytes(at.key), timeout }
+  const message = { ...encodeBucket(at), key: bytes(at.key), timeout }
   return single('DtFetchReq', message, 'DtFetchResp', ({ value }) => {
     if (value === undefined) return undefined
     if (value.counter_value === undefined) throw new Error('counter response without a value')
@@ -255,7 +261,7 @@ export function fetchCounter(at: Location, timeout: number): PbRequest<number | 
 
 export function updateCounter(at: Location, increment: number, timeout: number): PbRequest<number> {
   const op = { counter_op: { increment: BigInt(increment) } }
-  const message = { ...bucketOf(at), key: bytes(at.key), op, return_body: true, timeout }
+  const message = { ...encodeBucket(at), key: bytes(at.key), op, return_body: true, timeout }
   return single('DtUpdateReq', message, 'DtUpdateResp', ({ counter_value }) => {
     if (counter_value !== undefined) return Number(counter_value)
     const reason = 'updateCounter: the update was acknowledged without the counter'
@@ -285,12 +291,12 @@ function keyInput({ type, bucket, key, keyData }: kv.JobKey): readonly unknown[]
   return keyData === undefined ? [bucket, key] : [bucket, key, keyData]
 }
 
-function bucketInputs(of: kv.JobBucket): unknown {
-  const bucket = of.type === 'default' ? of.bucket : [of.type, of.bucket]
-  if (of.field === undefined) return bucket
-  return 'equals' in of
-    ? { bucket, index: of.field, key: of.equals }
-    : { bucket, index: of.field, start: of.from, end: of.to }
+function bucketInputs(target: kv.JobBucket): unknown {
+  const bucket = target.type === 'default' ? target.bucket : [target.type, target.bucket]
+  if (target.field === undefined) return bucket
+  return 'equals' in target
+    ? { bucket, index: target.field, key: target.equals }
+    : { bucket, index: target.field, start: target.from, end: target.to }
 }
 
 const plainProps = [
@@ -314,7 +320,7 @@ function propsMessage(props: kv.BucketProps): Message<'RpbBucketProps'> {
   }
   return Object.fromEntries([
     ...plainProps.map((name) => [name, props[name]] as const),
-    ...quorumProps.map((name) => [name, optional(props[name])] as const),
+    ...quorumProps.map((name) => [name, optionalQuorum(props[name])] as const),
   ])
 }
 
@@ -324,15 +330,15 @@ export function causalContext(vclock: Uint8Array): kv.CausalContext {
 }
 
 /** Views the bytes as a plain Uint8Array, because `Buffer.slice` does not copy. */
-function plain({ buffer, byteOffset, byteLength }: Uint8Array): Uint8Array {
+function toUint8Array({ buffer, byteOffset, byteLength }: Uint8Array): Uint8Array {
   return new Uint8Array(buffer, byteOffset, byteLength)
 }
 
-function sibling(content: Message<'RpbContent'>): kv.Sibling {
+function decodeSibling(content: Message<'RpbContent'>): kv.Sibling {
   const { value = noBytes, indexes = [], usermeta = [] } = content
   const { last_mod: seconds = 0, last_mod_usecs: micros = 0 } = content
   return {
-    value: plain(value),
+    value: toUint8Array(value),
     contentType: utf8(content.content_type),
     indexes: indexes.map((pair) => ({ field: utf8(pair.key), value: utf8(pair.value) })),
     // `fromEntries`, not assignments: `__proto__` may be a name.
@@ -362,7 +368,7 @@ function decodeFetched({ vclock, content = [] }: Message<'RpbPutResp'>): kv.Fetc
   }
   // A copy: a view would keep the whole message in memory.
   const context = causalContext(Uint8Array.from(vclock))
-  return { context, siblings: content.length === 0 ? [bareTombstone] : content.map(sibling) }
+  return { context, siblings: content.length === 0 ? [bareTombstone] : content.map(decodeSibling) }
 }
 
 function decodeProps({ props }: Message<'RpbGetBucketResp'>): kv.BucketProps {
@@ -385,12 +391,12 @@ function decodeProps({ props }: Message<'RpbGetBucketResp'>): kv.BucketProps {
  */
 function decodeRows(response: Uint8Array): readonly JsonValue[] {
   const json = utf8(response)
-  const rows = parsedJson(json)
+  const rows = tryParseJson(json)
   if (Array.isArray(rows)) return rows as readonly JsonValue[]
-  const what = rows === undefined ? 'not valid JSON' : 'not a list'
+  const problem = rows === undefined ? 'not valid JSON' : 'not a list'
   const excerpt = json.length > 100 ? `${json.slice(0, 100)}…` : json
   throw new OperationError(
     'BLOG_UNREADABLE_VALUE',
-    `mapReduce: the results of a phase are ${what}: ${excerpt}`,
+    `mapReduce: the results of a phase are ${problem}: ${excerpt}`,
   )
 }

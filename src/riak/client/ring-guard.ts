@@ -20,11 +20,11 @@ import { assert } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Timer } from '../../kernel/ports.ts'
 import { toStoreError } from '../to-store-error.ts'
-import { hasCompany, type Company } from './company.ts'
+import { hasPeers, type MembershipCheck } from './membership-check.ts'
 import type { NodePool } from './node-pool.ts'
-import { clustersOf, judgeNodes, membersOf, type RingReport } from '../one-cluster.ts'
+import { groupByCluster, classifyNodes, ringMembers, type RingReport } from '../cluster-identity.ts'
 import { sleep } from '../../kernel/async.ts'
-import type { Ending, PbRequest } from './connection.ts'
+import type { ExchangeResult, PbRequest } from './connection.ts'
 import * as requests from './requests.ts'
 
 /** Keys sampled per check. They cover about ten partitions, different ones each time. */
@@ -39,7 +39,7 @@ const ringLeftMs = 60_000
 const ringGuardMs = 2_000
 
 /** What every node of the cluster must know. */
-export interface Home {
+export interface ClusterRequirements {
   /** The blog's bucket, the same in each type. */
   readonly bucket: string
   /** The blog's bucket types; the first is that of its posts. */
@@ -48,10 +48,10 @@ export interface Home {
 
 interface PoolReport extends RingReport {
   readonly pool: NodePool
-  readonly company: Company | undefined
+  readonly company: MembershipCheck | undefined
 }
 
-interface Stranger {
+interface ForeignNode {
   readonly reason: string
   /** The number of consecutive checks that found it foreign. */
   readonly times: number
@@ -59,32 +59,32 @@ interface Stranger {
 }
 
 /** A single check could coincide with a ring change. */
-const timesUntilSure = 2
+const checksToConfirm = 2
 
 export class RingGuard {
   readonly #clock: Clock
-  readonly #home: Home
+  readonly #requirements: ClusterRequirements
   readonly #pools: readonly NodePool[]
   readonly #waiting = new Set<NodePool>()
-  readonly #strangers = new Map<NodePool, Stranger>()
+  readonly #foreignNodes = new Map<NodePool, ForeignNode>()
   readonly #aloneSinceMs = new Map<NodePool, number>()
-  #isLooking = false
+  #isChecking = false
   #isStopped = false
   #timer: Timer | undefined
   #turn = 0
 
   /** @param pools - all nodes, in the order of RIAK_NODES. */
-  constructor(clock: Clock, home: Home, pools: readonly NodePool[]) {
+  constructor(clock: Clock, requirements: ClusterRequirements, pools: readonly NodePool[]) {
     this.#clock = clock
-    this.#home = home
+    this.#requirements = requirements
     this.#pools = pools
-    this.#lookLater()
+    this.#scheduleCheck()
   }
 
   /** Queues a recovered node to be admitted or rejected. */
   examine(pool: NodePool): void {
     this.#waiting.add(pool)
-    this.#lookNow()
+    this.#startCheck()
   }
 
   stop(): void {
@@ -92,111 +92,113 @@ export class RingGuard {
     this.#timer?.cancel()
   }
 
-  #lookLater(): void {
-    this.#timer = this.#clock.after(limits.ringLookMs, () => {
-      this.#lookNow()
-      this.#lookLater()
+  #scheduleCheck(): void {
+    this.#timer = this.#clock.after(limits.ringPollMs, () => {
+      this.#startCheck()
+      this.#scheduleCheck()
     })
   }
 
   /** One check at a time; nodes that are added meanwhile wait for the next one. */
-  #lookNow(): void {
-    if (this.#isLooking || this.#isStopped) return
-    this.#isLooking = true
+  #startCheck(): void {
+    if (this.#isChecking || this.#isStopped) return
+    this.#isChecking = true
     // Programming errors are deliberately left unhandled and crash the process.
-    void this.#look().finally(() => {
-      this.#isLooking = false
-      if (this.#waiting.size > 0) this.#lookNow()
+    void this.#check().finally(() => {
+      this.#isChecking = false
+      if (this.#waiting.size > 0) this.#startCheck()
     })
   }
 
-  async #look(): Promise<void> {
-    const examined = new Set(this.#waiting)
+  async #check(): Promise<void> {
+    const candidates = new Set(this.#waiting)
     this.#waiting.clear()
-    const isUsed = this.#pools.filter((pool) => pool.isUp)
+    const active = this.#pools.filter((pool) => pool.isUp)
     // Nodes in use come first, because the first of two clusters of equal weight wins.
-    const asked = [...new Set([...isUsed, ...examined])]
-    if (asked.length < 2 && examined.size === 0) return
-    let answers = await this.#askAll(asked)
-    if (isUsed.some((pool) => answers.verdicts.has(pool))) {
+    const targets = [...new Set([...active, ...candidates])]
+    if (targets.length < 2 && candidates.size === 0) return
+    let results = await this.#queryAll(targets)
+    if (active.some((pool) => results.verdicts.has(pool))) {
       // Rings differ briefly while a node leaves, so check again after gossip has spread.
       await sleep(this.#clock, ringGossipMs)
-      answers = await this.#askAll(asked)
+      results = await this.#queryAll(targets)
     }
     if (this.#isStopped) return
-    const { reports, verdicts } = answers
-    const isAnyUp = asked.some((pool) => pool.isUp && !verdicts.has(pool))
+    const { reports, verdicts } = results
+    const isAnyUp = targets.some((pool) => pool.isUp && !verdicts.has(pool))
     // If all active nodes time out, a node with an empty disk must not be admitted unverified.
     const areCompared = reports.filter((report) => typeof report === 'object').length > 1
-    const isAlone = isAnyUp && asked.every((pool, at) => !pool.isUp || reports[at] === 'timeout')
-    for (const [index, pool] of asked.entries()) {
+    const isUnverifiable =
+      isAnyUp && targets.every((pool, at) => !pool.isUp || reports[at] === 'timeout')
+    for (const [index, pool] of targets.entries()) {
       // The node reconnected during this check, so the next check decides.
       if (this.#waiting.has(pool)) continue
       const reason = verdicts.get(pool)
       const report = reports[index]
       const company = typeof report === 'object' ? report.company : undefined
       if (reason !== undefined) pool.reject(reason, true)
-      else if (!examined.has(pool)) {
-        if (areCompared && typeof report === 'object') pool.company = company
+      else if (!candidates.has(pool)) {
+        if (areCompared && typeof report === 'object') pool.membershipCheck = company
       } else if (report === 'timeout' && isAnyUp)
         pool.reject('its membership check timed out', false)
-      else if (isAlone) pool.reject('no other node responded to confirm its membership', false)
+      else if (isUnverifiable)
+        pool.reject('no other node responded to confirm its membership', false)
       else pool.admit(company)
     }
   }
 
-  async #askAll(pools: readonly NodePool[]): Promise<{
+  async #queryAll(pools: readonly NodePool[]): Promise<{
     readonly reports: readonly (PoolReport | 'timeout' | undefined)[]
     readonly verdicts: ReadonlyMap<NodePool, string>
   }> {
-    const { keys, types } = this.#nextQuestions()
-    const reports = await Promise.all(pools.map((pool) => this.#reportOf(pool, keys, types)))
+    const { keys, types } = this.#nextSample()
+    const reports = await Promise.all(pools.map((pool) => this.#fetchReport(pool, keys, types)))
     return {
       reports,
-      verdicts: await this.#judge(reports.filter((report) => typeof report === 'object')),
+      verdicts: await this.#classify(reports.filter((report) => typeof report === 'object')),
     }
   }
 
-  async #judge(reports: readonly PoolReport[]): Promise<ReadonlyMap<NodePool, string>> {
-    const areAllStrange = reports.every((report) => this.#isStillStrange(report))
-    if (reports.length > 0 && areAllStrange) {
-      return new Map(reports.map(({ pool }) => [pool, this.#strangers.get(pool)?.reason ?? '']))
+  async #classify(reports: readonly PoolReport[]): Promise<ReadonlyMap<NodePool, string>> {
+    const areAllForeign = reports.every((report) => this.#isStillForeign(report))
+    if (reports.length > 0 && areAllForeign) {
+      return new Map(reports.map(({ pool }) => [pool, this.#foreignNodes.get(pool)?.reason ?? '']))
     }
     if (reports.length > 0 && reports.every((report) => this.#hasJustLeft(report))) {
       return new Map(reports.map(({ pool }) => [pool, 'it has just become a single-node cluster']))
     }
-    const isOne = clustersOf(reports).length < 2
-    const whole = isOne
+    const isSingleCluster = groupByCluster(reports).length < 2
+    const detailed = isSingleCluster
       ? reports
       : await Promise.all(
           reports.map(async (report) => ({ ...report, hasData: await this.#hasData(report.pool) })),
         )
     const verdicts = new Map<NodePool, string>()
-    for (const [index, reason] of judgeNodes(whole).entries()) {
-      const report = whole[index]
+    for (const [index, reason] of classifyNodes(detailed).entries()) {
+      const report = detailed[index]
       assert(report !== undefined, 'each verdict must have a report')
-      const before = this.#strangers.get(report.pool)
+      const before = this.#foreignNodes.get(report.pool)
       if (reason === undefined) {
-        this.#strangers.delete(report.pool)
+        this.#foreignNodes.delete(report.pool)
         continue
       }
       verdicts.set(report.pool, reason)
-      const members = new Set([...(before?.members ?? []), ...membersOf(report)])
-      this.#strangers.set(report.pool, { reason, members, times: (before?.times ?? 0) + 1 })
+      const members = new Set([...(before?.members ?? []), ...ringMembers(report)])
+      this.#foreignNodes.set(report.pool, { reason, members, times: (before?.times ?? 0) + 1 })
     }
     return verdicts
   }
 
   /** Whether the node was confirmed as foreign and has gained no ring members since. */
-  #isStillStrange(report: PoolReport): boolean {
-    const before = this.#strangers.get(report.pool)
-    if (before === undefined || before.times < timesUntilSure) return false
-    return membersOf(report).every((member) => before.members.has(member))
+  #isStillForeign(report: PoolReport): boolean {
+    const before = this.#foreignNodes.get(report.pool)
+    if (before === undefined || before.times < checksToConfirm) return false
+    return ringMembers(report).every((member) => before.members.has(member))
   }
 
   /** Whether the node recently lost all its peers. If it has left the cluster, it will stop soon. */
   #hasJustLeft({ pool, company, owners }: PoolReport): boolean {
-    if (pool.company === undefined || company !== undefined || owners.size === 0) {
+    if (pool.membershipCheck === undefined || company !== undefined || owners.size === 0) {
       this.#aloneSinceMs.delete(pool)
       return false
     }
@@ -207,69 +209,69 @@ export class RingGuard {
   }
 
   /** Rotates the sampled keys and types, so that repeated checks cover the whole ring. */
-  #nextQuestions(): { readonly keys: readonly string[]; readonly types: readonly string[] } {
-    const { types } = this.#home
+  #nextSample(): { readonly keys: readonly string[]; readonly types: readonly string[] } {
+    const { types } = this.#requirements
     const turn = this.#turn++
-    const some = <T>(count: number, pick: (at: number) => T): readonly T[] =>
+    const sample = <T>(count: number, pick: (at: number) => T): readonly T[] =>
       Array.from({ length: count }, (_, at) => pick(turn * count + at))
     return {
-      keys: some(ringGuardKeys, (at) => `ring-${at % limits.ringCandidates}`),
-      types: some(Math.min(ringGuardTypes, types.length), (at) => types[at % types.length] ?? ''),
+      keys: sample(ringGuardKeys, (at) => `ring-${at % limits.ringCandidates}`),
+      types: sample(Math.min(ringGuardTypes, types.length), (at) => types[at % types.length] ?? ''),
     }
   }
 
   /** @returns undefined if the node rejects the request, or `timeout` if it does not respond. */
-  async #reportOf(
+  async #fetchReport(
     pool: NodePool,
     keys: readonly string[],
     types: readonly string[],
   ): Promise<PoolReport | 'timeout' | undefined> {
-    return this.#inTime(async () => {
-      const info = await ask(pool, requests.serverInfo())
+    return this.#withTimeout(async () => {
+      const info = await sendRequest(pool, requests.serverInfo())
       if (info.kind !== 'done') return isLost(info) ? 'timeout' : undefined
       const { node } = info.value
       const [ring, lacks] = await Promise.all([
-        this.#ringOf(pool, node, keys),
-        this.#lackingOf(pool, types),
+        this.#fetchRing(pool, node, keys),
+        this.#findMissingTypes(pool, types),
       ])
       return ring === undefined || lacks === undefined ? 'timeout' : { pool, node, ...ring, lacks }
     })
   }
 
-  async #ringOf(
+  async #fetchRing(
     pool: NodePool,
     self: string,
     keys: readonly string[],
   ): Promise<Pick<PoolReport, 'owners' | 'company'> | undefined> {
     const owners = new Map<number, string>()
-    let company: Company | undefined
+    let company: MembershipCheck | undefined
     for (const key of keys) {
-      const at = { type: 'default', bucket: this.#home.bucket, key }
-      const told = await ask(pool, requests.preflist(at))
+      const at = { type: 'default', bucket: this.#requirements.bucket, key }
+      const preflist = await sendRequest(pool, requests.preflist(at))
 
-      if (told.kind === 'refused') {
+      if (preflist.kind === 'refused') {
         // Riak 2.0 has no preflist API. A starting node also fails reads, which tells the two apart.
-        const read = await ask(pool, requests.get(at, {}, ringGuardMs))
+        const read = await sendRequest(pool, requests.get(at, {}, ringGuardMs))
         return isLost(read) ? undefined : { owners, company }
       }
-      if (told.kind !== 'done') return undefined
-      if (hasCompany(self, told.value)) {
-        company = { node: self, question: requests.preflist(at) }
+      if (preflist.kind !== 'done') return undefined
+      if (hasPeers(self, preflist.value)) {
+        company = { node: self, preflistRequest: requests.preflist(at) }
       }
-      for (const { partition, node, isPrimary } of told.value) {
+      for (const { partition, node, isPrimary } of preflist.value) {
         if (isPrimary) owners.set(partition, node)
       }
     }
     return { owners, company }
   }
 
-  async #lackingOf(
+  async #findMissingTypes(
     pool: NodePool,
     types: readonly string[],
   ): Promise<readonly string[] | undefined> {
     const lacks: string[] = []
     for (const type of types) {
-      const props = await ask(pool, requests.typeProps(type))
+      const props = await sendRequest(pool, requests.typeProps(type))
       if (isLost(props)) return undefined
       if (props.kind !== 'refused') continue
       if (toStoreError(props.text, 'typeProps').code === 'BLOG_NO_BUCKET_TYPE') lacks.push(type)
@@ -278,14 +280,16 @@ export class RingGuard {
   }
 
   async #hasData(pool: NodePool): Promise<boolean | undefined> {
-    const { bucket, types } = this.#home
+    const { bucket, types } = this.#requirements
     const [type = 'default'] = types
     const query = { type, bucket, field: '$bucket', equals: bucket, maxResults: 1 }
-    const page = await this.#inTime(() => ask(pool, requests.queryIndex(query, ringGuardMs)))
+    const page = await this.#withTimeout(() =>
+      sendRequest(pool, requests.queryIndex(query, ringGuardMs)),
+    )
     return page !== 'timeout' && page.kind === 'done' ? page.value.entries.length > 0 : undefined
   }
 
-  #inTime<T>(work: () => Promise<T>): Promise<T | 'timeout'> {
+  #withTimeout<T>(work: () => Promise<T>): Promise<T | 'timeout'> {
     return new Promise((resolve, reject) => {
       const timer = this.#clock.after(ringGuardMs, () => resolve('timeout'))
       work().then((value) => {
@@ -296,10 +300,10 @@ export class RingGuard {
   }
 }
 
-function ask<T>(pool: NodePool, request: PbRequest<T>): Promise<Ending<T>> {
-  return new Promise((end) => pool.ask({ request, end }))
+function sendRequest<T>(pool: NodePool, request: PbRequest<T>): Promise<ExchangeResult<T>> {
+  return new Promise((end) => pool.sendInAnyState({ request, end }))
 }
 
-function isLost({ kind }: Ending): boolean {
+function isLost({ kind }: ExchangeResult): boolean {
   return kind === 'broken' || kind === 'rejected'
 }

@@ -8,7 +8,7 @@
  */
 
 import { OperationError } from '../../kernel/errors.ts'
-import { KeptAnswers, latestEntries } from '../../kernel/kept-answers.ts'
+import { PromiseCache, createLruCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
 import { Listeners } from '../../kernel/async.ts'
 import type { Clock } from '../../kernel/ports.ts'
@@ -34,12 +34,12 @@ export interface LibraryOptions {
 
 export function openLibrary(options: LibraryOptions): Library {
   const { first, others, open, rolesAt, ask, clock } = options
-  const blogs = latestEntries<Promise<Blog>>(limits.sitesReadMax)
-  const posts = new KeptAnswers<PostView | undefined>(clock, {
+  const blogs = createLruCache<Promise<Blog>>(limits.sitesReadMax)
+  const posts = new PromiseCache<PostView | undefined>(clock, {
     max: postsReadLately,
     ms: limits.crosspostFreshMs,
   })
-  const roles = new KeptAnswers<readonly string[]>(clock, {
+  const roles = new PromiseCache<readonly string[]>(clock, {
     max: rolesReadLately,
     ms: rolesFreshMs,
   })
@@ -71,7 +71,7 @@ export function openLibrary(options: LibraryOptions): Library {
 
     async sitesOf(account) {
       const all = sites()
-      const names = await roles.of(account, () => {
+      const names = await roles.getOrLoad(account, () => {
         const names = all.map(({ name }) => name)
         return rolesAt(account, names)
       })
@@ -79,11 +79,11 @@ export function openLibrary(options: LibraryOptions): Library {
     },
 
     post: ({ site, post: id }) =>
-      posts.of(`${site}/${id}`, async () => (await blogOf(site)).posts.read(id)),
+      posts.getOrLoad(`${site}/${id}`, async () => (await blogOf(site)).posts.read(id)),
 
     tell(site, postId) {
       posts.drop(`${site}/${postId}`)
-      listeners.tell(site, postId)
+      listeners.emit(site, postId)
     },
 
     onTold: listeners.add,

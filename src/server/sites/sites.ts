@@ -14,8 +14,8 @@ import { z } from 'zod'
 
 import { recurring, waitAtMost, type Recurring } from '../../kernel/async.ts'
 import { logStoreError } from '../../kernel/errors.ts'
-import type { Clock, Log, WholeFile } from '../../kernel/ports.ts'
-import { hostNameOf, isBareHost } from '../../kernel/site-names.ts'
+import type { Clock, Log, AtomicFile } from '../../kernel/ports.ts'
+import { parseHostName, isBareHost } from '../../kernel/site-names.ts'
 import { trimmedParts } from '../../kernel/text.ts'
 import type { ServedSites } from '../../http/app.tsx'
 import type { OtherSite, OtherSites } from '../../store/blog/blog.ts'
@@ -173,7 +173,7 @@ export function hostChoice(options: {
   const { firstUrl, others, trustProxy } = options
   const byName = new Map<string, Choice>()
   const add = (url: string, choice: Choice): void => {
-    const name = hostNameOf(url)
+    const name = parseHostName(url)
     if (name !== undefined && !isBareHost(name) && !byName.has(name)) byName.set(name, choice)
   }
   add(firstUrl, 'first')
@@ -184,7 +184,7 @@ export function hostChoice(options: {
     // As it stands in most requests: nothing to parse.
     const known = byName.get(host)
     if (known !== undefined) return known
-    const name = hostNameOf(host)
+    const name = parseHostName(host)
     if (name === undefined) return 'unknown'
     return byName.get(name) ?? (isBareHost(name) ? 'bare' : undefined)
   }
@@ -218,7 +218,7 @@ export interface SiteList {
 /** @param file - where the list outlives the server. */
 export async function openSiteList(
   store: Pick<OtherSites, 'list'>,
-  file: WholeFile,
+  file: AtomicFile,
   log: Log,
 ): Promise<SiteList> {
   let others: readonly OtherSite[] | undefined

@@ -2,7 +2,12 @@
 
 import * as Y from 'yjs'
 
-import { asBase64, bodyIn, bytesIn, newDoc } from '../../../buckets/collaboration/working-copy.ts'
+import {
+  toBase64,
+  getBodyText,
+  fromBase64,
+  newDoc,
+} from '../../../buckets/collaboration/working-copy.ts'
 import type {
   Blog,
   EditorSyncResult,
@@ -14,7 +19,7 @@ import type {
 
 export class SharedWindow {
   readonly doc: Y.Doc = newDoc()
-  readonly text: Y.Text = bodyIn(this.doc)
+  readonly text: Y.Text = getBodyText(this.doc)
   readonly #account: string
   readonly #post: PostView
   #was: string
@@ -51,8 +56,8 @@ export class SharedWindow {
     if (!isStored) this.#sent = update
     const typed = isStored
       ? undefined
-      : { update: asBase64(update), since: asBase64(since), client: this.doc.clientID }
-    const has = asBase64(Y.encodeStateVector(this.doc))
+      : { update: toBase64(update), since: toBase64(since), client: this.doc.clientID }
+    const has = toBase64(Y.encodeStateVector(this.doc))
     const seen = { has, stamp: this.#stamp, basis: this.#was, caret: '' }
     return {
       window: String(this.doc.clientID).padStart(16, '0'),
@@ -67,15 +72,15 @@ export class SharedWindow {
   take(news: WorkingCopyUpdate | undefined): void {
     const { change, stamp = '', basis } = news ?? {}
     if (change !== undefined) {
-      Y.applyUpdate(this.doc, bytesIn(change.update))
-      this.#stored = Y.decodeSnapshot(bytesIn(change.snapshot))
+      Y.applyUpdate(this.doc, fromBase64(change.update))
+      this.#stored = Y.decodeSnapshot(fromBase64(change.snapshot))
       this.#stamp = stamp
     }
     if (basis?.isIncluded === true) this.#was = basis.post.revision
   }
 
   mark(): string {
-    return `${this.#post.revision}.${asBase64(Y.encodeSnapshot(Y.snapshot(this.doc)))}`
+    return `${this.#post.revision}.${toBase64(Y.encodeSnapshot(Y.snapshot(this.doc)))}`
   }
 
   typeBehind(words: string, typed: string): void {

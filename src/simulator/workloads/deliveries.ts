@@ -1,6 +1,6 @@
 /** Side effects: each published post reaches every subscriber and the site it links to, and each signup gets its email. */
 
-import { readerOf } from '../../../buckets/subscribers/reader.ts'
+import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import { createPostRequest } from '../clients/api.ts'
 import { Write } from '../model/history.ts'
 import { administrator, defineWorkload, type Workload } from './workload.ts'
@@ -41,7 +41,7 @@ export const deliveries: Workload = defineWorkload(weights, async ({ client, tok
       },
       resend: (actor) =>
         actor.execute(new Write(actor.label), async (blog) => {
-          await blog.subscribers.restore(readerOf(missingMailbox))
+          await blog.subscribers.restore(hashEmail(missingMailbox))
           for (const post of (await blog.newsletter.read()).posts) {
             await blog.newsletter.renew(post.id)
             await blog.subscribers.resend(post)

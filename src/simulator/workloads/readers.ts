@@ -1,6 +1,6 @@
 /** Readers subscribe, unsubscribe, comment and are erased, while imports and delivery records write to the same objects. */
 
-import { readerOf } from '../../../buckets/subscribers/reader.ts'
+import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import { subscriptionLink } from '../../http/comments/mail-link.ts'
 import type { Actor } from '../clients/actor.ts'
 import { commentsSchema, createPost, eraseRequest } from '../clients/api.ts'
@@ -44,7 +44,7 @@ export const readers: Workload = defineWorkload(
     const commentsPath = `/api/posts/${post.id}/comments`
     const all = ['a', 'b', 'c', 'd'].map((letter): Reader => {
       const name = `reader-${letter}@example.org`
-      return { name, key: readerOf(name), history: new History(), comments: new Map() }
+      return { name, key: hashEmail(name), history: new History(), comments: new Map() }
     })
     const row = (email: string) => ({ email, state: 'each', createdMs: undefined }) as const
     for (const { name, key } of all) {

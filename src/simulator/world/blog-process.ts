@@ -12,7 +12,7 @@ import { openMentions } from '../../server/site-workers.ts'
 import { homeOf } from '../../commands/store/open-store.ts'
 import { createApp, createSubscriberLetters, type AppWithParts } from '../../http/app.tsx'
 import { createAnswerLetters } from '../../http/comments/answer-letters.ts'
-import type { PeerNetwork, WholeFile } from '../../kernel/ports.ts'
+import type { PeerNetwork, AtomicFile } from '../../kernel/ports.ts'
 import { createAnswerMail } from '../../mail/answer-mail.ts'
 import { createCommentMail } from '../../mail/comment-mail.ts'
 import { createPostMail } from '../../mail/subscribers/post-mail.ts'
@@ -42,7 +42,7 @@ export interface BlogPorts extends Pick<Process, 'clock' | 'random' | 'log'> {
   /** `RIAK_NODES`. */
   readonly nodes: readonly string[]
   readonly services: ExternalServices
-  readonly file: (name: string) => WholeFile
+  readonly file: (name: string) => AtomicFile
 }
 
 export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {

@@ -3,11 +3,11 @@
 import { EventEmitter } from 'node:events'
 
 import type { Connection, PeerNetwork } from '../../kernel/ports.ts'
-import { Answers, type Command, type MakeConnection } from '../../riak/client/connection.ts'
+import { ResponseDecoder, type Command, type MakeConnection } from '../../riak/client/connection.ts'
 
 export function riakConnections(network: PeerNetwork): MakeConnection {
   return ({ remoteAddress: host, remotePort: port, connectionTimeout: timeoutMs }) => {
-    const decoder = new Answers()
+    const decoder = new ResponseDecoder()
     const events = new EventEmitter()
     let socket: Connection | undefined
     let isClosed = false
@@ -19,7 +19,7 @@ export function riakConnections(network: PeerNetwork): MakeConnection {
       if (isClosed) socket.destroy()
       socket.onClose(() => emit('connectionClosed'))
       socket.onData((chunk) => {
-        for (const { code, message } of decoder.take(chunk)) {
+        for (const { code, message } of decoder.decode(chunk)) {
           emit('responseReceived', null, code, message)
         }
       })

@@ -5,7 +5,7 @@ import { decodeObject } from '../../embedded/objects/object-codec.ts'
 import type { RiakObject } from '../../embedded/objects/riak-object.ts'
 import { descends } from '../../embedded/objects/vclock.ts'
 import { latin1 } from '../../kernel/bytes.ts'
-import type { Disk, WholeFile } from '../../kernel/ports.ts'
+import type { Disk, AtomicFile } from '../../kernel/ports.ts'
 import type { Process } from './host.ts'
 
 /** An object's key on disk starts with `o` and a two-byte partition number. */
@@ -23,7 +23,11 @@ export function mountDisk(disk: Disk, owner: Process): Disk {
   }
 }
 
-export function mountFile(files: Map<string, Uint8Array>, name: string, owner: Process): WholeFile {
+export function mountFile(
+  files: Map<string, Uint8Array>,
+  name: string,
+  owner: Process,
+): AtomicFile {
   return {
     read: () => Promise.resolve(files.get(name)),
     replace: (bytes) =>

@@ -7,7 +7,7 @@ import {
   type AuthorValue,
 } from '../../../buckets/authors/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import { eachBounded, Listeners } from '../../kernel/async.ts'
+import { mapConcurrent, Listeners } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -36,7 +36,7 @@ export class AccountSource {
   async *all(): AsyncGenerator<readonly AuthorValue[]> {
     const { riak, site } = this.#core
     for await (const names of pageKeys(riak, { type: authorBucket.type, bucket: site })) {
-      const found = await eachBounded(names, limits.storeConcurrency, (name) => this.#find(name))
+      const found = await mapConcurrent(names, limits.storeConcurrency, (name) => this.#find(name))
       yield found.flatMap((object) => object?.value ?? [])
     }
   }
@@ -102,7 +102,7 @@ export class AccountSource {
       return value
     } finally {
       // Notify after an error too, because the write may still have been stored.
-      this.#listeners.tell(name)
+      this.#listeners.emit(name)
     }
   }
 }

@@ -17,12 +17,12 @@ import {
 import { withoutPasskeys } from '../../../buckets/authors/passkeys.ts'
 import type { Register } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
 import { reason } from '../../kernel/faults.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { JudgePassword, Passwords } from '../../kernel/ports.ts'
+import type { CheckPasswordStrength, Passwords } from '../../kernel/ports.ts'
 import { compareText } from '../../kernel/text.ts'
 import { freshId } from '../../kernel/ids.ts'
 import type { AuthorProfile, AuthorView, Authors, Role } from '../blog/blog.ts'
@@ -41,7 +41,7 @@ const listedAccountsMax = 1_000
 export interface AuthorsOptions extends StoreCore {
   readonly source: AccountSource
   readonly passwords: Passwords
-  readonly judgePassword: JudgePassword | undefined
+  readonly judgePassword: CheckPasswordStrength | undefined
   readonly siteTitle: () => Promise<string>
 }
 
@@ -85,8 +85,12 @@ export function openAuthors(options: AuthorsOptions): Authors {
     },
 
     async sitesOf(name, sites) {
-      const found = await eachBounded(sites, limits.storeConcurrency, async (site) => {
-        const objects = new Objects({ ...options, site, parsedBytes: limits.parsedBytesAloneMax })
+      const found = await mapConcurrent(sites, limits.storeConcurrency, async (site) => {
+        const objects = new Objects({
+          ...options,
+          site,
+          parsedBytes: limits.smallParseCacheBytesMax,
+        })
         const account = await new AccountSource({ ...options, site, objects }).read(name)
         return account === undefined || account.role.value === 'none' ? [] : [site]
       })

@@ -7,7 +7,7 @@ import type { LRUCache } from 'lru-cache'
 
 import { tokens as tokenBucket, type TokenValue } from '../../../buckets/tokens/bucket.ts'
 import { StoreError } from '../../kernel/errors.ts'
-import { latestEntries } from '../../kernel/kept-answers.ts'
+import { createLruCache } from '../../kernel/promise-cache.ts'
 import type { Clock, Random } from '../../kernel/ports.ts'
 import { sha256 } from '../../kernel/ids.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -125,7 +125,7 @@ export class IdentityCache<T> {
 }
 
 function emptyCache<T>(): LRUCache<string, CachedIdentity<T>> {
-  return latestEntries(tokenCacheMax)
+  return createLruCache(tokenCacheMax)
 }
 
 /** Every store error except an unreadable value counts as an outage. */

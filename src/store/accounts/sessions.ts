@@ -19,7 +19,7 @@ import {
   tokens as tokenBucket,
   type TokenValue,
 } from '../../../buckets/tokens/bucket.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import { freshId, isHash } from '../../kernel/ids.ts'
 import type { AuthorView, SessionView, Sessions } from '../blog/blog.ts'
@@ -151,7 +151,7 @@ async function listSessions(
     maxResults: limits.sweepPageKeys,
   })
   const ids = [...new Set(page.entries.map(({ key }) => key))]
-  const sessions = await eachBounded(ids, limits.storeConcurrency, async (id) => {
+  const sessions = await mapConcurrent(ids, limits.storeConcurrency, async (id) => {
     const value = (await objects.read(tokenBucket, id, 'edit'))?.value
     return value && isActive(value, now) && belongsTo(value, account) ? [{ id, value }] : []
   })

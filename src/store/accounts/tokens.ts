@@ -6,12 +6,12 @@ import {
   tokens as tokenBucket,
   type TokenValue,
 } from '../../../buckets/tokens/bucket.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { OperationError } from '../../kernel/errors.ts'
 import { reason } from '../../kernel/faults.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
-import { isReservedName } from '../../kernel/own-names.ts'
+import { isReservedName } from '../../kernel/reserved-names.ts'
 import { isHash } from '../../kernel/ids.ts'
 import { unindexedKeys } from '../../riak/index-pages.ts'
 import type { Scope, TokenInput, TokenView, Tokens } from '../blog/blog.ts'
@@ -52,7 +52,7 @@ export function openTokens(options: AppsOptions): Tokens {
     async list() {
       const now = clock.nowMs()
       const ids = await tokenIds(options)
-      const found = await eachBounded(ids, limits.storeConcurrency, async (id) => {
+      const found = await mapConcurrent(ids, limits.storeConcurrency, async (id) => {
         const value = await readIndexed(options, id)
         if (value?.kind !== 'token' || !isLive(value, now)) return []
         const isRevoked = value.app !== undefined && !(await readAppAccount(options, value))

@@ -16,22 +16,22 @@ import { drafts as draftBucket } from '../../../buckets/drafts/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { media as mediaBucket } from '../../../buckets/media/bucket.ts'
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
-import { isGenuine, revisions as revisionBucket } from '../../../buckets/posts/schema.ts'
+import { hasValidHash, revisions as revisionBucket } from '../../../buckets/posts/schema.ts'
 import {
   quarantine as quarantineBucket,
   quarantineKey,
 } from '../../../buckets/quarantine/bucket.ts'
 import { sites as siteBucket, othersKey, otherSites } from '../../../buckets/sites/bucket.ts'
-import { isReader, readerOf } from '../../../buckets/subscribers/reader.ts'
+import { isEmailHash, hashEmail } from '../../../buckets/subscribers/reader.ts'
 import {
   isErasedSubscriber,
-  subscriberObject,
+  subscriberObjectKey,
   subscribers,
   subscribersPrefix,
   subscriptionHash,
 } from '../../../buckets/subscribers/subscriber.ts'
 import { ignoreUnsettled, InvalidInputError } from '../../kernel/errors.ts'
-import { ownNames } from '../../kernel/own-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 import { sha256, isId } from '../../kernel/ids.ts'
 import type {
   RestoreOutcome,
@@ -213,13 +213,13 @@ async function restorePost(
   if (await source.isErased(value.id)) return 'unchanged'
   if (value.erased !== undefined) {
     // The post was erased after the backup that this store was restored from.
-    await erasures.erase({ kind: 'post', id: value.id }, ownNames.importer)
+    await erasures.erase({ kind: 'post', id: value.id }, systemActors.importer)
     // Write the tombstone even if this store never had the post, because an older export may follow.
     await options.objects.mergeInto(postBucket, value.id, value)
     return 'updated'
   }
   const heads = value.heads.filter((head) => 'fields' in head)
-  if (!heads.every(isGenuine)) throw invalidRecord(record, 'a revision does not match its hash')
+  if (!heads.every(hasValidHash)) throw invalidRecord(record, 'a revision does not match its hash')
   const written = await writer.restore(value, recordSteps)
   if (written.isFresh) await options.skipAnnouncement(written.merged.post)
   await deriver.derive(written.merged, written.isFresh)
@@ -234,7 +234,7 @@ async function restoreRevision(
   const [postId = '', id] = record.key.split('/')
   if (id !== value.id || !isId(postId))
     throw invalidRecord(record, 'the revision does not match the key')
-  if (!isGenuine(value)) throw invalidRecord(record, 'the content does not match its hash')
+  if (!hasValidHash(value)) throw invalidRecord(record, 'the content does not match its hash')
   if (await source.isErased(postId)) return 'unchanged'
   return (await history.restore(postId, value)) ? 'created' : 'unchanged'
 }
@@ -300,8 +300,8 @@ async function restoreSubscriber(
   recordSteps?: RecordImportSteps,
 ): Promise<RestoreOutcome> {
   const value = parse(subscribers, record)
-  const reader = isErasedSubscriber(value) ? idOfKey(record.key) : readerOf(value.email)
-  if (!isReader(reader) || record.key !== subscriberObject(reader)) {
+  const reader = isErasedSubscriber(value) ? idOfKey(record.key) : hashEmail(value.email)
+  if (!isEmailHash(reader) || record.key !== subscriberObjectKey(reader)) {
     throw invalidRecord(record, 'the subscriber does not match the key')
   }
   const stored = (await objects.read(subscribers, record.key, 'edit'))?.value
@@ -337,7 +337,11 @@ async function restoreCounter(
 ): Promise<RestoreOutcome> {
   const value = await requiredSpamOffset(options, record)
   if (value === undefined) return 'unchanged'
-  const spamBefore = { value, clock: nextClock(options.clock.nowMs(), []), by: ownNames.importer }
+  const spamBefore = {
+    value,
+    clock: nextClock(options.clock.nowMs(), []),
+    by: systemActors.importer,
+  }
   return toOutcome(false, await options.settings.restore({ schema: 1, spamBefore }, recordSteps))
 }
 

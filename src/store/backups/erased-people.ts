@@ -2,9 +2,9 @@
 
 import { authors } from '../../../buckets/authors/bucket.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
-import { readerOf } from '../../../buckets/subscribers/reader.ts'
+import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import {
-  subscriberObject,
+  subscriberObjectKey,
   subscribers,
   type SubscriberValue,
 } from '../../../buckets/subscribers/subscriber.ts'
@@ -13,7 +13,7 @@ import type { StoreCore } from '../objects/core.ts'
 
 /** @param identity - an email address or an account name. @returns ids of the erasures of that person. */
 async function readErasures({ objects }: StoreCore, identity: string): Promise<readonly string[]> {
-  const found = await objects.read(subscribers, subscriberObject(readerOf(identity)), 'merge')
+  const found = await objects.read(subscribers, subscriberObjectKey(hashEmail(identity)), 'merge')
   return found?.value?.erasures ?? []
 }
 

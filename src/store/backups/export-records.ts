@@ -9,7 +9,11 @@ import { z } from 'zod'
 
 import { timeMsSchema } from '../../../buckets/bucket.ts'
 import { canonicalJson } from '../../../buckets/canonical-json.ts'
-import { withoutMail, effectiveStatus, textHash } from '../../../buckets/comments/bucket.ts'
+import {
+  withoutNotificationState,
+  effectiveStatus,
+  textHash,
+} from '../../../buckets/comments/bucket.ts'
 import { mapTextHashes } from '../../../buckets/comments/decisions.ts'
 import type { CommentText, CommentValue } from '../../../buckets/comments/schema.ts'
 import { quarantineKey, type QuarantineValue } from '../../../buckets/quarantine/bucket.ts'
@@ -22,11 +26,11 @@ import type { ExportRecord } from '../blog/backup-operations.ts'
  */
 export function withoutVisitor(value: CommentValue): CommentValue {
   const isNeeded = effectiveStatus(value) === 'pending' || value.report?.state === 'due'
-  return withoutMail(isNeeded ? value : clearVisitor(value))
+  return withoutNotificationState(isNeeded ? value : clearVisitor(value))
 }
 
 export function withoutAddresses(value: CommentValue): CommentValue {
-  return withoutMail(clearVisitor(withEmail(value, '')))
+  return withoutNotificationState(clearVisitor(withEmail(value, '')))
 }
 
 /** Fills in omitted personal data from the stored comment. */

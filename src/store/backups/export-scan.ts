@@ -28,7 +28,7 @@ import {
 import { quarantine as quarantineBucket } from '../../../buckets/quarantine/bucket.ts'
 import { sites as siteBucket, othersKey, otherSites } from '../../../buckets/sites/bucket.ts'
 import { subscribers, subscribersPrefix } from '../../../buckets/subscribers/subscriber.ts'
-import { ahead, peekable, retryWhileBusy, type Peekable } from '../../kernel/async.ts'
+import { prefetch, peekable, retryWhileBusy, type Peekable } from '../../kernel/async.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { compareText } from '../../kernel/text.ts'
@@ -264,11 +264,11 @@ export class ExportScan {
     const keys = async function* (): AsyncGenerator<string> {
       for await (const page of pageKeys(riak, location)) yield* page.filter(isWanted)
     }
-    return ahead(keys(), limits.storeConcurrency, (key) => this.#fetch(bucket, key))
+    return prefetch(keys(), limits.storeConcurrency, (key) => this.#fetch(bucket, key))
   }
 
   #readAll<T>(bucket: Bucket<T>, keys: readonly string[]): AsyncGenerator<FetchedObject<T>> {
-    return ahead(keys, limits.storeConcurrency, (key) => this.#fetch(bucket, key))
+    return prefetch(keys, limits.storeConcurrency, (key) => this.#fetch(bucket, key))
   }
 
   async #fetch<T>(bucket: Bucket<T>, key: string): Promise<FetchedObject<T>> {

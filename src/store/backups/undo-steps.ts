@@ -5,16 +5,16 @@
 
 import { commentClock, moderate, textHash } from '../../../buckets/comments/bucket.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
-import { countingClock, nextClock } from '../../../buckets/lattice.ts'
+import { effectiveClock, nextClock } from '../../../buckets/lattice.ts'
 import type { CommentStep, ImportStep } from '../../../buckets/imports/bucket.ts'
 import {
   subscribers,
   subscribersPrefix,
   subscriptionHash,
 } from '../../../buckets/subscribers/subscriber.ts'
-import { eachBounded, retryWhileBusy } from '../../kernel/async.ts'
+import { mapConcurrent, retryWhileBusy } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
-import { ownNames } from '../../kernel/own-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 import type { ImportUndoCounts } from '../blog/backup-operations.ts'
 import type { CommentDeriver } from '../comments/comment-deriver.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
@@ -36,7 +36,7 @@ export async function undoImportSteps(
   steps: readonly ImportStep[],
   isDryRun: boolean,
 ): Promise<ImportUndoCounts> {
-  const outcomes = await eachBounded(
+  const outcomes = await mapConcurrent(
     steps.filter((step) => step.kind === 'comment'),
     commentConcurrency,
     (step) => retryWhileBusy(options.clock, () => undoComment(options, step, isDryRun)),
@@ -69,10 +69,10 @@ async function undoComment(
     return undefined
   }
   const isUntouched = ({ text, moderation }: CommentValue): boolean =>
-    Math.max(text.clock, countingClock(moderation)) === after
+    Math.max(text.clock, effectiveClock(moderation)) === after
   if (!isUntouched(found)) return 'kept'
   if (!isDryRun) {
-    const decision = { status, by: ownNames.importer, returnsTo: before?.clock ?? 0 }
+    const decision = { status, by: systemActors.importer, returnsTo: before?.clock ?? 0 }
     const written = await commentSource.update(key, (value, nowMs) => {
       const [judged, clock] = [textHash(value.text), nextClock(nowMs, [commentClock(value)])]
       return isUntouched(value) ? moderate(value, { ...decision, judged, clock }) : value
@@ -89,7 +89,7 @@ async function removeSubscribers(
   isDryRun: boolean,
 ): Promise<number> {
   const keys = await keysUnder(core, subscribers.type, subscribersPrefix)
-  const removed = await eachBounded(keys, limits.storeConcurrency, async (key) => {
+  const removed = await mapConcurrent(keys, limits.storeConcurrency, async (key) => {
     const value = (await core.objects.read(subscribers, key, 'edit'))?.value
     if (value === undefined || !hashes.has(subscriptionHash(value))) return false
     if (!isDryRun) await removeObjects(core, subscribers.type, [key])

@@ -4,8 +4,8 @@ import { accountName, isAccountName } from '../../../buckets/authors/bucket.ts'
 import { reason } from '../../kernel/faults.ts'
 import { charCount, type Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
-import { isReservedName } from '../../kernel/own-names.ts'
-import { isMailAddress } from '../../kernel/text.ts'
+import { isReservedName } from '../../kernel/reserved-names.ts'
+import { isEmailAddress } from '../../kernel/text.ts'
 import type { AuthorProfile, AuthorView } from './blog.ts'
 
 export const passwordCharsMax = 256
@@ -54,9 +54,9 @@ export function checkProfile(
       displayName: line('displayName', displayName, limits.authorCharsMax),
     }),
     ...(email !== undefined && { email: line('email', email, limits.authorCharsMax) }),
-    ...(url !== undefined && { url: issues.webAddress('url', url) }),
+    ...(url !== undefined && { url: issues.url('url', url) }),
   }
-  if (profile.email !== undefined && profile.email !== '' && !isMailAddress(profile.email)) {
+  if (profile.email !== undefined && profile.email !== '' && !isEmailAddress(profile.email)) {
     issues.add('email', reason('email'))
   }
   return profile

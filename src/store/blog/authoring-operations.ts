@@ -1,11 +1,11 @@
 /** `Blog` operations for the admin post list and autosaves. */
 
-import type { Shelf } from '../../../buckets/posts/bucket.ts'
+import type { PostStatusFilter } from '../../../buckets/posts/bucket.ts'
 import type { PostKind, PostFields } from '../../../buckets/posts/schema.ts'
 import type { BoundedCount } from './comment-operations.ts'
 import type { PostView, PostInput } from './post-view.ts'
 
-export type { Shelf } from '../../../buckets/posts/bucket.ts'
+export type { PostStatusFilter } from '../../../buckets/posts/bucket.ts'
 
 /** A row of the admin post list. */
 export interface AdminPostEntry extends Omit<PostView, 'body' | 'aliases' | 'conflicts'> {
@@ -21,7 +21,7 @@ export interface AdminPostQuery {
    * conflict. `unlisted`: published but reachable only by URL. All but `scheduled` are sorted by last save, newest
    * first.
    */
-  readonly shelf: Shelf
+  readonly shelf: PostStatusFilter
   readonly kind?: PostKind | undefined
   /** Terms that must all occur in the title, slug, summary, tags, byline or body. */
   readonly find?: string | undefined
@@ -49,7 +49,7 @@ export interface AdminPostList {
    */
   page(request: AdminPostQuery): Promise<AdminPostPage>
   /** Up to a few seconds old; counts posts and pages together. */
-  count(filter: Shelf, by?: string): Promise<BoundedCount>
+  count(filter: PostStatusFilter, by?: string): Promise<BoundedCount>
 }
 
 /** One autosaved version. */

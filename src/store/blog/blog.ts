@@ -6,9 +6,9 @@
  * for 300 ms at most; the sweeper writes the rest.
  */
 
-import type { Kind, KindChange } from '../../../buckets/sites/content-types.ts'
-import type { Look } from '../../../buckets/sites/theme.ts'
-import type { PostFields, PostKind, WrittenTogether } from '../../../buckets/posts/schema.ts'
+import type { ContentType, ContentTypeChange } from '../../../buckets/sites/content-types.ts'
+import type { ThemeSettings } from '../../../buckets/sites/theme.ts'
+import type { PostFields, PostKind, CollaborationInfo } from '../../../buckets/posts/schema.ts'
 import type { Authors, Sessions, Tokens, Apps, Passkeys } from './account-operations.ts'
 import type {
   Comments,
@@ -71,7 +71,7 @@ export interface SaveOptions extends WriteTuning {
    */
   readonly isForm?: boolean
   /** Set if the body comes from a collaborative working copy. */
-  readonly together?: WrittenTogether | undefined
+  readonly together?: CollaborationInfo | undefined
   /** Set if this save undoes a restore (`Revision.returnsTo`). */
   readonly returnsTo?: readonly string[] | undefined
 }
@@ -229,14 +229,14 @@ export interface SiteSettings {
   /** Whether to count page views. */
   readonly views: 'on' | 'off'
   /** The theme. An empty object selects the default. */
-  readonly look: Look
+  readonly look: ThemeSettings
   /** Custom content types. */
-  readonly kinds: readonly Kind[]
+  readonly kinds: readonly ContentType[]
 }
 
 /** A partial update. Omitted settings and content types are unchanged. */
 export type SettingsChange = Partial<Omit<SiteSettings, 'kinds'>> & {
-  readonly kinds?: readonly KindChange[]
+  readonly kinds?: readonly ContentTypeChange[]
 }
 
 export const defaultSiteTitle = 'Ringpost'

@@ -1,7 +1,7 @@
 /** Validates comment input. */
 
 import { limits } from '../../kernel/limits.ts'
-import { isMailAddress } from '../../kernel/text.ts'
+import { isEmailAddress } from '../../kernel/text.ts'
 import type { CommentInput } from './blog.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { isId } from '../../kernel/ids.ts'
@@ -16,8 +16,8 @@ export function checkCommentInput(input: CommentInput): CheckedComment {
     isRequired: true,
   })
   const email = issues.line('email', input.email ?? '', { charsMax: limits.emailCharsMax })
-  if (email !== '' && !isMailAddress(email)) issues.add('email', 'must be an email address')
-  const url = issues.webAddress('url', input.url ?? '')
+  if (email !== '' && !isEmailAddress(email)) issues.add('email', 'must be an email address')
+  const url = issues.url('url', input.url ?? '')
   const body = checkCommentBody(issues, input.body)
   const parent = input.parent ?? null
   if (parent !== null && !isId(parent)) issues.add('parent', 'must be a comment id')

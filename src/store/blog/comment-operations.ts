@@ -4,10 +4,10 @@ import type {
   CheckRecord,
   CommentReport,
   CommentVisitor,
-  CommentLetter,
+  CommentEmailKind,
 } from '../../../buckets/comments/schema.ts'
 import type { PostFields } from '../../../buckets/posts/schema.ts'
-import type { NewsProgress } from '../../../buckets/subscribers/reader.ts'
+import type { ModeratorNotificationState } from '../../../buckets/subscribers/reader.ts'
 import type { RecordImportSteps } from './backup-operations.ts'
 import type { ReadTuning, WriteTuning } from './tuning.ts'
 import type { MentionProgress } from '../../../buckets/webmentions/bucket.ts'
@@ -325,7 +325,7 @@ export interface PublishedComment {
   readonly answered: MailedComment | undefined
   readonly postTitle: string
   /** Which of the comment's two emails has already been handled. */
-  readonly mailed: CommentLetter | undefined
+  readonly mailed: CommentEmailKind | undefined
 }
 
 /** Schedules another attempt at a comment's notifications. */
@@ -333,7 +333,7 @@ export interface NotificationRetry {
   /** Epoch ms. */
   readonly atMs: number
   /** The email to skip on that attempt. */
-  readonly mailed: CommentLetter | undefined
+  readonly mailed: CommentEmailKind | undefined
 }
 
 /** The notification preferences of an email address. */
@@ -366,8 +366,8 @@ export interface ReplyNotifications {
   /** @param postId - undefined if the post no longer exists. @returns the updated preferences. */
   choose(reader: string, choice: ReaderChoice, postId: string | undefined): Promise<ReaderChoices>
   /** Reads the notification progress of the moderator with this email address. */
-  newsOf(email: string): Promise<NewsProgress>
-  noteNews(email: string, progress: NewsProgress): Promise<void>
+  newsOf(email: string): Promise<ModeratorNotificationState>
+  noteNews(email: string, progress: ModeratorNotificationState): Promise<void>
   /** Subscribes to notifications queued on this server. @returns an unsubscribe function. */
   onDue(listener: () => void): () => void
 }

@@ -6,15 +6,15 @@
 
 import {
   postDataSchema,
-  tidyData,
+  normaliseData,
   type DataValue,
   type PostData,
 } from '../../../buckets/post-fields.ts'
-import type { Kind, KindField } from '../../../buckets/sites/content-types.ts'
+import type { ContentType, ContentTypeField } from '../../../buckets/sites/content-types.ts'
 import { reason, type Reason } from '../../kernel/faults.ts'
 import type { Issues } from '../../kernel/input-issues.ts'
-import { webAddress, trimmedParts } from '../../kernel/text.ts'
-import { momentIn, wallMs } from '../../kernel/time-zone.ts'
+import { normaliseWebUrl, trimmedParts } from '../../kernel/text.ts'
+import { localTimeToUtc, wallMs } from '../../kernel/time-zone.ts'
 
 /** Limits on the JSON size of a post's custom fields and on the length of a list. */
 const postDataBytesMax = 32_768
@@ -32,7 +32,7 @@ export type FieldInputType =
   | 'time'
   | 'address'
 
-export function getInputType({ type, format, enum: choices }: KindField): FieldInputType {
+export function getInputType({ type, format, enum: choices }: ContentTypeField): FieldInputType {
   if (type === 'array') return 'lines'
   if (type === 'boolean') return 'tick'
   if (type !== 'string') return 'number'
@@ -54,7 +54,7 @@ export function formatFieldValue(value: DataValue, zone: string): string {
 
 /** @returns undefined for blank input. */
 export function parseFieldValue(
-  field: KindField,
+  field: ContentTypeField,
   text: string,
   zone: string,
 ): DataValue | undefined {
@@ -64,7 +64,7 @@ export function parseFieldValue(
   if (inputType === 'tick') return trimmed === 'yes'
   if (inputType === 'lines') return trimmedParts(trimmed, /\r\n?|\n/)
   if (inputType === 'number') return Number.isNaN(Number(trimmed)) ? trimmed : Number(trimmed)
-  return inputType === 'time' ? (momentIn(zone, trimmed) ?? trimmed) : trimmed
+  return inputType === 'time' ? (localTimeToUtc(zone, trimmed) ?? trimmed) : trimmed
 }
 
 /**
@@ -77,7 +77,7 @@ export function parseFieldValue(
 export function checkData(
   issues: Issues,
   input: unknown,
-  contentType: Kind | undefined,
+  contentType: ContentType | undefined,
   prefix = 'data',
 ): PostData {
   const parsed = postDataSchema.safeParse(input)
@@ -97,10 +97,15 @@ export function checkData(
       field === undefined ? value : checkValue(issues, `${prefix}.${name}`, value, field),
     ] as const
   })
-  return tidyData(Object.fromEntries(checked))
+  return normaliseData(Object.fromEntries(checked))
 }
 
-function checkValue(issues: Issues, name: string, value: DataValue, field: KindField): DataValue {
+function checkValue(
+  issues: Issues,
+  name: string,
+  value: DataValue,
+  field: ContentTypeField,
+): DataValue {
   const reject = (problem: string | Reason): DataValue => {
     issues.add(name, problem)
     return value
@@ -122,7 +127,7 @@ function checkValue(issues: Issues, name: string, value: DataValue, field: KindF
       ? value
       : reject(reason('choice', { choices: choices.join(', ') }))
   }
-  if (inputType === 'address') return webAddress(value) ?? reject('must be a URL')
+  if (inputType === 'address') return normaliseWebUrl(value) ?? reject('must be a URL')
   if (inputType === 'date') {
     return isDate(value) ? value : reject('must be a date such as 2026-11-23')
   }
@@ -132,7 +137,7 @@ function checkValue(issues: Issues, name: string, value: DataValue, field: KindF
 function checkNumber(
   reject: (problem: Reason) => DataValue,
   value: DataValue,
-  { type, minimum = -Infinity, maximum = Infinity }: KindField,
+  { type, minimum = -Infinity, maximum = Infinity }: ContentTypeField,
 ): DataValue {
   if (typeof value !== 'number') return reject(reason('number'))
   if (type === 'integer' && !Number.isInteger(value)) return reject(reason('integer'))

@@ -4,12 +4,12 @@
  */
 
 import {
-  eachFlag,
-  eachTextField,
+  mapFlags,
+  mapTextFields,
   textFields,
   type PostFields,
-  type TypedFields,
-  type UntypedFields,
+  type EditableFields,
+  type SystemFields,
 } from '../../../buckets/post-fields.ts'
 import { slugKey } from '../../../buckets/names.ts'
 import { reason } from '../../kernel/faults.ts'
@@ -43,10 +43,10 @@ const line =
     issues.line(name, value, { charsMax, isRequired })
 
 /** Validators for the fields that authors edit. A field missing here would be dropped on every save. */
-const editableChecks: Checks<TypedFields> = {
+const editableChecks: Checks<EditableFields> = {
   title: line(limits.titleCharsMax, true),
   body: (issues, value, name) => issues.block(name, value, { bytesMax: limits.postBodyBytesMax }),
-  ...eachTextField((field): Check<string> => (issues, value, name) => {
+  ...mapTextFields((field): Check<string> => (issues, value, name) => {
     const { charsMax } = textFields[field]
     const text = issues.block(name, value, { bytesMax: charsMax * 4 })
     if (charCount(text) > charsMax) issues.add(name, reason('tooLong', { count: charsMax }))
@@ -65,15 +65,15 @@ const editableChecks: Checks<TypedFields> = {
   data: (issues, value) => checkData(issues, value, undefined),
   aliases: checkAliases,
   relations: checkRelations,
-  ...eachFlag((): Check<boolean> => (_issues, value) => value === true),
+  ...mapFlags((): Check<boolean> => (_issues, value) => value === true),
 }
 
 /** Validators for the fields that the server and importers set. */
-const systemChecks: Checks<UntypedFields> = {
+const systemChecks: Checks<SystemFields> = {
   feedId: line(limits.urlCharsMax),
   revisedAt: (issues, value, name) => issues.time(name, value) ?? undefined,
-  carries: (_issues, value) => value as UntypedFields['carries'],
-  withdrawn: (_issues, value) => value as UntypedFields['withdrawn'],
+  carries: (_issues, value) => value as SystemFields['carries'],
+  withdrawn: (_issues, value) => value as SystemFields['withdrawn'],
 }
 
 const block: Check<string> = (issues, value, name) =>
@@ -87,10 +87,10 @@ const blocks =
       .map((item) => issues.block(name, item, { bytesMax: limits.aliasCharsMax * 4 }))
 
 /** Autosaves accept incomplete input. Errors are reported when the post is saved. */
-const autosaveChecks: Checks<TypedFields> = {
+const autosaveChecks: Checks<EditableFields> = {
   ...editableChecks,
   title: block,
-  ...eachTextField(() => block),
+  ...mapTextFields(() => block),
   slug: block,
   author: block,
   tags: blocks(limits.tagsMax),
@@ -121,7 +121,7 @@ export function checkPostInput(input: PostInput, mode: 'whole' | 'change'): Chec
   return checked
 }
 
-export function checkAutosave(issues: Issues, input: PostInput): Partial<TypedFields> {
+export function checkAutosave(issues: Issues, input: PostInput): Partial<EditableFields> {
   return checkFields(issues, input, autosaveChecks)
 }
 

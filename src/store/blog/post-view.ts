@@ -3,7 +3,7 @@
 import type { PostRow } from '../../../buckets/indexes/bucket.ts'
 import type { PostFields, Publication } from '../../../buckets/post-fields.ts'
 import type { OpenConflict } from '../../../buckets/posts/schema.ts'
-import type { Kind } from '../../../buckets/sites/content-types.ts'
+import type { ContentType } from '../../../buckets/sites/content-types.ts'
 import type { Relation } from '../../../buckets/relations.ts'
 
 export interface CrosspostOrigin {
@@ -15,7 +15,7 @@ export interface CrosspostOrigin {
   readonly id: string
   readonly revision: string
   /** The content type to render with if this site does not define it. */
-  readonly kind?: Kind
+  readonly kind?: ContentType
 }
 
 /** A post as pages and the API show it: its latest revisions, merged. */

@@ -1,7 +1,7 @@
 /** The revision and conflict views that `Blog` returns. */
 
 import type { DataValue } from '../../../buckets/post-fields.ts'
-import type { ConflictPlace } from '../../../buckets/posts/changed-fields.ts'
+import type { ConflictField } from '../../../buckets/posts/changed-fields.ts'
 import type { OpenConflict, PostFieldName, PostFields } from '../../../buckets/posts/schema.ts'
 
 export interface RevisionSummary {
@@ -52,7 +52,7 @@ export interface ConflictSide {
 }
 
 /** An open conflict with the texts of both sides. */
-export interface ConflictView extends ConflictPlace {
+export interface ConflictView extends ConflictField {
   /** The id to pass in `SaveOptions.resolves`. */
   readonly id: string
   /** Null if the two sides have no common ancestor. */

@@ -7,7 +7,7 @@
  *     all others              plain text
  */
 
-import type { Look } from '../../../buckets/sites/theme.ts'
+import type { ThemeSettings } from '../../../buckets/sites/theme.ts'
 import type { SiteSettings } from './blog.ts'
 import { trimmedParts } from '../../kernel/text.ts'
 
@@ -39,7 +39,7 @@ const parsers: { readonly [Name in SettingName]: (text: string) => SiteSettings[
   spamSince: parseOptionalInteger,
   spamBefore: (text) => (text.trim() === '' ? 0 : parseInteger(text)),
   // `checkSettings` rejects invalid themes.
-  look: (text) => parseThemeJson(text) as Look,
+  look: (text) => parseThemeJson(text) as ThemeSettings,
 }
 
 export const settingNames: readonly SettingName[] = Object.keys(parsers) as SettingName[]
@@ -65,10 +65,10 @@ export function parseSetting(name: SettingName, text: string): Partial<SiteSetti
 }
 
 /** @returns null for invalid JSON. */
-export function parseThemeJson(text: string): Look | null {
+export function parseThemeJson(text: string): ThemeSettings | null {
   if (text.trim() === '') return {}
   try {
-    return JSON.parse(text) as Look
+    return JSON.parse(text) as ThemeSettings
   } catch {
     return null
   }

@@ -1,7 +1,7 @@
 /** Site-wide `Blog` operations: additional sites, page views, local state and the change feed. */
 
 import type { Ranking } from '../../../buckets/views/bucket.ts'
-import type { Journals, WholeFile } from '../../kernel/ports.ts'
+import type { Journals, AtomicFile } from '../../kernel/ports.ts'
 
 export interface OtherSite {
   /** Its bucket, as in RINGPOST_SITE. */
@@ -55,7 +55,7 @@ export interface Views {
 /** What a server remembers about the site across restarts. */
 export interface LocalState {
   /** Loads the state, and saves it to this file from now on. Never throws. */
-  load(file: WholeFile): Promise<void>
+  load(file: AtomicFile): Promise<void>
   /** Discards the caches after a restore or a reset, then updates and saves the state. @throws StoreError */
   sync(): Promise<void>
   /** Never throws. */
@@ -69,7 +69,7 @@ export interface LocalState {
    *
    * @returns the time of the last reset (0: none), and a write that the server has seen since and the store lacks.
    */
-  diagnose(file: WholeFile): Promise<{ readonly resetAtMs: number; readonly lostWrite?: string }>
+  diagnose(file: AtomicFile): Promise<{ readonly resetAtMs: number; readonly lostWrite?: string }>
 }
 
 /**

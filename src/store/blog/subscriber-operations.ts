@@ -9,8 +9,8 @@ import type {
 import type {
   Delivery,
   Frequency,
-  LetterShelf,
-  Question,
+  EmailTaskPrefix,
+  ConfirmationRequest,
   Subscription,
 } from '../../../buckets/subscribers/subscriber.ts'
 import type { BoundedCount, LeasedJob } from './comment-operations.ts'
@@ -20,7 +20,7 @@ import type { PostView } from './post-view.ts'
 export type {
   Announcement,
   Frequency,
-  LetterShelf,
+  EmailTaskPrefix,
   MissedPost,
   NodeWait,
   SendingState,
@@ -39,7 +39,7 @@ export interface Subscriber {
   readonly toldMs: number
   /** When the subscription form was last submitted for this address, or 0. */
   readonly askedMs: number
-  readonly question: Question | undefined
+  readonly question: ConfirmationRequest | undefined
   readonly delivery: Delivery
   readonly missed?: readonly MissedPost[]
   readonly importedMs?: number
@@ -59,7 +59,7 @@ export interface SubscriberRow {
 /** The outcome of an email delivery attempt. */
 export interface DeliveryProgress {
   readonly toldMs?: number
-  readonly question?: Question
+  readonly question?: ConfirmationRequest
   readonly delivery?: Delivery
   /** Merged into the stored list. */
   readonly missed?: readonly MissedPost[]
@@ -90,7 +90,7 @@ export interface Subscribers {
   /**
    * Ids of the readers in this queue that are due by `untilMs`, oldest first. The index may be stale, so read each one.
    */
-  due(queue: LetterShelf, untilMs: number): AsyncIterable<string>
+  due(queue: EmailTaskPrefix, untilMs: number): AsyncIterable<string>
   /** Records delivery progress, unless the subscriber has been erased. */
   note(reader: string, progress: DeliveryProgress): Promise<void>
   /**

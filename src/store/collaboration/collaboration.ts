@@ -11,13 +11,13 @@ import {
   mergePresence,
   presence,
   presenceKey,
-  togetherPrefix,
+  collaborationPrefix,
   type OpenWindow,
   type PresenceValue,
 } from '../../../buckets/collaboration/presence.ts'
 import { recurring, type Recurring } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
-import { latestEntries } from '../../kernel/kept-answers.ts'
+import { createLruCache } from '../../kernel/promise-cache.ts'
 import { isHash, isId } from '../../kernel/ids.ts'
 import type { Blog, Collaboration, EditorSyncRequest } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
@@ -70,9 +70,9 @@ interface InternalCollaboration extends Collaboration, Pick<Recurring, 'stop'> {
 
 export function openCollaboration(options: CollaborationOptions): InternalCollaboration {
   const { clock, objects, source, history, log } = options
-  const rooms = latestEntries<Room>(openPostsMax)
+  const rooms = createLruCache<Room>(openPostsMax)
   /** By `<post>/<first revision>`. */
-  const workingCopies = latestEntries<WorkingCopy>(workingCopiesMax)
+  const workingCopies = createLruCache<WorkingCopy>(workingCopiesMax)
 
   function forget(postId: string): void {
     rooms.delete(postId)
@@ -195,7 +195,7 @@ export function openCollaboration(options: CollaborationOptions): InternalCollab
     const { post, postId } = room
     if (post === undefined) return true
     if (openWindows(room).length > 0) return false
-    const keys = await keysUnder(options, presence.type, togetherPrefix(postId))
+    const keys = await keysUnder(options, presence.type, collaborationPrefix(postId))
     for (const id of keys.map(idOfKey).filter(isHash)) await (await load(post, id)).drop(post)
     return true
   }

@@ -6,7 +6,7 @@
  */
 
 import { presence } from '../../../buckets/collaboration/presence.ts'
-import { noUpdate, sharedTexts } from '../../../buckets/collaboration/working-copy.ts'
+import { emptyUpdate, workingCopyBucket } from '../../../buckets/collaboration/working-copy.ts'
 import { isHash } from '../../kernel/ids.ts'
 import type { Drafts } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
@@ -33,8 +33,8 @@ export async function eraseWritersAt(
   if (name === 'windows') return eraseFromPresence(options, key, isErased)
   if (!isHash(name)) return false
   const { objects, clock } = options
-  const found = await objects.read(sharedTexts, key, 'edit')
-  const older = await objects.read(sharedTexts, `${key}-older`, 'edit')
+  const found = await objects.read(workingCopyBucket, key, 'edit')
+  const older = await objects.read(workingCopyBucket, `${key}-older`, 'edit')
   const values = [found?.value, older?.value].filter((value) => value !== undefined)
   if (!values.some(({ writers }) => Object.values(writers).some(isErased))) return false
 
@@ -52,14 +52,14 @@ export async function eraseWritersAt(
 
   const closed = {
     schema: 1,
-    update: noUpdate,
+    update: emptyUpdate,
     stamp: '',
     writers: {},
     atMs: clock.nowMs(),
     isClosed: true,
   } as const
-  await objects.put(sharedTexts, key, closed, found)
-  if (older !== undefined) await objects.put(sharedTexts, `${key}-older`, closed, older)
+  await objects.put(workingCopyBucket, key, closed, found)
+  if (older !== undefined) await objects.put(workingCopyBucket, `${key}-older`, closed, older)
   return true
 }
 

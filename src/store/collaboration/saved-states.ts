@@ -14,14 +14,14 @@ import { hashId } from '../../../buckets/canonical-json.ts'
 import type { OpenConflict, Revision } from '../../../buckets/posts/schema.ts'
 import type { View } from '../../../buckets/posts/view.ts'
 import {
-  asBase64,
-  bodyIn,
-  bytesIn,
+  toBase64,
+  getBodyText,
+  fromBase64,
   newDoc,
-  seedOf,
+  createSeedDoc,
 } from '../../../buckets/collaboration/working-copy.ts'
 import { wordPatches, type Patch } from '../../../buckets/text/patches.ts'
-import { ownNames } from '../../kernel/own-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 
 /** Maximum number of saves applied to one working copy. */
 const appliedSavesMax = 1_000
@@ -55,7 +55,7 @@ function isWithin(part: State, whole: State): boolean {
 /** @returns undefined if the reference has no valid snapshot. */
 export function parseSnapshotRef(mark: string): Y.Snapshot | undefined {
   try {
-    return Y.decodeSnapshot(bytesIn(mark.slice(mark.indexOf('.') + 1)))
+    return Y.decodeSnapshot(fromBase64(mark.slice(mark.indexOf('.') + 1)))
   } catch {
     return undefined
   }
@@ -134,7 +134,7 @@ export class SavedStates {
     const start = union(states)
     this.#lastSnapshotRef = mark ?? this.#lastSnapshotRef
     const { body } = revision.fields
-    const isMerge = revision.author === ownNames.merge
+    const isMerge = revision.author === systemActors.merge
     if (
       mark !== undefined ||
       (isMerge && revision.parents.every((id) => this.#savedHere.has(id)))
@@ -159,14 +159,14 @@ export class SavedStates {
 
   #applyEdit(start: State, revision: string, change: (text: string) => string): State {
     const fork = this.#forkAt(start)
-    const text = bodyIn(fork).toJSON()
+    const text = getBodyText(fork).toJSON()
     const patches = wordPatches(text, change(text))
     if (patches.length === 0) return start
     // Use a client id above the 32-bit range that browsers use.
-    const digits = hashId([revision, asBase64(start), patches]).slice(0, 12)
+    const digits = hashId([revision, toBase64(start), patches]).slice(0, 12)
     fork.clientID = 2 ** 32 + Number.parseInt(digits, 16)
     const before = Y.encodeStateVector(fork)
-    bodyIn(fork).applyDelta(toDelta(patches))
+    getBodyText(fork).applyDelta(toDelta(patches))
     Y.applyUpdate(this.#doc, Y.encodeStateAsUpdate(fork, before))
     return encodeState(fork)
   }
@@ -203,8 +203,8 @@ export class SavedStates {
     if (states.length === 0 || states.length < candidates.length) return undefined
     const start = union(states)
     return {
-      snapshot: asBase64(start),
-      patches: wordPatches(bodyIn(this.#forkAt(start)).toJSON(), body),
+      snapshot: toBase64(start),
+      patches: wordPatches(getBodyText(this.#forkAt(start)).toJSON(), body),
     }
   }
 
@@ -227,7 +227,7 @@ export class SavedStates {
       if (len > 0) unsaved.clients.set(client, [{ clock, len }])
     }
     const state = Y.encodeSnapshot(Y.createSnapshot(Y.mergeDeleteSets([ds, unsaved]), sv))
-    return bodyIn(this.#forkAt(state)).toJSON()
+    return getBodyText(this.#forkAt(state)).toJSON()
   }
 
   #vectorAt(revisions: readonly string[]): ReadonlyMap<number, number> {
@@ -257,12 +257,12 @@ function toDelta(patches: readonly Patch[]): Record<string, number | string>[] {
 /** Applies both sides' changes to `base`. */
 function mergeBothSides(base: string, ...sides: readonly [string, string]): string {
   if (sides[0] === base) return sides[1]
-  const both = seedOf(base)
+  const both = createSeedDoc(base)
   for (const [at, side] of sides.entries()) {
-    const doc = seedOf(base)
+    const doc = createSeedDoc(base)
     doc.clientID = 2 + at
-    bodyIn(doc).applyDelta(toDelta(wordPatches(base, side)))
+    getBodyText(doc).applyDelta(toDelta(wordPatches(base, side)))
     Y.applyUpdate(both, Y.encodeStateAsUpdate(doc))
   }
-  return bodyIn(both).toJSON()
+  return getBodyText(both).toJSON()
 }

@@ -13,25 +13,25 @@
 import * as Y from 'yjs'
 
 import { hashId } from '../../../buckets/canonical-json.ts'
-import { knows } from '../../../buckets/posts/bucket.ts'
+import { classifyRevision } from '../../../buckets/posts/bucket.ts'
 import type { Revision } from '../../../buckets/posts/schema.ts'
 import type { View } from '../../../buckets/posts/view.ts'
-import { togetherPrefix } from '../../../buckets/collaboration/presence.ts'
+import { collaborationPrefix } from '../../../buckets/collaboration/presence.ts'
 import {
-  asBase64,
-  bodyIn,
-  bytesIn,
-  isTyping,
-  mergeOlder,
-  noUpdate,
-  seedOf,
-  sharedTexts,
-  type Older,
-  type SharedTextValue,
+  toBase64,
+  getBodyText,
+  fromBase64,
+  isPlainTextUpdate,
+  mergeArchiveSummaries,
+  emptyUpdate,
+  createSeedDoc,
+  workingCopyBucket,
+  type ArchiveSummary,
+  type WorkingCopyValue,
 } from '../../../buckets/collaboration/working-copy.ts'
 import { sleep } from '../../kernel/async.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
-import { latestEntries } from '../../kernel/kept-answers.ts'
+import { createLruCache } from '../../kernel/promise-cache.ts'
 import type {
   WorkingCopyUpdate,
   WorkingCopyRequest,
@@ -91,10 +91,10 @@ export class WorkingCopy {
   readonly #seedVector: ReadonlyMap<number, number>
   readonly #seedStamp: string
   readonly #saves: SavedStates
-  readonly #changesSince = latestEntries<Uint8Array[]>(stampsMax)
+  readonly #changesSince = createLruCache<Uint8Array[]>(stampsMax)
   #post: MergedPost
   #writers: Readonly<Record<string, string>> = {}
-  #older: Older | undefined
+  #older: ArchiveSummary | undefined
   #summary: Summary | undefined
   #isSaved = true
   /** The heads and stamp for which `#isSaved` was computed. */
@@ -111,9 +111,9 @@ export class WorkingCopy {
     this.#core = core
     this.#post = post
     this.#first = first
-    this.#key = `${togetherPrefix(post.value.id)}/${first.id}`
+    this.#key = `${collaborationPrefix(post.value.id)}/${first.id}`
     this.#olderKey = `${this.#key}-older`
-    this.#doc = seedOf(first.fields.body)
+    this.#doc = createSeedDoc(first.fields.body)
     this.#seedVector = Y.snapshot(this.#doc).sv
     this.#seedStamp = this.#summarise().stamp
     this.#saves = new SavedStates(this.#doc, first)
@@ -149,27 +149,32 @@ export class WorkingCopy {
   /** Empties the stored value if it is fully saved or long abandoned. Concurrent writes survive. */
   async drop(post: MergedPost): Promise<void> {
     const { objects, clock } = this.#core
-    const found = await objects.readSource(sharedTexts, this.#key, 'edit')
-    if (found?.value === undefined || found.value.update === noUpdate) return
+    const found = await objects.readSource(workingCopyBucket, this.#key, 'edit')
+    if (found?.value === undefined || found.value.update === emptyUpdate) return
     const older = await this.#readOlder()
-    Y.applyUpdate(this.#doc, bytesIn(found.value.update))
+    Y.applyUpdate(this.#doc, fromBase64(found.value.update))
     this.#post = post
     await this.#applySaves()
     const atMs = clock.nowMs()
     const isSaved = this.#isSaved && hasAll(this.#doc, clocksIn(found.value.older))
     if (!isSaved && atMs - found.value.atMs < unsavedRetentionMs) return
-    const empty = { schema: 1, update: noUpdate, stamp: '', writers: {}, atMs } as const
-    if (older !== undefined) await objects.put(sharedTexts, this.#olderKey, empty, older)
+    const empty = { schema: 1, update: emptyUpdate, stamp: '', writers: {}, atMs } as const
+    if (older !== undefined) await objects.put(workingCopyBucket, this.#olderKey, empty, older)
     const { isClosed } = found.value
-    await objects.put(sharedTexts, this.#key, { ...empty, ...(isClosed && { isClosed }) }, found)
+    await objects.put(
+      workingCopyBucket,
+      this.#key,
+      { ...empty, ...(isClosed && { isClosed }) },
+      found,
+    )
   }
 
   /** The text of the stored `values` without the unsaved input of erased accounts, and the accounts that it is unsaved for. */
   async unsavedWithout(
-    values: readonly SharedTextValue[],
+    values: readonly WorkingCopyValue[],
     isErased: (account: string) => boolean,
   ): Promise<{ accounts: ReadonlySet<string>; body: string; basedOn: readonly string[] }> {
-    for (const { update } of values) Y.applyUpdate(this.#doc, bytesIn(update))
+    for (const { update } of values) Y.applyUpdate(this.#doc, fromBase64(update))
     await this.#applySaves()
     const { heads, fields } = this.#post.view
     const basedOn = this.#saves.includes(heads) ? heads : [this.#first.id]
@@ -223,7 +228,7 @@ export class WorkingCopy {
   async #round(reports: readonly SyncRequest[]): Promise<void> {
     if (this.#isFull()) return
     const { objects, clock } = this.#core
-    const found = await objects.readSource(sharedTexts, this.#key, 'merge')
+    const found = await objects.readSource(workingCopyBucket, this.#key, 'merge')
     const stored = found?.value
     if (stored?.isClosed === true) {
       this.#isClosed = true
@@ -234,7 +239,7 @@ export class WorkingCopy {
     if (!this.#hasOlder()) await this.#readOlder()
     if (!this.#hasOlder()) this.#movedAtMs = -Infinity
     if (stored !== undefined && stored.stamp !== this.#summarise().stamp) {
-      Y.applyUpdate(this.#doc, bytesIn(stored.update))
+      Y.applyUpdate(this.#doc, fromBase64(stored.update))
       // Updates with missing dependencies fire no event, but must still be written back.
       this.#summary = undefined
     }
@@ -242,13 +247,13 @@ export class WorkingCopy {
     for (const { shared, account } of reports) {
       const { typed } = shared
       if (typed === undefined || !hasAll(this.#doc, decodeVector(typed.since))) continue
-      Y.applyUpdate(this.#doc, bytesIn(typed.update))
+      Y.applyUpdate(this.#doc, fromBase64(typed.update))
       const hasTyped = Y.getState(this.#doc.store, typed.client) > 0
       if (hasTyped) this.#writers = { [typed.client]: account, ...this.#writers }
     }
     await this.#applySaves()
     const { stamp, state, update } = this.#summarise()
-    const isEmpty = stored === undefined || stored.update === noUpdate
+    const isEmpty = stored === undefined || stored.update === emptyUpdate
     if (this.#isFull() || stamp === (isEmpty ? this.#seedStamp : stored.stamp)) return
     this.#putAtMs = clock.monotonicMs()
     const isDue = this.#older !== undefined && this.#putAtMs - this.#movedAtMs > moveEveryMs
@@ -258,16 +263,16 @@ export class WorkingCopy {
     const value = { ...stored, ...this.#valueWith(this.#summarise().update) }
     const older = this.#older === undefined ? {} : { older: this.#older }
     // Siblings are merged by the next round's read.
-    await objects.putWithoutReturn(sharedTexts, this.#key, { ...value, ...older }, found)
+    await objects.putWithoutReturn(workingCopyBucket, this.#key, { ...value, ...older }, found)
   }
 
-  #valueWith(update: Uint8Array): SharedTextValue {
+  #valueWith(update: Uint8Array): WorkingCopyValue {
     const { stamp } = this.#summarise()
     const atMs = this.#core.clock.nowMs()
-    return { schema: 1, update: asBase64(update), stamp, writers: this.#writers, atMs }
+    return { schema: 1, update: toBase64(update), stamp, writers: this.#writers, atMs }
   }
 
-  #setOlder(older: Older | undefined): void {
+  #setOlder(older: ArchiveSummary | undefined): void {
     if (JSON.stringify(older) !== JSON.stringify(this.#older)) this.#summary = undefined
     this.#older = older
   }
@@ -276,9 +281,9 @@ export class WorkingCopy {
     return hasAll(this.#doc, clocksIn(this.#older))
   }
 
-  async #readOlder(): Promise<MergedObject<SharedTextValue> | undefined> {
-    const found = await this.#core.objects.readSource(sharedTexts, this.#olderKey, 'merge')
-    if (found?.value !== undefined) Y.applyUpdate(this.#doc, bytesIn(found.value.update))
+  async #readOlder(): Promise<MergedObject<WorkingCopyValue> | undefined> {
+    const found = await this.#core.objects.readSource(workingCopyBucket, this.#olderKey, 'merge')
+    if (found?.value !== undefined) Y.applyUpdate(this.#doc, fromBase64(found.value.update))
     return found
   }
 
@@ -287,11 +292,11 @@ export class WorkingCopy {
     const found = await this.#readOlder()
     const all = Y.encodeStateAsUpdate(this.#doc, Y.encodeStateVector(new Map(this.#seedVector)))
     if (all.length <= workingCopyBytesMax) {
-      await objects.putWithoutReturn(sharedTexts, this.#olderKey, this.#valueWith(all), found)
+      await objects.putWithoutReturn(workingCopyBucket, this.#olderKey, this.#valueWith(all), found)
     }
     // Merge, because anything that the read missed is still stored.
     const clocks = Object.fromEntries(Y.snapshot(this.#doc).sv)
-    this.#setOlder(mergeOlder(this.#older, { clocks, bytes: all.length }))
+    this.#setOlder(mergeArchiveSummaries(this.#older, { clocks, bytes: all.length }))
     this.#movedAtMs = clock.monotonicMs()
   }
 
@@ -307,7 +312,7 @@ export class WorkingCopy {
       return history.viewAt(value, heads)
     }
     await this.#saves.follow(view.heads, { revision, view: viewAt })
-    const text = bodyIn(this.#doc)
+    const text = getBodyText(this.#doc)
     const matchesPost =
       text.length === view.fields.body.length && text.toJSON() === view.fields.body
     this.#checkedVersion = now
@@ -324,7 +329,7 @@ export class WorkingCopy {
     const state = encodeState(this.#doc)
     const since = Y.encodeStateVector(new Map([...clocksIn(this.#older), ...this.#seedVector]))
     const update = Y.encodeStateAsUpdate(this.#doc, since)
-    const stamp = hashId(asBase64(state)).slice(0, 32)
+    const stamp = hashId(toBase64(state)).slice(0, 32)
     this.#changesSince.set(stamp, [])
     return (this.#summary = { stamp, state, update })
   }
@@ -348,35 +353,35 @@ export class WorkingCopy {
     const { heads } = this.#post.view
     const isIncluded = this.#saves.includes([...was, ...heads])
     // This server's copy of the post may be older than the window's.
-    const isLater = was.every((id) => knows(this.#post.value, id) !== undefined)
+    const isLater = was.every((id) => classifyRevision(this.#post.value, id) !== undefined)
     const isDue = isLater && (isIncluded ? shared.basis !== revision : this.#isSaved)
-    const has = shared.has === '' ? undefined : bytesIn(shared.has)
+    const has = shared.has === '' ? undefined : fromBase64(shared.has)
     const changes = this.#changesSince.peek(shared.stamp)
     const missingUpdates = (): string =>
-      asBase64(changes ? Y.mergeUpdates(changes) : Y.encodeStateAsUpdate(this.#doc, has))
+      toBase64(changes ? Y.mergeUpdates(changes) : Y.encodeStateAsUpdate(this.#doc, has))
     return {
       ...status,
       ...(shared.stamp === stamp
         ? {}
-        : { change: { update: missingUpdates(), snapshot: asBase64(state) } }),
+        : { change: { update: missingUpdates(), snapshot: toBase64(state) } }),
       ...(isDue ? { basis: { post: this.#post.forAuthors, isIncluded } } : {}),
       ...(start === undefined ? {} : { start }),
     }
   }
 }
 
-function clocksIn(older: Older | undefined): ReadonlyMap<number, number> {
+function clocksIn(older: ArchiveSummary | undefined): ReadonlyMap<number, number> {
   return new Map(Object.entries(older?.clocks ?? {}).map(([id, clock]) => [Number(id), clock]))
 }
 
 function decodeVector(base64: string): ReadonlyMap<number, number> {
-  return base64 === '' ? new Map() : Y.decodeStateVector(bytesIn(base64))
+  return base64 === '' ? new Map() : Y.decodeStateVector(fromBase64(base64))
 }
 
 function validateRequest({ has, typed }: WorkingCopyRequest): void {
   try {
     for (const vector of [has, typed?.since ?? '']) decodeVector(vector)
-    if (typed === undefined || isTyping(typed.update)) return
+    if (typed === undefined || isPlainTextUpdate(typed.update)) return
   } catch {
     // Falls through to the error below.
   }

@@ -17,7 +17,12 @@ import { nextClock } from '../../../buckets/lattice.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
 import { sortKey } from '../../../buckets/listing.ts'
 import type { ThreadRow } from '../../../buckets/threads/bucket.ts'
-import { commentRows, heldOf, threadOf, type CommentRow } from '../../../mapreduce/rows.ts'
+import {
+  commentRows,
+  heldThreadName,
+  publicThreadName,
+  type CommentRow,
+} from '../../../mapreduce/rows.ts'
 import type { StoreChange } from '../blog/blog.ts'
 import type { ListingWriter, WriteMode } from '../listings/listing-writer.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -42,7 +47,8 @@ export class CommentDeriver {
 
   /** Marks a post as new, so that its threads are written without a prior read. */
   begin(postId: string): void {
-    for (const name of [threadOf(postId), heldOf(postId)]) this.#options.threads.begin(name)
+    for (const name of [publicThreadName(postId), heldThreadName(postId)])
+      this.#options.threads.begin(name)
   }
 
   /**
@@ -112,7 +118,7 @@ export function threadEntries(
     retries.length +
     (value.decisions?.causal?.heads?.length ?? 0)
   const tombstones = retries.flatMap((atMs) =>
-    [threadOf(value.postId), heldOf(value.postId)].map((listing): CommentRow => [
+    [publicThreadName(value.postId), heldThreadName(value.postId)].map((listing): CommentRow => [
       listing,
       sortKey(atMs, value.id),
       value.id,

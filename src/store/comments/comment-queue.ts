@@ -11,7 +11,7 @@ import {
   textHash,
 } from '../../../buckets/comments/bucket.ts'
 import type { CommentCheck, CommentValue } from '../../../buckets/comments/schema.ts'
-import { containsAll, wordsOf } from '../../kernel/text.ts'
+import { containsAll, parseSearchTerms } from '../../kernel/text.ts'
 import type { Blog, Comments, QueuedCheck, QueuedComment, QueuedPost } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { idOfKey, postOfKey } from '../objects/keys.ts'
@@ -44,7 +44,7 @@ export function openCommentQueue(options: QueueOptions): CommentQueue {
 
   return {
     async queue({ status, limit, cursor, find = '', sinceMs }) {
-      const terms = wordsOf(find)
+      const terms = parseSearchTerms(find)
       // Each post is read once for all its comments on the page.
       const titles = new Map<string, Promise<QueuedPost | undefined>>()
       const { found, unread, ...page } = await paginateByIndex({
@@ -71,7 +71,7 @@ export function openCommentQueue(options: QueueOptions): CommentQueue {
       })
       return { ...page, comments: found, unread: unread.map(idOfKey) }
     },
-    queueCount: (status) => counts.of(status, () => countByIndex(riak, index, status)),
+    queueCount: (status) => counts.getOrLoad(status, () => countByIndex(riak, index, status)),
   }
 }
 

@@ -9,7 +9,7 @@ import {
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
-import { latestEntries } from '../../kernel/kept-answers.ts'
+import { createLruCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
 import { isId } from '../../kernel/ids.ts'
 import type { CommentView, WriteTuning } from '../blog/blog.ts'
@@ -38,7 +38,7 @@ type Core = StoreCore & { readonly notifyLocalWrite: LocalWriteListener }
 export class CommentSource {
   readonly #core: Core
   /** Comment id → key. The key of a comment never changes. */
-  readonly #keys = latestEntries<string>(limits.acknowledgedRemembered)
+  readonly #keys = createLruCache<string>(limits.acknowledgedRemembered)
 
   constructor(core: Core) {
     this.#core = core

@@ -4,8 +4,8 @@ import { parseCommentVersion } from '../../../buckets/comments/bucket.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
 import { sortKey } from '../../../buckets/listing.ts'
 import type { ThreadRow } from '../../../buckets/threads/bucket.ts'
-import { heldOf, threadOf } from '../../../mapreduce/rows.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { heldThreadName, publicThreadName } from '../../../mapreduce/rows.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { compareText } from '../../kernel/text.ts'
@@ -37,10 +37,10 @@ export function openThreads(reader: ListingReader<ThreadRow>): Pick<Comments, 'o
     async ofPost(postId, request) {
       assertCursor(request.cursor)
       if (!isId(postId)) return { comments: [], next: null, total: 0 }
-      const approved = await readPage(postId, threadOf(postId), request)
+      const approved = await readPage(postId, publicThreadName(postId), request)
       if ((request.all ?? false) === false || request.order === 'newest first') return approved
       try {
-        const held = await readPage(postId, heldOf(postId), request)
+        const held = await readPage(postId, heldThreadName(postId), request)
         return interleave(approved, held, request.limit)
       } catch (error) {
         if (request.all !== 'found') throw error
@@ -51,8 +51,8 @@ export function openThreads(reader: ListingReader<ThreadRow>): Pick<Comments, 'o
     },
 
     async counts(postIds, tuning) {
-      const counted = await eachBounded(postIds, limits.storeConcurrency, async (postId) => {
-        const directory = await reader.directory(threadOf(postId), 'page', tuning)
+      const counted = await mapConcurrent(postIds, limits.storeConcurrency, async (postId) => {
+        const directory = await reader.directory(publicThreadName(postId), 'page', tuning)
         return [postId, countEntries(directory)] as const
       })
       return new Map(counted)

@@ -4,14 +4,14 @@
  */
 
 import {
-  notePublished,
+  scheduleNotification,
   effectiveStatus,
   newComment,
   editText,
   moderate,
   textHash,
 } from '../../../buckets/comments/bucket.ts'
-import { reportAfter } from '../../../buckets/comments/report.ts'
+import { reportAfterDecision } from '../../../buckets/comments/report.ts'
 import type {
   CommentText,
   CommentValue,
@@ -20,11 +20,11 @@ import type {
 } from '../../../buckets/comments/schema.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { isPublic } from '../../../buckets/post-fields.ts'
-import { eachBounded, waitAtMost } from '../../kernel/async.ts'
+import { mapConcurrent, waitAtMost } from '../../kernel/async.ts'
 import { OperationError, logStoreError } from '../../kernel/errors.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
-import { ownNames } from '../../kernel/own-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 import { derivedId, isId } from '../../kernel/ids.ts'
 import type {
   CommentSelection,
@@ -157,20 +157,24 @@ export function openComments(options: CommentsOptions): Comments {
 
     async moderateMany(selections, status, by) {
       const following: Promise<void>[] = []
-      const decided = await eachBounded(selections, limits.storeConcurrency, async (selection) => {
-        const { id } = selection
-        try {
-          const stored = await store(selection, decideAs(status, by, selection, options))
-          if (stored === undefined) return { id, outcome: 'gone' } as const
-          following.push(stored.following)
-          // Errors are thrown by the `Promise.all` below.
-          stored.following.catch(() => undefined)
-          return { id, outcome: stored.comment.status === status ? 'done' : 'changed' } as const
-        } catch (error) {
-          logStoreError(log, 'warn', 'failed to store a moderation decision', error, { id })
-          return { id, outcome: 'failed' } as const
-        }
-      })
+      const decided = await mapConcurrent(
+        selections,
+        limits.storeConcurrency,
+        async (selection) => {
+          const { id } = selection
+          try {
+            const stored = await store(selection, decideAs(status, by, selection, options))
+            if (stored === undefined) return { id, outcome: 'gone' } as const
+            following.push(stored.following)
+            // Errors are thrown by the `Promise.all` below.
+            stored.following.catch(() => undefined)
+            return { id, outcome: stored.comment.status === status ? 'done' : 'changed' } as const
+          } catch (error) {
+            logStoreError(log, 'warn', 'failed to store a moderation decision', error, { id })
+            return { id, outcome: 'failed' } as const
+          }
+        },
+      )
       // Awaiting these last batches the thread writes, so fifty decisions on one post need only a few puts.
       await Promise.all(following)
       return decided
@@ -242,14 +246,14 @@ async function addOnce(
   const id = isKeyed ? keyedId(options, postId, add.idempotencyKey) : contentId(site, submission)
   const comment = newComment({ id, postId, parent, createdAtMs: now }, text, {
     status: add.verdict,
-    by: add.account ?? (add.verdict === 'pending' ? ownNames.server : ownNames.check),
+    by: add.account ?? (add.verdict === 'pending' ? systemActors.server : systemActors.check),
   })
   const first = {
     ...withCheck(comment, add.check),
     ...(add.account === undefined ? {} : { account: add.account }),
     ...(add.wantsAnswers === true && email !== '' ? { wantsAnswers: true as const } : {}),
   }
-  const prepared = withSeenRetractions(options, notePublished(first, add.verdict, now))
+  const prepared = withSeenRetractions(options, scheduleNotification(first, add.verdict, now))
   const findEarlier = isKeyed ? undefined : () => findOriginal(options, submission)
   const creating = source.create(`${postId}/${id}`, prepared, { tuning: add, findEarlier })
   const [result] = await Promise.all([creating, prepared])
@@ -301,12 +305,12 @@ function decide(
   const isSame = moderation.status === status && moderation.judged === judged
   if (isSame && !mayBeOld) return value
   const decision: Moderation = { status, judged, by, clock: clockAfter(value, nowMs) }
-  const report = reportAfter(value, { status, judged, clock: decision.clock, nowMs })
+  const report = reportAfterDecision(value, { status, judged, clock: decision.clock, nowMs })
   const decided = {
     ...moderate(value, decision, nonce),
     ...(report === undefined ? {} : { report }),
   }
-  return notePublished(decided, status, nowMs)
+  return scheduleNotification(decided, status, nowMs)
 }
 
 /** The commenter's own edit. Without a result of the spam check the new text waits for a moderator. */
@@ -324,15 +328,15 @@ function decideEdit(
   const decided = moderate(edited, {
     status,
     judged: textHash(edited.text),
-    by: checked?.account ?? ownNames.check,
+    by: checked?.account ?? systemActors.check,
     clock: text.clock,
   })
-  return notePublished(decided, status, nowMs)
+  return scheduleNotification(decided, status, nowMs)
 }
 
 /** Whether the spam check may approve it again: not after a moderator has removed it or marked it as pending. */
 function mayAutoApprove({ moderation: { status, by } }: CommentValue): boolean {
-  return status === 'approved' || (status === 'pending' && by === ownNames.server)
+  return status === 'approved' || (status === 'pending' && by === systemActors.server)
 }
 
 /** Adds the result of the spam check, with the hash of the text that was checked. */

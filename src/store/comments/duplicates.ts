@@ -6,7 +6,7 @@ import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { isAsSubmitted } from '../../../buckets/comments/submissions.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { derivedId } from '../../kernel/ids.ts'
-import { ownNames } from '../../kernel/own-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 import type { CommentSource, WrittenComment } from './comment-source.ts'
 
 /** The same body by the same author on a post counts as one comment within this time. */
@@ -63,7 +63,7 @@ export async function deleteIfDuplicate(
   return options.source.update(`${value.postId}/${value.id}`, (current, nowMs) => {
     if (!isUntouched(current)) return current
     const [judged, clock] = [textHash(current.text), nextClock(nowMs, [commentClock(current)])]
-    return moderate(current, { status: 'deleted', by: ownNames.server, judged, clock })
+    return moderate(current, { status: 'deleted', by: systemActors.server, judged, clock })
   })
 }
 

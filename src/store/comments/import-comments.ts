@@ -23,13 +23,13 @@ import {
 import { withCausalHistory } from '../../../buckets/comments/decisions.ts'
 import type { CommentText, CommentValue } from '../../../buckets/comments/schema.ts'
 import { isAsSubmitted } from '../../../buckets/comments/submissions.ts'
-import { countingClock, importedAgain, nextClock } from '../../../buckets/lattice.ts'
+import { effectiveClock, rebaseImportedWrite, nextClock } from '../../../buckets/lattice.ts'
 import type { CommentStep } from '../../../buckets/imports/bucket.ts'
-import { eachBounded, retryWhileBusy } from '../../kernel/async.ts'
+import { mapConcurrent, retryWhileBusy } from '../../kernel/async.ts'
 import { InvalidInputError } from '../../kernel/errors.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
-import { ownNames } from '../../kernel/own-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import { isId } from '../../kernel/ids.ts'
 import type {
@@ -90,7 +90,7 @@ async function store(
   isNewPost: boolean,
   recordSteps: RecordImportSteps | undefined,
 ): Promise<number> {
-  const planned = await eachBounded(values, limits.storeConcurrency, async (value) => {
+  const planned = await mapConcurrent(values, limits.storeConcurrency, async (value) => {
     const key = `${postId}/${value.id}`
     const read = (): Promise<CommentValue | undefined> => source.read(key, 'expectAbsent')
     const known = isNewPost ? undefined : await retryWhileBusy(clock, read)
@@ -101,7 +101,7 @@ async function store(
   // Undoing a new post removes its comments too, so they need no steps.
   if (!isNewPost)
     await recordSteps?.(planned.flatMap(({ known, next }) => commentSteps(known, next)))
-  const written = await eachBounded(
+  const written = await mapConcurrent(
     planned,
     limits.storeConcurrency,
     async ({ key, known, next }) => {
@@ -131,14 +131,17 @@ export function withImported(
   nowMs: number,
 ): CommentValue {
   const { moderation } = known
-  const isUndone = countingClock(moderation) !== moderation.clock
+  const isUndone = effectiveClock(moderation) !== moderation.clock
   // Importing again deliberately reverses the undo of an import.
   if (
     isUndone &&
-    value.moderation.clock > countingClock(moderation) &&
+    value.moderation.clock > effectiveClock(moderation) &&
     value.moderation.clock !== moderation.clock
   ) {
-    return moderate(mergeComments(known, value), importedAgain(moderation, value.moderation, nowMs))
+    return moderate(
+      mergeComments(known, value),
+      rebaseImportedWrite(moderation, value.moderation, nowMs),
+    )
   }
   const mayReverse =
     moderation.status !== 'approved' &&
@@ -151,7 +154,7 @@ export function withImported(
 export function commentSteps(known: CommentValue | undefined, next: CommentValue): CommentStep[] {
   const status = known?.moderation.status ?? 'deleted'
   if (status === next.moderation.status) return []
-  const clock = known === undefined ? 0 : countingClock(known.moderation)
+  const clock = known === undefined ? 0 : effectiveClock(known.moderation)
   const before = clock === 0 ? null : { status, clock }
   return [{ kind: 'comment', key: `${next.postId}/${next.id}`, before, after: commentClock(next) }]
 }
@@ -170,6 +173,6 @@ function toImportedComment(postId: string, comment: CommentToImport): CommentVal
   const dated: CommentText = { ...text, clock: nextClock(createdAtMs, []) }
   return newComment({ id: comment.id, postId, parent, createdAtMs }, dated, {
     status: comment.status,
-    by: ownNames.importer,
+    by: systemActors.importer,
   })
 }

@@ -3,15 +3,18 @@
  * in `src/mail`.
  */
 
-import { tellField, comments as commentBucket } from '../../../buckets/comments/bucket.ts'
+import {
+  notificationDueField,
+  comments as commentBucket,
+} from '../../../buckets/comments/bucket.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import { isPublic } from '../../../buckets/post-fields.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
 import {
   byErasure,
-  readerObject,
-  readerOf,
+  readerObjectKey,
+  hashEmail,
   readers,
   type ReaderValue,
 } from '../../../buckets/subscribers/reader.ts'
@@ -53,7 +56,7 @@ export function openReplyNotifications(
     reader: string,
     buildDelta: (stored: ReaderValue, clock: number) => ReaderValue,
   ): Promise<ReaderChoices> => {
-    const key = readerObject(reader)
+    const key = readerObjectKey(reader)
     const stored: ReaderValue = (await objects.read(readers, key, 'edit'))?.value ?? { schema: 1 }
     const { wants, news, posts = [] } = stored
     const clocks = [wants?.clock ?? 0, news?.clock ?? 0, ...posts.map((post) => post.clock)]
@@ -76,9 +79,9 @@ export function openReplyNotifications(
       const { entries } = await riak.queryIndex({
         type: commentBucket.type,
         bucket: site,
-        field: tellField,
+        field: notificationDueField,
         // Skip older comments, which were published while the blog was not sending email.
-        from: String(Math.max(0, nowMs - limits.letterMsMax)),
+        from: String(Math.max(0, nowMs - limits.emailRetryPeriodMs)),
         to: String(nowMs),
         maxResults: dueCommentsMax,
       })
@@ -114,19 +117,19 @@ export function openReplyNotifications(
     },
 
     async newsOf(email) {
-      const found = await objects.readSource(readers, readerObject(readerOf(email)), 'edit')
+      const found = await objects.readSource(readers, readerObjectKey(hashEmail(email)), 'edit')
       return found?.value?.news?.value ?? { toldMs: 0 }
     },
 
     async noteNews(email, progress) {
-      await change(readerOf(email), (_stored, now) => ({
+      await change(hashEmail(email), (_stored, now) => ({
         schema: 1,
         news: { value: progress, clock: now, by: '' },
       }))
     },
 
     async choicesOf(reader) {
-      const found = await objects.readSource(readers, readerObject(reader), 'edit')
+      const found = await objects.readSource(readers, readerObjectKey(reader), 'edit')
       // Missing an opt-out would send the reader another confirmation request.
       if (found === undefined) await cluster.assertAbsent('the preference record of a reader')
       return toReaderChoices(found?.value ?? { schema: 1 })
@@ -156,13 +159,13 @@ export function openReplyNotifications(
       }),
 
     onDue: listeners.add,
-    announce: listeners.tell,
+    announce: listeners.emit,
   }
 }
 
 function toMailedComment(value: CommentValue): MailedComment {
   const { wantsAnswers = false, text } = value
-  const reader = text.email === '' ? '' : readerOf(text.email)
+  const reader = text.email === '' ? '' : hashEmail(text.email)
   return { ...toCommentView(value), wantsAnswers, reader, seenOptOut: value.seenOptOut }
 }
 

@@ -1,8 +1,8 @@
 /** Records on a new comment which retractions of its email address it has seen: those do not apply to it. */
 
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
-import { readerObject, readerOf, readers } from '../../../buckets/subscribers/reader.ts'
-import { subscriberObject, subscribers } from '../../../buckets/subscribers/subscriber.ts'
+import { readerObjectKey, hashEmail, readers } from '../../../buckets/subscribers/reader.ts'
+import { subscriberObjectKey, subscribers } from '../../../buckets/subscribers/subscriber.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import type { StoreCore } from '../objects/core.ts'
 
@@ -12,10 +12,11 @@ export async function withSeenRetractions(
 ): Promise<CommentValue> {
   const { text, postId, wantsAnswers } = comment
   if (text.email === '') return comment
-  const identity = readerOf(text.email)
+  const identity = hashEmail(text.email)
   const [subscriber, reader] = await Promise.all([
-    objects.read(subscribers, subscriberObject(identity), 'merge').catch(ignoreStoreError),
-    wantsAnswers && objects.read(readers, readerObject(identity), 'merge').catch(ignoreStoreError),
+    objects.read(subscribers, subscriberObjectKey(identity), 'merge').catch(ignoreStoreError),
+    wantsAnswers &&
+      objects.read(readers, readerObjectKey(identity), 'merge').catch(ignoreStoreError),
   ])
   const seenErasures = subscriber?.value?.erasures
   const seenOptOut = reader?.value?.posts?.find(({ id }) => id === postId)?.clock ?? 0

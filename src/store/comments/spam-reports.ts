@@ -9,14 +9,14 @@
 import { comments as commentBucket, textHash } from '../../../buckets/comments/bucket.ts'
 import {
   claimReport,
-  forgetVisitor,
+  withoutVisitorData,
   reportField,
-  reportToldOf,
+  markReportAccepted,
   visitorField,
 } from '../../../buckets/comments/report.ts'
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import { eachBounded, Listeners } from '../../kernel/async.ts'
+import { mapConcurrent, Listeners } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { DueReport, SpamReports } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -89,17 +89,17 @@ export function openSpamReports(
       await source.update(key, (value, nowMs) => {
         const newest = nextClock(nowMs, [value.moderation.clock, value.report?.clock ?? 0])
         const sent = { want, clock: decidedAt }
-        const report = reportToldOf(value, sent, { clock: newest, nowMs })
+        const report = markReportAccepted(value, sent, { clock: newest, nowMs })
         return report === undefined ? value : { ...value, report }
       })
     },
 
     async forget() {
       const { entries } = await queryUntil(visitorField, clock.nowMs() - visitorRetentionMs)
-      await eachBounded(entries, limits.storeConcurrency, ({ key }) =>
+      await mapConcurrent(entries, limits.storeConcurrency, ({ key }) =>
         source.update(key, (value, nowMs) => {
           const isExpired = (value.check?.atMs ?? nowMs) <= nowMs - visitorRetentionMs
-          return isExpired ? forgetVisitor(value) : value
+          return isExpired ? withoutVisitorData(value) : value
         }),
       )
       return entries.length
@@ -108,7 +108,7 @@ export function openSpamReports(
     counted: () => counted,
 
     onDue: listeners.add,
-    announce: listeners.tell,
+    announce: listeners.emit,
   }
 }
 

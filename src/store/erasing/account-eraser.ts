@@ -10,7 +10,7 @@ import {
   tokens as tokenBucket,
 } from '../../../buckets/tokens/bucket.ts'
 import type { TokenValue } from '../../../buckets/tokens/bucket.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -67,7 +67,7 @@ export async function eraseTokens(
   const { riak, site, objects, queue } = core
   let written = 0
   for await (const keys of pageKeys(riak, { type: tokenBucket.type, bucket: site })) {
-    await eachBounded(keys, limits.storeConcurrency, (key) =>
+    await mapConcurrent(keys, limits.storeConcurrency, (key) =>
       queue.run(`tokens/${key}`, async () => {
         const found = await objects.read(tokenBucket, key, 'edit')
         if (found?.value === undefined) return

@@ -9,7 +9,7 @@
 
 import { accountId, type AuthorValue } from '../../../buckets/authors/bucket.ts'
 import { isApplied, type ErasureValue } from '../../../buckets/erasures/bucket.ts'
-import { readerOf } from '../../../buckets/subscribers/reader.ts'
+import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import type { Pace } from '../../kernel/background-pace.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
@@ -95,7 +95,7 @@ export class ErasureAttempt {
       this.written += written
     } finally {
       if (written !== 0)
-        for (const id of new Set(keys.map(postOfKey))) this.#store.listeners.tell(id)
+        for (const id of new Set(keys.map(postOfKey))) this.#store.listeners.emit(id)
     }
   }
 
@@ -136,7 +136,7 @@ export class ErasureAttempt {
     const belongsToPerson = (name: string): boolean => {
       const account = all.find((candidate) => candidate.name === name)
       if (account !== undefined) return accounts.includes(account)
-      return isComplete && this.record.identities.includes(readerOf(name))
+      return isComplete && this.record.identities.includes(hashEmail(name))
     }
     if (this.record.withPosts) {
       await this.#erasePosts((await lookups.attempt(() => findPosts(store, belongsToPerson))) ?? [])
@@ -152,7 +152,7 @@ export class ErasureAttempt {
 function coversAccount(record: ErasureValue, account: AuthorValue): boolean {
   const id = accountId(account)
   const isKnown =
-    id === '' ? record.identities.includes(readerOf(account.name)) : record.accounts.includes(id)
+    id === '' ? record.identities.includes(hashEmail(account.name)) : record.accounts.includes(id)
   if (isKnown) return true
   if (account.name === record.by || !accountIdentities(account).includes(record.target))
     return false

@@ -12,9 +12,9 @@
 import { catalogs, postListings } from '../../../buckets/indexes/bucket.ts'
 import type { Bucket } from '../../../buckets/bucket.ts'
 import type { Directory, Entry, Listing } from '../../../buckets/listing-schema.ts'
-import { countPresent, noteCount, segmentKey } from '../../../buckets/listing.ts'
+import { countPresent, withSegmentCount, segmentKey } from '../../../buckets/listing.ts'
 import { slugs as slugBucket } from '../../../buckets/slugs/bucket.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { ignoreStoreError, ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { tagCatalog } from '../listings/listings.ts'
@@ -40,7 +40,7 @@ export async function stripListing<D>(
 ): Promise<{ written: number; isEmpty: boolean; keys: readonly string[] }> {
   const { objects, clock } = core
   const segments = await findSegments(core, bucket, name)
-  const read = await eachBounded([name, ...segments], limits.storeConcurrency, async (key) => {
+  const read = await mapConcurrent([name, ...segments], limits.storeConcurrency, async (key) => {
     const found = await objects.read(bucket, key, 'edit')
     return { key, found, value: found?.value }
   })
@@ -74,7 +74,7 @@ export async function stripListing<D>(
   if (directory?.found !== undefined && directory.value?.kind === 'directory') {
     let next = strip(directory.value) as Directory<D>
     for (const [from, segment] of counts) {
-      next = noteCount(next, from, countPresent(next, segment), clock.nowMs())
+      next = withSegmentCount(next, from, countPresent(next, segment), clock.nowMs())
     }
     await put(name, next, directory.found)
   }
@@ -161,7 +161,7 @@ export async function releaseSlugs(
   isErased: IsErased,
 ): Promise<number> {
   const { objects, queue } = core
-  const released = await eachBounded(keys, limits.storeConcurrency, (key) =>
+  const released = await mapConcurrent(keys, limits.storeConcurrency, (key) =>
     queue.run(`slugs/${key}`, async () => {
       const found = await objects.read(slugBucket, key, 'edit')
       if (found?.value === undefined) return 0

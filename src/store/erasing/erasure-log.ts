@@ -8,7 +8,7 @@ import {
   unverifiedIndex,
   type ErasureValue,
 } from '../../../buckets/erasures/bucket.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
@@ -58,7 +58,7 @@ async function readRecords(
     const recent = await objects.read(recentErasures, recentErasuresKey, 'edit')
     for (const id of recent?.value?.ids ?? []) keys.add(recordKey(id))
   }
-  const found = await eachBounded([...keys], limits.storeConcurrency, (key) =>
+  const found = await mapConcurrent([...keys], limits.storeConcurrency, (key) =>
     objects.read(erasures, key, 'edit'),
   )
   return found.flatMap((object) => object?.value ?? []).sort((a, b) => b.atMs - a.atMs)

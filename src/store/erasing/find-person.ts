@@ -9,9 +9,9 @@ import { accountName, type AuthorValue } from '../../../buckets/authors/bucket.t
 import { validEmail } from '../../../buckets/authors/credentials.ts'
 import { comments as commentBucket } from '../../../buckets/comments/bucket.ts'
 import { drafts as draftBucket } from '../../../buckets/drafts/bucket.ts'
-import { posts as postBucket, deskField } from '../../../buckets/posts/bucket.ts'
-import { readerOf } from '../../../buckets/subscribers/reader.ts'
-import { eachPaced, unpaced, type Pace } from '../../kernel/background-pace.ts'
+import { posts as postBucket, adminListField } from '../../../buckets/posts/bucket.ts'
+import { hashEmail } from '../../../buckets/subscribers/reader.ts'
+import { mapPaced, unpaced, type Pace } from '../../kernel/background-pace.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { pageKeys, pageEntries } from '../../riak/index-pages.ts'
 import type { AccountSource } from '../accounts/account-source.ts'
@@ -30,7 +30,7 @@ export const isEmail = (text: string): boolean => text.includes('@')
 
 /** @param entered - an email address or an account name. */
 export function hashIdentity(entered: string): string {
-  return readerOf(isEmail(entered) ? entered.trim() : accountName(entered))
+  return hashEmail(isEmail(entered) ? entered.trim() : accountName(entered))
 }
 
 export function accountIdentities(account: AuthorValue): readonly string[] {
@@ -69,14 +69,14 @@ export async function findComments(
   const check = async (key: string): Promise<void> => {
     const value = (await options.objects.readSource(commentBucket, key, 'edit'))?.value
     if (value === undefined || value.seenErasures?.includes(id) === true) return
-    if (identities.includes(readerOf(value.text.email))) found.add(key)
+    if (identities.includes(hashEmail(value.text.email))) found.add(key)
   }
   const bucket = { type: commentBucket.type, bucket: options.site }
   await lookups.attempt(async () => {
-    for await (const keys of pageKeys(options.riak, bucket)) await eachPaced(pace, keys, check)
+    for await (const keys of pageKeys(options.riak, bucket)) await mapPaced(pace, keys, check)
   })
   if (lookups.failure !== undefined) {
-    await eachPaced(pace, await reachableCommentKeys(options), (key) =>
+    await mapPaced(pace, await reachableCommentKeys(options), (key) =>
       check(key).catch(ignoreStoreError),
     )
   }
@@ -101,7 +101,13 @@ export async function findPosts(
   belongsToPerson: NameFilter,
 ): Promise<readonly string[]> {
   const found = new Set<string>()
-  const query = { type: postBucket.type, bucket: site, field: deskField, from: 'by/', to: 'by0' }
+  const query = {
+    type: postBucket.type,
+    bucket: site,
+    field: adminListField,
+    from: 'by/',
+    to: 'by0',
+  }
   for await (const entries of pageEntries(riak, { ...query, returnTerms: true })) {
     // Terms are `by/<writerKey>/…`, and the `writerKey` of an account name is that name.
     for (const { key, term } of entries)

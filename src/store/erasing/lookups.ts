@@ -1,7 +1,7 @@
 /** Finds what to erase even while nodes are down, when secondary index queries fail but single keys can still be read. */
 
-import { heldOf, threadOf } from '../../../mapreduce/rows.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { heldThreadName, publicThreadName } from '../../../mapreduce/rows.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { ignoreStoreError, StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
@@ -37,9 +37,9 @@ export async function reachableCommentKeys({
   threads,
 }: Lists): Promise<readonly string[]> {
   const posts = (await listings.reader.all('all', 'edit').catch(ignoreStoreError)) ?? []
-  const keys = await eachBounded(posts, limits.storeConcurrency, async ({ id: postId }) => {
+  const keys = await mapConcurrent(posts, limits.storeConcurrency, async ({ id: postId }) => {
     const both = await Promise.all(
-      [threadOf(postId), heldOf(postId)].map((name) =>
+      [publicThreadName(postId), heldThreadName(postId)].map((name) =>
         threads.reader.all(name, 'merge').catch(ignoreStoreError),
       ),
     )

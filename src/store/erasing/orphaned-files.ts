@@ -5,13 +5,17 @@
  */
 
 import { drafts as draftBucket } from '../../../buckets/drafts/bucket.ts'
-import { digitsOf, filesIn } from '../../../buckets/media/addresses.ts'
-import { media as mediaBucket, digitsOfPath, shortNameKey } from '../../../buckets/media/bucket.ts'
+import { toShortHash, findMediaUrls } from '../../../buckets/media/urls.ts'
+import {
+  media as mediaBucket,
+  shortHashForPath,
+  shortNameKey,
+} from '../../../buckets/media/bucket.ts'
 import type { PostFields } from '../../../buckets/post-fields.ts'
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
 import { isReference, revisions as revisionBucket } from '../../../buckets/posts/schema.ts'
-import { eachBounded } from '../../kernel/async.ts'
-import { eachPaced, unpaced, type Pace } from '../../kernel/background-pace.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
+import { mapPaced, unpaced, type Pace } from '../../kernel/background-pace.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import { resolveFileHash } from '../media/media.ts'
@@ -20,7 +24,8 @@ import { postOfKey } from '../objects/keys.ts'
 import { keysUnder, removeObjects } from '../objects/remove.ts'
 import type { IsErased } from './erased-entries.ts'
 
-const extractFileIds = (text: string): readonly string[] => filesIn(text).map(({ mark }) => mark)
+const extractFileIds = (text: string): readonly string[] =>
+  findMediaUrls(text).map(({ mark }) => mark)
 
 /** Ids of the uploaded files whose URLs appear in a post. */
 export function referencedFiles({
@@ -41,21 +46,21 @@ export async function findUnreferencedFiles(
   settings: string,
 ): Promise<readonly string[]> {
   // Compare by hash prefix, because one post may use a file's short URL and another its long URL.
-  const candidates = new Map([...fileIds].map((mark) => [digitsOf(mark), mark]))
+  const candidates = new Map([...fileIds].map((mark) => [toShortHash(mark), mark]))
   const markUsed = (used: readonly string[]): void => {
-    for (const mark of used) candidates.delete(digitsOf(mark))
+    for (const mark of used) candidates.delete(toShortHash(mark))
   }
   markUsed(extractFileIds(settings))
   for (const bucket of [postBucket, draftBucket]) {
     if (candidates.size === 0) return []
     for await (const page of pageKeys(core.riak, { type: bucket.type, bucket: core.site })) {
       const others = page.filter((key) => !isErased(postOfKey(key)))
-      await eachBounded(others, limits.storeConcurrency, async (key) => {
+      await mapConcurrent(others, limits.storeConcurrency, async (key) => {
         markUsed(await readFileReferences(core, bucket.type, key))
       })
     }
   }
-  const hashes = await eachBounded([...candidates.values()], limits.storeConcurrency, (mark) =>
+  const hashes = await mapConcurrent([...candidates.values()], limits.storeConcurrency, (mark) =>
     resolveFileHash(core, mark, 'edit'),
   )
   return hashes.filter((hash) => hash !== undefined)
@@ -72,7 +77,7 @@ async function readFileReferences(
     return (found?.value?.heads ?? []).flatMap(({ fields }) => referencedFiles(fields))
   }
   const found = await objects.readSource(postBucket, key, 'edit')
-  const texts = await eachBounded(found?.value?.heads ?? [], 1, async (head) => {
+  const texts = await mapConcurrent(found?.value?.heads ?? [], 1, async (head) => {
     if (!isReference(head)) return head.fields
     return (await objects.readSource(revisionBucket, `${key}/${head.id}`, 'edit'))?.value?.fields
   })
@@ -91,10 +96,10 @@ export async function removeResurrectedFiles(
   pace: Pace = unpaced,
 ): Promise<number> {
   const { objects } = core
-  const removed = await eachPaced(pace, [...erasedAtMs], async ([hash, atMs]) => {
+  const removed = await mapPaced(pace, [...erasedAtMs], async ([hash, atMs]) => {
     const chunks = await keysUnder(core, mediaBucket.type, hash)
     const resurrected: string[] = []
-    for (const key of [hash, ...chunks, shortNameKey(digitsOf(hash))]) {
+    for (const key of [hash, ...chunks, shortNameKey(toShortHash(hash))]) {
       const found = await objects.fetch(objects.at(mediaBucket.type, key), 'edit')
       const siblings = found?.siblings.filter(({ isTombstone }) => !isTombstone) ?? []
       if (siblings.some(({ lastModifiedMs }) => lastModifiedMs >= atMs)) return 0
@@ -113,7 +118,7 @@ export async function removeFiles(core: StoreCore, hashes: readonly string[]): P
     // Delete the manifest first, so that readers never find a file with missing chunks.
     await removeObjects(core, mediaBucket.type, [hash])
     await removeObjects(core, mediaBucket.type, await keysUnder(core, mediaBucket.type, hash))
-    const digits = [digitsOf(hash), ...formerly.map(digitsOfPath)]
+    const digits = [toShortHash(hash), ...formerly.map(shortHashForPath)]
     await removeObjects(core, mediaBucket.type, digits.map(shortNameKey))
   }
 }

@@ -6,12 +6,12 @@
 
 import type { Bucket } from '../../../buckets/bucket.ts'
 import { hashId } from '../../../buckets/canonical-json.ts'
-import { textSet, type Register } from '../../../buckets/lattice.ts'
+import { sortedUnique, type Register } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
 import type { ErasureValue } from '../../../buckets/erasures/bucket.ts'
-import { byErasure, readerObject, readers } from '../../../buckets/subscribers/reader.ts'
+import { byErasure, readerObjectKey, readers } from '../../../buckets/subscribers/reader.ts'
 import {
-  subscriberObject,
+  subscriberObjectKey,
   subscribers,
   type Subscription,
 } from '../../../buckets/subscribers/subscriber.ts'
@@ -28,7 +28,7 @@ export async function writeTombstones(
   const nonce = (seen: object | undefined): string => hashId([id, seen ?? null]).slice(0, 12)
   let written = 0
   for (const identity of identities) {
-    written += await replace(core, subscribers, subscriberObject(identity), (known) => {
+    written += await replace(core, subscribers, subscriberObjectKey(identity), (known) => {
       if (known?.erasures?.includes(id) === true) return known
       return {
         schema: 1 as const,
@@ -40,10 +40,10 @@ export async function writeTombstones(
           { ...optOut, value: 'left' },
           nonce(known?.subscription),
         ),
-        erasures: textSet([...(known?.erasures ?? []), id]),
+        erasures: sortedUnique([...(known?.erasures ?? []), id]),
       }
     })
-    written += await replace(core, readers, readerObject(identity), (known) => {
+    written += await replace(core, readers, readerObjectKey(identity), (known) => {
       if (known?.erasures?.includes(id) === true) {
         const { posts: _posts, ...rest } = known
         return known.wants?.by === byErasure ? rest : known
@@ -51,7 +51,7 @@ export async function writeTombstones(
       return {
         schema: 1 as const,
         wants: writeRetractable(known?.wants, { ...optOut, value: false }, nonce(known?.wants)),
-        erasures: textSet([...(known?.erasures ?? []), id]),
+        erasures: sortedUnique([...(known?.erasures ?? []), id]),
       }
     })
   }

@@ -16,9 +16,9 @@ import {
 } from '../../../buckets/comments/bucket.ts'
 import { postListings } from '../../../buckets/indexes/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import { erasedShelf, rangeOf } from '../../../buckets/bucket.ts'
+import { erasedPrefix, termRange } from '../../../buckets/bucket.ts'
 import type { PostFields } from '../../../buckets/post-fields.ts'
-import { posts as postBucket, deskField } from '../../../buckets/posts/bucket.ts'
+import { posts as postBucket, adminListField } from '../../../buckets/posts/bucket.ts'
 import {
   erasedPost,
   isReference,
@@ -27,8 +27,8 @@ import {
 import { quarantine as quarantineBucket } from '../../../buckets/quarantine/bucket.ts'
 import { slugs as slugBucket } from '../../../buckets/slugs/bucket.ts'
 import { threads as threadBucket } from '../../../buckets/threads/bucket.ts'
-import { aliasKey, heldOf, threadOf } from '../../../mapreduce/rows.ts'
-import { batchesOf, eachBounded, retryWhileBusy, type Listeners } from '../../kernel/async.ts'
+import { aliasKey, heldThreadName, publicThreadName } from '../../../mapreduce/rows.ts'
+import { toBatches, mapConcurrent, retryWhileBusy, type Listeners } from '../../kernel/async.ts'
 import { unpaced, type Pace } from '../../kernel/background-pace.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { groupBy } from '../../kernel/group-by.ts'
@@ -100,13 +100,13 @@ export async function collectFootprint(
     const revisionKeys =
       (await lookups.attempt(() => keysUnder(options, revisionBucket.type, id))) ?? []
     revisions += revisionKeys.length
-    await eachBounded(revisionKeys, limits.storeConcurrency, async (key) => {
+    await mapConcurrent(revisionKeys, limits.storeConcurrency, async (key) => {
       const revision = (await objects.read(revisionBucket, key, 'edit'))?.value
       if (revision !== undefined) collect(revision.fields)
     })
     const draftKeys = (await lookups.attempt(() => keysUnder(options, draftBucket.type, id))) ?? []
     drafts += draftKeys.length
-    await eachBounded(draftKeys, limits.storeConcurrency, async (key) => {
+    await mapConcurrent(draftKeys, limits.storeConcurrency, async (key) => {
       const draft = (await objects.read(draftBucket, key, 'edit'))?.value
       for (const { fields } of draft?.heads ?? [])
         for (const hash of referencedFiles(fields)) files.add(hash)
@@ -150,13 +150,13 @@ export async function erasePosts(
   const isErased = isAmong(ids)
   let written = 0
   try {
-    await eachBounded(ids, limits.storeConcurrency, (id) => tombstonePost(options, id))
+    await mapConcurrent(ids, limits.storeConcurrency, (id) => tombstonePost(options, id))
     // Entries that are being derived from the posts are written first, so that they are removed, too.
     await options.settle()
     written += await releaseSlugs(options, [...footprint.addresses], isErased)
     written += await removeFromListings(options, [...footprint.listings], isErased)
   } finally {
-    if (footprint.counts.posts > 0) for (const id of ids) options.listeners.tell(id)
+    if (footprint.counts.posts > 0) for (const id of ids) options.listeners.emit(id)
   }
   await lookups.attempt(async () => {
     for (const id of ids) written += await options.erasedPosts.clean(id)
@@ -201,7 +201,7 @@ async function tombstoneComments(
   keys: readonly string[],
   onComment?: () => void,
 ): Promise<number> {
-  const tombstoned = await eachBounded(keys, limits.storeConcurrency, async (key) => {
+  const tombstoned = await mapConcurrent(keys, limits.storeConcurrency, async (key) => {
     const isWritten = await retryWhileBusy(core.clock, () => tombstoneComment(core, key))
     onComment?.()
     return isWritten
@@ -218,7 +218,7 @@ async function removeFromThreads(
   core.threads.writer.clearCache()
   for (const [postId, postKeys] of groupBy(keys, postOfKey)) {
     const ids = new Set(postKeys.map(idOfKey))
-    for (const name of [threadOf(postId), heldOf(postId)]) {
+    for (const name of [publicThreadName(postId), heldThreadName(postId)]) {
       const stripped = await retryWhileBusy(core.clock, () =>
         stripListing(core, threadBucket, name, (id) => ids.has(id)),
       )
@@ -255,7 +255,7 @@ async function emptyQuarantine(core: StoreCore, isErased: IsErased): Promise<num
   const { riak, site, objects } = core
   let removed = 0
   for await (const keys of pageKeys(riak, { type: quarantineBucket.type, bucket: site })) {
-    const matches = await eachBounded(keys, limits.storeConcurrency, async (key) => {
+    const matches = await mapConcurrent(keys, limits.storeConcurrency, async (key) => {
       const copy = (await objects.read(quarantineBucket, key, 'edit'))?.value
       return copy !== undefined && isErased(postOfKey(copy.key))
     })
@@ -284,7 +284,7 @@ export async function purgeErasedData(
   pace: Pace = unpaced,
 ): Promise<number> {
   const { riak, site, writer } = options
-  const posts = await tombstoneKeys(options, postBucket.type, deskField)
+  const posts = await tombstoneKeys(options, postBucket.type, adminListField)
   const comments = new Set(await tombstoneKeys(options, commentBucket.type, queueField))
   let written = 0
   for (const id of posts) {
@@ -292,12 +292,12 @@ export async function purgeErasedData(
     if (settled !== undefined && 'isErased' in settled && settled.isWritten) written += 1
     for (const key of await keysUnder(options, commentBucket.type, id)) comments.add(key)
   }
-  for (const keys of batchesOf([...comments], limits.sweepPageKeys)) {
+  for (const keys of toBatches([...comments], limits.sweepPageKeys)) {
     written += await pace(() => tombstoneComments(options, keys))
   }
   for (const [postId, keys] of groupBy([...comments], postOfKey)) {
     const stripped = await pace(() => removeFromThreads(options, keys))
-    if (stripped > 0) options.listeners.tell(postId)
+    if (stripped > 0) options.listeners.emit(postId)
     written += stripped
   }
   if (posts.length === 0) return written
@@ -311,7 +311,7 @@ export async function purgeErasedData(
   for await (const keys of pageKeys(riak, { type: postListings.type, bucket: site })) {
     names.push(...keys.filter(isPostListing))
   }
-  for (const batch of batchesOf([...new Set(names)], limits.sweepBatch)) {
+  for (const batch of toBatches([...new Set(names)], limits.sweepBatch)) {
     written += await pace(() => removeFromListings(options, batch, isErased))
   }
   return written + (await pace(() => emptyQuarantine(options, isErased)))
@@ -323,7 +323,7 @@ async function tombstoneKeys(
   field: string,
 ): Promise<readonly string[]> {
   const found = new Set<string>()
-  const query = { type, bucket: site, field, ...rangeOf(erasedShelf) }
+  const query = { type, bucket: site, field, ...termRange(erasedPrefix) }
   for await (const keys of pageIndex(riak, query)) for (const key of keys) found.add(key)
   return [...found]
 }

@@ -1,10 +1,10 @@
 /** Determines what an erasure would remove. Writes nothing. */
 
 import { accountId } from '../../../buckets/authors/bucket.ts'
-import { textSet } from '../../../buckets/lattice.ts'
+import { sortedUnique } from '../../../buckets/lattice.ts'
 import type { ErasureValue } from '../../../buckets/erasures/bucket.ts'
-import { byErasure, readerObject, readers } from '../../../buckets/subscribers/reader.ts'
-import { subscriberObject, subscribers } from '../../../buckets/subscribers/subscriber.ts'
+import { byErasure, readerObjectKey, readers } from '../../../buckets/subscribers/reader.ts'
+import { subscriberObjectKey, subscribers } from '../../../buckets/subscribers/subscriber.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { isId } from '../../kernel/ids.ts'
 import { oneLine } from '../../kernel/text.ts'
@@ -110,7 +110,7 @@ async function inspectPerson(
   const accounts = (await findAccounts(options, lookups, [id])).filter((account) =>
     accountIdentities(account).includes(target),
   )
-  const identities = textSet([
+  const identities = sortedUnique([
     ...(isEmail(id) ? [target] : []),
     ...accounts.flatMap(accountIdentities),
   ])
@@ -146,9 +146,10 @@ async function countEmailSettings({ objects }: EraserOptions, identities: readon
   let subscriptions = 0
   let choices = 0
   for (const identity of identities) {
-    const subscriber = (await objects.read(subscribers, subscriberObject(identity), 'edit'))?.value
+    const subscriber = (await objects.read(subscribers, subscriberObjectKey(identity), 'edit'))
+      ?.value
     if (subscriber !== undefined && subscriber.email !== '') subscriptions += 1
-    const reader = (await objects.read(readers, readerObject(identity), 'edit'))?.value
+    const reader = (await objects.read(readers, readerObjectKey(identity), 'edit'))?.value
     if (reader !== undefined && reader.wants?.by !== byErasure) choices += 1
   }
   return { subscriptions, choices }

@@ -3,7 +3,7 @@
 import { accountId } from '../../../buckets/authors/bucket.ts'
 import { erasureStages, isVerified, type ErasureValue } from '../../../buckets/erasures/bucket.ts'
 import { recurring } from '../../kernel/async.ts'
-import { PaceStopped, restingPace, type Pace } from '../../kernel/background-pace.ts'
+import { PaceStopped, proportionalPace, type Pace } from '../../kernel/background-pace.ts'
 import { logStoreError } from '../../kernel/errors.ts'
 import { closeAccount, deleteAccounts, eraseTokens } from './account-eraser.ts'
 import { ErasureAttempt, isFullyReachable, type EraserOptions } from './apply-erasure.ts'
@@ -34,7 +34,7 @@ export function scheduleErasures(
   onPolled: (unverified: readonly ErasureValue[]) => void,
 ): ErasureScheduler {
   const { clock, cluster, log } = options
-  let background = restingPace(clock)
+  let background = proportionalPace(clock)
   /** Monotonic ms of the last attempt, by erasure id. */
   const attemptedAtMs = new Map<string, number>()
 
@@ -73,7 +73,7 @@ export function scheduleErasures(
   )
   return {
     start() {
-      background = restingPace(clock)
+      background = proportionalPace(clock)
       polls.start()
     },
     stop() {

@@ -7,10 +7,15 @@
  * Counts cannot be merged. The last write wins, and the sweeper recounts.
  */
 
-import { boundsOfSure, momentsApart } from '../../../buckets/indexes/bucket.ts'
-import type { CatalogRow, Moment, PostRow, Reckoning } from '../../../buckets/indexes/bucket.ts'
+import { alwaysCountedRange, conditionalDates } from '../../../buckets/indexes/bucket.ts'
+import type {
+  CatalogRow,
+  DateCount,
+  PostRow,
+  CountContext,
+} from '../../../buckets/indexes/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import { countOwn } from '../../../buckets/listing-pages.ts'
+import { countInlineEntries } from '../../../buckets/listing-pages.ts'
 import type { Directory, Entry, Listing, SegmentRef } from '../../../buckets/listing-schema.ts'
 import { covers, sortTime } from '../../../buckets/listing.ts'
 import { tagName } from '../../../buckets/names.ts'
@@ -96,7 +101,7 @@ export class CatalogCounts {
     const at = locateInCatalog(name)
     if (at === undefined) return false
     const when = { month: at.month, nowMs: this.#clock.nowMs() }
-    const moments = momentsApart(entries.map(toMoment), when)
+    const moments = conditionalDates(entries.map(toMoment), when)
     const row = { count: entries.length, moments, ...pickTagName(at, entries, when.nowMs) }
     return (await this.#storeCount(at, row, 'fresh')).isWritten
   }
@@ -120,14 +125,14 @@ export class CatalogCounts {
     const refs = timeSensitive.slice(0, catalogSegmentsMax).map(({ ref }) => ref)
     // Ignore read errors: missing segments only make the count less precise.
     const read = await this.#listings.segments(name, refs, 'edit').catch(ignoreStoreError)
-    const moments = timeSensitive.flatMap(({ ref, endMs }): readonly Moment[] => {
+    const moments = timeSensitive.flatMap(({ ref, endMs }): readonly DateCount[] => {
       const segment = read?.get(ref.id)
       // The posts of an unread segment are all dated at the segment's end.
       return segment === undefined ? [[endMs, ref.count]] : listMoments(directory, segment)
     })
     return {
       count: countEntries(directory),
-      moments: momentsApart([...moments, ...listMoments(directory, directory)], at),
+      moments: conditionalDates([...moments, ...listMoments(directory, directory)], at),
       ...pickTagName(counted, directory.entries, at.nowMs),
     }
   }
@@ -136,9 +141,9 @@ export class CatalogCounts {
 /** Segments that may hold posts whose counting depends on the time or time zone, oldest first. */
 function timeSensitiveSegments(
   { segments, floor }: Directory<unknown>,
-  at: Reckoning,
+  at: CountContext,
 ): readonly { readonly ref: SegmentRef; readonly endMs: number }[] {
-  const { lowMs, highMs } = boundsOfSure(at)
+  const { lowMs, highMs } = alwaysCountedRange(at)
   return segments.flatMap((ref, index) => {
     const endMs = sortTime(segments[index + 1]?.from ?? floor)
     const beginMs = index === 0 ? -Infinity : sortTime(ref.from)
@@ -146,13 +151,16 @@ function timeSensitiveSegments(
   })
 }
 
-function listMoments(directory: Directory<unknown>, segment: Listing<unknown>): readonly Moment[] {
+function listMoments(
+  directory: Directory<unknown>,
+  segment: Listing<unknown>,
+): readonly DateCount[] {
   return segment.entries
     .filter((entry) => entry.present && covers(directory, segment, entry.sort))
     .map(toMoment)
 }
 
-function toMoment({ sort }: Entry<unknown>): Moment {
+function toMoment({ sort }: Entry<unknown>): DateCount {
   return [sortTime(sort), 1]
 }
 
@@ -176,7 +184,7 @@ function pickTagName(
   return newest === undefined ? {} : { name: tagName(newest, id) }
 }
 
-function updateCount(id: string, row: CatalogRow, at: Reckoning): EntryUpdater<CatalogRow> {
+function updateCount(id: string, row: CatalogRow, at: CountContext): EntryUpdater<CatalogRow> {
   return (stored) => {
     const known = stored?.present === true ? stored.data : null
     if (isSameCount(known, row, at)) return undefined
@@ -187,15 +195,15 @@ function updateCount(id: string, row: CatalogRow, at: Reckoning): EntryUpdater<C
 }
 
 /** Ignores scheduled dates that have since passed. The next change drops them. */
-function isSameCount(known: CatalogRow | null, row: CatalogRow, at: Reckoning): boolean {
+function isSameCount(known: CatalogRow | null, row: CatalogRow, at: CountContext): boolean {
   if (known === null) return row.count === 0
   const isSame = known.count === row.count && known.name === row.name
   if (!isSame || known.moments === undefined) return false
-  return String(momentsApart(known.moments, at)) === String(row.moments)
+  return String(conditionalDates(known.moments, at)) === String(row.moments)
 }
 
 /** How many entries the listing has, by the counts in its directory. */
 export function countEntries(directory: Directory<unknown>): number {
   const inSegments = directory.segments.reduce((sum, ref) => sum + ref.count, 0)
-  return inSegments + countOwn(directory)
+  return inSegments + countInlineEntries(directory)
 }

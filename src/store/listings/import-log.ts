@@ -10,7 +10,7 @@ import type { CatalogRow } from '../../../buckets/indexes/bucket.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
 import { sortKey, sortTime } from '../../../buckets/listing.ts'
 import { importSteps, importStepsPrefix, isCreation } from '../../../buckets/imports/bucket.ts'
-import { batchesOf, eachBounded } from '../../kernel/async.ts'
+import { toBatches, mapConcurrent } from '../../kernel/async.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { freshId } from '../../kernel/ids.ts'
@@ -79,7 +79,7 @@ export function openImportLog(
 
     async steps({ sinceMs, untilMs }) {
       const keys = await stepKeys(sinceMs, untilMs)
-      const found = await eachBounded(keys, limits.storeConcurrency, (key) =>
+      const found = await mapConcurrent(keys, limits.storeConcurrency, (key) =>
         objects.read(importSteps, key, 'edit'),
       )
       return found.flatMap((object) => object?.value?.steps ?? [])
@@ -110,7 +110,7 @@ function stepWriter({ clock, random, objects, cluster }: StoreCore): RecordImpor
     waiting = []
     const canTrustAbsence = await cluster.assertAbsent('').then(() => true, ignoreUnsettled)
     const reliable = all.filter((step) => canTrustAbsence === true || !isCreation(step))
-    for (const steps of batchesOf(reliable, stepsPerObject)) {
+    for (const steps of toBatches(reliable, stepsPerObject)) {
       const key = `${importStepsPrefix}/${sortKey(clock.nowMs(), freshId(clock, random))}`
       await objects.putUnion(importSteps, key, { schema: 1, steps }, undefined)
     }

@@ -8,10 +8,10 @@
 import type { Bucket } from '../../../buckets/bucket.ts'
 import {
   countWithin,
-  cutByBounds,
+  findBoundarySegments,
   planPage,
-  showPage,
-  newestOfEach,
+  assemblePage,
+  latestLiveEntries,
 } from '../../../buckets/listing-pages.ts'
 import type { Page, PageRequest } from '../../../buckets/listing-pages.ts'
 import type { Directory, Entry, Listing, Segment } from '../../../buckets/listing-schema.ts'
@@ -20,9 +20,9 @@ import {
   emptyDirectory,
   segmentKey,
   sortTime,
-  straysOf,
+  findMisplacedEntries,
 } from '../../../buckets/listing.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { isId } from '../../kernel/ids.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { ReadTuning } from '../blog/blog.ts'
@@ -92,7 +92,7 @@ export class ListingReader<D> {
     const directory = await this.directory(name, purpose, tuning)
     const boundarySegments = await this.segments(
       name,
-      cutByBounds(directory, request),
+      findBoundarySegments(directory, request),
       'page',
       tuning,
     )
@@ -102,7 +102,7 @@ export class ListingReader<D> {
     const plan = planPage(directory, request, counted)
     const others = plan.segments.filter(({ id }) => !boundarySegments.has(id))
     const read = await this.segments(name, others, 'page', tuning)
-    const page = showPage(directory, plan, new Map([...boundarySegments, ...read]))
+    const page = assemblePage(directory, plan, new Map([...boundarySegments, ...read]))
     return {
       page,
       nextShowingMs: nextShowingMs(directory, boundarySegments.values(), request.below),
@@ -111,7 +111,7 @@ export class ListingReader<D> {
 
   /** All present entries, with as many reads as it takes. */
   async all(name: string, purpose: ReadPurpose): Promise<readonly Entry<D>[]> {
-    return newestOfEach(await this.rawEntries(name, purpose))
+    return latestLiveEntries(await this.rawEntries(name, purpose))
   }
 
   /** All stored entries, including tombstones and superseded versions. */
@@ -128,12 +128,14 @@ export class ListingReader<D> {
   ): Promise<ListingHealth & { entries: readonly Entry<null>[] }> {
     const health = newHealth()
     const directory = await this.directory(name, purpose, undefined, health)
-    const inconsistent = straysOf(directory, directory).length > 0 ? [directory.floor] : []
-    const read = await eachBounded(directory.segments, limits.storeConcurrency, async (ref) => {
+    const inconsistent =
+      findMisplacedEntries(directory, directory).length > 0 ? [directory.floor] : []
+    const read = await mapConcurrent(directory.segments, limits.storeConcurrency, async (ref) => {
       const [segment] = (await this.segments(name, [ref], purpose, undefined, health)).values()
       if (segment === undefined) return undefined
       const isMiscounted = countPresent(directory, segment) !== ref.count
-      if (isMiscounted || straysOf(directory, segment).length > 0) inconsistent.push(ref.from)
+      if (isMiscounted || findMisplacedEntries(directory, segment).length > 0)
+        inconsistent.push(ref.from)
       return segment.entries.map(withoutData)
     })
     const readable = read.filter((entries) => entries !== undefined)
@@ -154,7 +156,7 @@ export class ListingReader<D> {
     tuning?: ReadTuning,
     health: Health = newHealth(),
   ): Promise<ReadonlyMap<string, Segment<D>>> {
-    const read = await eachBounded(refs, limits.storeConcurrency, async (ref) => {
+    const read = await mapConcurrent(refs, limits.storeConcurrency, async (ref) => {
       const key = segmentKey(name, ref.id)
       const found = await this.#objects.read(this.#bucket, key, purpose, tuning)
       if (found !== undefined) recordHealth(health, found)
@@ -193,7 +195,7 @@ function nextShowingMs(
   if (below === undefined) return undefined
   const entries = [directory, ...boundarySegments].flatMap((object) => object.entries)
   const hidden = [
-    ...newestOfEach(entries.filter((entry) => entry.sort >= below)).map((entry) => entry.sort),
+    ...latestLiveEntries(entries.filter((entry) => entry.sort >= below)).map((entry) => entry.sort),
     ...directory.segments.filter((ref) => ref.from >= below).map((ref) => ref.from),
   ]
   const first = hidden.reduce<string | undefined>(

@@ -12,10 +12,15 @@
  */
 
 import type { Directory, Entry } from '../../../buckets/listing-schema.ts'
-import { compareFreshness, emptyDirectory, entryKey, overtake } from '../../../buckets/listing.ts'
+import {
+  compareFreshness,
+  emptyDirectory,
+  entryKey,
+  supersedeEntry,
+} from '../../../buckets/listing.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
-import { eachBounded, sleep } from '../../kernel/async.ts'
+import { mapConcurrent, sleep } from '../../kernel/async.ts'
 import type { ListingReader } from './listing-reader.ts'
 import {
   StoredListings,
@@ -97,7 +102,7 @@ export class ListingWriter<D> {
       const order = compareFreshness(stored, entry)
       // A present entry wins a tie, so it must be overtaken: an older server may have listed an unlisted post.
       const wouldLose = order > 0 || (order === 0 && stored.present && !entry.present)
-      return wouldLose ? overtake(stored, entry, supersedes) : entry
+      return wouldLose ? supersedeEntry(stored, entry, supersedes) : entry
     }
     return this.#add(name, { id, sort }, renew, mode, JSON.stringify(entry).length)
   }
@@ -125,7 +130,7 @@ export class ListingWriter<D> {
   async flush(): Promise<void> {
     const batched = [...this.#pending].filter(([, { isDue }]) => !isDue)
     const failures: unknown[] = []
-    await eachBounded(batched, flushConcurrency, async ([name, batch]) => {
+    await mapConcurrent(batched, flushConcurrency, async ([name, batch]) => {
       this.#makeDue(name, batch)
       await batch.flushed.catch((error: unknown) => {
         this.#retryLater(name, batch)

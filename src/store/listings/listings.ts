@@ -3,14 +3,14 @@
  * counts.
  */
 
-import { countMoments, countToCome } from '../../../buckets/indexes/bucket.ts'
+import { sumDateCounts, countScheduled } from '../../../buckets/indexes/bucket.ts'
 import type { CatalogRow, PostRow } from '../../../buckets/indexes/bucket.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
 import { sortKey } from '../../../buckets/listing.ts'
 import { tagKey } from '../../../buckets/names.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import { compareText } from '../../kernel/text.ts'
-import { boundsIn, monthIn } from '../../kernel/time-zone.ts'
+import { monthBounds, monthIn } from '../../kernel/time-zone.ts'
 import type { AnyListing, ListingName, Listings, PostEntry } from '../blog/blog.ts'
 import { assertCursor, type ListingReader } from './listing-reader.ts'
 import { isTargetListing } from './relations.ts'
@@ -99,7 +99,7 @@ export function openListings(options: {
       const all = await rows(tagCatalog)
       return all
         .map(({ id, name = id, count, moments = [] }) => {
-          return { tag: id, name, count: count - countToCome(moments, nowMs) }
+          return { tag: id, name, count: count - countScheduled(moments, nowMs) }
         })
         .filter(({ count }) => count > 0)
         .sort(byTag)
@@ -112,7 +112,7 @@ export function openListings(options: {
         if (count > 0) counts.set(month, (counts.get(month) ?? 0) + count)
       }
       for (const { id, count, moments = [] } of await rows(monthCatalog)) {
-        add(id, count - countMoments(moments))
+        add(id, count - sumDateCounts(moments))
         for (const [atMs, posts] of moments) {
           if (atMs <= nowMs) add(monthIn(timeZone, atMs), posts)
         }
@@ -132,7 +132,7 @@ function resolveListing(name: AnyListing): {
 } {
   const isZonedMonth = name.kind === 'month' && (name.timeZone ?? 'UTC') !== 'UTC'
   if (!isZonedMonth) return { key: listingKey(name), untilMs: Infinity }
-  return { key: 'all', ...boundsIn(name.timeZone ?? 'UTC', name.month) }
+  return { key: 'all', ...monthBounds(name.timeZone ?? 'UTC', name.month) }
 }
 
 function byTag(a: { readonly tag: string }, b: { readonly tag: string }): number {

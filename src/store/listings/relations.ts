@@ -1,7 +1,12 @@
 /** The reverse index of relations: for each target, a listing of the posts that refer to it. */
 
 import type { PostRow } from '../../../buckets/indexes/bucket.ts'
-import { planPage, showPage, type Page, type PageRequest } from '../../../buckets/listing-pages.ts'
+import {
+  planPage,
+  assemblePage,
+  type Page,
+  type PageRequest,
+} from '../../../buckets/listing-pages.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
 import { sortKey, sortTime } from '../../../buckets/listing.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
@@ -12,8 +17,13 @@ import type { RelatedEntry, Relations } from '../blog/post-view.ts'
 import { assertCursor, type ListingReader } from './listing-reader.ts'
 import type { PostFields } from '../../../buckets/post-fields.ts'
 import type { ListingMembership } from '../../../buckets/posts/schema.ts'
-import { partOf, relationsOf, translationOf, type Relation } from '../../../buckets/relations.ts'
-import { placesOf } from '../../../mapreduce/rows.ts'
+import {
+  partOf,
+  collectRelations,
+  translationOf,
+  type Relation,
+} from '../../../buckets/relations.ts'
+import { deriveMemberships } from '../../../mapreduce/rows.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
 /** Maximum number of parts listed on a series page. */
@@ -40,7 +50,9 @@ export function openRelations(options: {
     // Most posts have no incoming relations.
     const directory = await reader.directory(name, 'expectAbsent')
     if (directory.segments.length === 0) {
-      return requests.map((request) => showPage(directory, planPage(directory, request), new Map()))
+      return requests.map((request) =>
+        assemblePage(directory, planPage(directory, request), new Map()),
+      )
     }
     return Promise.all(requests.map(async (request) => (await reader.page(name, request)).page))
   }
@@ -176,7 +188,7 @@ export function relationsByListing(
   const known = new Set(recorded.map(({ index }) => index))
   const isInternal = (host: string, slug: string): boolean =>
     host === ownHost || known.has(listingOfTarget(`post:${slug}`))
-  return groupBy(relationsOf(fields, isInternal), ({ to }) => listingOfTarget(to))
+  return groupBy(collectRelations(fields, isInternal), ({ to }) => listingOfTarget(to))
 }
 
 /** All listings that a post is in now. */
@@ -189,7 +201,7 @@ export function currentMemberships(
     index,
     atMs: relationSortMs(relations, atMs),
   }))
-  return [...placesOf(fields), ...related]
+  return [...deriveMemberships(fields), ...related]
 }
 
 /** The post's sort position in a target's listing. @param relations - its relations to that target. */

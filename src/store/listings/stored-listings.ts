@@ -16,7 +16,7 @@
 import { canonicalJson } from '../../../buckets/canonical-json.ts'
 import type { Directory, Entry, Listing, Segment } from '../../../buckets/listing-schema.ts'
 import {
-  absentMsMax,
+  tombstoneRetentionMs,
   compact,
   compareFreshness,
   countPresent,
@@ -24,24 +24,24 @@ import {
   emptySegment,
   entryKey,
   mergeDirectories,
-  noteCount,
+  withSegmentCount,
   segmentFor,
   putEntries,
   segmentId,
   segmentKey,
-  straysOf,
+  findMisplacedEntries,
 } from '../../../buckets/listing.ts'
 import {
-  placesToCheck,
+  partsToRecheck,
   planRelocation,
-  relocated,
+  applyRelocation,
   type Relocation,
 } from '../../../buckets/listing-split.ts'
 import type { Bucket } from '../../../buckets/bucket.ts'
-import { latestEntries } from '../../kernel/kept-answers.ts'
+import { createLruCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import type { MergedObject } from '../objects/merged-object.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -88,7 +88,7 @@ export class StoredListings<D> {
   readonly #objects: Objects
   readonly #clock: Clock
   readonly #damaged: Set<string>
-  readonly #cache = latestEntries<CachedObject<D>>(cacheSize)
+  readonly #cache = createLruCache<CachedObject<D>>(cacheSize)
 
   constructor(options: StoredListingsOptions<D>) {
     this.#bucket = options.bucket
@@ -121,7 +121,7 @@ export class StoredListings<D> {
       if (ref === undefined) directoryChanges.push(change)
       else bySegment.set(ref.from, [...(bySegment.get(ref.from) ?? []), change])
     }
-    const segments = await eachBounded([...bySegment], limits.storeConcurrency, ([from, group]) =>
+    const segments = await mapConcurrent([...bySegment], limits.storeConcurrency, ([from, group]) =>
       this.#putInSegment(name, from, group, isCached),
     )
     const counts = new Map(
@@ -156,7 +156,7 @@ export class StoredListings<D> {
       const entry = renew(before)
       if (entry === undefined || (before !== undefined && isSameEntry(before, entry))) return []
       // `compact` drops tombstones after 30 days, so do not rewrite expired ones.
-      const isExpired = !entry.present && entry.clock < now - absentMsMax
+      const isExpired = !entry.present && entry.clock < now - tombstoneRetentionMs
       return isExpired && before === undefined ? [] : [entry]
     })
     return entries.length === 0 ? value : putEntries<L, D>(value, entries)
@@ -193,7 +193,7 @@ export class StoredListings<D> {
     const next = known
       .filter(({ value, byteLength }) => {
         const isLarge = byteLength > limits.segmentBytesMax
-        return isLarge || straysOf(directory, value).length > 0
+        return isLarge || findMisplacedEntries(directory, value).length > 0
       })
       .map(({ value }) => segmentStart(value))
     let isWritten = false
@@ -205,7 +205,7 @@ export class StoredListings<D> {
       if (plan === undefined) continue
       directory = await this.#applyRelocation(name, from, plan)
       isWritten = true
-      next.push(...placesToCheck(directory, object, plan))
+      next.push(...partsToRecheck(directory, object, plan))
     }
     return { directory, isWritten }
   }
@@ -224,12 +224,15 @@ export class StoredListings<D> {
     const fresh = await this.#readDirectory(name)
     const laidOut =
       from === undefined
-        ? relocated<Directory<D>, D>(fresh.value, plan)
+        ? applyRelocation<Directory<D>, D>(fresh.value, plan)
         : mergeDirectories(fresh.value, plan.directory)
     const { value } = await this.#putObject(fresh, this.#withCounts(laidOut, counts))
     if (from === undefined) return value
     const object = await this.#readSegment(name, from)
-    const trimmed = await this.#putObject(object, relocated<Segment<D>, D>(object.value, plan))
+    const trimmed = await this.#putObject(
+      object,
+      applyRelocation<Segment<D>, D>(object.value, plan),
+    )
     const left = new Map([[from, countPresent(value, trimmed.value)]])
     const last = await this.#readDirectory(name)
     return (await this.#putObject(last, this.#withCounts(last.value, left))).value
@@ -242,7 +245,7 @@ export class StoredListings<D> {
   #withCounts(directory: Directory<D>, counts: ReadonlyMap<string, number>): Directory<D> {
     let updated = directory
     for (const [from, count] of counts) {
-      updated = noteCount(updated, from, count, this.#clock.nowMs())
+      updated = withSegmentCount(updated, from, count, this.#clock.nowMs())
     }
     return updated
   }

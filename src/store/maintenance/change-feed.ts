@@ -8,7 +8,7 @@
  * miss changes, the feed is not current and pages are cached for only seconds.
  */
 
-import { eachBounded, recurring, type Recurring, Listeners } from '../../kernel/async.ts'
+import { mapConcurrent, recurring, type Recurring, Listeners } from '../../kernel/async.ts'
 import { logStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Blog, ChangeFeed, PostUpdate, StoreChange } from '../blog/blog.ts'
@@ -71,7 +71,7 @@ export function openChangeFeed(
   async function emitPostChange(id: string): Promise<void> {
     const merged = (await source.read(id, 'edit'))?.merged
     // A tombstone does not record which pages showed the post, so invalidate all of them.
-    if (merged === undefined) bulkListeners.tell()
+    if (merged === undefined) bulkListeners.emit()
     else {
       emit(postChange(merged))
       notifySearch(toPostUpdate(merged))
@@ -87,9 +87,9 @@ export function openChangeFeed(
       readSettings(),
     ])
     const isBulk = posts.keys.length > individualEventsMax
-    if (isBulk || restoredAtMs > (restoredMs ?? startedMs - 1)) bulkListeners.tell()
+    if (isBulk || restoredAtMs > (restoredMs ?? startedMs - 1)) bulkListeners.emit()
     restoredMs = Math.max(restoredMs ?? 0, restoredAtMs)
-    if (!isBulk) await eachBounded(posts.keys, limits.storeConcurrency, emitPostChange)
+    if (!isBulk) await mapConcurrent(posts.keys, limits.storeConcurrency, emitPostChange)
     for (const postId of new Set(comments.keys.map(postOfKey))) {
       emit({ kind: 'comment', postId })
     }
@@ -107,7 +107,7 @@ export function openChangeFeed(
       })
       .finally(() => {
         inFlight = undefined
-        pollListeners.tell()
+        pollListeners.emit()
       }))
 
   const pollTask = recurring(
@@ -122,7 +122,7 @@ export function openChangeFeed(
   function keepAlive(nowMs: number): void {
     if (nowMs > activeUntilMs && !isStopped) {
       pollTask.start(0)
-      pollTask.hurry()
+      pollTask.runNow()
     }
     activeUntilMs = nowMs + keepAliveMs
   }
@@ -160,10 +160,10 @@ export function openChangeFeed(
       const nowMs = clock.monotonicMs()
       const oldestMs = nowMs - (nowMs < currentUntilMs ? cacheTtlMs : limits.pageFreshMs)
       // Listings lag slightly behind a write, so reads just after it may be stale.
-      return Math.max(oldestMs + 1, changedAtMs[kind] + limits.pageUnrestMs)
+      return Math.max(oldestMs + 1, changedAtMs[kind] + limits.listingLagMs)
     },
 
     onMany: bulkListeners.add,
-    invalidateAll: bulkListeners.tell,
+    invalidateAll: bulkListeners.emit,
   }
 }

@@ -8,7 +8,7 @@
  *     deep scan      the 2,000 most recently changed objects
  */
 
-import { latestEntries } from '../../kernel/kept-answers.ts'
+import { createLruCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -39,7 +39,7 @@ interface Scan {
 export class ChangeWindow {
   readonly #core: StoreCore
   readonly #type: string
-  readonly #reported = latestEntries<Reported>(limits.sweepRemembered)
+  readonly #reported = createLruCache<Reported>(limits.sweepRemembered)
   /** Nothing cached is older than the server, so the first scan only records changes up to this time. */
   #baselineMs: number
   #shallowFromMs: number

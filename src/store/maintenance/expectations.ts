@@ -10,9 +10,9 @@ import { entryKey } from '../../../buckets/listing.ts'
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
 import type { Claim } from '../../../buckets/slugs/bucket.ts'
 import { commentRows, postRows, type CommentRow, type PostRow } from '../../../mapreduce/rows.ts'
-import { eachPaced, unpaced, type Pace } from '../../kernel/background-pace.ts'
-import { isOfOneObject } from '../../kernel/errors.ts'
-import { showLocation } from '../../kernel/location.ts'
+import { mapPaced, unpaced, type Pace } from '../../kernel/background-pace.ts'
+import { isSingleObjectError } from '../../kernel/errors.ts'
+import { formatLocation } from '../../kernel/location.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import type { IndexDifference } from '../blog/blog.ts'
 import type { CommentSource } from '../comments/comment-source.ts'
@@ -85,7 +85,7 @@ export async function collectExpectations(
       done += keys.length - unread.length
       if (unread.length < keys.length) progress(done)
       if (unread.length > 0) await visit?.(type, unread)
-      await eachPaced(pace, unread, async (key) => {
+      await mapPaced(pace, unread, async (key) => {
         await expectSource(reader, expected, type, key)
         progress(++done)
       })
@@ -169,10 +169,10 @@ async function unlessUnreadable<T>(
   try {
     return await read()
   } catch (error) {
-    if (!isOfOneObject(error)) throw error
+    if (!isSingleObjectError(error)) throw error
     const id = idOfKey(key)
     expected.unresolved.add(id)
-    const object = showLocation({ type, bucket: site, key })
+    const object = formatLocation({ type, bucket: site, key })
     expected.unreadable.push({ kind: 'unreadable', object, id, detail: error.message })
     return undefined
   }

@@ -1,16 +1,16 @@
 /** Compares stored listings, threads, slugs and catalogs with the state expected from their sources. */
 
 import { postListings } from '../../../buckets/indexes/bucket.ts'
-import { newestOfEach } from '../../../buckets/listing-pages.ts'
+import { latestLiveEntries } from '../../../buckets/listing-pages.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
 import { newestByKey } from '../../../buckets/listing.ts'
 import { slugs as slugBucket, type Claim } from '../../../buckets/slugs/bucket.ts'
 import { threads as threadBucket, filledField } from '../../../buckets/threads/bucket.ts'
-import { batchesOf } from '../../kernel/async.ts'
-import { eachPaced, type Pace } from '../../kernel/background-pace.ts'
+import { toBatches } from '../../kernel/async.ts'
+import { mapPaced, type Pace } from '../../kernel/background-pace.ts'
 import { StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import { showLocation } from '../../kernel/location.ts'
+import { formatLocation } from '../../kernel/location.ts'
 import type { IndexDifference } from '../blog/blog.ts'
 import type { ListingHealth } from '../listings/listing-reader.ts'
 import { monthCatalog, tagCatalog, isPostListing } from '../listings/listings.ts'
@@ -40,7 +40,7 @@ export async function inspectListings(
   selection: { readonly kind: 'listings' | 'threads'; readonly names: readonly string[] },
   mode: { readonly pace: Pace; readonly mayBeUnsettled: boolean },
 ): Promise<readonly ListingInspection[]> {
-  return eachPaced(mode.pace, selection.names, (name) =>
+  return mapPaced(mode.pace, selection.names, (name) =>
     inspectListing(options, expected, { kind: selection.kind, name }, mode.mayBeUnsettled),
   )
 }
@@ -52,7 +52,7 @@ async function inspectListing(
   mayBeUnsettled: boolean,
 ): Promise<ListingInspection> {
   const type = at.kind === 'listings' ? postListings.type : threadBucket.type
-  const object = showLocation({ type, bucket: options.site, key: at.name })
+  const object = formatLocation({ type, bucket: options.site, key: at.name })
   const wanted = expected[at.kind].get(at.name) ?? new Map<string, ExpectedEntry>()
   const isUnresolved = (id: string): boolean => expected.unresolved.has(id)
   const damaged = {
@@ -66,7 +66,7 @@ async function inspectListing(
   try {
     const { entries, ...health } = await options[at.kind].reader.inspect(at.name, 'edit')
     const stored = newestByKey(entries)
-    const visible = new Set(newestOfEach(entries).map(({ id }) => id))
+    const visible = new Set(latestLiveEntries(entries).map(({ id }) => id))
     const differences = [...compareListing(object, wanted, { stored, visible }, isUnresolved)]
     if (health.inconsistent.length > 0) {
       const detail = 'a segment has a wrong count or misplaced entries'
@@ -101,7 +101,7 @@ export async function claimDifferences(
   pace: Pace,
 ): Promise<readonly IndexDifference[]> {
   const found: IndexDifference[] = []
-  for (const page of batchesOf([...expected.claims], limits.sweepPageKeys)) {
+  for (const page of toBatches([...expected.claims], limits.sweepPageKeys)) {
     found.push(...(await claimPage(options, new Map(page), mode, pace)))
   }
   return found
@@ -115,7 +115,7 @@ async function claimPage(
 ): Promise<readonly IndexDifference[]> {
   const found: IndexDifference[] = []
   const compare = (key: string, stored: readonly Claim[]): void => {
-    const object = showLocation({ type: slugBucket.type, bucket: site, key })
+    const object = formatLocation({ type: slugBucket.type, bucket: site, key })
     found.push(...compareClaims(object, page.get(key) ?? [], stored))
   }
   let unread: readonly string[] = [...page.keys()]
@@ -128,7 +128,7 @@ async function claimPage(
     }
     unread = result.unread
   }
-  await eachPaced(pace, unread, async (key) => {
+  await mapPaced(pace, unread, async (key) => {
     compare(key, (await slugs.readFresh(key))?.claims ?? [])
   })
   return found
@@ -155,7 +155,7 @@ async function inspectCatalog(
   listingCounts: ReadonlyMap<string, number>,
   onlyIds: ReadonlySet<string> | undefined,
 ): Promise<readonly IndexDifference[]> {
-  const object = showLocation({ type: postListings.type, bucket: site, key: catalog })
+  const object = formatLocation({ type: postListings.type, bucket: site, key: catalog })
   const counts = new Map<string, number>()
   for (const [name, count] of listingCounts) {
     const at = locateInCatalog(name)

@@ -8,8 +8,8 @@
 import { commentClock } from '../../../buckets/comments/bucket.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
 import { compareFreshness, entryKey, newestByKey } from '../../../buckets/listing.ts'
-import { losers } from '../../../buckets/slugs/bucket.ts'
-import { batchesOf, eachBounded } from '../../kernel/async.ts'
+import { laterOpenClaims } from '../../../buckets/slugs/bucket.ts'
+import { toBatches, mapConcurrent } from '../../kernel/async.ts'
 import { unpaced, type Pace } from '../../kernel/background-pace.ts'
 import { StoreError, ignoreStoreError } from '../../kernel/errors.ts'
 import { groupBy } from '../../kernel/group-by.ts'
@@ -40,7 +40,7 @@ export async function rebuildIndexes(
 ): Promise<{ readonly posts: number; readonly written: number }> {
   let written = 0
   const rederive = async (type: SourceType, keys: readonly string[]): Promise<void> => {
-    for (const batch of batchesOf(keys, limits.sweepBatch)) {
+    for (const batch of toBatches(keys, limits.sweepBatch)) {
       const results = await pace(() => options.rederiver.run(type, batch))
       written += results.filter(({ isWritten }) => isWritten === true).length
     }
@@ -98,7 +98,7 @@ function findSuspectSources(
   for (const { id } of claims) posts.add(id)
   for (const slugClaims of expected.claims.values()) {
     // If two posts claim the same slug, rederiving them gives the loser a new one.
-    const losingClaims = losers({ schema: 1, claims: slugClaims })
+    const losingClaims = laterOpenClaims({ schema: 1, claims: slugClaims })
     if (losingClaims.length > 0) for (const { postId } of slugClaims) posts.add(postId)
   }
   return { posts, comments }
@@ -114,7 +114,7 @@ async function removeOrphans(
   const suspects = [...newestByKey(stored)].filter(
     ([key, { present }]) => present && extras.has(key),
   )
-  const written = await eachBounded(
+  const written = await mapConcurrent(
     suspects,
     limits.storeConcurrency,
     async ([key, entry]): Promise<number> => {
@@ -150,7 +150,7 @@ async function raiseOutranked(
       .filter((entry) => entry.present && !newest.present && compareFreshness(entry, newest) < 0)
       .map((entry) => ({ entry, clock: newest.clock + 1 }))
   })
-  const written = await eachBounded(
+  const written = await mapConcurrent(
     outranked,
     limits.storeConcurrency,
     async ({ entry, clock }) => {

@@ -23,7 +23,7 @@ import type {
 } from '../blog/blog.ts'
 import {
   PaceStopped,
-  restingPace,
+  proportionalPace,
   type Pace,
   type StoppablePace,
 } from '../../kernel/background-pace.ts'
@@ -91,7 +91,7 @@ export class NightlyIndexScheduler implements IndexScheduler {
 
   state(): IndexSchedulerState {
     return {
-      isRunning: this.#task.isUnderWay(),
+      isRunning: this.#task.isRunning(),
       ...(this.#verifiedMs === undefined || this.#verifiedMs === 0
         ? {}
         : { verifiedAtMs: this.#verifiedMs }),
@@ -108,7 +108,7 @@ export class NightlyIndexScheduler implements IndexScheduler {
     if (this.#wasUnsettled) this.#recoveredMs = clock.nowMs()
     this.#wasUnsettled = false
     if (clock.monotonicMs() < this.#retryMs) return
-    this.#pace = restingPace(clock)
+    this.#pace = proportionalPace(clock)
     const { pace } = this.#pace
     try {
       // Also paced as a whole, so that `stop` need not wait for a running request.
@@ -149,7 +149,7 @@ export class NightlyIndexScheduler implements IndexScheduler {
     if (this.#recoveredMs !== undefined && verified < this.#recoveredMs) return true
     this.#recoveredMs = undefined
     if (isNight && verified < startOfNight(this.#nightMs)) return true
-    return isWarm && now - verified >= limits.keeperOverdueMs
+    return isWarm && now - verified >= limits.verificationOverdueMs
   }
 
   async #verifyAndRepair(pace: Pace): Promise<void> {

@@ -5,7 +5,7 @@
 
 import { postListings } from '../../../buckets/indexes/bucket.ts'
 import { threads as threadBucket } from '../../../buckets/threads/bucket.ts'
-import { showLocation } from '../../kernel/location.ts'
+import { formatLocation } from '../../kernel/location.ts'
 import type { IndexDifference } from '../blog/blog.ts'
 import { collectExpectations, expectSource, emptyExpectations } from './expectations.ts'
 import type { ExpectedEntry, Expectations } from './expectations.ts'
@@ -18,7 +18,7 @@ import {
   type DerivedNames,
 } from './index-compare.ts'
 import { libraryDifferences } from '../media/media-library.ts'
-import { eachPaced, unpaced, type Pace } from '../../kernel/background-pace.ts'
+import { mapPaced, unpaced, type Pace } from '../../kernel/background-pace.ts'
 import { sleep } from '../../kernel/async.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import { unindexedDifferences } from './unindexed.ts'
@@ -91,7 +91,7 @@ async function confirm(
   await readSources(options, reread, ids, pace)
   // The key listing misses a source if the responding vnode lacks it.
   const unexplained = differences.filter(({ kind }) => kind === 'extra')
-  await eachPaced(pace, unexplained, async ({ object, id }) => {
+  await mapPaced(pace, unexplained, async ({ object, id }) => {
     const [type, , postId = ''] = object.split('/')
     if (type === threadBucket.type)
       await expectSource(options, reread, 'comments', `${postId}/${id}`)
@@ -116,7 +116,7 @@ async function confirm(
   const objects = new Set(differences.map(({ object }) => object))
   const names = await pace(() => derivedNames(options, reread))
   const isSuspect = (type: string, name: string): boolean =>
-    objects.has(showLocation({ type, bucket: site, key: name }))
+    objects.has(formatLocation({ type, bucket: site, key: name }))
   // For a wrong count, the counted listing is read again as well.
   const isCounted = (name: string): boolean => {
     const at = locateInCatalog(name)
@@ -147,7 +147,7 @@ async function readSources(
   for (const type of ['posts', 'comments'] as const) {
     for await (const page of pageKeys(riak, { type, bucket: site })) {
       const keys = page.filter((key) => ids.has(idOfKey(key)))
-      await eachPaced(pace, keys, (key) => expectSource(options, into, type, key))
+      await mapPaced(pace, keys, (key) => expectSource(options, into, type, key))
     }
   }
 }

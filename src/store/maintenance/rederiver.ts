@@ -5,7 +5,7 @@ import type { Clock, Log } from '../../kernel/ports.ts'
 import { logStoreError } from '../../kernel/errors.ts'
 import type { CommentDeriver } from '../comments/comment-deriver.ts'
 import type { PostDeriver } from '../posts/deriver.ts'
-import { eachBounded, sleep } from '../../kernel/async.ts'
+import { mapConcurrent, sleep } from '../../kernel/async.ts'
 
 export type SourceType = 'posts' | 'comments'
 
@@ -52,10 +52,10 @@ export function openRederiver(options: {
         const startedMs = clock.monotonicMs()
         const batch = keys.slice(at, at + limits.sweepBatch)
         results.push(
-          ...(await eachBounded(batch, limits.sweepBatch, (key) => rederiveOne(type, key))),
+          ...(await mapConcurrent(batch, limits.sweepBatch, (key) => rederiveOne(type, key))),
         )
         // Limit the duty cycle to 50% to keep pages fast.
-        const pauseMs = Math.min(clock.monotonicMs() - startedMs, limits.sweepRestMsMax)
+        const pauseMs = Math.min(clock.monotonicMs() - startedMs, limits.sweepPauseMsMax)
         const isLast = at + limits.sweepBatch >= keys.length
         if (!isLast && pauseMs >= 1) await sleep(clock, pauseMs)
       }

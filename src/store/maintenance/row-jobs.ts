@@ -28,7 +28,7 @@ import type { JsonValue } from '../../kernel/json.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
-import { batchesOf } from '../../kernel/async.ts'
+import { toBatches } from '../../kernel/async.ts'
 import type { StoreCore } from '../objects/core.ts'
 
 /** The smallest page size. If such a page fails, its objects are read directly. */
@@ -77,7 +77,7 @@ export class RowJobs {
   async page<R>(job: RowJob<R>, keys: readonly string[]): Promise<PageOfRows<R>> {
     const rows: R[] = []
     const unread: string[] = []
-    const waiting = [...batchesOf(keys, this.#keysMax)]
+    const waiting = [...toBatches(keys, this.#keysMax)]
     for (let part = waiting.shift(); part !== undefined; part = waiting.shift()) {
       const language = this.#language()
       if (language === undefined) {
@@ -98,7 +98,7 @@ export class RowJobs {
           waiting.unshift(part)
         } else if (part.length > jobKeysMin) {
           this.#keysMax = Math.max(jobKeysMin, Math.ceil(part.length / 2))
-          waiting.unshift(...batchesOf(part, this.#keysMax))
+          waiting.unshift(...toBatches(part, this.#keysMax))
         } else {
           unread.push(...part)
           this.#recordFailure(language, error)
@@ -143,7 +143,7 @@ export class RowJobs {
 
   #disable(language: JobLanguage, error: StoreError): void {
     this.#failures = 0
-    this.#disabledUntilMs.set(language, this.#clock.monotonicMs() + limits.jobRefusalMs)
+    this.#disabledUntilMs.set(language, this.#clock.monotonicMs() + limits.rejectedJobRetryMs)
     const isUnsupported = error instanceof JobRefusedError && error.reason !== 'failed'
     const event = isUnsupported
       ? 'the cluster does not support index jobs in this language'

@@ -18,7 +18,7 @@ import type { LRUCache } from 'lru-cache'
 
 import {
   PaceStopped,
-  restingPace,
+  proportionalPace,
   type Pace,
   type StoppablePace,
 } from '../../kernel/background-pace.ts'
@@ -26,7 +26,7 @@ import { limits } from '../../kernel/limits.ts'
 import { logStoreError, ignoreStoreError, ignoreUnsettled } from '../../kernel/errors.ts'
 import type { IndexJobs, Sweeper } from '../blog/blog.ts'
 import type { CatalogCounts } from '../listings/catalog-counts.ts'
-import { batchesOf, eachBounded, jittered, recurring, sleep } from '../../kernel/async.ts'
+import { toBatches, mapConcurrent, jittered, recurring, sleep } from '../../kernel/async.ts'
 import { Watermark } from '../objects/watermark.ts'
 import { fullyDerivedKey, listingBackfillKey } from '../backups/import-runs.ts'
 import type { SourceType, Rederiver } from './rederiver.ts'
@@ -91,7 +91,7 @@ export function openSweeper(options: SweeperOptions): Sweeper {
   const pass = async (): Promise<void> => {
     const startMs = clock.nowMs()
     if (!isIndexed) {
-      background = restingPace(clock)
+      background = proportionalPace(clock)
       await backfillIndexes(options, run, background.pace)
       isIndexed = !isStopping
     }
@@ -199,16 +199,16 @@ async function backfillIndexes(
   await backfillListings(options, shouldStop)
   for (const type of sources) {
     const unindexed = await unindexedSources(options, type, pace)
-    for (const page of batchesOf(unindexed, limits.sweepPageKeys)) {
+    for (const page of toBatches(unindexed, limits.sweepPageKeys)) {
       if (shouldStop()) return
       await rederiver.run(type, page, shouldStop)
     }
   }
   // A blog without tags has no tag catalog, but that cannot be confirmed while nodes are down.
   const counted = await counts.findLegacyCounts().catch(ignoreUnsettled)
-  for (const batch of batchesOf(counted ?? [], limits.sweepBatch)) {
+  for (const batch of toBatches(counted ?? [], limits.sweepBatch)) {
     if (shouldStop()) return
-    await eachBounded(batch, limits.storeConcurrency, (name) => counts.recount(name))
+    await mapConcurrent(batch, limits.storeConcurrency, (name) => counts.recount(name))
   }
 }
 
@@ -244,17 +244,17 @@ async function backfillListings(
     }
   }
   for await (const page of pageKeys(riak, { type: 'posts', bucket: site })) {
-    for (const keys of batchesOf(page, limits.sweepBatch)) {
+    for (const keys of toBatches(page, limits.sweepBatch)) {
       if (shouldStop()) return
       const startedMs = clock.monotonicMs()
-      const due = await eachBounded(keys, limits.storeConcurrency, isDue)
+      const due = await mapConcurrent(keys, limits.storeConcurrency, isDue)
       const done = await rederiver.run(
         'posts',
         keys.filter((_, at) => due[at]),
       )
       isComplete &&= done.every(({ isWritten }) => isWritten !== undefined)
       // Limit the duty cycle to 50%, as sweeps do.
-      const pauseMs = Math.min(clock.monotonicMs() - startedMs, limits.sweepRestMsMax)
+      const pauseMs = Math.min(clock.monotonicMs() - startedMs, limits.sweepPauseMsMax)
       if (pauseMs >= 1) await sleep(clock, pauseMs)
     }
   }

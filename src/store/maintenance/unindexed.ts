@@ -4,9 +4,9 @@
  */
 
 import { comments as commentBucket, queueField } from '../../../buckets/comments/bucket.ts'
-import { posts as postBucket, deskField } from '../../../buckets/posts/bucket.ts'
-import { eachPaced, type Pace } from '../../kernel/background-pace.ts'
-import { showLocation } from '../../kernel/location.ts'
+import { posts as postBucket, adminListField } from '../../../buckets/posts/bucket.ts'
+import { mapPaced, type Pace } from '../../kernel/background-pace.ts'
+import { formatLocation } from '../../kernel/location.ts'
 import { unindexedKeys } from '../../riak/index-pages.ts'
 import type { IndexDifference } from '../blog/blog.ts'
 import { idOfKey } from '../objects/keys.ts'
@@ -19,7 +19,7 @@ const indexes = {
   // The range skips the per-author terms (`by/…`), because every post is also indexed by status.
   posts: {
     type: postBucket.type,
-    field: deskField,
+    field: adminListField,
     range: { from: 'c', to: 'z' },
     detail: 'missing from the admin post list index',
   },
@@ -51,9 +51,9 @@ export async function unindexedDifferences(
     const { type, detail } = indexes[source]
     const from = source === 'posts' ? reader.source : reader.commentSource
     const keys = await unindexedSources(reader, source, pace)
-    await eachPaced(pace, keys, async (key) => {
+    await mapPaced(pace, keys, async (key) => {
       if (!(await from.exists(key))) return
-      const object = showLocation({ type, bucket: reader.site, key })
+      const object = formatLocation({ type, bucket: reader.site, key })
       found.push({ kind: 'missing', object, id: idOfKey(key), detail })
     })
   }

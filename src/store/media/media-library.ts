@@ -6,15 +6,15 @@
 
 import {
   libraryField,
-  libraryPlace,
-  libraryShelf,
+  libraryTerm,
+  libraryPrefix,
   media as mediaBucket,
 } from '../../../buckets/media/bucket.ts'
 import type { MediaValue } from '../../../buckets/media/bucket.ts'
-import { rangeOf } from '../../../buckets/bucket.ts'
+import { termRange } from '../../../buckets/bucket.ts'
 import type { Pace } from '../../kernel/background-pace.ts'
-import { showLocation } from '../../kernel/location.ts'
-import { containsAll, wordsOf } from '../../kernel/text.ts'
+import { formatLocation } from '../../kernel/location.ts'
+import { containsAll, parseSearchTerms } from '../../kernel/text.ts'
 import { unindexedKeys } from '../../riak/index-pages.ts'
 import type { IndexDifference, Media, MediaFile } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -27,12 +27,12 @@ export async function readLibrary(
   { limit, cursor, find = '' }: Parameters<Media['page']>[0],
 ): ReturnType<Media['page']> {
   const { riak, site, clock, objects, cluster } = options
-  const terms = wordsOf(find)
+  const terms = parseSearchTerms(find)
   const { found, next, unread } = await paginateByIndex<MediaFile>({
     riak,
     clock,
     index: { type: mediaBucket.type, bucket: site, field: libraryField },
-    prefix: libraryShelf,
+    prefix: libraryPrefix,
     limit,
     cursor,
     isSearch: terms.length > 0,
@@ -41,7 +41,7 @@ export async function readLibrary(
         return (await objects.readSource(mediaBucket, key, 'edit'))?.value
       })
       if (typeof value === 'string') return value
-      const matches = libraryPlace(value) === term && containsAll(value.names, terms)
+      const matches = libraryTerm(value) === term && containsAll(value.names, terms)
       return matches ? toFile(value) : 'nothing'
     },
   })
@@ -53,7 +53,7 @@ type Library = Pick<StoreCore, 'riak' | 'site' | 'objects'>
 /** Finds files without an index entry. Keys with a slash are chunks. */
 function findUnindexed({ riak, site }: Library, pace: Pace): Promise<readonly string[]> {
   const location = { type: mediaBucket.type, bucket: site }
-  const listed = { field: libraryField, ...rangeOf(libraryShelf) }
+  const listed = { field: libraryField, ...termRange(libraryPrefix) }
   return unindexedKeys(riak, location, [listed], { isWanted: (key) => !key.includes('/'), pace })
 }
 
@@ -65,7 +65,7 @@ export async function libraryDifferences(
   const hashes = await findUnindexed(library, pace)
   return hashes.map((hash) => ({
     kind: 'missing',
-    object: showLocation({ type: mediaBucket.type, bucket: library.site, key: hash }),
+    object: formatLocation({ type: mediaBucket.type, bucket: library.site, key: hash }),
     id: hash,
     detail: 'missing from the media library index',
   }))

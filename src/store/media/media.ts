@@ -10,18 +10,18 @@
  * `buckets/media` for types and names, and `media-library.ts` for listing.
  */
 
-import { digitsOf, isMark, shortNameOf } from '../../../buckets/media/addresses.ts'
+import { toShortHash, isMediaId, buildShortName } from '../../../buckets/media/urls.ts'
 import {
   media as mediaBucket,
-  digitsOfPath,
+  shortHashForPath,
   shortNameKey,
   shortNames,
   type MediaValue,
 } from '../../../buckets/media/bucket.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { OperationError } from '../../kernel/errors.ts'
 import { Issues } from '../../kernel/input-issues.ts'
-import { latestEntries } from '../../kernel/kept-answers.ts'
+import { createLruCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { Media, MediaFile, MediaInput } from '../blog/blog.ts'
@@ -31,7 +31,7 @@ import type { Objects } from '../objects/read-merge-write.ts'
 import { removeObjects } from '../objects/remove.ts'
 import { isSiblingLimit } from '../objects/merged-object.ts'
 import { readLibrary } from './media-library.ts'
-import { originalOf } from '../../../buckets/media/file-types.ts'
+import { stripThumbnailSuffix } from '../../../buckets/media/file-types.ts'
 import { equalBytes } from '../../kernel/bytes.ts'
 import { Sha256, isHash } from '../../kernel/ids.ts'
 
@@ -60,8 +60,8 @@ export interface StoredMedia extends Media {
 
 export function openMedia(options: StoreCore): StoredMedia {
   const { objects, cluster, clock } = options
-  const verified = latestEntries<true>(verifiedCacheSize)
-  const hashes = latestEntries<string>(shortIdCacheSize)
+  const verified = createLruCache<true>(verifiedCacheSize)
+  const hashes = createLruCache<string>(shortIdCacheSize)
 
   const findHash = async (fileId: string): Promise<string | undefined> => {
     const hash = hashes.get(fileId) ?? (await resolveFileHash(options, fileId, 'page'))
@@ -105,7 +105,7 @@ export function openMedia(options: StoreCore): StoredMedia {
     }
     if (known === undefined) {
       const chunks = Array.from({ length: chunkCount }, (_, chunk) => chunk)
-      await eachBounded(chunks, limits.storeConcurrency, (chunk) => {
+      await mapConcurrent(chunks, limits.storeConcurrency, (chunk) => {
         const part = bytes.subarray(chunk * chunkBytes, (chunk + 1) * chunkBytes)
         return putChunk(objects, `${hash}/${chunk}`, part)
       })
@@ -132,8 +132,8 @@ export function openMedia(options: StoreCore): StoredMedia {
     const value = (await objects.read(mediaBucket, hash, 'edit'))?.value
     const newPaths = paths.filter((path) => value?.formerly?.includes(path) !== true)
     if (value === undefined || newPaths.length === 0) return
-    await eachBounded(newPaths, limits.storeConcurrency, (path) =>
-      objects.mergeInto(shortNames, shortNameKey(digitsOfPath(path)), {
+    await mapConcurrent(newPaths, limits.storeConcurrency, (path) =>
+      objects.mergeInto(shortNames, shortNameKey(shortHashForPath(path)), {
         schema: 1,
         hashes: [hash],
       }),
@@ -196,8 +196,8 @@ export function openMedia(options: StoreCore): StoredMedia {
     lead: addRedirects,
 
     async formerlyAt(path) {
-      for (const candidate of new Set([path, originalOf(path)])) {
-        const value = await readValue(digitsOfPath(candidate))
+      for (const candidate of new Set([path, stripThumbnailSuffix(path)])) {
+        const value = await readValue(shortHashForPath(candidate))
         if (value !== undefined) return toMediaFile(value)
       }
       return undefined
@@ -323,7 +323,7 @@ export async function resolveFileHash(
   use: 'page' | 'edit',
 ): Promise<string | undefined> {
   if (isHash(fileId)) return fileId
-  if (!isMark(fileId)) return undefined
+  if (!isMediaId(fileId)) return undefined
   // On a prefix collision, every server picks the same file.
   return (await objects.readSource(shortNames, shortNameKey(fileId), use))?.value?.hashes[0]
 }
@@ -333,11 +333,11 @@ async function claimShortName(
   { objects }: Pick<StoreCore, 'objects'>,
   file: { readonly hash: string; readonly name: string },
 ): Promise<string | undefined> {
-  const key = shortNameKey(digitsOf(file.hash))
+  const key = shortNameKey(toShortHash(file.hash))
   const holder = (await objects.readSource(shortNames, key, 'edit'))?.value?.hashes[0]
   if (holder !== undefined && holder !== file.hash) return undefined
   if (holder === undefined) {
     await objects.mergeInto(shortNames, key, { schema: 1, hashes: [file.hash] })
   }
-  return shortNameOf(file)
+  return buildShortName(file)
 }

@@ -61,7 +61,7 @@ export class ClusterState {
   /** Whether all nodes are back but handoff may still be in progress. */
   isHealing(): boolean {
     // While a node is down, every ring probe records a new failure.
-    return !this.isSettled() && (this.failureAgeMs() ?? 0) > 2 * limits.ringLookMs
+    return !this.isSettled() && (this.failureAgeMs() ?? 0) > 2 * limits.ringPollMs
   }
 
   /** Whether the first vnode to respond may be stale, so that pages should read a quorum. */
@@ -94,7 +94,7 @@ export class ClusterState {
 
   /** Whether a vnode timed out in the last few seconds. */
   hasRecentTimeout(): boolean {
-    return this.#clock.monotonicMs() - this.#timedOutAtMs < limits.doubtMs
+    return this.#clock.monotonicMs() - this.#timedOutAtMs < limits.suspectAfterTimeoutMs
   }
 
   /** Time since any server saw a failure, or undefined if none is known. */

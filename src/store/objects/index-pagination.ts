@@ -7,16 +7,16 @@
  * and recovered nodes leave stale ones.
  */
 
-import { isPlaceOf, lastSince, rangeOf } from '../../../buckets/bucket.ts'
-import { isOfOneObject } from '../../kernel/errors.ts'
-import { KeptAnswers } from '../../kernel/kept-answers.ts'
+import { isTermWithPrefix, rangeEndSince, termRange } from '../../../buckets/bucket.ts'
+import { isSingleObjectError } from '../../kernel/errors.ts'
+import { PromiseCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { IndexQuery, RiakKv } from '../../riak/riak-kv.ts'
 import type { BoundedCount } from '../blog/blog.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { unknownCursor } from './keys.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 
 const countCacheSize = 100
 /** Counting stops here, and the page shows "more than". */
@@ -65,7 +65,7 @@ export interface IndexedPage<T> {
  */
 export async function paginateByIndex<T>(query: IndexPageQuery<T>): Promise<IndexedPage<T>> {
   const { clock, prefix, limit, cursor } = query
-  if (cursor !== undefined && !isPlaceOf(prefix, cursor)) throw unknownCursor(cursor)
+  if (cursor !== undefined && !isTermWithPrefix(prefix, cursor)) throw unknownCursor(cursor)
   const untilMs = clock.monotonicMs() + limits.queueSearchMs
   const found = new Map<string, T>()
   const unread: string[] = []
@@ -78,7 +78,7 @@ export async function paginateByIndex<T>(query: IndexPageQuery<T>): Promise<Inde
     const batch = query.isSearch ? queueSearchBatch : limit - found.size
     const positions = await positionsAfter(query, at, batch + 1)
     const batchPositions = positions.slice(0, batch)
-    const read = await eachBounded(batchPositions, limits.storeConcurrency, query.read)
+    const read = await mapConcurrent(batchPositions, limits.storeConcurrency, query.read)
     for (const [index, position] of batchPositions.entries()) {
       const item = read[index]
       at = position.term
@@ -104,7 +104,7 @@ export async function readIndexedObject<T>(
   try {
     return (await read()) ?? (cluster.isSettled() ? 'nothing' : 'unread')
   } catch (error) {
-    if (isOfOneObject(error)) return 'unread'
+    if (isSingleObjectError(error)) return 'unread'
     throw error
   }
 }
@@ -116,8 +116,8 @@ async function positionsAfter(
 ): Promise<readonly IndexPosition[]> {
   const { entries } = await riak.queryIndex({
     ...index,
-    ...rangeOf(prefix, after),
-    ...(sinceMs === undefined ? {} : { to: lastSince(prefix, sinceMs) }),
+    ...termRange(prefix, after),
+    ...(sinceMs === undefined ? {} : { to: rangeEndSince(prefix, sinceMs) }),
     returnTerms: true,
     maxResults: countMax,
   })
@@ -125,8 +125,8 @@ async function positionsAfter(
 }
 
 /** Counts are cached because every admin page shows them. */
-export function createCountCache(clock: Clock): KeptAnswers<BoundedCount> {
-  return new KeptAnswers(clock, { max: countCacheSize, ms: queueCountMs })
+export function createCountCache(clock: Clock): PromiseCache<BoundedCount> {
+  return new PromiseCache(clock, { max: countCacheSize, ms: queueCountMs })
 }
 
 /** Counts the objects under an index prefix, up to `queueCountMax`. */
@@ -138,7 +138,7 @@ export async function countByIndex(
 ): Promise<BoundedCount> {
   const { entries } = await riak.queryIndex({
     ...index,
-    ...rangeOf(prefix, from),
+    ...termRange(prefix, from),
     maxResults: queueCountMax + 1,
   })
   const keys = new Set(entries.map(({ key }) => key))

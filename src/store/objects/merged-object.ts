@@ -4,9 +4,9 @@ import { LRUCache } from 'lru-cache'
 import type { Bucket } from '../../../buckets/bucket.ts'
 import { equalBytes } from '../../kernel/bytes.ts'
 import { OperationError, StoreError } from '../../kernel/errors.ts'
-import { latestEntries } from '../../kernel/kept-answers.ts'
+import { createLruCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
-import { showLocation, type Location } from '../../kernel/location.ts'
+import { formatLocation, type Location } from '../../kernel/location.ts'
 import type { Log } from '../../kernel/ports.ts'
 import type { CausalContext, IndexEntry, Sibling, Fetched } from '../../riak/riak-kv.ts'
 import type { SiblingState } from '../blog/blog.ts'
@@ -78,7 +78,7 @@ export function assertReadable<T>(at: Location, found: MergedObject<T>): void {
   if (found.value !== undefined || first === undefined) return
   throw new OperationError(
     'BLOG_UNREADABLE_VALUE',
-    `${showLocation(at)} cannot be read: ${first.reason}`,
+    `${formatLocation(at)} cannot be read: ${first.reason}`,
   )
 }
 
@@ -141,7 +141,7 @@ function cacheKey(bucket: Bucket<unknown>, key: string): string {
 
 export class SiblingStats {
   readonly #log: Log
-  readonly #logged = latestEntries<true>(loggedObjectsMax)
+  readonly #logged = createLruCache<true>(loggedObjectsMax)
   #largest = 0
   #merges = 0
   #rejected = 0
@@ -155,7 +155,7 @@ export class SiblingStats {
     this.#largest = Math.max(this.#largest, count)
     if (count < 2) return
     this.#merges++
-    if (count < limits.siblingsMany) return
+    if (count < limits.siblingsLogThreshold) return
     const location = at()
     if (this.#logged.get(location) === true) return
     this.#logged.set(location, true)

@@ -18,7 +18,7 @@ import { quarantine, quarantineKey } from '../../../buckets/quarantine/bucket.ts
 import { equalBytes } from '../../kernel/bytes.ts'
 import { OperationError, StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import { showLocation, type Location } from '../../kernel/location.ts'
+import { formatLocation, type Location } from '../../kernel/location.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
 import type { Content, Fetched, GetOptions, PutOptions, RiakKv } from '../../riak/riak-kv.ts'
 import type { ReadTuning, SiblingState, WriteTuning } from '../blog/blog.ts'
@@ -183,7 +183,7 @@ export class Objects {
 
   #timedOutRecently(options: GetOptions): boolean {
     const timedOutAtMs = this.#timedOutAtMs.get(options) ?? -Infinity
-    return this.#clock.monotonicMs() - timedOutAtMs < limits.doubtMs
+    return this.#clock.monotonicMs() - timedOutAtMs < limits.suspectAfterTimeoutMs
   }
 
   #recordTimeout(options: GetOptions): void {
@@ -216,7 +216,7 @@ export class Objects {
     }
     throw new OperationError(
       'BLOG_REFUSED_BY_RIAK',
-      `${showLocation(at)}: the put was acknowledged without its body`,
+      `${formatLocation(at)}: the put was acknowledged without its body`,
       'indefinite',
     )
   }
@@ -320,7 +320,7 @@ export class Objects {
     const nowMs = this.#clock.monotonicMs()
     if (nowMs - this.#retryLoggedMs < retryLogIntervalMs) return
     this.#log.write('warn', 'a write failed; retrying with w=1', {
-      at: showLocation(at),
+      at: formatLocation(at),
       error: String(failure),
       writes: this.#retries,
     })
@@ -391,7 +391,7 @@ export class Objects {
   }
 
   #resolve<T>(bucket: Bucket<T>, key: string, fetched: Fetched): MergedObject<T> {
-    this.#siblings.record(() => showLocation(this.at(bucket.type, key)), fetched.siblings.length)
+    this.#siblings.record(() => formatLocation(this.at(bucket.type, key)), fetched.siblings.length)
     const resolved = resolveSiblings(bucket, fetched.siblings)
     const unreadable = resolved.unreadable.flatMap(({ index, reason }) => {
       const sibling = fetched.siblings[index]
@@ -399,7 +399,7 @@ export class Objects {
     })
     for (const { reason } of unreadable) {
       this.#log.write('error', 'a stored value cannot be read', {
-        at: showLocation(this.at(bucket.type, key)),
+        at: formatLocation(this.at(bucket.type, key)),
         reason,
       })
     }
@@ -443,6 +443,6 @@ function assertFits(at: Location, bytes: Uint8Array): void {
   if (bytes.length <= limits.objectBytesMax) return
   throw new OperationError(
     'BLOG_TOO_LARGE',
-    `${showLocation(at)} would take ${bytes.length} bytes; the limit is ${limits.objectBytesMax}`,
+    `${formatLocation(at)} would take ${bytes.length} bytes; the limit is ${limits.objectBytesMax}`,
   )
 }

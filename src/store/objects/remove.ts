@@ -6,7 +6,7 @@
  */
 
 import { limits } from '../../kernel/limits.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
 import type { StoreCore } from './core.ts'
 
@@ -17,7 +17,7 @@ export async function removeObjects(
   type: string,
   keys: readonly string[],
 ): Promise<void> {
-  await eachBounded(keys, limits.storeConcurrency, (key) =>
+  await mapConcurrent(keys, limits.storeConcurrency, (key) =>
     riak.delete({ type, bucket: site, key }),
   )
 }

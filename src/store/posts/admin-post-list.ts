@@ -1,15 +1,15 @@
 /** The admin post list: posts of every status, by the `desk_bin` index (`../objects/index-pagination.ts`). */
 
 import {
-  deskField,
+  adminListField,
   scheduledFrom,
-  shelfOf,
+  statusIndexPrefix,
   posts as postBucket,
-  type Shelf,
+  type PostStatusFilter,
 } from '../../../buckets/posts/bucket.ts'
 import { isPublic } from '../../../buckets/post-fields.ts'
 import { isReference } from '../../../buckets/posts/schema.ts'
-import { namesOfTags } from '../../../buckets/names.ts'
+import { tagDisplayNames } from '../../../buckets/names.ts'
 import type {
   Blog,
   BoundedCount,
@@ -19,7 +19,7 @@ import type {
   PostView,
 } from '../blog/blog.ts'
 import { limits } from '../../kernel/limits.ts'
-import { containsAll, wordsOf } from '../../kernel/text.ts'
+import { containsAll, parseSearchTerms } from '../../kernel/text.ts'
 import {
   countByIndex,
   createCountCache,
@@ -37,16 +37,16 @@ export interface AdminPostListOptions extends StoreCore {
 
 export function openAdminPostList(options: AdminPostListOptions): AdminPostList {
   const { riak, site, clock } = options
-  const index = { type: postBucket.type, bucket: site, field: deskField }
+  const index = { type: postBucket.type, bucket: site, field: adminListField }
 
   const page: AdminPostList['page'] = async (request) => {
     const { shelf, by, kind, limit, cursor } = request
-    const terms = wordsOf(request.find ?? '')
+    const terms = parseSearchTerms(request.find ?? '')
     const result = await paginateByIndex({
       riak,
       clock,
       index,
-      prefix: shelfOf(shelf, by),
+      prefix: statusIndexPrefix(shelf, by),
       from: shelf === 'scheduled' ? scheduledFrom(clock.nowMs(), by) : undefined,
       limit,
       cursor,
@@ -56,17 +56,25 @@ export function openAdminPostList(options: AdminPostListOptions): AdminPostList 
     const { found: posts, next, searched, unread } = result
     return { posts, next, searched, unread }
   }
-  const countPosts = async (shelf: Shelf, by: string | undefined): Promise<BoundedCount> => {
+  const countPosts = async (
+    shelf: PostStatusFilter,
+    by: string | undefined,
+  ): Promise<BoundedCount> => {
     if (shelf === 'conflict') {
       // Conflicts are rare, so read the posts. The index may still list a resolved conflict, which the menu would then
       // flag.
-      const { posts, unread, next } = await page({ shelf, by, limit: limits.deskPagePosts })
+      const { posts, unread, next } = await page({ shelf, by, limit: limits.adminPagePosts })
       return { count: posts.length + unread.length, isMore: next !== null }
     }
     const countScheduled = (): Promise<BoundedCount> =>
-      countByIndex(riak, index, shelfOf('scheduled', by), scheduledFrom(clock.nowMs(), by))
+      countByIndex(
+        riak,
+        index,
+        statusIndexPrefix('scheduled', by),
+        scheduledFrom(clock.nowMs(), by),
+      )
     if (shelf === 'scheduled') return countScheduled()
-    const all = await countByIndex(riak, index, shelfOf(shelf, by))
+    const all = await countByIndex(riak, index, statusIndexPrefix(shelf, by))
     if (shelf !== 'published' || all.isMore) return all
     // Scheduled posts are also indexed under `published`.
     return { count: Math.max(0, all.count - (await countScheduled()).count), isMore: false }
@@ -78,7 +86,7 @@ export function openAdminPostList(options: AdminPostListOptions): AdminPostList 
 
   return {
     page,
-    count: (shelf, by) => counts.of(`${shelf} ${by ?? ''}`, () => countPosts(shelf, by)),
+    count: (shelf, by) => counts.getOrLoad(`${shelf} ${by ?? ''}`, () => countPosts(shelf, by)),
   }
 }
 
@@ -103,7 +111,7 @@ async function readEntry(
   return matches ? toAdminEntry(post, read.merged) : 'nothing'
 }
 
-function matchesFilter(shelf: Shelf, post: PostView, nowMs: number): boolean {
+function matchesFilter(shelf: PostStatusFilter, post: PostView, nowMs: number): boolean {
   if (shelf === 'conflict') return post.conflicts.length > 0
   if (shelf === 'unlisted') return post.unlisted === true && isPublic(post, nowMs)
   if (post.status !== 'published') return shelf === post.status
@@ -117,10 +125,10 @@ function wasOnEarlierPage(
   term: string,
 ): boolean {
   if (cursor === undefined) return false
-  const start = `${shelfOf(shelf, by)}/`
+  const start = `${statusIndexPrefix(shelf, by)}/`
   return found.indexes.some(
     ({ field, value }) =>
-      field === deskField && value.startsWith(start) && value !== term && value <= cursor,
+      field === adminListField && value.startsWith(start) && value !== term && value <= cursor,
   )
 }
 
@@ -139,5 +147,5 @@ function withoutBody(post: PostView): Omit<PostView, 'body' | 'aliases'> {
 
 function matchesSearch(post: PostView, terms: readonly string[]): boolean {
   const { id, title, slug, summary, author, body } = post
-  return containsAll([id, title, slug, summary, ...namesOfTags(post), author, body], terms)
+  return containsAll([id, title, slug, summary, ...tagDisplayNames(post), author, body], terms)
 }

@@ -1,8 +1,12 @@
 /** Builds the views of conflicts and of other authors' saves. */
 
 import { newestFirst } from '../../../buckets/lattice.ts'
-import { changedFields, nameInData, valueIn } from '../../../buckets/posts/changed-fields.ts'
-import { graphOf, reach } from '../../../buckets/posts/graph.ts'
+import {
+  changedFields,
+  customFieldName,
+  getFieldValue,
+} from '../../../buckets/posts/changed-fields.ts'
+import { buildRevisionGraph, collectAncestors } from '../../../buckets/posts/graph.ts'
 import {
   withoutMetadata,
   type Revision,
@@ -12,9 +16,9 @@ import {
 } from '../../../buckets/posts/schema.ts'
 import { splitLines, type Range } from '../../../buckets/text/hunks.ts'
 import { lineMap } from '../../../buckets/text/merge-text.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
-import { ownNames } from '../../kernel/own-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 import type { IncomingSave, ConflictSide, ConflictView, RevisionView } from '../blog/blog.ts'
 import type { History } from './history.ts'
 import type { MergedPost } from './post-source.ts'
@@ -41,7 +45,7 @@ export function readConflictViews(
   merged: MergedPost,
 ): Promise<readonly ConflictView[]> {
   const lines = new LineCache(merged.view.fields.body)
-  return eachBounded(merged.view.conflicts, limits.storeConcurrency, (conflict) =>
+  return mapConcurrent(merged.view.conflicts, limits.storeConcurrency, (conflict) =>
     readConflictView(history, merged, conflict, lines),
   )
 }
@@ -98,7 +102,7 @@ async function readConflictView(
     const containsText = ({ fields }: Revision): boolean =>
       field === 'body' ? fields.body.includes(text) : textAt(fields, fieldPath) === text
     const { author, savedAtMs } = await findOriginalSave(history, value, found, containsText)
-    const data = found.fields.data?.[nameInData(part) ?? '']
+    const data = found.fields.data?.[customFieldName(part) ?? '']
     return {
       revision,
       by: author,
@@ -132,7 +136,7 @@ async function findOriginalSave(
   containsText: (revision: Revision) => boolean,
 ): Promise<Revision> {
   let found = merged
-  for (let steps = 0; found.author === ownNames.merge && steps < mergesMax; steps++) {
+  for (let steps = 0; found.author === systemActors.merge && steps < mergesMax; steps++) {
     const parents = await Promise.all(found.parents.map((id) => history.snapshot(value, id)))
     const [next] = parents
       .flatMap((parent) => (parent !== undefined && containsText(parent) ? [parent] : []))
@@ -144,7 +148,7 @@ async function findOriginalSave(
 }
 
 function textAt(fields: PostFields, fieldPath: string): string {
-  const value = valueIn(fields, fieldPath) ?? ''
+  const value = getFieldValue(fields, fieldPath) ?? ''
   if (typeof value === 'boolean') return value ? 'yes' : 'no'
   return [value].flat().map(String).join('\n')
 }
@@ -159,16 +163,16 @@ export async function listIncomingSaves(
   value: PostValue,
   seen: readonly string[],
 ): Promise<readonly IncomingSave[]> {
-  const graph = graphOf(value, new Map())
-  const known = reach(graph, seen)
+  const graph = buildRevisionGraph(value, new Map())
+  const known = collectAncestors(graph, seen)
   const others = [...graph.known.values()].filter(({ id }) => !known.has(id)).sort(newestFirst)
   // Twice as many, because every other one may be a merge.
-  const read = await eachBounded(
+  const read = await mapConcurrent(
     others.slice(0, 2 * incomingSavesMax),
     limits.storeConcurrency,
     async ({ id }) => {
       const revision = await history.snapshot(value, id)
-      if (revision === undefined || revision.author === ownNames.merge) return []
+      if (revision === undefined || revision.author === systemActors.merge) return []
       const { author: by, savedAtMs } = revision
       const parents = await Promise.all(
         revision.parents.map((parent) => history.snapshot(value, parent)),

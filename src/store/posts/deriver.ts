@@ -15,15 +15,15 @@ import type { LRUCache } from 'lru-cache'
 import type { PostRow as ShownPost } from '../../../buckets/indexes/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
 import type { Entry } from '../../../buckets/listing-schema.ts'
-import { addRevision, knows, postClock } from '../../../buckets/posts/bucket.ts'
+import { addRevision, classifyRevision, postClock } from '../../../buckets/posts/bucket.ts'
 import { isRetracted } from '../../../buckets/posts/retractions.ts'
 import { makeRevision, type PostValue, type Revision } from '../../../buckets/posts/schema.ts'
 import { changedAt } from '../../../buckets/posts/view.ts'
 import { postRows } from '../../../mapreduce/rows.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import { ownNames } from '../../kernel/own-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 import type { Log } from '../../kernel/ports.ts'
 import type { ListingName, StoreChange, PostUpdate } from '../blog/blog.ts'
 import type { ListingWriter, WriteMode } from '../listings/listing-writer.ts'
@@ -154,7 +154,7 @@ export class PostDeriver {
     this.#batched = []
     try {
       await Promise.all([this.#threads.flush(), this.#listings.flush()])
-      await eachBounded([...this.#failed], limits.sweepBatch, async (id) => {
+      await mapConcurrent([...this.#failed], limits.sweepBatch, async (id) => {
         await this.rederive(id)
         this.#failed.delete(id)
       })
@@ -255,7 +255,7 @@ export class PostDeriver {
       const revision: Revision = makeRevision({
         parents: value.heads.map((head) => head.id),
         fields: { ...view.fields, slug },
-        author: ownNames.slugs,
+        author: systemActors.slugs,
         conflicts: view.conflicts,
         clock: nextClock(
           nowMs,
@@ -282,7 +282,8 @@ export class PostDeriver {
 
 /** Tests whether the post contains the version of a listing entry. */
 function containedIn(value: PostValue): (version: string) => boolean {
-  return (version) => version.split('.').every((head) => knows(value, head) !== undefined)
+  return (version) =>
+    version.split('.').every((head) => classifyRevision(value, head) !== undefined)
 }
 
 /** The post's entry for every listing that it is in, or was in before. */

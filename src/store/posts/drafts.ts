@@ -13,19 +13,19 @@ import { isErased, type PostSource } from './post-source.ts'
 import {
   autosave,
   drafts as draftBucket,
-  olderTexts,
-  putAside,
-  settleDraft,
-  unsavedTexts,
+  archivedAutosaves,
+  archiveVersions,
+  retireVersions,
+  activeAutosaves,
   writerField,
-  writerShelf,
+  authorIndexPrefix,
   type DraftValue,
   type DraftVersion as StoredVersion,
 } from '../../../buckets/drafts/bucket.ts'
 import { nextClock } from '../../../buckets/lattice.ts'
-import { defaultFields, type TypedFields } from '../../../buckets/post-fields.ts'
+import { defaultFields, type EditableFields } from '../../../buckets/post-fields.ts'
 import { withoutMetadata } from '../../../buckets/posts/schema.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import { limits } from '../../kernel/limits.ts'
 import { isHash, isId } from '../../kernel/ids.ts'
@@ -98,7 +98,7 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
         riak,
         clock,
         index: { ...at, field: writerField },
-        prefix: writerShelf(author),
+        prefix: authorIndexPrefix(author),
         limit,
         cursor,
         isSearch: false,
@@ -111,7 +111,7 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
       checkVersions(versions)
       if (versions.length === 0) return
       await write(postId, author, (before, now) =>
-        settleDraft({ postId, author }, before, { versions, ...now }),
+        retireVersions({ postId, author }, before, { versions, ...now }),
       )
     },
 
@@ -119,13 +119,13 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
       checkVersions(versions)
       if (versions.length === 0) return
       await write(postId, author, (before, now) =>
-        putAside({ postId, author }, before, { versions, ...now }),
+        archiveVersions({ postId, author }, before, { versions, ...now }),
       )
     },
 
     async older(postId, author) {
       const value = await readValue(`${postId}/${author}`)
-      return value === undefined ? [] : olderTexts(value).map(toDraftVersion)
+      return value === undefined ? [] : archivedAutosaves(value).map(toDraftVersion)
     },
 
     async others(postId, author) {
@@ -138,7 +138,7 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
       })
       const keys = new Set(entries.map(({ key }) => key))
       keys.delete(`${postId}/${author}`)
-      const drafts = await eachBounded([...keys], limits.storeConcurrency, read)
+      const drafts = await mapConcurrent([...keys], limits.storeConcurrency, read)
       return drafts
         .flatMap((draft) => {
           const [newest] = draft?.versions ?? []
@@ -160,13 +160,13 @@ function toDraftVersion({ id, fields, basedOn, savedAtMs, mark }: StoredVersion)
 }
 
 function toDraftView(value: DraftValue): DraftView | undefined {
-  const versions = unsavedTexts(value).map(toDraftVersion)
+  const versions = activeAutosaves(value).map(toDraftVersion)
   const { postId, author } = value
   return versions.length === 0 ? undefined : { postId, author, versions }
 }
 
 /** @returns the fields that were sent. @throws InvalidInputError */
-function checkSave(postId: string, save: DraftSave): Partial<TypedFields> {
+function checkSave(postId: string, save: DraftSave): Partial<EditableFields> {
   const { id, fields, basedOn, replaces, keeps = [] } = save
   const issues = new Issues()
   if (!isId(postId)) issues.add('postId', 'not a ULID')

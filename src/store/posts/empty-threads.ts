@@ -8,17 +8,17 @@
 
 import { emptyDirectory } from '../../../buckets/listing.ts'
 import { threads } from '../../../buckets/threads/bucket.ts'
-import { threadOf } from '../../../mapreduce/rows.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { publicThreadName } from '../../../mapreduce/rows.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
-import { latestEntries } from '../../kernel/kept-answers.ts'
+import { createLruCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Objects } from '../objects/read-merge-write.ts'
 
 export class EmptyThreads {
   readonly #objects: Objects
   /** Posts that are known to have a thread. */
-  readonly #known = latestEntries<true>(limits.acknowledgedRemembered)
+  readonly #known = createLruCache<true>(limits.acknowledgedRemembered)
   /** New posts whose thread is written by the next `flush`. */
   readonly #deferred = new Set<string>()
   readonly #opening = new Map<string, Promise<unknown>>()
@@ -32,7 +32,7 @@ export class EmptyThreads {
    */
   async open(postId: string, isFresh: boolean): Promise<boolean> {
     if (this.#known.get(postId) === true) return false
-    const key = threadOf(postId)
+    const key = publicThreadName(postId)
     // A corrupt thread counts as existing. Reading it triggers a rebuild.
     const exists =
       !isFresh && (await this.#objects.read(threads, key, 'expectAbsent')) !== undefined
@@ -56,7 +56,7 @@ export class EmptyThreads {
 
   /** @throws StoreError: threads that were not written are tried again by the next `flush`. */
   async flush(): Promise<void> {
-    await eachBounded([...this.#deferred], limits.storeConcurrency, async (postId) => {
+    await mapConcurrent([...this.#deferred], limits.storeConcurrency, async (postId) => {
       if (!this.#deferred.delete(postId)) return
       const opening = this.open(postId, true)
       this.#opening.set(postId, opening.catch(ignoreStoreError))

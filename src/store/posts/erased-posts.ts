@@ -6,10 +6,10 @@
 import { drafts } from '../../../buckets/drafts/bucket.ts'
 import { posts as postBucket } from '../../../buckets/posts/bucket.ts'
 import { revisions, type PostValue } from '../../../buckets/posts/schema.ts'
-import { presence, togetherPrefix } from '../../../buckets/collaboration/presence.ts'
+import { presence, collaborationPrefix } from '../../../buckets/collaboration/presence.ts'
 import { mentionsPrefix, sentMentions } from '../../../buckets/webmentions/bucket.ts'
-import { eachBounded } from '../../kernel/async.ts'
-import { latestEntries } from '../../kernel/kept-answers.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
+import { createLruCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { isAlreadyStored, type MergedObject } from '../objects/merged-object.ts'
@@ -23,7 +23,7 @@ export class ErasedPosts {
   readonly #history: History
   readonly #notifyErased: (postId: string) => void
   /** Erased posts for which this server has already invalidated its pages. */
-  readonly #known = latestEntries<true>(limits.acknowledgedRemembered)
+  readonly #known = createLruCache<true>(limits.acknowledgedRemembered)
 
   constructor(core: StoreCore, history: History, notifyErased: (postId: string) => void) {
     this.#core = core
@@ -54,7 +54,7 @@ export class ErasedPosts {
     const dependents = [
       [revisions.type, id],
       [drafts.type, id],
-      [presence.type, togetherPrefix(id)],
+      [presence.type, collaborationPrefix(id)],
     ] as const
     for (const [type, prefix] of dependents) {
       const keys = await keysUnder(this.#core, type, prefix)
@@ -74,7 +74,7 @@ export class ErasedPosts {
   /** Reads each key, because Riak lists deleted keys until all replicas have the deletion, or indefinitely. */
   async #countStored(type: string, keys: readonly string[]): Promise<number> {
     const { riak, site } = this.#core
-    const stored = await eachBounded(keys, limits.storeConcurrency, (key) =>
+    const stored = await mapConcurrent(keys, limits.storeConcurrency, (key) =>
       riak.get({ type, bucket: site, key }, existenceCheck),
     )
     return stored.filter((found) => found !== undefined).length

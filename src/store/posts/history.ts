@@ -23,9 +23,9 @@ import {
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
 import { neededBases, view, type View } from '../../../buckets/posts/view.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
-import { latestEntries } from '../../kernel/kept-answers.ts'
+import { createLruCache } from '../../kernel/promise-cache.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Log } from '../../kernel/ports.ts'
 import { isHash } from '../../kernel/ids.ts'
@@ -47,8 +47,8 @@ export class History {
   readonly #objects: Objects
   readonly #log: Log
   readonly #cluster: ClusterState
-  readonly #acknowledged = latestEntries<true>(limits.acknowledgedRemembered)
-  readonly #snapshots = latestEntries<Revision>(snapshotCacheSize)
+  readonly #acknowledged = createLruCache<true>(limits.acknowledgedRemembered)
+  readonly #snapshots = createLruCache<Revision>(snapshotCacheSize)
 
   constructor(objects: Objects, log: Log, cluster: ClusterState) {
     this.#objects = objects
@@ -115,7 +115,7 @@ export class History {
   }
 
   async acknowledgeAll(postId: string, revisions: readonly Revision[]): Promise<void> {
-    await eachBounded(revisions, limits.storeConcurrency, (revision) =>
+    await mapConcurrent(revisions, limits.storeConcurrency, (revision) =>
       this.acknowledge(postId, revision, { isNew: false }),
     )
   }
@@ -142,7 +142,7 @@ export class History {
         continue
       }
       for (const id of missing) tried.add(id)
-      const read = await eachBounded(missing, limits.storeConcurrency, (id) =>
+      const read = await mapConcurrent(missing, limits.storeConcurrency, (id) =>
         this.revision(value.id, id).catch((error: unknown) => {
           this.#logReadFailure(value.id, id, error)
           return 'unread' as const
@@ -237,7 +237,7 @@ export async function listRevisions(
   const frontier = new Map<string, HistoryNode>()
   const load = async (ids: readonly string[]): Promise<void> => {
     const unknown = ids.filter((id) => !frontier.has(id))
-    const read = await eachBounded(unknown, limits.storeConcurrency, (id) =>
+    const read = await mapConcurrent(unknown, limits.storeConcurrency, (id) =>
       readOne(history, cluster, value, id),
     )
     for (const listed of read) if (listed !== undefined) frontier.set(listed.id, listed)

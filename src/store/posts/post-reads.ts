@@ -1,7 +1,7 @@
 /** Reads posts by id, slug or alias, along with their history and conflicts. */
 
 import { isPublic } from '../../../buckets/post-fields.ts'
-import { knows, addRevision, newPost } from '../../../buckets/posts/bucket.ts'
+import { classifyRevision, addRevision, newPost } from '../../../buckets/posts/bucket.ts'
 import {
   isReference,
   withoutMetadata,
@@ -67,7 +67,7 @@ export function openPostReads(options: PostReadsOptions): PostReads {
     const merged = await read(id)
     const head = merged?.value.heads.find((candidate) => candidate.id === revision)
     if (head !== undefined && !isReference(head)) return head
-    if (merged !== undefined && knows(merged.value, revision) !== undefined) {
+    if (merged !== undefined && classifyRevision(merged.value, revision) !== undefined) {
       throw unsettled(`revision ${revision}`)
     }
     await cluster.assertAbsent(`revision ${revision}`)
@@ -200,7 +200,8 @@ async function withOwnWrites(
   const required = revisions.filter(isHash).slice(0, ownWritesMax)
   const findMissing = (merged: MergedPost | undefined): readonly string[] =>
     required.filter(
-      (candidate) => merged === undefined || knows(merged.value, candidate) === undefined,
+      (candidate) =>
+        merged === undefined || classifyRevision(merged.value, candidate) === undefined,
     )
   if (findMissing(first).length === 0) return first && { merged: first, isSpreading: false }
   const reread = (await source.read(id, 'edit').catch(ignoreStoreError))?.merged ?? first

@@ -10,12 +10,12 @@
  * Reads revisions, and writes nothing: `post-writer.ts` puts the plan.
  */
 
-import { nextClock, textSet } from '../../../buckets/lattice.ts'
+import { nextClock, sortedUnique } from '../../../buckets/lattice.ts'
 import { isFlag } from '../../../buckets/post-fields.ts'
-import { addRevision, knows } from '../../../buckets/posts/bucket.ts'
+import { addRevision, classifyRevision } from '../../../buckets/posts/bucket.ts'
 import { deferSave, type SaveDetails } from '../../../buckets/posts/deferred.ts'
 import { applyEdit } from '../../../buckets/posts/edit.ts'
-import { graphOf, reach } from '../../../buckets/posts/graph.ts'
+import { buildRevisionGraph, collectAncestors } from '../../../buckets/posts/graph.ts'
 import { statedRetractions } from '../../../buckets/posts/retractions.ts'
 import {
   makeRevision,
@@ -27,7 +27,7 @@ import {
 import { mergeRevision, type View } from '../../../buckets/posts/view.ts'
 import { OperationError, ignoreStoreError } from '../../kernel/errors.ts'
 import { isHash } from '../../kernel/ids.ts'
-import { ownNames } from '../../kernel/own-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 import type { Random } from '../../kernel/ports.ts'
 import type { MergeOutcome, SaveOptions } from '../blog/blog.ts'
 import type { CheckedPost } from '../blog/post-input.ts'
@@ -70,7 +70,7 @@ export async function planSave(
 ): Promise<AuthorSavePlan> {
   // `*` must not replace a save that its author could not read.
   const latest = current.isBlank ? [] : current.view.heads
-  const parents = options.ifMatch === '*' ? latest : textSet(options.ifMatch)
+  const parents = options.ifMatch === '*' ? latest : sortedUnique(options.ifMatch)
   const edit = toEdit(parents, input, options, context)
   const view = await readBase(context, current, parents)
   // Advance the clock past everything this server has seen, so that the later of two saves wins.
@@ -80,7 +80,10 @@ export async function planSave(
     return { ...planned, known: [...parents, saved.id], own: [saved.id] }
   }
   if (view === undefined) {
-    const ancestors = reach(graphOf(current.value, current.bases), current.view.heads)
+    const ancestors = collectAncestors(
+      buildRevisionGraph(current.value, current.bases),
+      current.view.heads,
+    )
     const descendsFromBase = parents.every((id) => ancestors.has(id))
     return put(deferSave(edit, { ...current.view, descendsFromBase }, details))
   }
@@ -125,7 +128,7 @@ export function planUnseenSave(
   options: SaveOptions,
 ): Revision {
   const edit = toEdit(
-    options.ifMatch === '*' ? [] : textSet(options.ifMatch),
+    options.ifMatch === '*' ? [] : sortedUnique(options.ifMatch),
     input,
     options,
     context,
@@ -193,7 +196,7 @@ async function readParent(
 ): Promise<Revision | undefined> {
   const head = value.heads.find((candidate) => candidate.id === id)
   if (head !== undefined && !isReference(head)) return head
-  if (knows(value, id) !== undefined) {
+  if (classifyRevision(value, id) !== undefined) {
     return history.revision(value.id, id).catch(ignoreStoreError)
   }
   try {
@@ -216,7 +219,7 @@ function toEdit(
 ): Edit {
   const { mode, resolves = [], isForm = false, by } = options
   // Imports and forms send values that nobody has touched, so only a change of these is a retraction.
-  const stated = by === ownNames.importer ? [] : statedRetractions(input, nowMs)
+  const stated = by === systemActors.importer ? [] : statedRetractions(input, nowMs)
   const retracts = stated.filter((retraction) => !(isForm && isFlag(retraction)))
   return { base, input, mode, resolves, retracts, nonce: random.bytes(8).join('.') }
 }
@@ -233,7 +236,7 @@ async function findEarlierAttempt(
   saved: Revision,
   buildDated: ((publishedAt: string | null) => Revision) | undefined,
 ): Promise<string | undefined> {
-  if (knows(value, saved.id) !== undefined) return saved.id
+  if (classifyRevision(value, saved.id) !== undefined) return saved.id
   if (buildDated === undefined) return undefined
   const parents = saved.parents.join('.')
   for (const known of [...value.heads, ...value.ancestors]) {

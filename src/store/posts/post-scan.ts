@@ -5,8 +5,8 @@
  * A post that is not found may still exist. Absence is not confirmed here (see `post-source.ts`).
  */
 
-import { eachBounded, type Listeners } from '../../kernel/async.ts'
-import { isOfOneObject } from '../../kernel/errors.ts'
+import { mapConcurrent, type Listeners } from '../../kernel/async.ts'
+import { isSingleObjectError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { pageChanges } from '../../riak/index-pages.ts'
 import type { PostUpdate, PostScan, ReadTuning } from '../blog/blog.ts'
@@ -28,7 +28,7 @@ export function openPostScan(options: PostScanOptions): PostScan {
       const { value } = read?.found ?? {}
       return value?.erased === undefined ? undefined : toErasedUpdate(await source.merged(value))
     } catch (error) {
-      if (!isOfOneObject(error)) throw error
+      if (!isSingleObjectError(error)) throw error
       log.write('debug', 'a post is temporarily unavailable', { id, error: String(error) })
       return undefined
     }
@@ -44,7 +44,9 @@ export function openPostScan(options: PostScanOptions): PostScan {
     restoredAtMs: () => new Watermark(objects, restoredAtKey).read(),
 
     async look(ids, tuning) {
-      const found = await eachBounded(ids, limits.storeConcurrency, (id) => readUpdate(id, tuning))
+      const found = await mapConcurrent(ids, limits.storeConcurrency, (id) =>
+        readUpdate(id, tuning),
+      )
       return new Map(
         found.flatMap((update) => (update === undefined ? [] : [[update.post.id, update]])),
       )

@@ -10,10 +10,10 @@
  */
 
 import { nextClock, type Lineage } from '../../../buckets/lattice.ts'
-import { fieldsOf } from '../../../buckets/post-fields.ts'
+import { pickPostFields } from '../../../buckets/post-fields.ts'
 import {
-  addPlaces,
-  dropProven,
+  addMemberships,
+  dropSupersededHeads,
   droppedHeads,
   fitHeads,
   holdSlug,
@@ -25,7 +25,7 @@ import { hasPlaceholders } from '../../../buckets/posts/deferred.ts'
 import { isRetracted } from '../../../buckets/posts/retractions.ts'
 import { isReference, revisions } from '../../../buckets/posts/schema.ts'
 import type { Revision, PostValue } from '../../../buckets/posts/schema.ts'
-import { provenHeads, view, changedAt, type View } from '../../../buckets/posts/view.ts'
+import { findSupersededHeads, view, changedAt, type View } from '../../../buckets/posts/view.ts'
 import { assert, OperationError } from '../../kernel/errors.ts'
 import { isId } from '../../kernel/ids.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -111,8 +111,8 @@ export class PostSource {
 
   async #merge(stored: PostValue): Promise<MergedPost> {
     const { value, bases } = await replayDeferred(this.#history, stored)
-    const proven = provenHeads(value, bases)
-    const current = proven.size === 0 ? value : dropProven(value, proven)
+    const proven = findSupersededHeads(value, bases)
+    const current = proven.size === 0 ? value : dropSupersededHeads(value, proven)
     const mergedView = view(current, bases)
     // All heads are references, and none of their revisions can be read: the post exists without its text.
     if (mergedView === undefined) throw unsettled(`the text of post ${value.id}`)
@@ -135,7 +135,7 @@ export class PostSource {
     const slug = merged.view.fields.status === 'deleted' ? '' : merged.view.fields.slug
     const { fields } = merged.view
     const byListing = relationsByListing(fields, value.places, this.#ownHost)
-    const withMemberships = addPlaces(value, currentMemberships(fields, byListing))
+    const withMemberships = addMemberships(value, currentMemberships(fields, byListing))
     return merged.with({
       ...withMemberships,
       slugs: holdSlug(withMemberships.slugs, slug, merged.view.clock),
@@ -294,7 +294,7 @@ function toPostView(value: PostValue, view: View): PostView {
   const { fields, conflicts, heads, updatedAtMs, isPending } = view
   const { startedBy } = value
   return {
-    ...fieldsOf(fields),
+    ...pickPostFields(fields),
     id: value.id,
     ...(startedBy === undefined ? {} : { startedBy }),
     updatedAt: changedAt(view),

@@ -11,17 +11,17 @@ import { nextClock } from '../../../buckets/lattice.ts'
 import {
   addRevision,
   droppedHeads,
-  knows,
+  classifyRevision,
   mergePosts,
   newPost,
   posts as postBucket,
   postClock,
 } from '../../../buckets/posts/bucket.ts'
-import { graphOf, reach } from '../../../buckets/posts/graph.ts'
+import { buildRevisionGraph, collectAncestors } from '../../../buckets/posts/graph.ts'
 import { isReference, makeRevision } from '../../../buckets/posts/schema.ts'
 import type { Head, Revision, PostValue } from '../../../buckets/posts/schema.ts'
 import type { View } from '../../../buckets/posts/view.ts'
-import { ownNames } from '../../kernel/own-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import { isHash } from '../../kernel/ids.ts'
 import type { MergeOutcome, RecordImportSteps, WriteTuning } from '../blog/blog.ts'
@@ -172,7 +172,7 @@ export class PostWriter {
     const clocks = combined.heads.map(({ clock }) => clock)
     const times = { savedAtMs, clock: nextClock(savedAtMs, clocks) }
     const parents = headIds(combined)
-    return makeRevision({ parents, fields, conflicts, author: ownNames.importer, ...times })
+    return makeRevision({ parents, fields, conflicts, author: systemActors.importer, ...times })
   }
 
   /**
@@ -264,8 +264,8 @@ export function headsBeforeUndone(
   const [head, other] = known?.heads ?? []
   if (known === undefined || head === undefined || other !== undefined) return undefined
   if (isReference(head) || head.returnsTo === undefined) return undefined
-  if (knows(imported, head.id) !== undefined) return undefined
-  const ancestors = reach(graphOf(known, new Map()), head.returnsTo)
+  if (classifyRevision(imported, head.id) !== undefined) return undefined
+  const ancestors = collectAncestors(buildRevisionGraph(known, new Map()), head.returnsTo)
   return imported.heads.every(({ id }) => ancestors.has(id)) ? undefined : head.returnsTo
 }
 

@@ -5,7 +5,7 @@
 
 import { nextClock } from '../../../buckets/lattice.ts'
 import { normaliseFields, type PostFields } from '../../../buckets/post-fields.ts'
-import { knows } from '../../../buckets/posts/bucket.ts'
+import { classifyRevision } from '../../../buckets/posts/bucket.ts'
 import { withPublication } from '../../../buckets/posts/edit.ts'
 import {
   makeRevision,
@@ -249,7 +249,7 @@ async function findEarlierAttempt(
   value: PostValue,
   revision: Revision,
 ): Promise<string> {
-  if (knows(value, revision.id) !== undefined) return revision.id
+  if (classifyRevision(value, revision.id) !== undefined) return revision.id
   const roots = [...value.heads, ...value.ancestors].filter(
     (version) => version.parents.length === 0,
   )

@@ -7,7 +7,7 @@ import {
   replaySave,
   type ReplayBase,
 } from '../../../buckets/posts/deferred.ts'
-import { graphOf, reach } from '../../../buckets/posts/graph.ts'
+import { buildRevisionGraph, collectAncestors } from '../../../buckets/posts/graph.ts'
 import {
   withoutMetadata,
   type Edit,
@@ -103,9 +103,9 @@ async function readDescendant(
   value: PostValue,
   ids: readonly string[],
 ): Promise<Revision | undefined> {
-  const graph = graphOf(value, new Map())
+  const graph = buildRevisionGraph(value, new Map())
   return (await readHeads(history, value)).findLast((head) => {
-    const ancestors = reach(graph, [head.id])
+    const ancestors = collectAncestors(graph, [head.id])
     return ids.every((id) => ancestors.has(id))
   })
 }

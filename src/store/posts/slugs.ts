@@ -7,16 +7,16 @@
  */
 
 import {
-  claimed,
+  fromClaims,
   openClaims,
   owner,
-  slugEndingIn,
+  withSlugSuffix,
   slugs as slugBucket,
   type Claim,
   type SlugValue,
 } from '../../../buckets/slugs/bucket.ts'
 import { claimRows as postClaims, type ClaimRow } from '../../../mapreduce/rows.ts'
-import { eachBounded, type KeyedQueue } from '../../kernel/async.ts'
+import { mapConcurrent, type KeyedQueue } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { ReadTuning } from '../blog/blog.ts'
 import { unsettled } from '../objects/cluster-state.ts'
@@ -84,7 +84,7 @@ export class Slugs {
       isSave && slugs.some(({ slug, sinceMs }) => slug === fields.slug && sinceMs >= clock)
     // The claim of a published post may only be missing because its replicas have not caught up after a partition.
     const yields = isNewSlug || fields.status !== 'published'
-    const results = await eachBounded(
+    const results = await mapConcurrent(
       claimRows(merged),
       limits.storeConcurrency,
       ({ key, claim }) => this.#claim(key, claim, { isBlind, yields }),
@@ -103,7 +103,7 @@ export class Slugs {
   /** Finds the first free `<slug>-<n>`. If two servers pick the same one, the second post gets the next number. */
   async numbered(slug: string, postId: string): Promise<string> {
     for (let n = 2; n <= slugNumbersMax; n++) {
-      const candidate = slugEndingIn(slug, n)
+      const candidate = withSlugSuffix(slug, n)
       const value = await this.readFresh(candidate)
       // Skip even a later competing claim, because its author may already have seen the URL.
       if (value === undefined || !isTaken(value, postId)) return candidate
@@ -127,7 +127,7 @@ export class Slugs {
       other.postId === claim.postId && other.untilMs === undefined
     const isTakenIn = (stored: SlugValue): boolean => yields && isTaken(stored, claim.postId)
     return this.#queue.run(`slugs/${key}`, async () => {
-      const delta = claimed([claim])
+      const delta = fromClaims([claim])
       if (isBlind) {
         const { value } = await this.#objects.putUnion(slugBucket, key, delta, undefined)
         return { key, value, isWritten: true, isTaken: isNew(undefined) && isTakenIn(value) }
@@ -146,7 +146,7 @@ export class Slugs {
 
 /** A slug that no other post can claim: it ends in the post's id. */
 export function uniqueSlug(slug: string, postId: string): string {
-  return slugEndingIn(slug, postId.toLowerCase())
+  return withSlugSuffix(slug, postId.toLowerCase())
 }
 
 /** Whether another post currently claims the slug. */
@@ -166,7 +166,7 @@ export async function chooseOwner(
 ): Promise<Claim | undefined> {
   const claims = openClaims(value)
   if (claims.length < 2) return owner(value)
-  const publicSinceMs = await eachBounded(
+  const publicSinceMs = await mapConcurrent(
     claims,
     limits.storeConcurrency,
     async ({ postId, sinceMs }) => {

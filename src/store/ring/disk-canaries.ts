@@ -20,7 +20,7 @@
 import { StoreError, ignoreStoreError } from '../../kernel/errors.ts'
 import type { Location } from '../../kernel/location.ts'
 import { limits } from '../../kernel/limits.ts'
-import { eachBounded } from '../../kernel/async.ts'
+import { mapConcurrent } from '../../kernel/async.ts'
 import type { CausalContext } from '../../riak/riak-kv.ts'
 import type { Watermarks } from '../objects/watermark.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -90,7 +90,7 @@ export class DiskCanaries {
     // Read the watermarks first, because another server may raise them while the canaries are being read.
     const highest = await seen.read()
     const highestSeen = ({ name }: Canary): number => highest.get(name) ?? 0
-    const read = await eachBounded(names, limits.storeConcurrency, (name) => this.#read(name))
+    const read = await mapConcurrent(names, limits.storeConcurrency, (name) => this.#read(name))
     const canaries = read.filter((canary) => canary !== undefined)
     // Riak keeps the concurrent value with the later timestamp, which is the older one after clocks are set back.
     const isLow = (canary: Canary): boolean =>
@@ -106,7 +106,7 @@ export class DiskCanaries {
       return isLow(canary) ? this.#isLowForLong(canary) : this.#hasChanged && isOld
     })
     if (due.length > 0) this.#hasChanged = false
-    await eachBounded(due, limits.storeConcurrency, (canary) =>
+    await mapConcurrent(due, limits.storeConcurrency, (canary) =>
       this.#increment(canary, highestSeen(canary)),
     )
   }

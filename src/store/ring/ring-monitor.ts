@@ -16,7 +16,7 @@ import { limits } from '../../kernel/limits.ts'
 import type { Timer } from '../../kernel/ports.ts'
 import type { PreflistEntry } from '../../riak/riak-kv.ts'
 import type { Ring, RingState } from '../blog/blog.ts'
-import { eachBounded, jittered, waitAtMost, throwLater } from '../../kernel/async.ts'
+import { mapConcurrent, jittered, waitAtMost, throwLater } from '../../kernel/async.ts'
 import { Watermark, Watermarks } from '../objects/watermark.ts'
 import { isRetryableError } from '../objects/quorums.ts'
 import { DataCentres } from './data-centres.ts'
@@ -119,7 +119,7 @@ export class RingMonitor implements Ring {
       })
     }
     if (!this.#isStarted) return
-    const inMs = jittered(random, limits.ringLookMs)
+    const inMs = jittered(random, limits.ringPollMs)
     this.#timer = clock.after(inMs, () => {
       this.#tick().catch(throwLater)
     })
@@ -157,7 +157,9 @@ export class RingMonitor implements Ring {
     const isBroad = this.#isFirst || !this.#hasPreflists
     const keys = this.#view.nextKeys(isBroad ? limits.ringFirstKeys : limits.ringExploredKeys)
     try {
-      const results = await eachBounded(keys, limits.storeConcurrency, (key) => this.#probeKey(key))
+      const results = await mapConcurrent(keys, limits.storeConcurrency, (key) =>
+        this.#probeKey(key),
+      )
       this.#applyResults(results)
       this.#isFirst = false
       this.#probedMs = startedMs
@@ -187,7 +189,7 @@ export class RingMonitor implements Ring {
         log.write('info', event, { error: String(error) })
       }
       this.#hasPreflists = false
-      this.#preflistRetryMs = clock.monotonicMs() + limits.jobRefusalMs
+      this.#preflistRetryMs = clock.monotonicMs() + limits.rejectedJobRetryMs
       return undefined
     }
   }

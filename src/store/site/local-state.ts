@@ -7,9 +7,9 @@
  */
 
 import { nextClock } from '../../../buckets/lattice.ts'
-import { atATime } from '../../kernel/async.ts'
+import { limitConcurrency } from '../../kernel/async.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
-import type { WholeFile } from '../../kernel/ports.ts'
+import type { AtomicFile } from '../../kernel/ports.ts'
 import type { Blog, LocalState, OtherSites, PostScan } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
 import { cacheResetKey, Watermark } from '../objects/watermark.ts'
@@ -32,15 +32,15 @@ interface LocalStateOptions extends StoreCore {
 export function openLocalState(options: LocalStateOptions): LocalState {
   const { settings, others, site, clock, log } = options
   const resetMark = new Watermark(options.objects, cacheResetKey)
-  const serially = atATime(1)
-  let stateFile: WholeFile | undefined
+  const serially = limitConcurrency(1)
+  let stateFile: AtomicFile | undefined
   let savedText = ''
   let saves: SeenWrites['saves'] = []
   let resetAtMs: number | undefined
 
   const snapshot = (): SeenWrites => ({ settings: settings.lastSeen(), saves, resetAtMs })
 
-  async function read(file: WholeFile): Promise<SeenWrites | undefined> {
+  async function read(file: AtomicFile): Promise<SeenWrites | undefined> {
     try {
       const bytes = await file.read()
       return bytes && seenWritesSchema.parse(JSON.parse(Buffer.from(bytes).toString()))

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import { ancestorsMax, knows, posts } from '../../../buckets/posts/bucket.ts'
+import { ancestorsMax, classifyRevision, posts } from '../../../buckets/posts/bucket.ts'
 import { sites, siteSchema, storedSettings, type SiteValue } from '../../../buckets/sites/bucket.ts'
 import type { ReadTuning } from '../blog/blog.ts'
 import type { StoreCore } from '../objects/core.ts'
@@ -55,7 +55,10 @@ async function findMissing(
     const post = (await objects.read(posts, id, 'merge', tuning))?.value
     if (post === undefined) return `post ${id}`
     const hasFullHistory = post.erased === undefined && post.ancestors.length < ancestorsMax
-    if (hasFullHistory && revision.split('.').some((head) => knows(post, head) === undefined)) {
+    if (
+      hasFullHistory &&
+      revision.split('.').some((head) => classifyRevision(post, head) === undefined)
+    ) {
       return `a revision of post ${id}`
     }
   }

@@ -12,7 +12,7 @@ import {
 } from '../../../buckets/sites/bucket.ts'
 import { reason } from '../../kernel/faults.ts'
 import { Issues } from '../../kernel/input-issues.ts'
-import { hostNameOf, isBareHost, siteNamePattern } from '../../kernel/site-names.ts'
+import { parseHostName, isBareHost, siteNamePattern } from '../../kernel/site-names.ts'
 import { parseUrl } from '../../kernel/text.ts'
 import type { OtherSite, OtherSites } from '../blog/blog.ts'
 import { unsettled, type ClusterState } from '../objects/cluster-state.ts'
@@ -125,7 +125,7 @@ function checkSite(
     issues.add('name', reason('sitesMost', { count: sitesMax }))
   }
   const url = parseUrl(rawUrl.trim())
-  const host = hostNameOf(rawUrl.trim())
+  const host = parseHostName(rawUrl.trim())
   const isOrigin =
     url !== undefined &&
     /^https?:$/.test(url.protocol) &&
@@ -134,10 +134,10 @@ function checkSite(
     issues.add('url', reason('siteAddress', { example: 'https://blog.example' }))
   } else if (isBareHost(host)) {
     issues.add('url', reason('hostWithoutName', { host }))
-  } else if (firstUrl !== undefined && hostNameOf(firstUrl) === host) {
+  } else if (firstUrl !== undefined && parseHostName(firstUrl) === host) {
     issues.add('url', reason('firstSiteAt', { host }))
   } else {
-    const taken = others.find((entry) => hostNameOf(entry.url) === host)
+    const taken = others.find((entry) => parseHostName(entry.url) === host)
     if (taken !== undefined) issues.add('url', reason('siteTaken', { name: taken.name, host }))
   }
   issues.throwIfAny()

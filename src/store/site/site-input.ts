@@ -4,22 +4,22 @@ import {
   deviceFonts,
   fontNames,
   homeNames,
-  lookSchema,
+  themeSettingsSchema,
   presetNames,
-  type Look,
+  type ThemeSettings,
 } from '../../../buckets/sites/theme.ts'
 import { reason } from '../../kernel/faults.ts'
 import { languageTag } from '../../kernel/languages.ts'
 import { limits } from '../../kernel/limits.ts'
 import { zoneName } from '../../kernel/time-zone.ts'
-import { ownAddress, webOrOwnAddress } from '../../kernel/text.ts'
+import { normaliseLocalPath, normaliseUrlOrPath } from '../../kernel/text.ts'
 import type { SettingsChange, SiteSettings } from '../blog/blog.ts'
 import { Issues } from '../../kernel/input-issues.ts'
 import {
-  kindSchema,
-  textLine,
-  type KindChange,
-  type KindSchema,
+  contentTypeSchema,
+  bodyPlaceholderPattern,
+  type ContentTypeChange,
+  type ContentTypeSchema,
 } from '../../../buckets/sites/content-types.ts'
 
 /** Applies to the title, tagline and link names. */
@@ -80,7 +80,7 @@ export function checkSettings(change: SettingsChange, nowMs: number): SettingsCh
 
 function checkImage(issues: Issues, value: unknown): string {
   const line = issues.line('aboutPicture', value, { charsMax: limits.urlCharsMax })
-  const url = line === '' ? '' : webOrOwnAddress(line)
+  const url = line === '' ? '' : normaliseUrlOrPath(line)
   // The Content-Security-Policy allows only HTTPS and same-origin images.
   if (url === undefined || /^http:/i.test(url)) {
     issues.add('aboutPicture', reason('pictureAddress'))
@@ -89,8 +89,8 @@ function checkImage(issues: Issues, value: unknown): string {
 }
 
 /** Validates a theme and drops empty fields. Errors are reported on `look`, prefixed with the field name. */
-function checkTheme(issues: Issues, value: unknown): Look {
-  const parsed = lookSchema.safeParse(value)
+function checkTheme(issues: Issues, value: unknown): ThemeSettings {
+  const parsed = themeSettingsSchema.safeParse(value)
   if (!parsed.success) {
     for (const { path, message } of parsed.error.issues) {
       issues.add(
@@ -131,13 +131,13 @@ function checkTheme(issues: Issues, value: unknown): Look {
     blocks: theme.blocks?.map((block) => withoutEmpty({ ...block, title: title(block.title) })),
     css: issues.block('look', theme.css ?? '', { bytesMax: siteTextBytesMax }).trim(),
   }
-  return withoutEmpty(checked) as Look
+  return withoutEmpty(checked) as ThemeSettings
 }
 
 /** Requires a local path, because the image is on every page and themes must not cause third-party requests. */
 function checkLocalImage(issues: Issues, name: string, url: string = ''): string {
   const line = issues.line('look', url, { charsMax: limits.urlCharsMax })
-  if (line !== '' && ownAddress(line) === undefined) {
+  if (line !== '' && normaliseLocalPath(line) === undefined) {
     issues.add('look', `${name}: must be a local path such as /media/${name}-….png`)
   }
   return line
@@ -156,7 +156,7 @@ function checkLinks(issues: Issues, field: 'stuff' | 'menu', value: unknown): re
     const link = item as Partial<Link>
     const name = issues.line(field, link.name, { charsMax: siteLineCharsMax })
     const line = issues.line(field, link.url, { charsMax: limits.urlCharsMax })
-    const url = webOrOwnAddress(line)
+    const url = normaliseUrlOrPath(line)
     if (name === '') issues.add(field, reason('linkName', { line: index + 1 }))
     if (url === undefined) issues.add(field, reason('linkAddress', { line: index + 1 }))
     return { name, url: url ?? line }
@@ -222,7 +222,7 @@ const fieldKeywords = [
 ]
 
 /** Errors are reported on `kinds`, prefixed with their path. */
-function checkContentTypes(issues: Issues, value: unknown): readonly KindChange[] {
+function checkContentTypes(issues: Issues, value: unknown): readonly ContentTypeChange[] {
   const kinds = issues
     .list('kinds', value, contentTypesMax)
     .map((item) => checkContentType(issues, item))
@@ -232,7 +232,7 @@ function checkContentTypes(issues: Issues, value: unknown): readonly KindChange[
   return kinds
 }
 
-function checkContentType(issues: Issues, value: unknown): KindChange {
+function checkContentType(issues: Issues, value: unknown): ContentTypeChange {
   const { name: rawName, schema } = (value ?? {}) as { readonly name?: unknown; schema?: unknown }
   const name = typeof rawName === 'string' ? rawName : ''
   if (!namePattern.test(name)) {
@@ -241,7 +241,7 @@ function checkContentType(issues: Issues, value: unknown): KindChange {
   if (builtInTypes.includes(name))
     issues.add('kinds', `${name}: this name is reserved for a built-in type`)
   if (schema === null) return { name, schema }
-  const parsed = kindSchema.safeParse(schema)
+  const parsed = contentTypeSchema.safeParse(schema)
   if (parsed.success) return { name, schema: checkSchema(issues, name, parsed.data) }
   for (const { path, message } of parsed.error.issues) {
     issues.add('kinds', [name, ...path, message].join(': '))
@@ -249,12 +249,12 @@ function checkContentType(issues: Issues, value: unknown): KindChange {
   return { name, schema: null }
 }
 
-function checkSchema(issues: Issues, kind: string, schema: KindSchema): KindSchema {
+function checkSchema(issues: Issues, kind: string, schema: ContentTypeSchema): ContentTypeSchema {
   const line = { charsMax: siteLineCharsMax }
   rejectUnknownKeywords(issues, kind, schema, schemaKeywords)
   const fields = Object.entries(schema.properties)
-  if (fields.length > limits.kindFieldsMax) {
-    issues.add('kinds', reason('kindFields', { kind, count: limits.kindFieldsMax }))
+  if (fields.length > limits.contentTypeFieldsMax) {
+    issues.add('kinds', reason('kindFields', { kind, count: limits.contentTypeFieldsMax }))
   }
   const checked = fields.map(([name, field]) => {
     if (!fieldPattern.test(name)) {
@@ -280,10 +280,10 @@ function checkTemplate(
   issues: Issues,
   kind: string,
   template: string,
-  { properties }: KindSchema,
-): Pick<KindSchema, 'x-template'> {
+  { properties }: ContentTypeSchema,
+): Pick<ContentTypeSchema, 'x-template'> {
   const text = issues.block('kinds', template, { bytesMax: templateBytesMax })
-  const others = text.split(textLine).join('\n')
+  const others = text.split(bodyPlaceholderPattern).join('\n')
   for (const [slot, name = ''] of others.matchAll(/\{\{\s*(.*?)\s*\}\}/g)) {
     if (Object.hasOwn(properties, name)) continue
     const code = name === 'text' ? 'templateText' : 'templateField'

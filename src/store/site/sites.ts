@@ -1,7 +1,12 @@
 /** Reads and updates the site settings, applying defaults for unset fields. */
 
 import { canonicalJson } from '../../../buckets/canonical-json.ts'
-import { countingClock, importedAgain, nextClock, type Register } from '../../../buckets/lattice.ts'
+import {
+  effectiveClock,
+  rebaseImportedWrite,
+  nextClock,
+  type Register,
+} from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
 import {
   isRetractable,
@@ -14,16 +19,16 @@ import {
 import type { SiteValue, StoredSetting } from '../../../buckets/sites/bucket.ts'
 import type { SettingsStep } from '../../../buckets/imports/bucket.ts'
 import {
-  kindsOf,
-  storedSchemaOf,
-  type KindChange,
-  type StoredKind,
+  activeContentTypes,
+  toStoredSchema,
+  type ContentTypeChange,
+  type StoredContentType,
 } from '../../../buckets/sites/content-types.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { isSameData } from '../../kernel/json.ts'
 import { limits } from '../../kernel/limits.ts'
-import { ownNames } from '../../kernel/own-names.ts'
-import { unnamedSite } from '../../kernel/site-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
+import { defaultSiteName } from '../../kernel/site-names.ts'
 import { emptySettings, defaultColophon, defaultTagline, defaultSiteTitle } from '../blog/blog.ts'
 import type {
   Blog,
@@ -43,7 +48,7 @@ export const settingsKey = 'settings'
 /** A named site uses its name as the default title. */
 const defaultSettings = (site: string): SiteSettings => ({
   ...emptySettings,
-  ...(site === unnamedSite
+  ...(site === defaultSiteName
     ? { title: defaultSiteTitle, tagline: defaultTagline }
     : { title: site }),
   colophon: defaultColophon,
@@ -195,7 +200,7 @@ export function openSite(
         last.tagAddresses?.map((redirect) => [redirect.at, redirect.clock ?? 0]),
       )
       const stamp = replace && { clock: nextClock(clock.nowMs(), [...known.values()]) }
-      let remaining = limits.tagAddressesMax - known.size
+      let remaining = limits.tagRedirectsMax - known.size
       const tagAddresses = [...addresses]
         .filter(([at]) => (known.has(at) ? replace : remaining-- > 0))
         .map(([at, tag]) => ({ at, tag, ...stamp }))
@@ -205,7 +210,7 @@ export function openSite(
     async undo({ before, after }, isDryRun) {
       mergeIntoCache((await objects.readSource(sites, settingsKey, 'edit'))?.value)
       const untouched = mapRegisters(after, last, (written, known) =>
-        known && countingClock(known) === written.clock ? known : undefined,
+        known && effectiveClock(known) === written.clock ? known : undefined,
       )
       const reverted = mapRegisters(untouched, before, (written, earlier, name) =>
         supersede(
@@ -214,8 +219,8 @@ export function openSite(
           {
             value: earlier === undefined ? name && defaults[name] : earlier.value,
             clock: nextClock(clock.nowMs(), [written.clock]),
-            by: ownNames.importer,
-            returnsTo: earlier === undefined ? 0 : countingClock(earlier),
+            by: systemActors.importer,
+            returnsTo: earlier === undefined ? 0 : effectiveClock(earlier),
           },
           nonce(),
         ),
@@ -229,7 +234,7 @@ export function openSite(
 /** Merges the settings of an export into the stored ones. */
 export function mergeSettings(known: SiteValue, imported: SiteValue, nowMs: number): SiteValue {
   const reapplied = mapRegisters(imported, known, (write, stored) =>
-    importedAgain(stored, write, nowMs),
+    rebaseImportedWrite(stored, write, nowMs),
   )
   return mergeSites(known, mergeSites(imported, reapplied))
 }
@@ -265,7 +270,7 @@ function mapRegisters(
   })
   const kinds = (value.kinds ?? []).flatMap(({ name, schema }) => {
     const mapped = map(schema, other.kinds?.find((kind) => kind.name === name)?.schema, null)
-    return mapped === undefined ? [] : [{ name, schema: mapped as StoredKind['schema'] }]
+    return mapped === undefined ? [] : [{ name, schema: mapped as StoredContentType['schema'] }]
   })
   return { schema: 1, ...Object.fromEntries(settings), ...(kinds.length === 0 ? {} : { kinds }) }
 }
@@ -279,13 +284,13 @@ function toSettings(value: SiteValue): Partial<SiteSettings> {
     const register = value[name]
     return register === undefined ? [] : [[name, register.value] as const]
   })
-  return { ...Object.fromEntries(stored), kinds: kindsOf(value.kinds ?? []) }
+  return { ...Object.fromEntries(stored), kinds: activeContentTypes(value.kinds ?? []) }
 }
 
 /** Filters a change to unset fields. Values guessed during setup count as unset. */
 function onlyUnset(wanted: SettingsChange, value: SiteValue): SettingsChange {
   const names = namesIn(wanted).filter(
-    (name) => value[name] === undefined || value[name].by === ownNames.setUp,
+    (name) => value[name] === undefined || value[name].by === systemActors.setUp,
   )
   return Object.fromEntries(names.map((name) => [name, wanted[name]]))
 }
@@ -324,13 +329,13 @@ function buildDelta(
 }
 
 function changedContentTypes(
-  wanted: readonly KindChange[],
-  stored: readonly StoredKind[],
+  wanted: readonly ContentTypeChange[],
+  stored: readonly StoredContentType[],
   { nowMs, by, nonce }: Write,
-): readonly StoredKind[] {
+): readonly StoredContentType[] {
   return wanted.flatMap(({ name, schema }) => {
     const before = stored.find((kind) => kind.name === name)?.schema
-    const value = schema && storedSchemaOf(schema)
+    const value = schema && toStoredSchema(schema)
     if (canonicalJson(value) === canonicalJson(before?.value ?? null)) return []
     const clock = nextClock(nowMs, [before?.clock ?? 0])
     return [{ name, schema: writeRetractable(before, { value, clock, by }, nonce) }]

@@ -7,14 +7,14 @@
  */
 
 import { byClock, nextClock } from '../../../buckets/lattice.ts'
-import { isReaction } from '../../../buckets/link-signs.ts'
+import { isReaction } from '../../../buckets/response-symbols.ts'
 import { isListed, type PostFields } from '../../../buckets/post-fields.ts'
 import type { PostValue, Revision } from '../../../buckets/posts/schema.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
 import { newsletterKey, newsletters } from '../../../buckets/subscribers/newsletter.ts'
 import type { Announcement, NewsletterValue } from '../../../buckets/subscribers/newsletter.ts'
 import { limits } from '../../kernel/limits.ts'
-import { ownNames } from '../../kernel/own-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 import { freshId } from '../../kernel/ids.ts'
 import type { Listings, PostView, StoreChange } from '../blog/blog.ts'
 import type { Newsletter } from '../blog/subscriber-operations.ts'
@@ -85,7 +85,7 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
 
   /** Posts dated before this are never announced. */
   const sinceMs = ({ isOn }: NewsletterValue): number =>
-    isOn.value ? Math.max(isOn.clock - 1, clock.nowMs() - limits.letterMsMax) : Infinity
+    isOn.value ? Math.max(isOn.clock - 1, clock.nowMs() - limits.emailRetryPeriodMs) : Infinity
 
   /** Returns post ids, oldest first. */
   const unannounced = async (stored: NewsletterValue): Promise<readonly string[]> => {
@@ -187,7 +187,7 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
 
     async skipAnnouncement(post) {
       const ageMs = clock.nowMs() - dateMs(post)
-      const isRecent = ageMs >= 0 && ageMs <= limits.letterMsMax
+      const isRecent = ageMs >= 0 && ageMs <= limits.emailRetryPeriodMs
       if (isRecent && (await read()).isOn.value) await add([{ id: post.id, isMailed: false }])
     },
   }
@@ -195,6 +195,6 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
 
 /** @param first - the revision with which the post became public. */
 function isNew({ fields, author, savedAtMs }: Revision, sinceMs: number): boolean {
-  const earliestMs = savedAtMs + (author === ownNames.importer ? importedAheadMs : -backDatedMs)
+  const earliestMs = savedAtMs + (author === systemActors.importer ? importedAheadMs : -backDatedMs)
   return dateMs(fields) >= Math.max(sinceMs, earliestMs)
 }

@@ -1,19 +1,19 @@
 /** Stores subscribers and finds those with an email due. Sending and scheduling are in `src/mail/subscribers`. */
 
-import { rangeOf, timeDigits } from '../../../buckets/bucket.ts'
+import { termRange, timeDigits } from '../../../buckets/bucket.ts'
 import { nextClock, type Register } from '../../../buckets/lattice.ts'
 import { writeRetractable } from '../../../buckets/retractable.ts'
 import { pruneMissedPosts } from '../../../buckets/subscribers/missed-posts.ts'
-import { readerOf } from '../../../buckets/subscribers/reader.ts'
+import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import {
   isErasedSubscriber,
   isFrequency,
-  letterField,
+  emailTaskField,
   missedField,
   partialState,
-  questionsMax,
+  confirmationsMax,
   subscriberField,
-  subscriberObject,
+  subscriberObjectKey,
   subscribers,
   subscriptionHash,
   subscriptionState,
@@ -21,16 +21,16 @@ import {
   type SubscriberValue,
   type Subscription,
 } from '../../../buckets/subscribers/subscriber.ts'
-import { ahead, Listeners, retryWhileBusy } from '../../kernel/async.ts'
+import { prefetch, Listeners, retryWhileBusy } from '../../kernel/async.ts'
 import type { Pace } from '../../kernel/background-pace.ts'
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import { ownNames } from '../../kernel/own-names.ts'
+import { systemActors } from '../../kernel/reserved-names.ts'
 import { pageIndex } from '../../riak/index-pages.ts'
 import type { RecordImportSteps } from '../blog/backup-operations.ts'
 import type {
   Announcement,
-  LetterShelf,
+  EmailTaskPrefix,
   Subscriber,
   Subscribers,
 } from '../blog/subscriber-operations.ts'
@@ -66,7 +66,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
     writeRetractable(stored.subscription, write, random.uint32().toString(36))
 
   const readValue = async (reader: string): Promise<SubscriberValue | undefined> =>
-    (await objects.readSource(subscribers, subscriberObject(reader), 'edit'))?.value
+    (await objects.readSource(subscribers, subscriberObjectKey(reader), 'edit'))?.value
 
   /** While nodes are down, a missing subscriber may exist on them, so writes proceed and are merged later. */
   const isAbsent = async (): Promise<boolean> =>
@@ -83,7 +83,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
     buildDelta: Change,
     recordSteps?: RecordImportSteps,
   ): Promise<SubscriberValue | undefined> => {
-    const key = subscriberObject(reader)
+    const key = subscriberObjectKey(reader)
     return queue.run(`${subscribers.type}/${key}`, async () => {
       const before = await objects.read(subscribers, key, 'edit')
       if (before?.value === undefined && ifAbsent === 'skip' && (await isAbsent())) return undefined
@@ -114,8 +114,8 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
     const query = { type: subscribers.type, bucket: site, field, ...range }
     for await (const keys of pageIndex(riak, query)) yield* keys.map(idOfKey)
   }
-  const due = (prefix: LetterShelf, untilMs: number): AsyncIterable<string> =>
-    readersIn(letterField, { from: `${prefix}/`, to: `${prefix}/${timeDigits(untilMs)}0` })
+  const due = (prefix: EmailTaskPrefix, untilMs: number): AsyncIterable<string> =>
+    readersIn(emailTaskField, { from: `${prefix}/`, to: `${prefix}/${timeDigits(untilMs)}0` })
 
   /** @returns for how many readers `update` returned true. */
   const updateAll = async (
@@ -124,7 +124,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
   ): Promise<number> => {
     let count = 0
     const retrying = (reader: string) => retryWhileBusy(clock, () => update(reader))
-    for await (const isCounted of ahead(readers, limits.storeConcurrency, retrying))
+    for await (const isCounted of prefetch(readers, limits.storeConcurrency, retrying))
       count += Number(isCounted)
     return count
   }
@@ -166,12 +166,12 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
 
     async ask(email, frequency) {
       const nowMs = clock.nowMs()
-      const written = await change(readerOf(email), 'create', (stored, register) => {
+      const written = await change(hashEmail(email), 'create', (stored, register) => {
         const requestsWithin = (ms: number): number =>
           stored.askedMs.filter((atMs) => nowMs - atMs < ms).length
         if (
-          requestsWithin(limits.answerQuestionMs) > 0 ||
-          requestsWithin(monthMs) >= questionsMax
+          requestsWithin(limits.replyConfirmationIntervalMs) > 0 ||
+          requestsWithin(monthMs) >= confirmationsMax
         ) {
           return undefined
         }
@@ -179,7 +179,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
         // Anyone can submit the form, so keep the stored spelling of the address.
         return { email: stored.email || email, createdMs: nowMs, askedMs: [nowMs], question }
       })
-      if (written !== undefined) listeners.tell()
+      if (written !== undefined) listeners.emit()
     },
 
     async choose(reader, subscription, by) {
@@ -202,7 +202,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
 
     async bring({ email, state, createdMs = clock.nowMs() }, { note: recordSteps, isDryRun } = {}) {
       // The earliest clock: it cannot replace an unsubscribe, even one that is unreachable now.
-      const subscription = { value: state, clock: 0, by: ownNames.importer }
+      const subscription = { value: state, clock: 0, by: systemActors.importer }
       const buildDelta = (stored: SubscriberValue): ReturnType<Change> => {
         if (stored.subscription === undefined) {
           return {
@@ -214,7 +214,8 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
           }
         }
         const { value, by } = stored.subscription
-        const isOwnersChoice = value !== 'dropped' && by !== byRestore && by !== ownNames.importer
+        const isOwnersChoice =
+          value !== 'dropped' && by !== byRestore && by !== systemActors.importer
         if (state === 'left' && value !== 'left' && !isOwnersChoice) {
           return { subscription: replaceSubscription(stored, subscription) }
         }
@@ -225,26 +226,26 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
           : { subscription }
       }
       if (isDryRun === true)
-        return buildDelta((await readValue(readerOf(email))) ?? emptySubscriber) !== undefined
-      return (await change(readerOf(email), 'create', buildDelta, recordSteps)) !== undefined
+        return buildDelta((await readValue(hashEmail(email))) ?? emptySubscriber) !== undefined
+      return (await change(hashEmail(email), 'create', buildDelta, recordSteps)) !== undefined
     },
 
     async count(state) {
       const readers = new Set<string>()
-      for await (const reader of readersIn(subscriberField, rangeOf(state))) readers.add(reader)
+      for await (const reader of readersIn(subscriberField, termRange(state))) readers.add(reader)
       return readers.size
     },
 
     async *list(state, { skip, limit } = { skip: 0, limit: Infinity }) {
       const readers = new Set<string>()
-      for await (const reader of readersIn(subscriberField, rangeOf(state))) {
+      for await (const reader of readersIn(subscriberField, termRange(state))) {
         if (readers.add(reader).size >= skip + limit) break
       }
       const read = async (reader: string): Promise<Subscriber | undefined> => {
-        const found = await objects.read(subscribers, subscriberObject(reader), 'edit')
+        const found = await objects.read(subscribers, subscriberObjectKey(reader), 'edit')
         return toSubscriber(reader, found?.value)
       }
-      for await (const item of ahead([...readers].slice(skip), limits.storeConcurrency, read)) {
+      for await (const item of prefetch([...readers].slice(skip), limits.storeConcurrency, read)) {
         if (item?.state === state) yield item
       }
     },
@@ -269,14 +270,14 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
 
     restore: (reader) =>
       updateAll(
-        reader === undefined ? readersIn(subscriberField, rangeOf('dropped')) : [reader],
+        reader === undefined ? readersIn(subscriberField, termRange('dropped')) : [reader],
         restoreOne,
       ),
 
     async resend(post) {
       // Reads every subscriber, because no index lists the rejections under older servers.
       const resendTo = (state: Subscription): Promise<number> =>
-        updateAll(readersIn(subscriberField, rangeOf(state)), (reader) => resendOne(reader, post))
+        updateAll(readersIn(subscriberField, termRange(state)), (reader) => resendOne(reader, post))
       return (await resendTo('each')) + (await resendTo('weekly'))
     },
 
@@ -294,7 +295,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
     async reconcile(pace) {
       const indexed = new Set<string>()
       for (const state of [partialState, 'unconfirmed', 'each', 'weekly', 'left', 'dropped']) {
-        for await (const reader of readersIn(subscriberField, rangeOf(state))) {
+        for await (const reader of readersIn(subscriberField, termRange(state))) {
           if (indexed.has(reader)) await pace(() => change(reader, 'skip', () => ({})))
           indexed.add(reader)
         }
@@ -303,7 +304,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
 
     async forgetUnconfirmed() {
       for await (const reader of due('unconfirmed', Math.max(0, clock.nowMs() - monthMs))) {
-        const key = subscriberObject(reader)
+        const key = subscriberObjectKey(reader)
         const found = await objects.readSource(subscribers, key, 'edit')
         const value = found?.value
         // The confirmation may be on a node that is down.
@@ -318,7 +319,9 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
 
 /** Somebody who was imported as undeliverable may also have unsubscribed at the previous provider. */
 function isRestorable({ email, subscription }: SubscriberValue): boolean {
-  return email !== '' && subscription?.value === 'dropped' && subscription.by !== ownNames.importer
+  return (
+    email !== '' && subscription?.value === 'dropped' && subscription.by !== systemActors.importer
+  )
 }
 
 /** After a 5yz reply to a recipient or a message, older servers moved the watermark to that post and stored only the reply. */

@@ -16,7 +16,7 @@ import {
   type Ranking,
   type Tally,
 } from '../../../buckets/views/bucket.ts'
-import { atATime, eachBounded, jittered, waitAtMost } from '../../kernel/async.ts'
+import { limitConcurrency, mapConcurrent, jittered, waitAtMost } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Journal, Journals, Timer } from '../../kernel/ports.ts'
 import { compareText } from '../../kernel/text.ts'
@@ -173,7 +173,7 @@ export function openViews(
   }
 
   /** Separate from the store's write queue, so that draining that queue never waits for views. */
-  const serially = atATime(1)
+  const serially = limitConcurrency(1)
   const flush = (): Promise<void> =>
     serially(async () => {
       try {
@@ -235,7 +235,7 @@ export function openViews(
     async report(timeZone, count) {
       const wall = wallMs(clock.nowMs(), timeZone)
       const names = Array.from({ length: count }, (_, at) => dayAt(wall - (count - 1 - at) * dayMs))
-      const days = await eachBounded(names, limits.storeConcurrency, async (day) => {
+      const days = await mapConcurrent(names, limits.storeConcurrency, async (day) => {
         const stored = (await objects.read(viewDays, dayKey(day), 'merge'))?.value ?? dayValue([])
         const local = tallies
           .filter((active) => active.day === day)

@@ -1,7 +1,7 @@
 /** Jobs and counters over a real socket: what is sent, and what becomes of odd answers. */
 
 import { describe, expect, test } from 'vitest'
-import { jobAnswerBytesMax } from '../../../src/riak/client/requests.ts'
+import { jobResultBytesMax } from '../../../src/riak/client/requests.ts'
 import type { MapReduceJob } from '../../../src/riak/riak-kv.ts'
 import type { StubRequest, StubRiak } from '../../support/stub-riak.ts'
 import { connect, stub } from '../../support/riak-client.ts'
@@ -126,7 +126,7 @@ describe('the answer of a job', () => {
     const node = await stub()
     const piece = Buffer.from(JSON.stringify(['x'.repeat(8 * 1024 * 1024)]))
     answering(node, (request) => {
-      for (let sent = 0; sent <= jobAnswerBytesMax; sent += piece.length) {
+      for (let sent = 0; sent <= jobResultBytesMax; sent += piece.length) {
         request.reply('RpbMapRedResp', { phase: 0, response: piece })
       }
     })

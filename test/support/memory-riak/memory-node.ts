@@ -12,7 +12,11 @@ import type { RegisteredModules } from '../../../src/embedded/mapreduce/flow.ts'
 import { openRiakNode, type RiakNode } from '../../../src/embedded/node/node.ts'
 import { ensureBucketTypes } from '../../../src/embedded/ring/bucket-types.ts'
 import type { Clock, Disk } from '../../../src/kernel/ports.ts'
-import { Answers, type Command, type Connection } from '../../../src/riak/client/connection.ts'
+import {
+  ResponseDecoder,
+  type Command,
+  type Connection,
+} from '../../../src/riak/client/connection.ts'
 import { connectRiak } from '../../../src/riak/client/connect-riak.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import { MemoryDisk } from '../../../src/runtime/memory-disk.ts'
@@ -71,7 +75,7 @@ export async function copyOf(disk: Disk): Promise<Disk> {
 
 /** What the client takes for a connection of basho-riak-client, and the node for a socket. */
 class DirectConnection extends EventEmitter implements Connection {
-  readonly #answers = new Answers()
+  readonly #answers = new ResponseDecoder()
   #toNode: (frame: Uint8Array) => void = ignore
   #command: Command | undefined
 
@@ -110,7 +114,7 @@ class DirectConnection extends EventEmitter implements Connection {
   }
 
   #receive(bytes: Uint8Array): void {
-    for (const { code, message } of this.#answers.take(bytes)) {
+    for (const { code, message } of this.#answers.decode(bytes)) {
       this.emit('responseReceived', this, this.#command, code, message)
     }
   }

@@ -10,7 +10,7 @@ import { nextClock, timeMsMax, withUnknown } from '../../../buckets/lattice.ts'
 import { catalogs, postListings } from '../../../buckets/indexes/bucket.ts'
 import { media, shortNames } from '../../../buckets/media/bucket.ts'
 import {
-  isGenuine,
+  hasValidHash,
   makeRevision,
   revisions,
   isReference,
@@ -90,7 +90,7 @@ describe('values of schema version 1', () => {
     if (parsed.kind !== 'value') throw new Error(parsed.reason)
     const whole = parsed.value.heads.filter((head): head is Revision => !isReference(head))
     expect(whole.length).toBeGreaterThan(0)
-    for (const head of whole) expect(isGenuine(head)).toBe(true)
+    for (const head of whole) expect(hasValidHash(head)).toBe(true)
   })
 })
 

@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest'
 import {
   autosave,
   mergeDrafts,
-  settleDraft,
+  retireVersions,
   trimmedDraft,
-  unsavedTexts,
+  activeAutosaves,
   type DraftValue,
 } from '../../../buckets/drafts/bucket.ts'
 import { defaultFields } from '../../../buckets/post-fields.ts'
@@ -23,25 +23,25 @@ function type(before: DraftValue | undefined, n: number): DraftValue {
 const states = [type(undefined, 1)]
 for (let n = 2; n <= 120; n++) states.push(type(states.at(-1), n))
 const discarded = trimmedDraft(
-  settleDraft(of, states.at(-1), { versions: [id(120)], clock: 121, savedAtMs: 121 }),
+  retireVersions(of, states.at(-1), { versions: [id(120)], clock: 121, savedAtMs: 121 }),
 )
 const otherTab = type(states[0], 500)
 
 test('a discarded autosave does not return from a replica that missed 120 versions', () => {
-  expect(unsavedTexts(mergeDrafts(discarded, states[0]!))).toEqual([])
+  expect(activeAutosaves(mergeDrafts(discarded, states[0]!))).toEqual([])
 })
 
 test('a discarded autosave does not return through a delayed request', () => {
-  expect(unsavedTexts(type(discarded, 2))).toEqual([])
+  expect(activeAutosaves(type(discarded, 2))).toEqual([])
 })
 
 test('a discard that overtakes its autosave also removes the version before that', () => {
-  const early = settleDraft(of, states[0], { versions: [id(2)], clock: 3, savedAtMs: 3 })
-  expect(unsavedTexts(type(early, 2))).toEqual([])
+  const early = retireVersions(of, states[0], { versions: [id(2)], clock: 3, savedAtMs: 3 })
+  expect(activeAutosaves(type(early, 2))).toEqual([])
 })
 
 test('discarding an autosave keeps that of another tab', () => {
-  expect(unsavedTexts(mergeDrafts(discarded, otherTab))).toMatchObject([{ id: id(500) }])
+  expect(activeAutosaves(mergeDrafts(discarded, otherTab))).toMatchObject([{ id: id(500) }])
 })
 
 describe('the merge of autosaves with long histories', () => {

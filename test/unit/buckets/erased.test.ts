@@ -12,7 +12,7 @@ import {
 import type { CommentValue } from '../../../buckets/comments/schema.ts'
 import {
   erasedPost,
-  isGenuine,
+  hasValidHash,
   isReference,
   type PostValue,
 } from '../../../buckets/posts/schema.ts'
@@ -69,7 +69,7 @@ describe('an erased post', () => {
     expect(erased).toBe(9_000)
     const shown = view(older, new Map())
     expect(shown?.fields).toMatchObject({ status: 'deleted', title: '', slug: '', body: '' })
-    expect(older.heads.every((head) => !isReference(head) && isGenuine(head))).toBe(true)
+    expect(older.heads.every((head) => !isReference(head) && hasValidHash(head))).toBe(true)
   })
 
   test('is stored in this form, which later versions must read', () => {

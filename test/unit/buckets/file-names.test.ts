@@ -2,14 +2,14 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import {
-  digitsOf,
-  filesIn,
-  markOf,
+  toShortHash,
+  findMediaUrls,
+  parseMediaId,
   mediaPath,
-  nameInAddress,
-  shortNameOf,
-} from '../../../buckets/media/addresses.ts'
-import { fileNameOf, realTypeOf } from '../../../buckets/media/file-types.ts'
+  fileNameFromUrl,
+  buildShortName,
+} from '../../../buckets/media/urls.ts'
+import { sanitiseFileName, sniffContentType } from '../../../buckets/media/file-types.ts'
 import { gif, hostileFiles, png, svg } from '../../support/files.ts'
 
 describe('the name of a file', () => {
@@ -29,7 +29,7 @@ describe('the name of a file', () => {
     ['a\uD800.png', 'a.png'],
     ['наш  кот.png', 'наш кот.png'],
   ])('%j becomes %j', (given, expected) => {
-    expect(fileNameOf(given, 'image/png')).toBe(expected)
+    expect(sanitiseFileName(given, 'image/png')).toBe(expected)
   })
 
   test('is short, safe and the same when it is cleaned again, whatever was given', () => {
@@ -54,11 +54,11 @@ describe('the name of a file', () => {
     fc.assert(
       fc.property(names, (parts) => {
         const given = parts.join('')
-        const name = fileNameOf(given, 'image/jpeg')
+        const name = sanitiseFileName(given, 'image/jpeg')
         return (
           /^[^/\\\p{Cc}\p{Bidi_Control}]+\.jpe?g$/u.test(name) &&
           Buffer.byteLength(name) <= 205 &&
-          fileNameOf(name, 'image/jpeg') === name &&
+          sanitiseFileName(name, 'image/jpeg') === name &&
           /^\/media\/h\/[\w.~%-]+$/.test(mediaPath({ hash: 'h', name }))
         )
       }),
@@ -68,7 +68,7 @@ describe('the name of a file', () => {
 
 describe('the short address of a file', () => {
   const hash = 'f'.repeat(64)
-  const short = (name: string): string => shortNameOf({ hash, name })
+  const short = (name: string): string => buildShortName({ hash, name })
 
   test.each([
     ['Boat.JPG', 'boat-vvvvvvvvvvvv.jpg'],
@@ -78,22 +78,23 @@ describe('the short address of a file', () => {
     [`${'long '.repeat(40)}.pdf`, `${'long-'.repeat(8).slice(0, -1)}-vvvvvvvvvvvv.pdf`],
   ])('of %j is %s', (name, expected) => {
     expect(short(name)).toBe(expected)
-    expect(markOf(`/media/${expected}`)).toBe('vvvvvvvvvvvv')
+    expect(parseMediaId(`/media/${expected}`)).toBe('vvvvvvvvvvvv')
   })
 
   test('is found in texts wherever the long one is, and both name the same file', () => {
     fc.assert(
       fc.property(fc.stringMatching(/^[0-9a-f]{64}$/), fc.string(), (hash, stem) => {
-        const name = fileNameOf(stem, 'image/png')
+        const name = sanitiseFileName(stem, 'image/png')
         const paths = [
           mediaPath({ hash, name }),
-          mediaPath({ hash, name, shortName: shortNameOf({ hash, name }) }),
+          mediaPath({ hash, name, shortName: buildShortName({ hash, name }) }),
         ]
         for (const path of paths) {
           const texts = [`![A](${path})`, `<img src="${path}">`, `https://x.example${path}`, path]
-          for (const text of texts) expect(filesIn(text).map((file) => file.path)).toEqual([path])
+          for (const text of texts)
+            expect(findMediaUrls(text).map((file) => file.path)).toEqual([path])
         }
-        expect(new Set(paths.map((path) => digitsOf(markOf(path) ?? ''))).size).toBe(1)
+        expect(new Set(paths.map((path) => toShortHash(parseMediaId(path) ?? ''))).size).toBe(1)
       }),
     )
   })
@@ -106,27 +107,30 @@ describe('the short address of a file', () => {
     '/x/boat-vvvvvvvvvvvv.jpg',
     `/media/${hash}/`,
   ])('%s is none', (path) => {
-    expect(markOf(path)).toBeUndefined()
+    expect(parseMediaId(path)).toBeUndefined()
   })
 
   test('names the same file as an address of another site does', () => {
-    expect(nameInAddress('/media/my-boat-vvvvvvvvvvvv.jpg')).toBe('my-boat.jpg')
-    expect(nameInAddress(`/media/${hash}/My%20Boat.jpg`)).toBe('my-boat.jpg')
-    expect(nameInAddress('https://old.example/img/My%20Boat.JPG?w=3')).toBe('my-boat.jpg')
-    expect(nameInAddress('/media/vvvvvvvvvvvv.jpg')).toBeUndefined()
+    expect(fileNameFromUrl('/media/my-boat-vvvvvvvvvvvv.jpg')).toBe('my-boat.jpg')
+    expect(fileNameFromUrl(`/media/${hash}/My%20Boat.jpg`)).toBe('my-boat.jpg')
+    expect(fileNameFromUrl('https://old.example/img/My%20Boat.JPG?w=3')).toBe('my-boat.jpg')
+    expect(fileNameFromUrl('/media/vvvvvvvvvvvv.jpg')).toBeUndefined()
   })
 })
 
 describe('what a file is, by its bytes', () => {
-  const of = (text: string): string | undefined => realTypeOf(Buffer.from(text, 'latin1'))
+  const of = (text: string): string | undefined => sniffContentType(Buffer.from(text, 'latin1'))
 
   test('pictures, and what only looks like one', () => {
-    expect([realTypeOf(png), realTypeOf(gif), realTypeOf(svg)]).toEqual([
+    expect([sniffContentType(png), sniffContentType(gif), sniffContentType(svg)]).toEqual([
       'image/png',
       'image/gif',
       'image/svg+xml',
     ])
-    const types = Object.entries(hostileFiles).map(([what, bytes]) => [what, realTypeOf(bytes)])
+    const types = Object.entries(hostileFiles).map(([what, bytes]) => [
+      what,
+      sniffContentType(bytes),
+    ])
     expect(Object.fromEntries(types)).toEqual({
       'HTML with a script': undefined,
       'SVG with a script': 'image/svg+xml',

@@ -2,8 +2,12 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { storedBytes } from '../../../buckets/canonical-json.ts'
-import { planPage, showPage } from '../../../buckets/listing-pages.ts'
-import { planRelocation, relocated, segmentBytesIn } from '../../../buckets/listing-split.ts'
+import { planPage, assemblePage } from '../../../buckets/listing-pages.ts'
+import {
+  planRelocation,
+  applyRelocation,
+  segmentSizeLimit,
+} from '../../../buckets/listing-split.ts'
 import {
   compareFreshness,
   emptyDirectory,
@@ -63,7 +67,7 @@ function walk(world: ListingWorld): readonly Entry<Row>[] {
     })
     expect(plan.segments.length).toBeLessThanOrEqual(3)
     const read = new Map(plan.segments.map((ref) => [ref.id, segments.get(ref.id)!]))
-    const page = showPage(directory, plan, read)
+    const page = assemblePage(directory, plan, read)
     met.push(...page.entries)
     if (page.next === null) return met
     cursor = page.next
@@ -190,7 +194,8 @@ describe('writers and cutters in any interleaving', () => {
         )
         const directory = world.directory()
         for (const place of [directory, ...world.segments().values()]) {
-          const sizeMax = place.kind === 'segment' ? segmentBytesIn(directory, bytesMax) : bytesMax
+          const sizeMax =
+            place.kind === 'segment' ? segmentSizeLimit(directory, bytesMax) : bytesMax
           expect(storedBytes(place.entries)).toBeLessThanOrEqual(sizeMax + 90)
           for (const entry of place.entries) {
             const from = place.kind === 'segment' ? place.from : undefined
@@ -234,7 +239,7 @@ describe('a cut', () => {
   })
 
   test('leaves the newest in the directory, and covers everything below by segments', () => {
-    const after = relocated(full, plan)
+    const after = applyRelocation(full, plan)
     expect(after.segments[0]?.from).toBe('')
     expect(after.entries.at(-1)).toEqual(many.at(-1))
     expect(after.entries.every((entry) => entry.sort >= after.floor)).toBe(true)
@@ -255,7 +260,7 @@ describe('a cut', () => {
   test('keeps in the directory what came meanwhile, and a newer state of what was moved', () => {
     const renewed = { ...many[0]!, clock: 9 }
     const came = entryOf(50, 99)
-    const after = relocated(putEntries(full, [came, renewed]), plan)
+    const after = applyRelocation(putEntries(full, [came, renewed]), plan)
     expect(after.entries).toContainEqual(came)
     expect(after.entries).toContainEqual(renewed)
     expect(after.entries).not.toContainEqual(many[1])
@@ -278,7 +283,7 @@ describe('a cut', () => {
       '',
       ...cut.moves.map((move) => move.from),
     ])
-    const rest = relocated(segment, cut)
+    const rest = applyRelocation(segment, cut)
     expect([...rest.entries, ...cut.moves.flatMap((move) => move.entries)]).toEqual(many)
     expect(mergeSegments(rest, segment).entries).toEqual(many)
   })
@@ -295,7 +300,7 @@ describe('a cut', () => {
     for (const move of cut.moves) {
       expect(storedBytes(move.entries)).toBeLessThanOrEqual(limits.segmentBytesMax)
     }
-    const after = relocated(directory, cut)
+    const after = applyRelocation(directory, cut)
     expect(storedBytes(after)).toBeLessThanOrEqual(limits.segmentBytesMax)
     const counted = after.segments.reduce((sum, ref) => sum + ref.count, after.entries.length)
     expect(counted).toBe(10_000)

@@ -1,16 +1,21 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
-import { planPage, showPage, type Page, type PageRequest } from '../../../buckets/listing-pages.ts'
-import { planRelocation, relocated } from '../../../buckets/listing-split.ts'
 import {
-  absentMsMax,
+  planPage,
+  assemblePage,
+  type Page,
+  type PageRequest,
+} from '../../../buckets/listing-pages.ts'
+import { planRelocation, applyRelocation } from '../../../buckets/listing-split.ts'
+import {
+  tombstoneRetentionMs,
   compact,
   compareFreshness,
   countPresent,
   emptyDirectory,
   mergeListings,
-  noteCount,
+  withSegmentCount,
   putEntries,
   segmentId,
   sortKey,
@@ -82,8 +87,12 @@ describe('an entry', () => {
   })
 
   test('absent is remembered for 30 days, so that an old copy cannot bring it back, then forgotten', () => {
-    const now = absentMsMax * 2
-    const gone: Entry<number> = { ...at(now - absentMsMax, 'a'), present: false, data: null }
+    const now = tombstoneRetentionMs * 2
+    const gone: Entry<number> = {
+      ...at(now - tombstoneRetentionMs, 'a'),
+      present: false,
+      data: null,
+    }
     const value = putEntries(emptyDirectory<number>(), [at(1, 'a'), gone])
     expect(value.entries).toEqual([gone])
     expect(compact(value, now)).toBe(value)
@@ -113,8 +122,8 @@ function listing(
   if (plan === undefined) return { directory: whole, segments: new Map() }
   const segments = new Map(plan.moves.map((move) => [segmentId(move.from), move]))
   const directory = plan.moves.reduce<Directory<number>>(
-    (noted, move) => noteCount(noted, move.from, countPresent(noted, move), 5),
-    relocated(whole, plan),
+    (noted, move) => withSegmentCount(noted, move.from, countPresent(noted, move), 5),
+    applyRelocation(whole, plan),
   )
   return { directory, segments }
 }
@@ -124,7 +133,7 @@ type Cut = ReturnType<typeof listing>
 function pageOf(cut: Cut, request: PageRequest): Page<number> & { readonly reads: number } {
   const plan = planPage(cut.directory, request)
   const read = new Map(plan.segments.map((ref) => [ref.id, cut.segments.get(ref.id)!]))
-  return { ...showPage(cut.directory, plan, read), reads: plan.segments.length }
+  return { ...assemblePage(cut.directory, plan, read), reads: plan.segments.length }
 }
 
 function walk(cut: Cut, request: PageRequest): (number | null)[] {
@@ -239,7 +248,7 @@ describe('pages', () => {
   test('lead on where a segment was not at hand', () => {
     const cut = listing(60)
     const plan = planPage(cut.directory, { order: 'ascending', limit: 5 })
-    const page = showPage(cut.directory, plan, new Map())
+    const page = assemblePage(cut.directory, plan, new Map())
     expect(page.entries).toEqual([])
     expect(page.next).not.toBeNull()
   })

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { defaultFields, normaliseFields } from '../../../buckets/post-fields.ts'
-import { slugify, slugKey, namesOfTags, taggedWith, tagKey } from '../../../buckets/names.ts'
+import { slugify, slugKey, tagDisplayNames, normaliseTags, tagKey } from '../../../buckets/names.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 
 describe('tag keys', () => {
@@ -31,13 +31,13 @@ describe('names of tags', () => {
     [['IOS', 'ios'], ['iOS'], ['IOS']],
     [['ios'], ['ios', 'iOS', 'Another'], ['ios']],
   ])('%j, once written %j, are shown as %j', (written, known, shown) => {
-    const tagged = taggedWith(written, known)
-    expect(namesOfTags(tagged)).toEqual(shown)
-    expect(taggedWith(tagged.tags, tagged.tagNames)).toEqual(tagged)
+    const tagged = normaliseTags(written, known)
+    expect(tagDisplayNames(tagged)).toEqual(shown)
+    expect(normaliseTags(tagged.tags, tagged.tagNames)).toEqual(tagged)
   })
 
   test('tags that are written as their keys leave nothing beside them', () => {
-    expect(taggedWith(['b', 'a'])).toEqual({ tags: ['a', 'b'] })
+    expect(normaliseTags(['b', 'a'])).toEqual({ tags: ['a', 'b'] })
     expect(Object.keys(normaliseFields({ tags: ['a'] }))).not.toContain('tagNames')
   })
 })

@@ -17,10 +17,10 @@ import type { CommentStatus, CommentText, CommentValue } from '../../../buckets/
 import {
   autosave,
   mergeDrafts,
-  olderTexts,
-  putAside,
-  settleDraft,
-  unsavedTexts,
+  archivedAutosaves,
+  archiveVersions,
+  retireVersions,
+  activeAutosaves,
   draftBytesMax,
   type DraftValue,
 } from '../../../buckets/drafts/bucket.ts'
@@ -42,12 +42,12 @@ import {
 } from '../../../buckets/sites/bucket.ts'
 import { mergeReaders, type ReaderValue } from '../../../buckets/subscribers/reader.ts'
 import {
-  claimed,
+  fromClaims,
   formerOwner,
-  losers,
+  laterOpenClaims,
   mergeSlugs,
   owner,
-  slugEndingIn,
+  withSlugSuffix,
   type Claim,
   type SlugValue,
 } from '../../../buckets/slugs/bucket.ts'
@@ -169,21 +169,21 @@ describe('slugs', () => {
   const claims: fc.Arbitrary<Claim> = fc
     .tuple(word, clock, optionalTime('untilMs'))
     .map(([postId, sinceMs, until]) => ({ postId, sinceMs, ...until }))
-  const values: fc.Arbitrary<SlugValue> = fc.array(claims, { maxLength: 4 }).map(claimed)
+  const values: fc.Arbitrary<SlugValue> = fc.array(claims, { maxLength: 4 }).map(fromClaims)
   mergeLaws(mergeSlugs, values)
 
   test('two posts claim one slug at once: the earlier keeps it, the other is told', () => {
     const [one, two] = [
-      claimed([{ postId: 'b', sinceMs: 5 }]),
-      claimed([{ postId: 'a', sinceMs: 6 }]),
+      fromClaims([{ postId: 'b', sinceMs: 5 }]),
+      fromClaims([{ postId: 'a', sinceMs: 6 }]),
     ]
     const both = mergeSlugs(one, two)
     expect(owner(both)?.postId).toBe('b')
-    expect(losers(both).map(({ postId }) => postId)).toEqual(['a'])
+    expect(laterOpenClaims(both).map(({ postId }) => postId)).toEqual(['a'])
   })
 
   test('at the same moment: the smaller post id', () => {
-    const both = claimed([
+    const both = fromClaims([
       { postId: 'b', sinceMs: 5 },
       { postId: 'a', sinceMs: 5 },
     ])
@@ -191,32 +191,32 @@ describe('slugs', () => {
   })
 
   test('open beats closed, however old; without an open one the last to leave is the redirect', () => {
-    const closed = claimed([
+    const closed = fromClaims([
       { postId: 'a', sinceMs: 1, untilMs: 9 },
       { postId: 'b', sinceMs: 2, untilMs: 7 },
     ])
     expect(owner(closed)).toBeUndefined()
     expect(formerOwner(closed)?.postId).toBe('a')
-    expect(owner(mergeSlugs(closed, claimed([{ postId: 'c', sinceMs: 8 }])))?.postId).toBe('c')
+    expect(owner(mergeSlugs(closed, fromClaims([{ postId: 'c', sinceMs: 8 }])))?.postId).toBe('c')
   })
 
   test('a claim that was let go of and taken again is open, whatever old copies say', () => {
-    const again = claimed([{ postId: 'a', sinceMs: 9 }])
-    const old = claimed([{ postId: 'a', sinceMs: 1, untilMs: 5 }])
+    const again = fromClaims([{ postId: 'a', sinceMs: 9 }])
+    const old = fromClaims([{ postId: 'a', sinceMs: 1, untilMs: 5 }])
     expect(owner(mergeSlugs(old, again))).toEqual({ postId: 'a', sinceMs: 9 })
   })
 
   test('the owner does not depend on the order of claims', () => {
     fc.assert(
       fc.property(fc.array(claims, { maxLength: 5 }), (list) => {
-        expect(owner(claimed(list.toReversed()))).toEqual(owner(claimed(list)))
+        expect(owner(fromClaims(list.toReversed()))).toEqual(owner(fromClaims(list)))
       }),
     )
   })
 
   test('a numbered slug stays within the length that a slug may have', () => {
-    expect(slugEndingIn('hello', 2)).toBe('hello-2')
-    const long = slugEndingIn('é'.repeat(limits.slugCharsMax), 12)
+    expect(withSlugSuffix('hello', 2)).toBe('hello-2')
+    const long = withSlugSuffix('é'.repeat(limits.slugCharsMax), 12)
     expect(Array.from(long)).toHaveLength(limits.slugCharsMax)
     expect(long.endsWith('-12')).toBe(true)
   })
@@ -523,7 +523,7 @@ describe('drafts', () => {
         const versions = how === 'alone' ? [] : idsOf(value)
         const now = { clock: n, savedAtMs: n }
         return how === 'aside' && value !== undefined
-          ? putAside(of, value, { versions, ...now })
+          ? archiveVersions(of, value, { versions, ...now })
           : save(value, body, versions, n)
       }, undefined)!,
     )
@@ -544,35 +544,40 @@ describe('drafts', () => {
 
   test('a text put aside is no longer unsaved, and still there; what comes late does not bring it back', () => {
     const first = save(undefined, 'one', [], 1)
-    const aside = putAside(of, first, { versions: idsOf(first), clock: 2, savedAtMs: 2 })
+    const aside = archiveVersions(of, first, { versions: idsOf(first), clock: 2, savedAtMs: 2 })
     const merged = mergeDrafts(aside, first)
-    expect([bodies(unsavedTexts(merged)), bodies(olderTexts(merged))]).toEqual([[], ['one']])
-    const thrown = settleDraft(of, merged, {
-      versions: [olderTexts(merged)[0]!.id],
+    expect([bodies(activeAutosaves(merged)), bodies(archivedAutosaves(merged))]).toEqual([
+      [],
+      ['one'],
+    ])
+    const thrown = retireVersions(of, merged, {
+      versions: [archivedAutosaves(merged)[0]!.id],
       clock: 3,
       savedAtMs: 3,
     })
-    expect(olderTexts(mergeDrafts(thrown, merged))).toEqual([])
+    expect(archivedAutosaves(mergeDrafts(thrown, merged))).toEqual([])
   })
 
   test('what an earlier sitting left stays beside what replaces it: the last ten, as far as there is room', () => {
     const sitting = (value: DraftValue | undefined, body: string, at: number): DraftValue => {
-      const replaces = value === undefined ? [] : unsavedTexts(value).map(({ id }) => id)
+      const replaces = value === undefined ? [] : activeAutosaves(value).map(({ id }) => id)
       const fields = { ...defaultFields, body }
       const now = { clock: at, savedAtMs: at }
       return autosave(of, value, { replaces, keeps: replaces, fields, basedOn: [], ...now })
     }
     let value: DraftValue | undefined
     for (let at = 1; at <= 15; at++) value = sitting(value, `sitting ${at}`, at)
-    expect(bodies(unsavedTexts(value!))).toEqual(['sitting 15'])
-    expect(bodies(olderTexts(value!))).toEqual(
+    expect(bodies(activeAutosaves(value!))).toEqual(['sitting 15'])
+    expect(bodies(archivedAutosaves(value!))).toEqual(
       Array.from({ length: 10 }, (_, n) => `sitting ${14 - n}`),
     )
     const long = 'é'.repeat(draftBytesMax / 5)
     value = sitting(sitting(value, `1${long}`, 16), `2${long}`, 17)
-    expect(bodies(olderTexts(value)).map((body) => body.slice(0, 10))).toContain('1ééééééééé')
+    expect(bodies(archivedAutosaves(value)).map((body) => body.slice(0, 10))).toContain(
+      '1ééééééééé',
+    )
     value = sitting(value, `3${long}`, 18)
-    expect(bodies(olderTexts(value))).toEqual([`2${long}`])
+    expect(bodies(archivedAutosaves(value))).toEqual([`2${long}`])
     expect(JSON.stringify(value).length).toBeLessThan(limits.objectBytesMax)
   })
 })

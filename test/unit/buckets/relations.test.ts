@@ -2,9 +2,9 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import {
-  readRelation,
-  relationLine,
-  linksOf,
+  parseRelation,
+  formatRelation,
+  findPostLinks,
   mergeRelations,
   relationSet,
   type Relation,
@@ -31,12 +31,12 @@ describe('what people type', () => {
     ],
   ])('%j is understood', (line, type, to, properties) => {
     const relation = { type, to, ...(properties === undefined ? {} : { properties }) }
-    expect(relationSet([readRelation(line)])).toEqual([relation])
+    expect(relationSet([parseRelation(line)])).toEqual([relation])
   })
 
   test('a line without a type has none, so that the store can say so', () => {
-    expect(readRelation('hello').type).toBe('')
-    expect(readRelation('https://example.org/x').type).toBe('')
+    expect(parseRelation('hello').type).toBe('')
+    expect(parseRelation('https://example.org/x').type).toBe('')
   })
 })
 
@@ -60,7 +60,9 @@ describe('relations as they are stored', () => {
     fc.assert(
       fc.property(relations, (stored) => {
         expect(relationSet(stored)).toEqual(stored)
-        expect(relationSet(stored.map((each) => readRelation(relationLine(each))))).toEqual(stored)
+        expect(relationSet(stored.map((each) => parseRelation(formatRelation(each))))).toEqual(
+          stored,
+        )
       }),
       { numRuns: 1_000 },
     )
@@ -102,7 +104,7 @@ describe('links in a text', () => {
     ['`[a](/posts/code)`\n\n```\n[b](/posts/code)\n```\n[c](/posts/text)', ['text']],
     ['the folder /posts/ and /my/posts/x, [media](/media/posts.jpg)', []],
   ])('%j leads to %j', (body, slugs) => {
-    const found = linksOf(body).map(({ host, slug }) =>
+    const found = findPostLinks(body).map(({ host, slug }) =>
       host === undefined ? slug : `${host}/${slug}`,
     )
     expect(found).toEqual(slugs)
@@ -111,7 +113,7 @@ describe('links in a text', () => {
   test('are found quickly in a text that is all beginnings of links', () => {
     const startedMs = cpuMs()
     for (const piece of ['(/posts/', ']: /posts/', 'https://a', '`', '```\n']) {
-      linksOf(`/posts/${piece.repeat(100_000)}`)
+      findPostLinks(`/posts/${piece.repeat(100_000)}`)
     }
     expect(cpuMs() - startedMs).toBeLessThan(2_000)
   })

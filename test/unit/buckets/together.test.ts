@@ -4,14 +4,14 @@ import * as Y from 'yjs'
 
 import { mergePresence, type PresenceValue } from '../../../buckets/collaboration/presence.ts'
 import {
-  asBase64,
-  bodyIn,
-  bytesIn,
-  isTyping,
-  mergeSharedTexts,
-  seedOf,
-  sharedTexts,
-  type SharedTextValue,
+  toBase64,
+  getBodyText,
+  fromBase64,
+  isPlainTextUpdate,
+  mergeWorkingCopies,
+  createSeedDoc,
+  workingCopyBucket,
+  type WorkingCopyValue,
 } from '../../../buckets/collaboration/working-copy.ts'
 import { wordPatches } from '../../../buckets/text/patches.ts'
 import { mergeLaws } from '../../support/laws.ts'
@@ -33,33 +33,33 @@ const siblings = fc
     fc.tuple(fc.nat(), fc.nat(), fc.nat()),
   )
   .map(([keystrokes, picks]) => {
-    const docs = [10, 11, 12].map((clientID) => Object.assign(seedOf(first), { clientID }))
-    const seed = Y.encodeStateVector(seedOf(first))
-    const values = keystrokes.map(({ side, at, typed, heard }, count): SharedTextValue => {
+    const docs = [10, 11, 12].map((clientID) => Object.assign(createSeedDoc(first), { clientID }))
+    const seed = Y.encodeStateVector(createSeedDoc(first))
+    const values = keystrokes.map(({ side, at, typed, heard }, count): WorkingCopyValue => {
       const doc = docs[side] as Y.Doc
       if (heard !== null) Y.applyUpdate(doc, Y.encodeStateAsUpdate(docs[heard] as Y.Doc))
-      const text = bodyIn(doc)
+      const text = getBodyText(doc)
       if (typed !== '') text.insert(at % (text.length + 1), typed)
       else if (text.length > 0) text.delete(at % text.length, 1)
-      const update = asBase64(Y.encodeStateAsUpdate(doc, seed))
+      const update = toBase64(Y.encodeStateAsUpdate(doc, seed))
       const writers = { [doc.clientID]: `writer ${side}` }
       const older = heard === null ? {} : { older: { clocks: { [heard]: at }, bytes: at } }
       return { schema: 1, update, stamp: String(count), writers, atMs: count, ...older }
     })
-    type Three = [SharedTextValue, SharedTextValue, SharedTextValue]
+    type Three = [WorkingCopyValue, WorkingCopyValue, WorkingCopyValue]
     return picks.map((pick) => values[pick % values.length]) as Three
   })
 
 /** Yjs may cut the same letters into other pieces: what counts is the document that they make. */
-function meaning(value: SharedTextValue): unknown {
-  const doc = seedOf(first)
-  Y.applyUpdate(doc, bytesIn(value.update))
-  const state = asBase64(Y.encodeSnapshot(Y.snapshot(doc)))
-  return { ...value, update: [bodyIn(doc).toJSON(), state] }
+function meaning(value: WorkingCopyValue): unknown {
+  const doc = createSeedDoc(first)
+  Y.applyUpdate(doc, fromBase64(value.update))
+  const state = toBase64(Y.encodeSnapshot(Y.snapshot(doc)))
+  return { ...value, update: [getBodyText(doc).toJSON(), state] }
 }
 
 describe('siblings of a shared text', () => {
-  const merge = mergeSharedTexts
+  const merge = mergeWorkingCopies
 
   test('merge in any order, any number of times, to one text, which can be stored and read', () => {
     fc.assert(
@@ -69,22 +69,25 @@ describe('siblings of a shared text', () => {
         expect(merge(a, b)).toEqual(merge(b, a))
         expect(meaning(merge(a, merge(b, c)))).toEqual(meaning(all))
         expect(meaning(merge(all, b))).toEqual(meaning(all))
-        expect(sharedTexts.parse(sharedTexts.encode(all))).toEqual({ kind: 'value', value: all })
+        expect(workingCopyBucket.parse(workingCopyBucket.encode(all))).toEqual({
+          kind: 'value',
+          value: all,
+        })
       }),
     )
   })
 
   test('hold letters of the body and nothing else', () => {
     const updateOf = (change: (doc: Y.Doc) => void): string => {
-      const doc = seedOf('')
+      const doc = createSeedDoc('')
       change(doc)
-      return asBase64(Y.encodeStateAsUpdate(doc))
+      return toBase64(Y.encodeStateAsUpdate(doc))
     }
-    expect(isTyping(updateOf((doc) => bodyIn(doc).insert(0, 'words')))).toBe(true)
-    expect(isTyping(updateOf((doc) => bodyIn(doc).insert(0, 'a\r')))).toBe(false)
-    expect(isTyping(updateOf((doc) => bodyIn(doc).insertEmbed(0, {})))).toBe(false)
-    expect(isTyping(updateOf((doc) => doc.getText('other').insert(0, 'a')))).toBe(false)
-    expect(isTyping('no update')).toBe(false)
+    expect(isPlainTextUpdate(updateOf((doc) => getBodyText(doc).insert(0, 'words')))).toBe(true)
+    expect(isPlainTextUpdate(updateOf((doc) => getBodyText(doc).insert(0, 'a\r')))).toBe(false)
+    expect(isPlainTextUpdate(updateOf((doc) => getBodyText(doc).insertEmbed(0, {})))).toBe(false)
+    expect(isPlainTextUpdate(updateOf((doc) => doc.getText('other').insert(0, 'a')))).toBe(false)
+    expect(isPlainTextUpdate('no update')).toBe(false)
   })
 })
 

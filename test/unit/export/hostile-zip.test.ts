@@ -198,7 +198,7 @@ describe('records and lists that lie', () => {
     const { report } = await bring(withRecords(records, (line) => line.repeat(1_000)))
     expect(report.of.posts).toMatchObject({ created: 2, unchanged: 0 })
     expect(report.damage[0]).toBe('SHA256SUMS, line 2: it names blog.ndjson again')
-    expect(report.damage.length).toBeLessThan(limits.bringNamedMax + 2)
+    expect(report.damage.length).toBeLessThan(limits.corruptItemsListedMax + 2)
   })
 
   test('counts that promise more than is there are told, and what is there is brought', async () => {

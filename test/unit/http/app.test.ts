@@ -11,7 +11,7 @@ async function openSample(options: Parameters<typeof openTestApp>[0] = {}): Prom
   const app = openTestApp(options)
   await fillSampleBlog(app.blog)
   // Pages made right after a write live shortly: here the writes are long ago.
-  app.clock.advance(limits.pageUnrestMs)
+  app.clock.advance(limits.listingLagMs)
   return app
 }
 

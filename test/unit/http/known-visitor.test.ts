@@ -35,7 +35,7 @@ beforeEach(async () => {
   const input = { title: 'Talk', slug: 'talk', body: 'First text', status: 'published' } as const
   postId = (await here.posts.create(input, { by: 'ann' })).post.id
   await here.settle()
-  clock.advance(limits.pageUnrestMs)
+  clock.advance(limits.listingLagMs)
 })
 
 const save = (blog: Blog, body: string) =>
@@ -64,7 +64,7 @@ describe('a page for a visitor whom we know', () => {
       await save(blog, text)
       await blog.settle()
       for (const path of ['/', '/posts/talk']) expect(await ask(path)).toContain(text)
-      clock.advance(limits.pageUnrestMs)
+      clock.advance(limits.listingLagMs)
     }
   })
 

@@ -4,8 +4,13 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
-import { mediaPath } from '../../../buckets/media/addresses.ts'
-import { deviceFonts, fontNames, presetNames, type Look } from '../../../buckets/sites/theme.ts'
+import { mediaPath } from '../../../buckets/media/urls.ts'
+import {
+  deviceFonts,
+  fontNames,
+  presetNames,
+  type ThemeSettings,
+} from '../../../buckets/sites/theme.ts'
 import { contrast, paletteOf } from '../../../src/http/themes/themes.ts'
 import { loadAssets } from '../../../src/http/files/assets.ts'
 import { png } from '../../support/files.ts'
@@ -28,7 +33,7 @@ const shared = (scheme: (typeof schemes)[number]): readonly string[] => {
   })
 }
 
-async function shown(look: Look, path = '/'): Promise<{ html: string; policy: string }> {
+async function shown(look: ThemeSettings, path = '/'): Promise<{ html: string; policy: string }> {
   const app = openTestApp()
   await app.blog.posts.create(
     { title: 'Boats', body: '![A boat](/boat.png)\n\nThey float.', status: 'published' },

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { mediaPath } from '../../../buckets/media/addresses.ts'
+import { mediaPath } from '../../../buckets/media/urls.ts'
 import { png } from '../../support/files.ts'
 import { fillSampleBlog } from '../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'

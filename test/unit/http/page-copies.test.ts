@@ -28,7 +28,7 @@ type Settings = Omit<NonNullable<Parameters<typeof openTestApp>[0]>, 'copies'> &
 async function serverOf({ version = '1.0.0', ...more }: Settings = {}): Promise<TestApp> {
   const app = openTestApp({ ...more, copies: { file, version } })
   await fillSampleBlog(app.blog)
-  app.clock.advance(limits.pageUnrestMs)
+  app.clock.advance(limits.listingLagMs)
   await app.start()
   return app
 }

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 
-import { realTypeOf } from '../../../buckets/media/file-types.ts'
+import { sniffContentType } from '../../../buckets/media/file-types.ts'
 import { gif, png } from '../../support/files.ts'
 import {
   avifWith,
@@ -42,7 +42,7 @@ async function stored(
   bytes: Buffer,
 ): Promise<(headers?: Record<string, string>) => Promise<Response>> {
   const app = openTestApp()
-  const contentType = realTypeOf(bytes) ?? 'image/jpeg'
+  const contentType = sniffContentType(bytes) ?? 'image/jpeg'
   const { file } = await app.blog.media.put({ bytes, name: 'a', contentType, by: 'ann' })
   return (headers = {}) => app.get(`/media/${file.hash}/a`, headers)
 }

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 
 import { scalesWaitingMax } from '../../../src/http/files/smaller-pictures.ts'
 import { limits } from '../../../src/kernel/limits.ts'
-import type { Pictures } from '../../../src/kernel/ports.ts'
+import type { ImageScaler } from '../../../src/kernel/ports.ts'
 import { png } from '../../support/files.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'
 
@@ -17,7 +17,7 @@ function photo(width: number, mark = 0): Uint8Array {
   return bytes
 }
 
-interface Scaler extends Pictures {
+interface Scaler extends ImageScaler {
   readonly asked: number[]
   fault: Error | undefined
   wait: Promise<unknown>

@@ -17,7 +17,7 @@ let ids: ReadonlyMap<string, string>
 beforeEach(async () => {
   app = openTestApp()
   ids = await fillSampleBlog(app.blog)
-  app.clock.advance(limits.pageUnrestMs)
+  app.clock.advance(limits.listingLagMs)
 })
 
 /** Something that only a store can answer: pages that nobody asked for before. */

@@ -1,12 +1,12 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { readerOf } from '../../../buckets/subscribers/reader.ts'
+import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import { mailKeyOf, subscriptionLink } from '../../../src/http/comments/mail-link.ts'
 import { htmlFaults } from '../../support/html-faults.ts'
 import { openTestApp, testSecret, type TestApp } from '../../support/test-app.ts'
 
 const ana = 'ana@example.org'
-const link = subscriptionLink(readerOf(ana), testSecret)
+const link = subscriptionLink(hashEmail(ana), testSecret)
 const path = '/admin/subscribers'
 
 let app: TestApp
@@ -14,7 +14,7 @@ let admin: Record<string, string>
 
 const open = async (address: string, headers = {}): Promise<string> =>
   (await app.get(address, headers)).text()
-const stateOfAna = async () => (await app.blog.subscribers.read(readerOf(ana)))?.state
+const stateOfAna = async () => (await app.blog.subscribers.read(hashEmail(ana)))?.state
 const subscribe = (email: string, from = '192.0.2.1', more = {}): Promise<Response> =>
   app.form('/subscribe', { email, ...more }, { 'x-forwarded-for': from })
 async function upload(files: Record<string, string>, query = ''): Promise<Response> {
@@ -95,7 +95,7 @@ describe('the link in a letter', () => {
   })
 
   test('is of this blog, and brings no erased address back', async () => {
-    const foreign = subscriptionLink(readerOf(ana), 'another secret')
+    const foreign = subscriptionLink(hashEmail(ana), 'another secret')
     expect((await app.form(foreign, { choice: 'each' })).status).toBe(404)
     await app.blog.erasures.erase({ kind: 'person', id: ana }, 'ada')
     expect((await app.form(link, { choice: 'each' })).status).toBe(200)
@@ -104,7 +104,7 @@ describe('the link in a letter', () => {
 
   test('“No mail at all” in a mail about answers ends the subscription, too', async () => {
     await app.form(link, { choice: 'each' })
-    const key = mailKeyOf({ reader: readerOf(ana), commentId: '0'.repeat(26) }, testSecret)
+    const key = mailKeyOf({ reader: hashEmail(ana), commentId: '0'.repeat(26) }, testSecret)
     await app.form(`/mail?key=${key}`, { choice: 'none' })
     expect(await stateOfAna()).toBe('left')
   })
@@ -187,9 +187,9 @@ describe('newsletter delivery', () => {
     expect(await open('/admin', admin)).not.toContain(text)
   })
 
-  test.each(['all', readerOf(ana)])('restores dropped subscribers: %s', async (restore) => {
+  test.each(['all', hashEmail(ana)])('restores dropped subscribers: %s', async (restore) => {
     await upload({ 'a.csv': ana })
-    await app.blog.subscribers.note(readerOf(ana), { isDropped: true })
+    await app.blog.subscribers.note(hashEmail(ana), { isDropped: true })
     const page = await open(`${path}?state=dropped`, admin)
     expect(page).toContain(`name="restore" value="${restore}"`)
     expect(await htmlFaults(page)).toEqual([])

@@ -168,7 +168,7 @@ describe('a mention', () => {
     let come = (): void => undefined
     slowness = new Promise<void>((resolve) => (come = resolve))
     const statuses: number[] = []
-    for (let at = 0; at <= limits.mentionsAtOnce; at++) {
+    for (let at = 0; at <= limits.mentionConcurrency; at++) {
       void tell({ source: `${source}?${at}` }).then(({ status }) => statuses.push(status))
       pages.set(`${source}?${at}`, `<a href="${target}">Read</a>`)
     }

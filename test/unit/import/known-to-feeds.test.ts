@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
 import { urnOf } from '../../../src/http/feeds/feed-source.ts'
 import { openImport } from '../../../src/import/open-import.ts'
-import { ownNames } from '../../../src/kernel/own-names.ts'
+import { systemActors } from '../../../src/kernel/reserved-names.ts'
 import { hears, importInto, postAt, writeInto } from '../../support/import-into.ts'
 import { realClock } from '../../support/real-clock.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'
@@ -114,7 +114,7 @@ test('a post that was imported when ids were not kept stays what its readers kno
   const older = openTestApp()
   const { feedId: _id, revisedAt: _day, title, body, slug, publishedAt, status } = imported
   const fields = { title, body, slug, publishedAt, status }
-  await older.blog.posts.create(fields, { id: imported.id, by: ownNames.importer })
+  await older.blog.posts.create(fields, { id: imported.id, by: systemActors.importer })
   writeFileSync(join(root, 'blog.xml'), wordpress({ text: 'Pears alone.' }))
   await importInto(older.blog, join(root, 'blog.xml'))
   const feed = await (await older.get('/feed.rss')).text()

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { atATime } from '../../../src/kernel/async.ts'
+import { limitConcurrency } from '../../../src/kernel/async.ts'
 
 /** Work that ends when it is told to. */
 interface Work {
@@ -10,7 +10,7 @@ interface Work {
 }
 
 function open(atOnce: number, waitingMax: number): Work {
-  const inTurn = atATime(atOnce, waitingMax, 'too many')
+  const inTurn = limitConcurrency(atOnce, waitingMax, 'too many')
   const begun: string[] = []
   const ends = new Map<string, { done: (name: string) => void; fail: (error: Error) => void }>()
   const settled = async (): Promise<void> => {
@@ -77,7 +77,7 @@ describe('so much work at a time', () => {
   })
 
   test('work that throws before it begins to wait hands its turn on as well', async () => {
-    const inTurn = atATime(1, 0)
+    const inTurn = limitConcurrency(1, 0)
     const throws = (): Promise<never> => {
       throw new Error('at once')
     }

@@ -11,15 +11,15 @@ const never = new Promise<string>(() => undefined)
 describe('A wait that can be ended', () => {
   test('gives what the work gives, also its failure', async () => {
     const stop = new Interruption()
-    expect(await stop.orSooner(Promise.resolve('done'))).toBe('done')
-    await expect(stop.orSooner(Promise.reject(new Error('broken')))).rejects.toThrow('broken')
+    expect(await stop.race(Promise.resolve('done'))).toBe('done')
+    await expect(stop.race(Promise.reject(new Error('broken')))).rejects.toThrow('broken')
   })
 
   test('ends at once, and so does each that begins later', async () => {
     const stop = new Interruption()
-    const waits = [stop.orSooner(never), stop.orSooner(never)]
+    const waits = [stop.race(never), stop.race(never)]
     stop.end()
-    expect(await Promise.all([...waits, stop.orSooner(never)])).toEqual([
+    expect(await Promise.all([...waits, stop.race(never)])).toEqual([
       undefined,
       undefined,
       undefined,
@@ -29,7 +29,7 @@ describe('A wait that can be ended', () => {
   test('does not keep in memory what it has given', async () => {
     const stop = new Interruption()
     const given = await (async () => {
-      const page = await stop.orSooner(Promise.resolve({ posts: ['a long text'] }))
+      const page = await stop.race(Promise.resolve({ posts: ['a long text'] }))
       return new WeakRef(page ?? {})
     })()
     await later()

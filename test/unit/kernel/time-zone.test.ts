@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { momentIn } from '../../../src/kernel/time-zone.ts'
+import { localTimeToUtc } from '../../../src/kernel/time-zone.ts'
 
 test.each([
   ['Europe/Berlin', '2013-03-11T16:00:00', '2013-03-11T15:00:00.000Z'],
@@ -16,5 +16,5 @@ test.each([
   ['Etc/GMT-1', '0079-08-24T13:00:00', '0079-08-24T12:00:00.000Z'],
   ['Nowhere/Land', '2013-03-11T16:00:00', undefined],
 ])('a clock in %s that shows %s means %s', (zone, written, moment) => {
-  expect(momentIn(zone, written)).toBe(moment)
+  expect(localTimeToUtc(zone, written)).toBe(moment)
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { isBlank, oneLine, webAddress, webOrOwnAddress } from '../../../src/kernel/text.ts'
+import { isBlank, oneLine, normaliseWebUrl, normaliseUrlOrPath } from '../../../src/kernel/text.ts'
 
 describe('an address on the web', () => {
   test.each([
@@ -14,8 +14,8 @@ describe('an address on the web', () => {
     ['http:mara.example', 'http://mara.example/'],
     ['https://mara.example/a b', 'https://mara.example/a%20b'],
   ])('%j is taken as %j', (typed, address) => {
-    expect(webAddress(typed)).toBe(address)
-    expect(webAddress(address)).toBe(address)
+    expect(normaliseWebUrl(typed)).toBe(address)
+    expect(normaliseWebUrl(address)).toBe(address)
   })
 
   test.each([
@@ -37,19 +37,19 @@ describe('an address on the web', () => {
       '/about',
     ],
   ])('%j is none', (typed) => {
-    expect(webAddress(typed)).toBeUndefined()
+    expect(normaliseWebUrl(typed)).toBeUndefined()
   })
 
   test('an address with ü is one however often it is asked', () => {
     for (let calls = 0; calls < 30_000; calls++) {
-      if (webAddress('https://müller.example') === undefined) expect.fail(`call ${calls}`)
+      if (normaliseWebUrl('https://müller.example') === undefined) expect.fail(`call ${calls}`)
     }
   })
 
   test('a path of this site is one only where it may be', () => {
-    expect(webOrOwnAddress('/about')).toBe('/about')
-    expect(webOrOwnAddress('/\\evil.example')).toBeUndefined()
-    expect(webOrOwnAddress('//other.example/x')).toBeUndefined()
+    expect(normaliseUrlOrPath('/about')).toBe('/about')
+    expect(normaliseUrlOrPath('/\\evil.example')).toBeUndefined()
+    expect(normaliseUrlOrPath('//other.example/x')).toBeUndefined()
   })
 })
 

@@ -93,7 +93,7 @@ async function comment(options: Written = {}): Promise<string> {
 /** What was sent in the next minute. */
 async function nextMails(by: MailRounds = mail): Promise<readonly Sent[]> {
   sent = []
-  clock.advance(limits.mailLookMs)
+  clock.advance(limits.mailPollMs)
   await by.once()
   return sent
 }
@@ -149,7 +149,7 @@ describe('an address that nobody has confirmed', () => {
     expect(await nextMails()).toHaveLength(1)
     await comment({ email: 'Ana@Example.org', wantsAnswers: true })
     expect(await nextMails()).toEqual([])
-    clock.advance(limits.answerQuestionMs)
+    clock.advance(limits.replyConfirmationIntervalMs)
     await comment({ email: ana, wantsAnswers: true })
     expect(await nextMails()).toHaveLength(1)
   })
@@ -165,7 +165,7 @@ describe('an address that nobody has confirmed', () => {
   test('is never asked again after a no', async () => {
     await comment({ email: ana, wantsAnswers: true })
     await press((await nextMails())[0], 'none')
-    clock.advance(limits.answerQuestionMs)
+    clock.advance(limits.replyConfirmationIntervalMs)
     await comment({ email: ana, wantsAnswers: true })
     expect(await nextMails()).toEqual([])
   })
@@ -311,7 +311,7 @@ describe('while the mail server', () => {
     failures.set(ana, new LetterDeferred('the connection ended'))
     for (let minute = 0; minute < 6 * 60; minute++) await nextMails()
     expect(tries).toBeLessThan(8)
-    clock.advance(limits.letterMsMax)
+    clock.advance(limits.emailRetryPeriodMs)
     failures.clear()
     expect(await nextMails()).toEqual([])
   })
@@ -342,7 +342,7 @@ describe('while the mail server', () => {
     await nextMails()
     failures.clear()
     for (let day = 0; day < 6; day++) {
-      clock.advance(limits.letterMsMax / 5)
+      clock.advance(limits.emailRetryPeriodMs / 5)
       expect(await nextMails()).toEqual([])
     }
     expect(tries).toBe(2)
@@ -352,7 +352,7 @@ describe('while the mail server', () => {
 test('comments from before this blog sent mail are no news', async () => {
   const parent = await comment({ email: ana, wantsAnswers: true })
   await comment({ email: ben, parent })
-  clock.advance(2 * limits.letterMsMax)
+  clock.advance(2 * limits.emailRetryPeriodMs)
   expect(await nextMails()).toEqual([])
 })
 

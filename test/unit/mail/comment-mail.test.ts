@@ -72,13 +72,13 @@ beforeEach(async () => {
   const bread = { title: 'Bread', status: 'published' } as const
   postId = (await blog.posts.create(bread, { by: 'ann' })).post.id
   await comment('Older than the first look.')
-  await later(limits.mailLookMs)
+  await later(limits.mailPollMs)
 })
 
 describe('mail about new comments', () => {
   test('goes to moderators with an address, within two minutes, with what was written', async () => {
     await comment('More salt!\nReally.')
-    await later(limits.mailLookMs)
+    await later(limits.mailPollMs)
     expect(sent).toHaveLength(1)
     expect(sent[0]).toMatchObject({
       to: 'ann@blog.example',
@@ -92,9 +92,9 @@ describe('mail about new comments', () => {
 
   test('tells of each comment once, and of the next ones after a rest', async () => {
     await comment('One.')
-    await later(limits.mailLookMs)
+    await later(limits.mailPollMs)
     await comment('Two.')
-    await later(limits.mailLookMs)
+    await later(limits.mailPollMs)
     expect(sent).toHaveLength(1)
     await later(mailRestMs)
     expect(sent).toHaveLength(2)
@@ -106,7 +106,7 @@ describe('mail about new comments', () => {
 
   test('costs two queries and one read in a minute without a new comment, however many there are', async () => {
     for (let count = 0; count < 30; count++) await comment(`Word ${count}.`, 'approved')
-    await later(limits.mailLookMs)
+    await later(limits.mailPollMs)
     clock.advance(mailRestMs)
     const before = riak.counts()
     await mail.once()
@@ -118,7 +118,7 @@ describe('mail about new comments', () => {
   test('is sent again until the mail server has taken it', async () => {
     isDown = true
     await comment('One.')
-    await later(limits.mailLookMs)
+    await later(limits.mailPollMs)
     isDown = false
     await later(limits.mailRetryMs)
     expect(sent.map(({ text }) => text.includes('> One.'))).toEqual([true])
@@ -128,7 +128,7 @@ describe('mail about new comments', () => {
     await blog.authors.add({ name: 'dee', role: 'admin', email: 'dee@blog.example' }, 'tests')
     await comment('One.')
     failures.set('dee@blog.example', new LetterDeferred('451 greylisted'))
-    await later(limits.mailLookMs)
+    await later(limits.mailPollMs)
     await comment('Two.')
     // Another server of the blog knows who was told.
     const other = mailOf(await blogOn(riak, { clock }))
@@ -143,7 +143,7 @@ describe('mail about new comments', () => {
   test('is not sent again to an address that the mail server refuses', async () => {
     await comment('One.')
     failures.set('ann@blog.example', new LetterRefused('550 no such user'))
-    await later(limits.mailLookMs)
+    await later(limits.mailPollMs)
     failures.clear()
     await later(mailRestMs)
     expect(sent).toEqual([])
@@ -160,16 +160,16 @@ describe('mail about new comments', () => {
       mailing: { ...mailing, doneMs: () => Promise.resolve(0), done: (ms) => mailing.done(ms) },
       health: () => Promise.resolve({ answers: true, isSettled: false }),
     })
-    await later(limits.mailLookMs, withoutNodes)
-    await later(limits.mailLookMs)
+    await later(limits.mailPollMs, withoutNodes)
+    await later(limits.mailPollMs)
     expect(sent).toHaveLength(1)
   })
 
   test('comes from one of several servers', async () => {
     const other = mailOf(await blogOn(riak, { clock }))
     await comment('One.')
-    await later(limits.mailLookMs)
-    await later(limits.mailLookMs, other)
+    await later(limits.mailPollMs)
+    await later(limits.mailPollMs, other)
     expect(sent).toHaveLength(1)
   })
 
@@ -177,7 +177,7 @@ describe('mail about new comments', () => {
     const id = await comment('Fine.', 'approved')
     const seen = await comment('Seen.')
     await blog.comments.moderate(seen, 'approved', 'ann')
-    await later(limits.mailLookMs)
+    await later(limits.mailPollMs)
     expect(sent[0]?.subject).toBe('1 new comment: Ringpost')
     expect(sent[0]?.text).toContain(`https://blog.example/posts/${postId}/comments/${id}`)
     expect(sent[0]?.text).not.toContain('Seen.')
@@ -191,7 +191,7 @@ test.each([
   const otherCentres = [{ name: 'south', ageMs: 120_000, isSilent }]
   vi.spyOn(blog.ring, 'state').mockReturnValue({ isSettled: true, otherCentres })
   await comment('One.')
-  await later(limits.mailLookMs)
+  await later(limits.mailPollMs)
   expect(sent).toHaveLength(count)
   await later(120_000)
   expect(sent).toHaveLength(1)

@@ -2,8 +2,8 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 
 import { openMentions } from '../../../src/server/site-workers.ts'
 import { createRenderedPosts } from '../../../src/http/markdown/rendered-posts.ts'
-import { ownNames } from '../../../src/kernel/own-names.ts'
-import type { Clock, NotFetched, PublicWeb } from '../../../src/kernel/ports.ts'
+import { systemActors } from '../../../src/kernel/reserved-names.ts'
+import type { Clock, FetchFailure, PublicWeb } from '../../../src/kernel/ports.ts'
 import type { Blog, PostInput } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { patientClock } from '../../support/patient-clock.ts'
@@ -19,7 +19,7 @@ const clock: Clock = { ...real, nowMs: () => real.nowMs() + aheadMs }
 let blogs: Blog[]
 let blog: Blog
 let sent: string[]
-let failures: Map<string, NotFetched>
+let failures: Map<string, FetchFailure>
 
 /** Every page takes webmentions. */
 const downloads: PublicWeb = {
@@ -81,7 +81,7 @@ test('pages are told once of a new post, of each change of its text, and of its 
 
 test('nobody is told of drafts, unlisted and imported posts, or those from before the tick', async () => {
   const old = await create({ publishedAt: '2020-01-01T00:00:00Z' })
-  const imported = await create({}, ownNames.importer)
+  const imported = await create({}, systemActors.importer)
   await create({ status: 'draft' })
   await create({ unlisted: true })
   expect(await rounds()).toEqual([])

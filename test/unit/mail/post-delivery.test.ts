@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest'
 
-import { readerOf } from '../../../buckets/subscribers/reader.ts'
+import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import { joinText } from '../../../src/http/apps/micropub/entry-text.ts'
 import {
   AddressRefused,
@@ -37,7 +37,7 @@ const recipients = (title = 'Bread'): string[] =>
     .map(({ to }) => to)
     .sort()
 const announcement = async () => (await lab.blog.newsletter.read()).posts[0]!
-const state = async (email: string) => (await lab.blog.subscribers.read(readerOf(email)))?.state
+const state = async (email: string) => (await lab.blog.subscribers.read(hashEmail(email)))?.state
 const recover = (): void => void (fail = () => false)
 async function resend(): Promise<number> {
   const post = await announcement()
@@ -196,7 +196,7 @@ describe('restore and resend', () => {
       const toldMs = (await announcement()).atMs
       for (const email of [first, second]) {
         const delivery = { againMs: null, reply: 'Message failed: 550 Too many' }
-        await lab.blog.subscribers.note(readerOf(email), {
+        await lab.blog.subscribers.note(hashEmail(email), {
           toldMs,
           delivery,
           isDropped: email === first,
@@ -214,15 +214,15 @@ describe('restore and resend', () => {
   test('keep the weekly frequency, and skip subscribers imported as undeliverable', async () => {
     await start(1)
     const { subscribers } = lab.blog
-    await subscribers.choose(readerOf(first), 'weekly', '')
-    await subscribers.note(readerOf(first), { isDropped: true })
+    await subscribers.choose(hashEmail(first), 'weekly', '')
+    await subscribers.note(hashEmail(first), { isDropped: true })
     await subscribers.bring({ email: second, state: 'dropped', createdMs: 1 })
     await subscribers.restore()
     expect([await state(first), await state(second)]).toEqual(['weekly', 'dropped'])
   })
 
   const retractions = {
-    unsubscribe: () => lab.blog.subscribers.choose(readerOf(first), 'left', ''),
+    unsubscribe: () => lab.blog.subscribers.choose(hashEmail(first), 'left', ''),
     'imported unsubscribe': () =>
       lab.blog.subscribers.bring({ email: first, state: 'left', createdMs: 1 }),
     erasure: () => lab.blog.erasures.erase({ kind: 'person', id: first }, 'ada'),
@@ -244,7 +244,7 @@ describe('restore and resend', () => {
       lab.clock.advance(hour)
       if (when === 'earlier') await retract()
       if (when === 'during restore') retractBeforeNextPut()
-      await lab.other.subscribers.restore(readerOf(first))
+      await lab.other.subscribers.restore(hashEmail(first))
       if (when === 'during resend') retractBeforeNextPut()
       await lab.other.subscribers.resend(post)
       await lab.run()

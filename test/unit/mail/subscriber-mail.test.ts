@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
-import { readerOf } from '../../../buckets/subscribers/reader.ts'
+import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import { createRenderedPosts } from '../../../src/http/markdown/rendered-posts.ts'
 import { createSubscriberLetters } from '../../../src/http/subscribers/letters.ts'
 import { limits } from '../../../src/kernel/limits.ts'
@@ -132,12 +132,12 @@ describe('which posts are mailed', () => {
   })
 
   test('none to who subscribes after it, or has left', async () => {
-    await blog.subscribers.choose(readerOf(ana), 'left', '')
+    await blog.subscribers.choose(hashEmail(ana), 'left', '')
     await publish('Bread')
     expect(await after(minute)).toEqual([])
     clock.advance(minute)
     await subscribe(ben)
-    await blog.subscribers.choose(readerOf(ana), 'each', '')
+    await blog.subscribers.choose(hashEmail(ana), 'each', '')
     expect(await after(minute)).toEqual([])
   })
 
@@ -160,7 +160,7 @@ describe('which posts are mailed', () => {
 
   test('weekly ones come on Sunday at eight, where the blog is', async () => {
     await blog.changeSettings({ timeZone: 'Asia/Tokyo', language: 'ar' }, 'ada')
-    await blog.subscribers.choose(readerOf(ana), 'weekly', '')
+    await blog.subscribers.choose(hashEmail(ana), 'weekly', '')
     await publish('Bread')
     await publish('Soup')
     expect(await after(minute)).toEqual([])
@@ -193,7 +193,7 @@ describe('the mail server', () => {
     receive = refusing(ana, new LetterDeferred('452 full'))
     await after(minute)
     receive = () => undefined
-    expect(await after(limits.letterMsMax + minute)).toEqual([])
+    expect(await after(limits.emailRetryPeriodMs + minute)).toEqual([])
     await publish('Soup')
     expect(await after(minute)).toEqual(['ana: Soup', 'ben: Soup'])
   })
@@ -297,7 +297,7 @@ describe('the question', () => {
     await askAfter(0)
     await blog.subscribers.ask(ana, 'each')
     await after(31 * day, createQuestionMail(optionsFor(blog)))
-    expect(await blog.subscribers.read(readerOf(ben))).toBeUndefined()
+    expect(await blog.subscribers.read(hashEmail(ben))).toBeUndefined()
     expect(await blog.subscribers.count('each')).toBe(1)
   })
 })
@@ -309,7 +309,7 @@ describe('the list', () => {
     receive = async () => erased.push(await blog.erasures.erase({ kind: 'person', id: ana }, 'ada'))
     await after(minute)
     expect(erased).toMatchObject([{ counts: { subscriptions: 1 } }])
-    expect(await blog.subscribers.read(readerOf(ana))).toBeUndefined()
+    expect(await blog.subscribers.read(hashEmail(ana))).toBeUndefined()
   })
 
   const copiesOf = async (of: Blog, addresses: boolean): Promise<readonly ExportRecord[]> => {

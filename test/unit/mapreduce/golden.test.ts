@@ -2,7 +2,7 @@ import { parse } from 'acorn'
 import { afterAll, describe, expect, test } from 'vitest'
 import { javascriptSource } from '../../../mapreduce/job.ts'
 import { ringpostModule } from '../../../mapreduce/ringpost-mapreduce.ts'
-import { unresolvedOf } from '../../../mapreduce/rows.ts'
+import { parseNotFound } from '../../../mapreduce/rows.ts'
 import {
   javascriptValue,
   mapCases,
@@ -45,7 +45,7 @@ describe('golden table: JavaScript, in an engine that is given its text only', a
     for (const { name, phase } of phases) {
       const given =
         object.values === undefined
-          ? [unresolvedOf(notFoundAnswer(object))]
+          ? [parseNotFound(notFoundAnswer(object))]
           : phase.call(javascriptValue(object), keyData, arg)
       expect(sortedRows(given as readonly JsonValue[]), name).toEqual(rows[name])
     }

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { afterAll, describe, expect, test } from 'vitest'
 import { comments } from '../../../buckets/comments/bucket.ts'
-import { claimsOf, posts } from '../../../buckets/posts/bucket.ts'
+import { latestSlugClaims, posts } from '../../../buckets/posts/bucket.ts'
 import { view } from '../../../buckets/posts/view.ts'
 import { slugs } from '../../../buckets/slugs/bucket.ts'
 import { commentRows, postRows } from '../../../mapreduce/rows.ts'
@@ -54,7 +54,7 @@ function storeRows({ type, key, values }: MappedObject): readonly JsonValue[] | 
   if (seen === undefined || seen.isPending || post.heads.length > 1) return undefined
   return [
     ...postRows({ ...post, fields: seen.fields, clock: seen.clock }),
-    ...claimsOf(post.slugs).map((held) => claimRow(held.slug, post.id, held)),
+    ...latestSlugClaims(post.slugs).map((held) => claimRow(held.slug, post.id, held)),
     ...seen.fields.aliases.map((path) =>
       claimRow(`alias/${path}`, post.id, { sinceMs: 0, untilMs: 0 }),
     ),

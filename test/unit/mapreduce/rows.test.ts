@@ -2,7 +2,13 @@ import { describe, expect, test } from 'vitest'
 import { newComment, textHash } from '../../../buckets/comments/bucket.ts'
 import { sortKey } from '../../../buckets/listing.ts'
 import { defaultFields, type PostFields } from '../../../buckets/post-fields.ts'
-import { commentRows, heldOf, threadOf, placesOf, postRows } from '../../../mapreduce/rows.ts'
+import {
+  commentRows,
+  heldThreadName,
+  publicThreadName,
+  deriveMemberships,
+  postRows,
+} from '../../../mapreduce/rows.ts'
 
 const published: PostFields = {
   ...defaultFields,
@@ -15,7 +21,7 @@ const atMs = Date.parse('2015-03-31T23:59:59.999Z')
 
 describe('rows of a post', () => {
   test('a published post stands in all, its month and its tags', () => {
-    expect(placesOf(published)).toEqual([
+    expect(deriveMemberships(published)).toEqual([
       { index: 'all', atMs },
       { index: 'month/2015-03', atMs },
       { index: 'tag/a', atMs },
@@ -29,7 +35,7 @@ describe('rows of a post', () => {
     ['a page', { kind: 'page' }],
     ['a post without a date', { publishedAt: null }],
   ] as const)('%s stands nowhere', (_what, change) => {
-    expect(placesOf({ ...published, ...change })).toEqual([])
+    expect(deriveMemberships({ ...published, ...change })).toEqual([])
   })
 
   test('where it stood before it is absent, with the clock and heads of what says so', () => {
@@ -62,14 +68,14 @@ describe('rows of a comment', () => {
     const made = newComment(of, text, { status: 'pending', by: 'x' })
     const value = { ...made, moderation: { ...made.moderation, status, clock: 6 } }
     expect(commentRows(value).map((row) => [row[0], row[5]])).toEqual([
-      [threadOf('P'), there[0]],
-      [heldOf('P'), there[1]],
+      [publicThreadName('P'), there[0]],
+      [heldThreadName('P'), there[1]],
     ])
   })
 
   test('judged when it was made and not since: it stands in one place, and nothing is absent', () => {
     const rows = commentRows(newComment(of, text, { status: 'approved', by: 'x' }))
-    expect(rows.map((row) => [row[0], row[5]])).toEqual([[threadOf('P'), 1]])
+    expect(rows.map((row) => [row[0], row[5]])).toEqual([[publicThreadName('P'), 1]])
   })
 
   test('a decision about another text than the current one holds it', () => {

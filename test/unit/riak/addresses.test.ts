@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { parseAddresses, showAddress } from '../../../src/riak/addresses.ts'
+import { parseAddresses, formatAddress } from '../../../src/riak/addresses.ts'
 
 describe('addresses of Riak nodes', () => {
   test.each([
@@ -46,6 +46,6 @@ describe('addresses of Riak nodes', () => {
   })
 
   test('an IPv6 address is shown in brackets', () => {
-    expect(showAddress({ host: '::1', port: 1 })).toBe('[::1]:1')
+    expect(formatAddress({ host: '::1', port: 1 })).toBe('[::1]:1')
   })
 })

@@ -119,10 +119,10 @@ describe('while all nodes are away', () => {
       const silent = w.put()
       while (silent.ended === undefined) await w.pass(10)
       expect(silent.ended).toMatchObject({ code: 'BLOG_UNAVAILABLE', outcome: 'definite' })
-      expect(silent.tookMs).toBeLessThanOrEqual(limits.riakAskAgainMs)
+      expect(silent.tookMs).toBeLessThanOrEqual(limits.riakReprobeWaitMs)
       waitedMs += silent.tookMs
     }
-    expect(waitedMs).toBeLessThanOrEqual(2 * limits.riakAskAgainMs)
+    expect(waitedMs).toBeLessThanOrEqual(2 * limits.riakReprobeWaitMs)
     w.dispatcher.stop()
   })
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { Answers } from '../../../src/riak/client/connection.ts'
+import { ResponseDecoder } from '../../../src/riak/client/connection.ts'
 import { decodeMessage, encodeFrame } from '../../../src/wire/messages.ts'
 
 /** The answer to a get, with one value. */
@@ -15,11 +15,11 @@ describe('answers cut out of what arrives', () => {
     fc.assert(
       fc.property(values, fc.array(fc.nat(60), { maxLength: 60 }), (sent, sizes) => {
         const all = Buffer.concat(sent.map(found))
-        const answers = new Answers()
+        const answers = new ResponseDecoder()
         const got: unknown[] = []
         let from = 0
         for (const size of [...sizes, all.length]) {
-          got.push(...answers.take(all.subarray(from, from + size)))
+          got.push(...answers.decode(all.subarray(from, from + size)))
           from = Math.min(all.length, from + size)
         }
         const expected = sent.map((value) => ({
@@ -33,36 +33,40 @@ describe('answers cut out of what arrives', () => {
 
   test('a value is looked at where it lies: nothing of it is copied', () => {
     const chunk = found(Buffer.from('a value'))
-    const [answer] = new Answers().take(chunk)
+    const [answer] = new ResponseDecoder().decode(chunk)
     const { content } = answer?.message as { content: { value: Buffer }[] }
     chunk.fill('x')
     expect(content[0]?.value.toString()).toBe('xxxxxxx')
   })
 
   test('a frame of many megabytes is an answer when its last piece is there', () => {
-    const answers = new Answers()
+    const answers = new ResponseDecoder()
     const large = found(Buffer.alloc(4_000_000))
     const size = 65_536
     for (let from = 0; from < large.length - size; from += size) {
-      expect(answers.take(large.subarray(from, from + size))).toEqual([])
+      expect(answers.decode(large.subarray(from, from + size))).toEqual([])
     }
     const last = large.length - (large.length % size || size)
-    const [answer] = answers.take(large.subarray(last))
+    const [answer] = answers.decode(large.subarray(last))
     const { content } = answer?.message as { content: { value: Buffer }[] }
     expect(content[0]?.value.length).toBe(4_000_000)
   })
 
   test('an answer may be only a code', () => {
-    expect(new Answers().take(encodeFrame('RpbPingResp', {}))).toEqual([{ code: 2, message: null }])
+    expect(new ResponseDecoder().decode(encodeFrame('RpbPingResp', {}))).toEqual([
+      { code: 2, message: null },
+    ])
   })
 
   test('an empty frame, and a code that no message has, are errors', () => {
-    expect(() => new Answers().take(Buffer.alloc(4))).toThrow('without a code')
-    expect(() => new Answers().take(Buffer.from([0, 0, 0, 2, 200, 1]))).toThrow('code 200')
+    expect(() => new ResponseDecoder().decode(Buffer.alloc(4))).toThrow('without a code')
+    expect(() => new ResponseDecoder().decode(Buffer.from([0, 0, 0, 2, 200, 1]))).toThrow(
+      'code 200',
+    )
   })
 
   test('something that speaks HTTP is told at once, and not waited for as a frame of a gigabyte', () => {
     const answer = Buffer.from('HTTP/1.1 400 Bad Request\r\n\r\n')
-    expect(() => new Answers().take(answer)).toThrow('not Protocol Buffers')
+    expect(() => new ResponseDecoder().decode(answer)).toThrow('not Protocol Buffers')
   })
 })

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import type { StoreError } from '../../../src/kernel/errors.ts'
-import { riakLateMsMax, riakSlowMs } from '../../../src/riak/client/late-answers.ts'
+import { riakLateMsMax, riakSlowMs } from '../../../src/riak/client/hedging.ts'
 import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { Dispatcher } from '../../../src/riak/client/dispatcher.ts'
 import type { CallKind } from '../../../src/riak/riak-kv.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Command, Ending, PbRequest } from '../../../src/riak/client/connection.ts'
-import { inCompany } from '../../../src/riak/client/company.ts'
+import type { Command, ExchangeResult, PbRequest } from '../../../src/riak/client/connection.ts'
+import { withMembershipCheck } from '../../../src/riak/client/membership-check.ts'
 import type { CallKind } from '../../../src/riak/riak-kv.ts'
 import * as requests from '../../../src/riak/client/requests.ts'
 
@@ -18,18 +18,18 @@ function codesOf(command: Command): readonly number[] {
   return codes
 }
 
-const ownersAre = (...nodes: readonly string[]): Ending => ({
+const ownersAre = (...nodes: readonly string[]): ExchangeResult => ({
   kind: 'done',
   value: nodes.map((node) => ({ partition: 0, node, isPrimary: true })),
 })
 
 function asked(kind: CallKind, request: PbRequest<unknown>) {
   const events: string[] = []
-  const end = (ending: Ending) => events.push(Object.values(ending).join(': '))
+  const end = (ending: ExchangeResult) => events.push(Object.values(ending).join(': '))
   const company = { node: 'riak1', preflistRequest: requests.preflist(at) }
   return {
     events,
-    exchange: inCompany({ request, end }, kind, company, () => events.push('doubt')),
+    exchange: withMembershipCheck({ request, end }, kind, company, () => events.push('doubt')),
   }
 }
 

@@ -1,50 +1,50 @@
 import { describe, expect, test } from 'vitest'
 import {
-  LateAnswers,
-  Latency,
+  HedgingPolicy,
+  LatencyHistogram,
   riakLateMsMin,
   riakLateMsMax,
-} from '../../../src/riak/client/late-answers.ts'
+} from '../../../src/riak/client/hedging.ts'
 import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import type { Timer } from '../../../src/kernel/ports.ts'
 
 describe('how long answers take', () => {
   test('a share of them came within what is said, to a fifth (1 ms to 100 ms, evenly)', () => {
-    const latency = new Latency()
+    const latency = new LatencyHistogram()
     for (let ms = 1; ms <= 100; ms++) latency.add(ms)
     for (const share of [0.5, 0.9, 0.97]) {
-      const ms = latency.within(share)!
+      const ms = latency.quantile(share)!
       expect(ms).toBeGreaterThanOrEqual(share * 100)
       expect(ms).toBeLessThan(share * 100 * 1.2)
     }
   })
 
   test('nothing is said of fewer than 16', () => {
-    const latency = new Latency()
+    const latency = new LatencyHistogram()
     for (let n = 0; n < 15; n++) latency.add(3)
-    expect(latency.within(0.9)).toBeUndefined()
+    expect(latency.quantile(0.9)).toBeUndefined()
     latency.add(3)
-    expect(latency.within(0.9)).toBeGreaterThanOrEqual(3)
+    expect(latency.quantile(0.9)).toBeGreaterThanOrEqual(3)
   })
 
   test('what was long ago is forgotten (an hour of 1 s, then some thousands of 2 ms)', () => {
-    const latency = new Latency()
+    const latency = new LatencyHistogram()
     for (let n = 0; n < 100_000; n++) latency.add(1_000)
     for (let n = 0; n < 10_000; n++) latency.add(2)
-    expect(latency.within(0.97)).toBeLessThan(3)
+    expect(latency.quantile(0.97)).toBeLessThan(3)
   })
 
   test('no time is too short or too long', () => {
-    const latency = new Latency()
+    const latency = new LatencyHistogram()
     for (let n = 0; n < 20; n++) latency.add(n % 2 === 0 ? 0 : 1e9)
-    expect(latency.within(0.4)).toBe(0.25)
-    expect(latency.within(0.9)).toBeGreaterThan(60_000)
+    expect(latency.quantile(0.4)).toBe(0.25)
+    expect(latency.quantile(0.9)).toBeGreaterThan(60_000)
   })
 })
 
 function world(nodeCount = 3): {
   readonly clock: FakeClock
-  readonly late: LateAnswers
+  readonly late: HedgingPolicy
   readonly called: string[]
   /** `count` answers of `node` after `ms` each. */
   answers(node: number, ms: number, count?: number): void
@@ -52,13 +52,13 @@ function world(nodeCount = 3): {
 } {
   const clock = fakeClock()
   const called: string[] = []
-  const late = new LateAnswers(clock, nodeCount)
+  const late = new HedgingPolicy(clock, nodeCount)
   return {
     clock,
     late,
     called,
     answers: (node, ms, count = 100) => {
-      for (let n = 0; n < count; n++) late.answered('get', node, ms)
+      for (let n = 0; n < count; n++) late.recordLatency('get', node, ms)
     },
     ask: (name) => late.watch('get', () => called.push(`${name} at ${clock.monotonicMs()}`)),
   }
@@ -110,13 +110,13 @@ describe('late answers', () => {
     const { late } = world()
     const allowed = (): number => {
       let count = 0
-      while (late.mayAsk()) count++
+      while (late.tryAcquire()) count++
       return count
     }
     expect(allowed()).toBe(64)
-    for (let n = 0; n < 1_000; n++) late.earn()
+    for (let n = 0; n < 1_000; n++) late.refill()
     expect(allowed()).toBeGreaterThanOrEqual(49)
-    for (let n = 0; n < 1_000_000; n++) late.earn()
+    for (let n = 0; n < 1_000_000; n++) late.refill()
     expect(allowed()).toBe(64)
   })
 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { judgeNodes, type RingReport } from '../../../src/riak/one-cluster.ts'
+import { classifyNodes, type RingReport } from '../../../src/riak/cluster-identity.ts'
 
 /** A node called `node`, for whom these own the partitions in turn. */
 function word(node: string, members: string, more: Partial<RingReport> = {}): RingReport {
@@ -12,7 +12,7 @@ function word(node: string, members: string, more: Partial<RingReport> = {}): Ri
 
 /** Who is kept out. */
 function strangers(...words: readonly RingReport[]): readonly string[] {
-  const verdicts = judgeNodes(words)
+  const verdicts = classifyNodes(words)
   return words.flatMap(({ node }, at) => (verdicts[at] === undefined ? [] : [node]))
 }
 
@@ -60,7 +60,7 @@ describe('which nodes are of one cluster', () => {
   })
 
   test('the reason says what it is, and who the others are', () => {
-    const [alone, other] = judgeNodes([
+    const [alone, other] = classifyNodes([
       word('a', 'a'),
       word('x', 'x y'),
       word('b', 'a b'),

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import { afterEach, describe, expect, test } from 'vitest'
-import type { HttpAnswer, HttpRequest, Listening } from '../../../src/kernel/ports.ts'
+import type { HttpResponse, HttpRequest, Listening } from '../../../src/kernel/ports.ts'
 import {
   httpNetwork,
   riakHttpPipelinedMax,
@@ -20,7 +20,7 @@ afterEach(async () => {
 })
 
 async function listen(
-  answer: (request: HttpRequest) => HttpAnswer | Promise<HttpAnswer>,
+  answer: (request: HttpRequest) => HttpResponse | Promise<HttpResponse>,
   options: HttpOptions & { readonly bodyBytesMax?: number } = {},
 ): Promise<number> {
   const { bodyBytesMax = 1_000, ...rest } = options
@@ -39,7 +39,7 @@ async function raw(port: number, bytes = ''): Promise<Peer> {
   return peer
 }
 
-const text = (body: string, status = 200): HttpAnswer => ({
+const text = (body: string, status = 200): HttpResponse => ({
   status,
   headers: [['Content-Type', 'text/plain']],
   body: Buffer.from(body),

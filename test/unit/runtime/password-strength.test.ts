@@ -1,6 +1,9 @@
 import { describe, expect, test } from 'vitest'
 
-import { weaknessOf, passwordCharsJudged } from '../../../src/runtime/password-strength.ts'
+import {
+  findPasswordWeakness,
+  passwordCharsChecked,
+} from '../../../src/runtime/password-strength.ts'
 import { passwordCharsMax } from '../../../src/store/blog/account-input.ts'
 
 const known = ['sunniva', 'Sunniva Berg', 'kestrel.w@mail.example', 'Harbour Notes']
@@ -20,7 +23,7 @@ describe('a password', { timeout: 60_000 }, () => {
     ['the program’s name', 'ringpost123'],
     ['one letter, 250 times', 'z'.repeat(250)],
   ])('made of %s is refused, with what helps', async (_what, password) => {
-    expect(await weaknessOf(password, known)).toMatch(/^[A-Z].*\. .*\.$/)
+    expect(await findPasswordWeakness(password, known)).toMatch(/^[A-Z].*\. .*\.$/)
   })
 
   test.each([
@@ -30,7 +33,7 @@ describe('a password', { timeout: 60_000 }, () => {
     'fire rolige hegrer ved gry',
     `${'z'.repeat(100)} lanterns under nine bridges`,
   ])('such as "%s" is taken', async (password) => {
-    expect(await weaknessOf(password, known)).toBeUndefined()
+    expect(await findPasswordWeakness(password, known)).toBeUndefined()
   })
 
   test('that is as long as one may be costs no more than a short one of every trick', async () => {
@@ -38,11 +41,11 @@ describe('a password', { timeout: 60_000 }, () => {
     const timed = async (length: number): Promise<number> => {
       // CPU time: other programs take turns with this one.
       const began = process.cpuUsage()
-      await weaknessOf(tricks.repeat(30).slice(0, length), known)
+      await findPasswordWeakness(tricks.repeat(30).slice(0, length), known)
       return process.cpuUsage(began).user / 1_000
     }
-    await timed(passwordCharsJudged)
-    const short = await timed(passwordCharsJudged)
+    await timed(passwordCharsChecked)
+    const short = await timed(passwordCharsChecked)
     // Two ends are looked at; looked at whole it takes sixty times as long.
     expect(await timed(passwordCharsMax)).toBeLessThan(12 * short + 100)
   })

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import {
   scryptPasswords,
-  passwordsAtOnce,
-  passwordsWaiting,
+  hashConcurrency,
+  hashQueueMax,
 } from '../../../src/runtime/scrypt-passwords.ts'
 
 /** So that tests are quick: what is tested does not depend on the cost. */
@@ -51,7 +51,7 @@ describe('password hashes', () => {
   })
 
   test('are made few at once; one that finds the line too long is refused', async () => {
-    const all = Array.from({ length: passwordsAtOnce + passwordsWaiting + 3 }, () =>
+    const all = Array.from({ length: hashConcurrency + hashQueueMax + 3 }, () =>
       passwords.hash('secret'),
     )
     const ended = await Promise.allSettled(all)

@@ -1,10 +1,10 @@
 import sharp from 'sharp'
 import { describe, expect, test } from 'vitest'
 import type { Log } from '../../../src/kernel/ports.ts'
-import { sharpPictures, scaledPixelsMax } from '../../../src/runtime/sharp-pictures.ts'
+import { sharpImageScaler, scaledPixelsMax } from '../../../src/runtime/sharp-images.ts'
 
 const quiet: Log = { write: () => undefined }
-const pictures = sharpPictures(quiet)
+const pictures = sharpImageScaler(quiet)
 
 /** A quarter of the picture is red, so that one can tell which way up it is. */
 async function photo(width: number, height: number): Promise<Uint8Array> {
@@ -55,7 +55,7 @@ describe('a smaller copy of a picture', () => {
 
 test('where sharp cannot be loaded this is said once, and no picture is made smaller', async () => {
   const said: string[] = []
-  const without = sharpPictures(
+  const without = sharpImageScaler(
     { write: (level, event) => void said.push(`${level} ${event}`) },
     () => Promise.reject(new Error('Could not load the "sharp" module')),
   )

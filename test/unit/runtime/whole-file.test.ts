@@ -4,7 +4,7 @@ import { join } from 'node:path'
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
-import { wholeFile } from '../../../src/runtime/whole-file.ts'
+import { atomicFile } from '../../../src/runtime/atomic-file.ts'
 
 let folder: string
 beforeEach(() => {
@@ -16,7 +16,7 @@ afterEach(() => {
 
 describe('a file that is replaced whole', () => {
   test('is read as it was written, over shared memory (3 MB, folder missing)', async () => {
-    const file = wholeFile(join(folder, 'deep', 'er', 'index'))
+    const file = atomicFile(join(folder, 'deep', 'er', 'index'))
     expect(await file.read()).toBeUndefined()
     const bytes = new Uint8Array(new SharedArrayBuffer(3_000_001)).map((_, at) => at % 251)
     await file.replace(bytes)
@@ -27,21 +27,21 @@ describe('a file that is replaced whole', () => {
 
   test('is its owner’s alone, and leaves nothing beside it', async () => {
     const path = join(folder, 'index')
-    await wholeFile(path).replace(Uint8Array.of(1, 2, 3))
+    await atomicFile(path).replace(Uint8Array.of(1, 2, 3))
     expect(statSync(path).mode & 0o777).toBe(0o600)
     expect(readdirSync(folder)).toEqual(['index'])
   })
 
   test('replaced twice at once holds the later bytes', async () => {
     const path = join(folder, 'index')
-    const file = wholeFile(path)
+    const file = atomicFile(path)
     await Promise.all([file.replace(new Uint8Array(2_000_000)), file.replace(Uint8Array.of(7))])
     expect([...readFileSync(path)]).toEqual([7])
   })
 
   test('stays the old one while the new one is being written, and where that fails', async () => {
     const path = join(folder, 'index')
-    const file = wholeFile(path)
+    const file = atomicFile(path)
     await file.replace(Uint8Array.of(1))
     // What a crash in the middle leaves.
     writeFileSync(`${path}.new`, 'half of it')
@@ -51,6 +51,6 @@ describe('a file that is replaced whole', () => {
   })
 
   test('an error that is not its absence is told', async () => {
-    await expect(wholeFile(folder).read()).rejects.toThrow()
+    await expect(atomicFile(folder).read()).rejects.toThrow()
   })
 })

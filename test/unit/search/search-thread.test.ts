@@ -40,7 +40,7 @@ describe('the thread of the search', () => {
   test('a question that takes too long is refused, and a late answer harms nobody', async () => {
     const { clock, fake, ask } = stage()
     const asked = ask()
-    clock.advance(limits.searchAnswerMsMax)
+    clock.advance(limits.searchTimeoutMs)
     await expect(asked).rejects.toMatchObject({ code: 'BLOG_TIMEOUT' })
     fake.say({ id: 1, value: 'late' })
     const next = ask()
@@ -63,7 +63,7 @@ describe('the thread of the search', () => {
   test('a question whose time was over in the line is never computed', async () => {
     const { clock, fake, ask } = stage()
     const all = Array.from({ length: searchAskedMax + 2 }, ask)
-    clock.advance(limits.searchAnswerMsMax)
+    clock.advance(limits.searchTimeoutMs)
     for (const each of await Promise.allSettled(all)) expect(each.status).toBe('rejected')
     fake.say({ id: 1, value: 'late' })
     const next = ask()
@@ -130,16 +130,16 @@ describe('the thread of the search', () => {
   test('work for the index is no question: it waits longer, and takes no room from readers', async () => {
     const { clock, thread, fake } = stage()
     const asked = thread.ask('put', { posts: [] })
-    clock.advance(limits.searchAnswerMsMax * 2)
+    clock.advance(limits.searchTimeoutMs * 2)
     fake.say({ id: 1, value: 'done' })
     expect(await asked).toBe('done')
   })
 
   test('one that hangs is ended, however many ask it meanwhile', async () => {
     const { clock, thread, fake, ask } = stage()
-    for (let ms = 0; ms < searchSilenceMsMax; ms += limits.searchAnswerMsMax) {
+    for (let ms = 0; ms < searchSilenceMsMax; ms += limits.searchTimeoutMs) {
       const asked = ask()
-      clock.advance(limits.searchAnswerMsMax)
+      clock.advance(limits.searchTimeoutMs)
       await expect(asked).rejects.toMatchObject({ code: 'BLOG_TIMEOUT' })
     }
     expect(await thread.over).toContain('nothing was heard')

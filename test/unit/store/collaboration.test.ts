@@ -4,7 +4,7 @@
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
-import { noUpdate } from '../../../buckets/collaboration/working-copy.ts'
+import { emptyUpdate } from '../../../buckets/collaboration/working-copy.ts'
 import type { Clock } from '../../../src/kernel/ports.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 import type { Blog, PostView } from '../../../src/store/blog/blog.ts'
@@ -177,7 +177,7 @@ describe('a working copy', () => {
     const { revisions = [] } = (await left.blog.posts.revisions(id, { limit: 1 })) ?? {}
     expect(revisions).toMatchObject([{ by: 'ann', with: ['ben'] }])
     aheadMs += workingCopyIdleMs
-    await expect.poll(() => storedUpdate(left)).toBe(noUpdate)
+    await expect.poll(() => storedUpdate(left)).toBe(emptyUpdate)
 
     ben.typeBehind('white', ' and cold')
     await sync([ben, left])
@@ -212,7 +212,7 @@ describe('a working copy', () => {
     await ann.save(left.blog)
     aheadMs += workingCopyIdleMs
     for (const part of ['', '-older'])
-      await expect.poll(() => storedUpdate(left, part)).toBe(noUpdate)
+      await expect.poll(() => storedUpdate(left, part)).toBe(emptyUpdate)
   })
 
   test('reports isFull and stops storing at its size limit', async () => {

@@ -2,8 +2,8 @@
 
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
-import { readerOf } from '../../../buckets/subscribers/reader.ts'
-import { noUpdate, sharedTexts } from '../../../buckets/collaboration/working-copy.ts'
+import { hashEmail } from '../../../buckets/subscribers/reader.ts'
+import { emptyUpdate, workingCopyBucket } from '../../../buckets/collaboration/working-copy.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import type { Blog, ExportRecord, ErasureTarget } from '../../../src/store/blog/blog.ts'
 import { by, fillErasable, word } from '../../support/erasable-blog.ts'
@@ -17,7 +17,7 @@ import { objectsWith } from '../../support/stored-bytes.ts'
 
 const name = 'quokka'
 const email = `${name}@example.org`
-const reader = readerOf(email)
+const reader = hashEmail(email)
 const person: ErasureTarget = { kind: 'person', id: email }
 const account = { name, role: 'author', password: 'twelve green bottles', email } as const
 const newRiak = (): MemoryRiakKv => new MemoryRiakKv({ clock: realClock(), reaps: true })
@@ -151,8 +151,8 @@ describe('an erased person', () => {
       bucket: 'blog',
       key: `together/${postId}/${post.revision}`,
     })
-    expect(stored?.siblings.map(({ value }) => sharedTexts.parse(value))).toMatchObject([
-      { value: { update: noUpdate } },
+    expect(stored?.siblings.map(({ value }) => workingCopyBucket.parse(value))).toMatchObject([
+      { value: { update: emptyUpdate } },
     ])
     expect(await blog.drafts.read(postId, 'ben')).toMatchObject({
       versions: [{ fields: { body: 'The sky above is blue.' } }],

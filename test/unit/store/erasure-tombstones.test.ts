@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import type { ErasureValue } from '../../../buckets/erasures/bucket.ts'
-import { readerObject, readerOf, readers } from '../../../buckets/subscribers/reader.ts'
+import { readerObjectKey, hashEmail, readers } from '../../../buckets/subscribers/reader.ts'
 import { KeyedQueue } from '../../../src/kernel/async.ts'
 import { writeTombstones } from '../../../src/store/erasing/person-tombstones.ts'
 import { ClusterState } from '../../../src/store/objects/cluster-state.ts'
@@ -10,7 +10,7 @@ import { Objects } from '../../../src/store/objects/read-merge-write.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { patientClock } from '../../support/patient-clock.ts'
 
-const reader = readerOf('reader@example.org')
+const reader = hashEmail('reader@example.org')
 const erasure = { id: 'erasure', atMs: 4e12, identities: [reader] } as unknown as ErasureValue
 
 /** One side of a partition, with a store of its own. */
@@ -22,7 +22,7 @@ async function openSide() {
   return {
     answers,
     erase: () => writeTombstones({ objects, queue: new KeyedQueue() } as StoreCore, erasure),
-    read: async () => (await objects.read(readers, readerObject(reader), 'edit'))!.value!,
+    read: async () => (await objects.read(readers, readerObjectKey(reader), 'edit'))!.value!,
   }
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { digitsOf } from '../../../buckets/media/addresses.ts'
+import { toShortHash } from '../../../buckets/media/urls.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { createVirtualClock } from '../../support/virtual-clock.ts'
@@ -145,7 +145,7 @@ describe('a short media URL', () => {
       { kind: 'post', id: await createPostWithImage(blog, `/media/${hash}/a`) },
       'ann',
     )
-    const key = `short/${digits({ shortName: `${digitsOf(hash)}.png` })}`
+    const key = `short/${digits({ shortName: `${toShortHash(hash)}.png` })}`
     await blogOn(riak)
     const value = new TextEncoder().encode(JSON.stringify({ schema: 1, hashes: [file.hash] }))
     await riak.put(

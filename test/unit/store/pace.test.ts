@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { limits } from '../../../src/kernel/limits.ts'
-import { PaceStopped, restingPace } from '../../../src/kernel/background-pace.ts'
+import { PaceStopped, proportionalPace } from '../../../src/kernel/background-pace.ts'
 import { fakeClock } from '../../support/fake-clock.ts'
 
 async function settle(): Promise<void> {
@@ -10,10 +10,10 @@ async function settle(): Promise<void> {
 describe('paced work', () => {
   test.each([
     [200, 200],
-    [5 * limits.sweepRestMsMax, limits.sweepRestMsMax],
+    [5 * limits.sweepPauseMsMax, limits.sweepPauseMsMax],
   ])('follows a %d ms task with a %d ms pause', async (workMs, pauseMs) => {
     const clock = fakeClock()
-    const { pace } = restingPace(clock)
+    const { pace } = proportionalPace(clock)
     let isOver = false
     const running = pace(
       () => new Promise((resolve) => clock.after(workMs, () => resolve('done'))),
@@ -33,7 +33,7 @@ describe('paced work', () => {
   test('skips the pause if no request arrived during the task', async () => {
     const clock = fakeClock()
     let requestCount = 7
-    const { pace } = restingPace(clock, () => requestCount)
+    const { pace } = proportionalPace(clock, () => requestCount)
     const task = (hasRequest: boolean) => async (): Promise<string> => {
       clock.advance(100)
       if (hasRequest) requestCount += 1
@@ -50,7 +50,7 @@ describe('paced work', () => {
 
   test('rejects current and later tasks after stop, and leaves no timer', async () => {
     const clock = fakeClock()
-    const { pace, stop } = restingPace(clock)
+    const { pace, stop } = proportionalPace(clock)
     const hanging = pace(() => new Promise(() => undefined))
     stop()
     stop()
@@ -60,7 +60,7 @@ describe('paced work', () => {
   })
 
   test('propagates task errors', async () => {
-    const { pace } = restingPace(fakeClock())
+    const { pace } = proportionalPace(fakeClock())
     await expect(pace(() => Promise.reject(new Error('broken')))).rejects.toThrow('broken')
   })
 })

@@ -91,7 +91,7 @@ describe('RowJobs.page', () => {
     expect(submitted).toHaveLength(2)
     expect(log.lines).toHaveLength(2)
     isLoaded = true
-    clock.advance(limits.jobRefusalMs + 1)
+    clock.advance(limits.rejectedJobRetryMs + 1)
     expect((await jobs.page(postJob, buildKeys(10))).rows).toHaveLength(10)
   })
 

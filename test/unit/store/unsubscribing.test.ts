@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 
-import { readerOf } from '../../../buckets/subscribers/reader.ts'
+import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { splitOff } from '../../support/split-blog.ts'
 
 const email = 'ana@example.org'
-const reader = readerOf(email)
+const reader = hashEmail(email)
 
 test.each<[string, (blog: Blog) => Promise<unknown>]>([
   ['confirmation', ({ subscribers }) => subscribers.choose(reader, 'each', 'author')],

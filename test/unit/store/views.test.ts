@@ -6,7 +6,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { mergeDays, type DayValue } from '../../../buckets/views/bucket.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
-import { journalsIn } from '../../../src/runtime/journals.ts'
+import { fileJournals } from '../../../src/runtime/journals.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { mergeLaws } from '../../support/laws.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
@@ -115,7 +115,7 @@ describe('the view journal', () => {
   async function openWithJournal(path: string): Promise<{ blog: Blog; own: VirtualClock }> {
     const own = createVirtualClock()
     const blog = await blogOn(riak, { clock: own })
-    blog.views.keepIn(journalsIn(path, log))
+    blog.views.keepIn(fileJournals(path, log))
     return { blog, own }
   }
 

@@ -20,7 +20,7 @@
 import { createHash } from 'node:crypto'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
-import type { HttpAnswer } from '../../../kernel/ports.ts'
+import type { HttpResponse } from '../../../kernel/ports.ts'
 import { RiakError } from '../../objects/requests.ts'
 import {
   MalformedError,
@@ -57,7 +57,7 @@ export interface HttpResource {
   /** Seconds since 1970. */
   lastModified?(): number | undefined
   /** The body of a GET; sets further headers. */
-  render(type: string, reply: Reply): HttpAnswer['body'] | Promise<HttpAnswer['body']>
+  render(type: string, reply: Reply): HttpResponse['body'] | Promise<HttpResponse['body']>
   /** Whether there are several values to choose from: 300. */
   isMultiple?(reply: Reply): boolean
   /** Whether this content type may be stored. */
@@ -78,7 +78,7 @@ export const asJson: Pick<HttpResource, 'encodings' | 'types'> = {
 }
 
 export interface Decided {
-  readonly answer: HttpAnswer
+  readonly answer: HttpResponse
   /** The error behind a crash page, for the log. */
   readonly error?: unknown
 }
@@ -329,7 +329,7 @@ interface Part {
 }
 
 /** @param header - `bytes=0-9,20-,-5`. */
-function inRange(answer: HttpAnswer, header: string | undefined): HttpAnswer {
+function inRange(answer: HttpResponse, header: string | undefined): HttpResponse {
   const { body, headers } = answer
   if (header === undefined || answer.status !== 200 || !(body instanceof Uint8Array)) return answer
   const parts = partsOf(body, header)

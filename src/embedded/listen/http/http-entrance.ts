@@ -9,7 +9,7 @@
  */
 
 import { toBytes } from '../../../kernel/bytes.ts'
-import type { HttpAnswer } from '../../../kernel/ports.ts'
+import type { HttpResponse } from '../../../kernel/ports.ts'
 import type { RiakNode } from '../../node/node.ts'
 import type { Permission } from '../../security/permissions.ts'
 import { PermissionError } from '../../security/security.ts'
@@ -23,7 +23,7 @@ export type Demand = (...permissions: readonly Permission[]) => void
 export async function enter(
   { security }: RiakNode,
   request: ParsedRequest,
-): Promise<HttpAnswer | Demand> {
+): Promise<HttpResponse | Demand> {
   const need = needOf(request)
   if (security?.isEnabled !== true || need === 'nothing') return () => undefined
   if (request.raw.isSecure !== true) {
@@ -51,7 +51,7 @@ export async function enter(
   }
 }
 
-export function forbidden(text: string): HttpAnswer {
+export function forbidden(text: string): HttpResponse {
   return answer(403, [['Content-Type', 'text/plain']], toBytes(text))
 }
 

@@ -7,7 +7,7 @@
  * Source: basho/riak_kv src/riak_kv_wm_link_walker.erl.
  */
 
-import { eachBounded } from '../../../kernel/async.ts'
+import { mapConcurrent } from '../../../kernel/async.ts'
 import { limits } from '../../../kernel/limits.ts'
 import type { Random } from '../../../kernel/ports.ts'
 import type { RiakNode } from '../../node/node.ts'
@@ -52,10 +52,14 @@ export function linkWalk(
         .filter((link) => fits(bucket, link.bucket) && fits(tag, link.tag))
         .map((link) => [`${quotePlus(link.bucket)}/${quotePlus(link.key)}`, link]),
     )
-    const linked = await eachBounded([...links.values()], limits.storeConcurrency, async (link) => {
-      const found = await node.get({ ...of, bucket: link.bucket }, link.key, {})
-      return found.kind === 'found' ? [{ link, object: found.object }] : []
-    })
+    const linked = await mapConcurrent(
+      [...links.values()],
+      limits.storeConcurrency,
+      async (link) => {
+        const found = await node.get({ ...of, bucket: link.bucket }, link.key, {})
+        return found.kind === 'found' ? [{ link, object: found.object }] : []
+      },
+    )
     return linked.flat()
   }
 

@@ -15,7 +15,7 @@ import { VclockError } from '../../objects/vclock.ts'
 import type {
   Clock,
   Random,
-  HttpAnswer,
+  HttpResponse,
   HttpNetwork,
   HttpRequest,
   Log,
@@ -61,10 +61,12 @@ export function startHttpListener(options: HttpListenerOptions): Promise<Listeni
   return options.network.listenHttp(at, httpAnswerer(options))
 }
 
-function httpAnswerer(options: HttpListenerOptions): (request: HttpRequest) => Promise<HttpAnswer> {
+function httpAnswerer(
+  options: HttpListenerOptions,
+): (request: HttpRequest) => Promise<HttpResponse> {
   const { node, clock, random, log, host } = options
   const context = { node, random, stats: statsJson(node, clock) }
-  const respond = async (request: ParsedRequest): Promise<HttpAnswer> => {
+  const respond = async (request: ParsedRequest): Promise<HttpResponse> => {
     const refusal = refusalOf(request, host)
     if (refusal !== undefined) {
       log.write('warn', 'an HTTP request was refused: it may come from a page in a browser', {
@@ -85,7 +87,7 @@ function httpAnswerer(options: HttpListenerOptions): (request: HttpRequest) => P
     return answer
   }
   return async (raw) => {
-    let answer: HttpAnswer
+    let answer: HttpResponse
     try {
       const request = parseRequest(raw)
       answer = await respond(request)
@@ -99,7 +101,7 @@ function httpAnswerer(options: HttpListenerOptions): (request: HttpRequest) => P
   }
 }
 
-function refused(refusal: Refusal): HttpAnswer {
+function refused(refusal: Refusal): HttpResponse {
   if (refusal === 'foreign-page') return statusPage(403)
   const reply = new Reply()
   reply.say('Only localhost is answered here: the Host header names another host.\n')
@@ -131,7 +133,7 @@ function tellCrash(log: Log, request: ParsedRequest, error: unknown): void {
 }
 
 /** Adds the headers of the message itself, sorted with the others in Riak's order. */
-function complete(answer: HttpAnswer, request: HttpRequest, nowMs: number): HttpAnswer {
+function complete(answer: HttpResponse, request: HttpRequest, nowMs: number): HttpResponse {
   const own: [string, string][] = [
     ['Server', serverName],
     ['Date', new Date(nowMs).toUTCString()],

@@ -22,7 +22,7 @@ import {
   isAtomNamed,
   type Term,
 } from '../../terms/external-term.ts'
-import type { Random, HttpAnswer, Log } from '../../../kernel/ports.ts'
+import type { Random, HttpResponse, Log } from '../../../kernel/ports.ts'
 import { ErlangError, JobFailedError, type JobFailure } from '../../mapreduce/job-errors.ts'
 import { writeJson } from '../../mapreduce/json-writer.ts'
 import type { JobRun } from '../../mapreduce/map-reduce.ts'
@@ -51,7 +51,7 @@ export async function answerMapred(
   log: Log,
   random: Random,
   demand: Demand = () => undefined,
-): Promise<HttpAnswer> {
+): Promise<HttpResponse> {
   if (!methods.includes(request.method)) return statusPage(405, [['Allow', methods.join(', ')]])
   if (request.method !== 'POST') return malformed(usage)
   const accept = request.header('accept') ?? '*/*'
@@ -70,7 +70,7 @@ export async function answerMapred(
 const plain = [['Content-Type', 'text/plain']] as const
 const json = [['Content-Type', 'application/json']] as const
 
-function malformed(text: string): HttpAnswer {
+function malformed(text: string): HttpResponse {
   return answer(400, plain, toBytes(text))
 }
 
@@ -79,7 +79,7 @@ async function runJob(
   request: ParsedRequest,
   random: Random,
   demand: Demand,
-): Promise<HttpAnswer> {
+): Promise<HttpResponse> {
   const client: { isGone: boolean; run?: JobRun } = { isGone: false }
   request.onAbort(() => {
     client.isGone = true
@@ -99,7 +99,7 @@ async function runJob(
   return whole(run).finally(() => run.abort())
 }
 
-function chunked(run: JobRun, random: Random): HttpAnswer {
+function chunked(run: JobRun, random: Random): HttpResponse {
   const boundary = base62(random.bytes(20))
   const headers = [['Content-Type', `multipart/mixed;boundary=${boundary}`]] as const
   return answer(200, headers, partsOf(run, boundary))
@@ -116,12 +116,12 @@ function endText(error: unknown): string {
   }
 }
 
-function crashed({ class: kind, reason, stackTerms: told }: ErlangError): HttpAnswer {
+function crashed({ class: kind, reason, stackTerms: told }: ErlangError): HttpResponse {
   const term = printed(tuple(atom('error'), tuple(atom(kind), reason, told)))
   return answer(500, [['Content-Type', 'text/html']], toBytes(crashPage(term)))
 }
 
-function failed(failure: JobFailure): HttpAnswer {
+function failed(failure: JobFailure): HttpResponse {
   switch (failure.kind) {
     case 'invalid-json': {
       const term = printed(failure.reason)
@@ -151,7 +151,7 @@ function failed(failure: JobFailure): HttpAnswer {
 }
 
 /** Where the error is no valid JSON, such as the name of an inner phase, Riak crashes while it writes it. */
-function sendError(status: number, told: Term): HttpAnswer {
+function sendError(status: number, told: Term): HttpResponse {
   try {
     return answer(status, json, toBytes(writeJson(told)))
   } catch (error) {
@@ -192,7 +192,7 @@ const wholeBytesMax = 1_048_576
 const pieceBytes = 65_536
 
 /** All results of a job. @throws JobFailedError; ErlangError where they are no JSON */
-async function whole(run: JobRun): Promise<HttpAnswer> {
+async function whole(run: JobRun): Promise<HttpResponse> {
   const byPhase = new Map<number, Rows[]>()
   for (let results = await run.next(); results !== undefined; results = await run.next()) {
     const rows = presentRows(results.rows, run.hasPhases)

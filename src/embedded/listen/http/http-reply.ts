@@ -10,7 +10,7 @@
  */
 
 import { noBytes, toBytes } from '../../../kernel/bytes.ts'
-import type { HttpAnswer } from '../../../kernel/ports.ts'
+import type { HttpResponse } from '../../../kernel/ports.ts'
 import { compareText } from '../../../kernel/text.ts'
 import type { RiakError } from '../../objects/requests.ts'
 import { asCrash, type CrashedCall } from '../shared/crash-text.ts'
@@ -32,7 +32,7 @@ const framing = new Set([
 
 export class Reply {
   readonly #fields = new Map<string, Field>()
-  body: HttpAnswer['body'] | undefined
+  body: HttpResponse['body'] | undefined
 
   has(name: string): boolean {
     return this.#fields.has(name.toLowerCase())
@@ -82,7 +82,7 @@ export class Reply {
     this.append(errorPage(status))
   }
 
-  finish(status: number): HttpAnswer {
+  finish(status: number): HttpResponse {
     const fields = [...this.#fields.values()]
     return answer(status, fields, this.body ?? noBytes)
   }
@@ -112,14 +112,14 @@ const names: Readonly<Record<number, string>> = {
 export function answer(
   status: number,
   headers: readonly Field[],
-  body: HttpAnswer['body'],
-): HttpAnswer {
+  body: HttpResponse['body'],
+): HttpResponse {
   const reason = reasons[status]
   return { status, ...(reason !== undefined && { reason }), headers, body }
 }
 
 /** The default page of a status from 400 on. */
-export function statusPage(status: number, headers: readonly Field[] = []): HttpAnswer {
+export function statusPage(status: number, headers: readonly Field[] = []): HttpResponse {
   return answer(status, [...headers, ['Content-Type', 'text/html']], toBytes(errorPage(status)))
 }
 

@@ -57,7 +57,7 @@ export async function startPbListener(options: PbListenerOptions): Promise<PbLis
     node: options.node,
     clock: options.clock,
     log: options.log,
-    refusalMs: options.refusalMs ?? limits.riakRefusalMs,
+    refusalMs: options.refusalMs ?? limits.riakAuthFailureDelayMs,
     onHeld: (deltaBytes: number): void => {
       heldBytes += deltaBytes
       if (heldBytes > pbHeldBytesMax) relieve()

@@ -6,9 +6,9 @@ import {
   deviceFonts,
   fontNames,
   homeNames,
-  knownOf,
+  knownOrDefault,
   presetNames,
-  type Look,
+  type ThemeSettings,
 } from '../../../../buckets/sites/theme.ts'
 import type { SiteSettings } from '../../../store/blog/blog.ts'
 import { paletteOf } from '../../themes/themes.ts'
@@ -38,9 +38,9 @@ function Choice(
 }
 
 /** Each theme with this blog's home page in it, so that no picture can be out of date. */
-function Themes({ look }: { look: Look }): Child {
+function Themes({ look }: { look: ThemeSettings }): Child {
   const words = useAdminWords().appearance
-  const chosen = knownOf(presetNames, look.preset)
+  const chosen = knownOrDefault(presetNames, look.preset)
   return (
     <fieldset class="themes">
       <legend>{words.theme}</legend>
@@ -168,7 +168,7 @@ export function AppearanceForm(props: {
     [deviceFonts, words.fontsOfDevice] as const,
   ]
   const fonts = fontChoices.some(([name]) => name === look.fonts) ? look.fonts : ''
-  const home = knownOf(homeNames, look.home)
+  const home = knownOrDefault(homeNames, look.home)
   return (
     <div class="appearance">
       <form method="post" action={appearancePath} id="look">

@@ -10,10 +10,10 @@ import { canonicalJson } from '../../../../buckets/canonical-json.ts'
 import {
   blockNames,
   homeNames,
-  knownOf,
-  type Look,
-  type LookBlock,
-  type LookEntry,
+  knownOrDefault,
+  type ThemeSettings,
+  type ThemeBlock,
+  type ThemeMenuItem,
   presetNames,
 } from '../../../../buckets/sites/theme.ts'
 import { InvalidInputError } from '../../../kernel/errors.ts'
@@ -49,7 +49,7 @@ function byPlace<T>(
   return placed.sort((a, b) => a.place - b.place).map(({ entry }) => entry)
 }
 
-function blocksOf(form: URLSearchParams): readonly LookBlock[] {
+function blocksOf(form: URLSearchParams): readonly ThemeBlock[] {
   const sorted = byPlace(form, blockNames, (id) => `block-${id}`)
   return sorted.map((id) => ({
     id,
@@ -58,8 +58,8 @@ function blocksOf(form: URLSearchParams): readonly LookBlock[] {
   }))
 }
 
-function menuOf(form: URLSearchParams): readonly LookEntry[] {
-  const entries: LookEntry[] = []
+function menuOf(form: URLSearchParams): readonly ThemeMenuItem[] {
+  const entries: ThemeMenuItem[] = []
   for (let at = 0; form.has(`menu-${at}-url`); at++) {
     const url = form.get(`menu-${at}-url`) ?? ''
     entries.push({ url, ...(form.has(`menu-${at}-shown`) ? {} : { isHidden: true }) })
@@ -73,12 +73,12 @@ const textField = <K extends string>(name: K, text: string | null): Partial<Reco
     : ({ [name]: text.trim().replace(/\r\n?/g, '\n') } as Record<K, string>)
 
 /** The theme with every choice that the form shows, also those that nobody made. */
-function shownLook(settings: SiteSettings): Look {
+function shownLook(settings: SiteSettings): ThemeSettings {
   const { look } = settings
   return {
     ...look,
-    preset: knownOf(presetNames, look.preset),
-    home: knownOf(homeNames, look.home),
+    preset: knownOrDefault(presetNames, look.preset),
+    home: knownOrDefault(homeNames, look.home),
     blocks: blocksInOrder(settings),
     menu: navigationOf(settings).map(({ url, isHidden }) => ({
       url,
@@ -88,7 +88,7 @@ function shownLook(settings: SiteSettings): Look {
 }
 
 /** The theme as it was typed, with every choice of the form. */
-function typedLook(form: URLSearchParams): Look {
+function typedLook(form: URLSearchParams): ThemeSettings {
   const texts = ['preset', 'fonts', 'home', 'punctuation', 'logo', 'icon', 'card', 'css'] as const
   return {
     ...Object.fromEntries(texts.flatMap((name) => Object.entries(textField(name, form.get(name))))),
@@ -103,23 +103,29 @@ function typedLook(form: URLSearchParams): Look {
  *
  * @param shown - the theme as the form showed it (`shownLook`).
  */
-function withChanges(now: Look, shown: Look, typed: Look): Look {
-  const names = new Set([...Object.keys(shown), ...Object.keys(typed)]) as Set<keyof Look>
+function withChanges(
+  now: ThemeSettings,
+  shown: ThemeSettings,
+  typed: ThemeSettings,
+): ThemeSettings {
+  const names = new Set([...Object.keys(shown), ...Object.keys(typed)]) as Set<keyof ThemeSettings>
   const changed = [...names].filter(
     (name) => canonicalJson(shown[name] ?? null) !== canonicalJson(typed[name] ?? null),
   )
-  const kept = Object.entries(now).filter(([name]) => !changed.includes(name as keyof Look))
+  const kept = Object.entries(now).filter(
+    ([name]) => !changed.includes(name as keyof ThemeSettings),
+  )
   const taken = changed.flatMap((name) => (name in typed ? [[name, typed[name]] as const] : []))
   return Object.fromEntries([...kept, ...taken])
 }
 
-function themeFile(look: Look): string {
+function themeFile(look: ThemeSettings): string {
   const shared = Object.entries(look).filter(([name]) => !ownFields.some((own) => own === name))
   return `${JSON.stringify({ ringpost: 'theme', ...Object.fromEntries(shared) }, null, 2)}\n`
 }
 
 /** The theme of a file, with what belongs to this blog. The store checks its fields. @throws InvalidInputError */
-function withTheme(now: Look, text: string): Look {
+function withTheme(now: ThemeSettings, text: string): ThemeSettings {
   const read = parsed(text)
   if (typeof read !== 'object' || read === null || !('ringpost' in read)) {
     throw new InvalidInputError([{ field: 'look', ...reason('notTheme') }])
@@ -144,7 +150,7 @@ interface FormOutcome {
   readonly notice?: string
   readonly isBad?: boolean
   /** What was typed, where it is not saved. */
-  readonly typed?: Look
+  readonly typed?: ThemeSettings
   readonly was?: string
 }
 
@@ -179,7 +185,7 @@ async function show(visit: AdminVisit, { notice, isBad, typed, was }: FormOutcom
 async function changeLook(
   visit: AdminVisit,
   done: 'saved' | 'theme',
-  change: (now: Look) => Look,
+  change: (now: ThemeSettings) => ThemeSettings,
   sent: Pick<FormOutcome, 'typed' | 'was'> = {},
 ): Promise<Response> {
   const { web, c, signedIn } = visit
@@ -218,7 +224,7 @@ function inScheme({ element }: LookStyle, scheme: string | null): string {
 /** @param view - with `post`, the newest post in place of the front page; `scheme`: light or dark. */
 async function preview(
   { web, c }: AdminVisit,
-  typed: Look,
+  typed: ThemeSettings,
   view = new URLSearchParams(),
 ): Promise<Response> {
   const look = { ...typed, css: `${typed.css ?? ''}${still}` }
@@ -256,7 +262,10 @@ export async function showTheme(visit: AdminVisit): Promise<Response> {
     css: _css,
     ...look
   } = (await visit.web.frames.load()).settings.look
-  return preview(visit, { ...look, preset: knownOf(presetNames, visit.c.req.query('preset')) })
+  return preview(visit, {
+    ...look,
+    preset: knownOrDefault(presetNames, visit.c.req.query('preset')),
+  })
 }
 
 /** The stylesheet of the editor's preview. */

@@ -3,7 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import { ignoreStoreError } from '../../../kernel/errors.ts'
-import { inMs, compareText } from '../../../kernel/text.ts'
+import { formatMs, compareText } from '../../../kernel/text.ts'
 import type { RingState } from '../../../store/blog/blog.ts'
 import type { AnswerTimes, ClusterReport, ReportedNode } from '../../context/app-context.ts'
 import { useAdminWords, counted, useSpeech, type Speech } from '../../words/speech.ts'
@@ -200,7 +200,7 @@ function Nodes({ nodes }: { nodes: readonly ReportedNode[] }): Child {
                 {node.name === undefined ? null : <small>{node.address}</small>}
               </th>
               <td>{node.version}</td>
-              <td>{node.name === undefined ? '' : inMs(node.roundTripMs)}</td>
+              <td>{node.name === undefined ? '' : formatMs(node.roundTripMs)}</td>
               <td>{timesWords(node.reads, words)}</td>
               <td>{timesWords(node.writes, words)}</td>
               <td>{countWords(node, words)}</td>
@@ -213,7 +213,7 @@ function Nodes({ nodes }: { nodes: readonly ReportedNode[] }): Child {
 }
 
 function timesWords(times: AnswerTimes | undefined, { tooFew }: Words): string {
-  return times === undefined ? tooFew : `${inMs(times.median)}, ${inMs(times.slow)}`
+  return times === undefined ? tooFew : `${formatMs(times.median)}, ${formatMs(times.slow)}`
 }
 
 /** In components only. */

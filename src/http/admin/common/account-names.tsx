@@ -7,7 +7,7 @@
 import type { Child } from 'hono/jsx'
 
 import { accountName, isAccountName } from '../../../../buckets/authors/bucket.ts'
-import { isReservedName } from '../../../kernel/own-names.ts'
+import { isReservedName } from '../../../kernel/reserved-names.ts'
 import { type Speech, useAdminWords } from '../../words/speech.ts'
 import { faultsOf, Field, fieldsIn, type FieldErrors } from './field.tsx'
 

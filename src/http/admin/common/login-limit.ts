@@ -18,7 +18,7 @@
 import { limits } from '../../../kernel/limits.ts'
 import type { Clock } from '../../../kernel/ports.ts'
 import { createRateLimit } from '../../request/sender.ts'
-import { latestEntries } from '../../../kernel/kept-answers.ts'
+import { createLruCache } from '../../../kernel/promise-cache.ts'
 
 /** Wrong passwords for a name from one address before it has to wait; the wait doubles from the first to the second. */
 export const loginTries = 5
@@ -58,7 +58,7 @@ interface Failures {
 }
 
 export function createLoginLimit({ clock }: { readonly clock: Clock }): LoginLimit {
-  const failures = latestEntries<Failures>(limits.rateAddressesMax)
+  const failures = createLruCache<Failures>(limits.rateAddressesMax)
   const bucket = (burst: number, refillMs: number) =>
     createRateLimit({ clock, burst, refillMs, addressesMax: limits.rateAddressesMax })
   const addresses = bucket(loginAddressBurst, loginAddressRefillMs)

@@ -1,15 +1,15 @@
 /** Names people as readers know them. */
 
 import { ignoreStoreError } from '../../../kernel/errors.ts'
-import { isReservedName, ownNames } from '../../../kernel/own-names.ts'
+import { isReservedName, systemActors } from '../../../kernel/reserved-names.ts'
 import type { AdminWords } from '../../words/words.ts'
 import type { Guest } from './admin-page.tsx'
 
 const own: Readonly<Record<string, keyof AdminWords['people']>> = {
-  [ownNames.merge]: 'server',
-  [ownNames.slugs]: 'server',
-  [ownNames.importer]: 'import',
-  [ownNames.operator]: 'terminal',
+  [systemActors.merge]: 'server',
+  [systemActors.slugs]: 'server',
+  [systemActors.importer]: 'import',
+  [systemActors.operator]: 'terminal',
   '': 'somebody',
 }
 

@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { differences, type Piece, type Stretch } from '../../../../buckets/text/differences.ts'
+import { diffTexts, type DiffPiece, type DiffBlock } from '../../../../buckets/text/diff.ts'
 import { splitLines } from '../../../../buckets/text/hunks.ts'
 import {
   useAdminWords,
@@ -20,10 +20,10 @@ import {
   type TextFieldName,
 } from '../../../../buckets/post-fields.ts'
 import type { PostFieldName, PostFields } from '../../../../buckets/posts/schema.ts'
-import { relationLine } from '../../../../buckets/relations.ts'
-import { namesOfTags } from '../../../../buckets/names.ts'
-import { nameInData, type ConflictPlace } from '../../../../buckets/posts/changed-fields.ts'
-import type { Kind } from '../../../../buckets/sites/content-types.ts'
+import { formatRelation } from '../../../../buckets/relations.ts'
+import { tagDisplayNames } from '../../../../buckets/names.ts'
+import { customFieldName, type ConflictField } from '../../../../buckets/posts/changed-fields.ts'
+import type { ContentType } from '../../../../buckets/sites/content-types.ts'
 import { type AdminWords, fill } from '../../words/words.ts'
 
 /** Lines shown before and after a change. */
@@ -47,7 +47,7 @@ function visible(text: string): Child {
 
 /** @param side - one of the two texts; undefined: both, with deleted words before new ones. */
 export function Pieces(props: {
-  readonly pieces: readonly Piece[]
+  readonly pieces: readonly DiffPiece[]
   readonly side?: 'before' | 'after'
 }): Child {
   const hidden = props.side === undefined ? undefined : props.side === 'before' ? 'new' : 'gone'
@@ -65,11 +65,11 @@ export function Pieces(props: {
 
 /** The differences of two short texts. */
 function Changed({ before, after }: { before: string; after: string }): Child {
-  return <Pieces pieces={differences(before, after).flatMap(({ pieces }) => pieces)} />
+  return <Pieces pieces={diffTexts(before, after).flatMap(({ pieces }) => pieces)} />
 }
 
 interface Part {
-  readonly stretch: Stretch
+  readonly stretch: DiffBlock
   /** The first and last lines of an unchanged stretch, and how many between them are left out. */
   readonly head: string
   readonly skipped: number
@@ -77,7 +77,7 @@ interface Part {
 }
 
 /** Long unchanged stretches are cut to the lines next to a change. */
-function parts(stretches: readonly Stretch[]): readonly Part[] {
+function parts(stretches: readonly DiffBlock[]): readonly Part[] {
   return stretches.map((stretch, at) => {
     if (stretch.isChanged) return { stretch, head: '', skipped: 0, tail: '' }
     const lines = splitLines(stretch.pieces.map(({ text }) => text).join(''))
@@ -116,7 +116,7 @@ interface TextDifferencesProps {
 }
 
 export function TextDifferences({ before, after, view, names }: TextDifferencesProps): Child {
-  const all = parts(differences(before, after))
+  const all = parts(diffTexts(before, after))
   const changed = all.filter(({ stretch }) => stretch.isChanged)
   const last = changed.length > placesMax ? changed[placesMax] : undefined
   const shown = last === undefined ? all : all.slice(0, all.indexOf(last))
@@ -191,9 +191,9 @@ export function Pending({ post }: { post: Pick<PostView, 'isPending' | 'isSpread
 /** Lists are compared by their elements, and the text by itself. */
 const short = postFieldNames.filter((name) => !['body', 'tags', 'aliases'].includes(name))
 const sets: readonly (readonly [ChangedName, (fields: PostFields) => readonly string[]])[] = [
-  ['tags', namesOfTags],
+  ['tags', tagDisplayNames],
   ['aliases', ({ aliases }) => aliases],
-  ['relations', ({ relations = [] }) => relations.map(relationLine)],
+  ['relations', ({ relations = [] }) => relations.map(formatRelation)],
   [
     'data',
     ({ data = {} }) =>
@@ -280,11 +280,11 @@ function fieldTitle(name: ChangedName, { differences }: AdminWords): string {
 
 /** "the title". @param kind - of the post, where the blog has it. */
 export function conflictName(
-  { field, part }: ConflictPlace,
-  kind: Kind | undefined,
+  { field, part }: ConflictField,
+  kind: ContentType | undefined,
   { differences }: AdminWords,
 ): string {
-  const name = nameInData(part)
+  const name = customFieldName(part)
   if (name === undefined) return named(differences.fields, field)
   return fill(differences.field, { name: kind?.schema.properties[name]?.title ?? name })
 }

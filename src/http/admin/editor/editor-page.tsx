@@ -3,8 +3,8 @@
 import type { Child } from 'hono/jsx'
 import { raw } from 'hono/html'
 
-import { eachTextField } from '../../../../buckets/post-fields.ts'
-import type { Kind, KindField } from '../../../../buckets/sites/content-types.ts'
+import { mapTextFields } from '../../../../buckets/post-fields.ts'
+import type { ContentType, ContentTypeField } from '../../../../buckets/sites/content-types.ts'
 import { limits } from '../../../kernel/limits.ts'
 import type { PostView, SiteSettings, TagCount } from '../../../store/blog/blog.ts'
 import { getInputType } from '../../../store/blog/custom-fields.ts'
@@ -32,13 +32,13 @@ import { textFieldWords } from '../differences/differences.tsx'
 import { dataName, eachTick, type Typed, type TypedName, typedNames } from './post-form.ts'
 import { barProps, LastAct, WritingBar } from './writing-bar.tsx'
 
-function dataNames(kinds: readonly Kind[]): readonly string[] {
+function dataNames(kinds: readonly ContentType[]): readonly string[] {
   return kinds.flatMap(({ name, schema }) =>
     Object.keys(schema.properties).map((field) => dataName(name, field)),
   )
 }
 
-function KindFields({ kind, typed, errors }: FormProps & { kind: Kind }): Child {
+function KindFields({ kind, typed, errors }: FormProps & { kind: ContentType }): Child {
   const { properties } = kind.schema
   return (
     <div class="of-kind">
@@ -68,7 +68,7 @@ function KindFields({ kind, typed, errors }: FormProps & { kind: Kind }): Child 
 const inputTypes = { date: 'date', time: 'datetime-local' } as const
 
 function Input(props: {
-  readonly field: KindField
+  readonly field: ContentTypeField
   readonly text: string
   readonly attributes: Readonly<Record<string, string>>
 }): Child {
@@ -189,7 +189,7 @@ function Text({ typed, errors, settings, lang: own }: FormProps): Child {
 }
 
 /** Kinds with fields of their own have these below their names. */
-function Kind(form: FormProps): Child {
+function ContentType(form: FormProps): Child {
   const { typed } = form
   const { kinds } = form.settings
   const isKnown = ['post', 'page', ...kinds.map(({ name }) => name)].includes(typed.kind)
@@ -244,11 +244,11 @@ export function EditorPage({ visit, ...shown }: EditorState & { visit: AdminVisi
         type="datetime-local"
       />
     ),
-    ...eachTextField((name) => {
+    ...mapTextFields((name) => {
       const { label, hint } = textFieldWords(name, admin)
       return <Area {...fieldOf(name)} label={label} hint={hint} rows={3} />
     }),
-    kind: <Kind {...form} />,
+    kind: <ContentType {...form} />,
     author: (
       <Field {...fieldOf('author')} label={words.byline} isFixed={!reaches(role, 'editor')} />
     ),

@@ -5,17 +5,17 @@
  * found on the desk. Every post is read and held against the whole filter: an index may be a moment behind.
  */
 
-import { eachBounded } from '../../../kernel/async.ts'
+import { mapConcurrent } from '../../../kernel/async.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
-import { containsAll, wordsOf } from '../../../kernel/text.ts'
+import { containsAll, parseSearchTerms } from '../../../kernel/text.ts'
 import { wallMs } from '../../../kernel/time-zone.ts'
 import type {
   AdminPostEntry,
   AdminPostPage,
   ListingName,
   PostView,
-  Shelf,
+  PostStatusFilter,
 } from '../../../store/blog/blog.ts'
 import type { Web } from '../../context/app-context.ts'
 import { WebError } from '../../request/problem.ts'
@@ -26,12 +26,14 @@ import type { PostKind } from '../../../../buckets/posts/schema.ts'
 import { tagKey } from '../../../../buckets/names.ts'
 import { postsPath, withQuery } from '../common/addresses.ts'
 
-const limit = limits.deskPagePosts
+const limit = limits.adminPagePosts
 
 /** Neither the search index nor a listing has posts that only their link opens: these are looked for by themselves. */
-function shelvesOf({ shelf, find, tag, month }: ListView): readonly Shelf[] {
+function shelvesOf({ shelf, find, tag, month }: ListView): readonly PostStatusFilter[] {
   const isIndexed = find !== '' || tag !== undefined || month !== undefined
-  const published: readonly Shelf[] = isIndexed ? ['unlisted', 'published'] : ['published']
+  const published: readonly PostStatusFilter[] = isIndexed
+    ? ['unlisted', 'published']
+    : ['published']
   if (shelf === 'all') return ['draft', 'scheduled', ...published]
   return shelf === 'published' ? published : [shelf]
 }
@@ -62,7 +64,7 @@ async function fromSearch({ search }: Web, { find, cursor = '0' }: ListView) {
 
 async function fromListing({ blog }: Web, name: ListingName, cursor: string | undefined) {
   const { entries, next } = await blog.listings.page(name, { limit, cursor })
-  const read = await eachBounded(entries, limits.storeConcurrency, ({ id }) =>
+  const read = await mapConcurrent(entries, limits.storeConcurrency, ({ id }) =>
     blog.posts.read(id).catch(ignoreStoreError),
   )
   return {
@@ -74,7 +76,11 @@ async function fromListing({ blog }: Web, name: ListingName, cursor: string | un
 }
 
 /** One page of one shelf, with posts that the filter may still leave out. */
-async function candidates(visit: AdminVisit, view: ListView, shelf: Shelf): Promise<AdminPostPage> {
+async function candidates(
+  visit: AdminVisit,
+  view: ListView,
+  shelf: PostStatusFilter,
+): Promise<AdminPostPage> {
   const { web } = visit
   const { find, kind, tag, month, cursor } = view
   if (shelf === 'published' && find !== '') {
@@ -89,7 +95,12 @@ async function candidates(visit: AdminVisit, view: ListView, shelf: Shelf): Prom
   return web.blog.desk.page({ shelf, limit, kind, find, by, cursor })
 }
 
-function isWanted(visit: AdminVisit, view: ListView, shelf: Shelf, post: AdminPostEntry): boolean {
+function isWanted(
+  visit: AdminVisit,
+  view: ListView,
+  shelf: PostStatusFilter,
+  post: AdminPostEntry,
+): boolean {
   const { web, signedIn } = visit
   const { kind = post.kind, tag, month, author } = view
   const { timeZone } = web.frames.known().settings
@@ -109,7 +120,10 @@ function isWanted(visit: AdminVisit, view: ListView, shelf: Shelf, post: AdminPo
 }
 
 /** Where there are several, a cursor begins with the shelf on which it goes on. */
-function shelvesLeft(view: ListView): { left: readonly Shelf[]; at: string | undefined } {
+function shelvesLeft(view: ListView): {
+  left: readonly PostStatusFilter[]
+  at: string | undefined
+} {
   const { cursor } = view
   const all = shelvesOf(view)
   if (all.length === 1) return { left: all, at: cursor }
@@ -137,7 +151,7 @@ export async function findPosts(visit: AdminVisit, view: ListView): Promise<Admi
     const isLong = searched >= limits.queueSearchedMax || clock.monotonicMs() >= untilMs
     if (posts.size >= limit || (isLong && at !== undefined)) break
   }
-  const words = wordsOf(view.find)
+  const words = parseSearchTerms(view.find)
   const rank = ({ title }: AdminPostEntry): number => (containsAll([title], words) ? 0 : 1)
   const [shelf] = left
   const next =

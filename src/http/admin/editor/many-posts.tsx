@@ -6,9 +6,9 @@
 
 import type { Child } from 'hono/jsx'
 
-import { namesOfTags, tagKey, tagName } from '../../../../buckets/names.ts'
+import { tagDisplayNames, tagKey, tagName } from '../../../../buckets/names.ts'
 import { isPublic } from '../../../../buckets/post-fields.ts'
-import { eachBounded } from '../../../kernel/async.ts'
+import { mapConcurrent } from '../../../kernel/async.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { isId } from '../../../kernel/ids.ts'
@@ -22,7 +22,7 @@ import { findPosts, listPath, readListView, type ListView } from './find-posts.t
 import { tagsTyped, tagsWritten } from './post-form.ts'
 
 /** What a page of the list holds at most. */
-const tickedMax = 2 * limits.deskPagePosts
+const tickedMax = 2 * limits.adminPagePosts
 /** Proxies wait a minute for an answer. What is left then is renamed by the next click. */
 const renameMsMax = 20_000
 /** The latest saves of a post among which that of a new name is looked for. */
@@ -72,7 +72,7 @@ function plan(post: PostView, change: Change): { input: PostInput; back: Change 
     const undated = post.publishedAt === null ? { publishedAt: null } : {}
     return { input: publication, back: { status: post.status, ...undated } }
   }
-  const names = namesOfTags(post)
+  const names = tagDisplayNames(post)
   // The field suggests existing tags without quotes, also those with a comma.
   const parse = (text: string): readonly string[] =>
     names.includes(text) ? [text] : tagsTyped(text).slice(0, limits.tagsMax + 1)
@@ -93,7 +93,7 @@ async function changeEach(visit: AdminVisit, changes: Outcome['undo']): Promise<
   const undo: (readonly [string, Change])[] = []
   let failed = 0
   let scheduled = 0
-  await eachBounded(changes, limits.storeConcurrency, async ([id, change]) => {
+  await mapConcurrent(changes, limits.storeConcurrency, async ([id, change]) => {
     const post = await web.blog.posts.read(id).catch(ignoreStoreError)
     // A post of another site has a page of its own: deleting it cannot be undone.
     if (post === undefined || post.carries !== undefined || !mayWrite(signedIn, post))
@@ -125,7 +125,7 @@ async function changeTagged(
   let failed = 0
   do {
     const page = await findPosts(visit, { ...tagged, cursor })
-    const changes = await eachBounded(page.posts, limits.storeConcurrency, async ({ id }) => {
+    const changes = await mapConcurrent(page.posts, limits.storeConcurrency, async ({ id }) => {
       const change = await changeOf(id)
       return change === undefined ? [] : [[id, change] as const]
     })

@@ -3,7 +3,7 @@
  * `/admin/pasted/picture` takes one of its pictures into the blog, as documents on the web keep theirs for some hours only.
  */
 
-import { nameInAddress } from '../../../../buckets/media/addresses.ts'
+import { fileNameFromUrl } from '../../../../buckets/media/urls.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { fileShape, takeFile } from '../../files/uploads.ts'
 import { WebError } from '../../request/problem.ts'
@@ -21,7 +21,7 @@ export function copyPicture({ web, c, form, signedIn }: AdminForm): Promise<Resp
     if (!(bytes instanceof Uint8Array)) {
       throw new WebError('BLOG_NOT_MEDIA', bytes?.reason ?? 'this server downloads no files')
     }
-    const sent = { name: nameInAddress(address) ?? 'picture', bytes }
+    const sent = { name: fileNameFromUrl(address) ?? 'picture', bytes }
     const { file } = await takeFile(web.blog.media, sent, signedIn.name)
     return c.json(fileShape(file))
   })

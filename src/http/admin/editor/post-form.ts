@@ -9,22 +9,22 @@
 
 import {
   defaultFields,
-  eachTextField,
+  mapTextFields,
   flagNames,
-  linefeeds,
+  normaliseText,
   textFieldNames,
-  textsOf,
+  pickTextFields,
   type FlagName,
   type PostFields,
   type TextFieldName,
-  type TypedFields,
+  type EditableFields,
   isPublic,
   type Publication,
 } from '../../../../buckets/post-fields.ts'
-import { readRelation, relationLine } from '../../../../buckets/relations.ts'
-import { namesOfTags } from '../../../../buckets/names.ts'
-import type { Kind } from '../../../../buckets/sites/content-types.ts'
-import { momentIn, wallMs, zoneName } from '../../../kernel/time-zone.ts'
+import { parseRelation, formatRelation } from '../../../../buckets/relations.ts'
+import { tagDisplayNames } from '../../../../buckets/names.ts'
+import type { ContentType } from '../../../../buckets/sites/content-types.ts'
+import { localTimeToUtc, wallMs, zoneName } from '../../../kernel/time-zone.ts'
 import type { PostInput } from '../../../store/blog/blog.ts'
 import { formatFieldValue, parseFieldValue } from '../../../store/blog/custom-fields.ts'
 import { WebError } from '../../request/problem.ts'
@@ -85,13 +85,13 @@ export function typedOf(post: Written, zone: string = 'UTC'): Typed {
   return {
     title: post.title,
     body: post.body,
-    ...textsOf(post),
-    tags: tagsWritten(namesOfTags(post)),
+    ...pickTextFields(post),
+    tags: tagsWritten(tagDisplayNames(post)),
     slug: post.slug,
     kind: post.type ?? post.kind,
     author: post.author,
     aliases: post.aliases.map((path) => `/${path}`).join('\n'),
-    relations: (post.relations ?? []).map(relationLine).join('\n'),
+    relations: (post.relations ?? []).map(formatRelation).join('\n'),
     comments: post.commentsClosed === true ? 'closed' : '',
     ...eachTick((name) => (post[name] === true ? 'yes' : '')),
     at: minuteOf(post.publishedAt, zone),
@@ -118,7 +118,7 @@ function minuteOf(time: string | null, zone: string): string {
 
 /** The date of the form as ISO 8601 UTC; null: none. An invalid date is passed on, and the store refuses it. */
 export function momentTyped({ at, zone }: Pick<Typed, 'at' | 'zone'>): string | null {
-  return at === '' ? null : (momentIn(zone, at) ?? `${at}Z`)
+  return at === '' ? null : (localTimeToUtc(zone, at) ?? `${at}Z`)
 }
 
 export function readTyped(form: URLSearchParams): Typed {
@@ -132,10 +132,10 @@ export function readTyped(form: URLSearchParams): Typed {
       )
     }
   }
-  const read = typedNames.map((name) => [name, linefeeds(form.get(name) ?? '')] as const)
+  const read = typedNames.map((name) => [name, normaliseText(form.get(name) ?? '')] as const)
   const data = [...form].filter(([name, text]) => name.startsWith('data.') && text.trim() !== '')
   const typed = {
-    ...Object.fromEntries(data.map(([name, text]) => [name, linefeeds(text)])),
+    ...Object.fromEntries(data.map(([name, text]) => [name, normaliseText(text)])),
     ...(Object.fromEntries(read) as Record<TypedName, string>),
   }
   return { ...typed, zone: zoneName(typed.zone) ?? 'UTC' }
@@ -162,7 +162,7 @@ export function tagsTyped(text: string): readonly string[] {
 /** The kind that was chosen, and its fields. */
 function kindOf(
   typed: Typed,
-  kinds: readonly Kind[],
+  kinds: readonly ContentType[],
   before: Pick<PostFields, 'type' | 'data'>,
 ): Pick<PostInput, 'kind' | 'type' | 'data'> {
   if (typed.kind === 'page' || typed.kind === 'post')
@@ -192,22 +192,22 @@ type Composed = 'status' | 'publishedAt' | 'kind' | 'type' | 'data'
  */
 export function inputOf(
   typed: Typed,
-  kinds: readonly Kind[],
+  kinds: readonly ContentType[],
   before: Pick<PostFields, 'type' | 'data'> = {},
 ): PostInput {
   const { title, body, slug, author } = typed
   const tags = tagsTyped(typed.tags)
-  const fields: Required<Omit<TypedFields, Composed>> = {
+  const fields: Required<Omit<EditableFields, Composed>> = {
     title,
     body,
-    ...eachTextField((name) => typed[name]),
+    ...mapTextFields((name) => typed[name]),
     slug,
     author,
     tags,
     // All names, so that a tag whose spelling became its key is changed, too.
     tagNames: tags,
     aliases: trimmedParts(typed.aliases, /\n/),
-    relations: trimmedParts(typed.relations, /\n/).map(readRelation),
+    relations: trimmedParts(typed.relations, /\n/).map(parseRelation),
     commentsClosed: typed.comments === 'closed',
     ...eachTick((name) => typed[name] !== ''),
   }

@@ -5,7 +5,7 @@ import type { Child } from 'hono/jsx'
 import { tagName } from '../../../../buckets/names.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
-import { ownNames } from '../../../kernel/own-names.ts'
+import { systemActors } from '../../../kernel/reserved-names.ts'
 import { isId } from '../../../kernel/ids.ts'
 import type {
   BoundedCount,
@@ -170,7 +170,7 @@ function When({ post, ...props }: EntryProps): Child {
   }
   const dates = useDates()
   const dayOf = (at: string | null): string => dates.shortDateOfYear(at ?? '')
-  const isTold = !['', ownNames.merge, props.visit.signedIn.name].includes(post.savedBy)
+  const isTold = !['', systemActors.merge, props.visit.signedIn.name].includes(post.savedBy)
   return (
     <>
       {shelf === 'published'
@@ -251,7 +251,7 @@ function Notes({ page, isSettled }: PostListProps): Child {
     <>
       {isSettled ? null : <Notice isNeutral>{words.storeAway}</Notice>}
       <Unread ids={unread} phrase={words.unread} gap="texts" />
-      {next !== null && posts.length < limits.deskPagePosts ? (
+      {next !== null && posts.length < limits.adminPagePosts ? (
         <p>{counted(speech, words.searched, searched, { found: speech.number(posts.length) })}</p>
       ) : null}
     </>

@@ -1,6 +1,6 @@
 /** Stores what is in the editor's form as an unsaved text of its writer. */
 
-import { linefeeds } from '../../../../buckets/post-fields.ts'
+import { normaliseText } from '../../../../buckets/post-fields.ts'
 import type { DraftVersion, PostView } from '../../../store/blog/blog.ts'
 import type { AdminForm } from '../common/admin-page.tsx'
 import { postIdOf } from '../common/own-post.ts'
@@ -29,7 +29,7 @@ export function readVersions(form: URLSearchParams, name: VersionsField): readon
 
 /** Whether two forms have the same content, without the seconds of a date. */
 export function isSameText(a: Typed, b: Typed): boolean {
-  const spaced = (text: string): string => linefeeds(text).trim()
+  const spaced = (text: string): string => normaliseText(text).trim()
   return namesIn(a, b).every(
     (name) =>
       name === 'exact' || name === 'zone' || spaced(a[name] ?? '') === spaced(b[name] ?? ''),

@@ -3,9 +3,13 @@
  * answer holds what others have saved meanwhile, merged with it.
  */
 
-import { fieldsOf, normaliseFields, type PostFields } from '../../../../buckets/post-fields.ts'
-import { mergeSides, type Side } from '../../../../buckets/posts/three-fields.ts'
-import type { Kind } from '../../../../buckets/sites/content-types.ts'
+import {
+  pickPostFields,
+  normaliseFields,
+  type PostFields,
+} from '../../../../buckets/post-fields.ts'
+import { mergeSides, type Side } from '../../../../buckets/posts/merge-fields.ts'
+import type { ContentType } from '../../../../buckets/sites/content-types.ts'
 import type { PostView, RevisionSummary } from '../../../store/blog/blog.ts'
 import { renderToText } from '../../pages/layout.tsx'
 import { speechOf, type AdminForm } from '../common/admin-page.tsx'
@@ -23,7 +27,7 @@ import { barProps, barParts } from './writing-bar.tsx'
 const savesNamed = 10
 
 /** The fields that a form would save over those it was based on. */
-function fieldsFrom(typed: Typed, base: PostFields, kinds: readonly Kind[]): PostFields {
+function fieldsFrom(typed: Typed, base: PostFields, kinds: readonly ContentType[]): PostFields {
   const { publishedAt, ...input } = inputOf(typed, kinds, base)
   const date = publishedAt === undefined ? {} : { publishedAt: timeOr(publishedAt, base) }
   return normaliseFields({ ...input, ...date }, base)
@@ -50,7 +54,7 @@ function bringIn(
   typed: Typed,
   base: PostFields,
   stored: PostFields,
-  kinds: readonly Kind[],
+  kinds: readonly ContentType[],
 ): Typed | undefined {
   const mine = fieldsFrom(typed, base, kinds)
   const merged = mergeSides(sideOf('base', base), sideOf('stored', stored), sideOf('mine', mine))
@@ -98,7 +102,7 @@ async function newsFor(visit: AdminForm, post: PostView): Promise<TypingAnswer> 
     saves.map((save) => ({ ...save, fields: save.changed })),
   )
   const { kinds } = (await visit.web.frames.load()).settings
-  const merged = bringIn(typed, base, fieldsOf(post), kinds)
+  const merged = bringIn(typed, base, pickPostFields(post), kinds)
   const speech = await speechOf(visit.web, visit.c, typed.zone)
   const said = renderToText(<CameInNow cameIn={cameIn} isMerged={merged !== undefined} />, speech)
   if (merged === undefined) return { parts: { said } }

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import { linefeeds } from '../../../../buckets/post-fields.ts'
+import { normaliseText } from '../../../../buckets/post-fields.ts'
 import { windowPattern } from '../../../../buckets/collaboration/presence.ts'
 import { hashPattern } from '../../../kernel/ids.ts'
 import type { EditorSyncRequest } from '../../../store/blog/blog.ts'
@@ -34,7 +34,8 @@ export function readReport(form: URLSearchParams, account: string): EditorSyncRe
   }
   const { window, count, text, update, since, client, body, ...seen } = parsed.data
   const typed = update === undefined ? undefined : { update, since, client }
-  const joining = body === undefined ? undefined : { body: linefeeds(body), mark: readMark(form) }
+  const joining =
+    body === undefined ? undefined : { body: normaliseText(body), mark: readMark(form) }
   const shared = text === undefined ? undefined : { text, ...seen, typed, joining }
   return { window, count, account, isClosed: form.has('closed'), was: readBasis(form), shared }
 }

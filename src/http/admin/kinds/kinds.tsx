@@ -3,11 +3,11 @@
 import type { Child } from 'hono/jsx'
 
 import {
-  type Kind,
-  type KindChange,
-  kindSchema,
-  type KindField,
-  type KindSchema,
+  type ContentType,
+  type ContentTypeChange,
+  contentTypeSchema,
+  type ContentTypeField,
+  type ContentTypeSchema,
 } from '../../../../buckets/sites/content-types.ts'
 import { slugify } from '../../../../buckets/names.ts'
 import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
@@ -18,7 +18,7 @@ import { Notice } from '../common/parts.tsx'
 import { startersIn } from './starters.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { getInputType, type FieldInputType } from '../../../store/blog/custom-fields.ts'
-import { parsedJson } from '../../../kernel/json.ts'
+import { tryParseJson } from '../../../kernel/json.ts'
 import { isDeepStrictEqual } from 'node:util'
 import { upperFirst } from '../../../kernel/text.ts'
 
@@ -30,7 +30,7 @@ const rowsToAdd = 3
 export async function show(
   visit: AdminVisit,
   refusal?: string,
-  typed?: Kind,
+  typed?: ContentType,
   was?: string,
 ): Promise<Response> {
   const { web, c, speech } = visit
@@ -54,7 +54,7 @@ export async function show(
   })
 }
 
-function AllKinds({ kinds }: { kinds: readonly Kind[] }): Child {
+function AllKinds({ kinds }: { kinds: readonly ContentType[] }): Child {
   const { kinds: words, starters } = useAdminWords()
   const others = startersIn(starters).filter(
     ({ name }) => !kinds.some((kind) => kind.name === name),
@@ -114,7 +114,7 @@ function KindForm({
   kind,
   was = JSON.stringify(kind.schema),
 }: {
-  kind: Kind
+  kind: ContentType
   was: string | undefined
 }): Child {
   const words = useAdminWords().kinds
@@ -140,7 +140,7 @@ function KindForm({
   )
 }
 
-function Template({ kind: { schema } }: { kind: Kind }): Child {
+function Template({ kind: { schema } }: { kind: ContentType }): Child {
   const words = useAdminWords().kinds
   return (
     <>
@@ -199,14 +199,17 @@ function nameFromTitle(title: string): string {
   return letters.replace(/^[^a-z]+/, '').slice(0, 40)
 }
 
-function numberedName(kinds: readonly Kind[]): string {
+function numberedName(kinds: readonly ContentType[]): string {
   let number = 1
   while (kinds.some(({ name }) => name === `kind-${number}`)) number += 1
   return `kind-${number}`
 }
 
 /** What a button asks for; undefined: there is no such kind any more. */
-function changeOf({ form, speech }: AdminForm, kinds: readonly Kind[]): KindChange | undefined {
+function changeOf(
+  { form, speech }: AdminForm,
+  kinds: readonly ContentType[],
+): ContentTypeChange | undefined {
   const { starters } = speech.admin
   const name = form.get('kind') ?? ''
   const deed = form.get('do')
@@ -244,7 +247,7 @@ export async function act(visit: AdminForm): Promise<Response> {
 const uses = ['line', 'lines', 'number', 'tick', 'date', 'time', 'address'] as const
 
 /** @param perLine - what the editor says below a list. */
-const schemasOf = (perLine: string): Readonly<Record<(typeof uses)[number], KindField>> => ({
+const schemasOf = (perLine: string): Readonly<Record<(typeof uses)[number], ContentTypeField>> => ({
   line: { type: 'string' },
   lines: { type: 'array', description: perLine },
   number: { type: 'number' },
@@ -261,7 +264,7 @@ interface Row {
   readonly use: FieldInputType
 }
 
-function rowsOf({ schema }: Kind): readonly Row[] {
+function rowsOf({ schema }: ContentType): readonly Row[] {
   return Object.entries(schema.properties).map(([name, field]) => ({
     name,
     title: field.title ?? name,
@@ -272,11 +275,11 @@ function rowsOf({ schema }: Kind): readonly Row[] {
 /** The kind with what was changed in the form: what others have changed since it was shown stays. */
 function kindTyped(
   form: URLSearchParams,
-  now: KindSchema,
+  now: ContentTypeSchema,
   words: Pick<AdminWords['starters'], 'perLine'>,
-): KindSchema {
+): ContentTypeSchema {
   // `was` holds the kind as the form was shown with it.
-  const shown = kindSchema.safeParse(parsedJson(form.get('was') ?? '')).data ?? now
+  const shown = contentTypeSchema.safeParse(tryParseJson(form.get('was') ?? '')).data ?? now
   const typed = allTyped(form, shown, words)
   const chosen = <T,>(ofNow: T, ofShown: T, ofTyped: T): T =>
     isDeepStrictEqual(ofShown, ofTyped) ? ofNow : ofTyped
@@ -286,7 +289,7 @@ function kindTyped(
     const field = chosen(ofNow, ofShown, ofTyped)
     return field === undefined ? [] : [[name, field] as const]
   })
-  const templateIn = (schema: KindSchema): string => schema['x-template'] ?? ''
+  const templateIn = (schema: ContentTypeSchema): string => schema['x-template'] ?? ''
   return {
     ...now,
     title: chosen(now.title, shown.title, typed.title),
@@ -298,12 +301,12 @@ function kindTyped(
 /** @param before - what the form does not ask for stays. */
 function allTyped(
   form: URLSearchParams,
-  before: KindSchema,
+  before: ContentTypeSchema,
   { perLine }: Pick<AdminWords['starters'], 'perLine'>,
-): KindSchema {
+): ContentTypeSchema {
   const schemaOf = schemasOf(perLine)
-  const properties: Record<string, KindField> = {}
-  for (let row = 0; row < limits.kindFieldsMax * 2 && form.has(`title-${row}`); row += 1) {
+  const properties: Record<string, ContentTypeField> = {}
+  for (let row = 0; row < limits.contentTypeFieldsMax * 2 && form.has(`title-${row}`); row += 1) {
     const title = (form.get(`title-${row}`) ?? '').trim()
     // An emptied row is a removed field.
     if (title === '') continue
@@ -326,7 +329,7 @@ function allTyped(
 }
 
 /** `Cooking time` → `cookingTime`; a name that is taken gets a number. */
-function freeName(title: string, taken: Readonly<Record<string, KindField>>): string {
+function freeName(title: string, taken: Readonly<Record<string, ContentTypeField>>): string {
   const words = title.normalize('NFKD').match(/[a-z0-9]+/gi) ?? []
   const joined = words
     .map((word, index) => (index === 0 ? word.toLowerCase() : upperFirst(word.toLowerCase())))

@@ -3,30 +3,30 @@
  * language of whoever takes a kind, and stay so.
  */
 
-import type { Kind, KindField } from '../../../../buckets/sites/content-types.ts'
+import type { ContentType, ContentTypeField } from '../../../../buckets/sites/content-types.ts'
 import type { AdminWords } from '../../words/words.ts'
 
-const text = (title: string, description?: string): KindField => ({
+const text = (title: string, description?: string): ContentTypeField => ({
   type: 'string',
   title,
   ...(description === undefined ? {} : { description }),
 })
-const lines = (title: string, perLine: string): KindField => ({
+const lines = (title: string, perLine: string): ContentTypeField => ({
   type: 'array',
   title,
   description: perLine,
   items: { type: 'string' },
 })
 /** @param choices - what schema.org calls each → its words. */
-const choice = (title: string, choices: Readonly<Record<string, string>>): KindField => ({
+const choice = (title: string, choices: Readonly<Record<string, string>>): ContentTypeField => ({
   type: 'string',
   title,
   enum: Object.values(choices),
   'x-schema-org': Object.keys(choices),
 })
-const minutes = (title: string): KindField => ({ type: 'integer', title, minimum: 0 })
+const minutes = (title: string): ContentTypeField => ({ type: 'integer', title, minimum: 0 })
 
-export function startersIn({ perLine, ...words }: AdminWords['starters']): readonly Kind[] {
+export function startersIn({ perLine, ...words }: AdminWords['starters']): readonly ContentType[] {
   const { recipe, event, review, job } = words
   return [
     {

@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { namesOfTags } from '../../../../buckets/names.ts'
+import { tagDisplayNames } from '../../../../buckets/names.ts'
 import type { PostInput, PostView } from '../../../store/blog/blog.ts'
 import { postPath } from '../../urls/links.ts'
 import { existing } from '../../request/problem.ts'
@@ -90,7 +90,7 @@ function typedOf(post: PostView): CrosspostWords {
   return {
     title: post.title === post.carries?.title ? '' : post.title,
     summary: post.summary,
-    tags: tagsWritten(namesOfTags(post)),
+    tags: tagsWritten(tagDisplayNames(post)),
   }
 }
 

@@ -8,7 +8,7 @@
 import type { Child } from 'hono/jsx'
 
 import { type Crosspost, isListed } from '../../../../buckets/post-fields.ts'
-import { eachBounded } from '../../../kernel/async.ts'
+import { mapConcurrent } from '../../../kernel/async.ts'
 import { ignoreUnsettled, OperationError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { derivedId } from '../../../kernel/ids.ts'
@@ -230,7 +230,7 @@ function withCrossposts(
   { web }: AdminVisit,
   offers: readonly Offer[],
 ): Promise<readonly ListedOffer[]> {
-  return eachBounded(offers, limits.storeConcurrency, async (offer) => {
+  return mapConcurrent(offers, limits.storeConcurrency, async (offer) => {
     const id = crosspostId(web.blog, { site: offer.site.name, post: offer.post.id })
     // Taking it twice is no harm.
     const crosspost = await web.blog.posts.read(id).catch(() => undefined)

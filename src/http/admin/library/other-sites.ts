@@ -3,9 +3,9 @@
 import { z } from 'zod'
 
 import { isListed, type Crosspost } from '../../../../buckets/post-fields.ts'
-import { eachBounded } from '../../../kernel/async.ts'
+import { mapConcurrent } from '../../../kernel/async.ts'
 import { limits } from '../../../kernel/limits.ts'
-import { hostNameOf } from '../../../kernel/site-names.ts'
+import { parseHostName } from '../../../kernel/site-names.ts'
 import { decodeUri, parseUrl } from '../../../kernel/text.ts'
 import type { Blog, OtherSite, PostEntry, PostView } from '../../../store/blog/blog.ts'
 import { answerAt } from '../../page-data/related-posts.ts'
@@ -52,7 +52,7 @@ export async function newestOf(
   before: string | undefined,
 ): Promise<readonly Offer[]> {
   const at = { limit: limits.libraryPosts, isHomeOnly: true, olderThan: before }
-  const found = await eachBounded(sites, limits.storeConcurrency, async (site) => {
+  const found = await mapConcurrent(sites, limits.storeConcurrency, async (site) => {
     const page = await (await library?.open(site.name))?.listings.page({ kind: 'all' }, at)
     return page?.entries.map((post) => ({ site, post })) ?? []
   })
@@ -79,7 +79,7 @@ export async function findWords(
     if (answer?.ok !== true) return fill(phrases.notSearched, { url: site.url })
     const { posts } = foundSchema.parse(await answer.json())
     const blog = await library?.open(site.name)
-    const read = await eachBounded(posts, limits.storeConcurrency, async ({ id }) =>
+    const read = await mapConcurrent(posts, limits.storeConcurrency, async ({ id }) =>
       blog?.posts.read(id),
     )
     found.push(
@@ -97,7 +97,7 @@ export async function findWords(
 export async function findByAddress(visit: AdminVisit, address: string): Promise<Offer | string> {
   const phrases = visit.speech.admin.library
   const url = parseUrl(address.includes('://') ? address : `https://${address}`)
-  const site = otherSites(visit).find((each) => hostNameOf(each.url) === url?.hostname)
+  const site = otherSites(visit).find((each) => parseHostName(each.url) === url?.hostname)
   const [, slug] = /^\/posts\/([^/]+)\/?$/.exec(url?.pathname ?? '') ?? []
   if (site === undefined) return phrases.noSite
   if (slug === undefined) return phrases.noPost

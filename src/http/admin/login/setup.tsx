@@ -5,9 +5,9 @@ import type { Context } from 'hono'
 import { InvalidInputError } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
 import { Issues } from '../../../kernel/input-issues.ts'
-import { usualLanguages } from '../../../kernel/languages.ts'
+import { commonLanguages } from '../../../kernel/languages.ts'
 import { limits } from '../../../kernel/limits.ts'
-import { ownNames } from '../../../kernel/own-names.ts'
+import { systemActors } from '../../../kernel/reserved-names.ts'
 import { zoneName } from '../../../kernel/time-zone.ts'
 import { checkName, checkPasswordLength } from '../../../store/blog/account-input.ts'
 import {
@@ -103,7 +103,7 @@ function languageOf(c: Context<Env>): string {
   const liked = likedLanguages(c.req.header('accept-language'))
   const tags = liked.flatMap((tag) => [tag, tag.replace(/-.*/, '')])
   return (
-    tags.find((tag) => usualLanguages().some(([usual]) => usual === tag)) ?? emptySettings.language
+    tags.find((tag) => commonLanguages().some(([usual]) => usual === tag)) ?? emptySettings.language
   )
 }
 
@@ -132,7 +132,7 @@ function setupPage(guest: Guest, typed: Typed, wrong: Objections = {}): Promise<
         <Select
           name="language"
           label={words.language}
-          of={usualLanguages()}
+          of={commonLanguages()}
           chosen={typed.language}
         />
         <Field
@@ -199,13 +199,13 @@ async function makeFirst(web: Web, typed: Typed, password: string): Promise<Auth
   const isOurs = (await web.blog.settings()).tagline === defaultTagline
   await web.blog.changeSettings(
     { title, ...(language === '' ? {} : { language }), ...(isOurs ? { tagline: '' } : {}) },
-    ownNames.setUp,
+    systemActors.setUp,
   )
   const timeZone = zoneName(typed.zone)
   if (timeZone !== undefined) {
-    await web.blog.changeSettings({ timeZone }, ownNames.setUp, { isGuess: true })
+    await web.blog.changeSettings({ timeZone }, systemActors.setUp, { isGuess: true })
   }
-  return web.blog.authors.add({ ...newAccount(typed), password, role: 'admin' }, ownNames.setUp)
+  return web.blog.authors.add({ ...newAccount(typed), password, role: 'admin' }, systemActors.setUp)
 }
 
 /** Where no session can be started now, the account can sign in later. */

@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { mediaPath } from '../../../../buckets/media/addresses.ts'
+import { mediaPath } from '../../../../buckets/media/urls.ts'
 import { InvalidInputError, StoreError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import type { MediaFile } from '../../../store/blog/blog.ts'

@@ -36,8 +36,8 @@ import {
 } from './settlement.ts'
 import { namesOf, type Names } from '../common/names.ts'
 import { isTextField } from '../../../../buckets/post-fields.ts'
-import type { Kind } from '../../../../buckets/sites/content-types.ts'
-import { differences } from '../../../../buckets/text/differences.ts'
+import type { ContentType } from '../../../../buckets/sites/content-types.ts'
+import { diffTexts } from '../../../../buckets/text/diff.ts'
 import { splitLines } from '../../../../buckets/text/hunks.ts'
 import { useDates, useAdminWords, counted, useSpeech } from '../../words/speech.ts'
 import { Pieces, Pending, conflictName } from '../differences/differences.tsx'
@@ -139,7 +139,7 @@ interface ConflictPageProps {
   readonly settled: number
   readonly whose: Names
   /** The kind of the post; undefined where the blog has none of that name. */
-  readonly kind: Kind | undefined
+  readonly kind: ContentType | undefined
 }
 
 /** Conflicts on one page: the others follow once these are settled. */
@@ -152,7 +152,7 @@ function isDeletion({ field, hidden }: ConflictView): boolean {
   return field === 'status' && hidden.text === 'deleted'
 }
 
-function headingOf(conflict: ConflictView, whose: Names, kind: Kind | undefined): string {
+function headingOf(conflict: ConflictView, whose: Names, kind: ContentType | undefined): string {
   const { field, hidden, shown } = conflict
   const admin = useAdminWords()
   const { deletedBy, changedBy, changedTwice, sameWords } = admin.conflicts
@@ -178,7 +178,7 @@ function SideText({ conflict, side }: { conflict: ConflictView; side: ConflictSi
   if (side.isUnreadable) return <em>{words.unreadable}</em>
   const text = sideText(conflict, side)
   if (base !== null && !base.isUnreadable && base !== side) {
-    const stretches = differences(sideText(conflict, base), text)
+    const stretches = diffTexts(sideText(conflict, base), text)
     return <Pieces pieces={stretches.flatMap(({ pieces }) => pieces)} />
   }
   return text === '' ? <em>{words.empty}</em> : text

@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { ownNames } from '../../../kernel/own-names.ts'
+import { systemActors } from '../../../kernel/reserved-names.ts'
 import type { PostView, RevisionSummary } from '../../../store/blog/blog.ts'
 import { useDates, useAdminWords, counted, listedWith, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
@@ -150,7 +150,7 @@ const anchorOf = (revision: string): string => `r-${revision.slice(0, 12)}`
 function short({ by, savedAt }: RevisionSummary, whose: Names): string {
   const { save, mergeOf } = useAdminWords().history
   const time = useDates().timeOfDay(Date.parse(savedAt))
-  return by === ownNames.merge ? fill(mergeOf, { time }) : fill(save, { name: whose(by), time })
+  return by === systemActors.merge ? fill(mergeOf, { time }) : fill(save, { name: whose(by), time })
 }
 
 const isMerge = ({ parents }: RevisionSummary): boolean => parents.length > 1
@@ -162,8 +162,8 @@ function Deed({ revision, known }: Pick<RowProps, 'revision' | 'known'>): Child 
   const admin = useAdminWords()
   const words = admin.history
   const clash = opened === 0 ? '' : counted(speech, words.clash, opened)
-  if (by === ownNames.merge) return <p>{sentences(words.merged, clash)}</p>
-  if (by === ownNames.slugs) {
+  if (by === systemActors.merge) return <p>{sentences(words.merged, clash)}</p>
+  if (by === systemActors.slugs) {
     const before = known.get(parents[0] ?? '')?.slug
     return (
       <p>
@@ -248,7 +248,7 @@ function Row(props: RowProps): Child {
       <div class="choices">{revisions.length < 2 ? null : <Choices {...props} />}</div>
       <div class="what">
         <h2>
-          {by === ownNames.merge
+          {by === systemActors.merge
             ? words.merge
             : useSpeech().list([by, ...(revision.with ?? [])].map(whose))}
           {isHead ? (

@@ -12,7 +12,7 @@
 import type { Child } from 'hono/jsx'
 import { isDeepStrictEqual } from 'node:util'
 
-import { typedFieldsOf } from '../../../../buckets/post-fields.ts'
+import { pickEditableFields } from '../../../../buckets/post-fields.ts'
 import type { PostFields } from '../../../../buckets/posts/schema.ts'
 import type { PostInput, PostView } from '../../../store/blog/blog.ts'
 import type { RevisionView } from '../../../store/blog/revision-views.ts'
@@ -244,7 +244,7 @@ export async function bringBack(visit: AdminForm): Promise<Response> {
     unlisted: _unlisted,
     status,
     ...text
-  } = typedFieldsOf(old.fields)
+  } = pickEditableFields(old.fields)
   // The status stays as it is now, unless the post is deleted.
   const input: PostInput = { ...text, ...(post.status === 'deleted' ? { status } : {}) }
   const was = readBasis(form)

@@ -7,10 +7,10 @@
  * the page was made they are not overwritten, and the conflict stays open.
  */
 
-import { isTextField, linefeeds, type PostData } from '../../../../buckets/post-fields.ts'
-import { nameInData } from '../../../../buckets/posts/changed-fields.ts'
+import { isTextField, normaliseText, type PostData } from '../../../../buckets/post-fields.ts'
+import { customFieldName } from '../../../../buckets/posts/changed-fields.ts'
 import type { PostFieldName } from '../../../../buckets/posts/schema.ts'
-import { linesOf } from '../../../../buckets/text/merge-text.ts'
+import { sliceLines } from '../../../../buckets/text/merge-text.ts'
 import { splitLines } from '../../../../buckets/text/hunks.ts'
 import type { ConflictView, PostInput, PostView } from '../../../store/blog/blog.ts'
 
@@ -49,7 +49,7 @@ export function readChoices(form: URLSearchParams): ReadonlyMap<string, Choice> 
     const id = /^answer-([0-9a-f]{64})$/.exec(name)?.[1]
     if (id === undefined) continue
     const answer = answers.find((each) => each === value) ?? 'later'
-    choices.set(id, { answer, own: linefeeds(form.get(ownName(id)) ?? '') })
+    choices.set(id, { answer, own: normaliseText(form.get(ownName(id)) ?? '') })
   }
   return choices
 }
@@ -78,7 +78,7 @@ export function settle(
     }
     const text = chosenText(conflict, choice)
     if (text === undefined) continue
-    const name = nameInData(conflict.part)
+    const name = customFieldName(conflict.part)
     if (name !== undefined) {
       // An empty text clears the field.
       data[name] = conflict.hidden.value ?? ''
@@ -101,7 +101,7 @@ export function settle(
 
 /** Whether the lines are in this text: the post may have been read a moment before its conflicts. */
 function isAt(body: string, { at, shown }: ConflictView): boolean {
-  return at !== undefined && linesOf(body, at) === shown.text
+  return at !== undefined && sliceLines(body, at) === shown.text
 }
 
 /** @returns undefined where that text cannot be read now. */

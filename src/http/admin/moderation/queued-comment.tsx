@@ -22,7 +22,7 @@ import type { Names } from '../common/names.ts'
 import { pickText, actions } from './moderation-form.ts'
 import { fill, fillWith, type AdminWords } from '../../words/words.ts'
 import { Prose } from '../../pages/entry.tsx'
-import { ownNames } from '../../../kernel/own-names.ts'
+import { systemActors } from '../../../kernel/reserved-names.ts'
 import { Button } from '../common/field.tsx'
 
 /** A text with more characters or lines is folded: only its beginning is open. */
@@ -224,15 +224,15 @@ const akismetLearnsMs = 864_000_000
 type Words = AdminWords['moderation']
 
 function byWhom(by: string, names: Names, words: Words): string {
-  if (by === ownNames.check) return words.byCheck
-  return by === ownNames.author ? words.byAuthor : names(by)
+  if (by === systemActors.check) return words.byCheck
+  return by === systemActors.author ? words.byAuthor : names(by)
 }
 
 /** The last decision of somebody; undefined where nobody has decided. In components only, as all below. */
 function decisionWords({ decision }: QueuedComment, names: Names): string | undefined {
   const words = useAdminWords().moderation
   const { status, by, at, isOfThisText } = decision
-  if (by === ownNames.server) return undefined
+  if (by === systemActors.server) return undefined
   const phrases = isOfThisText ? words.decided : words.decidedThenChanged
   return fill(phrases[status], { who: byWhom(by, names, words), time: useDates().exactDate(at) })
 }

@@ -15,7 +15,7 @@ import type {
 } from '@simplewebauthn/server'
 import { z } from 'zod'
 
-import { parsedJson } from '../../../kernel/json.ts'
+import { tryParseJson } from '../../../kernel/json.ts'
 import type { AuthorView, Passkey } from '../../../store/blog/blog.ts'
 import type { Web } from '../../context/app-context.ts'
 import { openSealed, seal } from '../common/sealed.ts'
@@ -122,7 +122,7 @@ export async function verifyCreation(
   signedIn: SignedIn,
   sent: string,
 ): Promise<Pick<Passkey, 'id' | 'publicKey' | 'counter'> | undefined> {
-  const credential = creation.safeParse(parsedJson(sent)).data
+  const credential = creation.safeParse(tryParseJson(sent)).data
   if (credential === undefined) return undefined
   const { verifyRegistrationResponse } = await import('@simplewebauthn/server')
   const { decodeAttestationObject, isoBase64URL } = await import('@simplewebauthn/server/helpers')
@@ -153,7 +153,7 @@ export async function verifyCreation(
 
 /** @returns the account that the answer signs in to; undefined where it does not hold. @throws StoreError */
 export async function verifyAssertion(web: Web, sent: string): Promise<AuthorView | undefined> {
-  const credential = assertion.safeParse(parsedJson(sent)).data
+  const credential = assertion.safeParse(tryParseJson(sent)).data
   if (credential === undefined) return undefined
   const name = decoded(credential.response.userHandle)
   const passkey = (await web.blog.passkeys.of(name)).find(({ id }) => id === credential.id)

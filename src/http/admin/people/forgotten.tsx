@@ -4,9 +4,9 @@
  * Invariant: neither the answer nor its time tells whether an account exists. It is looked for after the answer.
  */
 
-import { atATime } from '../../../kernel/async.ts'
+import { limitConcurrency } from '../../../kernel/async.ts'
 import { limits } from '../../../kernel/limits.ts'
-import { mailKey } from '../../../kernel/text.ts'
+import { normaliseEmail } from '../../../kernel/text.ts'
 import type { AuthorView } from '../../../store/blog/blog.ts'
 import type { Web } from '../../context/app-context.ts'
 import { hashTag } from '../../../kernel/ids.ts'
@@ -32,7 +32,7 @@ export function resetRequests(web: Web): (guest: Guest) => Promise<Response> {
   const addressesMax = limits.rateAddressesMax
   const addresses = createRateLimit({ clock, addressesMax, ...ofAddress })
   const letters = createRateLimit({ clock, addressesMax, ...ofAccount })
-  const inTurn = atATime(1, waitingMax)
+  const inTurn = limitConcurrency(1, waitingMax)
   const warn = (error: unknown): void => {
     log.write('warn', 'a link for a new password was not sent', { error: String(error) })
   }
@@ -55,7 +55,9 @@ export function resetRequests(web: Web): (guest: Guest) => Promise<Response> {
 /** Accounts that somebody can sign in to, and that have an address. @param typed - a name, or a mail address. */
 async function accountsCalled({ blog }: Web, typed: string): Promise<readonly AuthorView[]> {
   const accounts = typed.includes('@')
-    ? (await blog.authors.list()).filter(({ email }) => mailKey(email) === mailKey(typed))
+    ? (await blog.authors.list()).filter(
+        ({ email }) => normaliseEmail(email) === normaliseEmail(typed),
+      )
     : [await blog.authors.read(typed)].filter((account) => account !== undefined)
   return accounts.filter(
     ({ role, hasPassword, email }) => role !== 'none' && hasPassword && email !== '',

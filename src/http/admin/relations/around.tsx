@@ -3,7 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import { isPublic } from '../../../../buckets/post-fields.ts'
-import { typeInWords } from '../../../../buckets/relations.ts'
+import { formatRelationType } from '../../../../buckets/relations.ts'
 import { type Graph, type GraphNode, postIdIn, walkGraph } from '../../queries/graph-walk.ts'
 import { postPath } from '../../urls/links.ts'
 import { existing } from '../../request/problem.ts'
@@ -38,7 +38,7 @@ function rowsOf(graph: Graph, centre: string, end: 'from' | 'to'): readonly Row[
   return graph.nodes.flatMap((node) => {
     const types = graph.relations
       .filter((relation) => relation[end] === node.id && relation[other] === centre)
-      .map(({ type }) => words[typeInWords(type)] ?? typeInWords(type))
+      .map(({ type }) => words[formatRelationType(type)] ?? formatRelationType(type))
     const how = types.join(', ')
     if (types.length === 0) return []
     return [{ node, how: linkOf(node) === undefined ? `${how} · ${notWritten}` : how }]

@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { isReader } from '../../../../buckets/subscribers/reader.ts'
+import { isEmailHash } from '../../../../buckets/subscribers/reader.ts'
 import type { Announcement, BoundedCount, NewsletterState } from '../../../store/blog/blog.ts'
 import { counted, useSpeech, type Speech } from '../../words/speech.ts'
 import { fill } from '../../words/words.ts'
@@ -96,7 +96,7 @@ export async function restoreOrResend({
   const { subscribers, newsletter } = web.blog
   const messages = locale.admin.subscribers
   const [restore, resend] = [form.get('restore') ?? '', form.get('resend') ?? '']
-  if (restore === 'all' || isReader(restore)) {
+  if (restore === 'all' || isEmailHash(restore)) {
     const work = subscribers.restore(restore === 'all' ? undefined : restore)
     const count = await awaitOrDetach(
       web,

@@ -1,11 +1,11 @@
 /** Imports uploaded subscriber files: validates all of them, counts their rows, then stores them. */
 
-import { readerOf } from '../../../../buckets/subscribers/reader.ts'
+import { hashEmail } from '../../../../buckets/subscribers/reader.ts'
 import { isFrequency } from '../../../../buckets/subscribers/subscriber.ts'
 import { openSubscriberFile, type SubscriberFile } from '../../../import/csv/subscriber-csv.ts'
 import { createLogEntry } from '../../../import/run/import-run.ts'
 import { SourceError } from '../../../import/source/import-source.ts'
-import { ahead, retryWhileBusy } from '../../../kernel/async.ts'
+import { prefetch, retryWhileBusy } from '../../../kernel/async.ts'
 import { ignoreUnsettled } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import type { SubscriberRow } from '../../../store/blog/blog.ts'
@@ -94,7 +94,7 @@ export async function importSubscribers({ web, c }: AdminVisit): Promise<Subscri
     retryWhileBusy(clock, async () => {
       const isChanged = await blog.subscribers.bring(row, { note: entry.note, isDryRun })
       if (!isChanged && !hasResponded && isFrequency(row.state)) {
-        const stored = await blog.subscribers.read(readerOf(row.email)).catch(ignoreUnsettled)
+        const stored = await blog.subscribers.read(hashEmail(row.email)).catch(ignoreUnsettled)
         counts.recipients.add(row.email, isFrequency(stored?.state))
       }
       return isChanged
@@ -105,7 +105,7 @@ export async function importSubscribers({ web, c }: AdminVisit): Promise<Subscri
     // Unsubscribes come first, so that an interrupted import leaves none of them subscribed.
     for (const getsEmail of counts.recipients.excluded > 0 ? [false, true] : [true]) {
       const rows = selectRows(files, getsEmail)
-      for await (const isChanged of ahead(rows, limits.storeConcurrency, store)) {
+      for await (const isChanged of prefetch(rows, limits.storeConcurrency, store)) {
         if (isDryRun && hasResponded) return changed
         changed += Number(isChanged)
       }

@@ -5,7 +5,7 @@
  * much of a 512 MB heap as a Set of strings.
  */
 
-import { readerOf } from '../../../../buckets/subscribers/reader.ts'
+import { hashEmail } from '../../../../buckets/subscribers/reader.ts'
 
 export class RecipientTally {
   included = 0
@@ -20,7 +20,7 @@ export class RecipientTally {
   /** An exclusion outweighs every other row for the same person. */
   add(email: string, getsEmail: boolean): void {
     const slots = this.#slots
-    const fingerprint = Number.parseInt(readerOf(email).slice(0, 13), 16) + 1
+    const fingerprint = Number.parseInt(hashEmail(email).slice(0, 13), 16) + 1
     let at = fingerprint % slots.length
     while (slots[at] !== 0 && Math.abs(slots[at] ?? 0) !== fingerprint) at = (at + 1) % slots.length
     if (slots[at] === -fingerprint) return

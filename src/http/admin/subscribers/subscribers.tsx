@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { isReader, readerOf } from '../../../../buckets/subscribers/reader.ts'
+import { isEmailHash, hashEmail } from '../../../../buckets/subscribers/reader.ts'
 import { isFrequency } from '../../../../buckets/subscribers/subscriber.ts'
 import type { Subscriber, SubscriberState } from '../../../store/blog/blog.ts'
 import { useAdminWords, useSpeech } from '../../words/speech.ts'
@@ -26,7 +26,7 @@ async function listed({ web, c }: AdminVisit, state: SubscriberState, skip: numb
   const { subscribers } = web.blog
   const find = c.req.query('find') ?? ''
   if (find !== '')
-    return [await subscribers.read(readerOf(find))].filter((one) => one !== undefined)
+    return [await subscribers.read(hashEmail(find))].filter((one) => one !== undefined)
   const all: Subscriber[] = []
   for await (const each of subscribers.list(state, { skip, limit: pageLength })) all.push(each)
   return all
@@ -207,7 +207,7 @@ export async function act(request: AdminForm): Promise<Response> {
   const notice = await restoreOrResend(request)
   if (notice !== undefined) return show(request, { notice })
   const [reader, turn] = [form.get('leave') ?? '', form.get('do')]
-  if (isReader(reader)) {
+  if (isEmailHash(reader)) {
     await web.blog.subscribers.choose(reader, 'left', signedIn.name)
     return c.redirect(`${path}?state=left`, 303)
   }

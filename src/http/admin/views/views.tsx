@@ -4,7 +4,7 @@ import type { Child } from 'hono/jsx'
 import type { JSX } from 'hono/jsx/jsx-runtime'
 
 import { isListed, isPublic } from '../../../../buckets/post-fields.ts'
-import { eachBounded, waitAtMost } from '../../../kernel/async.ts'
+import { mapConcurrent, waitAtMost } from '../../../kernel/async.ts'
 import { limits } from '../../../kernel/limits.ts'
 import type { ViewReport } from '../../../store/blog/blog.ts'
 import { postPath } from '../../urls/links.ts'
@@ -39,7 +39,7 @@ async function readReadership({ web, signedIn }: AdminVisit, period: number): Pr
   const report = await blog.views.report(frames.known().settings.timeZone, period)
   // Some more than are shown: deleted and erased posts are left out.
   const mostRead = report.posts.slice(0, 2 * rowsMax)
-  const posts = await eachBounded(mostRead, limits.storeConcurrency, async ([id, views]) => {
+  const posts = await mapConcurrent(mostRead, limits.storeConcurrency, async ([id, views]) => {
     const post = await blog.posts.read(id).catch(() => undefined)
     if (post === undefined || !isPublic(post, clock.nowMs())) return []
     if (!isListed(post, clock.nowMs()) && !mayWrite(signedIn, post)) return []

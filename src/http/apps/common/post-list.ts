@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import { parsedJson } from '../../../kernel/json.ts'
+import { tryParseJson } from '../../../kernel/json.ts'
 import { compareText } from '../../../kernel/text.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
 import { AppError } from './app-error.ts'
@@ -56,7 +56,9 @@ async function advance(
 
 function parseCursor(cursor: string): Position {
   if (cursor === '') return {}
-  const { data } = positionSchema.safeParse(parsedJson(Buffer.from(cursor, 'base64url').toString()))
+  const { data } = positionSchema.safeParse(
+    tryParseJson(Buffer.from(cursor, 'base64url').toString()),
+  )
   if (data !== undefined) return data
   throw new AppError('invalid_request', 'after must be the paging.after of an earlier response.')
 }

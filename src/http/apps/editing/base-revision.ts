@@ -5,7 +5,7 @@
  * conflict. So the search starts at the app's last save, or else its oldest read, and moves only on evidence in the text.
  */
 
-import { linefeeds, type PostFields } from '../../../../buckets/post-fields.ts'
+import { normaliseText, type PostFields } from '../../../../buckets/post-fields.ts'
 import { accessesPerUseMax } from '../../../../buckets/tokens/accesses.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import type { PostInput, PostView, RevisionView } from '../../../store/blog/blog.ts'
@@ -48,7 +48,7 @@ function isBetterBase(
   const sent = { ...change(fields), ...changed }
   const names = textNames.filter((name) => name in sent)
   const text = (post: PostFields): string => names.map((name) => post[name]).join('\n')
-  return derivesFrom(linefeeds(text({ ...other, ...changed })), text(fields), text(other))
+  return derivesFrom(normaliseText(text({ ...other, ...changed })), text(fields), text(other))
 }
 
 /** A view of several heads has no stored text, so each head is a candidate. */
@@ -138,7 +138,7 @@ async function dropsRecentEdit(
   change: Change,
 ): Promise<boolean> {
   if (fields === undefined) return false
-  const dropped = findAddedTokens(fields.body, linefeeds(change(fields).body ?? fields.body))
+  const dropped = findAddedTokens(fields.body, normaliseText(change(fields).body ?? fields.body))
   if (dropped.size === 0) return false
   const history = await walkHistory(web.blog.posts, post.id, [revision], { limit: ancestorsMax })
   // An earlier doubtful save has no parent to compare with, so it may have added anything.

@@ -3,7 +3,7 @@
  * the post without showing it, so neither the request nor a read proves that the user has seen the retraction.
  */
 
-import { ownNames } from '../../../kernel/own-names.ts'
+import { systemActors } from '../../../kernel/reserved-names.ts'
 import type { PostInput, PostView } from '../../../store/blog/blog.ts'
 import { listAccesses, type AppVisit } from '../common/accesses.ts'
 import { walkHistory, type History } from '../common/history.ts'
@@ -48,7 +48,7 @@ export async function hasUnseenRetraction(
     if (revision === undefined) return true
     const { fields, parents, by } = revision
     if (!isRestricted(fields) || parents.length === 0) return false
-    if (name === 'status' && wasPublished && by !== holder.name && by !== ownNames.merge)
+    if (name === 'status' && wasPublished && by !== holder.name && by !== systemActors.merge)
       return true
     return !parents.some((parent) => isRestricted(recent.get(parent)?.fields))
   })

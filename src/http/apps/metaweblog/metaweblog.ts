@@ -8,7 +8,7 @@
 import type { Context } from 'hono'
 import { z } from 'zod'
 
-import { mediaPath } from '../../../../buckets/media/addresses.ts'
+import { mediaPath } from '../../../../buckets/media/urls.ts'
 import { defaultFields } from '../../../../buckets/post-fields.ts'
 import type { Grant } from '../../admin/apps/authorization.ts'
 import { appPaths, tagPath } from '../../urls/links.ts'

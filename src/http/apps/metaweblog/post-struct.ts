@@ -7,8 +7,8 @@
 
 import { z } from 'zod'
 
-import { linefeeds, type PostFields } from '../../../../buckets/post-fields.ts'
-import { namesOfTags } from '../../../../buckets/names.ts'
+import { normaliseText, type PostFields } from '../../../../buckets/post-fields.ts'
+import { tagDisplayNames } from '../../../../buckets/names.ts'
 import { isSameData } from '../../../kernel/json.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { trimmedParts } from '../../../kernel/text.ts'
@@ -51,7 +51,7 @@ export function structOf(web: Web, post: PostView): XmlStruct {
     title: post.title,
     description: post.body,
     mt_excerpt: post.summary,
-    categories: namesOfTags(post),
+    categories: tagDisplayNames(post),
     wp_slug: post.slug,
     post_status: post.status === 'published' ? 'publish' : 'draft',
     mt_allow_comments: post.commentsClosed === true ? 0 : 1,
@@ -78,13 +78,13 @@ export function changesOf(
   const sent = checked(postStruct, struct)
   rejectPassword([sent.wp_password, sent.post_password])
   const ifNew = (text: string | undefined, before: string): string | undefined =>
-    text === undefined || linefeeds(text) === xmlText(before) ? undefined : text
+    text === undefined || normaliseText(text) === xmlText(before) ? undefined : text
   const { description, mt_text_more: more = '', mt_keywords: keywords = [] } = sent
   const title = ifNew(sent.title, known.title)?.trim()
   const body = ifNew(more === '' ? description : `${description ?? ''}\n\n${more}`, known.body)
   const summary = ifNew(sent.mt_excerpt, known.summary)
   const slug = ifNew(sent.wp_slug, known.slug)
-  const tagsBefore = namesOfTags(known)
+  const tagsBefore = tagDisplayNames(known)
   const keyTags = typeof keywords === 'string' ? trimmedParts(keywords, ',') : keywords
   const tags = [...(sent.categories ?? tagsBefore), ...keyTags]
   const given = new Set([...givenTimes, known.publishedAt ?? ''].map(secondOf))

@@ -10,8 +10,14 @@
 
 import { isJsonObject } from '../../../kernel/json.ts'
 import { limits } from '../../../kernel/limits.ts'
-import { decodeUri, oneLine, ownAddress, parseUrl, webAddress } from '../../../kernel/text.ts'
-import { linkSigns as signs } from '../../urls/links.ts'
+import {
+  decodeUri,
+  oneLine,
+  normaliseLocalPath,
+  parseUrl,
+  normaliseWebUrl,
+} from '../../../kernel/text.ts'
+import { responseSymbols as signs } from '../../urls/links.ts'
 import type { Web } from '../../context/app-context.ts'
 import { AppError } from '../common/app-error.ts'
 import type { Properties } from './request.ts'
@@ -43,7 +49,7 @@ export function stringIn(value: unknown, name = 'value'): string {
 /** @throws AppError */
 function addressIn(property: string, value: unknown): string {
   const text = stringIn(value, 'url') || stringIn(value)
-  const address = /^https?:\/\//i.test(text) ? parseUrl(text)?.href : ownAddress(text)
+  const address = /^https?:\/\//i.test(text) ? parseUrl(text)?.href : normaliseLocalPath(text)
   if (address !== undefined) return address.replace(/["<>\\]/g, encodeURIComponent)
   throw new AppError('invalid_request', `${property} must be a web address.`)
 }
@@ -98,7 +104,8 @@ function parseVenue(value: unknown, entry: Properties): unknown {
     parameters.find((each) => each.startsWith(`${key}=`))?.slice(key.length + 1) ?? ''
   const name = decodeUri(parameter('name'))
   const link = parameter('url')
-  const url = link === '' ? '' : (webAddress(link.includes('/') ? link : decodeUri(link)) ?? '')
+  const url =
+    link === '' ? '' : (normaliseWebUrl(link.includes('/') ? link : decodeUri(link)) ?? '')
   if (name !== '' || url !== '') return { name, url }
   if (!['', 'public'].includes(stringIn(entry['location-visibility']?.[0]))) return { name: '…' }
   return {

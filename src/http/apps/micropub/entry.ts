@@ -1,7 +1,7 @@
 /** A post as an `h-entry`, and back. Properties that a post has no place for are left out, as Micropub asks (§3.3). */
 
 import type { PostFields } from '../../../../buckets/post-fields.ts'
-import { namesOfTags, tagKey } from '../../../../buckets/names.ts'
+import { tagDisplayNames, tagKey } from '../../../../buckets/names.ts'
 import { isSameData } from '../../../kernel/json.ts'
 import type { PostInput } from '../../../store/blog/blog.ts'
 import type { Web } from '../../context/app-context.ts'
@@ -25,7 +25,7 @@ export function entryOf({ links }: Web, post: PostFields): Properties {
     ...text,
     name: post.title === noteTitle(text) ? [] : [post.title],
     summary: post.summary === '' ? [] : [post.summary],
-    category: namesOfTags(post),
+    category: tagDisplayNames(post),
     published: post.publishedAt === null ? [] : [post.publishedAt],
     'post-status': [post.status],
     visibility: post.unlisted === true ? ['unlisted'] : [],

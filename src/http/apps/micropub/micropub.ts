@@ -8,9 +8,9 @@
 import type { Context } from 'hono'
 import { z } from 'zod'
 
-import { mediaPath } from '../../../../buckets/media/addresses.ts'
+import { mediaPath } from '../../../../buckets/media/urls.ts'
 import { limits } from '../../../kernel/limits.ts'
-import { containsAll, decodeUri, parseUrl, wordsOf } from '../../../kernel/text.ts'
+import { containsAll, decodeUri, parseUrl, parseSearchTerms } from '../../../kernel/text.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
 import { appPaths } from '../../urls/links.ts'
 import type { Web } from '../../context/app-context.ts'
@@ -94,7 +94,7 @@ export const query: Handler = withJsonErrors(async (web, c) => {
     case 'syndicate-to':
       return reply({ 'syndicate-to': [] })
     case 'category': {
-      const words = wordsOf(asked.get('filter') ?? '')
+      const words = parseSearchTerms(asked.get('filter') ?? '')
       const names = (await web.blog.listings.tags()).map(({ name }) => name)
       return reply({ categories: names.filter((name) => containsAll([name], words)) })
     }

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import { parsedJson } from '../../../kernel/json.ts'
+import { tryParseJson } from '../../../kernel/json.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { boundaryOf, partsOf } from '../../files/multipart.ts'
 import type { SentFile } from '../../files/uploads.ts'
@@ -96,7 +96,7 @@ export function readSubmission(contentType: string | null, body: Buffer): Submis
     files: [],
     request() {
       limitJsonValues(body)
-      return checked(requestSchema, parsedJson(body.toString()))
+      return checked(requestSchema, tryParseJson(body.toString()))
     },
   }
 }

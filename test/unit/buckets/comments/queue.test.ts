@@ -8,7 +8,7 @@ import {
   queueTerm,
 } from '../../../../buckets/comments/bucket.ts'
 import type { CommentStatus, CommentValue } from '../../../../buckets/comments/schema.ts'
-import { isPlaceOf, rangeOf } from '../../../../buckets/bucket.ts'
+import { isTermWithPrefix, termRange } from '../../../../buckets/bucket.ts'
 
 const id = (n: number): string => `01HZZZZZZZ0000000000000${String(n).padStart(3, '0')}`
 const text = { author: 'a', email: '', url: '', body: 'hello', clock: 5 }
@@ -20,7 +20,7 @@ describe('places in the queue', () => {
     const times = [0, 9, 10, 999, 1_764_000_000_000, 1_764_000_000_000, 8_640_000_000_000_000]
     const terms = times.map((at, n) => queueTerm(make(n, at, 'pending')))
     expect([...terms].sort()).toEqual([6, 4, 5, 3, 2, 1, 0].map((n) => terms[n]))
-    for (const term of terms) expect(isPlaceOf('pending', term)).toBe(true)
+    for (const term of terms) expect(isTermWithPrefix('pending', term)).toBe(true)
   })
 
   test('a range holds all of its status and none of another', () => {
@@ -29,7 +29,7 @@ describe('places in the queue', () => {
       term: queueTerm(make(1, 7, status)),
     }))
     for (const { status, term } of all) {
-      const { from, to } = rangeOf(status)
+      const { from, to } = termRange(status)
       const inside = all.filter((each) => each.term >= from && each.term <= to)
       expect(inside).toEqual([{ status, term }])
     }
@@ -37,7 +37,7 @@ describe('places in the queue', () => {
 
   test('a range behind a place begins with the next one', () => {
     const terms = [1, 2, 3].map((n) => queueTerm(make(n, 7, 'spam')))
-    const { from, to } = rangeOf('spam', terms[1])
+    const { from, to } = termRange('spam', terms[1])
     expect(terms.filter((term) => term >= from && term <= to)).toEqual([terms[2]])
   })
 
@@ -63,6 +63,6 @@ describe('places in the queue', () => {
     `pending/0000000000000007/${id(1)}x`,
     `pending/0000000000000007/${id(1)}\n`,
   ])('%j is no place among those that wait', (place) => {
-    expect(isPlaceOf('pending', place)).toBe(false)
+    expect(isTermWithPrefix('pending', place)).toBe(false)
   })
 })

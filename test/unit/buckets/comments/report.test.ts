@@ -11,11 +11,11 @@ import {
 } from '../../../../buckets/comments/bucket.ts'
 import {
   claimReport,
-  forgetVisitor,
+  withoutVisitorData,
   mergeChecks,
   mergeReports,
-  reportAfter,
-  reportToldOf,
+  reportAfterDecision,
+  markReportAccepted,
 } from '../../../../buckets/comments/report.ts'
 import type {
   CommentCheck,
@@ -43,7 +43,7 @@ function checked(change: Partial<CommentCheck> = {}): CommentValue {
 
 /** A moderator's decision at a time; its clock is the time. */
 function after(value: CommentValue, status: CommentStatus, at: number): CommentValue {
-  const report = reportAfter(value, { status, judged, clock: at, nowMs: at })
+  const report = reportAfterDecision(value, { status, judged, clock: at, nowMs: at })
   const moderation = { status, judged, by: 'mo', clock: at }
   return { ...value, moderation, ...(report === undefined ? {} : { report }) }
 }
@@ -55,7 +55,7 @@ function claimed(value: CommentValue): CommentValue {
 
 function told(value: CommentValue, sent: CommentReport | undefined): CommentValue {
   if (sent === undefined) throw new Error('nothing was sent')
-  const report = reportToldOf(value, sent, { clock: 1_000, nowMs: 1_000 })
+  const report = markReportAccepted(value, sent, { clock: 1_000, nowMs: 1_000 })
   return report === undefined ? value : { ...value, report }
 }
 
@@ -94,7 +94,7 @@ describe('the registers of check and report', () => {
 
   test('who sent it, once forgotten, is not brought back by an older copy', () => {
     const kept = checked()
-    const forgotten = forgetVisitor(kept)
+    const forgotten = withoutVisitorData(kept)
     expect(mergeComments(kept, forgotten).check?.visitor).toBeNull()
     expect(mergeChecks(forgotten.check, kept.check)?.visitor).toBeNull()
   })
@@ -196,7 +196,7 @@ describe('a due report, just before it is sent', () => {
 
   test('is given up where it is forgotten who sent it', () => {
     const spam = after(checked(), 'spam', 20)
-    expect(forgetVisitor(spam).report?.state).toBe('given up')
+    expect(withoutVisitorData(spam).report?.state).toBe('given up')
     expect(
       claimReport({ ...spam, check: { ...check, visitor: null } }, spam.report!, {
         judged,

@@ -4,14 +4,14 @@ import { describe, expect, test } from 'vitest'
 import { storedBytes } from '../../../../buckets/canonical-json.ts'
 import { newestAncestors } from '../../../../buckets/lattice.ts'
 import {
-  addPlaces,
+  addMemberships,
   addRevision,
-  claimsOf,
+  latestSlugClaims,
   droppedHeads,
-  dropProven,
+  dropSupersededHeads,
   fitHeads,
   holdSlug,
-  knows,
+  classifyRevision,
   mergePosts,
   newPost,
   posts,
@@ -82,7 +82,7 @@ describe('merging posts of one history', () => {
     fc.assert(
       fc.property(histories(), ({ servers, saved }) => {
         const merged = servers.reduce(mergePosts)
-        for (const id of saved.keys()) expect(knows(merged, id)).toBeDefined()
+        for (const id of saved.keys()) expect(classifyRevision(merged, id)).toBeDefined()
       }),
     )
   })
@@ -109,7 +109,7 @@ describe('merging posts of one history', () => {
         const proofs = idsOf(cut).filter((id) =>
           idsOf(cut).some((other) => other !== id && descends(saved, other, id)),
         )
-        expect(idsOf(dropProven(cut, new Set(proofs)))).toEqual(idsOf(whole))
+        expect(idsOf(dropSupersededHeads(cut, new Set(proofs)))).toEqual(idsOf(whole))
       }),
     )
   })
@@ -187,8 +187,8 @@ describe('what a put needs', () => {
     const read = parsed.kind === 'value' ? parsed.value : undefined
     expect(read?.ancestors).toHaveLength(ancestorsMax)
     expect(read?.ancestors[0]?.id).toBe(all.at(-2)!.id)
-    expect(knows(read!, all.at(-502)!.id)).toBe('ancestor')
-    expect(knows(read!, all.at(-503)!.id)).toBeUndefined()
+    expect(classifyRevision(read!, all.at(-502)!.id)).toBe('ancestor')
+    expect(classifyRevision(read!, all.at(-503)!.id)).toBeUndefined()
     expect(storedBytes(read)).toBeLessThan(limits.postBytesMax / 4)
   })
 })
@@ -206,14 +206,14 @@ describe('slugs of a post', () => {
   test('taken back begin a new period, which no old copy can end', () => {
     const first = holdSlug(holdSlug([], 'a', 10), 'b', 20)
     const again = holdSlug(first, 'a', 20)
-    expect(claimsOf(again)).toEqual([
+    expect(latestSlugClaims(again)).toEqual([
       { slug: 'a', sinceMs: 20 },
       { slug: 'b', sinceMs: 20, untilMs: 20 },
     ])
     const root = revisionOf({ title: 'A' })
     const stale = { ...newPost('p', root), slugs: first }
     const merged = mergePosts({ ...newPost('p', root), slugs: again }, stale)
-    expect(claimsOf(merged.slugs).find(({ slug }) => slug === 'a')).toEqual({
+    expect(latestSlugClaims(merged.slugs).find(({ slug }) => slug === 'a')).toEqual({
       slug: 'a',
       sinceMs: 20,
     })
@@ -229,8 +229,8 @@ describe('slugs of a post', () => {
 
 test('places are never forgotten, whoever merges', () => {
   const value = newPost('p', revisionOf({ title: 'A' }))
-  const here = addPlaces(value, [{ index: 'all', atMs: 5 }])
-  const there = addPlaces(value, [{ index: 'tag/a', atMs: 5 }])
+  const here = addMemberships(value, [{ index: 'all', atMs: 5 }])
+  const there = addMemberships(value, [{ index: 'tag/a', atMs: 5 }])
   expect(mergePosts(here, there).places).toEqual([
     { index: 'all', atMs: 5 },
     { index: 'tag/a', atMs: 5 },

@@ -4,13 +4,18 @@ import { describe, expect, test } from 'vitest'
 import { newestAncestors } from '../../../../buckets/lattice.ts'
 import { addRevision, fitHeads, mergePosts, newPost } from '../../../../buckets/posts/bucket.ts'
 import {
-  isGenuine,
+  hasValidHash,
   withoutMetadata,
   type PostFields,
   type PostValue,
   type Revision,
 } from '../../../../buckets/posts/schema.ts'
-import { mergeRevision, neededBases, provenHeads, view } from '../../../../buckets/posts/view.ts'
+import {
+  mergeRevision,
+  neededBases,
+  findSupersededHeads,
+  view,
+} from '../../../../buckets/posts/view.ts'
 import type { View } from '../../../../buckets/posts/view.ts'
 import {
   descends,
@@ -342,7 +347,7 @@ describe('beyond the 500 ancestors that a post remembers', () => {
     const value = mergePosts(remembered, newPost('p', chain[20]!))
     expect(value.heads).toHaveLength(2)
     const bases = readBases(value, saved)
-    expect([...provenHeads(value, bases)]).toEqual([chain[20]!.id])
+    expect([...findSupersededHeads(value, bases)]).toEqual([chain[20]!.id])
     expect(view(value, bases)).toMatchObject({
       heads: [chain[560]!.id],
       fields: { title: 'Title 560' },
@@ -416,7 +421,7 @@ describe('the view of any history', () => {
         const merge = mergeRevision(seen)
         const merged = addRevision(value, merge)
         expect(merged.heads).toEqual([merge])
-        expect(isGenuine(merge)).toBe(true)
+        expect(hasValidHash(merge)).toBe(true)
         expect(see(merged, saved)).toMatchObject({
           fields: seen.fields,
           conflicts: seen.conflicts,

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
-import { differences, type Piece, type Stretch } from '../../../../buckets/text/differences.ts'
-import { linesOf } from '../../../../buckets/text/merge-text.ts'
+import { diffTexts, type DiffPiece, type DiffBlock } from '../../../../buckets/text/diff.ts'
+import { sliceLines } from '../../../../buckets/text/merge-text.ts'
 import { cpuMs } from '../../../support/cpu-ms.ts'
 
 const line = fc.constantFrom('', 'a', 'b', 'c d', 'the cat sat', 'the dog sat on a mat', 'x')
@@ -11,7 +11,7 @@ const text = fc.oneof(
   fc.string({ unit: 'grapheme' }),
 )
 
-const joined = (stretches: readonly Stretch[], without: Piece['kind']): string =>
+const joined = (stretches: readonly DiffBlock[], without: DiffPiece['kind']): string =>
   stretches
     .flatMap(({ pieces }) => pieces)
     .flatMap((piece) => (piece.kind === without ? [] : [piece.text]))
@@ -19,7 +19,7 @@ const joined = (stretches: readonly Stretch[], without: Piece['kind']): string =
 
 /** `[-gone-]{+new+}`, as git writes word differences. */
 const told = (before: string, after: string): string =>
-  differences(before, after)
+  diffTexts(before, after)
     .flatMap(({ pieces }) => pieces)
     .map((piece) =>
       piece.kind === 'gone'
@@ -34,14 +34,14 @@ describe('the differences of two texts', () => {
   test('hold both texts whole, also where the budget does not suffice', () => {
     fc.assert(
       fc.property(text, text, fc.constantFrom(0, 1, 9, 500_000), (before, after, steps) => {
-        const found = differences(before, after, steps)
+        const found = diffTexts(before, after, steps)
         expect(joined(found, 'new')).toBe(before)
         expect(joined(found, 'gone')).toBe(after)
         let [beforeAt, afterAt] = [0, 0]
         for (const stretch of found) {
           expect([stretch.before[0], stretch.after[0]]).toEqual([beforeAt, afterAt])
           ;[beforeAt, afterAt] = [stretch.before[1], stretch.after[1]]
-          const alike = linesOf(before, stretch.before) === linesOf(after, stretch.after)
+          const alike = sliceLines(before, stretch.before) === sliceLines(after, stretch.after)
           expect(alike).toBe(!stretch.isChanged)
         }
       }),
@@ -71,7 +71,7 @@ describe('the differences of two texts', () => {
     const words = (seed: number): string =>
       Array.from({ length: 200_000 }, (_, n) => `w${(n * seed) % 1_009}`).join(' ')
     const startedMs = cpuMs()
-    const [only] = differences(words(7), words(11))
+    const [only] = diffTexts(words(7), words(11))
     // 4 ms; word by word it would be 600.
     expect(cpuMs() - startedMs).toBeLessThan(300)
     expect(only?.pieces.map(({ kind }) => kind)).toEqual(['gone', 'new'])

@@ -9,7 +9,7 @@ import {
   splitWords,
   type Hunk,
 } from '../../../../buckets/text/hunks.ts'
-import { lineMap, linesOf, mergeText, threeWay } from '../../../../buckets/text/merge-text.ts'
+import { lineMap, sliceLines, mergeText, threeWay } from '../../../../buckets/text/merge-text.ts'
 import { seededRandom } from '../../../../src/simulator/world/seeded-random.ts'
 
 /** Few different lines, so that texts share many and edits meet often. */
@@ -144,7 +144,7 @@ describe('merging texts', () => {
     fc.assert(
       fc.property(text, text, text, (base, a, b) => {
         for (const conflict of mergeText(base, a, b).conflicts) {
-          const [ours, theirs] = [linesOf(a, conflict.earlier), linesOf(b, conflict.later)]
+          const [ours, theirs] = [sliceLines(a, conflict.earlier), sliceLines(b, conflict.later)]
           expect(ours).not.toBe(theirs)
           expect(mergeText(base, a, b).text).toContain(theirs)
         }

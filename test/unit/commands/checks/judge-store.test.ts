@@ -15,7 +15,7 @@ import { judgeJobs, type JobAnswer, type JobFacts } from '../../../../src/comman
 import { judgeListings, judgeVerification } from '../../../../src/commands/checks/listings.ts'
 import { judgeIndexes } from '../../../../src/commands/checks/secondary-indexes.ts'
 import { judgeStored, type TypeFacts } from '../../../../src/commands/checks/walk.ts'
-import { settingFor } from '../../../../src/riak/to-store-error.ts'
+import { enablingSetting } from '../../../../src/riak/to-store-error.ts'
 import { bucketTypes } from '../../../../buckets/bucket-types.ts'
 
 const admin = 'riak admin'
@@ -154,7 +154,7 @@ describe('secondary indexes', () => {
   })
 
   test('queries that are switched off are told as that, with the line of riak.conf', () => {
-    const setting = settingFor("Operation '{riak_kv,secondary_index}' is not enabled")
+    const setting = enablingSetting("Operation '{riak_kv,secondary_index}' is not enabled")
     const [finding] = judgeIndexes({ asked: 7, refused: [], isFound: undefined, setting })
     expect(finding).toMatchObject({ state: 'wrong', what: expect.stringContaining('switched off') })
     expect(finding?.advice).toContain('cluster.job.riak_kv.secondary_index = enabled')

@@ -103,7 +103,7 @@ describe('the walk over what is stored', () => {
     const slow = interceptRiak(await filled(100), {
       beforeGet: () => {
         gets++
-        clock.advance(limits.checkWalkMs / 20)
+        clock.advance(limits.checkScanMs / 20)
       },
     })
     const seen = await walked(slow, false, clock)
@@ -116,7 +116,7 @@ describe('the walk over what is stored', () => {
     const riak = await filled(6_000)
     const slow = new Proxy<RiakKv>(riak, {
       get(target, name) {
-        if (name === 'queryIndex') clock.advance(limits.checkWalkMs / 16)
+        if (name === 'queryIndex') clock.advance(limits.checkScanMs / 16)
         const member: unknown = Reflect.get(target, name, target)
         return typeof member === 'function' ? (member.bind(target) as unknown) : member
       },

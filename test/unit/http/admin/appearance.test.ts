@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import type { Look } from '../../../../buckets/sites/theme.ts'
+import type { ThemeSettings } from '../../../../buckets/sites/theme.ts'
 import { presets } from '../../../../src/http/themes/themes.ts'
 import { htmlFaults } from '../../../support/html-faults.ts'
 import { sentForm } from '../../../support/sent-form.ts'
@@ -14,12 +14,12 @@ interface Desk {
   /** The form as it is shown, with some fields changed. */
   readonly typed: (changes?: Record<string, string>) => Promise<URLSearchParams>
   readonly save: (fields: URLSearchParams) => Promise<Response>
-  readonly look: () => Promise<Look>
+  readonly look: () => Promise<ThemeSettings>
   /** Sends a theme file. @returns what the page says. */
   readonly take: (content: string) => Promise<string>
 }
 
-async function openDesk(look: Look = {}): Promise<Desk> {
+async function openDesk(look: ThemeSettings = {}): Promise<Desk> {
   const app = openTestApp()
   app.blog.addAccount('ann', 'admin')
   await app.blog.changeSettings({ look }, 'ann')

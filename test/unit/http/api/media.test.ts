@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { digitsOf } from '../../../../buckets/media/addresses.ts'
+import { toShortHash } from '../../../../buckets/media/urls.ts'
 import { uploadsHeldBytesMax } from '../../../../src/http/files/uploads.ts'
 import { limits } from '../../../../src/kernel/limits.ts'
 import { gif, hostileFiles, png } from '../../../support/files.ts'
@@ -45,7 +45,7 @@ describe('POST /api/media', () => {
     expect(answer.status).toBe(201)
     expect(file).toMatchObject({
       hash,
-      url: `/media/a-dot-${digitsOf(hash)}.png`,
+      url: `/media/a-dot-${toShortHash(hash)}.png`,
       name: 'A dot.png',
       contentType: 'image/png',
       byteLength: png.length,

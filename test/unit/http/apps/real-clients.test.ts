@@ -2,7 +2,7 @@
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
-import { realTypeOf } from '../../../../buckets/media/file-types.ts'
+import { sniffContentType } from '../../../../buckets/media/file-types.ts'
 import { renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { apiToken, micropubClient } from '../../../support/app-client.ts'
@@ -112,9 +112,9 @@ test.each([
     box('ftyp', `${brand}\0\0\0\0isom`) + data + box('moov', movie.join('')),
     'latin1',
   )
-  expect(realTypeOf(file)).toBe(type)
+  expect(sniffContentType(file)).toBe(type)
   for (let at = 12; at < file.length; at++) {
-    expect(realTypeOf(file.subarray(0, at))).toBe('video/mp4')
-    for (const byte of [0, 1, 255]) expect(realTypeOf(file.with(at, byte))).toMatch(/\/mp4$/)
+    expect(sniffContentType(file.subarray(0, at))).toBe('video/mp4')
+    for (const byte of [0, 1, 255]) expect(sniffContentType(file.with(at, byte))).toMatch(/\/mp4$/)
   }
 })

@@ -2,8 +2,8 @@
 
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
-import { usualLanguages } from '../../../../src/kernel/languages.ts'
-import { usualZones } from '../../../../src/kernel/time-zone.ts'
+import { commonLanguages } from '../../../../src/kernel/languages.ts'
+import { listTimeZones } from '../../../../src/kernel/time-zone.ts'
 import { speechTo } from '../../../../src/http/words/speech.ts'
 import { english, spokenIn } from '../../../../src/http/words/words.ts'
 import { adminRoomStates } from '../../../support/admin-room-states.ts'
@@ -35,7 +35,7 @@ const names = [
     ' ',
   ),
 ]
-const listed = [...usualLanguages().map(([, name]) => name), ...usualZones()]
+const listed = [...commonLanguages().map(([, name]) => name), ...listTimeZones()]
 
 test('no page says anything in English, in whatever state', async () => {
   const pages = new Map([...(await adminStates('ja')), ...(await adminRoomStates('ja'))])

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { derivePostPaths, slugFromFile } from '../../../../src/import/front-matter/post-paths.ts'
 import { uniqueSlugs } from '../../../../src/import/text/slugs.ts'
-import { slugOfName } from '../../../../buckets/names.ts'
+import { slugFromImportedName } from '../../../../buckets/names.ts'
 import type { MetadataValue } from '../../../../src/import/front-matter/parse-metadata.ts'
 import { idFromPath } from '../../../../src/import/markdown/markdown-post.ts'
 import { checkSlug } from '../../../../src/store/blog/post-input.ts'
@@ -38,7 +38,7 @@ describe('slugs', () => {
       fc.property(
         fc.oneof(fc.string({ unit: 'grapheme' }), fc.string({ maxLength: 400 })),
         (text) => {
-          const slug = slugOfName(text)
+          const slug = slugFromImportedName(text)
           const issues = new Issues()
           if (slug !== '') expect(checkSlug(issues, slug)).toBe(slug)
           issues.throwIfAny()

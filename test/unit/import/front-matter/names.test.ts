@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { taggedWith } from '../../../../buckets/names.ts'
+import { normaliseTags } from '../../../../buckets/names.ts'
 import { readFrontMatter } from '../../../../src/import/front-matter/front-matter.ts'
 import { readByline, readTags } from '../../../../src/import/front-matter/accessors.ts'
 
@@ -45,6 +45,6 @@ describe('tags', () => {
     ['tags: [Ünï, ünï]', ['ünï']],
     ['tags:', []],
   ])('%s', (yaml, tags) => {
-    expect(taggedWith(readTags(headOf(yaml))).tags).toEqual(tags)
+    expect(normaliseTags(readTags(headOf(yaml))).tags).toEqual(tags)
   })
 })

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { findDestinations } from '../../../../src/import/text/links.ts'
 import { resolveFiles, InlineFiles } from '../../../../src/import/source/resolve-files.ts'
-import { digitsOf } from '../../../../buckets/media/addresses.ts'
+import { toShortHash } from '../../../../buckets/media/urls.ts'
 import { findImage } from '../../../../src/import/markdown/images.ts'
 import { openSourceFolder, type SourceFolder } from '../../../../src/import/source/source-folder.ts'
 
@@ -53,7 +53,7 @@ describe('pictures beside a text', () => {
   const root = mkdtempSync(join(tmpdir(), 'ringpost-pictures-'))
   const png = Buffer.from('89504e470d0a1a0a00', 'hex')
   const hash = createHash('sha256').update(png).digest('hex')
-  const digits = digitsOf(hash)
+  const digits = toShortHash(hash)
   let folder: SourceFolder
   beforeAll(async () => {
     mkdirSync(join(root, 'blog/posts/img'), { recursive: true })

@@ -3,7 +3,7 @@ import { chmodSync, mkdtempSync, rmSync, symlinkSync, utimesSync } from 'node:fs
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { filesIn } from '../../../../buckets/media/addresses.ts'
+import { findMediaUrls } from '../../../../buckets/media/urls.ts'
 import { idFromPath } from '../../../../src/import/markdown/markdown-post.ts'
 import {
   importAll,
@@ -211,7 +211,7 @@ describe('an import', () => {
     const report = await run()
     expect(report.files).toBe(1)
     expect(said).toEqual(['b.md: img/gone.png is not there'])
-    const [file] = filesIn((await post('a.md')).body)
+    const [file] = findMediaUrls((await post('a.md')).body)
     expect(await wholeFile(blog.media, file?.mark ?? '')).toEqual(Buffer.from([1, 2, 3]))
   })
 

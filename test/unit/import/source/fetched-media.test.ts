@@ -3,15 +3,15 @@ import { afterEach, describe, expect, test } from 'vitest'
 import type { ImportedFile } from '../../../../src/import/source/import-source.ts'
 import type { Note } from '../../../../src/import/text/notes.ts'
 import { openFetchedMedia, type FetchedMedia } from '../../../../src/import/source/fetched-media.ts'
-import { realTypeOf } from '../../../../buckets/media/file-types.ts'
-import type { NotFetched } from '../../../../src/kernel/ports.ts'
+import { sniffContentType } from '../../../../buckets/media/file-types.ts'
+import type { FetchFailure } from '../../../../src/kernel/ports.ts'
 
 const png = Buffer.from('\x89PNG\r\n\x1a\n and so on', 'latin1')
 let opened: FetchedMedia | undefined
 afterEach(() => opened?.close())
 
 async function open(
-  get: (address: string) => Promise<Uint8Array | NotFetched>,
+  get: (address: string) => Promise<Uint8Array | FetchFailure>,
 ): Promise<(address: string) => Promise<ImportedFile | string>> {
   const media = await openFetchedMedia({ get })
   opened = media
@@ -84,5 +84,5 @@ test.each([
   [undefined, 'MZ\x90\0'],
   [undefined, ''],
 ])('%s is told from its first bytes', (type, bytes) => {
-  expect(realTypeOf(Buffer.from(bytes, 'latin1'))).toBe(type)
+  expect(sniffContentType(Buffer.from(bytes, 'latin1'))).toBe(type)
 })

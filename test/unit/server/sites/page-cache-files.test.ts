@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 
 import { discardPageCopies, pageCopiesPath } from '../../../../src/server/sites/page-cache-files.ts'
-import { wholeFile } from '../../../../src/runtime/whole-file.ts'
+import { atomicFile } from '../../../../src/runtime/atomic-file.ts'
 import { recordingLog } from '../../../support/open-blog.ts'
 
 test.each([
@@ -14,7 +14,7 @@ test.each([
   const dataFolder = await mkdtemp(join(tmpdir(), 'ringpost-pages-'))
   onTestFinished(() => rm(dataFolder, { recursive: true }))
   for (const site of ['blog', 'garden'])
-    await wholeFile(pageCopiesPath(dataFolder, site)).replace(Buffer.from('{}'))
+    await atomicFile(pageCopiesPath(dataFolder, site)).replace(Buffer.from('{}'))
   const blog = { health: () => Promise.resolve({ answers, isSettled: answers }) }
   await discardPageCopies([{ name: 'garden', url: 'https://garden.example' }], {
     dataFolder,

@@ -3,13 +3,13 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import { allFieldNames } from '../../../../../buckets/post-fields.ts'
-import type { PostFields, TypedFields } from '../../../../../buckets/post-fields.ts'
+import type { PostFields, EditableFields } from '../../../../../buckets/post-fields.ts'
 import type { PostView } from '../../../../../src/store/blog/blog.ts'
 import { sentForm } from '../../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 
 /** Something in every field that authors write: a new one is asked for here by its type. */
-const written: Required<TypedFields> = {
+const written: Required<EditableFields> = {
   title: 'Quince jelly',
   body: 'Boil it for an hour.\n',
   summary: 'What to do with a hundred quinces.',
@@ -31,7 +31,7 @@ const written: Required<TypedFields> = {
   pinned: true,
   unlisted: true,
 }
-const others: Required<TypedFields> = {
+const others: Required<EditableFields> = {
   title: 'Another',
   body: 'Other words.\n',
   summary: '',
@@ -51,7 +51,7 @@ const others: Required<TypedFields> = {
   unlisted: false,
 }
 /** Nobody types the others: pages and imports make them. */
-const names = allFieldNames.filter((name): name is keyof TypedFields => name in written)
+const names = allFieldNames.filter((name): name is keyof EditableFields => name in written)
 
 const own = { 'sec-fetch-site': 'same-origin' }
 let app: TestApp

@@ -62,11 +62,11 @@ test('the list opens on all posts: a draft hides none that is published', async 
 
 test.each(['', '?tag=sea'])('the pages of the list %s show every post once', async (query) => {
   const all: string[] = []
-  for (let at = 0; at < 2 * limits.deskPagePosts + 20; at++) {
+  for (let at = 0; at < 2 * limits.adminPagePosts + 20; at++) {
     all.push(`Post ${at}`)
     await write(`Post ${at}`, {
       tags: ['sea'],
-      status: at < limits.deskPagePosts ? 'draft' : 'published',
+      status: at < limits.adminPagePosts ? 'draft' : 'published',
     })
   }
   const seen: string[] = []
@@ -173,12 +173,12 @@ test('authors find and change their own posts only, and nobody forges an undo', 
 })
 
 test('a tag is renamed in all its posts, merges with one of that name, and its address leads there', async () => {
-  for (let at = 0; at <= limits.deskPagePosts; at++) await write(`Post ${at}`, { tags: ['js'] })
+  for (let at = 0; at <= limits.adminPagePosts; at++) await write(`Post ${at}`, { tags: ['js'] })
   const both = await write('Both', { tags: ['js', 'JavaScript'], status: 'draft' })
   const done = await press(await show('/admin/posts?tag=js'), 'class="find rename"', {
     rename: 'JavaScript',
   })
-  expect(done).toContain(`${limits.deskPagePosts + 2} posts were changed.`)
+  expect(done).toContain(`${limits.adminPagePosts + 2} posts were changed.`)
   expect(await stored(both)).toMatchObject({ tags: ['javascript'], tagNames: ['JavaScript'] })
   expect(await titles('?tag=js')).toEqual([])
   expect((await app.get('/tags/js/feed.atom')).headers.get('location')).toBe(

@@ -13,11 +13,11 @@ import { isIP, type LookupFunction, type Socket } from 'node:net'
 import { connect as startTls } from 'node:tls'
 import { connectFailures, type RiakLogin } from '../riak-kv.ts'
 import { messageCodes, encodeFrame } from '../../wire/messages.ts'
-import { Answers } from './connection.ts'
+import { ResponseDecoder } from './connection.ts'
 import { utf8 } from '../../kernel/bytes.ts'
 import type { Message } from '../../wire/fields.ts'
 
-export interface SignIn {
+export interface AuthOptions {
   readonly login: RiakLogin
   readonly host: string
   readonly port: number
@@ -31,16 +31,16 @@ export interface SignIn {
  * @returns the paused socket to send requests on.
  * @throws Error if the node or its certificate is not acceptable.
  */
-export async function signIn(plain: Socket, options: SignIn): Promise<Socket> {
+export async function authenticate(plain: Socket, options: AuthOptions): Promise<Socket> {
   const { login, host, port, lookup } = options
   // An error between the steps would have no listener and crash the process. `close` always follows it.
   plain.on('error', () => undefined)
   plain.connect({ port, host, lookup })
   await once(plain, 'connect')
 
-  const isOff = await refusal(plain, encodeFrame('RpbStartTls', {}), messageCodes.RpbStartTls)
-  if (isOff !== undefined) {
-    if (login.mayBePlain && /STARTTLS not allowed/.test(isOff)) return plain
+  const tlsError = await roundTrip(plain, encodeFrame('RpbStartTls', {}), messageCodes.RpbStartTls)
+  if (tlsError !== undefined) {
+    if (login.mayBePlain && /STARTTLS not allowed/.test(tlsError)) return plain
     throw new Error(connectFailures.securityOff)
   }
 
@@ -51,39 +51,40 @@ export async function signIn(plain: Socket, options: SignIn): Promise<Socket> {
   secured.on('error', () => undefined)
   await once(secured, 'secureConnect')
 
-  const asked = encodeFrame('RpbAuthReq', {
+  const authRequest = encodeFrame('RpbAuthReq', {
     user: Buffer.from(user),
     password: Buffer.from(password),
   })
-  const why = await refusal(secured, asked, messageCodes.RpbAuthResp)
-  if (why !== undefined) throw new Error(`"${user}" ${connectFailures.signInRefused}: ${why}`)
+  const authError = await roundTrip(secured, authRequest, messageCodes.RpbAuthResp)
+  if (authError !== undefined)
+    throw new Error(`"${user}" ${connectFailures.signInRefused}: ${authError}`)
   return secured
 }
 
 /** Sends a request, reads the response and pauses the socket. @returns Riak's error text, if any. */
-function refusal(socket: Socket, frame: Buffer, expected: number): Promise<string | undefined> {
-  const answers = new Answers()
+function roundTrip(socket: Socket, frame: Buffer, expected: number): Promise<string | undefined> {
+  const decoder = new ResponseDecoder()
   return new Promise((resolve, reject) => {
-    const end = (): void => {
-      socket.off('data', take).off('error', failed).off('close', closed).pause()
+    const cleanUp = (): void => {
+      socket.off('data', onData).off('error', failed).off('close', closed).pause()
     }
     const failed = (error: unknown): void => {
-      end()
+      cleanUp()
       reject(error instanceof Error ? error : new Error(String(error)))
     }
     const closed = (): void => failed(new Error('it closed the connection during authentication'))
-    const take = (data: Buffer): void => {
+    const onData = (data: Buffer): void => {
       try {
-        const [answer] = answers.take(data)
-        if (answer === undefined) return
-        end()
-        const error = answer.message as Message<'RpbErrorResp'> | null
-        resolve(answer.code === expected ? undefined : utf8(error?.errmsg))
+        const [response] = decoder.decode(data)
+        if (response === undefined) return
+        cleanUp()
+        const error = response.message as Message<'RpbErrorResp'> | null
+        resolve(response.code === expected ? undefined : utf8(error?.errmsg))
       } catch (error) {
         failed(error)
       }
     }
-    socket.on('data', take).on('error', failed).on('close', closed).resume()
+    socket.on('data', onData).on('error', failed).on('close', closed).resume()
     socket.write(frame)
   })
 }

@@ -16,25 +16,25 @@
  */
 
 import { type CallKind, type PreflistEntry, callKinds } from '../riak-kv.ts'
-import type { Command, Exchange, Ending, PbRequest } from './connection.ts'
+import type { Command, Exchange, ExchangeResult, PbRequest } from './connection.ts'
 
 /** The request that checks whether a node still has peers. */
-export interface Company {
+export interface MembershipCheck {
   /** The node's own name. */
   readonly node: string
   /** A reusable preflist request for a key that other nodes also own. */
-  readonly question: PbRequest<readonly PreflistEntry[]>
+  readonly preflistRequest: PbRequest<readonly PreflistEntry[]>
 }
 
 /** Fallback entries count: a partitioned node is still a member, and hands its writes off later. */
-export function hasCompany(node: string, preflist: readonly PreflistEntry[]): boolean {
+export function hasPeers(node: string, preflist: readonly PreflistEntry[]): boolean {
   return preflist.some((entry) => entry.node !== node || !entry.isPrimary)
 }
 
 /** The node handled the first request, so this error means that it is shutting down. */
-const isEnding = /^Unknown message code/
+const shuttingDownPattern = /^Unknown message code/
 
-const lists: ReadonlySet<CallKind> = new Set<CallKind>([
+const listCalls: ReadonlySet<CallKind> = new Set<CallKind>([
   'listKeys',
   'listBuckets',
   'queryIndex',
@@ -42,9 +42,9 @@ const lists: ReadonlySet<CallKind> = new Set<CallKind>([
 ])
 
 /** Whether a departed node could wrongly return this result: "not found", or an incomplete list. */
-function isWrongWhenAlone(call: CallKind, value: unknown): boolean {
+function needsMembershipCheck(call: CallKind, value: unknown): boolean {
   const isMissing = value === undefined && (call === 'get' || call === 'fetchCounter')
-  return isMissing || lists.has(call)
+  return isMissing || listCalls.has(call)
 }
 
 /**
@@ -52,36 +52,39 @@ function isWrongWhenAlone(call: CallKind, value: unknown): boolean {
  *
  * @param onLeft - called if the node has left its cluster.
  */
-export function inCompany(
+export function withMembershipCheck(
   exchange: Exchange,
   kind: CallKind,
-  { node, question }: Company,
+  { node, preflistRequest }: MembershipCheck,
   onLeft: () => void,
 ): Exchange {
   const isWrite = callKinds[kind] === 'write'
-  const asking = (first: Ending): Exchange<readonly PreflistEntry[]> => ({
-    request: question,
+  const checkAfter = (first: ExchangeResult): Exchange<readonly PreflistEntry[]> => ({
+    request: preflistRequest,
     isSent: isWrite,
-    silent: () => exchange.silent?.(),
+    onUnresponsive: () => exchange.onUnresponsive?.(),
     end: (second) => {
       if (first.kind === 'refused') return exchange.end(first)
       if (second.kind === 'broken' || second.kind === 'rejected') return exchange.end(second)
       // Any other error means that the check is unavailable, so accept the original response.
       const hasLeft =
-        second.kind === 'done' ? !hasCompany(node, second.value) : isEnding.test(second.text)
+        second.kind === 'done'
+          ? !hasPeers(node, second.value)
+          : shuttingDownPattern.test(second.text)
       if (!hasLeft) return exchange.end(first)
       onLeft()
       exchange.end({ kind: 'broken', reason: 'it has left its cluster' })
     },
   })
-  if (isWrite) return { ...exchange, request: followedBy(exchange.request, question), next: asking }
-  const next = (first: Ending): Exchange | undefined =>
-    first.kind === 'done' && isWrongWhenAlone(kind, first.value) ? asking(first) : undefined
+  if (isWrite)
+    return { ...exchange, request: pipeline(exchange.request, preflistRequest), next: checkAfter }
+  const next = (first: ExchangeResult): Exchange | undefined =>
+    first.kind === 'done' && needsMembershipCheck(kind, first.value) ? checkAfter(first) : undefined
   return { ...exchange, next }
 }
 
 /** Two requests in one packet. */
-function followedBy(first: PbRequest<unknown>, second: Command): PbRequest<unknown> {
+function pipeline(first: PbRequest<unknown>, second: Command): PbRequest<unknown> {
   const header = Buffer.concat([first.getRiakMessage().header, second.getRiakMessage().header])
   return { ...first, getRiakMessage: () => ({ header }) }
 }

@@ -7,12 +7,12 @@
 
 import { compareText } from '../../src/kernel/text.ts'
 import { isSameJson } from '../canonical-json.ts'
-import { textSet } from '../lattice.ts'
-import { tidyData, type PostData, type PostFields } from '../post-fields.ts'
+import { sortedUnique } from '../lattice.ts'
+import { normaliseData, type PostData, type PostFields } from '../post-fields.ts'
 import { mergeRelations } from '../relations.ts'
 import { splitLines, type Range } from '../text/hunks.ts'
 import { lineMap, mergeText, type TextConflict } from '../text/merge-text.ts'
-import { conflictPlace, dataPart, nameInData, valueIn } from './changed-fields.ts'
+import { toConflictField, dataPart, customFieldName, getFieldValue } from './changed-fields.ts'
 import { chooseVisibility, type Choice } from './merge-visibility.ts'
 import { mergeTags } from './retractions.ts'
 import { makeConflict, type OpenConflict, type RevisionFields } from './schema.ts'
@@ -29,7 +29,7 @@ export interface Side {
 
 /** @param base - the common ancestor. It has no revisions if the sides are unrelated. */
 export function mergeSides(base: Side, earlier: Side, later: Side): Side {
-  const found: OpenConflict[] = []
+  const newConflicts: OpenConflict[] = []
   const merged: Record<string, unknown> = {}
   const data: Record<string, unknown> = {}
   const origins = new Map<string, string>()
@@ -38,28 +38,28 @@ export function mergeSides(base: Side, earlier: Side, later: Side): Side {
     const choice = chooseField(name, base, earlier, later)
     // A field of a newer version that one side removed stays removed.
     if (choice.value !== undefined) {
-      const ofKind = nameInData(name)
-      if (ofKind === undefined) merged[name] = choice.value
-      else data[ofKind] = choice.value
+      const customName = customFieldName(name)
+      if (customName === undefined) merged[name] = choice.value
+      else data[customName] = choice.value
     }
-    origins.set(name, originOf(choice.shown, name))
-    const place = choice.hidden && conflictPlace(name)
-    if (choice.hidden !== undefined && place !== undefined) {
-      const hidden = originOf(choice.hidden, name)
-      const shown = originOf(choice.shown, name)
-      found.push(makeConflict({ ...place, base: baseId, hidden, shown }))
+    origins.set(name, findOrigin(choice.shown, name))
+    const conflictField = choice.hidden && toConflictField(name)
+    if (choice.hidden !== undefined && conflictField !== undefined) {
+      const hidden = findOrigin(choice.hidden, name)
+      const shown = findOrigin(choice.shown, name)
+      newConflicts.push(makeConflict({ ...conflictField, base: baseId, hidden, shown }))
     }
   }
-  if (Object.keys(data).length > 0) merged['data'] = tidyData(data as PostData)
+  if (Object.keys(data).length > 0) merged['data'] = normaliseData(data as PostData)
   const body = mergeText(base.fields.body, earlier.fields.body, later.fields.body)
   merged['body'] = body.text
-  const locate = { base: locator(base), earlier: locator(earlier) }
+  const locate = { base: createLocator(base), earlier: createLocator(earlier) }
   const ranges = body.conflicts.flatMap((conflict) =>
-    bodyConflicts(conflict, locate, originOf(later, 'body')),
+    bodyConflicts(conflict, locate, findOrigin(later, 'body')),
   )
   return {
     fields: mergeTags(merged as unknown as PostFields, base.fields, [earlier.fields, later.fields]),
-    conflicts: stillOpen(base, earlier, later, [...found, ...ranges]),
+    conflicts: collectOpenConflicts(base, earlier, later, [...newConflicts, ...ranges]),
     revisions: [...earlier.revisions, ...later.revisions],
     origins,
   }
@@ -73,18 +73,18 @@ function chooseField(name: string, base: Side, earlier: Side, later: Side): Choi
   const theirs = fieldOfSide(later, name)
   if (name === 'tags' || name === 'aliases' || name === 'tagNames') {
     const { [name]: before = [] } = base.fields
-    const { [name]: mine = [] } = earlier.fields
-    const { [name]: yours = [] } = later.fields
-    const set = mergeSets(before, mine, yours)
+    const { [name]: earlierItems = [] } = earlier.fields
+    const { [name]: laterItems = [] } = later.fields
+    const set = mergeSets(before, earlierItems, laterItems)
     // An empty list is stored as an absent field, as older versions have it.
     const value = name === 'tagNames' && set.length === 0 ? undefined : set
     return { value, shown: later, hidden: undefined }
   }
   if (name === 'relations') {
     const { relations: before = [] } = base.fields
-    const { relations: mine = [] } = earlier.fields
-    const { relations: yours = [] } = later.fields
-    const set = mergeRelations(before, mine, yours)
+    const { relations: earlierItems = [] } = earlier.fields
+    const { relations: laterItems = [] } = later.fields
+    const set = mergeRelations(before, earlierItems, laterItems)
     return { value: set.length === 0 ? undefined : set, shown: later, hidden: undefined }
   }
   // A save whose base was unreadable lacks the feed id.
@@ -105,7 +105,7 @@ function mergeSets(
 ): readonly string[] {
   const added = [...earlier, ...later].filter((element) => !base.includes(element))
   const kept = base.filter((element) => earlier.includes(element) && later.includes(element))
-  return textSet([...kept, ...added])
+  return sortedUnique([...kept, ...added])
 }
 
 /** Lines of the body of a stored revision. */
@@ -119,7 +119,7 @@ interface Excerpt {
 type Locator = (range: Range) => { readonly text: string; readonly excerpts: readonly Excerpt[] }
 
 /** Compares each body at most once: a merge may have hundreds of conflicts. */
-function locator({ fields: { body }, revisions }: Side): Locator {
+function createLocator({ fields: { body }, revisions }: Side): Locator {
   const compare = () => ({
     merged: splitLines(body),
     sources: revisions.toReversed().map(({ id, fields }) => {
@@ -151,7 +151,9 @@ function bodyConflicts(
   const lost = locate.earlier(conflict.earlier)
   const exact = lost.excerpts.find(({ text }) => text === lost.text)
   const changed = lost.excerpts.filter(({ text }) => text !== before.text)
-  const hidden = exact ? [exact] : [...new Map(changed.map((each) => [each.text, each])).values()]
+  const hidden = exact
+    ? [exact]
+    : [...new Map(changed.map((excerpt) => [excerpt.text, excerpt])).values()]
   return hidden.map(({ id, range }) =>
     makeConflict({
       field: 'body',
@@ -164,11 +166,11 @@ function bodyConflicts(
 }
 
 /** The new conflicts, plus existing ones that neither side has resolved. */
-function stillOpen(
+function collectOpenConflicts(
   base: Side,
   earlier: Side,
   later: Side,
-  found: readonly OpenConflict[],
+  newConflicts: readonly OpenConflict[],
 ): readonly OpenConflict[] {
   const isIn = (side: Side, id: string): boolean => side.conflicts.some((open) => open.id === id)
   const open = new Map<string, OpenConflict>()
@@ -176,11 +178,11 @@ function stillOpen(
     const isOnBoth = isIn(earlier, conflict.id) && isIn(later, conflict.id)
     if (isOnBoth || !isIn(base, conflict.id)) open.set(conflict.id, conflict)
   }
-  for (const conflict of found) open.set(conflict.id, conflict)
+  for (const conflict of newConflicts) open.set(conflict.id, conflict)
   return [...open.values()].sort((a, b) => compareText(a.id, b.id))
 }
 
-function originOf(side: Side, name: string): string {
+function findOrigin(side: Side, name: string): string {
   return side.origins.get(name) ?? side.revisions.at(-1)?.id ?? ''
 }
 
@@ -190,9 +192,9 @@ function fieldNames(...sides: readonly Side[]): readonly string[] {
     ...Object.keys(fields),
     ...Object.keys(data).map(dataPart),
   ])
-  return textSet(names)
+  return sortedUnique(names)
 }
 
 function fieldOfSide(side: Side, name: string): unknown {
-  return valueIn(side.fields, name)
+  return getFieldValue(side.fields, name)
 }

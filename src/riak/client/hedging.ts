@@ -12,7 +12,7 @@
  */
 
 import type { Clock, Timer } from '../../kernel/ports.ts'
-import type { CallKind, AnswerTimes, NodeTimes } from '../riak-kv.ts'
+import type { CallKind, LatencySummary, NodeTimes } from '../riak-kv.ts'
 import { deadline } from './connection.ts'
 
 /** The latency percentile after which a response is late. */
@@ -29,25 +29,25 @@ const riakHedgePercent = 5
 const riakHedgesMax = 64
 
 /** The threshold is recalculated after this many responses. */
-const newsMax = 16
+const recalculateEvery = 16
 /** A node counts as slow after this many consecutive late responses. */
 const slowAfter = 3
 
 /** Latency statistics for one kind of call. */
-interface Line {
-  readonly latencies: readonly Latency[]
+interface CallStats {
+  readonly latencies: readonly LatencyHistogram[]
   /** Per node: the number of consecutive late responses, and the time of the last response. */
   readonly latest: readonly { late: number; atMs: number }[]
   /** Responses since the threshold was last calculated. */
-  news: number
-  usualMs: number
+  newSamples: number
+  thresholdMs: number
 }
 
-export class LateAnswers {
+export class HedgingPolicy {
   readonly #clock: Clock
   readonly #nodeCount: number
-  readonly #lines = new Map<CallKind, Line>()
-  #saved: number = riakHedgesMax
+  readonly #statsByKind = new Map<CallKind, CallStats>()
+  #tokens: number = riakHedgesMax
 
   constructor(clock: Clock, nodeCount: number) {
     this.#clock = clock
@@ -56,78 +56,78 @@ export class LateAnswers {
 
   /** Call this when sending a request, and cancel the timer when the response arrives. */
   watch(kind: CallKind, onLate: () => void): Timer {
-    return deadline(this.#clock, this.#line(kind).usualMs, onLate)
+    return deadline(this.#clock, this.#getStats(kind).thresholdMs, onLate)
   }
 
   /** @param node - the node's index. */
-  answered(kind: CallKind, node: number, ms: number): void {
-    const line = this.#line(kind)
-    line.latencies[node]?.add(ms)
-    const latest = line.latest[node]
+  recordLatency(kind: CallKind, node: number, ms: number): void {
+    const stats = this.#getStats(kind)
+    stats.latencies[node]?.add(ms)
+    const latest = stats.latest[node]
     if (latest !== undefined) {
-      latest.late = ms > line.usualMs ? latest.late + 1 : 0
+      latest.late = ms > stats.thresholdMs ? latest.late + 1 : 0
       latest.atMs = this.#clock.monotonicMs()
     }
-    if (++line.news < newsMax) return
-    line.news = 0
-    line.usualMs = usual(line.latencies)
+    if (++stats.newSamples < recalculateEvery) return
+    stats.newSamples = 0
+    stats.thresholdMs = computeThreshold(stats.latencies)
   }
 
   /** Whether a node has been repeatedly late with this kind of call. Expires after `riakSlowMs`. */
   isSlow(kind: CallKind, node: number): boolean {
-    const latest = this.#lines.get(kind)?.latest[node]
+    const latest = this.#statsByKind.get(kind)?.latest[node]
     if (latest === undefined || latest.late < slowAfter) return false
     return this.#clock.monotonicMs() - latest.atMs < riakSlowMs
   }
 
   /** @param addresses - node addresses, by index. */
   times(addresses: readonly string[]): readonly NodeTimes[] {
-    const of = (kind: CallKind, node: number): AnswerTimes | undefined => {
-      const latency = this.#lines.get(kind)?.latencies[node]
-      const [median, slow] = [latency?.within(0.5), latency?.within(0.95)]
+    const summarise = (kind: CallKind, node: number): LatencySummary | undefined => {
+      const latency = this.#statsByKind.get(kind)?.latencies[node]
+      const [median, slow] = [latency?.quantile(0.5), latency?.quantile(0.95)]
       return median === undefined || slow === undefined ? undefined : { median, slow }
     }
     return addresses.map((address, node) => {
-      const [reads, writes] = [of('get', node), of('put', node)]
+      const [reads, writes] = [summarise('get', node), summarise('put', node)]
       return { address, ...(reads && { reads }), ...(writes && { writes }) }
     })
   }
 
   /** Refills the token bucket. Call it for every request that could be hedged. */
-  earn(): void {
-    this.#saved = Math.min(riakHedgesMax, this.#saved + riakHedgePercent / 100)
+  refill(): void {
+    this.#tokens = Math.min(riakHedgesMax, this.#tokens + riakHedgePercent / 100)
   }
 
   /** Takes a token for one hedged request. Returns false if none is left. */
-  mayAsk(): boolean {
-    if (this.#saved < 1) return false
-    this.#saved--
+  tryAcquire(): boolean {
+    if (this.#tokens < 1) return false
+    this.#tokens--
     return true
   }
 
-  #line(kind: CallKind): Line {
-    let line = this.#lines.get(kind)
-    if (line === undefined) {
-      line = {
-        latencies: Array.from({ length: this.#nodeCount }, () => new Latency()),
+  #getStats(kind: CallKind): CallStats {
+    let stats = this.#statsByKind.get(kind)
+    if (stats === undefined) {
+      stats = {
+        latencies: Array.from({ length: this.#nodeCount }, () => new LatencyHistogram()),
         latest: Array.from({ length: this.#nodeCount }, () => ({ late: 0, atMs: 0 })),
-        news: 0,
-        usualMs: riakLateMsMax,
+        newSamples: 0,
+        thresholdMs: riakLateMsMax,
       }
-      this.#lines.set(kind, line)
+      this.#statsByKind.set(kind, stats)
     }
-    return line
+    return stats
   }
 }
 
 /** The median node's latency percentile, in ms. With two nodes, the faster one counts. */
-function usual(latencies: readonly Latency[]): number {
+function computeThreshold(latencies: readonly LatencyHistogram[]): number {
   const known = latencies
-    .map((latency) => latency.within(riakLatePercent / 100))
+    .map((latency) => latency.quantile(riakLatePercent / 100))
     .filter((ms) => ms !== undefined)
     .toSorted((a, b) => a - b)
-  const middle = known[Math.floor((known.length - 1) / 2)] ?? riakLateMsMax
-  return Math.min(riakLateMsMax, Math.max(riakLateMsMin, middle))
+  const median = known[Math.floor((known.length - 1) / 2)] ?? riakLateMsMax
+  return Math.min(riakLateMsMax, Math.max(riakLateMsMin, median))
 }
 
 /** Histogram buckets per doubling of the latency. */
@@ -136,28 +136,28 @@ const stepsPerDoubling = 4
 const shortestMs = 0.25
 /** Up to 0.25 ms · 2^(72/4), a minute. */
 const stepCount = 73
-const keptMax = 1_024
+const samplesMax = 1_024
 /** The minimum number of samples for `quantile`. */
-const keptMin = 16
+const samplesMin = 16
 
 /** A log-scale histogram with buckets 19% apart. Counts are halved after `samplesMax` samples, so old data decays. */
-export class Latency {
+export class LatencyHistogram {
   readonly #counts = new Float64Array(stepCount)
   #total = 0
 
   add(ms: number): void {
     const step = Math.ceil(stepsPerDoubling * Math.log2(ms / shortestMs))
-    const at = Math.min(stepCount - 1, Math.max(0, step))
-    this.#counts[at] = (this.#counts[at] ?? 0) + 1
+    const index = Math.min(stepCount - 1, Math.max(0, step))
+    this.#counts[index] = (this.#counts[index] ?? 0) + 1
     this.#total++
-    if (this.#total < keptMax) return
+    if (this.#total < samplesMax) return
     for (let i = 0; i < stepCount; i++) this.#counts[i] = (this.#counts[i] ?? 0) / 2
     this.#total /= 2
   }
 
   /** @param share - between 0 and 1. @returns the latency in ms, or undefined if there are too few samples. */
-  within(share: number): number | undefined {
-    if (this.#total < keptMin) return undefined
+  quantile(share: number): number | undefined {
+    if (this.#total < samplesMin) return undefined
     let sum = 0
     for (let step = 0; step < stepCount; step++) {
       sum += this.#counts[step] ?? 0

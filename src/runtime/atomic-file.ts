@@ -3,16 +3,16 @@
 import { mkdir, open, rename, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
 
-import { atATime } from '../kernel/async.ts'
-import type { WholeFile } from '../kernel/ports.ts'
+import { limitConcurrency } from '../kernel/async.ts'
+import type { AtomicFile } from '../kernel/ports.ts'
 import { ignoreMissing, systemCode } from '../kernel/errors.ts'
 
 /** Each chunk is copied from shared memory, and a larger copy would block the event loop. */
-const pieceBytes = 1_048_576
+const chunkBytes = 1_048_576
 
 /** The file is readable only by its owner. Its directory is created if necessary. */
-export function wholeFile(path: string): WholeFile {
-  const inTurn = atATime(1)
+export function atomicFile(path: string): AtomicFile {
+  const serialise = limitConcurrency(1)
   return {
     async read() {
       const handle = await open(path, 'r').catch(ignoreMissing)
@@ -20,19 +20,19 @@ export function wholeFile(path: string): WholeFile {
       try {
         const { size } = await handle.stat()
         const bytes = new Uint8Array(new SharedArrayBuffer(size))
-        let at = 0
-        while (at < size) {
-          const { bytesRead } = await handle.read(bytes, at, size - at, at)
+        let offset = 0
+        while (offset < size) {
+          const { bytesRead } = await handle.read(bytes, offset, size - offset, offset)
           if (bytesRead === 0) break
-          at += bytesRead
+          offset += bytesRead
         }
-        return bytes.subarray(0, at)
+        return bytes.subarray(0, offset)
       } finally {
         await handle.close()
       }
     },
 
-    replace: (bytes) => inTurn(() => replaceFile(path, bytes)),
+    replace: (bytes) => serialise(() => replaceFile(path, bytes)),
   }
 }
 
@@ -41,8 +41,8 @@ async function replaceFile(path: string, bytes: Uint8Array): Promise<void> {
   const temporary = `${path}.new`
   const handle = await open(temporary, 'w', 0o600)
   try {
-    for (let at = 0; at < bytes.length; at += pieceBytes) {
-      await handle.writeFile(bytes.slice(at, at + pieceBytes))
+    for (let offset = 0; offset < bytes.length; offset += chunkBytes) {
+      await handle.writeFile(bytes.slice(offset, offset + chunkBytes))
     }
     await handle.sync()
   } catch (error) {

@@ -8,7 +8,7 @@
  */
 
 import type SharpFunction from 'sharp'
-import type { Log, Pictures } from '../kernel/ports.ts'
+import type { Log, ImageScaler } from '../kernel/ports.ts'
 
 /** Larger images are served unchanged. Decoding a progressive JPEG of this size takes 150 MB. */
 export const scaledPixelsMax = 52_000_000
@@ -16,7 +16,7 @@ const scaleMsMax = 20_000
 
 type Sharp = typeof SharpFunction
 
-const readers = ['Jpeg', 'Png', 'Webp', 'Heif'].map((name) => `VipsForeignLoad${name}Buffer`)
+const allowedLoaders = ['Jpeg', 'Png', 'Webp', 'Heif'].map((name) => `VipsForeignLoad${name}Buffer`)
 
 async function load(): Promise<Sharp> {
   const { default: sharp } = await import('sharp')
@@ -24,12 +24,12 @@ async function load(): Promise<Sharp> {
   sharp.concurrency(1)
   // defence: formats-of-pictures
   sharp.block({ operation: ['VipsForeignLoad'] })
-  sharp.unblock({ operation: readers })
+  sharp.unblock({ operation: allowedLoaders })
   return sharp
 }
 
 /** @param open - how sharp is loaded; for tests. */
-export function sharpPictures(log: Log, open: () => Promise<Sharp> = load): Pictures {
+export function sharpImageScaler(log: Log, open: () => Promise<Sharp> = load): ImageScaler {
   let loading: Promise<Sharp | undefined> | undefined
 
   const loaded = (): Promise<Sharp | undefined> =>
@@ -47,18 +47,18 @@ export function sharpPictures(log: Log, open: () => Promise<Sharp> = load): Pict
     async scale(bytes, width) {
       const sharp = await loaded()
       if (sharp === undefined) throw new Error('sharp is not loaded')
-      const picture = sharp(bytes, {
+      const image = sharp(bytes, {
         // defence: pixels-of-pictures
         limitInputPixels: scaledPixelsMax,
         sequentialRead: true,
       })
       // A PNG is often a screenshot, and text needs sharper colour edges than a photo.
-      const isDrawn = bytes[0] === 0x89
-      return picture
+      const isPng = bytes[0] === 0x89
+      return image
         .timeout({ seconds: scaleMsMax / 1_000 })
         .autoOrient()
         .resize({ width, withoutEnlargement: true })
-        .webp(isDrawn ? { quality: 80, smartSubsample: true } : { quality: 72 })
+        .webp(isPng ? { quality: 80, smartSubsample: true } : { quality: 72 })
         .toBuffer()
     },
   }

@@ -1,6 +1,6 @@
 /** The actor names recorded for automatic changes. Accounts and tokens may not use them. */
 
-export const ownNames = {
+export const systemActors = {
   /** A comment's author, within the edit window. */
   author: 'author',
   /** The spam check's verdict. */
@@ -19,14 +19,14 @@ export const ownNames = {
 } as const
 
 /** Unused, but easily mistaken for system names. */
-const alike = ['akismet', 'ringpost']
+const lookalikes = ['akismet', 'ringpost']
 
-const taken: ReadonlySet<string> = new Set([...Object.values(ownNames), ...alike])
+const reserved: ReadonlySet<string> = new Set([...Object.values(systemActors), ...lookalikes])
 
 /** Used to find accounts created before their name was reserved. */
-export const reservedNames: readonly string[] = [...taken].sort()
+export const reservedNames: readonly string[] = [...reserved].sort()
 
 /** Checks an account or token name, ignoring case. */
 export function isReservedName(name: string): boolean {
-  return taken.has(name.normalize('NFKC').trim().toLowerCase())
+  return reserved.has(name.normalize('NFKC').trim().toLowerCase())
 }

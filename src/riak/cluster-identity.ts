@@ -32,28 +32,30 @@ export interface RingReport {
 export type Verdict = string | undefined
 
 /** Two nodes of one cluster name the same owner for at least this share of the partitions. */
-const alikeShare = 0.75
+const agreementMin = 0.75
 
-export function membersOf({ owners }: RingReport): readonly string[] {
+export function ringMembers({ owners }: RingReport): readonly string[] {
   return [...new Set(owners.values())].sort()
 }
 
-function isAlike(a: RingReport, b: RingReport): boolean {
+function isSameRing(a: RingReport, b: RingReport): boolean {
   const both = [...a.owners].filter(([partition]) => b.owners.has(partition))
   if (a.owners.size === 0 || b.owners.size === 0) return true
   // Without this check, a single-node ring would resemble a cluster in which that node owns most partitions.
-  if ((membersOf(a).length === 1) !== (membersOf(b).length === 1)) return false
+  if ((ringMembers(a).length === 1) !== (ringMembers(b).length === 1)) return false
   const same = both.filter(([partition, owner]) => b.owners.get(partition) === owner)
-  return both.length > 0 && same.length >= alikeShare * both.length
+  return both.length > 0 && same.length >= agreementMin * both.length
 }
 
 /** The nodes, grouped by their ring. */
-export function clustersOf<T extends RingReport>(reports: readonly T[]): readonly (readonly T[])[] {
+export function groupByCluster<T extends RingReport>(
+  reports: readonly T[],
+): readonly (readonly T[])[] {
   const clusters: T[][] = []
   for (const report of reports) {
-    const own = clusters.find(([first]) => first !== undefined && isAlike(first, report))
-    if (own === undefined) clusters.push([report])
-    else own.push(report)
+    const cluster = clusters.find(([first]) => first !== undefined && isSameRing(first, report))
+    if (cluster === undefined) clusters.push([report])
+    else cluster.push(report)
   }
   return clusters
 }
@@ -62,39 +64,39 @@ export function clustersOf<T extends RingReport>(reports: readonly T[]): readonl
  * The highest-scoring cluster is assumed to be the blog's. The criteria, in order: has the bucket types, responding
  * nodes, has blog data, ring members. Ties go to the first cluster.
  */
-function weightOf(cluster: readonly RingReport[]): readonly number[] {
+function scoreCluster(cluster: readonly RingReport[]): readonly number[] {
   const nodes = new Set(cluster.map(({ node }) => node)).size
-  const isEquipped = cluster.some(({ lacks }) => lacks.length === 0)
+  const hasBucketTypes = cluster.some(({ lacks }) => lacks.length === 0)
   const hasData = cluster.some((report) => report.hasData === true)
-  const members = Math.max(...cluster.map((report) => membersOf(report).length))
-  return [Number(isEquipped), nodes, Number(hasData), members]
+  const members = Math.max(...cluster.map((report) => ringMembers(report).length))
+  return [Number(hasBucketTypes), nodes, Number(hasData), members]
 }
 
-function isHeavier(a: readonly number[], b: readonly number[]): boolean {
+function hasHigherScore(a: readonly number[], b: readonly number[]): boolean {
   const at = a.findIndex((weight, index) => weight !== b[index])
   return at >= 0 && (a[at] ?? 0) > (b[at] ?? 0)
 }
 
 /** @returns a verdict for each node, in the same order. */
-export function judgeNodes(reports: readonly RingReport[]): readonly Verdict[] {
-  const [first = [], ...others] = clustersOf(reports)
+export function classifyNodes(reports: readonly RingReport[]): readonly Verdict[] {
+  const [first = [], ...others] = groupByCluster(reports)
   const ours = others.reduce(
-    (best, cluster) => (isHeavier(weightOf(cluster), weightOf(best)) ? cluster : best),
+    (best, cluster) => (hasHigherScore(scoreCluster(cluster), scoreCluster(best)) ? cluster : best),
     first,
   )
-  const members = [...new Set(ours.flatMap(membersOf))].sort()
-  const isEquipped = ours.some(({ lacks }) => lacks.length === 0)
+  const members = [...new Set(ours.flatMap(ringMembers))].sort()
+  const hasBucketTypes = ours.some(({ lacks }) => lacks.length === 0)
   return reports.map((report) => {
-    if (!ours.includes(report)) return describeStranger(report, members)
-    if (!isEquipped || report.lacks.length === 0) return undefined
+    if (!ours.includes(report)) return describeForeignNode(report, members)
+    if (!hasBucketTypes || report.lacks.length === 0) return undefined
     return `it has lost its bucket types (${report.lacks.join(', ')}), which the others have`
   })
 }
 
-function describeStranger(report: RingReport, members: readonly string[]): string {
-  const own = membersOf(report)
+function describeForeignNode(report: RingReport, members: readonly string[]): string {
+  const itsMembers = ringMembers(report)
   const others = `the others are ${members.join(', ')}`
-  return own.length === 1 && own[0] === report.node
+  return itsMembers.length === 1 && itsMembers[0] === report.node
     ? `it is a single-node cluster, possibly after losing its disk; ${others}`
-    : `it belongs to another cluster (${own.join(', ')}); ${others}`
+    : `it belongs to another cluster (${itsMembers.join(', ')}); ${others}`
 }

@@ -1,7 +1,7 @@
 /** The lines that Micropub puts at the start of a post that responds to another page: `★ [example.org](<https://example.org>)`. */
 
 /** Symbols rather than words, so that they do not depend on the locale. */
-export const linkSigns = {
+export const responseSymbols = {
   'in-reply-to': '↩',
   'like-of': '★',
   'repost-of': '↻',
@@ -13,10 +13,12 @@ export const linkSigns = {
 export function isReaction(body: string): boolean {
   const lines = body.trim().split(/[\r\n]+/)
   // The venue of a check-in may have no URL.
-  const hasSign = (line: string, sign: string): boolean =>
-    line.startsWith(`${sign} `) && (line.endsWith('>)') || sign === linkSigns.checkin)
+  const hasSymbol = (line: string, symbol: string): boolean =>
+    line.startsWith(`${symbol} `) && (line.endsWith('>)') || symbol === responseSymbols.checkin)
   return (
-    [linkSigns['like-of'], linkSigns['repost-of']].some((sign) => hasSign(lines[0] ?? '', sign)) ||
-    lines.every((line) => Object.values(linkSigns).some((sign) => hasSign(line, sign)))
+    [responseSymbols['like-of'], responseSymbols['repost-of']].some((symbol) =>
+      hasSymbol(lines[0] ?? '', symbol),
+    ) ||
+    lines.every((line) => Object.values(responseSymbols).some((symbol) => hasSymbol(line, symbol)))
   )
 }

@@ -9,7 +9,7 @@
 
 import {
   diffTokens,
-  middlesOf,
+  trimCommonEnds,
   stepsMax,
   splitLines,
   splitWords,
@@ -21,60 +21,60 @@ import {
 /** The character budget for word-level comparison, equivalent to about 50 ms. */
 const wordCharsMax = 100_000
 
-export interface Piece {
+export interface DiffPiece {
   readonly kind: 'same' | 'gone' | 'new'
   /** Never empty. */
   readonly text: string
 }
 
 /** Successive lines that are equal in both texts, or that all changed. */
-export interface Stretch {
+export interface DiffBlock {
   readonly isChanged: boolean
   /** Line ranges [from, to) in each text. */
   readonly before: Range
   readonly after: Range
   /** An unchanged block has a single `same` piece. */
-  readonly pieces: readonly Piece[]
+  readonly pieces: readonly DiffPiece[]
 }
 
 /** @param steps - limit for comparing lines, and again for the words of all changed lines (`hunks.ts`). */
-export function differences(
+export function diffTexts(
   before: string,
   after: string,
   steps: number = stepsMax,
-): readonly Stretch[] {
+): readonly DiffBlock[] {
   const texts = { before: splitLines(before), after: splitLines(after) }
   const hunks = diffTokens(texts.before, texts.after, { steps }) ?? [
-    middlesOf({ base: texts.before, side: texts.after }),
+    trimCommonEnds({ base: texts.before, side: texts.after }),
   ]
   const words: WordBudget = { steps, chars: wordCharsMax }
-  const stretches: Stretch[] = []
+  const blocks: DiffBlock[] = []
   let beforeAt = 0
   let afterAt = 0
-  const keep = (to: number): void => {
+  const addUnchanged = (to: number): void => {
     if (to === beforeAt) return
-    const kept: Range = [beforeAt, to]
-    const text = texts.before.slice(...kept).join('')
+    const unchanged: Range = [beforeAt, to]
+    const text = texts.before.slice(...unchanged).join('')
     const afterTo = afterAt + to - beforeAt
-    stretches.push({
+    blocks.push({
       isChanged: false,
-      before: kept,
+      before: unchanged,
       after: [afterAt, afterTo],
       pieces: [{ kind: 'same', text }],
     })
   }
   for (const { base, side } of hunks) {
-    keep(base[0])
-    const pieces = wordDifferences(
+    addUnchanged(base[0])
+    const pieces = diffWords(
       texts.before.slice(...base).join(''),
       texts.after.slice(...side).join(''),
       words,
     )
-    stretches.push({ isChanged: true, before: base, after: side, pieces })
+    blocks.push({ isChanged: true, before: base, after: side, pieces })
     ;[beforeAt, afterAt] = [base[1], side[1]]
   }
-  keep(texts.before.length)
-  return stretches
+  addUnchanged(texts.before.length)
+  return blocks
 }
 
 interface WordBudget extends Budget {
@@ -86,10 +86,10 @@ interface TwoTexts {
   readonly after: readonly string[]
 }
 
-function wordDifferences(before: string, after: string, budget: WordBudget): readonly Piece[] {
+function diffWords(before: string, after: string, budget: WordBudget): readonly DiffPiece[] {
   budget.chars -= before.length + after.length
   if (before === '' || after === '' || budget.chars < 0) {
-    const pieces: readonly Piece[] = [
+    const pieces: readonly DiffPiece[] = [
       { kind: 'gone', text: before },
       { kind: 'new', text: after },
     ]
@@ -97,10 +97,10 @@ function wordDifferences(before: string, after: string, budget: WordBudget): rea
   }
   const words = { before: splitWords(before), after: splitWords(after) }
   const hunks = diffTokens(words.before, words.after, budget) ?? [
-    middlesOf({ base: words.before, side: words.after }),
+    trimCommonEnds({ base: words.before, side: words.after }),
   ]
-  const pieces: Piece[] = []
-  const add = (kind: Piece['kind'], tokens: readonly string[]): void => {
+  const pieces: DiffPiece[] = []
+  const add = (kind: DiffPiece['kind'], tokens: readonly string[]): void => {
     if (tokens.length > 0) pieces.push({ kind, text: tokens.join('') })
   }
   let at = 0
@@ -120,16 +120,20 @@ function wordDifferences(before: string, after: string, budget: WordBudget): rea
  */
 function joinNear(hunks: readonly Hunk[], words: TwoTexts): readonly Hunk[] {
   const isWord = (token: string): boolean => !/^[ \t]+$/.test(token)
-  const counts = { before: counter(words.before, isWord), after: counter(words.after, isWord) }
-  const lineEnds = counter(words.before, (token) => token === '\n')
-  const sizeOf = ({ base, side }: Hunk): number => Math.max(counts.before(base), counts.after(side))
+  const counts = {
+    before: createRangeCounter(words.before, isWord),
+    after: createRangeCounter(words.after, isWord),
+  }
+  const lineEnds = createRangeCounter(words.before, (token) => token === '\n')
+  const hunkSize = ({ base, side }: Hunk): number =>
+    Math.max(counts.before(base), counts.after(side))
   const joined: Hunk[] = []
   for (const hunk of hunks) {
     let last = hunk
     for (let near = joined.at(-1); near !== undefined; near = joined.at(-1)) {
       const between: Range = [near.base[1], last.base[0]]
       if (lineEnds(between) > 0) break
-      if (counts.before(between) >= Math.min(sizeOf(near), sizeOf(last))) break
+      if (counts.before(between) >= Math.min(hunkSize(near), hunkSize(last))) break
       joined.pop()
       last = { base: [near.base[0], last.base[1]], side: [near.side[0], last.side[1]] }
     }
@@ -139,12 +143,12 @@ function joinNear(hunks: readonly Hunk[], words: TwoTexts): readonly Hunk[] {
 }
 
 /** Uses prefix sums to count the matching tokens in any range in constant time. */
-function counter(
+function createRangeCounter(
   tokens: readonly string[],
-  isOne: (token: string) => boolean,
+  matches: (token: string) => boolean,
 ): (range: Range) => number {
-  const upTo = new Uint32Array(tokens.length + 1)
+  const prefixSums = new Uint32Array(tokens.length + 1)
   for (const [at, token] of tokens.entries())
-    upTo[at + 1] = (upTo[at] ?? 0) + (isOne(token) ? 1 : 0)
-  return ([from, to]) => (upTo[to] ?? 0) - (upTo[from] ?? 0)
+    prefixSums[at + 1] = (prefixSums[at] ?? 0) + (matches(token) ? 1 : 0)
+  return ([from, to]) => (prefixSums[to] ?? 0) - (prefixSums[from] ?? 0)
 }
