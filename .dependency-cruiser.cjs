@@ -260,6 +260,7 @@ const packageHome = {
   'basho-riak-client': '^src/riak/',
   protobufjs: '^src/wire/',
   'classic-level': '^src/runtime/',
+  '@fastify/busboy': '^src/http/files/',
   isbot: '^src/http/views/',
   '@simplewebauthn/server': '^src/http/admin/passkeys/',
   marked: '^src/http/',

@@ -1,26 +1,43 @@
 /**
- * Parses forms with files (RFC 7578) without copying: each part is a view of the body. The platform's `formData()`
- * holds a file three times in memory.
- *
- *     --boundary CRLF headers CRLF CRLF bytes CRLF --boundary … CRLF --boundary--
+ * Parses `multipart/form-data` (RFC 7578) with Dicer, the streaming parser inside @fastify/busboy. Busboy's own interface
+ * silently skips malformed parts, and the platform's `formData()` holds three copies of a file in memory.
  */
+
+import { Dicer } from '@fastify/busboy'
 
 import { WebError } from '../request/problem.ts'
 
-/** Parts of an upload form, and the headers of each. */
-const formPartsMax = 100
-const formPartHeadBytesMax = 16_384
-/** Occurrences of the boundary inside one part. RFC 2046 expects none. */
-const falseBoundariesMax = 1_000
+export const formPartsMax = 100
+const partHeaderBytesMax = 16_384
+/** A part's headers and the boundary lines around it. */
+const partOverheadBytesMax = partHeaderBytesMax + 256
 
-export interface FormPart {
+const truncated = 'its end is missing'
+const invalidHeaders = 'a part has invalid headers, or the boundary occurs inside a part'
+
+export interface PartInfo {
   readonly name: string
-  /** As it was sent; undefined: the field is a text. */
+  /** Unsanitised. Undefined for a text field. */
   readonly fileName: string | undefined
+}
+
+export interface FormPart extends PartInfo {
   readonly bytes: Buffer
 }
 
-/** @returns undefined where the body is something else. */
+/** The start of a part, or the next chunk of its content. */
+export type MultipartEvent = PartInfo | Buffer
+
+interface OpenPart {
+  readonly stream: Dicer.PartStream
+  /** Set once the headers are parsed. */
+  info?: PartInfo
+  isStarted?: true
+}
+
+type PartHeaders = Readonly<Partial<Record<string, readonly string[]>>>
+
+/** @returns undefined for any other content type. */
 export function boundaryOf(contentType: string | null): string | undefined {
   if (contentType === null || !/^\s*multipart\/form-data\s*(?:;|$)/i.test(contentType))
     return undefined
@@ -28,55 +45,116 @@ export function boundaryOf(contentType: string | null): string | undefined {
   return found?.[1] ?? found?.[2] ?? ''
 }
 
-/** @throws WebError BLOG_BAD_FORM where the body is cut off, or is no such form. */
-export function partsOf(body: Buffer, boundary: string): readonly FormPart[] {
-  const parts: FormPart[] = []
-  let delimiter = delimiterAt(body, boundary, 0)
-  while (!delimiter.isLast) {
-    if (parts.length >= formPartsMax) throw broken('it has too many parts')
-    const from = delimiter.end
-    const headersEnd = body.indexOf('\r\n\r\n', from)
-    if (headersEnd === -1 || headersEnd - from > formPartHeadBytesMax) {
-      throw broken('a part has no end of its headers')
-    }
-    const start = headersEnd + 4
-    delimiter = delimiterAt(body, boundary, start)
-    // In an empty part the boundary follows directly on the headers.
-    const end = Math.max(start, delimiter.start)
-    parts.push({
-      ...namesOf(body.toString('utf8', from, headersEnd)),
-      bytes: body.subarray(start, end),
+/** Parses a buffered body without copying: each part is a view of it. @throws WebError BLOG_BAD_FORM */
+export async function parseMultipart(body: Buffer, boundary: string): Promise<readonly FormPart[]> {
+  const parts: (PartInfo & { chunks: Buffer[] })[] = []
+  for await (const event of streamMultipart(
+    [dropEpilogue(body, boundary)],
+    boundary,
+    formPartsMax,
+  )) {
+    if (Buffer.isBuffer(event)) parts.at(-1)?.chunks.push(event)
+    else parts.push({ ...event, chunks: [] })
+  }
+  return parts.map(({ chunks, ...info }) => {
+    const only = chunks.length === 1 ? chunks[0] : undefined
+    return { ...info, bytes: only ?? Buffer.concat(chunks) }
+  })
+}
+
+/**
+ * Cuts the body after its closing boundary. Dicer would go on matching boundaries there, outside the part limit, and it
+ * silently drops a line that has only one of the two closing hyphens.
+ */
+function dropEpilogue(body: Buffer, boundary: string): Buffer {
+  const line = `--${boundary}-`
+  const marker = Buffer.from(
+    body.toString('utf8', 0, Buffer.byteLength(line)) === line ? line : `\r\n${line}`,
+  )
+  const start = body.indexOf(marker)
+  if (start === -1) return body
+  const end = start + marker.length + 1
+  if (body.toString('latin1', end - 1, end) !== '-') throw malformed(invalidHeaders)
+  return body.subarray(0, end)
+}
+
+/** Reads each chunk only after the events of the previous one are consumed. @throws WebError BLOG_BAD_FORM */
+export async function* streamMultipart(
+  body: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  boundary: string,
+  partsMax: number = Infinity,
+): AsyncGenerator<MultipartEvent, void, undefined> {
+  const parser = new PartReader(boundary, partsMax)
+  for await (const chunk of body) yield* parser.write(chunk)
+  await parser.end()
+}
+
+/** Turns Dicer's stream per part into one sequence of events, and enforces the limits. */
+class PartReader {
+  readonly #dicer: Dicer
+  readonly #isComplete: Promise<boolean>
+  /** The parts that the current chunk touches. */
+  #parts: OpenPart[] = []
+  /** Bytes since the last event that were not content. Dicer discards any amount of them. */
+  #overheadBytes = 0
+
+  constructor(boundary: string, partsMax: number) {
+    // The caller provides backpressure. Dicer never pauses, so its listeners run, and throw, inside `write`.
+    const config = { boundary, partHwm: Number.MAX_SAFE_INTEGER }
+    this.#dicer = new Dicer(config)
+    this.#isComplete = new Promise((resolve) => {
+      this.#dicer.on('finish', () => resolve(true)).on('error', () => resolve(false))
+    })
+    let count = 0
+    this.#dicer.on('part', (stream) => {
+      if (++count > partsMax) throw malformed('it has too many parts')
+      const part: OpenPart = { stream }
+      this.#parts.push(part)
+      stream.on('header', (headers) => {
+        part.info = parsePartInfo(headers as PartHeaders)
+      })
+      // Dicer emits the same error on itself.
+      stream.on('error', () => undefined)
     })
   }
-  return parts
-}
 
-/** @returns where the part before it ends, and where it ends itself. */
-function delimiterAt(body: Buffer, boundary: string, from: number) {
-  const line = `--${boundary}`
-  for (let at = from, count = 0; count <= falseBoundariesMax; count++) {
-    const found = body.indexOf(line, at)
-    if (found === -1) throw broken('its end is missing')
-    at = found + line.length
-    // A file may contain the same characters, within a line or at the beginning of a longer one.
-    const isLine = found === 0 || body.toString('latin1', found - 2, found) === '\r\n'
-    const rest = isLine ? /^(?:(--)|[ \t]*\r\n)/.exec(body.toString('latin1', at, at + 80)) : null
-    if (rest === null) continue
-    const isLast = rest[1] !== undefined
-    return { start: Math.max(0, found - 2), end: at + rest[0].length, isLast }
+  write(chunk: Uint8Array): readonly MultipartEvent[] {
+    this.#dicer.write(chunk)
+    this.#overheadBytes += chunk.length
+    const events: MultipartEvent[] = []
+    for (const part of this.#parts) {
+      if (part.info === undefined) {
+        if (part === this.#parts.at(-1)) break
+        throw malformed(invalidHeaders)
+      }
+      if (!part.isStarted) events.push(part.info)
+      part.isStarted = true
+      for (let content; (content = part.stream.read() as Buffer | null) !== null;) {
+        events.push(content)
+        this.#overheadBytes -= content.length
+      }
+    }
+    if (this.#overheadBytes > Math.max(1, this.#parts.length) * partOverheadBytesMax) {
+      throw malformed(this.#parts.length === 0 ? truncated : invalidHeaders)
+    }
+    if (events.length > 0) this.#overheadBytes = 0
+    this.#parts = this.#parts.slice(-1)
+    return events
   }
-  throw new WebError(
-    'BLOG_BAD_FORM',
-    'The multipart boundary occurs inside a part. Use a longer, random boundary.',
-  )
+
+  async end(): Promise<void> {
+    if (this.#parts.some(({ info }) => info === undefined)) throw malformed(invalidHeaders)
+    this.#dicer.end()
+    if (!(await this.#isComplete)) throw malformed(truncated)
+  }
 }
 
-function namesOf(headers: string): Pick<FormPart, 'name' | 'fileName'> {
-  const lines = headers
-    .split('\r\n')
-    .map((line) => /^content-disposition:\s*form-data(?=;)(.*)$/is.exec(line))
-  const disposition = lines.find((found) => found !== null)?.[1]
-  if (disposition === undefined) throw broken('a part does not say which field it is')
+function parsePartInfo(headers: PartHeaders): PartInfo {
+  const size = Object.entries(headers).flat(2).join('').length
+  // Dicer decodes headers as Latin-1, but browsers send UTF-8.
+  const disposition = Buffer.from(headers['content-disposition']?.[0] ?? '', 'latin1').toString()
+  if (size > partHeaderBytesMax || !/^\s*form-data;/i.test(disposition))
+    throw malformed(invalidHeaders)
   return {
     name: parameterOf(disposition, 'name') ?? '',
     fileName: parameterOf(disposition, 'filename'),
@@ -90,6 +168,6 @@ export function parameterOf(disposition: string, name: string): string | undefin
   return new RegExp(`;\\s*${name}=([^\\s;"]+)`, 'i').exec(disposition)?.[1]
 }
 
-function broken(detail: string): WebError {
+function malformed(detail: string): WebError {
   return new WebError('BLOG_BAD_FORM', `The form did not arrive whole: ${detail}. Send it again.`)
 }

@@ -16,7 +16,7 @@ import type { Media, MediaFile } from '../../store/blog/blog.ts'
 import { sizeOfPicture } from '../markdown/picture-sizes.ts'
 import { WebError } from '../request/problem.ts'
 import { readBody } from '../request/read-body.ts'
-import { boundaryOf, parameterOf, partsOf } from './multipart.ts'
+import { boundaryOf, parameterOf, parseMultipart } from './multipart.ts'
 
 /** Declared size of all uploads that are under way; further ones get a 503. */
 export const uploadsHeldBytesMax = 268_435_456
@@ -71,24 +71,25 @@ export function createUploads(): Uploads {
       return hold(isDeclared ? length : bytesMax, async () => {
         const expected = isDeclared ? length : 0
         const body = await readBody(request, bytesMax, { expected, refusal })
-        return await act(filesOf(request, body, boundary))
+        return await act(await filesOf(request, body, boundary))
       })
     },
   }
 }
 
-function filesOf(
+async function filesOf(
   request: Request,
   body: Buffer,
   boundary: string | undefined,
-): readonly SentFile[] {
+): Promise<readonly SentFile[]> {
   if (boundary === undefined) {
     const disposition = request.headers.get('content-disposition') ?? ''
     const name =
       new URL(request.url).searchParams.get('name') ?? parameterOf(disposition, 'filename')
     return [{ name: name ?? '', bytes: body }]
   }
-  return partsOf(body, boundary).flatMap(({ fileName, bytes }) =>
+  const parts = await parseMultipart(body, boundary)
+  return parts.flatMap(({ fileName, bytes }) =>
     // A browser sends such a part where no file was chosen.
     fileName === undefined || (fileName === '' && bytes.length === 0)
       ? []

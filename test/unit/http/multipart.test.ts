@@ -1,7 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
-import { boundaryOf, parameterOf, partsOf } from '../../../src/http/files/multipart.ts'
+import {
+  boundaryOf,
+  parameterOf,
+  parseMultipart,
+  streamMultipart,
+} from '../../../src/http/files/multipart.ts'
 
 const form = (lines: readonly string[]): Buffer => Buffer.from(lines.join('\r\n'), 'latin1')
 const head = 'Content-Disposition: form-data; name="file"; filename="a.png"'
@@ -31,7 +36,7 @@ describe('a form with files', () => {
         }
         const sent = new Response(data)
         const boundary = boundaryOf(sent.headers.get('content-type')) ?? ''
-        const got = partsOf(Buffer.from(await sent.arrayBuffer()), boundary)
+        const got = await parseMultipart(Buffer.from(await sent.arrayBuffer()), boundary)
         expect(got.map((each) => [each.name, each.fileName, [...each.bytes]])).toEqual(
           parts.map(({ field, file, bytes }) => [
             field,
@@ -43,12 +48,51 @@ describe('a form with files', () => {
     )
   })
 
-  test('keeps lines of a file that begin as the boundary does', () => {
-    const body = form(['--b', head, '', '--bc', 'x--b--', '--b', head, '', '', '--b--', ''])
-    expect(partsOf(body, 'b').map(({ bytes }) => bytes.toString())).toEqual(['--bc\r\nx--b--', ''])
+  test('keeps the boundary as content in the middle of a line, and does not copy the file', async () => {
+    const body = form(['--b', head, '', 'x--b--', '--b', head, '', '', '--b--', ''])
+    const parts = await parseMultipart(body, 'b')
+    expect(parts.map(({ bytes }) => bytes.toString())).toEqual(['x--b--', ''])
+    expect(parts[0]?.bytes.byteOffset).toBe(body.byteOffset + body.indexOf('x--b'))
+  })
+
+  test('streams the same files at any chunk size, and rejects every truncation', async () => {
+    const content = fc
+      .array(fc.constantFrom('\r\n', '\r\n--', '\r\n--b', '-', '\r', 'x'))
+      .map((pieces) => pieces.join(''))
+    const read = async (body: Buffer, size: number): Promise<string[]> => {
+      const chunks = Array.from({ length: Math.ceil(body.length / size) }, (_, i) =>
+        body.subarray(i * size, (i + 1) * size),
+      )
+      const files: string[] = []
+      for await (const event of streamMultipart(chunks, 'bb')) {
+        files.push(Buffer.isBuffer(event) ? `${files.pop()}${String(event)}` : '')
+      }
+      return files
+    }
+    const chunkSize = fc.integer({ min: 1, max: 200 })
+    await fc.assert(
+      fc.asyncProperty(fc.array(content), chunkSize, fc.nat(), async (files, size, cut) => {
+        const body = form([...files.flatMap((file) => ['--bb', head, '', file]), '--bb--', ''])
+        expect(await read(body, size)).toEqual(files)
+        await expect(read(body.subarray(0, cut % (body.length - 2)), size)).rejects.toMatchObject({
+          code: 'BLOG_BAD_FORM',
+        })
+      }),
+    )
+  })
+
+  test('ignores everything after the closing boundary', async () => {
+    const body = form(['--b', head, '', 'x', '--b--\r\n'.repeat(10_000)])
+    expect(await parseMultipart(body, 'b')).toHaveLength(1)
   })
 
   test.each([
+    ['an incomplete closing boundary', ['--b', head, '', 'x', '--b-', '--b--']],
+    ['a content line that starts with the boundary', ['--b', head, '', 'x', '--bc', 'y', '--b--']],
+    [
+      'an oversized header',
+      ['--b', head, `X: ${'x'.repeat(17_000)}`, '', '', '--b', head, '', '', '--b--'],
+    ],
     ['nothing', []],
     ['no end', ['--b', head, '', 'x']],
     ['headers without an end', ['--b', head]],
@@ -59,8 +103,8 @@ describe('a form with files', () => {
       'a thousand parts',
       [...Array.from({ length: 1_000 }, () => `--b\r\n${head}\r\n\r\n`), '--b--'],
     ],
-  ])('that is broken is refused in words: %s', (_, lines) => {
-    expect(() => partsOf(form(lines), 'b')).toThrow(/did not arrive whole/)
+  ])('that is broken is refused in words: %s', async (_, lines) => {
+    await expect(parseMultipart(form(lines), 'b')).rejects.toThrow(/did not arrive whole/)
   })
 })
 

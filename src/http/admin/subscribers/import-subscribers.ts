@@ -9,7 +9,7 @@ import { prefetch, retryWhileBusy } from '../../../kernel/async.ts'
 import { ignoreUnsettled } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import type { SubscriberRow } from '../../../store/blog/blog.ts'
-import { boundaryOf, partsOf } from '../../files/multipart.ts'
+import { boundaryOf, parseMultipart } from '../../files/multipart.ts'
 import { readBody } from '../../request/read-body.ts'
 import type { AdminVisit } from '../common/admin-page.tsx'
 import { awaitOrDetach } from './background.ts'
@@ -76,7 +76,8 @@ export async function importSubscribers({ web, c }: AdminVisit): Promise<Subscri
   const { blog, clock } = web
   const boundary = boundaryOf(c.req.raw.headers.get('content-type')) ?? ''
   const files: SubscriberFile[] = []
-  for (const { fileName, bytes } of partsOf(await readBody(c.req.raw, filesBytesMax), boundary)) {
+  const body = await readBody(c.req.raw, filesBytesMax)
+  for (const { fileName, bytes } of await parseMultipart(body, boundary)) {
     if (fileName === undefined) continue
     try {
       files.push(await openSubscriberFile(fileName, bytes, clock))

@@ -117,7 +117,7 @@ async function receive(
   const withFiles = limits.mediaBytesMax + limits.uploadFormBytesMax
   const bytesMax = boundaryOf(type) === undefined ? limits.requestBytesMax : withFiles
   return withBody(web, request, bytesMax, async (body) => {
-    const submission = readSubmission(type, body)
+    const submission = await readSubmission(type, body)
     if (token !== undefined && (submission.token ?? token) !== token) throw new TwoTokensError()
     return act({ web, holder: byHeader ?? (await demandHolder(web, submission.token)) }, submission)
   })

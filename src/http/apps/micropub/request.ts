@@ -4,7 +4,7 @@ import { z } from 'zod'
 
 import { tryParseJson } from '../../../kernel/json.ts'
 import { limits } from '../../../kernel/limits.ts'
-import { boundaryOf, partsOf } from '../../files/multipart.ts'
+import { boundaryOf, parseMultipart } from '../../files/multipart.ts'
 import type { SentFile } from '../../files/uploads.ts'
 import { limitJsonValues, parseForm } from '../../request/parse-body.ts'
 import { AppError, checked } from '../common/app-error.ts'
@@ -66,10 +66,13 @@ function ofForm(
   return { token: token?.[0], files, request: () => checked(requestSchema, request) }
 }
 
-export function readSubmission(contentType: string | null, body: Buffer): Submission {
+export async function readSubmission(
+  contentType: string | null,
+  body: Buffer,
+): Promise<Submission> {
   const boundary = boundaryOf(contentType)
   if (boundary !== undefined) {
-    const parts = partsOf(body, boundary)
+    const parts = await parseMultipart(body, boundary)
     const texts = parts.filter(({ fileName }) => fileName === undefined)
     if (texts.reduce((sum, { bytes }) => sum + bytes.length, 0) > limits.postFormBytesMax) {
       throw new AppError(
