@@ -43,7 +43,7 @@ export function openServer(replica: Replica, nowMs: number, seed: number): Posts
     store(replica, key, { bucket, value })
     return read(bucket, key)
   }
-  const objects = { read, readSource: read, put, putUnseen: put } as unknown as Objects
+  const objects = { read, readSource: read, put, putWithoutReturn: put } as unknown as Objects
   const cluster = {
     isSettled: () => false,
     assertAbsent: () => Promise.reject(partitioned),
