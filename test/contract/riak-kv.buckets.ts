@@ -9,7 +9,7 @@ export function describeBuckets(suite: Suite): void {
   describeProperties(suite)
 
   describe('preference list', () => {
-    test('names n_val different partitions, the same for the same key', async () => {
+    test('has n_val distinct partitions and is stable for a key', async () => {
       const kv = suite.kv()
       const at = { type: 'posts', bucket: suite.freshBucket(), key: 'some/key' }
       const list = await kv.preflist(at)
@@ -27,7 +27,7 @@ export function describeBuckets(suite: Suite): void {
 
 function describeListings(suite: Suite): void {
   describe('listings', () => {
-    test('each key once, in whatever order (250 keys, one of them with siblings)', async () => {
+    test('listKeys returns each of 250 keys once, including one with siblings', async () => {
       const kv = suite.kv()
       const of = { type: 'posts', bucket: suite.freshBucket() }
       expect(await kv.listKeys(of)).toEqual([])
@@ -37,7 +37,7 @@ function describeListings(suite: Suite): void {
       expect([...(await kv.listKeys(of))].sort()).toEqual([...keys].sort())
     })
 
-    test('a bucket is listed in its type once something is in it', async () => {
+    test('listBuckets includes a bucket once it has an object', async () => {
       const kv = suite.kv()
       const bucket = suite.freshBucket()
       expect(await kv.listBuckets('posts')).not.toContain(bucket)
@@ -48,7 +48,7 @@ function describeListings(suite: Suite): void {
       expect(await kv.listBuckets('default')).not.toContain(bucket)
     })
 
-    test('an unknown bucket type has its own error', async () => {
+    test('an unknown bucket type fails with BLOG_NO_BUCKET_TYPE', async () => {
       const missing = { code: 'BLOG_NO_BUCKET_TYPE' }
       const kv = suite.kv()
       await expect(kv.listKeys({ type: 'nosuch', bucket: 'b' })).rejects.toMatchObject(missing)
@@ -57,7 +57,7 @@ function describeListings(suite: Suite): void {
   })
 }
 
-/** Nodes of a cluster tell one another of new properties, and each call may reach another of them. */
+/** Waits for properties to propagate, because each call may reach a different node. */
 async function allShow(
   kv: RiakKv,
   of: { readonly type: string; readonly bucket: string },
@@ -82,7 +82,7 @@ function describeProperties(suite: Suite): void {
       expect((await kv.typeProps('posts')).allow_mult).toBe(true)
     })
 
-    test('what is set on a bucket is read back, alone, and takes effect; reset undoes it', async () => {
+    test('setBucketProps affects only that bucket, and a reset undoes it', async () => {
       const kv = suite.kv()
       const of = { type: 'posts', bucket: suite.freshBucket() }
       const wanted = { allow_mult: false, r: 'all', w: 1, notfound_ok: false, n_val: 3 } as const
@@ -97,7 +97,7 @@ function describeProperties(suite: Suite): void {
       await allShow(kv, of, { allow_mult: true, r: 'quorum' })
     })
 
-    suite.promiseIf('settingTypes', 'what is set on a type holds for its buckets', async () => {
+    suite.promiseIf('settingTypes', 'buckets inherit the properties of their type', async () => {
       const kv = suite.kv()
       const of = { type: 'posts', bucket: suite.freshBucket() }
       await kv.setTypeProps('posts', { rw: 'all' })
@@ -107,7 +107,7 @@ function describeProperties(suite: Suite): void {
       expect((await kv.bucketProps(of)).rw).toBe('quorum')
     })
 
-    test('an unknown bucket type has its own error', async () => {
+    test('an unknown bucket type fails with BLOG_NO_BUCKET_TYPE', async () => {
       const kv = suite.kv()
       const missing = { code: 'BLOG_NO_BUCKET_TYPE' }
       const of = { type: 'nosuch', bucket: 'b' }

@@ -1,6 +1,6 @@
 /**
- * The promises of `RiakKv`, kept alike by every backend: the memory backend, the embedded node over Protocol Buffers, a
- * real Riak. What a backend cannot do is said in its `supports`, with a reason that is printed beside the skipped test.
+ * The `RiakKv` contract, which every backend must satisfy. A backend declares unsupported features in `supports`, and
+ * the reason is printed with each skipped test.
  */
 
 import { randomUUID } from 'node:crypto'
@@ -43,21 +43,21 @@ export function riakKvContract(backend: Backend): void {
 
 function describeCalls(suite: Suite, backend: Backend): void {
   describe('calls', () => {
-    test('ping answers, and the server says who it is', async () => {
+    test('ping succeeds, and serverInfo returns the node name and version', async () => {
       await suite.kv().ping()
       const info = await suite.kv().serverInfo()
       expect(info.node).toMatch(/.@./)
       expect(info.version).not.toBe('')
     })
 
-    test('every node is up, and health says since when', () => {
+    test('health reports all nodes up and the time of the last change', () => {
       const health = suite.kv().health()
       expect(health.up).toBe(health.of)
       expect(health.of).toBeGreaterThan(0)
       expect(Number.isFinite(health.changedAtMs)).toBe(true)
     })
 
-    test('counts tell each request by its kind', async () => {
+    test('counts reports requests by kind', async () => {
       const kv = suite.kv()
       const at = { type: 'posts', bucket: suite.freshBucket(), key: 'k' }
       const before = kv.counts()
@@ -70,7 +70,7 @@ function describeCalls(suite: Suite, backend: Backend): void {
       expect(after['delete']).toBe(before['delete'])
     })
 
-    test('300 calls at once all end, each with its own answer', async () => {
+    test('300 concurrent calls each get their own response', async () => {
       const kv = suite.kv()
       const bucket = suite.freshBucket()
       const keys = Array.from({ length: 300 }, (_, i) => `k${i}`)
@@ -83,7 +83,7 @@ function describeCalls(suite: Suite, backend: Backend): void {
       expect(read.map((found) => Buffer.from(found!.siblings[0]!.value).toString())).toEqual(keys)
     })
 
-    test('a timeout that is no time is refused before anything is sent', async () => {
+    test('an invalid timeout is rejected before sending', async () => {
       const at = { type: 'posts', bucket: 'b', key: 'k' }
       for (const timeoutMs of [0, -1, Number.NaN]) {
         await expect(suite.kv().get(at, { timeoutMs })).rejects.toMatchObject({
@@ -93,7 +93,7 @@ function describeCalls(suite: Suite, backend: Backend): void {
       }
     })
 
-    test('after stop every call fails as unavailable, at once; stop may be called again', async () => {
+    test('stop is idempotent, and later calls fail as unavailable', async () => {
       const { kv, close } = await backend.open()
       await kv.stop()
       await kv.stop()

@@ -81,7 +81,7 @@ export function describeIndexes(suite: Suite): void {
       expect(keys(one)).toEqual(['big'])
     })
 
-    test('a range is inclusive at both ends; terms come only where they are asked for', async () => {
+    test('a range is inclusive, and returns terms only on request', async () => {
       const kv = suite.kv()
       const bucket = suite.freshBucket()
       await store(kv, bucket, {
@@ -126,7 +126,7 @@ export function describeIndexes(suite: Suite): void {
       ])
     })
 
-    test('pages are sorted by term, then key; together they are everything, once', async () => {
+    test('pages are sorted by term and key, and contain each entry once', async () => {
       const kv = suite.kv()
       const bucket = suite.freshBucket()
       const entries: Record<string, [string, string][]> = {}
@@ -180,7 +180,7 @@ export function describeIndexes(suite: Suite): void {
       expect(keys(await kv.queryIndex({ ...query, from: 'z', to: 'ü' }))).toEqual(['ä'])
     })
 
-    test('a new value takes its old terms with it', async () => {
+    test('overwriting an object removes its old index terms', async () => {
       const kv = suite.kv()
       const bucket = suite.freshBucket()
       await store(kv, bucket, { a: [['t_bin', 'old']] })
@@ -193,7 +193,7 @@ export function describeIndexes(suite: Suite): void {
       expect(await find('new')).toEqual(['a'])
     })
 
-    test('every sibling counts until they are merged', async () => {
+    test('the terms of all siblings are indexed', async () => {
       const kv = suite.kv()
       const bucket = suite.freshBucket()
       await store(kv, bucket, { a: [['t_bin', 'one']] })
@@ -203,7 +203,7 @@ export function describeIndexes(suite: Suite): void {
       expect(found.entries.map((entry) => entry.term)).toEqual(['one', 'two'])
     })
 
-    test('a deleted object is under none of its terms', async () => {
+    test('deleting an object removes its index terms', async () => {
       const kv = suite.kv()
       const bucket = suite.freshBucket()
       await store(kv, bucket, { a: [['t_bin', 't']] })
@@ -212,7 +212,7 @@ export function describeIndexes(suite: Suite): void {
       expect(found.entries).toEqual([])
     })
 
-    test('a query or an entry that makes no sense is refused before it is sent', async () => {
+    test('an invalid query or index entry is rejected before sending', async () => {
       const kv = suite.kv()
       const bad = { code: 'BLOG_BAD_REQUEST', outcome: 'definite' }
       const queries: Partial<IndexQuery>[] = [
@@ -239,7 +239,7 @@ export function describeIndexes(suite: Suite): void {
       }
     })
 
-    test('an unknown bucket type has its own error', async () => {
+    test('an unknown bucket type fails with BLOG_NO_BUCKET_TYPE', async () => {
       await expect(
         suite.kv().queryIndex({ type: 'nosuch', bucket: 'b', field: 't_bin', equals: 'x' }),
       ).rejects.toMatchObject({ code: 'BLOG_NO_BUCKET_TYPE' })

@@ -11,7 +11,7 @@ import { text, type Suite } from './suite.ts'
 export const contractModule: RegisteredModule = {
   map: {
     rows: ({ bucket, key, values }, arg) => {
-      // A real Riak tells a map neither the key nor the bucket of a missing object.
+      // Real Riak passes a map function neither the key nor the bucket of a missing object.
       if (values === undefined) return [['absent', null, arg ?? null]]
       const texts = values.map(({ value }) => new TextDecoder().decode(value)).sort()
       return [
@@ -62,25 +62,21 @@ export function describeJobs(suite: Suite): void {
   }
 
   describe('jobs', () => {
-    promiseIf(
-      'jobs',
-      'a map sees each object it was given by its place, and its argument',
-      async () => {
-        const { bucket, places } = await filled(2)
-        const missing = { type: 'posts', bucket, key: 'missing' }
-        const rows = await kv().mapReduce({
-          inputs: [...places, missing],
-          query: [phase('map', 'rows', { why: 'ü' })],
-        })
-        expect(rows).toHaveLength(5)
-        expect(rows).toContainEqual(['k0', ['v0'], { why: 'ü' }])
-        expect(rows).toContainEqual(['k1', ['v1'], { why: 'ü' }])
-        expect(rows).toContainEqual(['absent', null, { why: 'ü' }])
-        expect(rows.filter((row) => (row as JsonValue[])[1] === bucket)).toHaveLength(2)
-      },
-    )
+    promiseIf('jobs', 'a map receives each input object and the phase argument', async () => {
+      const { bucket, places } = await filled(2)
+      const missing = { type: 'posts', bucket, key: 'missing' }
+      const rows = await kv().mapReduce({
+        inputs: [...places, missing],
+        query: [phase('map', 'rows', { why: 'ü' })],
+      })
+      expect(rows).toHaveLength(5)
+      expect(rows).toContainEqual(['k0', ['v0'], { why: 'ü' }])
+      expect(rows).toContainEqual(['k1', ['v1'], { why: 'ü' }])
+      expect(rows).toContainEqual(['absent', null, { why: 'ü' }])
+      expect(rows.filter((row) => (row as JsonValue[])[1] === bucket)).toHaveLength(2)
+    })
 
-    promiseIf('jobs', 'key data comes with its object, found or not', async () => {
+    promiseIf('jobs', 'a map receives key data for both existing and missing objects', async () => {
       const { bucket, places } = await filled(1)
       const missing = { type: 'posts', bucket, key: 'missing' }
       const rows = await kv().mapReduce({
@@ -101,7 +97,7 @@ export function describeJobs(suite: Suite): void {
       expect(rows).toContainEqual(['s', ['one', 'two'], null])
     })
 
-    promiseIf('jobs', 'keys in any script, and rows of any text, come as they are', async () => {
+    promiseIf('jobs', 'Unicode and control characters in keys and rows are preserved', async () => {
       const bucket = freshBucket()
       const key = 'مرحبا/😀"\\\n'
       await kv().put({ type: 'posts', bucket, key }, text('😀\u0000"\\'))
@@ -112,7 +108,7 @@ export function describeJobs(suite: Suite): void {
       expect(rows).toContainEqual([key, ['😀\u0000"\\'], null])
     })
 
-    promiseIf('jobs', 'a bucket, an index and a range of it are inputs too', async () => {
+    promiseIf('jobs', 'accepts a bucket, an index term or an index range as input', async () => {
       const { bucket } = await filled(5)
       const keysOf = async (more: object): Promise<readonly JsonValue[]> => {
         const inputs = { type: 'posts', bucket, ...more }
@@ -125,17 +121,13 @@ export function describeJobs(suite: Suite): void {
       expect(await keysOf({ field: 'n_int', equals: '9' })).toEqual([])
     })
 
-    promiseIf(
-      'jobs',
-      'a reduce is fed its own results: 250 inputs are counted once each',
-      async () => {
-        const { places } = await filled(250)
-        const query = [phase('map', 'keys'), phase('reduce', 'count')]
-        expect(await kv().mapReduce({ inputs: places, query })).toEqual([250])
-      },
-    )
+    promiseIf('jobs', 're-reducing counts each of 250 inputs once', async () => {
+      const { places } = await filled(250)
+      const query = [phase('map', 'keys'), phase('reduce', 'count')]
+      expect(await kv().mapReduce({ inputs: places, query })).toEqual([250])
+    })
 
-    promiseIf('jobs', 'a reduce that asks for it is called once', async () => {
+    promiseIf('jobs', 'reduce_phase_only_1 runs the reduce once', async () => {
       const { places } = await filled(50)
       const only = { reduce_phase_only_1: true }
       const query = [phase('map', 'keys'), phase('reduce', 'batches', only)]
@@ -144,7 +136,7 @@ export function describeJobs(suite: Suite): void {
       expect(row).toHaveLength(51)
     })
 
-    promiseIf('jobs', 'a phase before the last may be the one that is kept', async () => {
+    promiseIf('jobs', 'keep selects the results of an earlier phase', async () => {
       const { places } = await filled(3)
       const first = phase('map', 'keys') as Extract<MapReducePhase, { map: unknown }>
       const last = phase('reduce', 'count') as Extract<MapReducePhase, { reduce: unknown }>
@@ -160,7 +152,7 @@ export function describeJobs(suite: Suite): void {
       expect(none).toEqual([])
     })
 
-    promiseIf('jobs', 'a module or a function that is not there is told apart', async () => {
+    promiseIf('jobs', 'a missing module or function fails with unknown-function', async () => {
       const { places } = await filled(1)
       const unknown = { language: 'erlang', module: 'nosuch_module', function: 'x' } as const
       for (const query of [
@@ -178,7 +170,7 @@ export function describeJobs(suite: Suite): void {
 
     promiseIf(
       'javascriptOff',
-      'JavaScript where it is off is told apart, as map and as reduce',
+      'a JavaScript phase fails with no-javascript when unsupported',
       async () => {
         const { places } = await filled(1)
         const script = { language: 'javascript', source: 'function(v) { return [v] }' } as const
@@ -192,7 +184,7 @@ export function describeJobs(suite: Suite): void {
       },
     )
 
-    promiseIf('jobs', 'a phase that fails fails the job, and nothing else', async () => {
+    promiseIf('jobs', 'a failing phase fails the job and leaves the client usable', async () => {
       const { places } = await filled(1)
       const query = [phase('map', 'fails')]
       await expect(kv().mapReduce({ inputs: places, query })).rejects.toMatchObject({
@@ -202,7 +194,7 @@ export function describeJobs(suite: Suite): void {
       expect(await kv().get(places[0]!)).toBeDefined()
     })
 
-    test('a job without inputs, or without phases, is refused before it is sent', async () => {
+    test('a job without inputs or phases is rejected before sending', async () => {
       const query = [phase('map', 'keys')]
       for (const job of [
         { inputs: [], query },
@@ -216,27 +208,23 @@ export function describeJobs(suite: Suite): void {
   describe('counters', () => {
     const fresh = (): Location => ({ type: 'counters', bucket: freshBucket(), key: 'n' })
 
-    promiseIf(
-      'counters',
-      'what was never counted is undefined, and begins at nothing',
-      async () => {
-        const at = fresh()
-        expect(await kv().fetchCounter(at)).toBeUndefined()
-        expect(await kv().updateCounter(at, 5)).toBe(5)
-        expect(await kv().updateCounter(at, -7)).toBe(-2)
-        expect(await kv().fetchCounter(at)).toBe(-2)
-        expect(await kv().updateCounter(at, 2)).toBe(0)
-        expect(await kv().fetchCounter(at)).toBe(0)
-      },
-    )
+    promiseIf('counters', 'a new counter is undefined and starts from zero', async () => {
+      const at = fresh()
+      expect(await kv().fetchCounter(at)).toBeUndefined()
+      expect(await kv().updateCounter(at, 5)).toBe(5)
+      expect(await kv().updateCounter(at, -7)).toBe(-2)
+      expect(await kv().fetchCounter(at)).toBe(-2)
+      expect(await kv().updateCounter(at, 2)).toBe(0)
+      expect(await kv().fetchCounter(at)).toBe(0)
+    })
 
-    promiseIf('counters', '50 updates at once are all counted', async () => {
+    promiseIf('counters', '50 concurrent updates are all counted', async () => {
       const at = fresh()
       await Promise.all(Array.from({ length: 50 }, () => kv().updateCounter(at, 2)))
       expect(await kv().fetchCounter(at)).toBe(100)
     })
 
-    promiseIf('counters', 'a bucket of no counters is refused', async () => {
+    promiseIf('counters', 'counter operations on another bucket type are rejected', async () => {
       const at = { type: 'posts', bucket: freshBucket(), key: 'n' }
       await expect(kv().updateCounter(at, 1)).rejects.toMatchObject({
         code: 'BLOG_REFUSED_BY_RIAK',

@@ -1,4 +1,4 @@
-/** Contract: what is put, read, found as siblings, and deleted. */
+/** Contract: puts, gets, siblings and deletes. */
 
 import { describe, expect, test } from 'vitest'
 import { causalContext } from '../../src/riak/client/requests.ts'
@@ -7,7 +7,6 @@ import { limits } from '../../src/kernel/limits.ts'
 import type { Fetched, RiakKv } from '../../src/riak/riak-kv.ts'
 import { text, values, type Suite } from './suite.ts'
 
-/** @returns the context of what is there. */
 async function contextOf(kv: RiakKv, at: Location): Promise<Fetched['context']> {
   const found = await kv.get(at)
   expect(found).toBeDefined()
@@ -21,11 +20,11 @@ export function describeObjects(suite: Suite): void {
     key,
   })
   describe('objects', () => {
-    test('what was never put is undefined', async () => {
+    test('get returns undefined for a missing key', async () => {
       expect(await suite.kv().get(fresh())).toBeUndefined()
     })
 
-    test('a value comes back as it was put: bytes, type, indexes, metadata, tag and date', async () => {
+    test('get returns the stored bytes, content type, indexes, metadata, vtag and date', async () => {
       const kv = suite.kv()
       const at = fresh()
       const content = text('hello', {
@@ -51,7 +50,7 @@ export function describeObjects(suite: Suite): void {
       expect(Math.abs(sibling.lastModifiedMs - Date.now())).toBeLessThan(60_000)
     })
 
-    test('without returnBody a put answers nothing; with it, what is stored now', async () => {
+    test('put returns the stored object only with returnBody', async () => {
       const kv = suite.kv()
       const at = fresh()
       expect(await kv.put(at, text('a'))).toBeUndefined()
@@ -75,7 +74,7 @@ export function describeObjects(suite: Suite): void {
       expect(left.every(({ isTombstone }) => isTombstone)).toBe(true)
     })
 
-    test('puts without a context are siblings, each with a tag of its own', async () => {
+    test('puts without a context create siblings with distinct vtags', async () => {
       const kv = suite.kv()
       const at = fresh()
       for (const value of ['a', 'b', 'c']) await kv.put(at, text(value))
@@ -97,7 +96,7 @@ export function describeObjects(suite: Suite): void {
       expect(values(await kv.get(at))).toEqual(['merged'])
     })
 
-    test('writers who take turns with old contexts make no more siblings than writers', async () => {
+    test('two writers alternating with stale contexts create at most two siblings', async () => {
       const kv = suite.kv()
       const at = fresh()
       await kv.put(at, text('0'))
@@ -133,7 +132,7 @@ export function describeObjects(suite: Suite): void {
       expect(values(await kv.get(at))).toEqual(['second'])
     })
 
-    test('an empty value is a value', async () => {
+    test('an empty value is not a tombstone', async () => {
       const kv = suite.kv()
       const at = fresh()
       await kv.put(at, text(''))
@@ -142,7 +141,7 @@ export function describeObjects(suite: Suite): void {
       expect(found!.siblings[0]!.isTombstone).toBe(false)
     })
 
-    test('every byte survives (256 values; the largest object)', async () => {
+    test('binary values round-trip, up to the size limit', async () => {
       const kv = suite.kv()
       for (const length of [256, limits.objectBytesMax]) {
         const at = fresh()
@@ -153,7 +152,7 @@ export function describeObjects(suite: Suite): void {
       }
     })
 
-    test('a larger value is refused before it is sent', async () => {
+    test('an oversized value is rejected before sending', async () => {
       const kv = suite.kv()
       const at = fresh()
       const value = new Uint8Array(limits.objectBytesMax + 1)
@@ -163,7 +162,7 @@ export function describeObjects(suite: Suite): void {
       expect(await kv.get(at)).toBeUndefined()
     })
 
-    test('a key is its bytes: slashes, spaces, percent signs, UTF-8, 1,000 characters', async () => {
+    test('keys are compared as bytes, including slashes, spaces, percent signs and UTF-8', async () => {
       const kv = suite.kv()
       const bucket = suite.freshBucket()
       const keys = [
@@ -188,7 +187,7 @@ export function describeObjects(suite: Suite): void {
       expect([...(await kv.listKeys({ type: 'posts', bucket }))].sort()).toEqual([...keys].sort())
     })
 
-    test('buckets of one name in two types are two buckets', async () => {
+    test('buckets with the same name in different types are separate', async () => {
       const kv = suite.kv()
       const bucket = `${suite.freshBucket()}/ß`
       await kv.put({ type: 'posts', bucket, key: 'k' }, text('typed'))
@@ -197,7 +196,7 @@ export function describeObjects(suite: Suite): void {
       expect(values(await kv.get({ type: 'default', bucket, key: 'k' }))).toEqual(['untyped'])
     })
 
-    test('an empty name, and half a character, are refused before anything is sent', async () => {
+    test('an empty name or a lone surrogate is rejected before sending', async () => {
       const kv = suite.kv()
       for (const at of [
         { type: 'posts', bucket: 'b', key: '' },
@@ -210,7 +209,7 @@ export function describeObjects(suite: Suite): void {
       }
     })
 
-    test('head answers everything but the values', async () => {
+    test('a head request returns metadata without values', async () => {
       const kv = suite.kv()
       const at = fresh()
       await kv.put(at, text('long text', { userMeta: { a: 'b' } }))
@@ -223,7 +222,7 @@ export function describeObjects(suite: Suite): void {
       expect(tags(head)).toEqual(tags(whole))
     })
 
-    test('quorums are taken as words and as numbers', async () => {
+    test('symbolic and numeric quorums are accepted', async () => {
       const kv = suite.kv()
       const at = fresh()
       await kv.put(at, text('a'), { w: 'all', dw: 'one', pw: 0 })
@@ -233,7 +232,7 @@ export function describeObjects(suite: Suite): void {
       expect(values(await kv.get(at, { r: 2, pr: 1, basicQuorum: true }))).toEqual(['a'])
     })
 
-    test('more vnodes than hold the key is a bad request (r, w = 5 of 3)', async () => {
+    test('a quorum above n_val is a bad request', async () => {
       const kv = suite.kv()
       const at = fresh()
       const bad = { code: 'BLOG_BAD_REQUEST', outcome: 'definite' }
@@ -242,7 +241,7 @@ export function describeObjects(suite: Suite): void {
       await expect(kv.get(at, { r: 1.5 })).rejects.toMatchObject(bad)
     })
 
-    test('a context that is garbage is refused, and the next call is not affected', async () => {
+    test('an invalid context is rejected without affecting the next call', async () => {
       const kv = suite.kv()
       const at = fresh()
       const context = causalContext(Uint8Array.of(1, 2, 3, 4, 5))
@@ -253,7 +252,7 @@ export function describeObjects(suite: Suite): void {
       expect(values(await kv.get(at))).toEqual(['v'])
     })
 
-    test('an unknown bucket type has its own error', async () => {
+    test('an unknown bucket type fails with BLOG_NO_BUCKET_TYPE', async () => {
       const kv = suite.kv()
       const at = fresh('k', 'nosuch')
       const missing = { code: 'BLOG_NO_BUCKET_TYPE', outcome: 'definite' }
@@ -273,7 +272,7 @@ function describeConditions(suite: Suite, fresh: Fresh): void {
   describe('conditional puts', () => {
     const refused = { code: 'BLOG_REFUSED_BY_RIAK', outcome: 'definite' }
 
-    test('ifNoneMatch stores where nothing is, and refuses where something is', async () => {
+    test('ifNoneMatch succeeds only if the key does not exist', async () => {
       const kv = suite.kv()
       const at = fresh()
       await kv.put(at, text('a'), { ifNoneMatch: true })
@@ -281,7 +280,7 @@ function describeConditions(suite: Suite, fresh: Fresh): void {
       expect(values(await kv.get(at))).toEqual(['a'])
     })
 
-    test('ifNotModified stores on the current context, and refuses on an old one or on nothing', async () => {
+    test('ifNotModified succeeds only with the current context', async () => {
       const kv = suite.kv()
       const at = fresh()
       await kv.put(at, text('a'))
@@ -300,7 +299,7 @@ function describeConditions(suite: Suite, fresh: Fresh): void {
 
 function describeDeletion(suite: Suite, fresh: Fresh): void {
   describe('deletion', () => {
-    test('what was deleted reads as a tombstone with a context, or as undefined on request', async () => {
+    test('a deleted object reads as a tombstone, or as undefined without deletedContext', async () => {
       const kv = suite.kv()
       const at = fresh()
       await kv.put(at, text('a'))
@@ -312,7 +311,7 @@ function describeDeletion(suite: Suite, fresh: Fresh): void {
       expect(await kv.get(at, { deletedContext: false })).toBeUndefined()
     })
 
-    test('a put on the context of the tombstone is one live value', async () => {
+    test('a put with the context of a tombstone replaces it', async () => {
       const kv = suite.kv()
       const at = fresh()
       await kv.put(at, text('a'))
@@ -323,7 +322,7 @@ function describeDeletion(suite: Suite, fresh: Fresh): void {
       expect(values(found)).toEqual(['b'])
     })
 
-    test('a value written beside a deletion survives it', async () => {
+    test('a put survives a concurrent delete', async () => {
       const kv = suite.kv()
       const at = fresh()
       await kv.put(at, text('a'))
@@ -335,7 +334,7 @@ function describeDeletion(suite: Suite, fresh: Fresh): void {
       expect(found!.siblings.filter((sibling) => sibling.isTombstone)).toHaveLength(1)
     })
 
-    test('a deletion without a context covers what is there, siblings included', async () => {
+    test('a delete without a context removes all siblings', async () => {
       const kv = suite.kv()
       const at = fresh()
       await kv.put(at, text('a'))
@@ -344,13 +343,13 @@ function describeDeletion(suite: Suite, fresh: Fresh): void {
       expect(values(await kv.get(at))).toEqual([])
     })
 
-    test('to delete what is not there succeeds', async () => {
+    test('deleting a missing key succeeds', async () => {
       await suite.kv().delete(fresh())
     })
 
     suite.promiseIf(
       'reaping',
-      'a tombstone goes by itself (delete_mode 3 s), and a new value is the only one',
+      'a tombstone is reaped after delete_mode and does not become a sibling',
       async () => {
         const kv = suite.kv()
         const at = fresh()

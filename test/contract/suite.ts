@@ -1,18 +1,18 @@
-/** What the parts of the contract suite share: the backend, what it supports, short ways to say things. */
+/** Types and helpers shared by the contract tests. */
 
 import type { Content, Fetched, RiakKv } from '../../src/riak/riak-kv.ts'
 
-/** True, or why not. */
+/** True, or the reason why the feature is unsupported. */
 type Support = true | string
 
 export interface Supports {
-  /** A tombstone goes after Riak's delete_mode, about 3 s. */
+  /** Tombstones are reaped after Riak's delete_mode, about 3 s. */
   readonly reaping: Support
   /** Properties of a bucket type can be changed while it is in use. */
   readonly settingTypes: Support
   /** MapReduce jobs, with `contractModule` registered as `contract_jobs`. */
   readonly jobs: Support
-  /** JavaScript phases are refused, as by Riak 3. */
+  /** JavaScript phases are rejected, as in Riak 3. */
   readonly javascriptOff: Support
   /** Bucket type `counters` exists (datatype counter). */
   readonly counters: Support
@@ -21,18 +21,18 @@ export interface Supports {
 export interface Backend {
   readonly name: string
   readonly supports: Supports
-  /** What its buckets' names begin with. Default: `contract`. */
+  /** The bucket name prefix. Defaults to `contract`. */
   readonly buckets?: string
   /** Bucket types `posts` (allow_mult, dvv) and `default` exist; a type called `nosuch` does not. */
   open(): Promise<{ readonly kv: RiakKv; readonly close: () => Promise<void> }>
 }
 
-/** What the parts of the suite are given. */
+/** The context passed to each group of contract tests. */
 export interface Suite {
   readonly kv: () => RiakKv
   /** A bucket that no other test uses. */
   readonly freshBucket: () => string
-  /** A promise that holds only where the backend supports something. */
+  /** Defines a test that is skipped unless the backend supports a feature. */
   readonly promiseIf: (
     needs: keyof Supports,
     name: string,

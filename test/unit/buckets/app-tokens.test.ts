@@ -13,7 +13,7 @@ const token: TokenValue = {
   app: { client: 'Desk', grants: ['create'] },
 }
 
-describe('tokens of apps', () => {
+describe('app tokens', () => {
   const word = fc.constantFrom('a', 'b', 'c')
   const known = fc.array(fc.record({ post: word, revision: word, clock: fc.nat(3) }))
   const access = fc.record(
@@ -31,7 +31,7 @@ describe('tokens of apps', () => {
     .map((part) => mergeTokens(token, { ...token, ...part }))
   mergeLaws(mergeTokens, values)
 
-  test('a code that was redeemed on both sides of a cut has no valid token afterwards', () => {
+  test('redeeming a code on both sides of a partition invalidates the token', () => {
     const one = { ...token, redemptions: ['a'] }
     expect(isLive(mergeTokens(one, one), 2)).toBe(true)
     expect(isLive(mergeTokens(one, { ...token, redemptions: ['b'] }), 2)).toBe(false)

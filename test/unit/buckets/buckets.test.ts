@@ -62,19 +62,16 @@ describe('values of schema version 1', () => {
     ).toEqual(Object.keys(buckets).sort())
   })
 
-  test.each(Object.entries(buckets))(
-    '%s is read, and written again byte for byte',
-    (name, bucket) => {
-      const stored = readFileSync(`${golden}/${name}.json`, 'utf8').trimEnd()
-      const parsed = bucket.parse(utf8.encode(stored))
-      expect(parsed.kind).toBe('value')
-      if (parsed.kind !== 'value') return
-      expect(new TextDecoder().decode(bucket.encode(parsed.value))).toBe(stored)
-      expect(bucket.merge(parsed.value, parsed.value)).toEqual(parsed.value)
-    },
-  )
+  test.each(Object.entries(buckets))('%s round-trips byte for byte', (name, bucket) => {
+    const stored = readFileSync(`${golden}/${name}.json`, 'utf8').trimEnd()
+    const parsed = bucket.parse(utf8.encode(stored))
+    expect(parsed.kind).toBe('value')
+    if (parsed.kind !== 'value') return
+    expect(new TextDecoder().decode(bucket.encode(parsed.value))).toBe(stored)
+    expect(bucket.merge(parsed.value, parsed.value)).toEqual(parsed.value)
+  })
 
-  test.each(Object.entries(buckets))('%s keeps a field it does not know', (name, bucket) => {
+  test.each(Object.entries(buckets))('%s preserves unknown fields', (name, bucket) => {
     const stored = JSON.parse(readFileSync(`${golden}/${name}.json`, 'utf8')) as object
     const parsed = bucket.parse(utf8.encode(JSON.stringify({ ...stored, later: { x: 1 } })))
     if (parsed.kind !== 'value') throw new Error(parsed.reason)
@@ -84,7 +81,7 @@ describe('values of schema version 1', () => {
     })
   })
 
-  test('revision ids are what they were at the release (ids are never recomputed)', () => {
+  test('stored revision ids still match their content hash', () => {
     const stored = JSON.parse(readFileSync(`${golden}/posts.json`, 'utf8')) as never
     const parsed = posts.parse(utf8.encode(canonicalJson(stored)))
     if (parsed.kind !== 'value') throw new Error(parsed.reason)
@@ -94,34 +91,34 @@ describe('values of schema version 1', () => {
   })
 })
 
-describe('what cannot be read is named, never dropped', () => {
+describe('parsing stored values', () => {
   const unreadable: readonly (readonly [string, Uint8Array, RegExp])[] = [
-    ['no bytes at all', new Uint8Array(0), /post: /],
-    ['no UTF-8', Uint8Array.of(0xff, 0xfe, 0x7b), /post: /],
-    ['no JSON', utf8.encode('{"schema":1,'), /post: /],
-    ['no object', utf8.encode('[1]'), /post: /],
+    ['empty input', new Uint8Array(0), /post: /],
+    ['invalid UTF-8', Uint8Array.of(0xff, 0xfe, 0x7b), /post: /],
+    ['invalid JSON', utf8.encode('{"schema":1,'), /post: /],
+    ['a JSON array', utf8.encode('[1]'), /post: /],
     ['a newer schema', utf8.encode('{"schema":2}'), /schema 2 was written by a newer version/],
     ['a missing field', utf8.encode('{"schema":1,"id":"p"}'), /heads/],
     [
-      'no head',
+      'a post without heads',
       utf8.encode('{"schema":1,"id":"p","heads":[],"ancestors":[],"slugs":[],"places":[]}'),
       /heads/,
     ],
-    ['half a surrogate pair', utf8.encode('{"schema":1,"x":"\\ud800"}'), /post: /],
-    ['a number beyond doubles', utf8.encode('{"schema":1,"x":1e999}'), /post: /],
+    ['a lone surrogate', utf8.encode('{"schema":1,"x":"\\ud800"}'), /post: /],
+    ['an out-of-range number', utf8.encode('{"schema":1,"x":1e999}'), /post: /],
     [
-      'nesting beyond the stack',
+      'excessive nesting',
       utf8.encode(`{"schema":1,"x":${'['.repeat(200_000)}${']'.repeat(200_000)}}`),
       /post: /,
     ],
   ]
-  test.each(unreadable)('%s', (_which, bytes, reason) => {
+  test.each(unreadable)('reports %s as unreadable', (_which, bytes, reason) => {
     const parsed = posts.parse(bytes)
     expect(parsed.kind).toBe('unreadable')
     expect(parsed.kind === 'unreadable' && parsed.reason).toMatch(reason)
   })
 
-  test('beside readable siblings: these are merged, the rest is named by its place', () => {
+  test('merges readable siblings and reports the index of unreadable ones', () => {
     const value = slugs.encode({ schema: 1, claims: [{ postId: 'a', sinceMs: 1 }] })
     const other = slugs.encode({ schema: 1, claims: [{ postId: 'b', sinceMs: 2 }] })
     const resolved = resolveSiblings(slugs, [
@@ -147,7 +144,7 @@ describe('what cannot be read is named, never dropped', () => {
 })
 
 describe('bucket types', () => {
-  test('every one but counters keeps siblings for our merge, three copies each', () => {
+  test('use n_val 3 and allow siblings', () => {
     for (const { type, props } of bucketTypes) {
       expect(props.n_val).toBe(3)
       expect(props.allow_mult).toBe(true)
@@ -156,7 +153,7 @@ describe('bucket types', () => {
     }
   })
 
-  test('every one has a folder, but for counters, and revisions, which are with posts', () => {
+  test('each have a folder, except counters and revisions', () => {
     const folders = readdirSync('buckets', { withFileTypes: true })
       .filter((entry) => entry.isDirectory() && entry.name !== 'text')
       .map((entry) => entry.name)
@@ -175,7 +172,7 @@ describe('bucket types', () => {
     for (const folder of folders) expect(readme).toContain(`\`${folder}\``)
   })
 
-  test('are printed as riak-admin takes them', () => {
+  test('are formatted as single-line JSON for riak-admin', () => {
     const posts = bucketTypesForRiakAdmin().find(({ type }) => type === 'posts')!
     expect(JSON.parse(posts.json)).toMatchObject({ props: { allow_mult: true, n_val: 3 } })
     expect(posts.json).not.toContain('\n')
@@ -183,7 +180,7 @@ describe('bucket types', () => {
 })
 
 describe('secondary indexes', () => {
-  test('a post is found by its newest head, a comment also by its bare id and in the queue', () => {
+  test('index posts by change time and status, and comments also by id', () => {
     const root = revisionOf({ title: 'A' }, [], { nowMs: 7 })
     const value = {
       schema: 1,
@@ -246,7 +243,7 @@ describe('revision ids', () => {
 })
 
 describe('hybrid clocks', () => {
-  test('run ahead of everything seen, also of a server whose wall clock is ahead', () => {
+  test('advance past every seen clock, even one in the future', () => {
     expect(nextClock(100, [5, 50])).toBe(101)
     expect(nextClock(100, [5_000])).toBe(5_001)
     expect(nextClock(100, [])).toBe(101)
@@ -254,7 +251,7 @@ describe('hybrid clocks', () => {
   })
 })
 
-test('of two unknown fields the same one stays, whichever side is merged into which', () => {
+test('withUnknown merges unknown fields commutatively', () => {
   const [a, b] = [
     { id: 1, mood: 'a' },
     { id: 1, mood: 'b', only: 3 },
@@ -264,7 +261,7 @@ test('of two unknown fields the same one stays, whichever side is merged into wh
   expect(withUnknown(b!, a!, known)).toEqual({ id: 1, mood: 'b', only: 3 })
 })
 
-test('quarantined bytes of a full object still fit beside their header', () => {
+test('the quarantine encoding adds only a small header', () => {
   const bytes = new Uint8Array(1_000_000)
   const value = {
     schema: 1,

@@ -12,7 +12,7 @@ describe('canonical JSON', () => {
     )
   })
 
-  test('equals it for names that look like numbers, escapes, and numbers of every size', () => {
+  test('matches canonicalize for numeric keys, escapes and extreme numbers', () => {
     const values = [
       { 10: 'a', 9: 'b', a: 'c', B: 'd', '\u20ac': 1, '\ud83d\ude00': 2, '\r': 3 },
       ['\u0000\u001f\u007f\u2028\u2029"\\/', '\\ud800 as text', '\ud83d\ude00'],
@@ -23,14 +23,14 @@ describe('canonical JSON', () => {
   })
 
   test.each([NaN, Infinity, '\ud800', { '\udc00': 1 }, Symbol('x')])(
-    'refuses what JSON cannot say (%s)',
+    'rejects a value that JSON cannot represent (%s)',
     (value) => {
       expect(() => canonicalJson({ nested: [value] })).toThrow()
     },
   )
 })
 
-test('the quick limit of its size is never below the size (any JSON value, texts of any characters)', () => {
+test('storedBytesAtMost is never less than storedBytes', () => {
   const characters = fc.constantFrom('\u0001', '"', '\u007f', 'ü', '\u2028', '漢', '😀')
   const texts = fc.string({ unit: characters })
   fc.assert(

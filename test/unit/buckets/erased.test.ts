@@ -46,9 +46,9 @@ describe('an erased post', () => {
     )
   })
 
-  test('is stored without its text also where a program puts one beside the mark', () => {
+  test('drops content that an older version merges into the tombstone', () => {
     const post = newPost('p', revisionOf({ title: 'Zebra', slug: 'zebra', tags: ['zebra'] }))
-    // A program from before erasing unites the heads, and keeps the field that it does not know.
+    // A version that predates erasure merges the heads and preserves the unknown field.
     const erased = erasedPost('p', 9_000)
     const asOlderProgram: PostValue = {
       ...post,
@@ -64,7 +64,7 @@ describe('an erased post', () => {
     expect(JSON.stringify(posts.indexes(edited))).not.toMatch(/zebra/i)
   })
 
-  test('is a deleted post without words to programs that do not know the mark', () => {
+  test('reads as an empty, deleted post in older versions', () => {
     const { erased, ...older } = erasedPost('p', 9_000)
     expect(erased).toBe(9_000)
     const shown = view(older, new Map())
@@ -72,14 +72,14 @@ describe('an erased post', () => {
     expect(older.heads.every((head) => !isReference(head) && hasValidHash(head))).toBe(true)
   })
 
-  test('is stored in this form, which later versions must read', () => {
+  test('has a stable stored form', () => {
     const bytes = Buffer.from(posts.encode(erasedPost('p', 9_000))).toString()
     expect(bytes).toMatchInlineSnapshot(
       `"{"ancestors":[],"erased":9000,"heads":[{"author":"","clock":9000,"conflicts":[],"fields":{"aliases":[],"author":"","body":"","kind":"post","publishedAt":null,"slug":"","status":"deleted","summary":"","tags":[],"title":""},"id":"01a47f53d2da5966ab90d2b2f7ab8506a26bba1688bd1ef67da94f6bfbb6c253","parents":[],"savedAtMs":9000,"schema":1}],"id":"p","places":[],"schema":1,"slugs":[]}"`,
     )
   })
 
-  test('says the same of every post: nothing but id and time', () => {
+  test('reveals only its id and the erasure time', () => {
     const [a, b] = [erasedPost('p', 9_000), erasedPost('q', 9_000)].map(stored)
     expect(a).toBe(b?.replaceAll('"q"', '"p"'))
   })
@@ -96,7 +96,7 @@ describe('an erased comment', () => {
         { status: 'approved', by: 'check' },
       ),
     )
-  // A clock that is behind those of later edits: the erasure wins all the same.
+  // The erasure must win even with an earlier clock than an edit.
   const erasures = fc.nat(9).map((clock) => erasedComment(of, clock))
   mergeLaws(mergeComments, fc.oneof(written, erasures))
 
@@ -108,7 +108,7 @@ describe('an erased comment', () => {
     )
   })
 
-  test('is stored without its text also where a program puts one beside the mark', () => {
+  test('drops content that an older version merges into the tombstone', () => {
     const erased = erasedComment(of, 9)
     const edited: CommentValue = {
       ...erased,
@@ -119,14 +119,14 @@ describe('an erased comment', () => {
     expect(effectiveStatus(erased)).toBe('deleted')
   })
 
-  test('is stored in this form, which later versions must read', () => {
+  test('has a stable stored form', () => {
     const bytes = Buffer.from(comments.encode(erasedComment(of, 9))).toString()
     expect(bytes).toMatchInlineSnapshot(
       `"{"createdAtMs":5,"erased":9,"id":"c","moderation":{"by":"","clock":9,"judged":"5cf91dc3f5f978dbe68f016cfcae57cb336790dc4bd752979e4de4ad2de056ba","status":"deleted"},"parent":null,"postId":"p","schema":1,"text":{"author":"","body":"","clock":9,"email":"","url":""}}"`,
     )
   })
 
-  test('is on no list of the moderation queue', () => {
+  test('is excluded from the moderation queue', () => {
     const terms = comments.indexes(erasedComment(of, 9)).map(({ field, value }) => field + value)
     expect(terms).toContainEqual(expect.stringMatching(/^queue_binerased\//))
   })

@@ -12,7 +12,7 @@ import {
 import { sanitiseFileName, sniffContentType } from '../../../buckets/media/file-types.ts'
 import { gif, hostileFiles, png, svg } from '../../support/files.ts'
 
-describe('the name of a file', () => {
+describe('sanitiseFileName', () => {
   test.each([
     ['a.png', 'a.png'],
     ['A photo (1).PNG', 'A photo (1).png'],
@@ -32,7 +32,7 @@ describe('the name of a file', () => {
     expect(sanitiseFileName(given, 'image/png')).toBe(expected)
   })
 
-  test('is short, safe and the same when it is cleaned again, whatever was given', () => {
+  test('is idempotent and returns a short, safe name for any input', () => {
     const signs = [
       '.',
       '/',
@@ -66,7 +66,7 @@ describe('the name of a file', () => {
   })
 })
 
-describe('the short address of a file', () => {
+describe('short media URLs', () => {
   const hash = 'f'.repeat(64)
   const short = (name: string): string => buildShortName({ hash, name })
 
@@ -76,12 +76,12 @@ describe('the short address of a file', () => {
     ['Café à Paris.webp', 'cafe-a-paris-vvvvvvvvvvvv.webp'],
     ['лодка.jpg', 'vvvvvvvvvvvv.jpg'],
     [`${'long '.repeat(40)}.pdf`, `${'long-'.repeat(8).slice(0, -1)}-vvvvvvvvvvvv.pdf`],
-  ])('of %j is %s', (name, expected) => {
+  ])('%j becomes %s', (name, expected) => {
     expect(short(name)).toBe(expected)
     expect(parseMediaId(`/media/${expected}`)).toBe('vvvvvvvvvvvv')
   })
 
-  test('is found in texts wherever the long one is, and both name the same file', () => {
+  test('are found in text like long URLs, with the same short hash', () => {
     fc.assert(
       fc.property(fc.stringMatching(/^[0-9a-f]{64}$/), fc.string(), (hash, stem) => {
         const name = sanitiseFileName(stem, 'image/png')
@@ -106,11 +106,11 @@ describe('the short address of a file', () => {
     '/media/800/boat-vvvvvvvvvvvv.jpg',
     '/x/boat-vvvvvvvvvvvv.jpg',
     `/media/${hash}/`,
-  ])('%s is none', (path) => {
+  ])('%s is not a media URL', (path) => {
     expect(parseMediaId(path)).toBeUndefined()
   })
 
-  test('names the same file as an address of another site does', () => {
+  test('yield the same file name as the original external URL', () => {
     expect(fileNameFromUrl('/media/my-boat-vvvvvvvvvvvv.jpg')).toBe('my-boat.jpg')
     expect(fileNameFromUrl(`/media/${hash}/My%20Boat.jpg`)).toBe('my-boat.jpg')
     expect(fileNameFromUrl('https://old.example/img/My%20Boat.JPG?w=3')).toBe('my-boat.jpg')
@@ -118,10 +118,10 @@ describe('the short address of a file', () => {
   })
 })
 
-describe('what a file is, by its bytes', () => {
+describe('sniffContentType', () => {
   const of = (text: string): string | undefined => sniffContentType(Buffer.from(text, 'latin1'))
 
-  test('pictures, and what only looks like one', () => {
+  test('detects images and polyglot files', () => {
     expect([sniffContentType(png), sniffContentType(gif), sniffContentType(svg)]).toEqual([
       'image/png',
       'image/gif',
@@ -143,7 +143,7 @@ describe('what a file is, by its bytes', () => {
     })
   })
 
-  test('SVG of drawing programs, with a declaration and entities before it', () => {
+  test('detects SVG after an XML declaration and a doctype', () => {
     const entities =
       '<!DOCTYPE svg PUBLIC "-//W3C//DTD SVG 1.1//EN" "x" [ <!ENTITY ns "http://a/"> ]>'
     expect(
@@ -153,7 +153,7 @@ describe('what a file is, by its bytes', () => {
     expect(of('<html><svg></svg></html>')).toBeUndefined()
   })
 
-  test('ISO media by their brand: AVIF, films, sounds; HEIC is shown by few browsers', () => {
+  test('detects AVIF, video and audio by ISO brand, and rejects HEIC', () => {
     const iso = (brand: string, others = ''): string | undefined =>
       of(`\0\0\0 ftyp${brand}\0\0\0\0${others}`)
     expect(iso('avif')).toBe('image/avif')

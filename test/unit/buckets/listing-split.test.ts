@@ -26,12 +26,12 @@ import { interleave, ListingWorld, type Row } from '../../support/listing-world.
 
 const bytesMax = 500
 
-/** Where a post of the model is listed at a clock: it moves with every save. */
+/** A post's sort position at a given clock. It changes with every save. */
 const homeOf = (id: number, clock: number): number => (id * 7 + clock * 11) % 31
 
 /**
- * Few ids and times, so that writers meet; an entry is about 90 bytes. As derivation has it, a save
- * says "present" at one place and "absent" at others.
+ * Uses few ids and times, so that writers collide. An entry is about 90 bytes. As in the store, a save writes a live
+ * entry at one position and tombstones at others.
  */
 const entries: fc.Arbitrary<Entry<Row>> = fc
   .tuple(fc.nat(11), fc.option(fc.nat(30), { freq: 3 }), fc.integer({ min: 1, max: 6 }))
@@ -54,7 +54,7 @@ function entryOf(id: number, at: number, clock = 1, present = true): Entry<Row> 
   }
 }
 
-/** Everything a reader meets who walks all pages by `next`. */
+/** Collects all entries by following `next`. */
 function walk(world: ListingWorld): readonly Entry<Row>[] {
   const directory = world.directory()
   const segments = world.segments()
@@ -74,9 +74,7 @@ function walk(world: ListingWorld): readonly Entry<Row>[] {
   }
 }
 
-/**
- * A run that once hid an entry: two programs cut one segment at different keys, and a third wrote between the two cuts.
- */
+/** A regression case: two servers split one segment at different keys, and a third writes between the splits. */
 const twoCutsOfOneSegment = {
   // oxfmt-ignore
   written: ([
@@ -95,7 +93,7 @@ const twoCutsOfOneSegment = {
   cuts: [false, false, true],
 }
 
-describe('writers and cutters in any interleaving', () => {
+describe('interleaved listing writes and splits', () => {
   const runs = fc.record({
     written: fc.array(entries, { minLength: 12, maxLength: 40 }),
     picks: fc.array(fc.tuple(fc.nat(3), fc.integer({ min: 1, max: 12 })), {
@@ -105,7 +103,7 @@ describe('writers and cutters in any interleaving', () => {
     cuts: fc.array(fc.boolean(), { minLength: 1, maxLength: 9 }),
   })
 
-  /** Four programs write their share; now and then one of them cuts the directory or a segment. */
+  /** Runs four writers, each of which also splits the directory or a segment. */
   function play(
     run: {
       readonly written: readonly Entry<Row>[]
@@ -134,7 +132,7 @@ describe('writers and cutters in any interleaving', () => {
       fc.property(runs, (run) => {
         let steps = 0
         play(run, (world) => {
-          // Every third moment: an entry that was lost stays lost.
+          // Checking every third step is enough, because a lost entry stays lost.
           if (steps++ % 3 !== 0) return
           const stored = world.stored()
           for (const [register, entry] of world.acknowledged) {
@@ -148,7 +146,7 @@ describe('writers and cutters in any interleaving', () => {
     )
   })
 
-  test('leave every entry where readers look, in its newest state, with no one tidying up after them', () => {
+  test('leave the newest version of every entry visible without a repair pass', () => {
     fc.assert(
       fc.property(runs, (run) => {
         const world = play(run, () => undefined)
@@ -167,13 +165,13 @@ describe('writers and cutters in any interleaving', () => {
     )
   })
 
-  test('a writer whose directory is old by two cuts finds the entry its place', () => {
+  test('place an entry correctly when its writer has missed two splits', () => {
     const world = new ListingWorld(bytesMax)
     const finish = (program: Generator<undefined, void>): void => interleave([program], [])
     for (let at = 0; at < 12; at += 2) finish(world.write(entryOf(at, at)))
     finish(world.cut())
     const late = world.write(entryOf(5, 5))
-    // It has read the directory, and sleeps.
+    // The writer reads the directory and then pauses.
     late.next()
     for (let at = 12; at < 40; at++) finish(world.write(entryOf(at, at % 12)))
     finish(world.cut())
@@ -184,7 +182,7 @@ describe('writers and cutters in any interleaving', () => {
     expect(world.segment(home).entries).toContainEqual(entryOf(5, 5))
   })
 
-  test('bring every place under its size (an entry is a fifth of it)', () => {
+  test('keep the directory and all segments within the size limit', () => {
     fc.assert(
       fc.property(runs, (run) => {
         const world = play(run, () => undefined)
@@ -208,8 +206,8 @@ describe('writers and cutters in any interleaving', () => {
   })
 })
 
-test('the directory of a long listing fits into an object, and its segments do', () => {
-  // A thirtieth of the real sizes; the entries of a million posts would be a thirtieth, too, of 400 MB.
+test('the directory and segments of a long listing fit the object size limit', () => {
+  // Sizes are scaled down by a factor of 30. The entries of a million posts take 400 MB.
   const sizeMax = 2_000
   const objectMax = (limits.objectBytesMax / limits.segmentBytesMax) * sizeMax
   const world = new ListingWorld(sizeMax)
@@ -228,17 +226,17 @@ test('the directory of a long listing fits into an object, and its segments do',
   expect(counted).toHaveLength(8_000)
 })
 
-describe('a cut', () => {
+describe('planRelocation', () => {
   const many = Array.from({ length: 40 }, (_, at) => entryOf(at, at))
   const full: Directory<Row> = putEntries(emptyDirectory<Row>(), many)
   const plan = planRelocation(full, full, bytesMax)!
 
-  test('is not planned while the entries fit', () => {
+  test('plans nothing while the entries fit', () => {
     const small = putEntries(emptyDirectory<Row>(), many.slice(0, 5))
     expect(planRelocation(small, small, bytesMax)).toBeUndefined()
   })
 
-  test('leaves the newest in the directory, and covers everything below by segments', () => {
+  test('keeps the newest entries in the directory and moves the rest to segments', () => {
     const after = applyRelocation(full, plan)
     expect(after.segments[0]?.from).toBe('')
     expect(after.entries.at(-1)).toEqual(many.at(-1))
@@ -252,25 +250,25 @@ describe('a cut', () => {
     }
   })
 
-  test('of equal values is the same on two servers: they write the same objects', () => {
+  test('is deterministic for equal values', () => {
     const other = mergeDirectories(full, full)
     expect(planRelocation(other, other, bytesMax)).toEqual(plan)
   })
 
-  test('keeps in the directory what came meanwhile, and a newer state of what was moved', () => {
+  test('preserves entries that were added or updated after planning', () => {
     const renewed = { ...many[0]!, clock: 9 }
     const came = entryOf(50, 99)
     const after = applyRelocation(putEntries(full, [came, renewed]), plan)
     expect(after.entries).toContainEqual(came)
     expect(after.entries).toContainEqual(renewed)
     expect(after.entries).not.toContainEqual(many[1])
-    // It is a stray now, and a second plan takes it home.
+    // The updated entry is now misplaced, so a second plan moves it.
     expect(planRelocation(after, after, bytesMax)).toMatchObject({
       moves: [{ from: '', entries: [renewed] }],
     })
   })
 
-  test('of a segment leaves its oldest part in it and names the new one in the directory', () => {
+  test('keeps the oldest entries of a split segment and adds the new segments to the directory', () => {
     const directory: Directory<Row> = {
       ...emptyDirectory<Row>(),
       floor: '99',
@@ -288,7 +286,7 @@ describe('a cut', () => {
     expect(mergeSegments(rest, segment).entries).toEqual(many)
   })
 
-  test('of 10,000 posts in one directory makes segments that all fit and count what they hold', () => {
+  test('splits 10,000 posts into segments with valid sizes and counts', () => {
     const posts = Array.from({ length: 10_000 }, (_, n) => ({
       ...entryOf(n, 0),
       id: `id${n}`,

@@ -69,7 +69,7 @@ describe('sort keys', () => {
   })
 })
 
-describe('an entry', () => {
+describe('listing entries', () => {
   const at = (clock: number, version: string): Entry<number> => ({
     id: 'p',
     sort: '1',
@@ -79,14 +79,14 @@ describe('an entry', () => {
     data: 1,
   })
 
-  test('of a later clock replaces an earlier one; of one clock the one that knows more heads', () => {
+  test('are ordered by clock, then by number of heads', () => {
     const [a, b] = ['a'.repeat(64), 'b'.repeat(64)]
     expect(compareFreshness(at(2, a), at(1, b))).toBeGreaterThan(0)
     expect(compareFreshness(at(2, `${a}.${b}`), at(2, b))).toBeGreaterThan(0)
     expect(compareFreshness(at(2, b), at(2, a))).toBeGreaterThan(0)
   })
 
-  test('absent is remembered for 30 days, so that an old copy cannot bring it back, then forgotten', () => {
+  test('tombstones hide stale entries and are dropped after 30 days', () => {
     const now = tombstoneRetentionMs * 2
     const gone: Entry<number> = {
       ...at(now - tombstoneRetentionMs, 'a'),
@@ -100,7 +100,7 @@ describe('an entry', () => {
   })
 })
 
-/** A listing of `count` posts, one a day, cut to small segments; every third may be absent. */
+/** Builds a listing of `count` posts, split into small segments. */
 function listing(
   count: number,
   isAbsent: (n: number) => boolean = () => false,
@@ -148,10 +148,10 @@ function walk(cut: Cut, request: PageRequest): (number | null)[] {
   return met
 }
 
-describe('pages', () => {
+describe('listing pagination', () => {
   const numbers = (count: number): number[] => Array.from({ length: count }, (_, n) => n)
 
-  test('walked by next meet every present entry once, in order, at three reads a page at most', () => {
+  test('returns each live entry once, in order, with at most three reads per page', () => {
     const requests = fc.record({
       count: fc.integer({ min: 0, max: 120 }),
       limit: fc.integer({ min: 1, max: 40 }),
@@ -168,7 +168,7 @@ describe('pages', () => {
     )
   })
 
-  test('by number are those that next leads to, without reading what lies before', () => {
+  test('finds a page by number without reading earlier segments', () => {
     const cut = listing(120)
     expect(cut.segments.size).toBeGreaterThan(6)
     for (let page = 1; page <= 12; page++) {
@@ -185,7 +185,7 @@ describe('pages', () => {
     expect(pageOf(cut, { order: 'descending', limit: 10, page: 40 }).entries).toEqual([])
   })
 
-  test('from any bound on are full, wherever the listing was cut', () => {
+  test('returns a full page from any cursor', () => {
     const cut = listing(120)
     for (let n = 0; n <= 120; n++) {
       const cursor = sortKey(n * 1_000, '')
@@ -195,11 +195,11 @@ describe('pages', () => {
     }
   })
 
-  test('the first page of the newest costs no segment where the directory holds enough', () => {
+  test('serves the first page from the directory alone', () => {
     expect(pageOf(listing(120), { order: 'descending', limit: 5 }).reads).toBe(0)
   })
 
-  test('hide what is not yet published, count it out, and go on below it', () => {
+  test('excludes scheduled entries from pages and the total', () => {
     const cut = listing(60)
     const below = sortKey(57 * 1_000 + 1, '')
     const page = pageOf(cut, { order: 'descending', limit: 4, below })
@@ -208,7 +208,7 @@ describe('pages', () => {
     expect(walk(cut, { order: 'descending', limit: 7, below })).toEqual(numbers(58).reverse())
   })
 
-  test('show an entry left in the directory by an old writer in the place that covers it', () => {
+  test('shows a misplaced entry at its correct position', () => {
     const cut = listing(60)
     const stray: Entry<number> = {
       id: 'x',
@@ -224,7 +224,7 @@ describe('pages', () => {
     expect(walk(withStray, { order: 'ascending', limit: 60 }).slice(0, 2)).toEqual([0, 77])
   })
 
-  test('show a post that moved once, at its new place, also while its old one was not told', () => {
+  test('shows a moved post once, even before its tombstone is written', () => {
     const cut = listing(5)
     const moved: Entry<number> = {
       ...cut.directory.entries[0]!,
@@ -245,7 +245,7 @@ describe('pages', () => {
     ])
   })
 
-  test('lead on where a segment was not at hand', () => {
+  test('returns a next cursor when a segment is unreadable', () => {
     const cut = listing(60)
     const plan = planPage(cut.directory, { order: 'ascending', limit: 5 })
     const page = assemblePage(cut.directory, plan, new Map())

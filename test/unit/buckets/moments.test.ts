@@ -19,8 +19,8 @@ const reckoning = fc.record({
   nowMs: fc.integer({ min: at('2027-01-01T00:00:00Z'), max: at('2028-12-31T00:00:00Z') }),
 })
 
-describe('the posts of a listing that do not always count', () => {
-  test('of a tag: those to come, at their very moment', () => {
+describe('conditionalDates', () => {
+  test('returns the exact dates of scheduled posts for a tag', () => {
     const all: DateCount[] = [
       [nowMs + 1, 1],
       [nowMs, 1],
@@ -33,7 +33,7 @@ describe('the posts of a listing that do not always count', () => {
     ])
   })
 
-  test('of a month: also those that are of another one elsewhere on earth', () => {
+  test('includes posts that fall in another month in some time zone', () => {
     const near = ['2027-05-01T11:59:59Z', '2027-05-31T10:00:00Z', '2027-05-31T23:59:59Z']
     const within = ['2027-05-01T12:00:00Z', '2027-05-31T09:59:59Z']
     const all = [...near, ...within].map((text): DateCount => [at(text), 1])
@@ -45,7 +45,7 @@ describe('the posts of a listing that do not always count', () => {
     ])
   })
 
-  test('of thousands to come the next are told one by one, and none is forgotten or comes too soon', () => {
+  test('groups thousands of scheduled posts without losing any or counting them early', () => {
     const all = Array.from({ length: 5_000 }, (_, n): DateCount => [nowMs + 1 + n * 60_000, 1])
     const found = conditionalDates(all, { nowMs })
     expect(found.length).toBeLessThan(200)
@@ -54,7 +54,7 @@ describe('the posts of a listing that do not always count', () => {
     expect(found.at(-1)?.[0]).toBe(all.at(-1)?.[0])
   })
 
-  test('what it said once it says again, however often it is asked', () => {
+  test('is idempotent', () => {
     fc.assert(
       fc.property(fc.array(momentSchema, { maxLength: 300 }), reckoning, (all, when) => {
         const once = conditionalDates(all, when)

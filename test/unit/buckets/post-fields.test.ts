@@ -24,25 +24,25 @@ describe('tag keys', () => {
   })
 })
 
-describe('names of tags', () => {
+describe('tag display names', () => {
   test.each([
     [['iOS', 'riak', 'Big  Data'], [], ['Big Data', 'iOS', 'riak']],
     [['ios'], ['iOS'], ['iOS']],
     [['IOS', 'ios'], ['iOS'], ['IOS']],
     [['ios'], ['ios', 'iOS', 'Another'], ['ios']],
-  ])('%j, once written %j, are shown as %j', (written, known, shown) => {
+  ])('%j with existing names %j is shown as %j', (written, known, shown) => {
     const tagged = normaliseTags(written, known)
     expect(tagDisplayNames(tagged)).toEqual(shown)
     expect(normaliseTags(tagged.tags, tagged.tagNames)).toEqual(tagged)
   })
 
-  test('tags that are written as their keys leave nothing beside them', () => {
+  test('are not stored if they equal their keys', () => {
     expect(normaliseTags(['b', 'a'])).toEqual({ tags: ['a', 'b'] })
     expect(Object.keys(normaliseFields({ tags: ['a'] }))).not.toContain('tagNames')
   })
 })
 
-describe('slugs that are typed', () => {
+describe('slugKey', () => {
   test.each([
     ['Winter Coast', 'winter-coast'],
     ["Mara's café, 2nd visit!", 'maras-café-2nd-visit'],
@@ -57,7 +57,7 @@ describe('slugs that are typed', () => {
   })
 })
 
-describe('slugs made of titles', () => {
+describe('slugify', () => {
   test.each([
     ['Hello, World!', 'hello-world'],
     ["Don't Panic — it’s fine", 'dont-panic-its-fine'],
@@ -70,15 +70,15 @@ describe('slugs made of titles', () => {
     expect(slugify(title)).toBe(slug)
   })
 
-  test('are never longer than a slug may be, nor end in a dash', () => {
+  test('truncates long titles without a trailing dash', () => {
     const slug = slugify('very long title '.repeat(50))
     expect(Array.from(slug).length).toBeLessThanOrEqual(limits.slugCharsMax)
     expect(slug).toMatch(/[^-]$/)
   })
 })
 
-describe('fields in the form in which they are stored', () => {
-  test('line ends are LF, sets are sorted, an empty slug is that of the title', () => {
+describe('normaliseFields', () => {
+  test('converts line endings, sorts sets and derives an empty slug from the title', () => {
     expect(
       normaliseFields({
         title: ' A\n title ',
@@ -99,14 +99,14 @@ describe('fields in the form in which they are stored', () => {
     })
   })
 
-  test('what not every post has is absent where it says nothing', () => {
+  test('removes empty optional fields', () => {
     const nothing = { tagNames: [], relations: [], feedId: '', type: '', data: {} }
     expect(normaliseFields(nothing)).toEqual(defaultFields)
     const recipe = { ...defaultFields, type: 'recipe', data: { isSour: true } }
     expect(normaliseFields({ type: '' }, recipe)).toEqual(defaultFields)
   })
 
-  test('are the same when brought into that form again, whatever was typed', () => {
+  test('is idempotent for any input', () => {
     const typed = fc.string({ unit: 'binary' })
     const inputs = fc.record({
       title: typed,

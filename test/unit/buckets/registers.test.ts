@@ -1,4 +1,4 @@
-/** Rooms whose values are registers and claims, each by its laws and by a story. */
+/** Merge laws and concurrent-write examples for the buckets built from registers and claims. */
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -113,7 +113,7 @@ describe('comments', () => {
     },
   )
 
-  test('edited while it was being approved: both writes stay, and the new text is held', () => {
+  test('an edit concurrent with an approval is kept and becomes pending', () => {
     const seen = textHash(first.text)
     const approved = moderate(first, { status: 'approved', judged: seen, by: 'mo', clock: 21 })
     const edited = editText(first, text('hello, and buy this', 20))
@@ -132,7 +132,7 @@ describe('comments', () => {
     expect(mergeComments(again, first)).toEqual(again)
   })
 
-  test('of which somebody was told by mail stays told, also where a server does not know the field', () => {
+  test('a sent notification stays sent, even if an older server merges it', () => {
     const due = { ...first, tellAtMs: 1_764_000_000_000 }
     const told = { ...first, tellAtMs: null }
     expect(mergeComments(due, told).tellAtMs).toBeNull()
@@ -149,14 +149,14 @@ describe('comments', () => {
     expect(effectiveStatus(editText(approved, text('hello', 30)))).toBe('approved')
   })
 
-  test('two decisions at one clock: the one that shows less stands', () => {
+  test('the stricter of two decisions with equal clocks wins', () => {
     const judged = textHash(first.text)
     const approved = moderate(first, { status: 'approved', judged, by: 'zoe', clock: 20 })
     const spam = moderate(first, { status: 'spam', judged, by: 'ann', clock: 20 })
     expect(mergeComments(approved, spam).moderation.status).toBe('spam')
   })
 
-  test('its version grows with either register, so its thread shows the newer of two states', () => {
+  test('the version increases with each edit and decision', () => {
     const judged = textHash(first.text)
     const decided = moderate(first, { status: 'approved', judged, by: 'mo', clock: 40 })
     const both = editText(decided, text('changed', 30))
@@ -172,7 +172,7 @@ describe('slugs', () => {
   const values: fc.Arbitrary<SlugValue> = fc.array(claims, { maxLength: 4 }).map(fromClaims)
   mergeLaws(mergeSlugs, values)
 
-  test('two posts claim one slug at once: the earlier keeps it, the other is told', () => {
+  test('the earlier of two concurrent claims wins', () => {
     const [one, two] = [
       fromClaims([{ postId: 'b', sinceMs: 5 }]),
       fromClaims([{ postId: 'a', sinceMs: 6 }]),
@@ -182,7 +182,7 @@ describe('slugs', () => {
     expect(laterOpenClaims(both).map(({ postId }) => postId)).toEqual(['a'])
   })
 
-  test('at the same moment: the smaller post id', () => {
+  test('the smaller post id wins a tie', () => {
     const both = fromClaims([
       { postId: 'b', sinceMs: 5 },
       { postId: 'a', sinceMs: 5 },
@@ -190,7 +190,7 @@ describe('slugs', () => {
     expect(owner(both)?.postId).toBe('a')
   })
 
-  test('open beats closed, however old; without an open one the last to leave is the redirect', () => {
+  test('an open claim owns the slug; otherwise it redirects to the last owner', () => {
     const closed = fromClaims([
       { postId: 'a', sinceMs: 1, untilMs: 9 },
       { postId: 'b', sinceMs: 2, untilMs: 7 },
@@ -200,7 +200,7 @@ describe('slugs', () => {
     expect(owner(mergeSlugs(closed, fromClaims([{ postId: 'c', sinceMs: 8 }])))?.postId).toBe('c')
   })
 
-  test('a claim that was let go of and taken again is open, whatever old copies say', () => {
+  test('a stale replica cannot close a renewed claim', () => {
     const again = fromClaims([{ postId: 'a', sinceMs: 9 }])
     const old = fromClaims([{ postId: 'a', sinceMs: 1, untilMs: 5 }])
     expect(owner(mergeSlugs(old, again))).toEqual({ postId: 'a', sinceMs: 9 })
@@ -214,7 +214,7 @@ describe('slugs', () => {
     )
   })
 
-  test('a numbered slug stays within the length that a slug may have', () => {
+  test('a numbered slug stays within the length limit', () => {
     expect(withSlugSuffix('hello', 2)).toBe('hello-2')
     const long = withSlugSuffix('é'.repeat(limits.slugCharsMax), 12)
     expect(Array.from(long)).toHaveLength(limits.slugCharsMax)
@@ -246,7 +246,7 @@ describe('tokens', () => {
     }))
   mergeLaws(mergeTokens, values)
 
-  test('of a session the last time it was seen counts, and its end stays where it was', () => {
+  test('a session keeps its latest use and earliest expiry', () => {
     const session: TokenValue = {
       schema: 1,
       kind: 'session',
@@ -262,7 +262,7 @@ describe('tokens', () => {
     })
   })
 
-  test('revoked on one server is revoked, whatever the other wrote later', () => {
+  test('a revocation wins over concurrent writes', () => {
     const token: TokenValue = {
       schema: 1,
       kind: 'token',
@@ -324,7 +324,7 @@ describe('authors', () => {
   )
   mergeLaws(mergeAuthors, values)
 
-  test('of two accounts of one name the first stands whole, and the other is remembered', () => {
+  test('the older of two accounts with one name wins, and the other is recorded', () => {
     const [base] = fc.sample(values, 1) as [AuthorValue]
     const alone = without(base, 'rivals')
     const at = <T>(value: T, at: number): Register<T> => ({ value, clock: at, by: 'root' })
@@ -348,7 +348,7 @@ describe('authors', () => {
     }
   })
 
-  test('sessions end with a later generation, also where the account had none before', () => {
+  test('a new session generation wins over an absent one', () => {
     const [base] = fc.sample(values, 1) as [AuthorValue]
     const before = without({ ...base, id: 'A' }, 'sessions')
     const ended = { ...before, sessions: { value: 'g2', clock: 3, by: 'ana' } }
@@ -356,7 +356,7 @@ describe('authors', () => {
     expect(mergeAuthors(ended, before).sessions?.value).toBe('g2')
   })
 
-  test('a role and a password changed at once are both changed; at one clock the lesser right', () => {
+  test('concurrent role and password changes both apply, and the lesser role wins a tie', () => {
     const [base] = fc.sample(values, 1) as [AuthorValue]
     const at = <T>(value: T): Register<T> => ({ value, clock: 9, by: 'root' })
     const merged = mergeAuthors(
@@ -396,7 +396,7 @@ describe('sites', () => {
   )
   mergeLaws(mergeSites, values)
 
-  test('two settings changed at once are both changed', () => {
+  test('concurrent changes to different settings both apply', () => {
     const at = (value: string): Register<string> => ({ value, clock: 1, by: 'a' })
     expect(mergeSites({ schema: 1, title: at('T') }, { schema: 1, about: at('A') })).toEqual({
       schema: 1,
@@ -406,7 +406,7 @@ describe('sites', () => {
   })
 })
 
-describe('what readers chose about mail', () => {
+describe('notification preferences', () => {
   const post = fc.record({ id: word, wants: fc.boolean(), clock })
   const values: fc.Arbitrary<ReaderValue> = fc
     .record({
@@ -418,7 +418,7 @@ describe('what readers chose about mail', () => {
     .chain((value) => optionalTime('askedMs').map((asked) => ({ ...value, ...asked })))
   mergeLaws(mergeReaders, values)
 
-  test('a yes and a no at the same moment are a no', () => {
+  test('an opt-out wins over an opt-in with the same clock', () => {
     const said = (value: boolean): ReaderValue => ({
       schema: 1,
       wants: { value, clock: 5, by: '' },
@@ -438,7 +438,7 @@ describe('other sites', () => {
   })
   mergeLaws(mergeOtherSites, values)
 
-  test('a site that is added while somebody else removes it stays, whoever has the later clock', () => {
+  test('a legacy removal applies only to additions up to its clock', () => {
     const listed = (addedAt: number, removed?: number): OtherSitesValue => ({
       schema: 1,
       sites: [
@@ -512,7 +512,7 @@ describe('drafts', () => {
   const idsOf = (value: DraftValue | undefined): readonly string[] =>
     value?.heads.map(({ id }) => id) ?? []
 
-  /** One author types in two windows that sometimes see each other's autosaves, and puts texts aside. */
+  /** One author edits in two tabs that sometimes see each other's autosaves, and sometimes archives them. */
   const values = fc
     .array(fc.tuple(fc.constantFrom('alone', 'after', 'aside'), word), {
       minLength: 1,
@@ -542,7 +542,7 @@ describe('drafts', () => {
   const bodies = (versions: readonly { fields: { body: string } }[]): readonly string[] =>
     versions.map(({ fields }) => fields.body)
 
-  test('a text put aside is no longer unsaved, and still there; what comes late does not bring it back', () => {
+  test('an archived autosave is kept, and a stale replica does not reactivate it', () => {
     const first = save(undefined, 'one', [], 1)
     const aside = archiveVersions(of, first, { versions: idsOf(first), clock: 2, savedAtMs: 2 })
     const merged = mergeDrafts(aside, first)
@@ -558,7 +558,7 @@ describe('drafts', () => {
     expect(archivedAutosaves(mergeDrafts(thrown, merged))).toEqual([])
   })
 
-  test('what an earlier sitting left stays beside what replaces it: the last ten, as far as there is room', () => {
+  test('archives up to ten autosaves from earlier sessions, within the size limit', () => {
     const sitting = (value: DraftValue | undefined, body: string, at: number): DraftValue => {
       const replaces = value === undefined ? [] : activeAutosaves(value).map(({ id }) => id)
       const fields = { ...defaultFields, body }
@@ -596,7 +596,7 @@ describe('quarantine', () => {
   })
   mergeLaws(mergeQuarantine, values)
 
-  test('bytes come back as they were, line ends and all', () => {
+  test('arbitrary bytes round-trip, including newlines', () => {
     fc.assert(
       fc.property(values, fc.uint8Array({ maxLength: 40 }), (value, damaged) => {
         const whole = { ...value, bytes: damaged }
@@ -608,7 +608,7 @@ describe('quarantine', () => {
     )
   })
 
-  test('the same bytes of one place have one key; of another place another', () => {
+  test('the key depends on both the location and the bytes', () => {
     const at = { type: 'posts', bucket: 'b', key: 'k', bytes: Uint8Array.of(1, 2) }
     expect(quarantineKey({ ...at })).toBe(quarantineKey(at))
     expect(quarantineKey({ ...at, key: 'l' })).not.toBe(quarantineKey(at))

@@ -11,7 +11,7 @@ import {
 } from '../../../buckets/relations.ts'
 import { cpuMs } from '../../support/cpu-ms.ts'
 
-describe('what people type', () => {
+describe('parseRelation', () => {
   test.each([
     ['part of: Riak from scratch (3)', 'part-of', 'post:riak-from-scratch', { place: 3 }],
     [
@@ -29,12 +29,12 @@ describe('what people type', () => {
       'post:01hz0000000000000000000000',
       undefined,
     ],
-  ])('%j is understood', (line, type, to, properties) => {
+  ])('parses %j', (line, type, to, properties) => {
     const relation = { type, to, ...(properties === undefined ? {} : { properties }) }
     expect(relationSet([parseRelation(line)])).toEqual([relation])
   })
 
-  test('a line without a type has none, so that the store can say so', () => {
+  test('returns an empty type for a line without one', () => {
     expect(parseRelation('hello').type).toBe('')
     expect(parseRelation('https://example.org/x').type).toBe('')
   })
@@ -55,8 +55,8 @@ const relation: fc.Arbitrary<Relation> = fc.record(
 )
 const relations = fc.array(relation, { maxLength: 5 }).map(relationSet)
 
-describe('relations as they are stored', () => {
-  test('are the same when they are shown as lines and read again', () => {
+describe('stored relations', () => {
+  test('round-trip through the text syntax', () => {
     fc.assert(
       fc.property(relations, (stored) => {
         expect(relationSet(stored)).toEqual(stored)
@@ -69,18 +69,18 @@ describe('relations as they are stored', () => {
   })
 })
 
-describe('two saves at once', () => {
+describe('mergeRelations', () => {
   const cites = (to: string, note?: string): Relation =>
     note === undefined ? { type: 'cites', to } : { type: 'cites', to, properties: { note } }
 
-  test('keep what either added and drop what either removed; a change beats a removal', () => {
+  test('applies additions and removals, and prefers a change to a removal', () => {
     const [a, b, c, d] = [cites('post:a'), cites('post:b'), cites('post:c'), cites('post:d')]
     const changed = cites('post:b', 'page 2')
     expect(mergeRelations([a, b], [b, c], [a, changed, d])).toEqual([changed, c, d])
     expect(mergeRelations([a, b], [a, changed], [a])).toEqual([a, changed])
   })
 
-  test('give the same set in either order, but for what both changed', () => {
+  test('keeps the same relations in either order', () => {
     fc.assert(
       fc.property(relations, relations, relations, (base, one, other) => {
         const keys = (merged: readonly Relation[]): unknown =>
@@ -95,7 +95,7 @@ describe('two saves at once', () => {
   })
 })
 
-describe('links in a text', () => {
+describe('findPostLinks', () => {
   test.each([
     ['See [this](/posts/hello "t") and [that](</pages/about>).', ['hello', 'about']],
     ['<a href="/posts/a#b">x</a> [r]\n\n[r]: /posts/c', ['a', 'c']],
@@ -103,14 +103,14 @@ describe('links in a text', () => {
     ['[umlaut](/posts/gr%C3%BC%C3%9Fe) [again](/posts/GRÜSSE)', ['grüße', 'grüsse']],
     ['`[a](/posts/code)`\n\n```\n[b](/posts/code)\n```\n[c](/posts/text)', ['text']],
     ['the folder /posts/ and /my/posts/x, [media](/media/posts.jpg)', []],
-  ])('%j leads to %j', (body, slugs) => {
+  ])('in %j finds %j', (body, slugs) => {
     const found = findPostLinks(body).map(({ host, slug }) =>
       host === undefined ? slug : `${host}/${slug}`,
     )
     expect(found).toEqual(slugs)
   })
 
-  test('are found quickly in a text that is all beginnings of links', () => {
+  test('stays fast on input full of unfinished links', () => {
     const startedMs = cpuMs()
     for (const piece of ['(/posts/', ']: /posts/', 'https://a', '`', '```\n']) {
       findPostLinks(`/posts/${piece.repeat(100_000)}`)

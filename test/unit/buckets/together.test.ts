@@ -22,11 +22,11 @@ const keystroke = fc.record({
   side: fc.nat(2),
   at: fc.nat(),
   typed: fc.constantFrom('', '', 'a', 'word ', '雪'),
-  /** It has heard of that side before. */
+  /** The side to sync from before this keystroke. */
   heard: fc.option(fc.nat(2)),
 })
 
-/** Three of the values that three sides have stored at some time. */
+/** Three values picked from the histories of three editors. */
 const siblings = fc
   .tuple(
     fc.array(keystroke, { minLength: 1, maxLength: 30 }),
@@ -50,7 +50,7 @@ const siblings = fc
     return picks.map((pick) => values[pick % values.length]) as Three
   })
 
-/** Yjs may cut the same letters into other pieces: what counts is the document that they make. */
+/** Compares the resulting document, because Yjs may encode the same content as different structs. */
 function meaning(value: WorkingCopyValue): unknown {
   const doc = createSeedDoc(first)
   Y.applyUpdate(doc, fromBase64(value.update))
@@ -58,10 +58,10 @@ function meaning(value: WorkingCopyValue): unknown {
   return { ...value, update: [getBodyText(doc).toJSON(), state] }
 }
 
-describe('siblings of a shared text', () => {
+describe('working copy siblings', () => {
   const merge = mergeWorkingCopies
 
-  test('merge in any order, any number of times, to one text, which can be stored and read', () => {
+  test('obey the merge laws and round-trip through the codec', () => {
     fc.assert(
       fc.property(siblings, ([a, b, c]) => {
         const all = merge(merge(a, b), c)
@@ -77,7 +77,7 @@ describe('siblings of a shared text', () => {
     )
   })
 
-  test('hold letters of the body and nothing else', () => {
+  test('accept only plain-text updates of the body', () => {
     const updateOf = (change: (doc: Y.Doc) => void): string => {
       const doc = createSeedDoc('')
       change(doc)
@@ -91,7 +91,7 @@ describe('siblings of a shared text', () => {
   })
 })
 
-describe('the merge of open windows', () => {
+describe('mergePresence', () => {
   const window = fc.record({
     account: fc.constantFrom('ann', 'ben'),
     count: fc.nat(3),
@@ -107,7 +107,7 @@ describe('the merge of open windows', () => {
   mergeLaws(mergePresence, values)
 })
 
-test('patches turn one text into the other, and leave the words between them alone', () => {
+test('wordPatches transforms one text into another without touching unchanged words', () => {
   const texts = fc
     .array(fc.constantFrom('a', 'bc', ' ', '\n', '雪', '🙂', '🙃'))
     .map((all) => all.join(''))

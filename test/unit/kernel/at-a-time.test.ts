@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 
 import { limitConcurrency } from '../../../src/kernel/async.ts'
 
-/** Work that ends when it is told to. */
+/** Tasks that the test completes manually. */
 interface Work {
   readonly begun: string[]
   readonly run: (name: string) => Promise<string>
@@ -33,8 +33,8 @@ function open(atOnce: number, waitingMax: number): Work {
   }
 }
 
-describe('so much work at a time', () => {
-  test('so many run at once; the others begin in the order they came, one for each that ends', async () => {
+describe('limitConcurrency', () => {
+  test('runs tasks up to the limit and starts the rest in FIFO order', async () => {
     const { begun, run, end } = open(2, 10)
     const all = ['a', 'b', 'c', 'd'].map(run)
     expect(begun).toEqual(['a', 'b'])
@@ -46,7 +46,7 @@ describe('so much work at a time', () => {
     expect(await Promise.all(all)).toEqual(['a', 'b', 'c', 'd'])
   })
 
-  test('one too many is refused at once, and its work never begun', async () => {
+  test('rejects a task without starting it when the queue is full', async () => {
     const { begun, run, end } = open(1, 1)
     const both = ['a', 'b'].map(run)
     await expect(run('c')).rejects.toMatchObject({
@@ -54,7 +54,7 @@ describe('so much work at a time', () => {
       message: 'too many',
     })
     await end('a')
-    // There is a place to wait again.
+    // The queue has room again.
     const third = run('d')
     await end('b')
     await end('d')
@@ -65,7 +65,7 @@ describe('so much work at a time', () => {
     ])
   })
 
-  test('work that fails hands its turn on, and fails for nobody else', async () => {
+  test('releases the slot of a failed task', async () => {
     const { run, end } = open(1, 5)
     const bad = run('bad')
     const good = run('good')
@@ -76,7 +76,7 @@ describe('so much work at a time', () => {
     expect(await good).toBe('good')
   })
 
-  test('work that throws before it begins to wait hands its turn on as well', async () => {
+  test('releases the slot of a task that throws synchronously', async () => {
     const inTurn = limitConcurrency(1, 0)
     const throws = (): Promise<never> => {
       throw new Error('at once')
@@ -85,7 +85,7 @@ describe('so much work at a time', () => {
     expect(await inTurn(() => Promise.resolve('fine'))).toBe('fine')
   })
 
-  test('after a crowd has gone, as many run at once as before, and no more', async () => {
+  test('keeps the same limit after a burst', async () => {
     const { begun, run, end } = open(2, 10)
     const names = Array.from({ length: 8 }, (_, n) => `crowd ${n}`)
     const crowd = names.map(run)

@@ -8,14 +8,14 @@ import { Interruption } from '../../../src/kernel/async.ts'
 const later = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
 const never = new Promise<string>(() => undefined)
 
-describe('A wait that can be ended', () => {
-  test('gives what the work gives, also its failure', async () => {
+describe('Interruption', () => {
+  test('passes results and errors through', async () => {
     const stop = new Interruption()
     expect(await stop.race(Promise.resolve('done'))).toBe('done')
     await expect(stop.race(Promise.reject(new Error('broken')))).rejects.toThrow('broken')
   })
 
-  test('ends at once, and so does each that begins later', async () => {
+  test('resolves current and future waits when ended', async () => {
     const stop = new Interruption()
     const waits = [stop.race(never), stop.race(never)]
     stop.end()
@@ -26,7 +26,7 @@ describe('A wait that can be ended', () => {
     ])
   })
 
-  test('does not keep in memory what it has given', async () => {
+  test('does not retain results in memory', async () => {
     const stop = new Interruption()
     const given = await (async () => {
       const page = await stop.race(Promise.resolve({ posts: ['a long text'] }))

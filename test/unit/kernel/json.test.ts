@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { isSameData } from '../../../src/kernel/json.ts'
 
-test('data are the same where they say the same, however they were made', () => {
+test('isSameData compares JSON values structurally', () => {
   fc.assert(
     fc.property(fc.jsonValue(), fc.jsonValue(), (a, b) => {
       expect(isSameData(a, structuredClone(a))).toBe(true)
@@ -11,7 +11,7 @@ test('data are the same where they say the same, however they were made', () => 
   )
 })
 
-test('a part more, less or other is seen at any depth', () => {
+test('isSameData detects added, missing and changed members at any depth', () => {
   const post = { title: 'Otters', tags: ['river'], by: { name: 'Ann' } }
   expect(isSameData(post, { ...post, tags: ['river', 'sea'] })).toBe(false)
   expect(isSameData(post, { ...post, by: { name: 'Ben' } })).toBe(false)
@@ -19,7 +19,7 @@ test('a part more, less or other is seen at any depth', () => {
   expect(isSameData({ a: undefined }, { b: undefined })).toBe(false)
 })
 
-test('maps and dates are the same only where they are one', () => {
+test('isSameData compares maps and dates by identity', () => {
   const map = new Map([['a', 1]])
   expect(isSameData(map, map)).toBe(true)
   expect(isSameData(map, new Map([['a', 2]]))).toBe(false)

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 
 import { isBlank, oneLine, normaliseWebUrl, normaliseUrlOrPath } from '../../../src/kernel/text.ts'
 
-describe('an address on the web', () => {
+describe('normaliseWebUrl', () => {
   test.each([
     ['mara.example.org', 'https://mara.example.org'],
     [' www.mara.example:8080/a?b=c#d ', 'https://www.mara.example:8080/a?b=c#d'],
@@ -13,7 +13,7 @@ describe('an address on the web', () => {
     ['http://localhost:3000', 'http://localhost:3000'],
     ['http:mara.example', 'http://mara.example/'],
     ['https://mara.example/a b', 'https://mara.example/a%20b'],
-  ])('%j is taken as %j', (typed, address) => {
+  ])('converts %j to %j', (typed, address) => {
     expect(normaliseWebUrl(typed)).toBe(address)
     expect(normaliseWebUrl(address)).toBe(address)
   })
@@ -36,24 +36,24 @@ describe('an address on the web', () => {
       'file:///etc/passwd',
       '/about',
     ],
-  ])('%j is none', (typed) => {
+  ])('rejects %j', (typed) => {
     expect(normaliseWebUrl(typed)).toBeUndefined()
   })
 
-  test('an address with ü is one however often it is asked', () => {
+  test('still accepts a non-ASCII host after 30,000 calls', () => {
     for (let calls = 0; calls < 30_000; calls++) {
       if (normaliseWebUrl('https://müller.example') === undefined) expect.fail(`call ${calls}`)
     }
   })
 
-  test('a path of this site is one only where it may be', () => {
+  test('normaliseUrlOrPath accepts local paths but not protocol-relative URLs', () => {
     expect(normaliseUrlOrPath('/about')).toBe('/about')
     expect(normaliseUrlOrPath('/\\evil.example')).toBeUndefined()
     expect(normaliseUrlOrPath('//other.example/x')).toBeUndefined()
   })
 })
 
-describe('one line of text', () => {
+describe('text normalisation', () => {
   test.each([
     [' two\r\nlines\u2028and\u0085more ', 'two lines and more'],
     ['bell\u0007 and \u0000nothing', 'bell and nothing'],
@@ -61,12 +61,12 @@ describe('one line of text', () => {
     ['whole \u{1f600}', 'whole \u{1f600}'],
     ['e\u0301', 'é'],
     ['&amp; stays as it was typed', '&amp; stays as it was typed'],
-  ])('%j is %j', (typed, line) => {
+  ])('oneLine converts %j to %j', (typed, line) => {
     expect(oneLine(typed)).toBe(line)
     expect(oneLine(line)).toBe(line)
   })
 
-  test('is blank where there is nothing to see', () => {
+  test('isBlank is true only for text without visible characters', () => {
     for (const text of ['', ' \n', '\u200b\u2060', '\u00ad', '\u3164'])
       expect(isBlank(text)).toBe(true)
     for (const text of ['.', '👩‍💻', '0', 'ـ']) expect(isBlank(text)).toBe(false)

@@ -15,7 +15,7 @@ import {
 import { openPhase } from '../../support/quickjs.ts'
 import type { JsonValue } from '../../../src/kernel/json.ts'
 
-test('the golden table: every case has a name of its own', () => {
+test('golden cases have unique names', () => {
   expect(new Set(mapCases.map(({ name }) => name)).size).toBe(mapCases.length)
 })
 
@@ -32,7 +32,7 @@ describe('golden table: TypeScript', () => {
   })
 })
 
-describe('golden table: JavaScript, in an engine that is given its text only', async () => {
+describe('golden table: JavaScript in an isolated engine', async () => {
   const phases = await Promise.all(
     mapNames.map(async (name) => ({ name, phase: await openPhase(javascriptSource(name)) })),
   )
@@ -59,7 +59,7 @@ describe('JavaScript phases', () => {
     expect(() => parse(`(${source})`, { ecmaVersion: 5 })).not.toThrow()
   })
 
-  test.each(mapNames)('%s names nothing outside of itself but what ES3 engines have', (name) => {
+  test.each(mapNames)('%s uses only globals that old engines provide', (name) => {
     const known = new Set([
       ...['Object', 'Array', 'JSON', 'Math', 'Number', 'String', 'Error', 'undefined'],
       ...['isFinite', 'unescape', 'encodeURIComponent'],
@@ -68,7 +68,7 @@ describe('JavaScript phases', () => {
     expect(strangers).toEqual([])
   })
 
-  test('what one object cannot do is no matter of another: a throwing value gives a row too', async () => {
+  test('return an unresolved row for malformed input instead of throwing', async () => {
     const phase = await openPhase(javascriptSource('map_posts'))
     try {
       for (const value of [

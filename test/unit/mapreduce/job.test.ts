@@ -15,7 +15,7 @@ const claim = ['slug', 'x', 'P', 1, null] as const
 const left = ['unresolved', 'posts', 'blog', 'k'] as const
 
 describe('jobs', () => {
-  test('every input carries its key as key data, and the phase its type and bucket: an Erlang map that finds nothing has only these', () => {
+  test('pass the key, type and bucket so that Erlang can identify a missing object', () => {
     expect(jobInputs(of, ['k', 'ключ'])).toEqual([
       { type: 'posts', bucket: 'blog', key: 'k', keyData: 'k' },
       { type: 'posts', bucket: 'blog', key: 'ключ', keyData: 'ключ' },
@@ -32,15 +32,15 @@ describe('jobs', () => {
     ])
   })
 
-  test('JavaScript comes with the job, as the text of a function', () => {
+  test('include the function source in a JavaScript phase', () => {
     const phases = jobPhases('javascript', 'map_threads', { type: 'comments', bucket: 'blog' })
     const source = expect.stringMatching(/^function \([^]*\}$/)
     expect(phases).toEqual([{ map: { language: 'javascript', source, arg: ['comments', 'blog'] } }])
   })
 })
 
-describe('answers', () => {
-  test('rows, claims and what is left are told apart, in any order', () => {
+describe('parsing job results', () => {
+  test('separates listing rows, claims and unresolved rows', () => {
     expect(parsePostRows([left, place, claim, place])).toEqual({
       rows: [place, place],
       claims: [claim],
@@ -55,7 +55,7 @@ describe('answers', () => {
     })
   })
 
-  test('what Riak did not find, and asked no JavaScript about, is left to the store', () => {
+  test('treats not_found results as unresolved', () => {
     const typed = { not_found: { bucket_type: 'posts', bucket: 'blog', key: 'k', keydata: 'k' } }
     const plain = { not_found: { bucket: 'blog', key: 'k', keydata: 'undefined' } }
     expect(parsePostRows([typed, plain])).toEqual({
@@ -68,24 +68,24 @@ describe('answers', () => {
   })
 
   test.each<readonly [string, unknown]>([
-    ['no list', { 'tag/x': 'P' }],
+    ['an object', { 'tag/x': 'P' }],
     ['nothing', null],
     ['a number', 7],
     ['an empty list', []],
     ['a pair', ['a', 'b']],
-    ['a row cut short', place.slice(0, 5)],
-    ['a row and more', [...place, 1, 2]],
-    ['a listing that is no text', [1, ...place.slice(1)]],
-    ['a sort key of another kind', ['tag/x', 'soon:P', ...place.slice(2)]],
+    ['a truncated row', place.slice(0, 5)],
+    ['a row with extra elements', [...place, 1, 2]],
+    ['a non-string listing name', [1, ...place.slice(1)]],
+    ['a malformed sort key', ['tag/x', 'soon:P', ...place.slice(2)]],
     ['an empty post id', ['tag/x', place[1], '', 5, hash, 1]],
-    ['a clock below zero', ['tag/x', place[1], 'P', -1, hash, 1]],
-    ['a clock in words', ['tag/x', place[1], 'P', '5', hash, 1]],
-    ['a presence of another kind', ['tag/x', place[1], 'P', 5, hash, true]],
+    ['a negative clock', ['tag/x', place[1], 'P', -1, hash, 1]],
+    ['a string clock', ['tag/x', place[1], 'P', '5', hash, 1]],
+    ['a boolean presence flag', ['tag/x', place[1], 'P', 5, hash, true]],
     ['a claim of another kind', ['address', 'x', 'P', 1, null]],
     ['a claim without its time', ['slug', 'x', 'P', null, null]],
-    ['an unresolved object that is not named', ['unresolved', 'posts', 'blog', null]],
-    ['an error of Riak', { error: 'notfound' }],
-  ])('%s is named, and taken for none of ours', (_what, result) => {
+    ['an unresolved row without a key', ['unresolved', 'posts', 'blog', null]],
+    ['a Riak error', { error: 'notfound' }],
+  ])('reports %s as unknown', (_what, result) => {
     expect(parsePostRows([result])).toEqual({
       rows: [],
       claims: [],
@@ -94,17 +94,17 @@ describe('answers', () => {
     })
   })
 
-  test('a claim is no row of a thread, and a place no row of an address', () => {
+  test('reports rows from the wrong map function as unknown', () => {
     expect(parseThreadRows([claim]).unknown).toEqual([JSON.stringify(claim)])
     expect(parseSlugRows([place]).unknown).toEqual([JSON.stringify(place)])
   })
 
-  test('a strange answer is shown cut short', () => {
+  test('truncates long unknown results', () => {
     const [shown = ''] = parsePostRows([['x'.repeat(1_000)]]).unknown
     expect(shown.length).toBeLessThan(250)
   })
 
-  test('every row of the golden table is understood', () => {
+  test('parses every row of the golden table', () => {
     for (const { name, rows } of mapCases) {
       for (const map of ['map_posts', 'map_tags', 'map_months'] as const) {
         expect(parsePostRows(rows[map]).unknown, name).toEqual([])

@@ -35,7 +35,7 @@ function isLeft(rows: readonly JsonValue[]): boolean {
   return rows.length === 1 && Array.isArray(row) && row[0] === 'unresolved' && row.length === 4
 }
 
-/** What the store says of the only value; undefined: it cannot read it, or it would read more. */
+/** The rows that the store derives, or undefined if the value is unreadable or needs other revisions. */
 function storeRows({ type, key, values }: MappedObject): readonly JsonValue[] | undefined {
   const bytes = values![0]!.value
   if (type === 'comments') {
@@ -69,13 +69,13 @@ function claimRow(
   return ['slug', key, postId, times.sinceMs, times.untilMs ?? null]
 }
 
-describe('rows and what the store itself makes of a value', () => {
-  test('a value as our codecs write it gives the rows that the store derives from it', () => {
+describe('map functions compared with the store', () => {
+  test('return the same rows for valid values', () => {
     fc.assert(
       fc.property(wholeObject, (object) => {
         const rows = rowsOf(object, mapOf[object.type]!)
         const stored = Buffer.from(object.values![0]!.value).toString('utf8')
-        // What a phase in JavaScript could not tell from damage is left to the store.
+        // Values that a JavaScript phase cannot distinguish from corruption are left to the store.
         if (/\ufffd|\\ud/i.test(stored)) expect(isLeft(rows)).toBe(true)
         else expect(text(rows)).toBe(text(sortedRows(storeRows(object)!)))
       }),
@@ -83,7 +83,7 @@ describe('rows and what the store itself makes of a value', () => {
     )
   })
 
-  test('a damaged value gives the rows that the store would derive, or is left to it', () => {
+  test('return the same rows, or unresolved, for corrupt values', () => {
     fc.assert(
       fc.property(damagedObject, (object) => {
         const rows = rowsOf(object, mapOf[object.type]!)
@@ -95,7 +95,7 @@ describe('rows and what the store itself makes of a value', () => {
     )
   })
 
-  test('the golden table says what the store says, or leaves it to the store', () => {
+  test('return the same rows, or unresolved, for the golden cases', () => {
     const judged = mapCases.filter(
       ({ object: { values } }) => values?.length === 1 && !values[0]!.isTombstone,
     )
@@ -108,7 +108,7 @@ describe('rows and what the store itself makes of a value', () => {
     }
   })
 
-  test('tags and months are those rows of a post and no others', () => {
+  test('map_tags and map_months return the matching subset of map_posts', () => {
     fc.assert(
       fc.property(wholeObject, (object) => {
         const all = rowsOf(object, 'map_posts')
@@ -124,7 +124,7 @@ describe('rows and what the store itself makes of a value', () => {
   })
 })
 
-describe('JavaScript gives what TypeScript gives', async () => {
+describe('JavaScript map functions match TypeScript', async () => {
   const phases = new Map(
     await Promise.all(
       mapNames.map(async (map) => [map, await openPhase(javascriptSource(map))] as const),
@@ -140,8 +140,8 @@ describe('JavaScript gives what TypeScript gives', async () => {
   }
 
   test.each([
-    ['for values as our codecs write them', wholeObject, 100],
-    ['for damaged values', damagedObject, 200],
+    ['for valid values', wholeObject, 100],
+    ['for corrupt values', damagedObject, 200],
   ] as const)('%s', (_what, objects, numRuns) => {
     fc.assert(
       fc.property(objects, fc.constantFrom(...mapNames), (object, other) => {
@@ -157,7 +157,7 @@ describe('JavaScript gives what TypeScript gives', async () => {
 describe('reduce_rows', () => {
   const reduce = ringpostModule.reduce.reduce_rows
 
-  test('gives the same whatever the batches and their order, each fed what came before', () => {
+  test('is independent of batching and order when re-reducing', () => {
     fc.assert(
       fc.property(
         fc.array(anyRow, { maxLength: 30 }),
@@ -190,7 +190,7 @@ describe('reduce_rows', () => {
     )
   })
 
-  test('an object that Riak did not find is a row like any other', () => {
+  test('converts not_found results to unresolved rows', () => {
     const found = { bucket: 'blog', key: 'k', keydata: 'k' }
     expect(
       reduce([{ not_found: { bucket_type: 'posts', ...found } }, { not_found: found }]),
@@ -200,7 +200,7 @@ describe('reduce_rows', () => {
     ])
   })
 
-  test('what is no row passes, behind the rows', () => {
+  test('keeps other values after the rows', () => {
     const row = ['a', 'b', 1]
     expect(reduce([{ x: 1 }, row, 'text', [['nested']], 1.5, { x: 1 }])).toEqual([
       row,

@@ -20,7 +20,7 @@ const published: PostFields = {
 const atMs = Date.parse('2015-03-31T23:59:59.999Z')
 
 describe('rows of a post', () => {
-  test('a published post stands in all, its month and its tags', () => {
+  test('a published post is listed in all, its month and its tags', () => {
     expect(deriveMemberships(published)).toEqual([
       { index: 'all', atMs },
       { index: 'month/2015-03', atMs },
@@ -34,11 +34,11 @@ describe('rows of a post', () => {
     ['a deleted post', { status: 'deleted' }],
     ['a page', { kind: 'page' }],
     ['a post without a date', { publishedAt: null }],
-  ] as const)('%s stands nowhere', (_what, change) => {
+  ] as const)('%s is in no listing', (_what, change) => {
     expect(deriveMemberships({ ...published, ...change })).toEqual([])
   })
 
-  test('where it stood before it is absent, with the clock and heads of what says so', () => {
+  test('a former listing gets a tombstone with the current clock and heads', () => {
     const rows = postRows({
       id: 'P',
       heads: [{ id: 'b' }, { id: 'a' }],
@@ -64,21 +64,24 @@ describe('rows of a comment', () => {
     ['pending', 0, 1],
     ['spam', 0, 1],
     ['deleted', 0, 0],
-  ] as const)('%s by a later decision: in the thread %i, among the held %i', (status, ...there) => {
-    const made = newComment(of, text, { status: 'pending', by: 'x' })
-    const value = { ...made, moderation: { ...made.moderation, status, clock: 6 } }
-    expect(commentRows(value).map((row) => [row[0], row[5]])).toEqual([
-      [publicThreadName('P'), there[0]],
-      [heldThreadName('P'), there[1]],
-    ])
-  })
+  ] as const)(
+    'after a decision of %s, presence is %i in the public thread and %i in the held thread',
+    (status, ...there) => {
+      const made = newComment(of, text, { status: 'pending', by: 'x' })
+      const value = { ...made, moderation: { ...made.moderation, status, clock: 6 } }
+      expect(commentRows(value).map((row) => [row[0], row[5]])).toEqual([
+        [publicThreadName('P'), there[0]],
+        [heldThreadName('P'), there[1]],
+      ])
+    },
+  )
 
-  test('judged when it was made and not since: it stands in one place, and nothing is absent', () => {
+  test('a comment unchanged since submission has one row and no tombstone', () => {
     const rows = commentRows(newComment(of, text, { status: 'approved', by: 'x' }))
     expect(rows.map((row) => [row[0], row[5]])).toEqual([[publicThreadName('P'), 1]])
   })
 
-  test('a decision about another text than the current one holds it', () => {
+  test('a comment edited after approval moves to the held thread', () => {
     const value = newComment(of, text, { status: 'approved', by: 'x' })
     const edited = { ...value, text: { ...text, body: 'other', clock: 6 } }
     expect(textHash(edited.text)).not.toBe(value.moderation.judged)

@@ -30,7 +30,7 @@ describe('addresses of Riak nodes', () => {
     'http://riak:8087',
     'a b:1',
     'user@riak:8087',
-  ])('"%s" is refused, and the message quotes it', (text) => {
+  ])('"%s" is rejected with a message that quotes it', (text) => {
     expect(() => parseAddresses([text])).toThrow(
       expect.objectContaining({
         code: 'BLOG_BAD_REQUEST',
@@ -40,8 +40,8 @@ describe('addresses of Riak nodes', () => {
     )
   })
 
-  test('an empty list is refused; an address given twice is one node', () => {
-    expect(() => parseAddresses([])).toThrow('no address')
+  test('an empty list is rejected, and duplicates are removed', () => {
+    expect(() => parseAddresses([])).toThrow('no Riak node address')
     expect(parseAddresses(['a:1', 'a:1', 'b:1'])).toHaveLength(2)
   })
 

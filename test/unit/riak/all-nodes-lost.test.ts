@@ -1,4 +1,4 @@
-/** Requests while all nodes are away, over fake sockets and fake time. */
+/** Requests while all nodes are down, using fake sockets and a fake clock. */
 
 import { describe, expect, test } from 'vitest'
 import type { StoreError } from '../../../src/kernel/errors.ts'
@@ -12,7 +12,7 @@ import { fakeRiakClient } from '../../support/fake-riak-client.ts'
 
 type State = 'answers' | 'refuses' | 'is silent'
 
-/** Two nodes, which answer at first. */
+/** Creates two nodes that are initially up. */
 async function world() {
   const clock = fakeClock()
   const nodes: [State, State] = ['answers', 'answers']
@@ -50,7 +50,7 @@ async function world() {
   return {
     dispatcher,
     pass,
-    /** Connections that were tried, of both nodes. */
+    /** Connection attempts across both nodes. */
     pings: () => fake.made.length,
     become: async (...states: [State, State]): Promise<void> => {
       nodes.splice(0, 2, ...states)
@@ -82,8 +82,8 @@ async function world() {
   }
 }
 
-describe('while all nodes are away', () => {
-  test('a write is stored as soon as one of them is back, however long they were away', async () => {
+describe('Dispatcher with all nodes down', () => {
+  test('completes a write as soon as one node recovers, after any downtime', async () => {
     const w = await world()
     for (const awayMs of [1_500, 4_000, 60_000]) {
       await w.become('refuses', 'refuses')
@@ -99,7 +99,7 @@ describe('while all nodes are away', () => {
     w.dispatcher.stop()
   })
 
-  test('it is refused soon, with the reason of each node', async () => {
+  test('fails fast and reports the reason for each node', async () => {
     const w = await world()
     await w.become('refuses', 'refuses')
     await w.pass(10_000)
@@ -110,7 +110,7 @@ describe('while all nodes are away', () => {
     w.dispatcher.stop()
   })
 
-  test('where one is silent, a request waits for it 500 ms at most, and those after it hardly ever', async () => {
+  test('waits at most 500 ms for an unresponsive node, and rarely again', async () => {
     const w = await world()
     await w.become('is silent', 'refuses')
     await w.pass(10_000)
@@ -126,7 +126,7 @@ describe('while all nodes are away', () => {
     w.dispatcher.stop()
   })
 
-  test('they are not pinged more often than every 50 ms, however many requests come', async () => {
+  test('probes each node at most every 50 ms under load', async () => {
     const w = await world()
     await w.become('refuses', 'refuses')
     await w.pass(10_000)

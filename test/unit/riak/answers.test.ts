@@ -3,15 +3,15 @@ import { describe, expect, test } from 'vitest'
 import { ResponseDecoder } from '../../../src/riak/client/connection.ts'
 import { decodeMessage, encodeFrame } from '../../../src/wire/messages.ts'
 
-/** The answer to a get, with one value. */
+/** Encodes a get response with one value. */
 function found(value: Uint8Array): Buffer {
   return encodeFrame('RpbGetResp', { content: [{ value }], vclock: Buffer.from('clock') })
 }
 
-describe('answers cut out of what arrives', () => {
+describe('ResponseDecoder', () => {
   const values = fc.array(fc.uint8Array({ minLength: 1, maxLength: 40 }), { maxLength: 8 })
 
-  test('are the same however the network cuts them', () => {
+  test('decodes the same responses however the stream is chunked', () => {
     fc.assert(
       fc.property(values, fc.array(fc.nat(60), { maxLength: 60 }), (sent, sizes) => {
         const all = Buffer.concat(sent.map(found))
@@ -31,7 +31,7 @@ describe('answers cut out of what arrives', () => {
     )
   })
 
-  test('a value is looked at where it lies: nothing of it is copied', () => {
+  test('does not copy values', () => {
     const chunk = found(Buffer.from('a value'))
     const [answer] = new ResponseDecoder().decode(chunk)
     const { content } = answer?.message as { content: { value: Buffer }[] }
@@ -39,7 +39,7 @@ describe('answers cut out of what arrives', () => {
     expect(content[0]?.value.toString()).toBe('xxxxxxx')
   })
 
-  test('a frame of many megabytes is an answer when its last piece is there', () => {
+  test('returns a multi-megabyte response once its last chunk arrives', () => {
     const answers = new ResponseDecoder()
     const large = found(Buffer.alloc(4_000_000))
     const size = 65_536
@@ -52,20 +52,20 @@ describe('answers cut out of what arrives', () => {
     expect(content[0]?.value.length).toBe(4_000_000)
   })
 
-  test('an answer may be only a code', () => {
+  test('decodes a response without a body', () => {
     expect(new ResponseDecoder().decode(encodeFrame('RpbPingResp', {}))).toEqual([
       { code: 2, message: null },
     ])
   })
 
-  test('an empty frame, and a code that no message has, are errors', () => {
-    expect(() => new ResponseDecoder().decode(Buffer.alloc(4))).toThrow('without a code')
+  test('throws on an empty frame or an unknown code', () => {
+    expect(() => new ResponseDecoder().decode(Buffer.alloc(4))).toThrow('without a message code')
     expect(() => new ResponseDecoder().decode(Buffer.from([0, 0, 0, 2, 200, 1]))).toThrow(
       'code 200',
     )
   })
 
-  test('something that speaks HTTP is told at once, and not waited for as a frame of a gigabyte', () => {
+  test('rejects an HTTP response immediately', () => {
     const answer = Buffer.from('HTTP/1.1 400 Bad Request\r\n\r\n')
     expect(() => new ResponseDecoder().decode(answer)).toThrow('not Protocol Buffers')
   })

@@ -1,4 +1,4 @@
-/** Reads whose answers are late, over fake sockets and fake time: who is asked, and whose answer counts. */
+/** Hedged requests and node selection, using fake sockets and a fake clock. */
 
 import { describe, expect, test } from 'vitest'
 import type { StoreError } from '../../../src/kernel/errors.ts'
@@ -13,7 +13,7 @@ import { fakeRiakClient, type FakeConnection } from '../../support/fake-riak-cli
 const lateMs = riakLateMsMax
 
 interface Call {
-  /** Which of its tries gave the value, from 1; or what it failed with. */
+  /** The 1-based number of the attempt that returned the value, or the error. */
   ended?: number | StoreError | undefined
   tries: number
 }
@@ -22,7 +22,7 @@ interface More {
   avoid?: string
   isRepeatable?: boolean
   everywhere?: boolean
-  /** The try that finds something, and those after it. Default: 1. */
+  /** The first attempt that finds the object. Defaults to 1. */
   foundFrom?: number
 }
 
@@ -36,7 +36,7 @@ interface World {
   pass(ms: number): Promise<void>
 }
 
-/** Nodes riak0, riak1 … that open connections and answer pings at once; requests a test answers. */
+/** Creates nodes that connect and respond to pings immediately. The test responds to other requests. */
 async function world(nodeCount: number): Promise<World> {
   const clock = fakeClock()
   const fake = fakeRiakClient({
@@ -101,8 +101,8 @@ function refuse(connection: FakeConnection, text: string): void {
   connection.emit('responseReceived', connection, connection.command, 0, message)
 }
 
-describe('a read that is late', () => {
-  test('is asked of another node; its value counts, and the slower connection is kept', async () => {
+describe('hedged requests', () => {
+  test('a slow read uses the response of a second node and keeps the slow connection open', async () => {
     const w = await world(2)
     const read = w.call()
     await w.pass(lateMs - 10)
@@ -124,7 +124,7 @@ describe('a read that is late', () => {
     expect(w.clock.pending).toBe(0)
   })
 
-  test('has the value of the first node, where that is sooner after all', async () => {
+  test('the first node wins if it responds before the second', async () => {
     const w = await world(2)
     const read = w.call()
     const [first] = w.busy()
@@ -136,7 +136,7 @@ describe('a read that is late', () => {
     expect(w.clock.pending).toBe(0)
   })
 
-  test('an error of one is no answer while the other has none; two errors: the first of them', async () => {
+  test('a read fails only if both attempts fail, with the first error', async () => {
     const w = await world(2)
     const good = w.call()
     await w.pass(lateMs + 20)
@@ -159,7 +159,7 @@ describe('a read that is late', () => {
     w.dispatcher.stop()
   })
 
-  test('what a node still owes when the time of the read is over is given up, with its connection', async () => {
+  test('the slow connection is closed at the deadline', async () => {
     const w = await world(2)
     const read = w.call()
     const [slow] = w.busy()
@@ -175,7 +175,7 @@ describe('a read that is late', () => {
     expect(w.clock.pending).toBe(0)
   })
 
-  test('where no other node has room, a connection is opened there for it', async () => {
+  test('a new connection is opened for the hedge if none is free', async () => {
     const w = await world(2)
     const writes = [w.call('put'), w.call('put')]
     expect(writes.map(({ tries }) => tries)).toEqual([1, 1])
@@ -191,7 +191,7 @@ describe('a read that is late', () => {
     w.dispatcher.stop()
   })
 
-  test('a write that may not be repeated is never under way twice, however late; nor is what takes long by nature', async () => {
+  test('non-repeatable writes and long-running calls are never hedged', async () => {
     const w = await world(2)
     const calls = [
       w.call('put'),
@@ -204,7 +204,7 @@ describe('a read that is late', () => {
     w.dispatcher.stop()
   })
 
-  test('a write that may be repeated is sent to another node when its own has been silent for a second', async () => {
+  test('a repeatable write is hedged after its node is unresponsive for a second', async () => {
     const w = await world(2)
     const write = w.call('put', { isRepeatable: true })
     const [silent] = w.busy()
@@ -218,7 +218,7 @@ describe('a read that is late', () => {
     w.dispatcher.stop()
   })
 
-  test('a cluster that is late as a whole is asked a burst of 64 and 5 % more (2,000 reads, 3 nodes)', async () => {
+  test('a uniformly slow cluster gets at most 5% more requests, plus a burst of 64', async () => {
     const w = await world(3)
     let tries = 0
     for (let round = 0; round < 20; round++) {
@@ -238,8 +238,8 @@ describe('a read that is late', () => {
   })
 })
 
-describe('which node', () => {
-  test('one that owes late answers gets new requests only where no other is free', async () => {
+describe('node selection', () => {
+  test('skips a node with overdue responses while others are free', async () => {
     const w = await world(3)
     w.call('put')
     const [slow] = w.busy()
@@ -262,7 +262,7 @@ describe('which node', () => {
     w.dispatcher.stop()
   })
 
-  test('one that is late again and again with writes gets no further ones for five seconds, and reads as ever', async () => {
+  test('sends reads but no writes for five seconds to a node with repeatedly slow writes', async () => {
     const w = await world(3)
     const write = async (slowMs: number): Promise<string> => {
       w.call('put')
@@ -289,7 +289,7 @@ describe('which node', () => {
     w.dispatcher.stop()
   })
 
-  test('one that is to be avoided is not asked while another has room, or gets it within 100 ms', async () => {
+  test('skips an avoided node if another has a connection within 100 ms', async () => {
     const w = await world(2)
     for (let n = 0; n < 6; n++) w.call('put', { avoid: 'riak0:8087' })
     await w.pass(20)
@@ -299,7 +299,7 @@ describe('which node', () => {
     expect(w.clock.pending).toBe(0)
   })
 
-  test('one that is to be avoided is asked where it is the only one', async () => {
+  test('uses an avoided node if it is the only one', async () => {
     const w = await world(1)
     const read = w.call('get', { avoid: 'riak0:8087' })
     await w.pass(5)
@@ -307,7 +307,7 @@ describe('which node', () => {
     w.dispatcher.stop()
   })
 
-  test('errors name it: who refused, who broke, who owes; nobody where nothing was sent', async () => {
+  test('names the node in errors, unless nothing was sent', async () => {
     const w = await world(1)
     const [refused, broken, owed] = [w.call('put'), w.call('put'), w.call('put')]
     await w.pass(20)
@@ -324,7 +324,7 @@ describe('which node', () => {
     expect(never.ended).toMatchObject({ node: undefined, outcome: 'definite' })
   })
 
-  test('a refusal of a write that was sent before, and may be stored, is not definite', async () => {
+  test('reports a rejected retry of a write as indefinite', async () => {
     const w = await world(2)
     const write = w.call('put', { isRepeatable: true })
     w.busy()[0]!.break()
@@ -337,7 +337,7 @@ describe('which node', () => {
   })
 })
 
-describe('a read that looks everywhere', () => {
+describe('a read with the everywhere option', () => {
   async function nodesAsked(foundFrom: number): Promise<readonly [Call, readonly string[]]> {
     const w = await world(4)
     const read = w.call('get', { everywhere: true, foundFrom })
@@ -352,13 +352,13 @@ describe('a read that looks everywhere', () => {
     return [read, nodes.toSorted()]
   }
 
-  test('goes on until a node has the object', async () => {
+  test('tries further nodes until one has the object', async () => {
     const [read, nodes] = await nodesAsked(3)
     expect(read.ended).toBe(3)
     expect(new Set(nodes).size).toBe(3)
   })
 
-  test('finds nothing only after each node was asked once', async () => {
+  test('returns undefined only after trying each node once', async () => {
     const [read, nodes] = await nodesAsked(Infinity)
     expect(read).toEqual({ tries: 4, ended: undefined })
     expect(nodes).toEqual(['riak0', 'riak1', 'riak2', 'riak3'])

@@ -8,7 +8,7 @@ const at = { type: 'posts', bucket: 'blog', key: 'a' }
 const put = 11
 const preflist = 33
 
-/** The codes of the messages that leave together. */
+/** The message codes in a pipelined packet. */
 function codesOf(command: Command): readonly number[] {
   const { header: bytes } = command.getRiakMessage()
   const codes: number[] = []
@@ -29,7 +29,7 @@ function asked(kind: CallKind, request: PbRequest<unknown>) {
   const company = { node: 'riak1', preflistRequest: requests.preflist(at) }
   return {
     events,
-    exchange: withMembershipCheck({ request, end }, kind, company, () => events.push('doubt')),
+    exchange: withMembershipCheck({ request, end }, kind, company, () => events.push('left')),
   }
 }
 
@@ -40,8 +40,8 @@ const writing = () => {
   return asked('put', requests.put(at, content, {}, 1_000))
 }
 
-describe('whether a node has company', () => {
-  test('is asked in the packet of a write, and the write counts with the second answer', () => {
+describe('withMembershipCheck', () => {
+  test('pipelines the check with a write, and completes after its response', () => {
     const { events, exchange } = writing()
     expect(codesOf(exchange.request)).toEqual([put, preflist])
     expect(exchange.request.expectedCode).toBe(put + 1)
@@ -52,13 +52,13 @@ describe('whether a node has company', () => {
     expect(events).toEqual(['done: stored'])
   })
 
-  test('a write that a node took alone goes to another one', () => {
+  test('fails the attempt if the node has left its cluster', () => {
     const { events, exchange } = writing()
     exchange.next!(done)!.end(ownersAre('riak1'))
-    expect(events).toEqual(['doubt', 'broken: it has left its cluster'])
+    expect(events).toEqual(['left', 'broken: it has left its cluster'])
   })
 
-  test('a refused write stays refused, and its connection is free after the second answer', () => {
+  test('reports a rejected write after the check has responded', () => {
     const { events, exchange } = writing()
     const second = exchange.next!({ kind: 'refused', text: 'no' })!
     expect(events).toEqual([])
@@ -66,7 +66,7 @@ describe('whether a node has company', () => {
     expect(events).toEqual(['refused: no'])
   })
 
-  test('is asked after a read only if nothing was found', () => {
+  test('checks after a read only if nothing was found', () => {
     const { exchange } = asked('get', requests.get(at, {}, 1_000))
     expect(codesOf(exchange.request)).toHaveLength(1)
     expect(exchange.next!(done)).toBeUndefined()

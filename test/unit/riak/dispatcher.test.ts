@@ -26,7 +26,7 @@ describe('dispatcher', () => {
     },
   )
 
-  test('every call settles once and in time, a plain put is sent once at most, and stop leaves nothing (any order of answers, breaks and pauses; 3 nodes)', async () => {
+  test('settles each call once and on time, never repeats a plain put, and cleans up, for any event order', async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(step, { maxLength: 120 }), async (steps) => {
         const clock = fakeClock()

@@ -8,8 +8,8 @@ import {
 import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import type { Timer } from '../../../src/kernel/ports.ts'
 
-describe('how long answers take', () => {
-  test('a share of them came within what is said, to a fifth (1 ms to 100 ms, evenly)', () => {
+describe('LatencyHistogram', () => {
+  test('estimates quantiles within 20%', () => {
     const latency = new LatencyHistogram()
     for (let ms = 1; ms <= 100; ms++) latency.add(ms)
     for (const share of [0.5, 0.9, 0.97]) {
@@ -19,7 +19,7 @@ describe('how long answers take', () => {
     }
   })
 
-  test('nothing is said of fewer than 16', () => {
+  test('returns undefined with fewer than 16 samples', () => {
     const latency = new LatencyHistogram()
     for (let n = 0; n < 15; n++) latency.add(3)
     expect(latency.quantile(0.9)).toBeUndefined()
@@ -27,14 +27,14 @@ describe('how long answers take', () => {
     expect(latency.quantile(0.9)).toBeGreaterThanOrEqual(3)
   })
 
-  test('what was long ago is forgotten (an hour of 1 s, then some thousands of 2 ms)', () => {
+  test('decays old samples', () => {
     const latency = new LatencyHistogram()
     for (let n = 0; n < 100_000; n++) latency.add(1_000)
     for (let n = 0; n < 10_000; n++) latency.add(2)
     expect(latency.quantile(0.97)).toBeLessThan(3)
   })
 
-  test('no time is too short or too long', () => {
+  test('clamps extreme values', () => {
     const latency = new LatencyHistogram()
     for (let n = 0; n < 20; n++) latency.add(n % 2 === 0 ? 0 : 1e9)
     expect(latency.quantile(0.4)).toBe(0.25)
@@ -46,7 +46,7 @@ function world(nodeCount = 3): {
   readonly clock: FakeClock
   readonly late: HedgingPolicy
   readonly called: string[]
-  /** `count` answers of `node` after `ms` each. */
+  /** Records `count` responses from `node`, each taking `ms`. */
   answers(node: number, ms: number, count?: number): void
   ask(name: string): Timer
 } {
@@ -64,8 +64,8 @@ function world(nodeCount = 3): {
   }
 }
 
-describe('late answers', () => {
-  test('a request is late once the usual time is over, those that were answered never are', () => {
+describe('HedgingPolicy', () => {
+  test('fires after the threshold unless the timer is cancelled', () => {
     const w = world()
     for (const node of [0, 1, 2]) w.answers(node, 60)
     w.ask('a')
@@ -83,7 +83,7 @@ describe('late answers', () => {
     expect(w.clock.pending).toBe(0)
   })
 
-  test('the usual time is that of the node in the middle, within limits', () => {
+  test('uses the latency of the median node as the threshold, within bounds', () => {
     const lateAfter = (...usualMs: readonly number[]): number => {
       const w = world(usualMs.length)
       usualMs.forEach((ms, node) => w.answers(node, ms))
@@ -97,7 +97,7 @@ describe('late answers', () => {
     expect(lateAfter(900, 900, 900)).toBe(riakLateMsMax)
   })
 
-  test('as long as little is known a request is late after half a second', () => {
+  test('uses the maximum threshold until it has enough samples', () => {
     const w = world()
     w.ask('a')
     w.clock.advance(riakLateMsMax - 1)
@@ -106,7 +106,7 @@ describe('late answers', () => {
     expect(w.called).toEqual([`a at ${riakLateMsMax}`])
   })
 
-  test('twice is asked a burst of 64, then once for 20 requests', () => {
+  test('allows a burst of 64 hedges, then one per 20 requests', () => {
     const { late } = world()
     const allowed = (): number => {
       let count = 0

@@ -21,7 +21,7 @@ function values(found: Fetched | undefined): string[] {
   return (found?.siblings ?? []).map((s) => new TextDecoder().decode(s.value)).sort()
 }
 
-describe('the node in memory: causality', () => {
+describe('MemoryRiakKv causality', () => {
   test('siblings are the writes that no later write had seen (any order of readers and writers)', async () => {
     const step = fc.record({ writer: fc.nat(2), isRead: fc.boolean() })
     await fc.assert(
@@ -50,7 +50,7 @@ describe('the node in memory: causality', () => {
     )
   })
 
-  test('a context of a former life covers nothing that was written after the tombstone went', async () => {
+  test('a context from before a reaped tombstone does not cover later writes', async () => {
     const { kv } = open({ reaps: true })
     await kv.put(at, text('old'))
     const old = await kv.get(at)
@@ -61,7 +61,7 @@ describe('the node in memory: causality', () => {
     expect(values(await kv.get(at))).toEqual(['late', 'new'])
   })
 
-  test('the 101st sibling is refused', async () => {
+  test('the 101st sibling is rejected', async () => {
     const { kv } = open()
     for (let i = 0; i < 100; i++) await kv.put(at, text(`v${i}`))
     await expect(kv.put(at, text('one more'))).rejects.toMatchObject({
@@ -71,10 +71,10 @@ describe('the node in memory: causality', () => {
   })
 })
 
-describe('the node in memory: faults', () => {
+describe('MemoryRiakKv fault injection', () => {
   const boom = new OperationError('BLOG_UNAVAILABLE', 'gone')
 
-  test('a failed put stores nothing, and only the asked-for call fails', async () => {
+  test('failNext fails one put, which stores nothing', async () => {
     const { kv } = open()
     kv.faults.failNext('put', boom)
     await expect(kv.put(at, text('a'))).rejects.toBe(boom)
@@ -83,7 +83,7 @@ describe('the node in memory: faults', () => {
     expect(values(await kv.get(at))).toEqual(['b'])
   })
 
-  test('a lost answer is an indefinite timeout, and the value is stored', async () => {
+  test('a lost response is an indefinite timeout, and the value is stored', async () => {
     const { kv } = open()
     kv.faults.inject({ call: 'put', type: 'posts' }, { kind: 'lose-answer' })
     await expect(kv.put(at, text('a'))).rejects.toMatchObject({
@@ -93,7 +93,7 @@ describe('the node in memory: faults', () => {
     expect(values(await kv.get(at))).toEqual(['a'])
   })
 
-  test('a put delayed past its deadline fails first, and arrives all the same', async () => {
+  test('a put delayed past its deadline times out but is still stored', async () => {
     const { kv, clock } = open()
     kv.faults.inject({ call: 'put' }, { kind: 'delay', delayMs: 500 })
     const put = kv.put(at, text('a'), { timeoutMs: 100 })
@@ -105,7 +105,7 @@ describe('the node in memory: faults', () => {
     await expect.poll(async () => values(await kv.get(at))).toEqual(['a'])
   })
 
-  test('a read can answer not-found although the object is there, until it is withdrawn', async () => {
+  test('a not-found fault hides an object until it is removed', async () => {
     const { kv } = open()
     await kv.put(at, text('a'))
     const withdraw = kv.faults.inject(
@@ -118,14 +118,14 @@ describe('the node in memory: faults', () => {
     expect(values(await kv.get(at))).toEqual(['a'])
   })
 
-  test('`skip` lets the first puts pass: a crash between two puts', async () => {
+  test('skip lets earlier puts succeed before the fault applies', async () => {
     const { kv } = open()
     kv.faults.inject({ call: 'put', skip: 1, times: Infinity }, { kind: 'fail', error: boom })
     await kv.put(at, text('first'))
     await expect(kv.put({ ...at, key: 'l' }, text('second'))).rejects.toBe(boom)
   })
 
-  test('with no node up every call fails as unavailable, and health says since when', async () => {
+  test('calls fail as unavailable while no node is up', async () => {
     const { kv, clock } = open()
     clock.advance(7)
     kv.setHealth(0, 3)
@@ -136,8 +136,8 @@ describe('the node in memory: faults', () => {
   })
 })
 
-describe('the node in memory: values', () => {
-  test('what was handed in or out is not shared with the store', async () => {
+describe('MemoryRiakKv values', () => {
+  test('are copied on put and get', async () => {
     const { kv } = open()
     const content = text('abc')
     await kv.put(at, content)

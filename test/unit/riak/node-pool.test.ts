@@ -28,7 +28,7 @@ interface World {
   node: 'answers' | 'refuses' | 'hangs' | 'accepts no more'
 }
 
-/** A pool over fake sockets and fake time. Sockets react at once, timers when the test says so. */
+/** A pool with fake sockets, which react immediately, and a manually advanced clock. */
 function world(isInProcess = false): World {
   const clock = fakeClock()
   const changes: string[] = []
@@ -47,7 +47,7 @@ function world(isInProcess = false): World {
   const pool = new NodePool({
     address: { host: 'riak1', port: 8087 },
     makeConnection: fake.makeConnection,
-    // What is put off by nothing comes one turn of the event loop later, not in this one.
+    // A zero delay fires on the next turn of the event loop, not the current one.
     clock: { ...clock, after: (delayMs, task) => clock.after(Math.max(delayMs, 0.1), task) },
     random: seededRandom(3),
     isInProcess,
@@ -58,12 +58,12 @@ function world(isInProcess = false): World {
   return self
 }
 
-/** Let what reacts at once react. */
+/** Flushes pending microtasks. */
 async function settle(): Promise<void> {
   for (let i = 0; i < 20; i++) await Promise.resolve()
 }
 
-/** Time in steps of 10 ms, with reactions in between. */
+/** Advances time in 10 ms steps, flushing microtasks in between. */
 async function pass(clock: FakeClock, ms: number): Promise<void> {
   for (let gone = 0; gone < ms; gone += 10) {
     clock.advance(10)
@@ -89,7 +89,7 @@ async function started(isInProcess = false): Promise<World> {
   return w
 }
 
-/** Connections opened by growing, all idle. */
+/** Grows the pool to `count` idle connections. */
 async function grown(w: World, count: number): Promise<void> {
   for (let i = 1; i < count; i++) expect(w.pool.grow()).toBe(true)
   await settle()
@@ -98,8 +98,8 @@ async function grown(w: World, count: number): Promise<void> {
 const serving = (w: World): FakeConnection[] =>
   w.fake.alive().filter((connection) => connection.command !== undefined && !connection.isPing)
 
-describe('connections to one node', () => {
-  test('no more are opened than the limit; what is unused for 30 s is closed, all but one', async () => {
+describe('NodePool', () => {
+  test('limits its connections, and closes all but one after 30 s idle', async () => {
     const w = await started()
     await grown(w, riakConnectionsPerNodeMax)
     expect(w.fake.alive()).toHaveLength(riakConnectionsPerNodeMax)
@@ -109,7 +109,7 @@ describe('connections to one node', () => {
     expect(w.changes).toEqual(['up'])
   })
 
-  test('an idle node is pinged every 5 s, on a connection it has', async () => {
+  test('pings an idle node every 5 s on an existing connection', async () => {
     const w = await started()
     let pings = 0
     w.fake.made[0]!.on('responseReceived', () => pings++)
@@ -119,27 +119,27 @@ describe('connections to one node', () => {
     expect(w.fake.made).toHaveLength(1)
   })
 
-  test('an idle node that falls silent is down within 5 s and the time of a probe', async () => {
+  test('marks an unresponsive idle node as down after 5 s plus the probe timeout', async () => {
     const w = await started()
     w.node = 'hangs'
     await pass(w.clock, riakKeepAliveMs + riakWatchMs + riakProbeMs + 20)
     expect(w.pool.isDown).toBe(true)
-    expect(w.changes).toEqual(['up', 'down: no answer to a ping'])
+    expect(w.changes).toEqual(['up', 'down: ping timed out'])
     expect(w.fake.made[0]!.closed).toBe(true)
   })
 
-  test('a hanging node breaks everything in flight at once (0.5 s of silence, 2 s of probe)', async () => {
+  test('fails all in-flight requests together when the node hangs', async () => {
     const w = await started()
     await grown(w, 3)
     const requests = [request(), request(), request()]
     for (const one of requests) w.pool.send(one)
     w.node = 'hangs'
     await pass(w.clock, 2 * riakWatchMs + riakProbeMs + 20)
-    for (const one of requests) expect(one.events).toEqual(['broken no answer to a ping'])
+    for (const one of requests) expect(one.events).toEqual(['broken ping timed out'])
     expect(w.pool.isDown).toBe(true)
   })
 
-  test('a node in this process keeps its requests while the process is too busy to answer a ping', async () => {
+  test('keeps the requests of an in-process node that misses a ping', async () => {
     const w = await started(true)
     const one = request()
     w.pool.send(one)
@@ -148,7 +148,7 @@ describe('connections to one node', () => {
     expect([w.changes, one.events]).toEqual([['up'], []])
   })
 
-  test('a slow node that answers pings keeps its requests', async () => {
+  test('keeps the requests of a slow node that responds to pings', async () => {
     const w = await started()
     const slow = request()
     w.pool.send(slow)
@@ -159,7 +159,7 @@ describe('connections to one node', () => {
     expect(slow.events).toEqual(['done'])
   })
 
-  test('a node that accepts no more connections, but answers on those it has, stays up', async () => {
+  test('keeps a node up that refuses new connections but serves existing ones', async () => {
     const w = await started()
     const slow = request()
     w.pool.send(slow)
@@ -175,7 +175,7 @@ describe('connections to one node', () => {
     expect(w.changes).toEqual(['up'])
   })
 
-  test('a lost node is probed again after 50 ms, doubling to 1 s, within half and one and a half', async () => {
+  test('probes a down node with jittered exponential backoff from 50 ms to 1 s', async () => {
     const w = await started()
     w.node = 'refuses'
     w.fake.alive()[0]!.break()
@@ -201,12 +201,12 @@ describe('connections to one node', () => {
     expect(w.changes.at(-1)).toBe('up')
   })
 
-  test('a pause of our own process is no loss of the node: what has arrived is read before the verdict', async () => {
+  test('does not mark a node as down after a pause of this process', async () => {
     const w = await started()
     w.node = 'hangs'
     for (let ms = 0; ms < 6_000 && !w.fake.made[0]!.isPing; ms += 10) await pass(w.clock, 10)
     expect(w.fake.made[0]!.isPing).toBe(true)
-    // The probe's timer fires late, before the socket is read: the pong waits there already.
+    // The probe timer fires before the socket is read, although the response has arrived.
     w.clock.advance(riakProbeMs)
     expect(w.pool.isDown).toBe(false)
     w.fake.made[0]!.answer()
@@ -216,7 +216,7 @@ describe('connections to one node', () => {
     expect(w.changes).toEqual(['up'])
   })
 
-  test('stop breaks what is in flight, closes every connection and leaves no timer', async () => {
+  test('stop fails in-flight requests, closes all connections and cancels all timers', async () => {
     const w = await started()
     await grown(w, 4)
     const one = request()

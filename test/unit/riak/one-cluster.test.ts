@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { classifyNodes, type RingReport } from '../../../src/riak/cluster-identity.ts'
 
-/** A node called `node`, for whom these own the partitions in turn. */
+/** The report of a node whose ring is owned by `members`, round robin. */
 function word(node: string, members: string, more: Partial<RingReport> = {}): RingReport {
   const names = members.split(' ')
   const owners = new Map(
@@ -10,42 +10,57 @@ function word(node: string, members: string, more: Partial<RingReport> = {}): Ri
   return { node, owners, lacks: [], ...more }
 }
 
-/** Who is kept out. */
 function strangers(...words: readonly RingReport[]): readonly string[] {
   const verdicts = classifyNodes(words)
   return words.flatMap(({ node }, at) => (verdicts[at] === undefined ? [] : [node]))
 }
 
-describe('which nodes are of one cluster', () => {
+describe('classifyNodes', () => {
   test.each([
-    ['three that agree', [word('a', 'a b c'), word('b', 'a b c'), word('c', 'a b c')], []],
-    ['one that knows only itself', [word('a', 'a'), word('b', 'a b c'), word('c', 'a b c')], ['a']],
-    ['of two, the one that knows only itself', [word('a', 'a'), word('b', 'a b c')], ['a']],
-    ['the same, where it owned half of everything', [word('a', 'a'), word('b', 'a b')], ['a']],
-    ['one of another cluster', [word('x', 'x y z'), word('b', 'a b'), word('a', 'a b')], ['x']],
     [
-      'two emptied ones, each alone',
-      [word('a', 'a'), word('b', 'b'), word('c', 'a b c')],
-      ['a', 'b'],
+      'accepts three nodes that agree',
+      [word('a', 'a b c'), word('b', 'a b c'), word('c', 'a b c')],
+      [],
     ],
-    ['one alone: there is nothing to compare', [word('a', 'a')], []],
     [
-      'a member without partitions yet',
+      'excludes a single-node cluster among three nodes',
+      [word('a', 'a'), word('b', 'a b c'), word('c', 'a b c')],
+      ['a'],
+    ],
+    ['excludes a single-node cluster among two nodes', [word('a', 'a'), word('b', 'a b c')], ['a']],
+    [
+      'excludes a single-node cluster that used to own half the ring',
+      [word('a', 'a'), word('b', 'a b')],
+      ['a'],
+    ],
+    [
+      'excludes a node of another cluster',
+      [word('x', 'x y z'), word('b', 'a b'), word('a', 'a b')],
+      ['x'],
+    ],
+    ['excludes two wiped nodes', [word('a', 'a'), word('b', 'b'), word('c', 'a b c')], ['a', 'b']],
+    ['accepts the only node', [word('a', 'a')], []],
+    [
+      'accepts a member without partitions',
       [word('new', 'a b'), word('a', 'a b'), word('b', 'a b')],
       [],
     ],
-    ['nodes that show no preflists', [word('a', 'a', { owners: new Map() }), word('b', 'a b')], []],
+    [
+      'accepts nodes without preflists',
+      [word('a', 'a', { owners: new Map() }), word('b', 'a b')],
+      [],
+    ],
   ])('%s', (_, words, expected) => {
     expect(strangers(...words)).toEqual(expected)
   })
 
-  test('a ring that has just changed in a few partitions is the same cluster’s: who joins or leaves is used', () => {
+  test('accepts rings that differ in a few partitions', () => {
     const before = word('a', 'a b c')
     const after = word('b', 'a b c', { owners: new Map([...before.owners, [2, 'd'], [7, 'd']]) })
     expect(strangers(before, after)).toEqual([])
   })
 
-  test('without a majority the one with our bucket types and data is ours, however large the other', () => {
+  test('prefers the cluster with the bucket types and data when there is no majority', () => {
     const staging = word('x', 'x y z')
     const ours = word('a', 'a b')
     expect(strangers({ ...staging, lacks: ['posts'] }, ours)).toEqual(['x'])
@@ -53,13 +68,13 @@ describe('which nodes are of one cluster', () => {
     expect(strangers(staging, ours)).toEqual(['a'])
   })
 
-  test('one that lost its bucket types is kept out though its ring is whole; where nobody has them, nobody is', () => {
+  test('excludes a node without the bucket types only if others have them', () => {
     const lost = { lacks: ['posts'] }
     expect(strangers(word('a', 'a b'), word('b', 'a b', lost))).toEqual(['b'])
     expect(strangers(word('a', 'a b', lost), word('b', 'a b', lost))).toEqual([])
   })
 
-  test('the reason says what it is, and who the others are', () => {
+  test('explains each exclusion and lists the members', () => {
     const [alone, other] = classifyNodes([
       word('a', 'a'),
       word('x', 'x y'),
@@ -67,8 +82,8 @@ describe('which nodes are of one cluster', () => {
       word('c', 'a b'),
     ])
     expect(alone).toBe(
-      'it is a cluster of its own, as a node is whose disk was emptied; the others are a, b',
+      'it is a single-node cluster, possibly after losing its disk; the others are a, b',
     )
-    expect(other).toBe('it is of another cluster (x, y); the others are a, b')
+    expect(other).toBe('it belongs to another cluster (x, y); the others are a, b')
   })
 })

@@ -1,4 +1,4 @@
-/** What leaves is, byte for byte, what basho-riak-client sends for the same call. */
+/** Compares encoded requests byte for byte with those of basho-riak-client. */
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -42,7 +42,7 @@ function expectSame(
   expect(command.expectedCode).toBe(theirs.expectedCode)
 }
 
-/** Riak's words for quorums, as numbers. */
+/** Symbolic quorums, as offsets from 2^32. */
 const words = { one: -2, quorum: -3, all: -4, default: -5 }
 
 function quorum(name: string, value: Quorum | undefined): Record<string, number> {
@@ -110,8 +110,8 @@ function objectOf({ value, contentType, indexes = [], userMeta = {} }: Content):
   return pairs.length === 0 ? object : object.setUserMeta(pairs)
 }
 
-describe('a request is that of basho-riak-client', () => {
-  test('to get a value', () => {
+describe('request encoding', () => {
+  test('get matches basho-riak-client', () => {
     fc.assert(
       fc.property(locations, gets, timeouts, (at, options, timeout) => {
         const { type: bucketType, bucket, key } = at
@@ -132,7 +132,7 @@ describe('a request is that of basho-riak-client', () => {
     )
   })
 
-  test('to put a value', () => {
+  test('put matches basho-riak-client', () => {
     fc.assert(
       fc.property(locations, contents, puts, timeouts, (at, content, options, timeout) => {
         const { type: bucketType, bucket, key } = at
@@ -154,7 +154,7 @@ describe('a request is that of basho-riak-client', () => {
     )
   })
 
-  test('as a frame of its own: a second one leaves the first as it was', () => {
+  test('encoding a frame does not modify an earlier one', () => {
     const at = { type: 't', bucket: 'b', key: 'k' }
     const frame = (key: string): Buffer =>
       requests.get({ ...at, key }, {}, 4_000).getRiakMessage().header
@@ -166,7 +166,7 @@ describe('a request is that of basho-riak-client', () => {
     expect(first.readUInt32BE(0)).toBe(first.length - 4)
   })
 
-  test('for every other call', () => {
+  test('all other calls match basho-riak-client', () => {
     const at = { type: 'posts', bucket: 'blög', key: 'a/ö' }
     const of = { bucketType: at.type, bucket: at.bucket }
     const place = { ...of, key: Buffer.from(at.key) }
@@ -207,7 +207,7 @@ describe('a request is that of basho-riak-client', () => {
     expectSame(requests.mapReduce(job as never, timeout), MR['MapReduce'], text)
   })
 
-  test('to ask an index', () => {
+  test('index queries match basho-riak-client', () => {
     const of = { type: 't', bucket: 'b', field: 'tag_bin' }
     const theirs = { bucketType: 't', bucket: 'b', indexName: 'tag_bin', timeout: 9 }
     const Query = client.KV['SecondaryIndexQuery']
@@ -228,7 +228,7 @@ describe('a request is that of basho-riak-client', () => {
     })
   })
 
-  test('but for the first owner alone: one copy, and no other node instead', () => {
+  test('firstOwnerOnly sets n_val to 1 and disables sloppy quorum', () => {
     const at = { type: 't', bucket: 'b', key: 'k' }
     const one = requests.get(at, { firstOwnerOnly: true }, 9).getRiakMessage().header
     // sloppy_quorum = 11: false; n_val = 12: 1; then the type.

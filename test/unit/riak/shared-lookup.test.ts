@@ -2,7 +2,7 @@ import type { LookupFunction } from 'node:net'
 import { describe, expect, test } from 'vitest'
 import { sharedLookup } from '../../../src/riak/client/basho-connection.ts'
 
-/** A resolver that answers when a test says so. */
+/** A resolver that the test completes manually. */
 function resolver(): {
   readonly lookup: LookupFunction
   readonly asked: string[]
@@ -24,8 +24,8 @@ function resolver(): {
   }
 }
 
-describe('lookups of names', () => {
-  test('of one name one is under way at a time, whoever asks; its answer is everyone’s', () => {
+describe('sharedLookup', () => {
+  test('shares one lookup among concurrent requests for a name', () => {
     const { lookup, asked, answer } = resolver()
     const got: unknown[] = []
     for (let n = 0; n < 20; n++) lookup('riak1', {}, (_error, address) => got.push(address))
@@ -34,7 +34,7 @@ describe('lookups of names', () => {
     expect(got).toEqual(Array.from({ length: 20 }, () => '10.0.0.1'))
   })
 
-  test('nothing is remembered: a name that was not known, or has moved, is asked for again', () => {
+  test('caches neither results nor errors', () => {
     const { lookup, asked, answer } = resolver()
     const got: unknown[] = []
     const ask = (): void => {
@@ -50,7 +50,7 @@ describe('lookups of names', () => {
     expect(asked).toHaveLength(3)
   })
 
-  test('another name, or another family, is another question', () => {
+  test('makes separate lookups for different names or address families', () => {
     const { lookup, asked } = resolver()
     const ignore = (): void => undefined
     lookup('riak1', {}, ignore)

@@ -3,7 +3,7 @@ import { JobRefusedError, QuorumUnmetError } from '../../../src/kernel/errors.ts
 import type { Outcome, StoreErrorCode } from '../../../src/kernel/errors.ts'
 import { toStoreError } from '../../../src/riak/to-store-error.ts'
 
-describe('Riak error texts', () => {
+describe('toStoreError', () => {
   const cases: [text: string, code: StoreErrorCode, afterWrite: Outcome][] = [
     ['timeout', 'BLOG_TIMEOUT', 'indefinite'],
     ['overload', 'BLOG_OVERLOADED', 'indefinite'],
@@ -57,7 +57,7 @@ describe('Riak error texts', () => {
     },
   )
 
-  test('security that is on is told with what to do (a ping, a job)', () => {
+  test('explains what to do when security is enabled', () => {
     for (const call of ['ping', 'mapReduce'] as const) {
       const error = toStoreError('Security is enabled, please STARTTLS first', call)
       expect(error).toMatchObject({ code: 'BLOG_SECURITY_ON', outcome: 'definite' })
@@ -65,7 +65,7 @@ describe('Riak error texts', () => {
     }
   })
 
-  test('the numbers of an unmet quorum are wanted and got, in whichever order Riak has them', () => {
+  test('parses required and actual counts from both quorum error formats', () => {
     const unmet = toStoreError('{pr_val_unsatisfied,3,1}', 'get')
     expect(unmet).toBeInstanceOf(QuorumUnmetError)
     expect(unmet).toMatchObject({ required: 3, answered: 1 })
@@ -104,7 +104,7 @@ describe('Riak error texts', () => {
     ['{"phase":0,"error":"[worker_startup_failed]","input":"{…}","stack":"[…]"}', 'failed'],
     ['{"error":"map_reduce_error"}', 'failed'],
     ['anything else', 'failed'],
-  ])('a job that ends in "%s" was refused for the reason %s', (text, reason) => {
+  ])('maps the job error "%s" to the reason %s', (text, reason) => {
     const error = toStoreError(text, 'mapReduce')
     expect(error).toBeInstanceOf(JobRefusedError)
     expect(error).toMatchObject({ code: 'BLOG_REFUSED_BY_RIAK', outcome: 'definite', reason })
@@ -115,18 +115,18 @@ describe('Riak error texts', () => {
     ['overload', 'BLOG_OVERLOADED'],
     ['{error,mailbox_overload}', 'BLOG_OVERLOADED'],
     ['insufficient_vnodes_available', 'BLOG_QUORUM_UNMET'],
-  ])('a job that ends in "%s" has the code %s, as every call', (text, code) => {
+  ])('maps the job error "%s" to the general code %s', (text, code) => {
     expect(toStoreError(text, 'mapReduce').code).toBe(code)
   })
 
-  test("the report of a failed phase tells its error, never the object's value", () => {
+  test('includes the error of a failed phase but not its input', () => {
     const report = { phase: 1, error: '{badmatch,1}', input: 'SECRET', stack: 'SECRET' }
     const { message } = toStoreError(JSON.stringify(report), 'mapReduce')
     expect(message).toContain('phase 1: {badmatch,1}')
     expect(message).not.toContain('SECRET')
   })
 
-  test('a stack trace is cut; what it begins with is in the message', () => {
+  test('truncates a stack trace', () => {
     const error = toStoreError(`Error processing incoming message: ${'x'.repeat(9_000)}`, 'get')
     expect(error.message).toContain('Error processing incoming message')
     expect(error.message.length).toBeLessThan(500)

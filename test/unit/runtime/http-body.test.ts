@@ -10,8 +10,8 @@ function request(headers: Record<string, string> = { 'transfer-encoding': 'chunk
   return { stream, incoming: Object.assign(stream, { headers }) as unknown as IncomingMessage }
 }
 
-describe('the bodies in memory', () => {
-  test('are counted from their first byte to their release, which counts once', async () => {
+describe('readRequestBody', () => {
+  test('counts a body against the budget until its first release', async () => {
     const budget: BodyBudget = { heldBytes: 0 }
     const { stream, incoming } = request()
     const reading = readRequestBody(incoming, budget, bounds)
@@ -27,7 +27,7 @@ describe('the bodies in memory', () => {
     expect(budget.heldBytes).toBe(0)
   })
 
-  test('never exceed their bound together: the one that would is a 503, and holds nothing', async () => {
+  test('returns 503 and frees the body when the shared budget is exceeded', async () => {
     const budget: BodyBudget = { heldBytes: 0 }
     const first = request()
     const second = request()
@@ -44,7 +44,7 @@ describe('the bodies in memory', () => {
     expect(budget.heldBytes).toBe(9)
   })
 
-  test('a body over its own bound is a 413, and holds nothing, whatever follows', async () => {
+  test('returns 413 and frees a body that exceeds the size limit', async () => {
     const budget: BodyBudget = { heldBytes: 0 }
     const { stream, incoming } = request()
     const reading = readRequestBody(incoming, budget, bounds)
@@ -56,7 +56,7 @@ describe('the bodies in memory', () => {
     expect(budget.heldBytes).toBe(0)
   })
 
-  test('a declared length over the bound is refused before a byte is asked for', async () => {
+  test('rejects an oversized Content-Length before reading', async () => {
     const { incoming } = request({ 'content-length': '11' })
     let isStarted = false
     const refused = await readRequestBody(
@@ -68,7 +68,7 @@ describe('the bodies in memory', () => {
     expect(isStarted).toBe(false)
   })
 
-  test('of a client that goes away nothing is held', async () => {
+  test('frees the body when the client disconnects', async () => {
     const budget: BodyBudget = { heldBytes: 0 }
     const { stream, incoming } = request()
     const reading = readRequestBody(incoming, budget, bounds)

@@ -47,8 +47,8 @@ const text = (body: string, status = 200): HttpResponse => ({
 
 const get = (path: string, more = ''): string => `GET ${path} HTTP/1.1\r\nHost: x\r\n${more}\r\n`
 
-describe('HTTP behind the port', () => {
-  test('a request arrives whole: method, target, headers in their case and order, body', async () => {
+describe('httpNetwork', () => {
+  test('passes the method, target, raw headers and body to the handler', async () => {
     const seen: HttpRequest[] = []
     const port = await listen((request) => {
       seen.push(request)
@@ -74,7 +74,7 @@ describe('HTTP behind the port', () => {
     expect(seen[0]!.remote).toMatch(/^127\.0\.0\.1:\d+$/)
   })
 
-  test('an answer leaves as it was given: reason, headers in their case and order, and no others', async () => {
+  test('sends the reason phrase and headers exactly as given', async () => {
     const port = await listen(() => ({
       status: 404,
       reason: 'Object Not Found',
@@ -87,14 +87,14 @@ describe('HTTP behind the port', () => {
       body: Buffer.from('no'),
     }))
     const connection = await raw(port, get('/'))
-    await until('the answer', 10_000, () => connection.said.endsWith('no'))
+    await until('the response', 10_000, () => connection.said.endsWith('no'))
     expect(connection.said).toBe(
       'HTTP/1.1 404 Object Not Found\r\nX-B: 1\r\nx-a: 2\r\n' +
         'Date: Mon, 23 Nov 2026 07:08:27 GMT\r\nContent-Length: 2\r\n\r\nno',
     )
   })
 
-  test('requests sent ahead are answered one after the other, in their order', async () => {
+  test('handles pipelined requests sequentially and in order', async () => {
     let running = 0
     let most = 0
     const port = await listen(async ({ target, body }) => {
@@ -107,12 +107,12 @@ describe('HTTP behind the port', () => {
     })
     const post = 'POST /2 HTTP/1.1\r\nHost: x\r\nContent-Length: 4\r\n\r\nbody'
     const connection = await raw(port, get('/1') + post + get('/3'))
-    await until('three answers', 10_000, () => connection.said.includes('/3;'))
+    await until('three responses', 10_000, () => connection.said.includes('/3;'))
     expect(connection.said.match(/\/\d[a-z]*;/g)).toEqual(['/1;', '/2body;', '/3;'])
     expect(most).toBe(1)
   })
 
-  test('a connection that sends more ahead than its bound is ended, and others go on', async () => {
+  test('closes only the connection that exceeds the pipelining limit', async () => {
     let release = (): void => undefined
     const held = new Promise<void>((resolve) => (release = resolve))
     const port = await listen(async ({ target }) => {
@@ -120,15 +120,15 @@ describe('HTTP behind the port', () => {
       return text('ok')
     })
     const greedy = await raw(port, get('/held') + get('/').repeat(riakHttpPipelinedMax + 1))
-    await until('its end', 10_000, () => greedy.isClosed)
+    await until('the connection closes', 10_000, () => greedy.isClosed)
     expect((await exchange(port, { target: '/' })).status).toBe(200)
     release()
   })
 
   test.each([
-    ['its length says so', { body: 'x'.repeat(1_001) }],
-    ['it grows on the way', { body: 'x'.repeat(5_000), isChunked: true }],
-  ])('a body over the bound is a 413 and is never handed on (%s)', async (_, sent) => {
+    ['declared length', { body: 'x'.repeat(1_001) }],
+    ['chunked encoding', { body: 'x'.repeat(5_000), isChunked: true }],
+  ])('returns 413 for an oversized body without calling the handler (%s)', async (_, sent) => {
     let calls = 0
     const port = await listen(() => {
       calls++
@@ -143,20 +143,20 @@ describe('HTTP behind the port', () => {
     expect(whole.status).toBe(200)
   })
 
-  test('a client that asks before it sends is told to go on, or that its body is too large', async () => {
+  test('responds to Expect: 100-continue with 100 or 413', async () => {
     const port = await listen(({ body }) => text(String(body.length)))
     const ask = (length: number): string =>
       `PUT / HTTP/1.1\r\nHost: x\r\nContent-Length: ${length}\r\nExpect: 100-continue\r\n\r\n`
     const polite = await raw(port, ask(3))
     await until('100 Continue', 10_000, () => polite.said.startsWith('HTTP/1.1 100 Continue\r\n'))
     polite.socket.write('abc')
-    await until('the answer', 10_000, () => polite.said.endsWith('\r\n\r\n3'))
+    await until('the response', 10_000, () => polite.said.endsWith('\r\n\r\n3'))
     const large = await raw(port, ask(1_001))
     await until('413', 10_000, () => large.said.includes(' 413 '))
     expect(large.said).not.toContain('100 Continue')
   })
 
-  test('a stream is sent piece by piece, in chunks; to HTTP/1.0 as it is, until the end', async () => {
+  test('streams with chunked encoding, or until close for HTTP/1.0', async () => {
     async function* pieces(): AsyncGenerator<Uint8Array> {
       yield Buffer.from('one ')
       yield Buffer.alloc(0)
@@ -173,7 +173,7 @@ describe('HTTP behind the port', () => {
     expect(old.said).not.toMatch(/transfer-encoding/i)
   })
 
-  test('a stream is taken as fast as its client reads, and given back where that leaves', async () => {
+  test('applies backpressure to a stream and closes it on disconnect', async () => {
     let taken = 0
     let isReturned = false
     async function* endless(): AsyncGenerator<Uint8Array> {
@@ -195,7 +195,7 @@ describe('HTTP behind the port', () => {
     const reader = await raw(port, get('/'))
     reader.socket.pause()
     let before = -1
-    await until('it stands still', 20_000, async () => {
+    await until('the stream stalls', 20_000, async () => {
       const isStill = taken === before
       before = taken
       await new Promise((later) => setTimeout(later, 100))
@@ -204,10 +204,10 @@ describe('HTTP behind the port', () => {
     // Sockets and the operating system hold some; without a bound it would be gigabytes by now.
     expect(taken * 65_536).toBeLessThan(64 * 1_048_576)
     reader.socket.destroy()
-    await until('it is given back', 20_000, () => isReturned && isAborted)
+    await until('the stream is closed', 20_000, () => isReturned && isAborted)
   })
 
-  test('a client that leaves before its answer is told to whom it may concern, once', async () => {
+  test('calls each onAbort listener once when the client disconnects', async () => {
     let aborts = 0
     let seen = false
     let release = (): void => undefined
@@ -216,19 +216,19 @@ describe('HTTP behind the port', () => {
       request.onAbort(() => aborts++)
       seen = true
       await held
-      // Who asks late hears at once.
+      // A listener added after the abort is called immediately.
       request.onAbort(() => aborts++)
       return text('ok')
     })
     const impatient = await raw(port, get('/'))
     await until('the request is there', 10_000, () => seen)
     impatient.socket.destroy()
-    await until('it is told', 10_000, () => aborts === 1)
+    await until('the first listener is called', 10_000, () => aborts === 1)
     release()
-    await until('the late one, too', 10_000, () => aborts === 2)
+    await until('the late listener is called', 10_000, () => aborts === 2)
   })
 
-  test('what is no HTTP, and a head beyond its bound, are a 400 and the end', async () => {
+  test('returns 400 and closes the connection for invalid HTTP or oversized headers', async () => {
     const port = await listen(() => text('ok'))
     for (const bytes of [
       'nonsense\r\n\r\n',
@@ -249,7 +249,7 @@ describe('HTTP behind the port', () => {
     expect((await exchange(port, { target: '/' })).status).toBe(200)
   })
 
-  test('a head, or a body, that does not come in time ends its connection', async () => {
+  test('closes the connection when headers or the body time out', async () => {
     const port = await listen(() => text('ok'), { headersMs: 200, requestMs: 300 })
     const silentHead = await raw(port, 'GET / HTTP/1.1\r\nHos')
     const silentBody = await raw(port, 'PUT / HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\n\r\nab')
@@ -257,16 +257,16 @@ describe('HTTP behind the port', () => {
     expect((await exchange(port, { target: '/' })).status).toBe(200)
   })
 
-  test('an idle connection is kept for its time, then closed', async () => {
+  test('closes an idle connection after the keep-alive timeout', async () => {
     const port = await listen(() => text('ok'), { keepAliveMs: 200 })
     const connection = await raw(port, get('/'))
-    await until('the answer', 10_000, () => connection.said.endsWith('ok'))
+    await until('the response', 10_000, () => connection.said.endsWith('ok'))
     connection.socket.write(get('/'))
     await until('another', 10_000, () => connection.said.split('\r\n\r\nok').length === 3)
-    await until('its end', 20_000, () => connection.isClosed)
+    await until('the connection closes', 20_000, () => connection.isClosed)
   })
 
-  test('one connection more than there may be is closed as it comes', async () => {
+  test('closes connections beyond the limit immediately', async () => {
     const port = await listen(() => text('ok'), { connectionsMax: 2 })
     const first = await raw(port)
     await raw(port)
@@ -279,7 +279,7 @@ describe('HTTP behind the port', () => {
     })
   })
 
-  test('closing ends idle connections at once and lets a request under way be answered', async () => {
+  test('close drops idle connections and lets in-flight requests finish', async () => {
     let release = (): void => undefined
     const held = new Promise<void>((resolve) => (release = resolve))
     let seen = false
@@ -301,7 +301,7 @@ describe('HTTP behind the port', () => {
     await expect(exchange(port, { target: '/' })).rejects.toThrow()
   })
 
-  test('closing does not wait for ever for a request under way', async () => {
+  test('close stops waiting for a stuck request after lingerMs', async () => {
     const port = await listen(() => new Promise(() => undefined), { lingerMs: 200 })
     const stuck = await raw(port, get('/'))
     await until('it is there', 10_000, () => stuck.socket.bytesWritten > 0)
@@ -309,7 +309,7 @@ describe('HTTP behind the port', () => {
     await until('it is closed', 10_000, () => stuck.isClosed)
   })
 
-  test('an answer that breaks on its way breaks the connection, not the server', async () => {
+  test('a failing response closes its connection without crashing the server', async () => {
     async function* broken(): AsyncGenerator<Uint8Array> {
       yield Buffer.from('half')
       await Promise.resolve()

@@ -7,7 +7,7 @@ function opened(): { lines: string[]; log: ReturnType<typeof openLog> } {
   return { lines, log: openLog({ level: 'info', to: { write: (line) => lines.push(line) } }) }
 }
 
-test('whatever a stranger sends is one line of JSON that no terminal takes for a command', () => {
+test('the log escapes untrusted input into one JSON line without terminal control codes', () => {
   const { lines, log } = opened()
   const words = '/x\r\n{"level":"error","event":"forged"}\u001b[2J\u009b2J\u2028\u202e\u0000\u007f'
   log.write('info', words, { path: words, error: new Error(words) })
@@ -16,14 +16,14 @@ test('whatever a stranger sends is one line of JSON that no terminal takes for a
   expect(JSON.parse(lines[0] ?? '')).toMatchObject({ event: words, path: words })
 })
 
-test('an error keeps its message, its stack and its cause', () => {
+test('the log includes the message and cause of an error', () => {
   const { lines, log } = opened()
   log.write('error', 'it broke', { error: new Error('outer', { cause: new Error('inner') }) })
   const { error } = JSON.parse(lines[0] ?? '') as { error: { message: string; cause: object } }
   expect(error).toMatchObject({ message: 'outer', cause: { message: 'inner' } })
 })
 
-test('below its level nothing is written', () => {
+test('the log drops lines below its level', () => {
   const { lines, log } = opened()
   log.write('debug', 'a detail')
   expect(lines).toEqual([])

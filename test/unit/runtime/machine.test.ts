@@ -7,7 +7,7 @@ import { systemClock } from '../../../src/runtime/system-clock.ts'
 import { tcpNetwork } from '../../../src/runtime/tcp-network.ts'
 
 describe('system clock', () => {
-  test('a task runs once, not before its time; a cancelled one never', async () => {
+  test('runs a task after its delay, and never runs a cancelled one', async () => {
     const clock = systemClock()
     const startMs = clock.monotonicMs()
     const ran: string[] = []
@@ -15,12 +15,12 @@ describe('system clock', () => {
     cancelled.cancel()
     cancelled.cancel()
     await new Promise<void>((resolve) => clock.after(20, resolve))
-    // Timers of Node are cut to whole milliseconds.
+    // Node.js truncates timers to whole milliseconds.
     expect(clock.monotonicMs() - startMs).toBeGreaterThanOrEqual(19)
     expect(ran).toEqual([])
   })
 
-  test('a delay beyond 24 days does not fire at once', async () => {
+  test('does not fire immediately for a delay over 24 days', async () => {
     const clock = systemClock()
     let fired = false
     const timer = clock.after(2 ** 40, () => (fired = true))
@@ -29,7 +29,7 @@ describe('system clock', () => {
     timer.cancel()
   })
 
-  test('what is late already runs at once, and Node has nothing to warn of', async () => {
+  test('clamps a negative delay to zero', async () => {
     const asked = vi.spyOn(globalThis, 'setTimeout')
     const ran = new Promise<void>((resolve) => systemClock().after(-0.3, resolve))
     // Before anything is awaited: the process has other timers, too.
@@ -40,7 +40,7 @@ describe('system clock', () => {
   })
 })
 
-test('cryptoRandom gives whole numbers below 2^32 and bytes of the asked count', () => {
+test('cryptoRandom returns 32-bit integers and the requested number of bytes', () => {
   const random = cryptoRandom()
   const throws = Array.from({ length: 1_000 }, () => random.uint32())
   expect(throws.every((n) => Number.isInteger(n) && n >= 0 && n < 2 ** 32)).toBe(true)
@@ -56,7 +56,7 @@ describe('TCP network', () => {
       accept,
     )
 
-  test('bytes go both ways, and both ends hear of the close', async () => {
+  test('sends data both ways and reports the close at both ends', async () => {
     const heard: string[] = []
     let closed = (): void => undefined
     const isClosed = new Promise<void>((resolve) => (closed = resolve))
@@ -79,7 +79,7 @@ describe('TCP network', () => {
     await listening.close()
   })
 
-  test('a reader that is slow is told by write, and onDrain comes', async () => {
+  test('signals backpressure through write and onDrain', async () => {
     const drained = new Promise<boolean>((resolve) => {
       void listen((connection) => {
         const chunk = Buffer.alloc(1_048_576)
@@ -114,10 +114,8 @@ describe('TCP network', () => {
     await Promise.all(closes)
   })
 
-  // The kernel shows its timers on Linux alone.
-  test('a silent connection is asked whether its peer is still there, as Riak does', async ({
-    skip,
-  }) => {
+  // Only Linux exposes socket timers.
+  test('enables TCP keep-alive, as Riak does', async ({ skip }) => {
     if (!existsSync('/proc/net/tcp')) {
       console.log('skipped: keepalive (the kernel shows its timers on Linux only)')
       skip('the kernel shows its timers on Linux only')
@@ -138,7 +136,7 @@ describe('TCP network', () => {
     await listening.close()
   })
 
-  test('a port in use is an error that names it', async () => {
+  test('names the port when it is already in use', async () => {
     const listening = await listen(() => undefined)
     const again = tcpNetwork().listen({ host: '127.0.0.1', port: listening.port }, () => undefined)
     await expect(again).rejects.toThrow(`port ${listening.port} at 127.0.0.1 is in use`)

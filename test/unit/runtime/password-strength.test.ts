@@ -8,21 +8,21 @@ import { passwordCharsMax } from '../../../src/store/blog/account-input.ts'
 
 const known = ['sunniva', 'Sunniva Berg', 'kestrel.w@mail.example', 'Harbour Notes']
 
-describe('a password', { timeout: 60_000 }, () => {
+describe('findPasswordWeakness', { timeout: 60_000 }, () => {
   test.each([
     ['a first name and a number', 'michelle123'],
-    ['a beast and a number', 'dragon12345'],
-    ['a word that everybody disguises so', 'P@ssw0rd2024!'],
+    ['a common word and a number', 'dragon12345'],
+    ['common character substitutions', 'P@ssw0rd2024!'],
     ['a season and a year', 'Summer2026'],
-    ['rows of the keyboard', 'qwertyuiop'],
+    ['a keyboard pattern', 'qwertyuiop'],
     ['a repetition', 'abcabcabcabc'],
     ['a date', '24.12.2019'],
-    ['its owner’s name', 'SunnivaBerg1'],
-    ['its owner’s address', 'kestrel2026'],
+    ['the user’s name', 'SunnivaBerg1'],
+    ['the user’s email address', 'kestrel2026'],
     ['the blog’s title', 'harbournotes7'],
-    ['the program’s name', 'ringpost123'],
+    ['the product name', 'ringpost123'],
     ['one letter, 250 times', 'z'.repeat(250)],
-  ])('made of %s is refused, with what helps', async (_what, password) => {
+  ])('rejects a password based on %s, with advice', async (_what, password) => {
     expect(await findPasswordWeakness(password, known)).toMatch(/^[A-Z].*\. .*\.$/)
   })
 
@@ -32,21 +32,21 @@ describe('a password', { timeout: 60_000 }, () => {
     'kT9#xq2LmWv',
     'fire rolige hegrer ved gry',
     `${'z'.repeat(100)} lanterns under nine bridges`,
-  ])('such as "%s" is taken', async (password) => {
+  ])('accepts "%s', async (password) => {
     expect(await findPasswordWeakness(password, known)).toBeUndefined()
   })
 
-  test('that is as long as one may be costs no more than a short one of every trick', async () => {
+  test('bounds the cost of checking a maximum-length password', async () => {
     const tricks = 'p4$$w0rd@1!|'
     const timed = async (length: number): Promise<number> => {
-      // CPU time: other programs take turns with this one.
+      // Measure CPU time, because other processes share the machine.
       const began = process.cpuUsage()
       await findPasswordWeakness(tricks.repeat(30).slice(0, length), known)
       return process.cpuUsage(began).user / 1_000
     }
     await timed(passwordCharsChecked)
     const short = await timed(passwordCharsChecked)
-    // Two ends are looked at; looked at whole it takes sixty times as long.
+    // Only the two ends are checked. Checking everything takes sixty times as long.
     expect(await timed(passwordCharsMax)).toBeLessThan(12 * short + 100)
   })
 })

@@ -17,7 +17,7 @@ afterEach(() => {
   }
 })
 
-/** A server on this machine, and how many sockets it was asked over. */
+/** Starts a local server that counts its connections. */
 async function served(
   answer: RequestListener,
 ): Promise<{ readonly port: number; sockets: () => number }> {
@@ -39,13 +39,13 @@ async function get(address: string, options: DownloadOptions = allowsAll): Promi
   return got instanceof Uint8Array ? Buffer.from(got).toString() : `not: ${got.reason}`
 }
 
-describe('addresses of the public internet', () => {
+describe('isPublicAddress', () => {
   test.each([
     ...['8.8.8.8', '93.184.216.34', '172.32.0.1', '100.63.255.255', '223.255.255.255'],
     ...['2606:4700:4700::1111', '2a00:1450:4001:82a::200e'],
-    // An IPv4 server, as a machine with IPv6 alone sees it.
+    // NAT64 addresses of public IPv4 servers.
     ...['64:ff9b::8.8.8.8', '64:ff9b::5db8:d822'],
-  ])('%s is one', (address) => {
+  ])('accepts %s', (address) => {
     expect(isPublicAddress(address)).toBe(true)
   })
 
@@ -64,13 +64,13 @@ describe('addresses of the public internet', () => {
       '2002:7f00:1::',
     ],
     ...['2001::1', '2001:db8::1', '3fff::1', 'localhost', '', '1.2.3'],
-  ])('%s is none', (address) => {
+  ])('rejects %s', (address) => {
     expect(isPublicAddress(address)).toBe(false)
   })
 })
 
-describe('a file of the public internet', () => {
-  test('is fetched, also where it was moved to', async () => {
+describe('publicDownloads', () => {
+  test('follows redirects', async () => {
     const { port } = await served((request, response) => {
       if (request.url === '/b') response.end('bytes')
       else response.writeHead(301, { Location: '/b' }).end()
@@ -83,7 +83,7 @@ describe('a file of the public internet', () => {
     ['deflate', deflateSync],
     ['deflate', deflateRawSync],
     ['br', brotliCompressSync],
-  ])('is unpacked (%s), and refused where it is too large then', async (encoding, pack) => {
+  ])('decompresses %s and applies the size limit to the result', async (encoding, pack) => {
     const { port } = await served((request, response) => {
       const text = request.url === '/short' ? 'words' : 'x'.repeat(1_001)
       response.writeHead(200, { 'Content-Encoding': encoding }).end(pack(text))
@@ -93,17 +93,15 @@ describe('a file of the public internet', () => {
   })
 
   test.each(['127.0.0.1', '0x7f.1', '2130706433', 'localhost', '[::1]', '[::ffff:127.0.0.1]'])(
-    'of %s, which is this machine, no socket is opened for',
+    'opens no socket to the loopback host %s',
     async (host) => {
       const { port, sockets } = await served((_request, response) => response.end('secret'))
-      expect(await get(`http://${host}:${port}/`, {})).toContain(
-        'is not an address of the public internet',
-      )
+      expect(await get(`http://${host}:${port}/`, {})).toContain('is not a public IP address')
       expect(sockets()).toBe(0)
     },
   )
 
-  test('that redirects to this machine, by number or by name, is refused there', async () => {
+  test('rejects a redirect to a private IP address or host name', async () => {
     const { port, sockets } = await served((_request, response) => response.end('secret'))
     for (const host of ['127.0.0.2', 'inside.example']) {
       const outside = await served((_request, response) => {
@@ -117,29 +115,29 @@ describe('a file of the public internet', () => {
           ]),
       }
       expect(await get(`http://old.example:${outside.port}/`, options)).toBe(
-        'not: 127.0.0.2 is not an address of the public internet',
+        'not: 127.0.0.2 is not a public IP address',
       )
     }
     expect(sockets()).toBe(0)
   })
 
-  test('of a name with several addresses, one of them private, is refused', async () => {
+  test('rejects a host if any of its addresses is private', async () => {
     const resolve = () =>
       Promise.resolve([
         { address: '93.184.216.34', family: 4 },
         { address: '10.0.0.1', family: 4 },
       ])
     expect(await get('http://both.example/', { resolve })).toBe(
-      'not: 10.0.0.1 is not an address of the public internet',
+      'not: 10.0.0.1 is not a public IP address',
     )
   })
 
-  test('is asked of the address that was checked: a name is looked up once for a connection', async () => {
+  test('resolves a host only once per connection, to prevent DNS rebinding', async () => {
     const { port } = await served((_request, response) => response.end('first'))
     let asked = 0
     const options: DownloadOptions = {
       isAllowed: (address) => address === '127.0.0.1',
-      // The second answer of a rebinding name would be the one inside.
+      // In a rebinding attack, the second lookup would return a private address.
       resolve: () => Promise.resolve([{ address: `127.0.0.${(asked += 1)}`, family: 4 }]),
     }
     expect(await get(`http://rebinding.example:${port}/`, options)).toBe('first')
@@ -147,17 +145,17 @@ describe('a file of the public internet', () => {
   })
 
   test.each(['ftp://old.example/a', 'file:///etc/passwd', 'data:,x', 'not an address'])(
-    '%s is not asked for',
+    'rejects the URL %s',
     async (address) => {
-      expect(await get(address)).toMatch(/^not: it (?:leads to|is no address)/)
+      expect(await get(address)).toMatch(/^not: the URL (?:uses|is invalid)/)
     },
   )
 
-  test('is not asked for with a password', async () => {
+  test('rejects a URL with credentials', async () => {
     expect(await get('http://u:p@old.example/a')).toBe('not: the URL contains credentials')
   })
 
-  test('is not read beyond its bound, whether its length is told or not', async () => {
+  test('enforces the size limit with and without Content-Length', async () => {
     const told = await served((_request, response) => response.end('x'.repeat(2_000)))
     const untold = await served((_request, response) => {
       response.flushHeaders()
@@ -169,35 +167,35 @@ describe('a file of the public internet', () => {
     }
   })
 
-  test('is given up where it is silent, slow without end, cut off, wrongly packed, or moved for ever', async () => {
+  test('fails on timeouts, truncated or corrupt bodies and redirect loops', async () => {
     const silent = await served(() => undefined)
     expect(await get(`http://a.example:${silent.port}/`, { ...allowsAll, silentMs: 50 })).toContain(
-      'silent',
+      'no data received',
     )
     const drip = await served((_request, response) => {
       const dripping = setInterval(() => response.write('x'), 10)
       response.on('close', () => clearInterval(dripping))
     })
     expect(await get(`http://a.example:${drip.port}/`, { ...allowsAll, wholeMs: 200 })).toBe(
-      'not: it took too long',
+      'not: the request timed out',
     )
     const cut = await served((_request, response) => {
       response.writeHead(200, { 'Content-Length': '100' })
       response.write('x', () => response.destroy())
     })
-    expect(await get(`http://a.example:${cut.port}/`)).toBe('not: its server broke off')
+    expect(await get(`http://a.example:${cut.port}/`)).toBe('not: the connection was reset')
     const packed = await served((_request, response) => {
       response.writeHead(200, { 'Content-Encoding': 'gzip' }).end('x')
     })
-    expect(await get(`http://a.example:${packed.port}/`)).toContain('cannot be unpacked')
+    expect(await get(`http://a.example:${packed.port}/`)).toContain('cannot be decompressed')
     const circle = await served((_request, response) => {
       response.writeHead(302, { Location: '/' }).end()
     })
-    expect(await get(`http://a.example:${circle.port}/`)).toContain('moved more than 5 times')
+    expect(await get(`http://a.example:${circle.port}/`)).toContain('more than 5 redirects')
   })
 
-  test('that is not there is told with the answer of its server', async () => {
+  test('reports the HTTP status of a missing file', async () => {
     const { port } = await served((_request, response) => response.writeHead(404).end())
-    expect(await get(`http://old.example:${port}/`)).toBe('not: its server answers 404')
+    expect(await get(`http://old.example:${port}/`)).toBe('not: the server returned 404')
   })
 })

@@ -6,17 +6,17 @@ import {
   hashQueueMax,
 } from '../../../src/runtime/scrypt-passwords.ts'
 
-/** So that tests are quick: what is tested does not depend on the cost. */
+/** A low cost keeps the tests fast, and does not affect the behaviour under test. */
 const cheap = { ln: 4, r: 8, p: 1 }
 const passwords = scryptPasswords(seededRandom(1), cheap)
 
-describe('password hashes', () => {
-  test('cost what OWASP asks for at least: N=2^15, r=8, p=3', async () => {
+describe('scryptPasswords', () => {
+  test('uses the OWASP minimum cost by default: N=2^15, r=8, p=3', async () => {
     const encoded = await scryptPasswords(seededRandom(1)).hash('a few good words')
     expect(encoded).toMatch(/^\$scrypt\$ln=15,r=8,p=3\$[\w+/]{22}\$[\w+/]{43}$/)
   })
 
-  test('fit their password and no other, each with its own salt', async () => {
+  test('salts each hash and verifies only the matching password', async () => {
     const [first, second] = [await passwords.hash('ä secret'), await passwords.hash('ä secret')]
     expect(first).not.toBe(second)
     for (const encoded of [first, second]) {
@@ -25,7 +25,7 @@ describe('password hashes', () => {
     }
   })
 
-  test('are those of RFC 7914 §12: of "password" with "NaCl", N=2^10, r=8, p=16', async () => {
+  test('matches the RFC 7914 §12 test vector', async () => {
     const known = 'fdbabe1c9d3472007856e7190d01e9fe7c6ad7cbc8237830e77376634b373162'
     const text = (bytes: Buffer): string => bytes.toString('base64').replaceAll('=', '')
     const [salt, hash] = [text(Buffer.from('NaCl')), text(Buffer.from(known, 'hex'))]
@@ -33,7 +33,7 @@ describe('password hashes', () => {
     expect(await passwords.verify('password', encoded)).toMatchObject({ isRight: true })
   })
 
-  test('made with less are right, and dated; made with more are not', async () => {
+  test('reports only hashes with a lower cost as dated', async () => {
     const stronger = scryptPasswords(seededRandom(2), { ...cheap, ln: 5 })
     const [weak, strong] = [await passwords.hash('secret'), await stronger.hash('secret')]
     expect(await stronger.verify('secret', weak)).toEqual({ isRight: true, isDated: true })
@@ -42,15 +42,18 @@ describe('password hashes', () => {
 
   test.each([
     ['nothing', ''],
-    ['another program’s', 'scrypt$16384$8$1$c2FsdA$aGFzaA'],
-    ['one that would take a terabyte', `$scrypt$ln=40,r=8,p=1$${'A'.repeat(22)}$${'A'.repeat(43)}`],
-    ['one without a hash', `$scrypt$ln=4,r=8,p=1$${'A'.repeat(22)}$`],
+    ['a hash in another format', 'scrypt$16384$8$1$c2FsdA$aGFzaA'],
+    [
+      'a hash that needs a terabyte of memory',
+      `$scrypt$ln=40,r=8,p=1$${'A'.repeat(22)}$${'A'.repeat(43)}`,
+    ],
+    ['a truncated hash', `$scrypt$ln=4,r=8,p=1$${'A'.repeat(22)}$`],
     ['the password itself', 'secret'],
-  ])('are not %s: nothing fits it', async (_what, encoded) => {
+  ])('verification fails against %s', async (_what, encoded) => {
     expect(await passwords.verify('secret', encoded)).toEqual({ isRight: false, isDated: false })
   })
 
-  test('are made few at once; one that finds the line too long is refused', async () => {
+  test('rejects requests beyond the queue limit', async () => {
     const all = Array.from({ length: hashConcurrency + hashQueueMax + 3 }, () =>
       passwords.hash('secret'),
     )

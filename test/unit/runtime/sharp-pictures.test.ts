@@ -6,7 +6,7 @@ import { sharpImageScaler, scaledPixelsMax } from '../../../src/runtime/sharp-im
 const quiet: Log = { write: () => undefined }
 const pictures = sharpImageScaler(quiet)
 
-/** A quarter of the picture is red, so that one can tell which way up it is. */
+/** One quadrant is red, to reveal the orientation. */
 async function photo(width: number, height: number): Promise<Uint8Array> {
   const red = { width: width / 2, height: height / 2, channels: 3, background: 'red' } as const
   return sharp({ create: { width, height, channels: 3, background: 'blue' } })
@@ -17,8 +17,8 @@ async function photo(width: number, height: number): Promise<Uint8Array> {
     .toBuffer()
 }
 
-describe('a smaller copy of a picture', () => {
-  test('has the width that was asked for, stands upright, and names no place or owner', async () => {
+describe('sharpImageScaler', () => {
+  test('resizes, auto-orients and strips metadata', async () => {
     const bytes = await photo(400, 200)
     expect(Buffer.from(bytes).includes('Solveig')).toBe(true)
     const made = await pictures.scale(bytes, 100)
@@ -32,12 +32,12 @@ describe('a smaller copy of a picture', () => {
     expect(redOf(10, 10)).toBeLessThan(50)
   })
 
-  test('is never larger than the picture', async () => {
+  test('never enlarges an image', async () => {
     const made = await pictures.scale(await photo(400, 200), 1_600)
     expect(await sharp(made).metadata()).toMatchObject({ width: 200, height: 400 })
   })
 
-  test('is not made of more pixels than memory is meant for', async () => {
+  test('rejects an image above the pixel limit', async () => {
     const side = Math.ceil(Math.sqrt(scaledPixelsMax)) + 1
     const create = { width: side, height: side, channels: 3, background: 'white' } as const
     const bomb = await sharp({ create, limitInputPixels: false }).png().toBuffer()
@@ -45,7 +45,7 @@ describe('a smaller copy of a picture', () => {
     await expect(pictures.scale(bomb, 100)).rejects.toThrow('pixel limit')
   })
 
-  test('is made of photos alone, not of other formats that the library knows', async () => {
+  test('rejects formats outside the allowlist', async () => {
     expect(await pictures.canScale()).toBe(true)
     const svg = Buffer.from('<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"></svg>')
     await expect(pictures.scale(svg, 100)).rejects.toThrow('unsupported')
@@ -53,7 +53,7 @@ describe('a smaller copy of a picture', () => {
   })
 })
 
-test('where sharp cannot be loaded this is said once, and no picture is made smaller', async () => {
+test('sharpImageScaler warns once and disables resizing if sharp cannot be loaded', async () => {
   const said: string[] = []
   const without = sharpImageScaler(
     { write: (level, event) => void said.push(`${level} ${event}`) },

@@ -14,8 +14,8 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-describe('a file that is replaced whole', () => {
-  test('is read as it was written, over shared memory (3 MB, folder missing)', async () => {
+describe('atomicFile', () => {
+  test('creates its directory and reads the contents back into shared memory', async () => {
     const file = atomicFile(join(folder, 'deep', 'er', 'index'))
     expect(await file.read()).toBeUndefined()
     const bytes = new Uint8Array(new SharedArrayBuffer(3_000_001)).map((_, at) => at % 251)
@@ -25,32 +25,32 @@ describe('a file that is replaced whole', () => {
     expect(read?.buffer).toBeInstanceOf(SharedArrayBuffer)
   })
 
-  test('is its owner’s alone, and leaves nothing beside it', async () => {
+  test('uses mode 0600 and leaves no temporary file', async () => {
     const path = join(folder, 'index')
     await atomicFile(path).replace(Uint8Array.of(1, 2, 3))
     expect(statSync(path).mode & 0o777).toBe(0o600)
     expect(readdirSync(folder)).toEqual(['index'])
   })
 
-  test('replaced twice at once holds the later bytes', async () => {
+  test('keeps the later of two concurrent writes', async () => {
     const path = join(folder, 'index')
     const file = atomicFile(path)
     await Promise.all([file.replace(new Uint8Array(2_000_000)), file.replace(Uint8Array.of(7))])
     expect([...readFileSync(path)]).toEqual([7])
   })
 
-  test('stays the old one while the new one is being written, and where that fails', async () => {
+  test('keeps the old contents after an interrupted write', async () => {
     const path = join(folder, 'index')
     const file = atomicFile(path)
     await file.replace(Uint8Array.of(1))
-    // What a crash in the middle leaves.
+    // Simulate a crash during a write.
     writeFileSync(`${path}.new`, 'half of it')
     expect(await file.read()).toEqual(Uint8Array.of(1))
     await file.replace(Uint8Array.of(2))
     expect([...readFileSync(path)]).toEqual([2])
   })
 
-  test('an error that is not its absence is told', async () => {
+  test('propagates read errors other than ENOENT', async () => {
     await expect(atomicFile(folder).read()).rejects.toThrow()
   })
 })

@@ -28,8 +28,8 @@ const nextMessage = (thread: Thread): Promise<unknown> =>
   new Promise((resolve) => thread.onMessage(resolve))
 const end = (thread: Thread): Promise<string> => new Promise((resolve) => thread.onEnd(resolve))
 
-describe('a thread', () => {
-  test('is handed its data, and answers', async () => {
+describe('workerThreads', () => {
+  test('passes data and messages to a worker', async () => {
     const thread = start(
       `parentPort.on('message', (n) => parentPort.postMessage(n + workerData))`,
       2,
@@ -40,31 +40,31 @@ describe('a thread', () => {
     await thread.terminate()
   })
 
-  test('runs a program in TypeScript', async () => {
+  test('runs a TypeScript module', async () => {
     const program = `const words: string = 'typed'\nparentPort?.postMessage(words)`
     const thread = start(program, undefined, 'program.ts')
     expect(await nextMessage(thread)).toBe('typed')
     await thread.terminate()
   })
 
-  test('that breaks says so once, and why', async () => {
+  test('reports an uncaught error', async () => {
     const thread = start(`throw new Error('broken')`)
     expect(await end(thread)).toBe('broken')
     await thread.terminate()
   })
 
-  test('whose program is not there breaks', async () => {
+  test('reports a missing module', async () => {
     const missing = pathToFileURL(join(folder, 'missing.mjs'))
     const thread = workerThreads().start(missing, { stackMiB: 4, heapMiB: 64, data: undefined })
     expect(await end(thread)).toMatch(/missing\.mjs/)
   })
 
-  test('wants no more heap than it may have: it ends, the process does not', async () => {
+  test('ends only the worker when it exceeds its heap limit', async () => {
     const thread = start(`const kept = []; for (;;) kept.push(new Array(1e5).fill(kept.length))`)
     expect(await end(thread)).toMatch(/memory/)
   })
 
-  test('is ended in the midst of an endless loop', async () => {
+  test('terminates a worker in an infinite loop', async () => {
     const thread = start(`parentPort.postMessage('on'); for (;;);`)
     const ended = end(thread)
     await nextMessage(thread)

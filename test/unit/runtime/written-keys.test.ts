@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { WrittenKeys } from '../../../src/runtime/level-disk.ts'
 
-test('a key that was written is never denied, whatever its bytes', () => {
+test('WrittenKeys has no false negatives', () => {
   fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 80 })), (keys) => {
       const written = new WrittenKeys()
@@ -13,7 +13,7 @@ test('a key that was written is never denied, whatever its bytes', () => {
   )
 })
 
-test('of keys that were not written few are taken for one (a million written, much alike)', () => {
+test('WrittenKeys has few false positives with a million similar keys', () => {
   const key = (n: number): Uint8Array => Buffer.from(`o\0posts\0blog\0entry-${n}`)
   const written = new WrittenKeys()
   for (let n = 0; n < 1_000_000; n++) written.add(key(n))

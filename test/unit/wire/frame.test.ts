@@ -15,7 +15,7 @@ function drain(decoder: FrameDecoder): FrameEvent[] {
 }
 
 describe('frame decoder', () => {
-  test('the same frames come out however the stream is cut', () => {
+  test('returns the same frames however the stream is chunked', () => {
     const frames = fc.array(fc.tuple(fc.nat(255), fc.uint8Array({ maxLength: 2_000 })), {
       maxLength: 12,
     })
@@ -46,7 +46,7 @@ describe('frame decoder', () => {
     )
   })
 
-  test('a frame in one piece is not copied', () => {
+  test('does not copy a frame that arrives in one chunk', () => {
     const decoder = new FrameDecoder(100)
     const piece = framed(9, Buffer.from('abc'))
     decoder.push(piece)
@@ -54,7 +54,7 @@ describe('frame decoder', () => {
     expect(event.kind === 'frame' && event.body.buffer).toBe(piece.buffer)
   })
 
-  test('a body that was handed out stays as it was while later pieces arrive', () => {
+  test('does not overwrite a returned body when later chunks arrive', () => {
     const decoder = new FrameDecoder(1_000)
     const first = framed(1, Buffer.from('first body'))
     const second = framed(2, Buffer.from('second body'))
@@ -67,19 +67,19 @@ describe('frame decoder', () => {
     expect(event.kind === 'frame' && Buffer.from(event.body).toString()).toBe('first body')
   })
 
-  test('a length of 0 is told apart, and what follows is still found', () => {
+  test('reports a zero-length frame and continues', () => {
     const decoder = new FrameDecoder(100)
     decoder.push(Buffer.concat([Buffer.alloc(4), ping]))
     expect(drain(decoder).map((event) => event.kind)).toEqual(['empty', 'frame', 'more'])
   })
 
-  test('a length above the bound is refused before its body arrives (4 GB)', () => {
+  test('rejects an oversized frame before its body arrives', () => {
     const decoder = new FrameDecoder(100)
     decoder.push(Buffer.from('ffffffff', 'hex'))
     expect(decoder.next()).toEqual({ kind: 'too-long', frameBytes: 0xffffffff })
   })
 
-  test('memory follows what arrived, not what the length claims (64 MiB claimed, 2 KiB sent)', () => {
+  test('allocates memory for the received bytes, not the declared length', () => {
     const decoder = new FrameDecoder(67_108_864)
     const before = process.memoryUsage().arrayBuffers
     decoder.push(Buffer.from('04000000', 'hex'))
@@ -89,7 +89,7 @@ describe('frame decoder', () => {
     expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(1_000_000)
   })
 
-  test('a large frame in small pieces costs linear work (8 MiB in 1 KiB pieces)', () => {
+  test('reassembles an 8 MiB frame from 1 KiB chunks', () => {
     const body = Buffer.alloc(8 * 1_048_576, 7)
     const stream = framed(11, body)
     const decoder = new FrameDecoder(67_108_864)

@@ -19,7 +19,7 @@ const plain: Values = {
 }
 
 describe('messages against bytes captured from a real Riak 3.2.3', () => {
-  test('a put is written as the captured client wrote it', () => {
+  test('a put encodes to the captured bytes', () => {
     const frame = encodeFrame('RpbPutReq', {
       bucket: bytes('raw'),
       key: bytes('k'),
@@ -31,7 +31,7 @@ describe('messages against bytes captured from a real Riak 3.2.3', () => {
     )
   })
 
-  test('an answer with content is read field by field, and written back to the same bytes', () => {
+  test('a get response decodes and re-encodes to the same bytes', () => {
     const body = Buffer.from(
       '0a260a0276322a163455373569455072653449634264677653306462353738cfd98fd80640c5dd3912276bce61606060cc60ca05523cdc875542f5f4565c6060d09f92c194c89cc7ca703ea3e2095f1600',
       'hex',
@@ -46,7 +46,7 @@ describe('messages against bytes captured from a real Riak 3.2.3', () => {
     expect(encodeBody('RpbGetResp', answer).toString('hex')).toBe(body.toString('hex'))
   })
 
-  test('quorum words in bucket properties are the four numbers at the top of uint32', () => {
+  test('symbolic quorums in bucket properties are decoded', () => {
     const props = decodeMessage(
       'RpbGetBucketResp',
       Buffer.from(
@@ -61,7 +61,7 @@ describe('messages against bytes captured from a real Riak 3.2.3', () => {
     expect(props?.backend).toBeUndefined()
   })
 
-  test('counters travel zig-zag and are bigint on our side', () => {
+  test('counters use ZigZag encoding and decode to bigint', () => {
     expect(encodeFrame('DtUpdateResp', { counter_value: 5n }).toString('hex')).toBe(
       '0000000353180a',
     )
@@ -72,7 +72,7 @@ describe('messages against bytes captured from a real Riak 3.2.3', () => {
     expect(decodeMessage('RpbCounterUpdateReq', body).amount).toBe(lowest)
   })
 
-  test('a counter beyond 64 bits is sent as its low 64 bits, which is what clients keep of it', () => {
+  test('a counter is truncated to 64 bits', () => {
     const sent = (value: bigint): bigint | undefined =>
       decodeMessage('DtUpdateResp', encodeBody('DtUpdateResp', { counter_value: value }))
         .counter_value
@@ -84,7 +84,7 @@ describe('messages against bytes captured from a real Riak 3.2.3', () => {
 })
 
 describe('messages', () => {
-  test('an absent field is undefined, a field set to 0, false or nothing is not', () => {
+  test('an absent field is distinct from 0, false and empty bytes', () => {
     const absent = decodeMessage('RpbGetReq', new Uint8Array(0))
     expect([absent.timeout, absent.head, absent.key]).toEqual([undefined, undefined, undefined])
     const body = encodeBody('RpbGetReq', { timeout: 0, head: false, key: bytes('') })
@@ -105,19 +105,19 @@ describe('messages', () => {
     expect(encodeBody('RpbListKeysReq', message)).toEqual(known)
   })
 
-  test('every code names one message and back', () => {
+  test('message codes map back to their names', () => {
     for (const [name, code] of Object.entries(messageCodes)) expect(messageNameOf(code)).toBe(name)
     expect(messageNameOf(27)).toBeUndefined()
     expect(messageNameOf(200)).toBeUndefined()
   })
 
-  test('quorum words and numbers survive the wire', () => {
+  test('symbolic and numeric quorums round-trip', () => {
     for (const word of ['one', 'quorum', 'all', 'default', 0, 1, 3] as const) {
       expect(decodeQuorum(encodeQuorum(word))).toBe(word)
     }
   })
 
-  test('garbage is a MalformedMessageError and nothing else (random bytes, every message)', () => {
+  test('random bytes throw only MalformedMessageError', () => {
     const names = Object.keys(messageCodes) as MessageName[]
     expect(() => decodeMessage('RpbGetReq', Buffer.from('ffffffff', 'hex'))).toThrow(
       MalformedMessageError,
@@ -133,7 +133,7 @@ describe('messages', () => {
     )
   })
 
-  test('what is encoded is decoded again (random messages of every kind)', () => {
+  test('random messages of every type round-trip', () => {
     const names = Object.keys(messageCodes) as MessageName[]
     fc.assert(
       fc.property(

@@ -15,15 +15,15 @@ const text = { author: 'a', email: '', url: '', body: 'hello', clock: 5 }
 const make = (n: number, createdAtMs: number, status: CommentStatus): CommentValue =>
   newComment({ id: id(n), postId: 'p', parent: null, createdAtMs }, text, { status, by: 'server' })
 
-describe('places in the queue', () => {
-  test('in the order of bytes the newest comment comes first, at one moment by id', () => {
+describe('moderation queue index terms', () => {
+  test('sort newest first, then by id', () => {
     const times = [0, 9, 10, 999, 1_764_000_000_000, 1_764_000_000_000, 8_640_000_000_000_000]
     const terms = times.map((at, n) => queueTerm(make(n, at, 'pending')))
     expect([...terms].sort()).toEqual([6, 4, 5, 3, 2, 1, 0].map((n) => terms[n]))
     for (const term of terms) expect(isTermWithPrefix('pending', term)).toBe(true)
   })
 
-  test('a range holds all of its status and none of another', () => {
+  test('the range of a status contains only that status', () => {
     const all = (['approved', 'deleted', 'pending', 'spam'] as const).map((status) => ({
       status,
       term: queueTerm(make(1, 7, status)),
@@ -35,13 +35,13 @@ describe('places in the queue', () => {
     }
   })
 
-  test('a range behind a place begins with the next one', () => {
+  test('a range after a cursor starts with the next term', () => {
     const terms = [1, 2, 3].map((n) => queueTerm(make(n, 7, 'spam')))
     const { from, to } = termRange('spam', terms[1])
     expect(terms.filter((term) => term >= from && term <= to)).toEqual([terms[2]])
   })
 
-  test('an edit after a decision brings the comment back to what waits, at its own time', () => {
+  test('editing an approved comment returns it to its original pending position', () => {
     const judged = textHash(text)
     const approved = moderate(make(1, 7, 'pending'), {
       status: 'approved',
@@ -62,7 +62,7 @@ describe('places in the queue', () => {
     `pending/7/${id(1)}`,
     `pending/0000000000000007/${id(1)}x`,
     `pending/0000000000000007/${id(1)}\n`,
-  ])('%j is no place among those that wait', (place) => {
+  ])('%j is not a valid pending term', (place) => {
     expect(isTermWithPrefix('pending', place)).toBe(false)
   })
 })

@@ -1,4 +1,4 @@
-/** What Akismet is told of decisions, and the laws of the two registers that say so. */
+/** Akismet reports, and the merge laws of the check and report registers. */
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -59,7 +59,7 @@ function told(value: CommentValue, sent: CommentReport | undefined): CommentValu
   return report === undefined ? value : { ...value, report }
 }
 
-describe('the registers of check and report', () => {
+describe('merging spam checks and reports', () => {
   const clock = fc.nat(3)
   const checks = fc.record({
     clock,
@@ -92,14 +92,14 @@ describe('the registers of check and report', () => {
     }))
   mergeLaws(mergeComments, values)
 
-  test('who sent it, once forgotten, is not brought back by an older copy', () => {
+  test('a stale replica does not restore deleted visitor data', () => {
     const kept = checked()
     const forgotten = withoutVisitorData(kept)
     expect(mergeComments(kept, forgotten).check?.visitor).toBeNull()
     expect(mergeChecks(forgotten.check, kept.check)?.visitor).toBeNull()
   })
 
-  test('a decision wins over whatever becomes of the report of an earlier one', () => {
+  test('the report of a later decision wins over a completed earlier one', () => {
     const spam = after(checked(), 'spam', 20)
     const ham = after(spam, 'approved', 30)
     const done = told(claimed(spam), spam.report)
@@ -107,14 +107,14 @@ describe('the registers of check and report', () => {
     expect(mergeReports(done.report, ham.report)).toMatchObject({ want: 'ham', state: 'due' })
   })
 
-  test('of two servers with one report the one that got further stands', () => {
+  test('the more advanced state of a report wins', () => {
     const due = after(checked(), 'spam', 20)
     const once = claimed(due)
     expect(mergeReports(due.report, once.report)?.tries).toBe(1)
     expect(mergeReports(told(once, once.report).report, claimed(once).report)?.state).toBe('done')
   })
 
-  test('is read again as it was written; a comment without them stays without', () => {
+  test('both fields round-trip, and stay absent if they were absent', () => {
     const whole = after(checked(), 'spam', 20)
     const parsed = comments.parse(comments.encode(whole))
     expect(parsed).toEqual({ kind: 'value', value: whole })
@@ -122,7 +122,7 @@ describe('the registers of check and report', () => {
   })
 })
 
-describe('a decision is worth a report', () => {
+describe('reportAfterDecision', () => {
   test.each<[said: CommentCheck['said'], status: CommentStatus, want: string | undefined]>([
     ['ham', 'spam', 'spam'],
     ['ham', 'approved', undefined],
@@ -134,20 +134,20 @@ describe('a decision is worth a report', () => {
     ['unknown', 'approved', 'ham'],
     ['spam', 'pending', undefined],
     ['spam', 'deleted', undefined],
-  ])('where Akismet said %s and it is now %s: %s', (said, status, want) => {
+  ])('with verdict %s and new status %s, reports %s', (said, status, want) => {
     expect(after(checked({ said }), status, 20).report?.want).toBe(want)
   })
 
-  test('not where it is not known who sent it, nor where another text was checked', () => {
+  test('reports nothing without visitor data, or if a different text was checked', () => {
     expect(after(checked({ visitor: null }), 'spam', 20).report).toBeUndefined()
     expect(after(checked({ of: '0'.repeat(64) }), 'spam', 20).report).toBeUndefined()
   })
 
-  test('nor where there was no check: it came with a token, or from an import', () => {
+  test('reports nothing for a comment that was never checked', () => {
     expect(after(unchecked, 'spam', 20).report).toBeUndefined()
   })
 
-  test('taken back before it was sent, it is withdrawn; after that, the opposite is sent', () => {
+  test('a reversal withdraws an unsent report and corrects a sent one', () => {
     const spam = after(checked({ said: 'ham' }), 'spam', 20)
     expect(after(spam, 'approved', 30).report).toMatchObject({ state: 'withdrawn' })
     expect(after(spam, 'pending', 30).report).toMatchObject({ state: 'withdrawn' })
@@ -156,15 +156,15 @@ describe('a decision is worth a report', () => {
     expect(after(done, 'approved', 30).report).toMatchObject({ state: 'due', want: 'ham' })
   })
 
-  test('taken back while it may have been sent, the opposite is sent after it', () => {
+  test('a reversal corrects a report that may have been sent', () => {
     const sending = claimed(after(checked({ said: 'ham' }), 'spam', 20))
     expect(after(sending, 'approved', 30).report).toMatchObject({ state: 'due', want: 'ham' })
-    // To hold it, or to delete it, says nothing to Akismet: what is being sent goes on.
+    // Holding or deleting is not a verdict, so the in-flight report continues.
     expect(after(sending, 'pending', 30).report).toEqual(sending.report)
     expect(after(sending, 'deleted', 30).report).toEqual(sending.report)
   })
 
-  test('withdrawn on one server while another sent it: the opposite is due', () => {
+  test('corrects a report that one server withdrew while another sent it', () => {
     const spam = after(checked({ said: 'ham' }), 'spam', 20)
     const withdrawn = after(spam, 'approved', 30)
     const merged = mergeComments(withdrawn, claimed(spam))
@@ -176,25 +176,25 @@ describe('a decision is worth a report', () => {
     })
   })
 
-  test('deleting spam does not take back that it was spam', () => {
+  test('deleting spam keeps the spam report', () => {
     const spam = after(checked(), 'spam', 20)
     expect(after(spam, 'deleted', 30).report).toEqual(spam.report)
   })
 })
 
-describe('a due report, just before it is sent', () => {
-  test('is due again later, and counts its tries', () => {
+describe('claimReport', () => {
+  test('counts the attempt and schedules a retry', () => {
     const spam = after(checked(), 'spam', 20)
     expect(claimed(spam).report).toMatchObject({ state: 'due', tries: 1, dueMs: 99, clock: 20 })
   })
 
-  test('is withdrawn where its author wrote something else since', () => {
+  test('withdraws the report if the comment was edited', () => {
     const { report, ...value } = after(checked(), 'spam', 20)
     const next = claimReport(value, report!, { judged: '0'.repeat(64), nextTryMs: 99 })
     expect(next.state).toBe('withdrawn')
   })
 
-  test('is given up where it is forgotten who sent it', () => {
+  test('abandons the report if the visitor data was deleted', () => {
     const spam = after(checked(), 'spam', 20)
     expect(withoutVisitorData(spam).report?.state).toBe('given up')
     expect(

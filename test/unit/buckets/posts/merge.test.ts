@@ -24,7 +24,7 @@ import { mergeLaws } from '../../../support/laws.ts'
 
 const idsOf = (value: PostValue): readonly string[] => value.heads.map((head) => head.id)
 
-/** Values that forgot all but their newest two ancestors, as long histories do. */
+/** Values truncated to their newest two ancestors, to simulate long histories. */
 const forgetful = histories().chain((history) =>
   fc.constantFrom(...history.moments).map((value) => ({
     ...value,
@@ -33,12 +33,12 @@ const forgetful = histories().chain((history) =>
 )
 
 describe('merging posts of one history', () => {
-  // Values of one law must share their history: they are drawn together.
+  // The three values must share a history, so they are generated together.
   const triples = histories().chain(({ moments }) =>
     fc.tuple(...[0, 1, 2].map(() => fc.constantFrom(...moments))),
   )
 
-  test('keeps the three laws for any three moments of any three servers', () => {
+  test('is idempotent, commutative and associative', () => {
     fc.assert(
       fc.property(triples, (values) => {
         const [a, b, c] = values as [PostValue, PostValue, PostValue]
@@ -50,7 +50,7 @@ describe('merging posts of one history', () => {
     )
   })
 
-  test('keeps them also where ancestors were forgotten (2 kept)', () => {
+  test('is commutative and associative with truncated ancestors', () => {
     const cut = triples.map((values) =>
       values.map((value) => ({ ...value, ancestors: newestAncestors(value.ancestors, 2) })),
     )
@@ -64,7 +64,7 @@ describe('merging posts of one history', () => {
     )
   })
 
-  test('gives one result whatever the order in which all moments are merged', () => {
+  test('gives the same result in any merge order', () => {
     const shuffled = histories().chain(({ moments }) =>
       fc.tuple(
         fc.constant(moments),
@@ -87,7 +87,7 @@ describe('merging posts of one history', () => {
     )
   })
 
-  test('has as heads exactly the revisions that no other one descends from', () => {
+  test('keeps exactly the revisions without descendants as heads', () => {
     fc.assert(
       fc.property(histories(), ({ servers, saved }) => {
         const heads = [...saved.keys()].filter((id) =>
@@ -98,7 +98,7 @@ describe('merging posts of one history', () => {
     )
   })
 
-  test('drops no head that is not proven an ancestor, and proofs settle the rest (2 ancestors kept)', () => {
+  test('keeps a head until it is proven to be an ancestor', () => {
     fc.assert(
       fc.property(histories(), ({ servers, saved }) => {
         const whole = servers.reduce(mergePosts)
@@ -120,22 +120,22 @@ describe('merging unrelated values', () => {
   mergeLaws(mergePosts, forgetful)
 })
 
-describe('a revision met twice', () => {
+describe('merging duplicate revisions', () => {
   const root = revisionOf({ title: 'A' })
 
-  test('with two clocks keeps the smaller clock and time', () => {
+  test('keeps the smaller clock and time', () => {
     const later = { ...root, clock: root.clock + 9, savedAtMs: root.savedAtMs + 9 }
     const merged = mergePosts(newPost('p', later), newPost('p', root))
     expect(merged.heads).toEqual([root])
   })
 
-  test('whole and by reference is kept whole', () => {
+  test('prefers the inline revision to a reference', () => {
     const byReference = fitHeads(newPost('p', root), 10).value
     expect(byReference.heads.map(isReference)).toEqual([true])
     expect(mergePosts(byReference, newPost('p', root)).heads).toEqual([root])
   })
 
-  test('changes nothing when it is an ancestor already (a replayed PUT)', () => {
+  test('ignores a revision that is already an ancestor (a replayed PUT)', () => {
     const next = revisionOf({ title: 'B' }, [root])
     const value = addRevision(newPost('p', root), next)
     expect(addRevision(value, root)).toEqual(value)
@@ -143,7 +143,7 @@ describe('a revision met twice', () => {
   })
 })
 
-test('fields that this program does not know survive a merge on either side', () => {
+test('mergePosts preserves unknown fields from both sides', () => {
   const root = revisionOf({ title: 'A' })
   const a = { ...newPost('p', root), mood: 'glad' } as PostValue
   const b = newPost('p', { ...root, shade: 7 } as typeof root)
@@ -152,8 +152,8 @@ test('fields that this program does not know survive a merge on either side', ()
   expect(mergePosts(left!, right!)).toMatchObject({ mood: 'glad', heads: [{ shade: 7 }] })
 })
 
-describe('what a put needs', () => {
-  test('names each head that it lets go of, whole', () => {
+describe('preparing a post for storage', () => {
+  test('droppedHeads returns the replaced revisions', () => {
     const root = revisionOf({ title: 'A' })
     const before = newPost('p', root)
     const after = addRevision(before, revisionOf({ title: 'B' }, [root]))
@@ -161,7 +161,7 @@ describe('what a put needs', () => {
     expect(droppedHeads([before], before)).toEqual([])
   })
 
-  test('makes the largest heads references until the object fits, smallest heads staying whole', () => {
+  test('fitHeads replaces the largest heads with references until the post fits', () => {
     const root = revisionOf({ title: 'A' })
     const small = revisionOf({ body: 'x'.repeat(1_000) }, [root])
     const large = revisionOf({ body: 'y'.repeat(400_000) }, [root])
@@ -175,7 +175,7 @@ describe('what a put needs', () => {
     expect(mergePosts(fitted, value)).toEqual(value)
   })
 
-  test('writes the newest 500 ancestors and still knows the one before them by its child', () => {
+  test('encoding keeps the newest 500 ancestors and their parent ids', () => {
     let value = newPost('p', revisionOf({ title: '0' }))
     const all = [value.heads[0]!]
     for (let n = 1; n <= 520; n++) {
@@ -194,7 +194,7 @@ describe('what a put needs', () => {
 })
 
 describe('slugs of a post', () => {
-  test('are held one at a time; a former one stays as a redirect with its end', () => {
+  test('changing the slug closes the previous claim', () => {
     const held = holdSlug(holdSlug([], 'old', 10), 'new', 20)
     expect(held).toEqual([
       { slug: 'new', sinceMs: 20 },
@@ -203,7 +203,7 @@ describe('slugs of a post', () => {
     expect(holdSlug(held, 'new', 30)).toEqual(held)
   })
 
-  test('taken back begin a new period, which no old copy can end', () => {
+  test('reusing a slug starts a new period that a stale replica cannot close', () => {
     const first = holdSlug(holdSlug([], 'a', 10), 'b', 20)
     const again = holdSlug(first, 'a', 20)
     expect(latestSlugClaims(again)).toEqual([
@@ -219,7 +219,7 @@ describe('slugs of a post', () => {
     })
   })
 
-  test('closed on one server and open on another are closed', () => {
+  test('a closed claim wins over its open copy', () => {
     const root = revisionOf({ title: 'A' })
     const open = { ...newPost('p', root), slugs: [{ slug: 'a', sinceMs: 1 }] }
     const closed = { ...newPost('p', root), slugs: [{ slug: 'a', sinceMs: 1, untilMs: 5 }] }
@@ -227,7 +227,7 @@ describe('slugs of a post', () => {
   })
 })
 
-test('places are never forgotten, whoever merges', () => {
+test('mergePosts keeps the listing memberships of both sides', () => {
   const value = newPost('p', revisionOf({ title: 'A' }))
   const here = addMemberships(value, [{ index: 'all', atMs: 5 }])
   const there = addMemberships(value, [{ index: 'tag/a', atMs: 5 }])

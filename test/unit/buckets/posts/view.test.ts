@@ -44,8 +44,8 @@ function save(parents: readonly Revision[], change: Partial<PostFields>, nowMs: 
 
 const root = revisionOf(rootFields)
 
-describe('two authors save at once', () => {
-  test('different fields and lines: both are in the text, no conflict', () => {
+describe('merging two concurrent saves', () => {
+  test('combines edits to different fields and lines without a conflict', () => {
     const ana = save([root], { title: 'Better', body: 'ONE\ntwo\nthree\nfour\nfive\n' }, 2_000)
     const ben = save(
       [root],
@@ -62,7 +62,7 @@ describe('two authors save at once', () => {
     })
   })
 
-  test('one title, two ways: the later is shown, the other is named', () => {
+  test('shows the later of two titles and records a conflict', () => {
     const ana = save([root], { title: 'By Ana' }, 2_000)
     const ben = save([root], { title: 'By Ben' }, 3_000)
     const seen = see(post(root, ben, ana), savedOf(root))
@@ -72,7 +72,7 @@ describe('two authors save at once', () => {
     ])
   })
 
-  test('one line, two ways: the later is shown without markers, with the lines of all three', () => {
+  test('shows the later edit of a line and records the conflicting ranges', () => {
     const ana = save([root], { body: 'zero\none\nTWO by Ana\nthree\nfour\nfive\n' }, 2_000)
     const ben = save([root], { body: 'one\nzwei von Ben\nthree\nfour\nfive\n' }, 3_000)
     const seen = see(post(root, ana, ben), savedOf(root))
@@ -87,7 +87,7 @@ describe('two authors save at once', () => {
     ])
   })
 
-  test('different words of one line: both are in it', () => {
+  test('combines edits to different words of one line', () => {
     const line = (text: string): Partial<PostFields> => ({ body: `${text}\n` })
     const start = revisionOf(line('The cat sat on the old mat.'))
     const ana = save([start], line('The grey cat sat on the old mat.'), 2_000)
@@ -97,7 +97,7 @@ describe('two authors save at once', () => {
     )
   })
 
-  test('the same change twice is one change', () => {
+  test('reports no conflict for identical changes', () => {
     const ana = save([root], { title: 'Same' }, 2_000)
     const ben = revisionOf({ ...root.fields, title: 'Same' }, [root], { author: 'ben' })
     expect(see(post(root, ana, ben), savedOf(root))).toMatchObject({
@@ -106,30 +106,30 @@ describe('two authors save at once', () => {
     })
   })
 
-  test('a tag removed by one and kept by the other is gone; tags added by either are there', () => {
+  test('applies tag additions and removals from both sides', () => {
     const ana = save([root], { tags: ['b', 'x'] }, 2_000)
     const ben = save([root], { tags: ['a', 'b', 'y'] }, 3_000)
     expect(see(post(root, ana, ben), savedOf(root)).fields.tags).toEqual(['b', 'x', 'y'])
   })
 })
 
-test('three ways: a text that three changed holds all three, and names who lost a line', () => {
+test('merging three saves attributes a conflict to the revision that lost the line', () => {
   const ana = save([root], { body: 'ONE\ntwo\nthree\nfour\nfive\n' }, 2_000)
   const ben = save([root], { body: 'one\ntwo\nthree\nfour\nFIVE\n' }, 3_000)
   const cleo = save([root], { body: 'eins\ntwo\nthree\nfour\nfive\n', title: 'Third' }, 4_000)
   const seen = see(post(root, ana, ben, cleo), savedOf(root))
   expect(seen.fields).toMatchObject({ title: 'Third', body: 'eins\ntwo\nthree\nfour\nFIVE\n' })
-  // Ben changed none of that line, although his text was folded in after Ana's.
+  // Ben did not change that line, although his save was merged after Ana's.
   expect(seen.conflicts).toMatchObject([
     { field: 'body', hidden: ana.id, shown: cleo.id, range: { hidden: [0, 1], shown: [0, 1] } },
   ])
 })
 
-describe('deleted beside an edit', () => {
+describe('a deletion concurrent with another save', () => {
   test.each([
     ['the deletion is later', 2_000, 3_000],
     ['the edit is later', 3_000, 2_000],
-  ])('the edit survives as a draft and the conflict says so (%s)', (_when, editMs, deletionMs) => {
+  ])('keeps the edit as a draft and records a conflict (%s)', (_when, editMs, deletionMs) => {
     const live = revisionOf({ ...rootFields, status: 'published' })
     const edit = save([live], { title: 'Still here' }, editMs)
     const deletion = save([live], { status: 'deleted' }, deletionMs)
@@ -140,7 +140,7 @@ describe('deleted beside an edit', () => {
     ])
   })
 
-  test('nothing else was changed: the deletion stands', () => {
+  test('wins if the other save changed nothing', () => {
     const deletion = save([root], { status: 'deleted' }, 2_000)
     const idle = save([root], {}, 3_000)
     expect(see(post(root, deletion, idle), savedOf(root))).toMatchObject({
@@ -149,7 +149,7 @@ describe('deleted beside an edit', () => {
     })
   })
 
-  test('both deleted: deleted, no conflict', () => {
+  test('causes no conflict if both saves delete the post', () => {
     const ana = save([root], { status: 'deleted' }, 2_000)
     const ben = save([root], { status: 'deleted', title: 'Bye' }, 3_000)
     expect(see(post(root, ana, ben), savedOf(root))).toMatchObject({
@@ -159,7 +159,7 @@ describe('deleted beside an edit', () => {
   })
 })
 
-describe('withdrawn beside other saves', () => {
+describe('a withdrawal concurrent with other saves', () => {
   const live = revisionOf({ ...rootFields, status: 'published' })
   const withdrawnAt = (ms: number): Partial<PostFields> => ({
     status: 'deleted',
@@ -174,7 +174,7 @@ describe('withdrawn beside other saves', () => {
     { requiredKeys: [] },
   )
 
-  test('it stays withdrawn, whatever they changed and whenever', () => {
+  test('wins regardless of their changes and clocks', () => {
     const others = fc.array(fc.record({ change: anyChange, ms: fc.integer({ min: 2_000 }) }), {
       maxLength: 4,
     })
@@ -188,7 +188,7 @@ describe('withdrawn beside other saves', () => {
     )
   })
 
-  test('whoever publishes it again knew of it; a withdrawal at that time wins once more', () => {
+  test('can be reversed by republishing, after which a new withdrawal wins again', () => {
     const withdrawal = save([live], withdrawnAt(2_000), 2_000)
     const again = save([withdrawal], { status: 'published' }, 3_000)
     const edit = save([live], { title: 'Late' }, 4_000)
@@ -216,7 +216,7 @@ test('a stale save is merged with what was saved since, against the revision it 
   })
 })
 
-test('a restore of an old text beside an edit keeps both where they do not meet', () => {
+test('restoring a revision keeps a concurrent edit to other lines', () => {
   const second = save([root], { body: 'ONE\ntwo\nthree\nfour\nfive\n' }, 2_000)
   const restore = save([second], { body: rootFields.body }, 3_000)
   const edit = save([second], { body: 'ONE\ntwo\nthree\nfour\nFIVE\n' }, 4_000)
@@ -238,14 +238,14 @@ describe('criss-cross: two servers merged two heads, and both merges were edited
     expect(seen.conflicts).toEqual([])
   })
 
-  test("a line that one of them took back stays taken back (it stands in neither one's base)", () => {
+  test('a change that one side reverted stays reverted', () => {
     const back = save([ana, ben], { body: 'one\ntwo\nthree\nfour\nfive\n' }, 4_000)
     const seen = see(post(root, ana, ben, back, right), savedOf(root, ana, ben, back, right))
     // Against Ana's or Ben's text alone one of the two lines would seem to be changed by `right`.
     expect(seen.fields.body).toBe('one\ntwo\nthree\nFOUR by Cleo\nfive\n')
   })
 
-  test('asks for both nearest ancestors and for what these two share', () => {
+  test('reads both merge bases and their common ancestor', () => {
     const value = post(root, ana, ben, left, right)
     expect([...readBases(value, saved).keys()].sort()).toEqual([root.id, ana.id, ben.id].sort())
   })
@@ -266,7 +266,7 @@ describe('open conflicts', () => {
     expect(seen.heads).toEqual([edit.id])
   })
 
-  test('settled on one side and kept open on the other are settled', () => {
+  test('are resolved if either side resolves them', () => {
     const settled = revisionOf({ ...merge.fields, title: 'Ours' }, [merge], { conflicts: [] })
     const edit = revisionOf({ ...merge.fields, summary: 'S' }, [merge], {
       conflicts: merge.conflicts,
@@ -278,12 +278,12 @@ describe('open conflicts', () => {
   })
 })
 
-describe('a base that cannot be read', () => {
+describe('view with unreadable revisions', () => {
   const ana = save([root], { title: 'By Ana' }, 2_000)
   const ben = save([root], { body: 'Ben\n' }, 3_000)
   const value = post(root, ana, ben)
 
-  test('the later head is shown whole, pending, and named alone; the base stays asked for', () => {
+  test('shows only the latest head, as pending, and still requests the base', () => {
     expect(neededBases(value, new Map())).toEqual([root.id])
     expect(view(value, new Map())).toMatchObject({
       fields: ben.fields,
@@ -292,23 +292,23 @@ describe('a base that cannot be read', () => {
     })
   })
 
-  test('a pending view is no merge: saving it as one is refused', () => {
+  test('rejects saving a pending view as a merge', () => {
     expect(() => mergeRevision(view(value, new Map())!)).toThrow('pending')
   })
 
-  test('a head by reference that cannot be read: the latest head at hand is shown, pending', () => {
+  test('shows the latest readable head if a referenced head is missing', () => {
     const large = save([root], { body: 'x'.repeat(20_000) }, 9_000)
     const fitted = fitHeads(post(root, ana, large), 15_000).value
     expect(view(fitted, savedOf(root))).toMatchObject({ fields: ana.fields, isPending: true })
     expect(view(fitted, savedOf(root, large))).toMatchObject({ isPending: false })
   })
 
-  test('not one head at hand: there is nothing to show', () => {
+  test('returns undefined if no head is readable', () => {
     expect(view(fitHeads(newPost('p', ana), 10).value, new Map())).toBeUndefined()
   })
 })
 
-test('two posts under one key have no common ancestor: the later is shown, all differences named', () => {
+test('merging unrelated revisions shows the later one and reports each difference as a conflict', () => {
   const one = revisionOf({ title: 'One', body: 'one\n', tags: ['x'] }, [], { nowMs: 1_000 })
   const two = revisionOf({ title: 'Two', body: 'two\n', tags: ['y'] }, [], { nowMs: 2_000 })
   const seen = see(mergePosts(newPost('p', one), newPost('p', two)), new Map())
@@ -320,7 +320,7 @@ test('two posts under one key have no common ancestor: the later is shown, all d
   ])
 })
 
-describe('beyond the 500 ancestors that a post remembers', () => {
+describe('a history longer than the 500 stored ancestors', () => {
   const chain = [root]
   for (let n = 1; n <= 560; n++) {
     chain.push(save([chain.at(-1)!], { title: `Title ${n}` }, 2_000 + n))
@@ -329,7 +329,7 @@ describe('beyond the 500 ancestors that a post remembers', () => {
   const long = chain.slice(1).reduce(addRevision, newPost('p', root))
   const remembered = { ...long, ancestors: newestAncestors(long.ancestors, 500) }
 
-  test('a save based on a forgotten revision finds its base by walking', () => {
+  test('finds an old merge base by reading revisions', () => {
     const stale = save([chain[20]!], { body: 'stale\n' }, 9_000)
     const value = addRevision(remembered, stale)
     expect(neededBases(value, new Map())).not.toEqual([])
@@ -339,11 +339,11 @@ describe('beyond the 500 ancestors that a post remembers', () => {
       conflicts: [],
       isPending: false,
     })
-    // Down from the oldest remembered one to the base, and no further.
+    // Reads only from the oldest stored ancestor down to the base.
     expect(readBases(value, saved).size).toBeLessThanOrEqual(560 - 500 - 20 + 3)
   })
 
-  test('a head that an old sibling brings back is proven an ancestor by walking', () => {
+  test('recognises the head of a stale sibling as an ancestor', () => {
     const value = mergePosts(remembered, newPost('p', chain[20]!))
     expect(value.heads).toHaveLength(2)
     const bases = readBases(value, saved)
@@ -373,7 +373,7 @@ describe('the view of any history', () => {
     )
   })
 
-  test('does not depend on how much of the history the value remembers (0 to 3 ancestors)', () => {
+  test('does not depend on how many ancestors are stored', () => {
     fc.assert(
       fc.property(histories(), fc.nat(3), ({ servers, saved }, kept) => {
         const whole = servers.reduce(mergePosts)
@@ -384,7 +384,7 @@ describe('the view of any history', () => {
     )
   })
 
-  test('does not depend on which snapshots are at hand beyond those it asked for', () => {
+  test('does not depend on revisions that it did not request', () => {
     fc.assert(
       fc.property(histories(), ({ servers, saved }) => {
         const value = servers.reduce(mergePosts)
@@ -393,7 +393,7 @@ describe('the view of any history', () => {
     )
   })
 
-  test('never throws; exactly while something asked for is missing it is pending, and names the one head whose text it is', () => {
+  test('is pending, with a single head, exactly when a needed revision is missing', () => {
     fc.assert(
       fc.property(histories(), fc.func(fc.boolean()), ({ servers, saved }, can) => {
         const value = servers.reduce(mergePosts)
@@ -432,7 +432,7 @@ describe('the view of any history', () => {
   })
 })
 
-test('three saves that clash in two hundred places are put together in the time that one merge takes', () => {
+test('merging three saves with 200 conflicting lines does not diff again for each conflict', () => {
   const lines = Array.from({ length: 10_000 }, (_, n) => `Line ${n} of a long text.`)
   const by = (name: string): string =>
     lines.map((line, n) => (n % 50 === 0 ? `${name} wrote ${n}` : line)).join('\n')
@@ -443,10 +443,10 @@ test('three saves that clash in two hundred places are put together in the time 
   const startedMs = cpuMs()
   const seen = see(post(start, ...saves), savedOf(root, start))
   expect(seen.conflicts).toHaveLength(400)
-  // Half a second; ten where the texts were compared again for each place.
+  // This takes half a second, or ten if the bodies are diffed again for each conflict.
   const tookMs = cpuMs() - startedMs
   expect(tookMs).toBeLessThan(5_000)
-  // What must be read first is known without merging a text.
+  // Finding the needed revisions must not merge any text.
   const askedMs = cpuMs()
   expect(neededBases(post(start, ...saves), savedOf(root, start))).toEqual([])
   expect(cpuMs() - askedMs).toBeLessThan(tookMs / 4)

@@ -30,8 +30,8 @@ const told = (before: string, after: string): string =>
     )
     .join('')
 
-describe('the differences of two texts', () => {
-  test('hold both texts whole, also where the budget does not suffice', () => {
+describe('diffTexts', () => {
+  test('preserves both texts, even when the budget runs out', () => {
     fc.assert(
       fc.property(text, text, fc.constantFrom(0, 1, 9, 500_000), (before, after, steps) => {
         const found = diffTexts(before, after, steps)
@@ -49,25 +49,25 @@ describe('the differences of two texts', () => {
     )
   })
 
-  test('are the words that changed, not their lines', () => {
+  test('marks changed words rather than whole lines', () => {
     expect(told('One.\nThe quick fox jumps.\nTwo.', 'One.\nThe slow fox jumps.\nTwo.')).toBe(
       'One.\nThe [-quick-]{+slow+} fox jumps.\nTwo.',
     )
   })
 
-  test('of a rewritten sentence are one, not one for each word it shares', () => {
+  test('shows a rewritten sentence as one change', () => {
     expect(told('The cat of my aunt sat there.', 'The dogs from our village ran there.')).toBe(
       'The [-cat of my aunt sat-]{+dogs from our village ran+} there.',
     )
   })
 
-  test('keep the items of a list apart', () => {
+  test('keeps changes to separate list items apart', () => {
     expect(told('- red\n- green\n', '- blue\n- yellow\n')).toBe(
       '- [-red-]{+blue+}\n- [-green-]{+yellow+}\n',
     )
   })
 
-  test('of a megabyte that was replaced whole are told as that, at once', () => {
+  test('skips the word diff for a fully replaced megabyte of text', () => {
     const words = (seed: number): string =>
       Array.from({ length: 200_000 }, (_, n) => `w${(n * seed) % 1_009}`).join(' ')
     const startedMs = cpuMs()

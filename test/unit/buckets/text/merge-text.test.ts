@@ -12,7 +12,7 @@ import {
 import { lineMap, sliceLines, mergeText, threeWay } from '../../../../buckets/text/merge-text.ts'
 import { seededRandom } from '../../../../src/simulator/world/seeded-random.ts'
 
-/** Few different lines, so that texts share many and edits meet often. */
+/** Few distinct lines, so that edits often overlap. */
 const line = fc.constantFrom('', 'a', 'b', 'c d', 'the cat sat', 'the dog sat', 'x')
 const text = fc
   .tuple(fc.array(line, { maxLength: 8 }), fc.boolean())
@@ -34,7 +34,7 @@ function replay(
 }
 
 describe('splitting', () => {
-  test('lines and words joined are the text again, whatever characters it holds', () => {
+  test('into lines or words is lossless for any text', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), text, (wild, tame) => {
         for (const some of [wild, tame, wild + '\n' + tame]) {
@@ -45,13 +45,13 @@ describe('splitting', () => {
     )
   })
 
-  test('words keep accents and emoji whole; scripts without blanks are cut by character', () => {
+  test('keeps accents and emoji intact, and splits CJK text by character', () => {
     expect(splitWords("l'été 👩‍💻 東京!")).toEqual(['l', "'", 'été', ' ', '👩‍💻', ' ', '東', '京', '!'])
   })
 })
 
-describe('comparing two lists', () => {
-  test('the hunks replayed over the base give the side, ascend and never touch', () => {
+describe('diffTokens', () => {
+  test('returns ordered, separate hunks that transform the base into the side', () => {
     fc.assert(
       fc.property(tokens, tokens, (base, side) => {
         const hunks = diffTokens(base, side, { steps: stepsMax })!
@@ -65,7 +65,7 @@ describe('comparing two lists', () => {
     )
   })
 
-  test('gives up where the budget is spent, and says so', () => {
+  test('returns undefined when the budget runs out', () => {
     const base = Array.from({ length: 40 }, (_, n) => `a${n % 3}`)
     const side = Array.from({ length: 40 }, (_, n) => `b${n % 3}`)
     const budget = { steps: 100 }
@@ -73,7 +73,7 @@ describe('comparing two lists', () => {
     expect(budget.steps).toBe(0)
   })
 
-  test('a range of the base is found in the side, as a whole where it was changed', () => {
+  test('mapRange maps a base range to the side, expanding it to whole hunks', () => {
     const hunks: readonly Hunk[] = [
       { base: [1, 1], side: [1, 3] },
       { base: [4, 6], side: [6, 7] },
@@ -85,7 +85,7 @@ describe('comparing two lists', () => {
   })
 })
 
-describe('merging three ways', () => {
+describe('threeWay', () => {
   test('every token of each list is in exactly one region, in order', () => {
     fc.assert(
       fc.property(tokens, tokens, tokens, (base, earlier, later) => {
@@ -101,8 +101,8 @@ describe('merging three ways', () => {
   })
 })
 
-describe('merging texts', () => {
-  test('a side that changed nothing has no say; the same change twice is one change', () => {
+describe('mergeText', () => {
+  test('applies a one-sided or identical change without a conflict', () => {
     fc.assert(
       fc.property(text, text, (base, a) => {
         for (const merged of [
@@ -117,7 +117,7 @@ describe('merging texts', () => {
     )
   })
 
-  test('without conflict the sides may be exchanged; a conflict on one way is one on the other', () => {
+  test('finds the same conflicts, or the same clean result, with the sides swapped', () => {
     fc.assert(
       fc.property(text, text, text, (base, a, b) => {
         const [one, other] = [mergeText(base, a, b), mergeText(base, b, a)]
@@ -153,9 +153,9 @@ describe('merging texts', () => {
   })
 
   test.each([
-    ['far apart', '1\n2\n3\n', 'A\n2\n3\n', '1\n2\nB\n', 'A\n2\nB\n', 0],
-    // Nothing stands between the two edits but the line end, and that is enough.
-    ['on neighbouring lines', '1\n2\n', 'A\n2\n', '1\nB\n', 'A\nB\n', 0],
+    ['edits far apart', '1\n2\n3\n', 'A\n2\n3\n', '1\n2\nB\n', 'A\n2\nB\n', 0],
+    // A newline between two edits is enough to separate them.
+    ['edits on adjacent lines', '1\n2\n', 'A\n2\n', '1\nB\n', 'A\nB\n', 0],
     [
       'an insertion below a changed line',
       '1\n2\n3\n',
@@ -164,18 +164,11 @@ describe('merging texts', () => {
       '1\nB\nA\n3\n',
       0,
     ],
-    // As diff3 has it: no unchanged word stands between an insertion and the word behind it.
+    // As in diff3, this conflicts because no unchanged word separates the edits.
     ['an insertion right before a changed word', '1\n2\n', '1\nA\n2\n', '1\nB\n', '1\nB\n', 1],
     ['two insertions at one place', '1\n2\n', '1\nA\n2\n', '1\nB\n2\n', '1\nB\n2\n', 1],
-    ['two endings', 'a\n', 'a\nb\n', 'a\nc\n', 'a\nc\n', 1],
-    [
-      'a removal beside an edit of the same line',
-      '1\n2\n3\n',
-      '1\n3\n',
-      '1\nB\n3\n',
-      '1\nB\n3\n',
-      1,
-    ],
+    ['two appended lines', 'a\n', 'a\nb\n', 'a\nc\n', 'a\nc\n', 1],
+    ['a removal and an edit of the same line', '1\n2\n3\n', '1\n3\n', '1\nB\n3\n', '1\nB\n3\n', 1],
     ['a removal right before a changed word', '1\n2\n3\n', '1\n3\n', '1\n2\nC\n', '1\n2\nC\n', 1],
     [
       'a removal above an edited line',
@@ -185,25 +178,25 @@ describe('merging texts', () => {
       '1\nthe C\n',
       0,
     ],
-    ['both removed the same', '1\n2\n3\n', '1\n3\n', '1\n3\n', '1\n3\n', 0],
-    ['words of one line', 'a b c d\n', 'A b c d\n', 'a b c D\n', 'A b c D\n', 0],
-    ['one word', 'a b c d\n', 'a x c d\n', 'a y c d\n', 'a y c d\n', 1],
-    ['a last line without end', 'a\nb', 'A\nb', 'a\nb\nc', 'A\nb\nc', 0],
-    ['from nothing', '', 'a\n', 'b\n', 'b\n', 1],
-  ])('edits %s', (_which, base, earlier, later, expected, conflicts) => {
+    ['identical removals', '1\n2\n3\n', '1\n3\n', '1\n3\n', '1\n3\n', 0],
+    ['edits to different words of a line', 'a b c d\n', 'A b c d\n', 'a b c D\n', 'A b c D\n', 0],
+    ['edits to the same word', 'a b c d\n', 'a x c d\n', 'a y c d\n', 'a y c d\n', 1],
+    ['a last line without a newline', 'a\nb', 'A\nb', 'a\nb\nc', 'A\nb\nc', 0],
+    ['additions to an empty base', '', 'a\n', 'b\n', 'b\n', 1],
+  ])('handles %s', (_which, base, earlier, later, expected, conflicts) => {
     const merged = mergeText(base, earlier, later)
     expect(merged.text).toBe(expected)
     expect(merged.conflicts).toHaveLength(conflicts)
   })
 
-  test('two rewritten sentences are not woven together from the words they share', () => {
+  test('reports a conflict instead of interleaving two rewritten sentences', () => {
     const base = 'The quick fox ran over the hill and then it slept in the sun.\n'
     const earlier = 'A slow dog ran under the bridge and then we walked home.\n'
     const later = 'The quick fox went over a mountain or maybe they hid from rain.\n'
     expect(mergeText(base, earlier, later)).toMatchObject({ text: later, conflicts: [{}] })
   })
 
-  test('a paragraph moved by one and mended by the other is not lost', () => {
+  test('combines a moved paragraph with an edit to another', () => {
     const base = 'p one is here\n\np two is here\n\np three is here\n'
     const moved = 'p two is here\n\np one is here\n\np three is here\n'
     const mended = 'p one is here\n\np two is here\n\np three stays here\n'
@@ -214,7 +207,7 @@ describe('merging texts', () => {
   })
 })
 
-/** Long posts: half of the lines blank, some repeated, the rest their own. */
+/** Generates a long post: half of the lines are blank, some repeat, and the rest are unique. */
 function longText(seed: number, lines: number): string[] {
   const random = seededRandom(seed)
   return Array.from({ length: lines }, (_, n) => {
@@ -248,13 +241,13 @@ describe('6,000 half-blank lines, both sides changed', () => {
       const merged = mergeText(base.join('\n'), earlier.join('\n'), later.join('\n'))
       const perSide = (text: string, seed: number): number =>
         text.split('\n').filter((line) => line.startsWith(`${seed} `)).length
-      // Every change of the later side is there; of the earlier one those that met none.
+      // All changes of the later side survive, as do the earlier side's non-conflicting ones.
       expect(perSide(merged.text, 3)).toBe(perSide(later.join('\n'), 3))
       expect(perSide(merged.text, 2)).toBeGreaterThan(perSide(earlier.join('\n'), 2) / 3)
     },
   )
 
-  test('of which nothing is left: one conflict over the whole body, the later side shown', () => {
+  test('give one conflict and show the later side if both are fully rewritten', () => {
     const blankish = (mark: string): string =>
       Array.from({ length: 6_000 }, (_, n) => (n % 2 === 0 ? '' : `${mark}${n % 7}`)).join('\n')
     const [start, earlier, later] = [blankish('s'), blankish('e'), blankish('l')]
@@ -264,7 +257,7 @@ describe('6,000 half-blank lines, both sides changed', () => {
   })
 })
 
-test('lines of one text are found in another that was made of it', () => {
+test('lineMap finds the corresponding lines in an edited text', () => {
   expect(lineMap('a\nb\nc\n', 'new\na\nB\nc\n')?.([1, 2])).toEqual([2, 3])
   expect(lineMap('a\nb\nc\n', 'new\na\nB\nc\n')?.([2, 3])).toEqual([3, 4])
 })
