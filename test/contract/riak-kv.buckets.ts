@@ -29,12 +29,12 @@ function describeListings(suite: Suite): void {
   describe('listings', () => {
     test('listKeys returns each of 250 keys once, including one with siblings', async () => {
       const kv = suite.kv()
-      const of = { type: 'posts', bucket: suite.freshBucket() }
-      expect(await kv.listKeys(of)).toEqual([])
+      const target = { type: 'posts', bucket: suite.freshBucket() }
+      expect(await kv.listKeys(target)).toEqual([])
       const keys = Array.from({ length: 250 }, (_, i) => `k/${i}`)
-      await Promise.all(keys.map((key) => kv.put({ ...of, key }, text(key))))
-      await kv.put({ ...of, key: 'k/7' }, text('sibling'))
-      expect([...(await kv.listKeys(of))].sort()).toEqual([...keys].sort())
+      await Promise.all(keys.map((key) => kv.put({ ...target, key }, text(key))))
+      await kv.put({ ...target, key: 'k/7' }, text('sibling'))
+      expect([...(await kv.listKeys(target))].sort()).toEqual([...keys].sort())
     })
 
     test('listBuckets includes a bucket once it has an object', async () => {
@@ -58,14 +58,14 @@ function describeListings(suite: Suite): void {
 }
 
 /** Waits for properties to propagate, because each call may reach a different node. */
-async function allShow(
+async function waitForProps(
   kv: RiakKv,
-  of: { readonly type: string; readonly bucket: string },
+  target: { readonly type: string; readonly bucket: string },
   wanted: BucketProps,
 ): Promise<void> {
-  const asked = Array.from({ length: 6 }, () => of)
-  const shown = () => Promise.all(asked.map((bucket) => kv.bucketProps(bucket)))
-  await expect.poll(shown, { timeout: 15_000 }).toMatchObject(asked.map(() => wanted))
+  const targets = Array.from({ length: 6 }, () => target)
+  const readProps = () => Promise.all(targets.map((bucket) => kv.bucketProps(bucket)))
+  await expect.poll(readProps, { timeout: 15_000 }).toMatchObject(targets.map(() => wanted))
 }
 
 function describeProperties(suite: Suite): void {
@@ -84,36 +84,40 @@ function describeProperties(suite: Suite): void {
 
     test('setBucketProps affects only that bucket, and a reset undoes it', async () => {
       const kv = suite.kv()
-      const of = { type: 'posts', bucket: suite.freshBucket() }
+      const target = { type: 'posts', bucket: suite.freshBucket() }
       const wanted = { allow_mult: false, r: 'all', w: 1, notfound_ok: false, n_val: 3 } as const
-      await kv.setBucketProps(of, { allow_mult: false, r: 'all', w: 1, notfound_ok: false })
-      await allShow(kv, of, wanted)
-      const other = { ...of, bucket: suite.freshBucket() }
+      await kv.setBucketProps(target, { allow_mult: false, r: 'all', w: 1, notfound_ok: false })
+      await waitForProps(kv, target, wanted)
+      const other = { ...target, bucket: suite.freshBucket() }
       expect((await kv.bucketProps(other)).allow_mult).toBe(true)
-      await kv.put({ ...of, key: 'k' }, text('a'))
-      await kv.put({ ...of, key: 'k' }, text('b'))
-      expect(values(await kv.get({ ...of, key: 'k' }))).toHaveLength(1)
-      await kv.resetBucketProps(of)
-      await allShow(kv, of, { allow_mult: true, r: 'quorum' })
+      await kv.put({ ...target, key: 'k' }, text('a'))
+      await kv.put({ ...target, key: 'k' }, text('b'))
+      expect(values(await kv.get({ ...target, key: 'k' }))).toHaveLength(1)
+      await kv.resetBucketProps(target)
+      await waitForProps(kv, target, { allow_mult: true, r: 'quorum' })
     })
 
-    suite.promiseIf('settingTypes', 'buckets inherit the properties of their type', async () => {
-      const kv = suite.kv()
-      const of = { type: 'posts', bucket: suite.freshBucket() }
-      await kv.setTypeProps('posts', { rw: 'all' })
-      expect((await kv.typeProps('posts')).rw).toBe('all')
-      expect((await kv.bucketProps(of)).rw).toBe('all')
-      await kv.setTypeProps('posts', { rw: 'quorum' })
-      expect((await kv.bucketProps(of)).rw).toBe('quorum')
-    })
+    suite.testIfSupported(
+      'settingTypes',
+      'buckets inherit the properties of their type',
+      async () => {
+        const kv = suite.kv()
+        const target = { type: 'posts', bucket: suite.freshBucket() }
+        await kv.setTypeProps('posts', { rw: 'all' })
+        expect((await kv.typeProps('posts')).rw).toBe('all')
+        expect((await kv.bucketProps(target)).rw).toBe('all')
+        await kv.setTypeProps('posts', { rw: 'quorum' })
+        expect((await kv.bucketProps(target)).rw).toBe('quorum')
+      },
+    )
 
     test('an unknown bucket type fails with BLOG_NO_BUCKET_TYPE', async () => {
       const kv = suite.kv()
       const missing = { code: 'BLOG_NO_BUCKET_TYPE' }
-      const of = { type: 'nosuch', bucket: 'b' }
+      const target = { type: 'nosuch', bucket: 'b' }
       await expect(kv.typeProps('nosuch')).rejects.toMatchObject(missing)
-      await expect(kv.bucketProps(of)).rejects.toMatchObject(missing)
-      await expect(kv.setBucketProps(of, { allow_mult: true })).rejects.toMatchObject(missing)
+      await expect(kv.bucketProps(target)).rejects.toMatchObject(missing)
+      await expect(kv.setBucketProps(target, { allow_mult: true })).rejects.toMatchObject(missing)
     })
   })
 }

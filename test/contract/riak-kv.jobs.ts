@@ -34,19 +34,19 @@ export const contractModule: RegisteredModule = {
 }
 
 function phase(kind: 'map' | 'reduce', name: string, arg?: JsonValue): MapReducePhase {
-  const what = {
+  const jobFunction = {
     language: 'erlang',
     module: 'contract_jobs',
     function: name,
     ...(arg === undefined ? {} : { arg }),
   } as const
-  return kind === 'map' ? { map: what } : { reduce: what }
+  return kind === 'map' ? { map: jobFunction } : { reduce: jobFunction }
 }
 
 export function describeJobs(suite: Suite): void {
-  const { kv, freshBucket, promiseIf } = suite
+  const { kv, freshBucket, testIfSupported } = suite
 
-  const filled = async (count: number): Promise<{ bucket: string; places: Location[] }> => {
+  const populateBucket = async (count: number): Promise<{ bucket: string; places: Location[] }> => {
     const bucket = freshBucket()
     const places = Array.from({ length: count }, (_, n) => ({
       type: 'posts',
@@ -62,8 +62,8 @@ export function describeJobs(suite: Suite): void {
   }
 
   describe('jobs', () => {
-    promiseIf('jobs', 'a map receives each input object and the phase argument', async () => {
-      const { bucket, places } = await filled(2)
+    testIfSupported('jobs', 'a map receives each input object and the phase argument', async () => {
+      const { bucket, places } = await populateBucket(2)
       const missing = { type: 'posts', bucket, key: 'missing' }
       const rows = await kv().mapReduce({
         inputs: [...places, missing],
@@ -76,20 +76,24 @@ export function describeJobs(suite: Suite): void {
       expect(rows.filter((row) => (row as JsonValue[])[1] === bucket)).toHaveLength(2)
     })
 
-    promiseIf('jobs', 'a map receives key data for both existing and missing objects', async () => {
-      const { bucket, places } = await filled(1)
-      const missing = { type: 'posts', bucket, key: 'missing' }
-      const rows = await kv().mapReduce({
-        inputs: [...places, missing].map((at) => ({ ...at, keyData: { of: at.key } })),
-        query: [phase('map', 'keyData')],
-      })
-      expect(rows).toHaveLength(2)
-      expect(rows).toContainEqual(['data', { of: 'k0' }, 1])
-      expect(rows).toContainEqual(['data', { of: 'missing' }, 1])
-    })
+    testIfSupported(
+      'jobs',
+      'a map receives key data for both existing and missing objects',
+      async () => {
+        const { bucket, places } = await populateBucket(1)
+        const missing = { type: 'posts', bucket, key: 'missing' }
+        const rows = await kv().mapReduce({
+          inputs: [...places, missing].map((at) => ({ ...at, keyData: { of: at.key } })),
+          query: [phase('map', 'keyData')],
+        })
+        expect(rows).toHaveLength(2)
+        expect(rows).toContainEqual(['data', { of: 'k0' }, 1])
+        expect(rows).toContainEqual(['data', { of: 'missing' }, 1])
+      },
+    )
 
-    promiseIf('jobs', 'a map sees all siblings', async () => {
-      const { bucket } = await filled(0)
+    testIfSupported('jobs', 'a map sees all siblings', async () => {
+      const { bucket } = await populateBucket(0)
       const at = { type: 'posts', bucket, key: 's' }
       await kv().put(at, text('one'))
       await kv().put(at, text('two'))
@@ -97,38 +101,46 @@ export function describeJobs(suite: Suite): void {
       expect(rows).toContainEqual(['s', ['one', 'two'], null])
     })
 
-    promiseIf('jobs', 'Unicode and control characters in keys and rows are preserved', async () => {
-      const bucket = freshBucket()
-      const key = 'مرحبا/😀"\\\n'
-      await kv().put({ type: 'posts', bucket, key }, text('😀\u0000"\\'))
-      const rows = await kv().mapReduce({
-        inputs: [{ type: 'posts', bucket, key }],
-        query: [phase('map', 'rows')],
-      })
-      expect(rows).toContainEqual([key, ['😀\u0000"\\'], null])
-    })
+    testIfSupported(
+      'jobs',
+      'Unicode and control characters in keys and rows are preserved',
+      async () => {
+        const bucket = freshBucket()
+        const key = 'مرحبا/😀"\\\n'
+        await kv().put({ type: 'posts', bucket, key }, text('😀\u0000"\\'))
+        const rows = await kv().mapReduce({
+          inputs: [{ type: 'posts', bucket, key }],
+          query: [phase('map', 'rows')],
+        })
+        expect(rows).toContainEqual([key, ['😀\u0000"\\'], null])
+      },
+    )
 
-    promiseIf('jobs', 'accepts a bucket, an index term or an index range as input', async () => {
-      const { bucket } = await filled(5)
-      const keysOf = async (more: object): Promise<readonly JsonValue[]> => {
-        const inputs = { type: 'posts', bucket, ...more }
-        return [...(await kv().mapReduce({ inputs, query: [phase('map', 'keys')] }))].sort()
-      }
-      expect(await keysOf({})).toEqual(['k0', 'k1', 'k2', 'k3', 'k4'])
-      expect(await keysOf({ field: '$bucket', equals: bucket })).toHaveLength(5)
-      expect(await keysOf({ field: 'n_int', from: '1', to: '3' })).toEqual(['k1', 'k2', 'k3'])
-      expect(await keysOf({ field: 'n_int', equals: '4' })).toEqual(['k4'])
-      expect(await keysOf({ field: 'n_int', equals: '9' })).toEqual([])
-    })
+    testIfSupported(
+      'jobs',
+      'accepts a bucket, an index term or an index range as input',
+      async () => {
+        const { bucket } = await populateBucket(5)
+        const mapKeys = async (more: object): Promise<readonly JsonValue[]> => {
+          const inputs = { type: 'posts', bucket, ...more }
+          return [...(await kv().mapReduce({ inputs, query: [phase('map', 'keys')] }))].sort()
+        }
+        expect(await mapKeys({})).toEqual(['k0', 'k1', 'k2', 'k3', 'k4'])
+        expect(await mapKeys({ field: '$bucket', equals: bucket })).toHaveLength(5)
+        expect(await mapKeys({ field: 'n_int', from: '1', to: '3' })).toEqual(['k1', 'k2', 'k3'])
+        expect(await mapKeys({ field: 'n_int', equals: '4' })).toEqual(['k4'])
+        expect(await mapKeys({ field: 'n_int', equals: '9' })).toEqual([])
+      },
+    )
 
-    promiseIf('jobs', 're-reducing counts each of 250 inputs once', async () => {
-      const { places } = await filled(250)
+    testIfSupported('jobs', 're-reducing counts each of 250 inputs once', async () => {
+      const { places } = await populateBucket(250)
       const query = [phase('map', 'keys'), phase('reduce', 'count')]
       expect(await kv().mapReduce({ inputs: places, query })).toEqual([250])
     })
 
-    promiseIf('jobs', 'reduce_phase_only_1 runs the reduce once', async () => {
-      const { places } = await filled(50)
+    testIfSupported('jobs', 'reduce_phase_only_1 runs the reduce once', async () => {
+      const { places } = await populateBucket(50)
       const only = { reduce_phase_only_1: true }
       const query = [phase('map', 'keys'), phase('reduce', 'batches', only)]
       const [row] = (await kv().mapReduce({ inputs: places, query })) as [JsonValue[]]
@@ -136,8 +148,8 @@ export function describeJobs(suite: Suite): void {
       expect(row).toHaveLength(51)
     })
 
-    promiseIf('jobs', 'keep selects the results of an earlier phase', async () => {
-      const { places } = await filled(3)
+    testIfSupported('jobs', 'keep selects the results of an earlier phase', async () => {
+      const { places } = await populateBucket(3)
       const first = phase('map', 'keys') as Extract<MapReducePhase, { map: unknown }>
       const last = phase('reduce', 'count') as Extract<MapReducePhase, { reduce: unknown }>
       const kept = await kv().mapReduce({
@@ -152,27 +164,31 @@ export function describeJobs(suite: Suite): void {
       expect(none).toEqual([])
     })
 
-    promiseIf('jobs', 'a missing module or function fails with unknown-function', async () => {
-      const { places } = await filled(1)
-      const unknown = { language: 'erlang', module: 'nosuch_module', function: 'x' } as const
-      for (const query of [
-        [{ map: unknown }],
-        [phase('map', 'keys'), { reduce: unknown }],
-        [phase('map', 'nosuch')],
-      ]) {
-        await expect(kv().mapReduce({ inputs: places, query })).rejects.toMatchObject({
-          code: 'BLOG_REFUSED_BY_RIAK',
-          reason: 'unknown-function',
-        })
-      }
-      await kv().ping()
-    })
+    testIfSupported(
+      'jobs',
+      'a missing module or function fails with unknown-function',
+      async () => {
+        const { places } = await populateBucket(1)
+        const unknown = { language: 'erlang', module: 'nosuch_module', function: 'x' } as const
+        for (const query of [
+          [{ map: unknown }],
+          [phase('map', 'keys'), { reduce: unknown }],
+          [phase('map', 'nosuch')],
+        ]) {
+          await expect(kv().mapReduce({ inputs: places, query })).rejects.toMatchObject({
+            code: 'BLOG_REFUSED_BY_RIAK',
+            reason: 'unknown-function',
+          })
+        }
+        await kv().ping()
+      },
+    )
 
-    promiseIf(
+    testIfSupported(
       'javascriptOff',
       'a JavaScript phase fails with no-javascript when unsupported',
       async () => {
-        const { places } = await filled(1)
+        const { places } = await populateBucket(1)
         const script = { language: 'javascript', source: 'function(v) { return [v] }' } as const
         for (const query of [[{ map: script }], [{ reduce: script }]]) {
           await expect(kv().mapReduce({ inputs: places, query })).rejects.toMatchObject({
@@ -184,15 +200,19 @@ export function describeJobs(suite: Suite): void {
       },
     )
 
-    promiseIf('jobs', 'a failing phase fails the job and leaves the client usable', async () => {
-      const { places } = await filled(1)
-      const query = [phase('map', 'fails')]
-      await expect(kv().mapReduce({ inputs: places, query })).rejects.toMatchObject({
-        code: 'BLOG_REFUSED_BY_RIAK',
-        reason: 'failed',
-      })
-      expect(await kv().get(places[0]!)).toBeDefined()
-    })
+    testIfSupported(
+      'jobs',
+      'a failing phase fails the job and leaves the client usable',
+      async () => {
+        const { places } = await populateBucket(1)
+        const query = [phase('map', 'fails')]
+        await expect(kv().mapReduce({ inputs: places, query })).rejects.toMatchObject({
+          code: 'BLOG_REFUSED_BY_RIAK',
+          reason: 'failed',
+        })
+        expect(await kv().get(places[0]!)).toBeDefined()
+      },
+    )
 
     test('a job without inputs or phases is rejected before sending', async () => {
       const query = [phase('map', 'keys')]
@@ -208,7 +228,7 @@ export function describeJobs(suite: Suite): void {
   describe('counters', () => {
     const fresh = (): Location => ({ type: 'counters', bucket: freshBucket(), key: 'n' })
 
-    promiseIf('counters', 'a new counter is undefined and starts from zero', async () => {
+    testIfSupported('counters', 'a new counter is undefined and starts from zero', async () => {
       const at = fresh()
       expect(await kv().fetchCounter(at)).toBeUndefined()
       expect(await kv().updateCounter(at, 5)).toBe(5)
@@ -218,18 +238,22 @@ export function describeJobs(suite: Suite): void {
       expect(await kv().fetchCounter(at)).toBe(0)
     })
 
-    promiseIf('counters', '50 concurrent updates are all counted', async () => {
+    testIfSupported('counters', '50 concurrent updates are all counted', async () => {
       const at = fresh()
       await Promise.all(Array.from({ length: 50 }, () => kv().updateCounter(at, 2)))
       expect(await kv().fetchCounter(at)).toBe(100)
     })
 
-    promiseIf('counters', 'counter operations on another bucket type are rejected', async () => {
-      const at = { type: 'posts', bucket: freshBucket(), key: 'n' }
-      await expect(kv().updateCounter(at, 1)).rejects.toMatchObject({
-        code: 'BLOG_REFUSED_BY_RIAK',
-      })
-      await expect(kv().fetchCounter(at)).rejects.toMatchObject({ code: 'BLOG_REFUSED_BY_RIAK' })
-    })
+    testIfSupported(
+      'counters',
+      'counter operations on another bucket type are rejected',
+      async () => {
+        const at = { type: 'posts', bucket: freshBucket(), key: 'n' }
+        await expect(kv().updateCounter(at, 1)).rejects.toMatchObject({
+          code: 'BLOG_REFUSED_BY_RIAK',
+        })
+        await expect(kv().fetchCounter(at)).rejects.toMatchObject({ code: 'BLOG_REFUSED_BY_RIAK' })
+      },
+    )
   })
 }

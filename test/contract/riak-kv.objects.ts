@@ -7,7 +7,7 @@ import { limits } from '../../src/kernel/limits.ts'
 import type { Fetched, RiakKv } from '../../src/riak/riak-kv.ts'
 import { text, values, type Suite } from './suite.ts'
 
-async function contextOf(kv: RiakKv, at: Location): Promise<Fetched['context']> {
+async function readContext(kv: RiakKv, at: Location): Promise<Fetched['context']> {
   const found = await kv.get(at)
   expect(found).toBeDefined()
   return found!.context
@@ -64,7 +64,7 @@ export function describeObjects(suite: Suite): void {
       const kv = suite.kv()
       const at = fresh()
       await kv.put(at, text('a'))
-      const known = { context: await contextOf(kv, at), siblings: [] }
+      const known = { context: await readContext(kv, at), siblings: [] }
       expect(await kv.get(at, { known })).toBe(known)
       expect(await kv.get(at, { known, deletedContext: false })).toBe(known)
       await kv.put(at, text('b'), { context: known.context })
@@ -87,12 +87,12 @@ export function describeObjects(suite: Suite): void {
       const kv = suite.kv()
       const at = fresh()
       await kv.put(at, text('a'))
-      const seenA = await contextOf(kv, at)
+      const seenA = await readContext(kv, at)
       await kv.put(at, text('b'), { context: seenA })
       expect(values(await kv.get(at))).toEqual(['b'])
       await kv.put(at, text('late'), { context: seenA })
       expect(values(await kv.get(at))).toEqual(['b', 'late'])
-      await kv.put(at, text('merged'), { context: await contextOf(kv, at) })
+      await kv.put(at, text('merged'), { context: await readContext(kv, at) })
       expect(values(await kv.get(at))).toEqual(['merged'])
     })
 
@@ -100,7 +100,7 @@ export function describeObjects(suite: Suite): void {
       const kv = suite.kv()
       const at = fresh()
       await kv.put(at, text('0'))
-      let mine = await contextOf(kv, at)
+      let mine = await readContext(kv, at)
       let yours = mine
       for (let i = 1; i <= 10; i++) {
         mine = (await kv.put(at, text(`m${i}`), { context: mine, returnBody: true }))!.context
@@ -215,11 +215,11 @@ export function describeObjects(suite: Suite): void {
       await kv.put(at, text('long text', { userMeta: { a: 'b' } }))
       await kv.put(at, text('other text'))
       const head = await kv.get(at, { head: true })
-      const whole = await kv.get(at)
+      const full = await kv.get(at)
       expect(head!.siblings.map((sibling) => sibling.value.length)).toEqual([0, 0])
       const tags = (found: Fetched | undefined): string[] =>
         found!.siblings.map((sibling) => sibling.vtag).sort()
-      expect(tags(head)).toEqual(tags(whole))
+      expect(tags(head)).toEqual(tags(full))
     })
 
     test('symbolic and numeric quorums are accepted', async () => {
@@ -270,13 +270,13 @@ type Fresh = (key?: string, type?: string) => Location
 
 function describeConditions(suite: Suite, fresh: Fresh): void {
   describe('conditional puts', () => {
-    const refused = { code: 'BLOG_REFUSED_BY_RIAK', outcome: 'definite' }
+    const rejected = { code: 'BLOG_REFUSED_BY_RIAK', outcome: 'definite' }
 
     test('ifNoneMatch succeeds only if the key does not exist', async () => {
       const kv = suite.kv()
       const at = fresh()
       await kv.put(at, text('a'), { ifNoneMatch: true })
-      await expect(kv.put(at, text('b'), { ifNoneMatch: true })).rejects.toMatchObject(refused)
+      await expect(kv.put(at, text('b'), { ifNoneMatch: true })).rejects.toMatchObject(rejected)
       expect(values(await kv.get(at))).toEqual(['a'])
     })
 
@@ -284,15 +284,15 @@ function describeConditions(suite: Suite, fresh: Fresh): void {
       const kv = suite.kv()
       const at = fresh()
       await kv.put(at, text('a'))
-      const context = await contextOf(kv, at)
+      const context = await readContext(kv, at)
       await kv.put(at, text('b'), { context, ifNotModified: true })
       await expect(kv.put(at, text('c'), { context, ifNotModified: true })).rejects.toMatchObject(
-        refused,
+        rejected,
       )
       expect(values(await kv.get(at))).toEqual(['b'])
       await expect(
         kv.put(fresh(), text('c'), { context, ifNotModified: true }),
-      ).rejects.toMatchObject(refused)
+      ).rejects.toMatchObject(rejected)
     })
   })
 }
@@ -316,7 +316,7 @@ function describeDeletion(suite: Suite, fresh: Fresh): void {
       const at = fresh()
       await kv.put(at, text('a'))
       await kv.delete(at)
-      await kv.put(at, text('b'), { context: await contextOf(kv, at) })
+      await kv.put(at, text('b'), { context: await readContext(kv, at) })
       const found = await kv.get(at)
       expect(found!.siblings).toHaveLength(1)
       expect(values(found)).toEqual(['b'])
@@ -326,7 +326,7 @@ function describeDeletion(suite: Suite, fresh: Fresh): void {
       const kv = suite.kv()
       const at = fresh()
       await kv.put(at, text('a'))
-      const seen = await contextOf(kv, at)
+      const seen = await readContext(kv, at)
       await kv.put(at, text('b'), { context: seen })
       await kv.delete(at, { context: seen })
       const found = await kv.get(at)
@@ -347,7 +347,7 @@ function describeDeletion(suite: Suite, fresh: Fresh): void {
       await suite.kv().delete(fresh())
     })
 
-    suite.promiseIf(
+    suite.testIfSupported(
       'reaping',
       'a tombstone is reaped after delete_mode and does not become a sibling',
       async () => {

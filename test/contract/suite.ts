@@ -33,7 +33,7 @@ export interface Suite {
   /** A bucket that no other test uses. */
   readonly freshBucket: () => string
   /** Defines a test that is skipped unless the backend supports a feature. */
-  readonly promiseIf: (
+  readonly testIfSupported: (
     needs: keyof Supports,
     name: string,
     run: () => Promise<void>,

@@ -449,12 +449,12 @@ export const defences: Readonly<Record<string, Defence>> = {
   'formats-of-pictures': {
     against: 'faults in the readers of rare formats, by a file that only looks like a photo',
     by: 'only JPEG, PNG, WebP and AVIF are read to make them smaller',
-    test: 'test/unit/runtime/sharp-pictures.test.ts',
+    test: 'test/unit/runtime/sharp-images.test.ts',
   },
   'pixels-of-pictures': {
     against: 'a small file that unpacks to gigabytes of pixels',
     by: 'pictures with too many pixels are sent as they are',
-    test: 'test/unit/runtime/sharp-pictures.test.ts',
+    test: 'test/unit/runtime/sharp-images.test.ts',
   },
   'waiting-pictures': {
     against: 'asking for more small pictures than can be made',
@@ -584,17 +584,17 @@ export const defences: Readonly<Record<string, Defence>> = {
   'work-at-once': {
     against: 'More pages made or passwords checked at once than the server can bear',
     by: 'turns',
-    test: 'test/unit/kernel/at-a-time.test.ts test/unit/http/page-cache.test.ts',
+    test: 'test/unit/kernel/limit-concurrency.test.ts test/unit/http/page-cache.test.ts',
   },
   'work-that-waits': {
     against: 'A line of waiting requests that grows without end',
     by: 'one too many is told so at once',
-    test: 'test/unit/kernel/at-a-time.test.ts',
+    test: 'test/unit/kernel/limit-concurrency.test.ts',
   },
   'turns-handed-over': {
     against: 'Turns that are lost with work that fails',
     by: 'whoever ends hands over, however it ended',
-    test: 'test/unit/kernel/at-a-time.test.ts',
+    test: 'test/unit/kernel/limit-concurrency.test.ts',
   },
   'own-pages-at-once': {
     against: 'Visitors with cookies who slow all others',

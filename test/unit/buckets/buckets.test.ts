@@ -85,9 +85,9 @@ describe('values of schema version 1', () => {
     const stored = JSON.parse(readFileSync(`${golden}/posts.json`, 'utf8')) as never
     const parsed = posts.parse(utf8.encode(canonicalJson(stored)))
     if (parsed.kind !== 'value') throw new Error(parsed.reason)
-    const whole = parsed.value.heads.filter((head): head is Revision => !isReference(head))
-    expect(whole.length).toBeGreaterThan(0)
-    for (const head of whole) expect(hasValidHash(head)).toBe(true)
+    const inlineHeads = parsed.value.heads.filter((head): head is Revision => !isReference(head))
+    expect(inlineHeads.length).toBeGreaterThan(0)
+    for (const head of inlineHeads) expect(hasValidHash(head)).toBe(true)
   })
 })
 
@@ -206,7 +206,7 @@ describe('secondary indexes', () => {
 
 describe('revision ids', () => {
   const fields = revisionOf({ title: 'A', tags: ['b', 'a'] }).fields
-  const of = (more: Partial<Parameters<typeof makeRevision>[0]>): string =>
+  const revisionId = (more: Partial<Parameters<typeof makeRevision>[0]>): string =>
     makeRevision({
       parents: [],
       fields,
@@ -219,17 +219,17 @@ describe('revision ids', () => {
 
   test('do not depend on clocks, nor on the order of parents and tags', () => {
     const [a, b] = ['a'.repeat(64), 'b'.repeat(64)]
-    expect(of({ clock: 9, savedAtMs: 9 })).toBe(of({}))
-    expect(of({ parents: [b, a, b] })).toBe(of({ parents: [a, b] }))
-    expect(of({ fields: { ...fields, tags: ['a', 'b', 'a'] } })).toBe(of({}))
+    expect(revisionId({ clock: 9, savedAtMs: 9 })).toBe(revisionId({}))
+    expect(revisionId({ parents: [b, a, b] })).toBe(revisionId({ parents: [a, b] }))
+    expect(revisionId({ fields: { ...fields, tags: ['a', 'b', 'a'] } })).toBe(revisionId({}))
   })
 
   test('do depend on parents, fields and author', () => {
     const ids = [
-      of({}),
-      of({ author: 'ben' }),
-      of({ parents: ['a'.repeat(64)] }),
-      of({ fields: { ...fields, title: 'B' } }),
+      revisionId({}),
+      revisionId({ author: 'ben' }),
+      revisionId({ parents: ['a'.repeat(64)] }),
+      revisionId({ fields: { ...fields, title: 'B' } }),
     ]
     expect(new Set(ids).size).toBe(4)
   })

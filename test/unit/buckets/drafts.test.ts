@@ -12,18 +12,18 @@ import {
 import { defaultFields } from '../../../buckets/post-fields.ts'
 import { mergeLaws } from '../../support/laws.ts'
 
-const of = { postId: 'post', author: 'ana' }
+const identity = { postId: 'post', author: 'ana' }
 const id = (n: number): string => String(n).padStart(64, '0')
 
 function type(before: DraftValue | undefined, n: number): DraftValue {
   const save = { id: id(n), replaces: [id(n - 1)], fields: defaultFields, basedOn: [] }
-  return trimmedDraft(autosave(of, before, { ...save, clock: n, savedAtMs: n }))
+  return trimmedDraft(autosave(identity, before, { ...save, clock: n, savedAtMs: n }))
 }
 
 const states = [type(undefined, 1)]
 for (let n = 2; n <= 120; n++) states.push(type(states.at(-1), n))
 const discarded = trimmedDraft(
-  retireVersions(of, states.at(-1), { versions: [id(120)], clock: 121, savedAtMs: 121 }),
+  retireVersions(identity, states.at(-1), { versions: [id(120)], clock: 121, savedAtMs: 121 }),
 )
 const otherTab = type(states[0], 500)
 
@@ -36,7 +36,7 @@ test('a discarded autosave does not return through a delayed request', () => {
 })
 
 test('a discard that overtakes its autosave also removes the version before that', () => {
-  const early = retireVersions(of, states[0], { versions: [id(2)], clock: 3, savedAtMs: 3 })
+  const early = retireVersions(identity, states[0], { versions: [id(2)], clock: 3, savedAtMs: 3 })
   expect(activeAutosaves(type(early, 2))).toEqual([])
 })
 

@@ -50,15 +50,15 @@ describe('an erased post', () => {
     const post = newPost('p', revisionOf({ title: 'Zebra', slug: 'zebra', tags: ['zebra'] }))
     // A version that predates erasure merges the heads and preserves the unknown field.
     const erased = erasedPost('p', 9_000)
-    const asOlderProgram: PostValue = {
+    const fromOlderVersion: PostValue = {
       ...post,
       heads: [...post.heads, ...erased.heads],
       slugs: [{ slug: 'zebra', sinceMs: 1 }],
       places: [{ index: 'tag/zebra', atMs: 1 }],
       erased: 9_000,
     }
-    expect(posts.parse(canonicalBytes(asOlderProgram))).toEqual({ kind: 'value', value: erased })
-    expect(Buffer.from(posts.encode(asOlderProgram)).toString()).not.toMatch(/zebra/i)
+    expect(posts.parse(canonicalBytes(fromOlderVersion))).toEqual({ kind: 'value', value: erased })
+    expect(Buffer.from(posts.encode(fromOlderVersion)).toString()).not.toMatch(/zebra/i)
     const edited = addRevision(erased, revisionOf({ title: 'Zebra' }))
     expect(edited).toEqual(erased)
     expect(JSON.stringify(posts.indexes(edited))).not.toMatch(/zebra/i)
@@ -86,18 +86,18 @@ describe('an erased post', () => {
 })
 
 describe('an erased comment', () => {
-  const of = { id: 'c', postId: 'p', parent: null, createdAtMs: 5 }
+  const identity = { id: 'c', postId: 'p', parent: null, createdAtMs: 5 }
   const written = fc
     .record({ body: fc.constantFrom('a', 'b'), clock: fc.nat(9) })
     .map(({ body, clock }) =>
       newComment(
-        of,
+        identity,
         { author: 'Ana', email: 'ana@example.org', url: '', body, clock },
         { status: 'approved', by: 'check' },
       ),
     )
   // The erasure must win even with an earlier clock than an edit.
-  const erasures = fc.nat(9).map((clock) => erasedComment(of, clock))
+  const erasures = fc.nat(9).map((clock) => erasedComment(identity, clock))
   mergeLaws(mergeComments, fc.oneof(written, erasures))
 
   test('wins over any edit and decision, whatever their clocks', () => {
@@ -109,7 +109,7 @@ describe('an erased comment', () => {
   })
 
   test('drops content that an older version merges into the tombstone', () => {
-    const erased = erasedComment(of, 9)
+    const erased = erasedComment(identity, 9)
     const edited: CommentValue = {
       ...erased,
       text: { author: 'Zebra', email: 'zebra@example.org', url: '', body: 'zebra', clock: 10 },
@@ -120,14 +120,16 @@ describe('an erased comment', () => {
   })
 
   test('has a stable stored form', () => {
-    const bytes = Buffer.from(comments.encode(erasedComment(of, 9))).toString()
+    const bytes = Buffer.from(comments.encode(erasedComment(identity, 9))).toString()
     expect(bytes).toMatchInlineSnapshot(
       `"{"createdAtMs":5,"erased":9,"id":"c","moderation":{"by":"","clock":9,"judged":"5cf91dc3f5f978dbe68f016cfcae57cb336790dc4bd752979e4de4ad2de056ba","status":"deleted"},"parent":null,"postId":"p","schema":1,"text":{"author":"","body":"","clock":9,"email":"","url":""}}"`,
     )
   })
 
   test('is excluded from the moderation queue', () => {
-    const terms = comments.indexes(erasedComment(of, 9)).map(({ field, value }) => field + value)
+    const terms = comments
+      .indexes(erasedComment(identity, 9))
+      .map(({ field, value }) => field + value)
     expect(terms).toContainEqual(expect.stringMatching(/^queue_binerased\//))
   })
 })

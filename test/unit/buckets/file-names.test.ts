@@ -28,12 +28,12 @@ describe('sanitiseFileName', () => {
     ['a\u0000b\r\nc.png', 'abc.png'],
     ['a\uD800.png', 'a.png'],
     ['наш  кот.png', 'наш кот.png'],
-  ])('%j becomes %j', (given, expected) => {
-    expect(sanitiseFileName(given, 'image/png')).toBe(expected)
+  ])('%j becomes %j', (input, expected) => {
+    expect(sanitiseFileName(input, 'image/png')).toBe(expected)
   })
 
   test('is idempotent and returns a short, safe name for any input', () => {
-    const signs = [
+    const fragments = [
       '.',
       '/',
       '\\',
@@ -50,11 +50,11 @@ describe('sanitiseFileName', () => {
       ')',
       "'",
     ]
-    const names = fc.array(fc.constantFrom(...signs), { maxLength: 400, size: 'max' })
+    const names = fc.array(fc.constantFrom(...fragments), { maxLength: 400, size: 'max' })
     fc.assert(
       fc.property(names, (parts) => {
-        const given = parts.join('')
-        const name = sanitiseFileName(given, 'image/jpeg')
+        const input = parts.join('')
+        const name = sanitiseFileName(input, 'image/jpeg')
         return (
           /^[^/\\\p{Cc}\p{Bidi_Control}]+\.jpe?g$/u.test(name) &&
           Buffer.byteLength(name) <= 205 &&
@@ -119,7 +119,7 @@ describe('short media URLs', () => {
 })
 
 describe('sniffContentType', () => {
-  const of = (text: string): string | undefined => sniffContentType(Buffer.from(text, 'latin1'))
+  const sniff = (text: string): string | undefined => sniffContentType(Buffer.from(text, 'latin1'))
 
   test('detects images and polyglot files', () => {
     expect([sniffContentType(png), sniffContentType(gif), sniffContentType(svg)]).toEqual([
@@ -147,15 +147,15 @@ describe('sniffContentType', () => {
     const entities =
       '<!DOCTYPE svg PUBLIC "-//W3C//DTD SVG 1.1//EN" "x" [ <!ENTITY ns "http://a/"> ]>'
     expect(
-      of(`\xef\xbb\xbf<?xml version="1.0"?>\n<!-- made --> ${entities}\n<svg/>`),
+      sniff(`\xef\xbb\xbf<?xml version="1.0"?>\n<!-- made --> ${entities}\n<svg/>`),
     ).toBeUndefined()
-    expect(of(`<?xml version="1.0"?>\n<!-- made --> ${entities}\n<svg >`)).toBe('image/svg+xml')
-    expect(of('<html><svg></svg></html>')).toBeUndefined()
+    expect(sniff(`<?xml version="1.0"?>\n<!-- made --> ${entities}\n<svg >`)).toBe('image/svg+xml')
+    expect(sniff('<html><svg></svg></html>')).toBeUndefined()
   })
 
   test('detects AVIF, video and audio by ISO brand, and rejects HEIC', () => {
     const iso = (brand: string, others = ''): string | undefined =>
-      of(`\0\0\0 ftyp${brand}\0\0\0\0${others}`)
+      sniff(`\0\0\0 ftyp${brand}\0\0\0\0${others}`)
     expect(iso('avif')).toBe('image/avif')
     expect(iso('mif1', 'miafavif')).toBe('image/avif')
     expect(iso('heic', 'mif1heic')).toBeUndefined()

@@ -27,7 +27,7 @@ import { interleave, ListingWorld, type Row } from '../../support/listing-world.
 const bytesMax = 500
 
 /** A post's sort position at a given clock. It changes with every save. */
-const homeOf = (id: number, clock: number): number => (id * 7 + clock * 11) % 31
+const positionAt = (id: number, clock: number): number => (id * 7 + clock * 11) % 31
 
 /**
  * Uses few ids and times, so that writers collide. An entry is about 90 bytes. As in the store, a save writes a live
@@ -36,12 +36,12 @@ const homeOf = (id: number, clock: number): number => (id * 7 + clock * 11) % 31
 const entries: fc.Arbitrary<Entry<Row>> = fc
   .tuple(fc.nat(11), fc.option(fc.nat(30), { freq: 3 }), fc.integer({ min: 1, max: 6 }))
   .map(([id, place, clock]) => {
-    const home = homeOf(id, clock)
+    const home = positionAt(id, clock)
     const at = place ?? home
-    return entryOf(id, at, clock, at === home)
+    return createEntry(id, at, clock, at === home)
   })
 
-function entryOf(id: number, at: number, clock = 1, present = true): Entry<Row> {
+function createEntry(id: number, at: number, clock = 1, present = true): Entry<Row> {
   const name = `p${id}`
   const version = String(clock * 100 + id)
   return {
@@ -58,7 +58,7 @@ function entryOf(id: number, at: number, clock = 1, present = true): Entry<Row> 
 function walk(world: ListingWorld): readonly Entry<Row>[] {
   const directory = world.directory()
   const segments = world.segments()
-  const met: Entry<Row>[] = []
+  const collected: Entry<Row>[] = []
   for (let cursor: string | undefined; ;) {
     const plan = planPage(directory, {
       order: 'descending',
@@ -68,21 +68,21 @@ function walk(world: ListingWorld): readonly Entry<Row>[] {
     expect(plan.segments.length).toBeLessThanOrEqual(3)
     const read = new Map(plan.segments.map((ref) => [ref.id, segments.get(ref.id)!]))
     const page = assemblePage(directory, plan, read)
-    met.push(...page.entries)
-    if (page.next === null) return met
+    collected.push(...page.entries)
+    if (page.next === null) return collected
     cursor = page.next
   }
 }
 
 /** A regression case: two servers split one segment at different keys, and a third writes between the splits. */
-const twoCutsOfOneSegment = {
+const concurrentSplits = {
   // oxfmt-ignore
   written: ([
     [0, 13, 4], [0, 11, 1], [5, 15, 1], [0, 11, 1], [0, 11, 1], [0, 2, 3], [0, 11, 1], [0, 0, 1],
     [1, 0, 1], [0, 4, 1], [0, 11, 1], [6, 2, 2], [0, 3, 1], [0, 0, 1], [0, 11, 1], [3, 1, 1], [0, 0, 1],
     [4, 8, 1], [0, 11, 1], [0, 4, 6], [0, 0, 1], [0, 0, 1], [0, 0, 1], [0, 11, 1], [0, 11, 1], [0, 0, 1],
     [0, 11, 1], [1, 18, 1],
-  ] as const).map(([id, at, clock]) => entryOf(id, at, clock, at === homeOf(id, clock))),
+  ] as const).map(([id, at, clock]) => createEntry(id, at, clock, at === positionAt(id, clock))),
   // oxfmt-ignore
   picks: [
     [0, 5], [1, 3], [1, 6], [2, 3], [0, 2], [0, 1], [2, 6], [0, 3], [1, 10], [1, 10], [0, 4], [0, 10],
@@ -151,35 +151,35 @@ describe('interleaved listing writes and splits', () => {
       fc.property(runs, (run) => {
         const world = play(run, () => undefined)
         const shown = new Map(walk(world).map((entry) => [entryKey(entry), entry]))
-        const newestOf = new Map<string, number>()
+        const newestClocks = new Map<string, number>()
         for (const { id, clock } of world.acknowledged.values()) {
-          newestOf.set(id, Math.max(clock, newestOf.get(id) ?? 0))
+          newestClocks.set(id, Math.max(clock, newestClocks.get(id) ?? 0))
         }
         for (const [register, entry] of world.acknowledged) {
           if (!entry.present) expect(shown.has(register)).toBe(false)
-          else if (entry.clock === newestOf.get(entry.id))
+          else if (entry.clock === newestClocks.get(entry.id))
             expect(shown.get(register)).toEqual(entry)
         }
       }),
-      { numRuns: 200, examples: [[twoCutsOfOneSegment]] },
+      { numRuns: 200, examples: [[concurrentSplits]] },
     )
   })
 
   test('place an entry correctly when its writer has missed two splits', () => {
     const world = new ListingWorld(bytesMax)
     const finish = (program: Generator<undefined, void>): void => interleave([program], [])
-    for (let at = 0; at < 12; at += 2) finish(world.write(entryOf(at, at)))
+    for (let at = 0; at < 12; at += 2) finish(world.write(createEntry(at, at)))
     finish(world.cut())
-    const late = world.write(entryOf(5, 5))
+    const late = world.write(createEntry(5, 5))
     // The writer reads the directory and then pauses.
     late.next()
-    for (let at = 12; at < 40; at++) finish(world.write(entryOf(at, at % 12)))
+    for (let at = 12; at < 40; at++) finish(world.write(createEntry(at, at % 12)))
     finish(world.cut())
     for (const ref of world.directory().segments) finish(world.cut(ref.from))
-    const home = segmentFor(world.directory(), entryOf(5, 5).sort)!.from
+    const home = segmentFor(world.directory(), createEntry(5, 5).sort)!.from
     expect(home).not.toBe('')
     finish(late)
-    expect(world.segment(home).entries).toContainEqual(entryOf(5, 5))
+    expect(world.segment(home).entries).toContainEqual(createEntry(5, 5))
   })
 
   test('keep the directory and all segments within the size limit', () => {
@@ -227,7 +227,7 @@ test('the directory and segments of a long listing fit the object size limit', (
 })
 
 describe('planRelocation', () => {
-  const many = Array.from({ length: 40 }, (_, at) => entryOf(at, at))
+  const many = Array.from({ length: 40 }, (_, at) => createEntry(at, at))
   const full: Directory<Row> = putEntries(emptyDirectory<Row>(), many)
   const plan = planRelocation(full, full, bytesMax)!
 
@@ -257,9 +257,9 @@ describe('planRelocation', () => {
 
   test('preserves entries that were added or updated after planning', () => {
     const renewed = { ...many[0]!, clock: 9 }
-    const came = entryOf(50, 99)
-    const after = applyRelocation(putEntries(full, [came, renewed]), plan)
-    expect(after.entries).toContainEqual(came)
+    const added = createEntry(50, 99)
+    const after = applyRelocation(putEntries(full, [added, renewed]), plan)
+    expect(after.entries).toContainEqual(added)
     expect(after.entries).toContainEqual(renewed)
     expect(after.entries).not.toContainEqual(many[1])
     // The updated entry is now misplaced, so a second plan moves it.
@@ -275,30 +275,30 @@ describe('planRelocation', () => {
       segments: [{ id: segmentId(''), from: '', count: 40, clock: 1 }],
     }
     const segment = putEntries(emptySegment<Row>(''), many)
-    const cut = planRelocation(directory, segment, bytesMax)!
-    expect(cut.directory.floor).toBe('99')
-    expect(cut.directory.segments.map((ref) => ref.from)).toEqual([
+    const split = planRelocation(directory, segment, bytesMax)!
+    expect(split.directory.floor).toBe('99')
+    expect(split.directory.segments.map((ref) => ref.from)).toEqual([
       '',
-      ...cut.moves.map((move) => move.from),
+      ...split.moves.map((move) => move.from),
     ])
-    const rest = applyRelocation(segment, cut)
-    expect([...rest.entries, ...cut.moves.flatMap((move) => move.entries)]).toEqual(many)
+    const rest = applyRelocation(segment, split)
+    expect([...rest.entries, ...split.moves.flatMap((move) => move.entries)]).toEqual(many)
     expect(mergeSegments(rest, segment).entries).toEqual(many)
   })
 
   test('splits 10,000 posts into segments with valid sizes and counts', () => {
     const posts = Array.from({ length: 10_000 }, (_, n) => ({
-      ...entryOf(n, 0),
+      ...createEntry(n, 0),
       id: `id${n}`,
       sort: sortKey(n * 86_400_000, `id${n}`),
       data: n,
     }))
     const directory = putEntries(emptyDirectory<Row>(), posts)
-    const cut = planRelocation(directory, directory)!
-    for (const move of cut.moves) {
+    const split = planRelocation(directory, directory)!
+    for (const move of split.moves) {
       expect(storedBytes(move.entries)).toBeLessThanOrEqual(limits.segmentBytesMax)
     }
-    const after = applyRelocation(directory, cut)
+    const after = applyRelocation(directory, split)
     expect(storedBytes(after)).toBeLessThanOrEqual(limits.segmentBytesMax)
     const counted = after.segments.reduce((sum, ref) => sum + ref.count, after.entries.length)
     expect(counted).toBe(10_000)

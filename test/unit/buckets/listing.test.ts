@@ -88,13 +88,13 @@ describe('listing entries', () => {
 
   test('tombstones hide stale entries and are dropped after 30 days', () => {
     const now = tombstoneRetentionMs * 2
-    const gone: Entry<number> = {
+    const tombstone: Entry<number> = {
       ...at(now - tombstoneRetentionMs, 'a'),
       present: false,
       data: null,
     }
-    const value = putEntries(emptyDirectory<number>(), [at(1, 'a'), gone])
-    expect(value.entries).toEqual([gone])
+    const value = putEntries(emptyDirectory<number>(), [at(1, 'a'), tombstone])
+    expect(value.entries).toEqual([tombstone])
     expect(compact(value, now)).toBe(value)
     expect(compact(value, now + 1).entries).toEqual([])
   })
@@ -117,35 +117,38 @@ function listing(
       data: present ? n : null,
     }
   })
-  const whole = putEntries(emptyDirectory<number>(), entries)
-  const plan = planRelocation(whole, whole, 1_500)
-  if (plan === undefined) return { directory: whole, segments: new Map() }
+  const unsplit = putEntries(emptyDirectory<number>(), entries)
+  const plan = planRelocation(unsplit, unsplit, 1_500)
+  if (plan === undefined) return { directory: unsplit, segments: new Map() }
   const segments = new Map(plan.moves.map((move) => [segmentId(move.from), move]))
   const directory = plan.moves.reduce<Directory<number>>(
     (noted, move) => withSegmentCount(noted, move.from, countPresent(noted, move), 5),
-    applyRelocation(whole, plan),
+    applyRelocation(unsplit, plan),
   )
   return { directory, segments }
 }
 
-type Cut = ReturnType<typeof listing>
+type SplitListing = ReturnType<typeof listing>
 
-function pageOf(cut: Cut, request: PageRequest): Page<number> & { readonly reads: number } {
-  const plan = planPage(cut.directory, request)
-  const read = new Map(plan.segments.map((ref) => [ref.id, cut.segments.get(ref.id)!]))
-  return { ...assemblePage(cut.directory, plan, read), reads: plan.segments.length }
+function readPage(
+  split: SplitListing,
+  request: PageRequest,
+): Page<number> & { readonly reads: number } {
+  const plan = planPage(split.directory, request)
+  const read = new Map(plan.segments.map((ref) => [ref.id, split.segments.get(ref.id)!]))
+  return { ...assemblePage(split.directory, plan, read), reads: plan.segments.length }
 }
 
-function walk(cut: Cut, request: PageRequest): (number | null)[] {
-  const met: (number | null)[] = []
+function walk(split: SplitListing, request: PageRequest): (number | null)[] {
+  const collected: (number | null)[] = []
   for (let next: string | null | undefined; next !== null;) {
-    const page = pageOf(cut, next === undefined ? request : { ...request, cursor: next })
+    const page = readPage(split, next === undefined ? request : { ...request, cursor: next })
     expect(page.reads).toBeLessThanOrEqual(3)
     expect(page.entries.length).toBeLessThanOrEqual(request.limit)
-    met.push(...page.entries.map((found) => found.data))
+    collected.push(...page.entries.map((found) => found.data))
     next = page.next
   }
-  return met
+  return collected
 }
 
 describe('listing pagination', () => {
@@ -169,10 +172,10 @@ describe('listing pagination', () => {
   })
 
   test('finds a page by number without reading earlier segments', () => {
-    const cut = listing(120)
-    expect(cut.segments.size).toBeGreaterThan(6)
+    const split = listing(120)
+    expect(split.segments.size).toBeGreaterThan(6)
     for (let page = 1; page <= 12; page++) {
-      const found = pageOf(cut, { order: 'descending', limit: 10, page })
+      const found = readPage(split, { order: 'descending', limit: 10, page })
       expect(found.entries.map((each) => each.data)).toEqual(
         numbers(120)
           .reverse()
@@ -182,34 +185,34 @@ describe('listing pagination', () => {
       expect(found.total).toBe(120)
       expect(found.next === null).toBe(page === 12)
     }
-    expect(pageOf(cut, { order: 'descending', limit: 10, page: 40 }).entries).toEqual([])
+    expect(readPage(split, { order: 'descending', limit: 10, page: 40 }).entries).toEqual([])
   })
 
   test('returns a full page from any cursor', () => {
-    const cut = listing(120)
+    const split = listing(120)
     for (let n = 0; n <= 120; n++) {
       const cursor = sortKey(n * 1_000, '')
-      const page = pageOf(cut, { order: 'descending', limit: 8, cursor })
+      const page = readPage(split, { order: 'descending', limit: 8, cursor })
       const expected = numbers(n).reverse().slice(0, 8)
       expect(page.entries.map((found) => found.data)).toEqual(expected)
     }
   })
 
   test('serves the first page from the directory alone', () => {
-    expect(pageOf(listing(120), { order: 'descending', limit: 5 }).reads).toBe(0)
+    expect(readPage(listing(120), { order: 'descending', limit: 5 }).reads).toBe(0)
   })
 
   test('excludes scheduled entries from pages and the total', () => {
-    const cut = listing(60)
+    const split = listing(60)
     const below = sortKey(57 * 1_000 + 1, '')
-    const page = pageOf(cut, { order: 'descending', limit: 4, below })
+    const page = readPage(split, { order: 'descending', limit: 4, below })
     expect(page.entries.map((found) => found.data)).toEqual([57, 56, 55, 54])
     expect(page.total).toBe(58)
-    expect(walk(cut, { order: 'descending', limit: 7, below })).toEqual(numbers(58).reverse())
+    expect(walk(split, { order: 'descending', limit: 7, below })).toEqual(numbers(58).reverse())
   })
 
   test('shows a misplaced entry at its correct position', () => {
-    const cut = listing(60)
+    const split = listing(60)
     const stray: Entry<number> = {
       id: 'x',
       sort: sortKey(500, 'x'),
@@ -218,37 +221,41 @@ describe('listing pagination', () => {
       present: true,
       data: 77,
     }
-    const withStray = { ...cut, directory: putEntries(cut.directory, [stray]) }
-    expect(pageOf(withStray, { order: 'descending', limit: 60, page: 1 }).entries[0]?.data).toBe(59)
+    const withStray = { ...split, directory: putEntries(split.directory, [stray]) }
+    expect(readPage(withStray, { order: 'descending', limit: 60, page: 1 }).entries[0]?.data).toBe(
+      59,
+    )
     expect(walk(withStray, { order: 'descending', limit: 60 }).slice(-2)).toEqual([77, 0])
     expect(walk(withStray, { order: 'ascending', limit: 60 }).slice(0, 2)).toEqual([0, 77])
   })
 
   test('shows a moved post once, even before its tombstone is written', () => {
-    const cut = listing(5)
+    const split = listing(5)
     const moved: Entry<number> = {
-      ...cut.directory.entries[0]!,
+      ...split.directory.entries[0]!,
       sort: sortKey(9_000, 'p000'),
       clock: 2,
     }
-    const directory = putEntries(cut.directory, [moved])
-    expect(walk({ ...cut, directory }, { order: 'descending', limit: 9 })).toEqual([0, 4, 3, 2, 1])
-    const gone: Entry<number> = {
-      ...cut.directory.entries[0]!,
+    const directory = putEntries(split.directory, [moved])
+    expect(walk({ ...split, directory }, { order: 'descending', limit: 9 })).toEqual([
+      0, 4, 3, 2, 1,
+    ])
+    const tombstone: Entry<number> = {
+      ...split.directory.entries[0]!,
       clock: 2,
       present: false,
       data: null,
     }
-    const told = putEntries(directory, [gone])
-    expect(walk({ ...cut, directory: told }, { order: 'descending', limit: 9 })).toEqual([
-      0, 4, 3, 2, 1,
-    ])
+    const withTombstone = putEntries(directory, [tombstone])
+    expect(walk({ ...split, directory: withTombstone }, { order: 'descending', limit: 9 })).toEqual(
+      [0, 4, 3, 2, 1],
+    )
   })
 
   test('returns a next cursor when a segment is unreadable', () => {
-    const cut = listing(60)
-    const plan = planPage(cut.directory, { order: 'ascending', limit: 5 })
-    const page = assemblePage(cut.directory, plan, new Map())
+    const split = listing(60)
+    const plan = planPage(split.directory, { order: 'ascending', limit: 5 })
+    const page = assemblePage(split.directory, plan, new Map())
     expect(page.entries).toEqual([])
     expect(page.next).not.toBeNull()
   })

@@ -134,9 +134,9 @@ describe('comments', () => {
 
   test('a sent notification stays sent, even if an older server merges it', () => {
     const due = { ...first, tellAtMs: 1_764_000_000_000 }
-    const told = { ...first, tellAtMs: null }
-    expect(mergeComments(due, told).tellAtMs).toBeNull()
-    expect(withUnknown<object>(due, told, { schema: 1 })).toMatchObject({ tellAtMs: null })
+    const notified = { ...first, tellAtMs: null }
+    expect(mergeComments(due, notified).tellAtMs).toBeNull()
+    expect(withUnknown<object>(due, notified, { schema: 1 })).toMatchObject({ tellAtMs: null })
   })
 
   test('an edit that changes nothing, or only its time, stays approved', () => {
@@ -419,12 +419,12 @@ describe('notification preferences', () => {
   mergeLaws(mergeReaders, values)
 
   test('an opt-out wins over an opt-in with the same clock', () => {
-    const said = (value: boolean): ReaderValue => ({
+    const withChoice = (value: boolean): ReaderValue => ({
       schema: 1,
       wants: { value, clock: 5, by: '' },
     })
-    expect(mergeReaders(said(true), said(false)).wants?.value).toBe(false)
-    expect(mergeReaders(said(true), { schema: 1 }).wants?.value).toBe(true)
+    expect(mergeReaders(withChoice(true), withChoice(false)).wants?.value).toBe(false)
+    expect(mergeReaders(withChoice(true), { schema: 1 }).wants?.value).toBe(true)
   })
 })
 
@@ -494,14 +494,14 @@ describe('media', () => {
 })
 
 describe('drafts', () => {
-  const of = { postId: 'p', author: 'ana' }
+  const identity = { postId: 'p', author: 'ana' }
   const save = (
     before: DraftValue | undefined,
     body: string,
     replaces: readonly string[],
     at: number,
   ): DraftValue =>
-    autosave(of, before, {
+    autosave(identity, before, {
       replaces,
       fields: { ...defaultFields, body },
       basedOn: [],
@@ -509,7 +509,7 @@ describe('drafts', () => {
       savedAtMs: at,
     })
 
-  const idsOf = (value: DraftValue | undefined): readonly string[] =>
+  const headIds = (value: DraftValue | undefined): readonly string[] =>
     value?.heads.map(({ id }) => id) ?? []
 
   /** One author edits in two tabs that sometimes see each other's autosaves, and sometimes archives them. */
@@ -520,10 +520,10 @@ describe('drafts', () => {
     })
     .map((saves) =>
       saves.reduce<DraftValue | undefined>((value, [how, body], n) => {
-        const versions = how === 'alone' ? [] : idsOf(value)
+        const versions = how === 'alone' ? [] : headIds(value)
         const now = { clock: n, savedAtMs: n }
         return how === 'aside' && value !== undefined
-          ? archiveVersions(of, value, { versions, ...now })
+          ? archiveVersions(identity, value, { versions, ...now })
           : save(value, body, versions, n)
       }, undefined)!,
     )
@@ -544,39 +544,43 @@ describe('drafts', () => {
 
   test('an archived autosave is kept, and a stale replica does not reactivate it', () => {
     const first = save(undefined, 'one', [], 1)
-    const aside = archiveVersions(of, first, { versions: idsOf(first), clock: 2, savedAtMs: 2 })
-    const merged = mergeDrafts(aside, first)
+    const archived = archiveVersions(identity, first, {
+      versions: headIds(first),
+      clock: 2,
+      savedAtMs: 2,
+    })
+    const merged = mergeDrafts(archived, first)
     expect([bodies(activeAutosaves(merged)), bodies(archivedAutosaves(merged))]).toEqual([
       [],
       ['one'],
     ])
-    const thrown = retireVersions(of, merged, {
+    const discarded = retireVersions(identity, merged, {
       versions: [archivedAutosaves(merged)[0]!.id],
       clock: 3,
       savedAtMs: 3,
     })
-    expect(archivedAutosaves(mergeDrafts(thrown, merged))).toEqual([])
+    expect(archivedAutosaves(mergeDrafts(discarded, merged))).toEqual([])
   })
 
   test('archives up to ten autosaves from earlier sessions, within the size limit', () => {
-    const sitting = (value: DraftValue | undefined, body: string, at: number): DraftValue => {
+    const startSession = (value: DraftValue | undefined, body: string, at: number): DraftValue => {
       const replaces = value === undefined ? [] : activeAutosaves(value).map(({ id }) => id)
       const fields = { ...defaultFields, body }
       const now = { clock: at, savedAtMs: at }
-      return autosave(of, value, { replaces, keeps: replaces, fields, basedOn: [], ...now })
+      return autosave(identity, value, { replaces, keeps: replaces, fields, basedOn: [], ...now })
     }
     let value: DraftValue | undefined
-    for (let at = 1; at <= 15; at++) value = sitting(value, `sitting ${at}`, at)
+    for (let at = 1; at <= 15; at++) value = startSession(value, `sitting ${at}`, at)
     expect(bodies(activeAutosaves(value!))).toEqual(['sitting 15'])
     expect(bodies(archivedAutosaves(value!))).toEqual(
       Array.from({ length: 10 }, (_, n) => `sitting ${14 - n}`),
     )
     const long = 'é'.repeat(draftBytesMax / 5)
-    value = sitting(sitting(value, `1${long}`, 16), `2${long}`, 17)
+    value = startSession(startSession(value, `1${long}`, 16), `2${long}`, 17)
     expect(bodies(archivedAutosaves(value)).map((body) => body.slice(0, 10))).toContain(
       '1ééééééééé',
     )
-    value = sitting(value, `3${long}`, 18)
+    value = startSession(value, `3${long}`, 18)
     expect(bodies(archivedAutosaves(value))).toEqual([`2${long}`])
     expect(JSON.stringify(value).length).toBeLessThan(limits.objectBytesMax)
   })

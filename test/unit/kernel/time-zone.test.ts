@@ -15,6 +15,6 @@ test.each([
   // Not 1979.
   ['Etc/GMT-1', '0079-08-24T13:00:00', '0079-08-24T12:00:00.000Z'],
   ['Nowhere/Land', '2013-03-11T16:00:00', undefined],
-])('localTimeToUtc in %s converts %s to %s', (zone, written, moment) => {
-  expect(localTimeToUtc(zone, written)).toBe(moment)
+])('localTimeToUtc in %s converts %s to %s', (zone, localTime, expected) => {
+  expect(localTimeToUtc(zone, localTime)).toBe(expected)
 })

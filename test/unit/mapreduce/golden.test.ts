@@ -22,8 +22,8 @@ test('golden cases have unique names', () => {
 describe('golden table: TypeScript', () => {
   test.each(mapCases)('$name', ({ object, rows }) => {
     for (const name of mapNames) {
-      const given = ringpostModule.map[name](object) as readonly JsonValue[]
-      expect(sortedRows(given), name).toEqual(rows[name])
+      const actual = ringpostModule.map[name](object) as readonly JsonValue[]
+      expect(sortedRows(actual), name).toEqual(rows[name])
     }
   })
 
@@ -43,11 +43,11 @@ describe('golden table: JavaScript in an isolated engine', async () => {
   test.each(mapCases)('$name', ({ object, rows }) => {
     const { keyData, arg } = toldOf(object)
     for (const { name, phase } of phases) {
-      const given =
+      const actual =
         object.values === undefined
           ? [parseNotFound(notFoundAnswer(object))]
           : phase.call(javascriptValue(object), keyData, arg)
-      expect(sortedRows(given as readonly JsonValue[]), name).toEqual(rows[name])
+      expect(sortedRows(actual as readonly JsonValue[]), name).toEqual(rows[name])
     }
   })
 })
@@ -64,8 +64,8 @@ describe('JavaScript phases', () => {
       ...['Object', 'Array', 'JSON', 'Math', 'Number', 'String', 'Error', 'undefined'],
       ...['isFinite', 'unescape', 'encodeURIComponent'],
     ])
-    const strangers = freeNames(javascriptSource(name)).filter((free) => !known.has(free))
-    expect(strangers).toEqual([])
+    const unknownGlobals = freeNames(javascriptSource(name)).filter((free) => !known.has(free))
+    expect(unknownGlobals).toEqual([])
   })
 
   test('return an unresolved row for malformed input instead of throwing', async () => {

@@ -8,19 +8,19 @@ import {
 } from '../../../mapreduce/job.ts'
 import { mapCases } from '../../support/mapreduce-cases.ts'
 
-const of = { type: 'posts', bucket: 'blog' }
+const target = { type: 'posts', bucket: 'blog' }
 const hash = 'a'.repeat(64)
-const place = ['tag/x', '08641427846399999:P', 'P', 5, hash, 1] as const
+const listingRow = ['tag/x', '08641427846399999:P', 'P', 5, hash, 1] as const
 const claim = ['slug', 'x', 'P', 1, null] as const
-const left = ['unresolved', 'posts', 'blog', 'k'] as const
+const unresolvedRow = ['unresolved', 'posts', 'blog', 'k'] as const
 
 describe('jobs', () => {
   test('pass the key, type and bucket so that Erlang can identify a missing object', () => {
-    expect(jobInputs(of, ['k', 'ключ'])).toEqual([
+    expect(jobInputs(target, ['k', 'ключ'])).toEqual([
       { type: 'posts', bucket: 'blog', key: 'k', keyData: 'k' },
       { type: 'posts', bucket: 'blog', key: 'ключ', keyData: 'ключ' },
     ])
-    expect(jobPhases('erlang', 'map_posts', of)).toEqual([
+    expect(jobPhases('erlang', 'map_posts', target)).toEqual([
       {
         map: {
           language: 'erlang',
@@ -41,16 +41,20 @@ describe('jobs', () => {
 
 describe('parsing job results', () => {
   test('separates listing rows, claims and unresolved rows', () => {
-    expect(parsePostRows([left, place, claim, place])).toEqual({
-      rows: [place, place],
+    expect(parsePostRows([unresolvedRow, listingRow, claim, listingRow])).toEqual({
+      rows: [listingRow, listingRow],
       claims: [claim],
-      unresolved: [left],
+      unresolved: [unresolvedRow],
       unknown: [],
     })
-    expect(parseSlugRows([claim, left])).toEqual({ rows: [claim], unresolved: [left], unknown: [] })
-    expect(parseThreadRows([place, left])).toEqual({
-      rows: [place],
-      unresolved: [left],
+    expect(parseSlugRows([claim, unresolvedRow])).toEqual({
+      rows: [claim],
+      unresolved: [unresolvedRow],
+      unknown: [],
+    })
+    expect(parseThreadRows([listingRow, unresolvedRow])).toEqual({
+      rows: [listingRow],
+      unresolved: [unresolvedRow],
       unknown: [],
     })
   })
@@ -61,7 +65,7 @@ describe('parsing job results', () => {
     expect(parsePostRows([typed, plain])).toEqual({
       rows: [],
       claims: [],
-      unresolved: [left, ['unresolved', 'default', 'blog', 'k']],
+      unresolved: [unresolvedRow, ['unresolved', 'default', 'blog', 'k']],
       unknown: [],
     })
     expect(parseThreadRows([{ not_found: { bucket: 1 } }]).unknown).toHaveLength(1)
@@ -73,14 +77,14 @@ describe('parsing job results', () => {
     ['a number', 7],
     ['an empty list', []],
     ['a pair', ['a', 'b']],
-    ['a truncated row', place.slice(0, 5)],
-    ['a row with extra elements', [...place, 1, 2]],
-    ['a non-string listing name', [1, ...place.slice(1)]],
-    ['a malformed sort key', ['tag/x', 'soon:P', ...place.slice(2)]],
-    ['an empty post id', ['tag/x', place[1], '', 5, hash, 1]],
-    ['a negative clock', ['tag/x', place[1], 'P', -1, hash, 1]],
-    ['a string clock', ['tag/x', place[1], 'P', '5', hash, 1]],
-    ['a boolean presence flag', ['tag/x', place[1], 'P', 5, hash, true]],
+    ['a truncated row', listingRow.slice(0, 5)],
+    ['a row with extra elements', [...listingRow, 1, 2]],
+    ['a non-string listing name', [1, ...listingRow.slice(1)]],
+    ['a malformed sort key', ['tag/x', 'soon:P', ...listingRow.slice(2)]],
+    ['an empty post id', ['tag/x', listingRow[1], '', 5, hash, 1]],
+    ['a negative clock', ['tag/x', listingRow[1], 'P', -1, hash, 1]],
+    ['a string clock', ['tag/x', listingRow[1], 'P', '5', hash, 1]],
+    ['a boolean presence flag', ['tag/x', listingRow[1], 'P', 5, hash, true]],
     ['a claim of another kind', ['address', 'x', 'P', 1, null]],
     ['a claim without its time', ['slug', 'x', 'P', null, null]],
     ['an unresolved row without a key', ['unresolved', 'posts', 'blog', null]],
@@ -96,7 +100,7 @@ describe('parsing job results', () => {
 
   test('reports rows from the wrong map function as unknown', () => {
     expect(parseThreadRows([claim]).unknown).toEqual([JSON.stringify(claim)])
-    expect(parseSlugRows([place]).unknown).toEqual([JSON.stringify(place)])
+    expect(parseSlugRows([listingRow]).unknown).toEqual([JSON.stringify(listingRow)])
   })
 
   test('truncates long unknown results', () => {

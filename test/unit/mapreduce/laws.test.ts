@@ -20,17 +20,17 @@ import { openPhase } from '../../support/quickjs.ts'
 import type { JsonValue } from '../../../src/kernel/json.ts'
 
 /** The function for objects of each bucket type. */
-const mapOf: Readonly<Record<string, MapName>> = {
+const mapByType: Readonly<Record<string, MapName>> = {
   posts: 'map_posts',
   comments: 'map_threads',
   slugs: 'map_slugs',
 }
 
-function rowsOf(object: MappedObject, map: MapName): readonly JsonValue[] {
+function runMap(object: MappedObject, map: MapName): readonly JsonValue[] {
   return sortedRows(ringpostModule.map[map](object))
 }
 
-function isLeft(rows: readonly JsonValue[]): boolean {
+function isUnresolved(rows: readonly JsonValue[]): boolean {
   const [row] = rows
   return rows.length === 1 && Array.isArray(row) && row[0] === 'unresolved' && row.length === 4
 }
@@ -73,10 +73,10 @@ describe('map functions compared with the store', () => {
   test('return the same rows for valid values', () => {
     fc.assert(
       fc.property(wholeObject, (object) => {
-        const rows = rowsOf(object, mapOf[object.type]!)
+        const rows = runMap(object, mapByType[object.type]!)
         const stored = Buffer.from(object.values![0]!.value).toString('utf8')
         // Values that a JavaScript phase cannot distinguish from corruption are left to the store.
-        if (/\ufffd|\\ud/i.test(stored)) expect(isLeft(rows)).toBe(true)
+        if (/\ufffd|\\ud/i.test(stored)) expect(isUnresolved(rows)).toBe(true)
         else expect(text(rows)).toBe(text(sortedRows(storeRows(object)!)))
       }),
       { numRuns: 300 },
@@ -86,37 +86,38 @@ describe('map functions compared with the store', () => {
   test('return the same rows, or unresolved, for corrupt values', () => {
     fc.assert(
       fc.property(damagedObject, (object) => {
-        const rows = rowsOf(object, mapOf[object.type]!)
+        const rows = runMap(object, mapByType[object.type]!)
         const expected = storeRows(object)
-        if (expected === undefined) expect(isLeft(rows)).toBe(true)
-        else if (!isLeft(rows)) expect(text(rows)).toBe(text(sortedRows(expected)))
+        if (expected === undefined) expect(isUnresolved(rows)).toBe(true)
+        else if (!isUnresolved(rows)) expect(text(rows)).toBe(text(sortedRows(expected)))
       }),
       { numRuns: 1_000 },
     )
   })
 
   test('return the same rows, or unresolved, for the golden cases', () => {
-    const judged = mapCases.filter(
+    const singleValueCases = mapCases.filter(
       ({ object: { values } }) => values?.length === 1 && !values[0]!.isTombstone,
     )
-    expect(judged.length).toBeGreaterThan(100)
-    for (const { name, object, rows } of judged) {
-      const map = mapOf[object.type]!
+    expect(singleValueCases.length).toBeGreaterThan(100)
+    for (const { name, object, rows } of singleValueCases) {
+      const map = mapByType[object.type]!
       const expected = storeRows(object)
-      if (expected === undefined) expect(isLeft(rows[map]), name).toBe(true)
-      else if (!isLeft(rows[map])) expect(text(rows[map]), name).toBe(text(sortedRows(expected)))
+      if (expected === undefined) expect(isUnresolved(rows[map]), name).toBe(true)
+      else if (!isUnresolved(rows[map]))
+        expect(text(rows[map]), name).toBe(text(sortedRows(expected)))
     }
   })
 
   test('map_tags and map_months return the matching subset of map_posts', () => {
     fc.assert(
       fc.property(wholeObject, (object) => {
-        const all = rowsOf(object, 'map_posts')
-        if (isLeft(all)) return
+        const all = runMap(object, 'map_posts')
+        if (isUnresolved(all)) return
         const wanted = (test: (index: string) => boolean): readonly JsonValue[] =>
           all.filter((row) => Array.isArray(row) && row.length === 6 && test(String(row[0])))
-        expect(rowsOf(object, 'map_tags')).toEqual(wanted((index) => index.startsWith('tag/')))
-        expect(rowsOf(object, 'map_months')).toEqual(
+        expect(runMap(object, 'map_tags')).toEqual(wanted((index) => index.startsWith('tag/')))
+        expect(runMap(object, 'map_months')).toEqual(
           wanted((index) => /^(all$|month\/)/.test(index)),
         )
       }),
@@ -145,8 +146,8 @@ describe('JavaScript map functions match TypeScript', async () => {
   ] as const)('%s', (_what, objects, numRuns) => {
     fc.assert(
       fc.property(objects, fc.constantFrom(...mapNames), (object, other) => {
-        for (const map of [mapOf[object.type]!, other]) {
-          expect(text(inJavascript(object, map))).toBe(text(rowsOf(object, map)))
+        for (const map of [mapByType[object.type]!, other]) {
+          expect(text(inJavascript(object, map))).toBe(text(runMap(object, map)))
         }
       }),
       { numRuns },
@@ -168,12 +169,12 @@ describe('reduce_rows', () => {
             .map((row, index) => ({ row, at: random[index]! }))
             .sort((a, b) => a.at - b.at)
             .map(({ row }) => row)
-          let fed: readonly JsonValue[] = []
+          let reduced: readonly JsonValue[] = []
           for (let from = 0; from < shuffled.length; from += batch) {
-            fed = reduce([...fed, ...shuffled.slice(from, from + batch)])
+            reduced = reduce([...reduced, ...shuffled.slice(from, from + batch)])
           }
-          expect(text(fed)).toBe(text(reduce(rows)))
-          expect(text(reduce(fed))).toBe(text(fed))
+          expect(text(reduced)).toBe(text(reduce(rows)))
+          expect(text(reduce(reduced))).toBe(text(reduced))
         },
       ),
     )

@@ -57,7 +57,7 @@ describe('rows of a post', () => {
 
 describe('rows of a comment', () => {
   const text = { author: 'a', email: '', url: '', body: 'b', clock: 2 }
-  const of = { id: 'C', postId: 'P', parent: null, createdAtMs: 1 }
+  const identity = { id: 'C', postId: 'P', parent: null, createdAtMs: 1 }
 
   test.each([
     ['approved', 1, 0],
@@ -66,23 +66,23 @@ describe('rows of a comment', () => {
     ['deleted', 0, 0],
   ] as const)(
     'after a decision of %s, presence is %i in the public thread and %i in the held thread',
-    (status, ...there) => {
-      const made = newComment(of, text, { status: 'pending', by: 'x' })
-      const value = { ...made, moderation: { ...made.moderation, status, clock: 6 } }
+    (status, ...presence) => {
+      const submitted = newComment(identity, text, { status: 'pending', by: 'x' })
+      const value = { ...submitted, moderation: { ...submitted.moderation, status, clock: 6 } }
       expect(commentRows(value).map((row) => [row[0], row[5]])).toEqual([
-        [publicThreadName('P'), there[0]],
-        [heldThreadName('P'), there[1]],
+        [publicThreadName('P'), presence[0]],
+        [heldThreadName('P'), presence[1]],
       ])
     },
   )
 
   test('a comment unchanged since submission has one row and no tombstone', () => {
-    const rows = commentRows(newComment(of, text, { status: 'approved', by: 'x' }))
+    const rows = commentRows(newComment(identity, text, { status: 'approved', by: 'x' }))
     expect(rows.map((row) => [row[0], row[5]])).toEqual([[publicThreadName('P'), 1]])
   })
 
   test('a comment edited after approval moves to the held thread', () => {
-    const value = newComment(of, text, { status: 'approved', by: 'x' })
+    const value = newComment(identity, text, { status: 'approved', by: 'x' })
     const edited = { ...value, text: { ...text, body: 'other', clock: 6 } }
     expect(textHash(edited.text)).not.toBe(value.moderation.judged)
     expect(commentRows(edited).map((row) => row[5])).toEqual([0, 1])

@@ -19,7 +19,7 @@ import {
   type FakeConnection,
 } from '../../support/fake-riak-client.ts'
 
-interface World {
+interface Fixture {
   readonly pool: NodePool
   readonly fake: FakeClient
   readonly clock: FakeClock
@@ -29,7 +29,7 @@ interface World {
 }
 
 /** A pool with fake sockets, which react immediately, and a manually advanced clock. */
-function world(isInProcess = false): World {
+function setUp(isInProcess = false): Fixture {
   const clock = fakeClock()
   const changes: string[] = []
   const fake = fakeRiakClient({
@@ -54,7 +54,7 @@ function world(isInProcess = false): World {
     onReady: () => undefined,
     onChange: (changed, reason) => changes.push(changed.isDown ? `down: ${reason}` : 'up'),
   })
-  const self: World = { pool, fake, clock, changes, node: 'answers' }
+  const self: Fixture = { pool, fake, clock, changes, node: 'answers' }
   return self
 }
 
@@ -64,8 +64,8 @@ async function settle(): Promise<void> {
 }
 
 /** Advances time in 10 ms steps, flushing microtasks in between. */
-async function pass(clock: FakeClock, ms: number): Promise<void> {
-  for (let gone = 0; gone < ms; gone += 10) {
+async function advance(clock: FakeClock, ms: number): Promise<void> {
+  for (let elapsed = 0; elapsed < ms; elapsed += 10) {
     clock.advance(10)
     await settle()
   }
@@ -76,12 +76,12 @@ function request(): Exchange & { readonly events: string[] } {
   return {
     events,
     request: serverInfo(),
-    end: (ending) => events.push('reason' in ending ? `broken ${ending.reason}` : ending.kind),
+    end: (result) => events.push('reason' in result ? `broken ${result.reason}` : result.kind),
   }
 }
 
-async function started(isInProcess = false): Promise<World> {
-  const w = world(isInProcess)
+async function started(isInProcess = false): Promise<Fixture> {
+  const w = setUp(isInProcess)
   const start = w.pool.start()
   await settle()
   await start
@@ -90,12 +90,12 @@ async function started(isInProcess = false): Promise<World> {
 }
 
 /** Grows the pool to `count` idle connections. */
-async function grown(w: World, count: number): Promise<void> {
+async function grown(w: Fixture, count: number): Promise<void> {
   for (let i = 1; i < count; i++) expect(w.pool.grow()).toBe(true)
   await settle()
 }
 
-const serving = (w: World): FakeConnection[] =>
+const serving = (w: Fixture): FakeConnection[] =>
   w.fake.alive().filter((connection) => connection.command !== undefined && !connection.isPing)
 
 describe('NodePool', () => {
@@ -104,7 +104,7 @@ describe('NodePool', () => {
     await grown(w, riakConnectionsPerNodeMax)
     expect(w.fake.alive()).toHaveLength(riakConnectionsPerNodeMax)
     expect(w.pool.grow()).toBe(false)
-    await pass(w.clock, riakIdleMs + 2 * riakKeepAliveMs)
+    await advance(w.clock, riakIdleMs + 2 * riakKeepAliveMs)
     expect(w.fake.alive()).toHaveLength(1)
     expect(w.changes).toEqual(['up'])
   })
@@ -113,7 +113,7 @@ describe('NodePool', () => {
     const w = await started()
     let pings = 0
     w.fake.made[0]!.on('responseReceived', () => pings++)
-    await pass(w.clock, 3 * riakKeepAliveMs + riakWatchMs)
+    await advance(w.clock, 3 * riakKeepAliveMs + riakWatchMs)
     expect(pings).toBeGreaterThanOrEqual(2)
     expect(pings).toBeLessThanOrEqual(3)
     expect(w.fake.made).toHaveLength(1)
@@ -122,7 +122,7 @@ describe('NodePool', () => {
   test('marks an unresponsive idle node as down after 5 s plus the probe timeout', async () => {
     const w = await started()
     w.node = 'hangs'
-    await pass(w.clock, riakKeepAliveMs + riakWatchMs + riakProbeMs + 20)
+    await advance(w.clock, riakKeepAliveMs + riakWatchMs + riakProbeMs + 20)
     expect(w.pool.isDown).toBe(true)
     expect(w.changes).toEqual(['up', 'down: ping timed out'])
     expect(w.fake.made[0]!.closed).toBe(true)
@@ -134,7 +134,7 @@ describe('NodePool', () => {
     const requests = [request(), request(), request()]
     for (const one of requests) w.pool.send(one)
     w.node = 'hangs'
-    await pass(w.clock, 2 * riakWatchMs + riakProbeMs + 20)
+    await advance(w.clock, 2 * riakWatchMs + riakProbeMs + 20)
     for (const one of requests) expect(one.events).toEqual(['broken ping timed out'])
     expect(w.pool.isDown).toBe(true)
   })
@@ -144,7 +144,7 @@ describe('NodePool', () => {
     const one = request()
     w.pool.send(one)
     w.node = 'hangs'
-    await pass(w.clock, 5 * riakProbeMs)
+    await advance(w.clock, 5 * riakProbeMs)
     expect([w.changes, one.events]).toEqual([['up'], []])
   })
 
@@ -152,7 +152,7 @@ describe('NodePool', () => {
     const w = await started()
     const slow = request()
     w.pool.send(slow)
-    await pass(w.clock, 10_000)
+    await advance(w.clock, 10_000)
     expect(slow.events).toEqual([])
     expect(w.pool.isDown).toBe(false)
     serving(w)[0]!.answer()
@@ -170,7 +170,7 @@ describe('NodePool', () => {
     expect(slow.events).toEqual([])
     serving(w)[0]!.answer()
     expect(slow.events).toEqual(['done'])
-    await pass(w.clock, 4 * riakBackoffMsMin)
+    await advance(w.clock, 4 * riakBackoffMsMin)
     expect(w.pool.hasFree()).toBe(true)
     expect(w.changes).toEqual(['up'])
   })
@@ -184,7 +184,7 @@ describe('NodePool', () => {
     const probes: number[] = []
     let seen = w.fake.made.length
     for (let ms = 0; ms < 30_000; ms += 10) {
-      await pass(w.clock, 10)
+      await advance(w.clock, 10)
       if (w.fake.made.length > seen) probes.push(w.clock.monotonicMs())
       seen = w.fake.made.length
     }
@@ -196,7 +196,7 @@ describe('NodePool', () => {
     expect(Math.max(...pauses.slice(-5))).toBeGreaterThan(riakBackoffMsMax / 2)
     expect(probes.length).toBeLessThan(60)
     w.node = 'answers'
-    await pass(w.clock, riakBackoffMsMax * 2)
+    await advance(w.clock, riakBackoffMsMax * 2)
     expect(w.pool.isUp).toBe(true)
     expect(w.changes.at(-1)).toBe('up')
   })
@@ -204,14 +204,14 @@ describe('NodePool', () => {
   test('does not mark a node as down after a pause of this process', async () => {
     const w = await started()
     w.node = 'hangs'
-    for (let ms = 0; ms < 6_000 && !w.fake.made[0]!.isPing; ms += 10) await pass(w.clock, 10)
+    for (let ms = 0; ms < 6_000 && !w.fake.made[0]!.isPing; ms += 10) await advance(w.clock, 10)
     expect(w.fake.made[0]!.isPing).toBe(true)
     // The probe timer fires before the socket is read, although the response has arrived.
     w.clock.advance(riakProbeMs)
     expect(w.pool.isDown).toBe(false)
     w.fake.made[0]!.answer()
     w.node = 'answers'
-    await pass(w.clock, 100)
+    await advance(w.clock, 100)
     expect(w.pool.isUp).toBe(true)
     expect(w.changes).toEqual(['up'])
   })

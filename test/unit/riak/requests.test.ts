@@ -9,7 +9,7 @@ import type { Content, GetOptions, PutOptions, Quorum } from '../../../src/riak/
 import * as requests from '../../../src/riak/client/requests.ts'
 
 /** A command of the client, which checks its options with joi. */
-type ClientCommand = new (...given: readonly unknown[]) => {
+type ClientCommand = new (...args: readonly unknown[]) => {
   readonly expectedCode: number
   getRiakMessage(): { readonly header: Buffer; readonly protobuf?: Buffer }
 }
@@ -33,21 +33,21 @@ const { Commands: client } = requireQuietly('lib/client.js') as { readonly Comma
 function expectSame(
   command: Command,
   Theirs: ClientCommand | undefined,
-  ...given: readonly unknown[]
+  ...args: readonly unknown[]
 ): void {
   if (Theirs === undefined) throw new Error('the client has no such command')
-  const theirs = new Theirs(...given, () => undefined)
+  const theirs = new Theirs(...args, () => undefined)
   const { header, protobuf = Buffer.alloc(0) } = theirs.getRiakMessage()
   expect(command.getRiakMessage().header).toEqual(Buffer.concat([header, protobuf]))
   expect(command.expectedCode).toBe(theirs.expectedCode)
 }
 
 /** Symbolic quorums, as offsets from 2^32. */
-const words = { one: -2, quorum: -3, all: -4, default: -5 }
+const symbolicQuorums = { one: -2, quorum: -3, all: -4, default: -5 }
 
 function quorum(name: string, value: Quorum | undefined): Record<string, number> {
   if (value === undefined) return {}
-  return { [name]: typeof value === 'number' ? value : 2 ** 32 + words[value] }
+  return { [name]: typeof value === 'number' ? value : 2 ** 32 + symbolicQuorums[value] }
 }
 
 const names = fc.string({ minLength: 1, maxLength: 20, unit: 'grapheme' })
@@ -97,7 +97,12 @@ const contents = fc.record(
   { requiredKeys: ['value', 'contentType'] },
 )
 
-function objectOf({ value, contentType, indexes = [], userMeta = {} }: Content): ClientObject {
+function toClientObject({
+  value,
+  contentType,
+  indexes = [],
+  userMeta = {},
+}: Content): ClientObject {
   const object = new client.KV.RiakObject().setValue(Buffer.from(value)).setContentType(contentType)
   for (const field of new Set(indexes.map((entry) => entry.field))) {
     const entries = indexes.filter((entry) => entry.field === field)
@@ -141,7 +146,7 @@ describe('request encoding', () => {
           bucket,
           key: Buffer.from(key),
           timeout,
-          value: objectOf(content),
+          value: toClientObject(content),
           ...quorum('w', options.w),
           ...quorum('dw', options.dw),
           ...quorum('pw', options.pw),
@@ -168,30 +173,30 @@ describe('request encoding', () => {
 
   test('all other calls match basho-riak-client', () => {
     const at = { type: 'posts', bucket: 'blög', key: 'a/ö' }
-    const of = { bucketType: at.type, bucket: at.bucket }
-    const place = { ...of, key: Buffer.from(at.key) }
+    const target = { bucketType: at.type, bucket: at.bucket }
+    const location = { ...target, key: Buffer.from(at.key) }
     const timeout = 4_000
     const { KV, MR, CRDT } = client
     expectSame(requests.ping(), client.Ping)
     expectSame(requests.serverInfo(), client.FetchServerInfo)
     const context = causalContext(Buffer.from('clock'))
-    const deletion = { ...place, rw: 2 ** 32 - 3, vclock: Buffer.from('clock'), timeout }
+    const deletion = { ...location, rw: 2 ** 32 - 3, vclock: Buffer.from('clock'), timeout }
     expectSame(requests.del(at, { rw: 'quorum', context }, timeout), KV['DeleteValue'], deletion)
-    expectSame(requests.listKeys(at, timeout), KV['ListKeys'], { ...of, timeout })
+    expectSame(requests.listKeys(at, timeout), KV['ListKeys'], { ...target, timeout })
     const type = { bucketType: at.type }
     expectSame(requests.listBuckets(at.type, timeout), KV['ListBuckets'], { ...type, timeout })
-    expectSame(requests.bucketProps(at), KV['FetchBucketProps'], of)
-    expectSame(requests.resetBucketProps(at), KV['ResetBucketProps'], of)
+    expectSame(requests.bucketProps(at), KV['FetchBucketProps'], target)
+    expectSame(requests.resetBucketProps(at), KV['ResetBucketProps'], target)
     expectSame(requests.typeProps(at.type), KV['FetchBucketTypeProps'], type)
-    expectSame(requests.preflist(at), KV['FetchPreflist'], place)
-    expectSame(requests.fetchCounter(at, timeout), CRDT['FetchCounter'], { ...place, timeout })
+    expectSame(requests.preflist(at), KV['FetchPreflist'], location)
+    expectSame(requests.fetchCounter(at, timeout), CRDT['FetchCounter'], { ...location, timeout })
     const props = { n_val: 3, allow_mult: true, basic_quorum: false, r: 'one', pw: 2 } as const
     const theirs = { nVal: 3, allowMult: true, basicQuorum: false, r: 2 ** 32 - 2, pw: 2 }
-    expectSame(requests.setBucketProps(at, props), KV['StoreBucketProps'], { ...of, ...theirs })
+    expectSame(requests.setBucketProps(at, props), KV['StoreBucketProps'], { ...target, ...theirs })
     const typed = { ...type, ...theirs }
     expectSame(requests.setTypeProps(at.type, props), KV['StoreBucketTypeProps'], typed)
     for (const increment of [1, 0, -7, 2 ** 40]) {
-      const update = { ...place, increment, timeout }
+      const update = { ...location, increment, timeout }
       expectSame(requests.updateCounter(at, increment, timeout), CRDT['UpdateCounter'], update)
     }
     const keys = [at]
@@ -208,17 +213,17 @@ describe('request encoding', () => {
   })
 
   test('index queries match basho-riak-client', () => {
-    const of = { type: 't', bucket: 'b', field: 'tag_bin' }
+    const target = { type: 't', bucket: 'b', field: 'tag_bin' }
     const theirs = { bucketType: 't', bucket: 'b', indexName: 'tag_bin', timeout: 9 }
     const Query = client.KV['SecondaryIndexQuery']
-    expectSame(requests.queryIndex({ ...of, equals: 'ö' }, 9), Query, {
+    expectSame(requests.queryIndex({ ...target, equals: 'ö' }, 9), Query, {
       ...theirs,
       indexKey: 'ö',
       returnKeyAndIndex: false,
     })
     const page = { from: 'a', to: 'z', returnTerms: true, maxResults: 7 }
     const continuation = Buffer.from('next')
-    expectSame(requests.queryIndex({ ...of, ...page, continuation }, 9), Query, {
+    expectSame(requests.queryIndex({ ...target, ...page, continuation }, 9), Query, {
       ...theirs,
       rangeStart: 'a',
       rangeEnd: 'z',

@@ -27,18 +27,18 @@ function resolver(): {
 describe('sharedLookup', () => {
   test('shares one lookup among concurrent requests for a name', () => {
     const { lookup, asked, answer } = resolver()
-    const got: unknown[] = []
-    for (let n = 0; n < 20; n++) lookup('riak1', {}, (_error, address) => got.push(address))
+    const results: unknown[] = []
+    for (let n = 0; n < 20; n++) lookup('riak1', {}, (_error, address) => results.push(address))
     expect(asked).toEqual(['riak1'])
     answer('10.0.0.1')
-    expect(got).toEqual(Array.from({ length: 20 }, () => '10.0.0.1'))
+    expect(results).toEqual(Array.from({ length: 20 }, () => '10.0.0.1'))
   })
 
   test('caches neither results nor errors', () => {
     const { lookup, asked, answer } = resolver()
-    const got: unknown[] = []
+    const results: unknown[] = []
     const ask = (): void => {
-      lookup('riak1', {}, (error, address) => got.push(error?.message ?? address))
+      lookup('riak1', {}, (error, address) => results.push(error?.message ?? address))
     }
     ask()
     answer(new Error('ENOTFOUND'))
@@ -46,7 +46,7 @@ describe('sharedLookup', () => {
     answer('10.0.0.1')
     ask()
     answer('10.0.0.2')
-    expect(got).toEqual(['ENOTFOUND', '10.0.0.1', '10.0.0.2'])
+    expect(results).toEqual(['ENOTFOUND', '10.0.0.1', '10.0.0.2'])
     expect(asked).toHaveLength(3)
   })
 

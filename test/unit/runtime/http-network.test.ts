@@ -20,13 +20,13 @@ afterEach(async () => {
 })
 
 async function listen(
-  answer: (request: HttpRequest) => HttpResponse | Promise<HttpResponse>,
+  handler: (request: HttpRequest) => HttpResponse | Promise<HttpResponse>,
   options: HttpOptions & { readonly bodyBytesMax?: number } = {},
 ): Promise<number> {
   const { bodyBytesMax = 1_000, ...rest } = options
   const at = { host: '127.0.0.1', port: 0, bodyBytesMax }
   const listening = await httpNetwork(rest).listenHttp(at, (request) =>
-    Promise.resolve(answer(request)),
+    Promise.resolve(handler(request)),
   )
   opened.push(listening)
   return listening.port
@@ -96,10 +96,10 @@ describe('httpNetwork', () => {
 
   test('handles pipelined requests sequentially and in order', async () => {
     let running = 0
-    let most = 0
+    let maxRunning = 0
     const port = await listen(async ({ target, body }) => {
       running++
-      most = Math.max(most, running)
+      maxRunning = Math.max(maxRunning, running)
       // The first takes longest.
       await new Promise((later) => setTimeout(later, target === '/1' ? 30 : 0))
       running--
@@ -109,7 +109,7 @@ describe('httpNetwork', () => {
     const connection = await raw(port, get('/1') + post + get('/3'))
     await until('three responses', 10_000, () => connection.said.includes('/3;'))
     expect(connection.said.match(/\/\d[a-z]*;/g)).toEqual(['/1;', '/2body;', '/3;'])
-    expect(most).toBe(1)
+    expect(maxRunning).toBe(1)
   })
 
   test('closes only the connection that exceeds the pipelining limit', async () => {
@@ -139,34 +139,34 @@ describe('httpNetwork', () => {
     expect(refused.status).toBe(413)
     expect(refused.header('Connection')).toBe('close')
     expect(calls).toBe(0)
-    const whole = await exchange(port, { method: 'PUT', target: '/', body: 'x'.repeat(1_000) })
-    expect(whole.status).toBe(200)
+    const response = await exchange(port, { method: 'PUT', target: '/', body: 'x'.repeat(1_000) })
+    expect(response.status).toBe(200)
   })
 
   test('responds to Expect: 100-continue with 100 or 413', async () => {
     const port = await listen(({ body }) => text(String(body.length)))
     const ask = (length: number): string =>
       `PUT / HTTP/1.1\r\nHost: x\r\nContent-Length: ${length}\r\nExpect: 100-continue\r\n\r\n`
-    const polite = await raw(port, ask(3))
-    await until('100 Continue', 10_000, () => polite.said.startsWith('HTTP/1.1 100 Continue\r\n'))
-    polite.socket.write('abc')
-    await until('the response', 10_000, () => polite.said.endsWith('\r\n\r\n3'))
+    const client = await raw(port, ask(3))
+    await until('100 Continue', 10_000, () => client.said.startsWith('HTTP/1.1 100 Continue\r\n'))
+    client.socket.write('abc')
+    await until('the response', 10_000, () => client.said.endsWith('\r\n\r\n3'))
     const large = await raw(port, ask(1_001))
     await until('413', 10_000, () => large.said.includes(' 413 '))
     expect(large.said).not.toContain('100 Continue')
   })
 
   test('streams with chunked encoding, or until close for HTTP/1.0', async () => {
-    async function* pieces(): AsyncGenerator<Uint8Array> {
+    async function* chunks(): AsyncGenerator<Uint8Array> {
       yield Buffer.from('one ')
       yield Buffer.alloc(0)
       await Promise.resolve()
       yield Buffer.from('two')
     }
-    const port = await listen(() => ({ status: 200, headers: [], body: pieces() }))
-    const whole = await exchange(port, { target: '/' })
-    expect(whole.header('Transfer-Encoding')).toBe('chunked')
-    expect(whole.body).toBe('one two')
+    const port = await listen(() => ({ status: 200, headers: [], body: chunks() }))
+    const response = await exchange(port, { target: '/' })
+    expect(response.header('Transfer-Encoding')).toBe('chunked')
+    expect(response.body).toBe('one two')
     const old = await raw(port, 'GET / HTTP/1.0\r\n\r\n')
     await until('the end', 10_000, () => old.isClosed)
     expect(old.said).toMatch(/\r\n\r\none two$/)
@@ -174,12 +174,12 @@ describe('httpNetwork', () => {
   })
 
   test('applies backpressure to a stream and closes it on disconnect', async () => {
-    let taken = 0
+    let produced = 0
     let isReturned = false
     async function* endless(): AsyncGenerator<Uint8Array> {
       try {
         for (;;) {
-          taken++
+          produced++
           yield Buffer.alloc(65_536)
           await new Promise((turn) => setImmediate(turn))
         }
@@ -196,13 +196,13 @@ describe('httpNetwork', () => {
     reader.socket.pause()
     let before = -1
     await until('the stream stalls', 20_000, async () => {
-      const isStill = taken === before
-      before = taken
+      const isStill = produced === before
+      before = produced
       await new Promise((later) => setTimeout(later, 100))
-      return isStill && taken === before
+      return isStill && produced === before
     })
     // Sockets and the operating system hold some; without a bound it would be gigabytes by now.
-    expect(taken * 65_536).toBeLessThan(64 * 1_048_576)
+    expect(produced * 65_536).toBeLessThan(64 * 1_048_576)
     reader.socket.destroy()
     await until('the stream is closed', 20_000, () => isReturned && isAborted)
   })
@@ -220,9 +220,9 @@ describe('httpNetwork', () => {
       request.onAbort(() => aborts++)
       return text('ok')
     })
-    const impatient = await raw(port, get('/'))
+    const client = await raw(port, get('/'))
     await until('the request is there', 10_000, () => seen)
-    impatient.socket.destroy()
+    client.socket.destroy()
     await until('the first listener is called', 10_000, () => aborts === 1)
     release()
     await until('the late listener is called', 10_000, () => aborts === 2)
@@ -238,13 +238,9 @@ describe('httpNetwork', () => {
       'PUT / HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\nContent-Length: 2\r\n\r\nab',
       'PUT / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n',
     ]) {
-      const stranger = await raw(port, bytes)
-      await until(
-        `the end of ${JSON.stringify(bytes.slice(0, 40))}`,
-        10_000,
-        () => stranger.isClosed,
-      )
-      expect(stranger.said === '' || stranger.said.startsWith('HTTP/1.1 400 ')).toBe(true)
+      const client = await raw(port, bytes)
+      await until(`the end of ${JSON.stringify(bytes.slice(0, 40))}`, 10_000, () => client.isClosed)
+      expect(client.said === '' || client.said.startsWith('HTTP/1.1 400 ')).toBe(true)
     }
     expect((await exchange(port, { target: '/' })).status).toBe(200)
   })

@@ -9,11 +9,11 @@ function opened(): { lines: string[]; log: ReturnType<typeof openLog> } {
 
 test('the log escapes untrusted input into one JSON line without terminal control codes', () => {
   const { lines, log } = opened()
-  const words = '/x\r\n{"level":"error","event":"forged"}\u001b[2J\u009b2J\u2028\u202e\u0000\u007f'
-  log.write('info', words, { path: words, error: new Error(words) })
+  const input = '/x\r\n{"level":"error","event":"forged"}\u001b[2J\u009b2J\u2028\u202e\u0000\u007f'
+  log.write('info', input, { path: input, error: new Error(input) })
   expect(lines).toHaveLength(1)
   expect(lines[0]).toMatch(/^[^\u0000-\u001f\u007f-\u009f\u2028-\u202e]+\n$/)
-  expect(JSON.parse(lines[0] ?? '')).toMatchObject({ event: words, path: words })
+  expect(JSON.parse(lines[0] ?? '')).toMatchObject({ event: input, path: input })
 })
 
 test('the log includes the message and cause of an error', () => {

@@ -18,11 +18,11 @@ afterEach(() => {
 })
 
 /** Starts a local server that counts its connections. */
-async function served(
-  answer: RequestListener,
+async function startServer(
+  handler: RequestListener,
 ): Promise<{ readonly port: number; sockets: () => number }> {
   let sockets = 0
-  const server = createServer(answer)
+  const server = createServer(handler)
   server.on('connection', () => (sockets += 1))
   servers.push(server)
   server.listen(0, '127.0.0.1')
@@ -35,8 +35,8 @@ const allowsAll: DownloadOptions = {
   resolve: () => Promise.resolve([{ address: '127.0.0.1', family: 4 }]),
 }
 async function get(address: string, options: DownloadOptions = allowsAll): Promise<string> {
-  const got = await publicDownloads(options).get(address, 1_000)
-  return got instanceof Uint8Array ? Buffer.from(got).toString() : `not: ${got.reason}`
+  const result = await publicDownloads(options).get(address, 1_000)
+  return result instanceof Uint8Array ? Buffer.from(result).toString() : `not: ${result.reason}`
 }
 
 describe('isPublicAddress', () => {
@@ -71,7 +71,7 @@ describe('isPublicAddress', () => {
 
 describe('publicDownloads', () => {
   test('follows redirects', async () => {
-    const { port } = await served((request, response) => {
+    const { port } = await startServer((request, response) => {
       if (request.url === '/b') response.end('bytes')
       else response.writeHead(301, { Location: '/b' }).end()
     })
@@ -84,7 +84,7 @@ describe('publicDownloads', () => {
     ['deflate', deflateRawSync],
     ['br', brotliCompressSync],
   ])('decompresses %s and applies the size limit to the result', async (encoding, pack) => {
-    const { port } = await served((request, response) => {
+    const { port } = await startServer((request, response) => {
       const text = request.url === '/short' ? 'words' : 'x'.repeat(1_001)
       response.writeHead(200, { 'Content-Encoding': encoding }).end(pack(text))
     })
@@ -95,16 +95,16 @@ describe('publicDownloads', () => {
   test.each(['127.0.0.1', '0x7f.1', '2130706433', 'localhost', '[::1]', '[::ffff:127.0.0.1]'])(
     'opens no socket to the loopback host %s',
     async (host) => {
-      const { port, sockets } = await served((_request, response) => response.end('secret'))
+      const { port, sockets } = await startServer((_request, response) => response.end('secret'))
       expect(await get(`http://${host}:${port}/`, {})).toContain('is not a public IP address')
       expect(sockets()).toBe(0)
     },
   )
 
   test('rejects a redirect to a private IP address or host name', async () => {
-    const { port, sockets } = await served((_request, response) => response.end('secret'))
+    const { port, sockets } = await startServer((_request, response) => response.end('secret'))
     for (const host of ['127.0.0.2', 'inside.example']) {
-      const outside = await served((_request, response) => {
+      const outside = await startServer((_request, response) => {
         response.writeHead(302, { Location: `http://${host}:${port}/` }).end()
       })
       const options: DownloadOptions = {
@@ -133,15 +133,15 @@ describe('publicDownloads', () => {
   })
 
   test('resolves a host only once per connection, to prevent DNS rebinding', async () => {
-    const { port } = await served((_request, response) => response.end('first'))
-    let asked = 0
+    const { port } = await startServer((_request, response) => response.end('first'))
+    let lookups = 0
     const options: DownloadOptions = {
       isAllowed: (address) => address === '127.0.0.1',
       // In a rebinding attack, the second lookup would return a private address.
-      resolve: () => Promise.resolve([{ address: `127.0.0.${(asked += 1)}`, family: 4 }]),
+      resolve: () => Promise.resolve([{ address: `127.0.0.${(lookups += 1)}`, family: 4 }]),
     }
     expect(await get(`http://rebinding.example:${port}/`, options)).toBe('first')
-    expect(asked).toBe(1)
+    expect(lookups).toBe(1)
   })
 
   test.each(['ftp://old.example/a', 'file:///etc/passwd', 'data:,x', 'not an address'])(
@@ -156,46 +156,46 @@ describe('publicDownloads', () => {
   })
 
   test('enforces the size limit with and without Content-Length', async () => {
-    const told = await served((_request, response) => response.end('x'.repeat(2_000)))
-    const untold = await served((_request, response) => {
+    const withLength = await startServer((_request, response) => response.end('x'.repeat(2_000)))
+    const chunked = await startServer((_request, response) => {
       response.flushHeaders()
       for (let n = 0; n < 20; n++) response.write('x'.repeat(200))
       response.end()
     })
-    for (const { port } of [told, untold]) {
+    for (const { port } of [withLength, chunked]) {
       expect(await get(`http://old.example:${port}/`)).toBe('not: it is larger than 1000 bytes')
     }
   })
 
   test('fails on timeouts, truncated or corrupt bodies and redirect loops', async () => {
-    const silent = await served(() => undefined)
+    const silent = await startServer(() => undefined)
     expect(await get(`http://a.example:${silent.port}/`, { ...allowsAll, silentMs: 50 })).toContain(
       'no data received',
     )
-    const drip = await served((_request, response) => {
+    const drip = await startServer((_request, response) => {
       const dripping = setInterval(() => response.write('x'), 10)
       response.on('close', () => clearInterval(dripping))
     })
     expect(await get(`http://a.example:${drip.port}/`, { ...allowsAll, wholeMs: 200 })).toBe(
       'not: the request timed out',
     )
-    const cut = await served((_request, response) => {
+    const truncated = await startServer((_request, response) => {
       response.writeHead(200, { 'Content-Length': '100' })
       response.write('x', () => response.destroy())
     })
-    expect(await get(`http://a.example:${cut.port}/`)).toBe('not: the connection was reset')
-    const packed = await served((_request, response) => {
+    expect(await get(`http://a.example:${truncated.port}/`)).toBe('not: the connection was reset')
+    const packed = await startServer((_request, response) => {
       response.writeHead(200, { 'Content-Encoding': 'gzip' }).end('x')
     })
     expect(await get(`http://a.example:${packed.port}/`)).toContain('cannot be decompressed')
-    const circle = await served((_request, response) => {
+    const redirectLoop = await startServer((_request, response) => {
       response.writeHead(302, { Location: '/' }).end()
     })
-    expect(await get(`http://a.example:${circle.port}/`)).toContain('more than 5 redirects')
+    expect(await get(`http://a.example:${redirectLoop.port}/`)).toContain('more than 5 redirects')
   })
 
   test('reports the HTTP status of a missing file', async () => {
-    const { port } = await served((_request, response) => response.writeHead(404).end())
+    const { port } = await startServer((_request, response) => response.writeHead(404).end())
     expect(await get(`http://old.example:${port}/`)).toBe('not: the server returned 404')
   })
 })

@@ -34,9 +34,9 @@ describe('workerThreads', () => {
       `parentPort.on('message', (n) => parentPort.postMessage(n + workerData))`,
       2,
     )
-    const answer = nextMessage(thread)
+    const reply = nextMessage(thread)
     thread.post(40)
-    expect(await answer).toBe(42)
+    expect(await reply).toBe(42)
     await thread.terminate()
   })
 

@@ -17,7 +17,7 @@ test('WrittenKeys has few false positives with a million similar keys', () => {
   const key = (n: number): Uint8Array => Buffer.from(`o\0posts\0blog\0entry-${n}`)
   const written = new WrittenKeys()
   for (let n = 0; n < 1_000_000; n++) written.add(key(n))
-  let taken = 0
-  for (let n = 1_000_000; n < 1_100_000; n++) if (written.mayHave(key(n))) taken += 1
-  expect(taken).toBeLessThan(500)
+  let falsePositives = 0
+  for (let n = 1_000_000; n < 1_100_000; n++) if (written.mayHave(key(n))) falsePositives += 1
+  expect(falsePositives).toBeLessThan(500)
 })

@@ -23,12 +23,12 @@ describe('frame decoder', () => {
       fc.property(
         frames,
         fc.array(fc.integer({ min: 1, max: 700 }), { minLength: 1 }),
-        (sent, cuts) => {
+        (sent, chunkSizes) => {
           const stream = Buffer.concat(sent.map(([code, body]) => framed(code, body)))
           const decoder = new FrameDecoder(1_000_000)
           const received: (readonly [number, string])[] = []
           for (let at = 0, i = 0; at < stream.length; i++) {
-            const length = cuts[i % cuts.length]!
+            const length = chunkSizes[i % chunkSizes.length]!
             decoder.push(Buffer.from(stream.subarray(at, at + length)))
             at += length
             for (const event of drain(decoder)) {
@@ -48,10 +48,10 @@ describe('frame decoder', () => {
 
   test('does not copy a frame that arrives in one chunk', () => {
     const decoder = new FrameDecoder(100)
-    const piece = framed(9, Buffer.from('abc'))
-    decoder.push(piece)
+    const chunk = framed(9, Buffer.from('abc'))
+    decoder.push(chunk)
     const event = decoder.next()
-    expect(event.kind === 'frame' && event.body.buffer).toBe(piece.buffer)
+    expect(event.kind === 'frame' && event.body.buffer).toBe(chunk.buffer)
   })
 
   test('does not overwrite a returned body when later chunks arrive', () => {

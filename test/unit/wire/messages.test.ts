@@ -36,14 +36,14 @@ describe('messages against bytes captured from a real Riak 3.2.3', () => {
       '0a260a0276322a163455373569455072653449634264677653306462353738cfd98fd80640c5dd3912276bce61606060cc60ca05523cdc875542f5f4565c6060d09f92c194c89cc7ca703ea3e2095f1600',
       'hex',
     )
-    const answer = decodeMessage('RpbGetResp', body)
-    expect(answer.content).toHaveLength(1)
-    const content = answer.content?.[0]
+    const response = decodeMessage('RpbGetResp', body)
+    expect(response.content).toHaveLength(1)
+    const content = response.content?.[0]
     expect(Buffer.from(content?.value ?? []).toString()).toBe('v2')
     expect(Buffer.from(content?.vtag ?? []).toString()).toBe('4U75iEPre4IcBdgvS0db578'.slice(0, 22))
     expect(content?.last_mod).toBe(1795419343)
     expect(content?.last_mod_usecs).toBe(945861)
-    expect(encodeBody('RpbGetResp', answer).toString('hex')).toBe(body.toString('hex'))
+    expect(encodeBody('RpbGetResp', response).toString('hex')).toBe(body.toString('hex'))
   })
 
   test('symbolic quorums in bucket properties are decoded', () => {

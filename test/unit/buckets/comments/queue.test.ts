@@ -62,7 +62,7 @@ describe('moderation queue index terms', () => {
     `pending/7/${id(1)}`,
     `pending/0000000000000007/${id(1)}x`,
     `pending/0000000000000007/${id(1)}\n`,
-  ])('%j is not a valid pending term', (place) => {
-    expect(isTermWithPrefix('pending', place)).toBe(false)
+  ])('%j is not a valid pending term', (term) => {
+    expect(isTermWithPrefix('pending', term)).toBe(false)
   })
 })

@@ -42,7 +42,7 @@ function checked(change: Partial<CommentCheck> = {}): CommentValue {
 }
 
 /** A moderator's decision at a time; its clock is the time. */
-function after(value: CommentValue, status: CommentStatus, at: number): CommentValue {
+function decide(value: CommentValue, status: CommentStatus, at: number): CommentValue {
   const report = reportAfterDecision(value, { status, judged, clock: at, nowMs: at })
   const moderation = { status, judged, by: 'mo', clock: at }
   return { ...value, moderation, ...(report === undefined ? {} : { report }) }
@@ -53,7 +53,7 @@ function claimed(value: CommentValue): CommentValue {
   return { ...value, report: claimReport(value, value.report, { judged, nextTryMs: 99 }) }
 }
 
-function told(value: CommentValue, sent: CommentReport | undefined): CommentValue {
+function accepted(value: CommentValue, sent: CommentReport | undefined): CommentValue {
   if (sent === undefined) throw new Error('nothing was sent')
   const report = markReportAccepted(value, sent, { clock: 1_000, nowMs: 1_000 })
   return report === undefined ? value : { ...value, report }
@@ -93,31 +93,33 @@ describe('merging spam checks and reports', () => {
   mergeLaws(mergeComments, values)
 
   test('a stale replica does not restore deleted visitor data', () => {
-    const kept = checked()
-    const forgotten = withoutVisitorData(kept)
-    expect(mergeComments(kept, forgotten).check?.visitor).toBeNull()
-    expect(mergeChecks(forgotten.check, kept.check)?.visitor).toBeNull()
+    const original = checked()
+    const forgotten = withoutVisitorData(original)
+    expect(mergeComments(original, forgotten).check?.visitor).toBeNull()
+    expect(mergeChecks(forgotten.check, original.check)?.visitor).toBeNull()
   })
 
   test('the report of a later decision wins over a completed earlier one', () => {
-    const spam = after(checked(), 'spam', 20)
-    const ham = after(spam, 'approved', 30)
-    const done = told(claimed(spam), spam.report)
+    const spam = decide(checked(), 'spam', 20)
+    const ham = decide(spam, 'approved', 30)
+    const done = accepted(claimed(spam), spam.report)
     // The other server writes later, about the earlier decision.
     expect(mergeReports(done.report, ham.report)).toMatchObject({ want: 'ham', state: 'due' })
   })
 
   test('the more advanced state of a report wins', () => {
-    const due = after(checked(), 'spam', 20)
+    const due = decide(checked(), 'spam', 20)
     const once = claimed(due)
     expect(mergeReports(due.report, once.report)?.tries).toBe(1)
-    expect(mergeReports(told(once, once.report).report, claimed(once).report)?.state).toBe('done')
+    expect(mergeReports(accepted(once, once.report).report, claimed(once).report)?.state).toBe(
+      'done',
+    )
   })
 
   test('both fields round-trip, and stay absent if they were absent', () => {
-    const whole = after(checked(), 'spam', 20)
-    const parsed = comments.parse(comments.encode(whole))
-    expect(parsed).toEqual({ kind: 'value', value: whole })
+    const reported = decide(checked(), 'spam', 20)
+    const parsed = comments.parse(comments.encode(reported))
+    expect(parsed).toEqual({ kind: 'value', value: reported })
     expect(mergeComments(unchecked, unchecked)).toEqual(unchecked)
   })
 })
@@ -135,41 +137,41 @@ describe('reportAfterDecision', () => {
     ['spam', 'pending', undefined],
     ['spam', 'deleted', undefined],
   ])('with verdict %s and new status %s, reports %s', (said, status, want) => {
-    expect(after(checked({ said }), status, 20).report?.want).toBe(want)
+    expect(decide(checked({ said }), status, 20).report?.want).toBe(want)
   })
 
   test('reports nothing without visitor data, or if a different text was checked', () => {
-    expect(after(checked({ visitor: null }), 'spam', 20).report).toBeUndefined()
-    expect(after(checked({ of: '0'.repeat(64) }), 'spam', 20).report).toBeUndefined()
+    expect(decide(checked({ visitor: null }), 'spam', 20).report).toBeUndefined()
+    expect(decide(checked({ of: '0'.repeat(64) }), 'spam', 20).report).toBeUndefined()
   })
 
   test('reports nothing for a comment that was never checked', () => {
-    expect(after(unchecked, 'spam', 20).report).toBeUndefined()
+    expect(decide(unchecked, 'spam', 20).report).toBeUndefined()
   })
 
   test('a reversal withdraws an unsent report and corrects a sent one', () => {
-    const spam = after(checked({ said: 'ham' }), 'spam', 20)
-    expect(after(spam, 'approved', 30).report).toMatchObject({ state: 'withdrawn' })
-    expect(after(spam, 'pending', 30).report).toMatchObject({ state: 'withdrawn' })
-    const done = told(claimed(spam), spam.report)
+    const spam = decide(checked({ said: 'ham' }), 'spam', 20)
+    expect(decide(spam, 'approved', 30).report).toMatchObject({ state: 'withdrawn' })
+    expect(decide(spam, 'pending', 30).report).toMatchObject({ state: 'withdrawn' })
+    const done = accepted(claimed(spam), spam.report)
     expect(done.report).toMatchObject({ state: 'done', told: 'spam' })
-    expect(after(done, 'approved', 30).report).toMatchObject({ state: 'due', want: 'ham' })
+    expect(decide(done, 'approved', 30).report).toMatchObject({ state: 'due', want: 'ham' })
   })
 
   test('a reversal corrects a report that may have been sent', () => {
-    const sending = claimed(after(checked({ said: 'ham' }), 'spam', 20))
-    expect(after(sending, 'approved', 30).report).toMatchObject({ state: 'due', want: 'ham' })
+    const sending = claimed(decide(checked({ said: 'ham' }), 'spam', 20))
+    expect(decide(sending, 'approved', 30).report).toMatchObject({ state: 'due', want: 'ham' })
     // Holding or deleting is not a verdict, so the in-flight report continues.
-    expect(after(sending, 'pending', 30).report).toEqual(sending.report)
-    expect(after(sending, 'deleted', 30).report).toEqual(sending.report)
+    expect(decide(sending, 'pending', 30).report).toEqual(sending.report)
+    expect(decide(sending, 'deleted', 30).report).toEqual(sending.report)
   })
 
   test('corrects a report that one server withdrew while another sent it', () => {
-    const spam = after(checked({ said: 'ham' }), 'spam', 20)
-    const withdrawn = after(spam, 'approved', 30)
+    const spam = decide(checked({ said: 'ham' }), 'spam', 20)
+    const withdrawn = decide(spam, 'approved', 30)
     const merged = mergeComments(withdrawn, claimed(spam))
     expect(merged.report?.state).toBe('withdrawn')
-    expect(told(merged, spam.report).report).toMatchObject({
+    expect(accepted(merged, spam.report).report).toMatchObject({
       state: 'due',
       want: 'ham',
       told: 'spam',
@@ -177,25 +179,25 @@ describe('reportAfterDecision', () => {
   })
 
   test('deleting spam keeps the spam report', () => {
-    const spam = after(checked(), 'spam', 20)
-    expect(after(spam, 'deleted', 30).report).toEqual(spam.report)
+    const spam = decide(checked(), 'spam', 20)
+    expect(decide(spam, 'deleted', 30).report).toEqual(spam.report)
   })
 })
 
 describe('claimReport', () => {
   test('counts the attempt and schedules a retry', () => {
-    const spam = after(checked(), 'spam', 20)
+    const spam = decide(checked(), 'spam', 20)
     expect(claimed(spam).report).toMatchObject({ state: 'due', tries: 1, dueMs: 99, clock: 20 })
   })
 
   test('withdraws the report if the comment was edited', () => {
-    const { report, ...value } = after(checked(), 'spam', 20)
+    const { report, ...value } = decide(checked(), 'spam', 20)
     const next = claimReport(value, report!, { judged: '0'.repeat(64), nextTryMs: 99 })
     expect(next.state).toBe('withdrawn')
   })
 
   test('abandons the report if the visitor data was deleted', () => {
-    const spam = after(checked(), 'spam', 20)
+    const spam = decide(checked(), 'spam', 20)
     expect(withoutVisitorData(spam).report?.state).toBe('given up')
     expect(
       claimReport({ ...spam, check: { ...check, visitor: null } }, spam.report!, {

@@ -22,10 +22,10 @@ import { limits } from '../../../../src/kernel/limits.ts'
 import { descends, histories, revisionOf } from '../../../support/histories.ts'
 import { mergeLaws } from '../../../support/laws.ts'
 
-const idsOf = (value: PostValue): readonly string[] => value.heads.map((head) => head.id)
+const headIds = (value: PostValue): readonly string[] => value.heads.map((head) => head.id)
 
 /** Values truncated to their newest two ancestors, to simulate long histories. */
-const forgetful = histories().chain((history) =>
+const truncatedPosts = histories().chain((history) =>
   fc.constantFrom(...history.moments).map((value) => ({
     ...value,
     ancestors: newestAncestors(value.ancestors, 2),
@@ -51,11 +51,11 @@ describe('merging posts of one history', () => {
   })
 
   test('is commutative and associative with truncated ancestors', () => {
-    const cut = triples.map((values) =>
+    const truncated = triples.map((values) =>
       values.map((value) => ({ ...value, ancestors: newestAncestors(value.ancestors, 2) })),
     )
     fc.assert(
-      fc.property(cut, (values) => {
+      fc.property(truncated, (values) => {
         const [a, b, c] = values as [PostValue, PostValue, PostValue]
         expect(mergePosts(mergePosts(a, b), c)).toEqual(mergePosts(a, mergePosts(b, c)))
         expect(mergePosts(a, b)).toEqual(mergePosts(b, a))
@@ -93,7 +93,7 @@ describe('merging posts of one history', () => {
         const heads = [...saved.keys()].filter((id) =>
           [...saved.keys()].every((other) => other === id || !descends(saved, other, id)),
         )
-        expect([...idsOf(servers.reduce(mergePosts))].sort()).toEqual(heads.sort())
+        expect([...headIds(servers.reduce(mergePosts))].sort()).toEqual(heads.sort())
       }),
     )
   })
@@ -101,15 +101,15 @@ describe('merging posts of one history', () => {
   test('keeps a head until it is proven to be an ancestor', () => {
     fc.assert(
       fc.property(histories(), ({ servers, saved }) => {
-        const whole = servers.reduce(mergePosts)
-        const cut = servers
+        const complete = servers.reduce(mergePosts)
+        const truncated = servers
           .map((value) => ({ ...value, ancestors: newestAncestors(value.ancestors, 2) }))
           .reduce(mergePosts)
-        expect(idsOf(cut)).toEqual(expect.arrayContaining([...idsOf(whole)]))
-        const proofs = idsOf(cut).filter((id) =>
-          idsOf(cut).some((other) => other !== id && descends(saved, other, id)),
+        expect(headIds(truncated)).toEqual(expect.arrayContaining([...headIds(complete)]))
+        const proofs = headIds(truncated).filter((id) =>
+          headIds(truncated).some((other) => other !== id && descends(saved, other, id)),
         )
-        expect(idsOf(dropSupersededHeads(cut, new Set(proofs)))).toEqual(idsOf(whole))
+        expect(headIds(dropSupersededHeads(truncated, new Set(proofs)))).toEqual(headIds(complete))
       }),
     )
   })
@@ -117,7 +117,7 @@ describe('merging posts of one history', () => {
 
 describe('merging unrelated values', () => {
   // A value of another history under the same key, as a tampered store could hold.
-  mergeLaws(mergePosts, forgetful)
+  mergeLaws(mergePosts, truncatedPosts)
 })
 
 describe('merging duplicate revisions', () => {

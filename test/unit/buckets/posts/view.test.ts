@@ -26,14 +26,14 @@ import {
 } from '../../../support/histories.ts'
 import { cpuMs } from '../../../support/cpu-ms.ts'
 
-const savedOf = (...revisions: readonly Revision[]): ReadonlyMap<string, Revision> =>
+const byId = (...revisions: readonly Revision[]): ReadonlyMap<string, Revision> =>
   new Map(revisions.map((revision) => [revision.id, revision]))
 
 function post(...revisions: readonly Revision[]): PostValue {
   return revisions.slice(1).reduce(addRevision, newPost('p', revisions[0]!))
 }
 
-function see(value: PostValue, saved: ReadonlyMap<string, Revision>): View {
+function resolveView(value: PostValue, saved: ReadonlyMap<string, Revision>): View {
   return view(value, readBases(value, saved))!
 }
 
@@ -52,8 +52,8 @@ describe('merging two concurrent saves', () => {
       { tags: ['a', 'b', 'c'], body: 'one\ntwo\nthree\nfour\nFIVE\n' },
       3_000,
     )
-    const seen = see(post(root, ana, ben), savedOf(root))
-    expect(seen).toMatchObject({
+    const result = resolveView(post(root, ana, ben), byId(root))
+    expect(result).toMatchObject({
       fields: { title: 'Better', tags: ['a', 'b', 'c'], body: 'ONE\ntwo\nthree\nfour\nFIVE\n' },
       conflicts: [],
       heads: [ana.id, ben.id].sort(),
@@ -65,9 +65,9 @@ describe('merging two concurrent saves', () => {
   test('shows the later of two titles and records a conflict', () => {
     const ana = save([root], { title: 'By Ana' }, 2_000)
     const ben = save([root], { title: 'By Ben' }, 3_000)
-    const seen = see(post(root, ben, ana), savedOf(root))
-    expect(seen.fields.title).toBe('By Ben')
-    expect(seen.conflicts).toMatchObject([
+    const result = resolveView(post(root, ben, ana), byId(root))
+    expect(result.fields.title).toBe('By Ben')
+    expect(result.conflicts).toMatchObject([
       { field: 'title', base: root.id, hidden: ana.id, shown: ben.id },
     ])
   })
@@ -75,9 +75,9 @@ describe('merging two concurrent saves', () => {
   test('shows the later edit of a line and records the conflicting ranges', () => {
     const ana = save([root], { body: 'zero\none\nTWO by Ana\nthree\nfour\nfive\n' }, 2_000)
     const ben = save([root], { body: 'one\nzwei von Ben\nthree\nfour\nfive\n' }, 3_000)
-    const seen = see(post(root, ana, ben), savedOf(root))
-    expect(seen.fields.body).toBe('zero\none\nzwei von Ben\nthree\nfour\nfive\n')
-    expect(seen.conflicts).toMatchObject([
+    const result = resolveView(post(root, ana, ben), byId(root))
+    expect(result.fields.body).toBe('zero\none\nzwei von Ben\nthree\nfour\nfive\n')
+    expect(result.conflicts).toMatchObject([
       {
         field: 'body',
         hidden: ana.id,
@@ -92,7 +92,7 @@ describe('merging two concurrent saves', () => {
     const start = revisionOf(line('The cat sat on the old mat.'))
     const ana = save([start], line('The grey cat sat on the old mat.'), 2_000)
     const ben = save([start], line('The cat sat on the new mat.'), 3_000)
-    expect(see(post(start, ana, ben), savedOf(start)).fields.body).toBe(
+    expect(resolveView(post(start, ana, ben), byId(start)).fields.body).toBe(
       'The grey cat sat on the new mat.\n',
     )
   })
@@ -100,7 +100,7 @@ describe('merging two concurrent saves', () => {
   test('reports no conflict for identical changes', () => {
     const ana = save([root], { title: 'Same' }, 2_000)
     const ben = revisionOf({ ...root.fields, title: 'Same' }, [root], { author: 'ben' })
-    expect(see(post(root, ana, ben), savedOf(root))).toMatchObject({
+    expect(resolveView(post(root, ana, ben), byId(root))).toMatchObject({
       fields: { title: 'Same' },
       conflicts: [],
     })
@@ -109,7 +109,7 @@ describe('merging two concurrent saves', () => {
   test('applies tag additions and removals from both sides', () => {
     const ana = save([root], { tags: ['b', 'x'] }, 2_000)
     const ben = save([root], { tags: ['a', 'b', 'y'] }, 3_000)
-    expect(see(post(root, ana, ben), savedOf(root)).fields.tags).toEqual(['b', 'x', 'y'])
+    expect(resolveView(post(root, ana, ben), byId(root)).fields.tags).toEqual(['b', 'x', 'y'])
   })
 })
 
@@ -117,10 +117,10 @@ test('merging three saves attributes a conflict to the revision that lost the li
   const ana = save([root], { body: 'ONE\ntwo\nthree\nfour\nfive\n' }, 2_000)
   const ben = save([root], { body: 'one\ntwo\nthree\nfour\nFIVE\n' }, 3_000)
   const cleo = save([root], { body: 'eins\ntwo\nthree\nfour\nfive\n', title: 'Third' }, 4_000)
-  const seen = see(post(root, ana, ben, cleo), savedOf(root))
-  expect(seen.fields).toMatchObject({ title: 'Third', body: 'eins\ntwo\nthree\nfour\nFIVE\n' })
+  const result = resolveView(post(root, ana, ben, cleo), byId(root))
+  expect(result.fields).toMatchObject({ title: 'Third', body: 'eins\ntwo\nthree\nfour\nFIVE\n' })
   // Ben did not change that line, although his save was merged after Ana's.
-  expect(seen.conflicts).toMatchObject([
+  expect(result.conflicts).toMatchObject([
     { field: 'body', hidden: ana.id, shown: cleo.id, range: { hidden: [0, 1], shown: [0, 1] } },
   ])
 })
@@ -133,9 +133,9 @@ describe('a deletion concurrent with another save', () => {
     const live = revisionOf({ ...rootFields, status: 'published' })
     const edit = save([live], { title: 'Still here' }, editMs)
     const deletion = save([live], { status: 'deleted' }, deletionMs)
-    const seen = see(post(live, edit, deletion), savedOf(live))
-    expect(seen.fields).toMatchObject({ title: 'Still here', status: 'draft' })
-    expect(seen.conflicts).toMatchObject([
+    const result = resolveView(post(live, edit, deletion), byId(live))
+    expect(result.fields).toMatchObject({ title: 'Still here', status: 'draft' })
+    expect(result.conflicts).toMatchObject([
       { field: 'status', hidden: deletion.id, shown: edit.id, base: live.id },
     ])
   })
@@ -143,7 +143,7 @@ describe('a deletion concurrent with another save', () => {
   test('wins if the other save changed nothing', () => {
     const deletion = save([root], { status: 'deleted' }, 2_000)
     const idle = save([root], {}, 3_000)
-    expect(see(post(root, deletion, idle), savedOf(root))).toMatchObject({
+    expect(resolveView(post(root, deletion, idle), byId(root))).toMatchObject({
       fields: { status: 'deleted' },
       conflicts: [],
     })
@@ -152,7 +152,7 @@ describe('a deletion concurrent with another save', () => {
   test('causes no conflict if both saves delete the post', () => {
     const ana = save([root], { status: 'deleted' }, 2_000)
     const ben = save([root], { status: 'deleted', title: 'Bye' }, 3_000)
-    expect(see(post(root, ana, ben), savedOf(root))).toMatchObject({
+    expect(resolveView(post(root, ana, ben), byId(root))).toMatchObject({
       fields: { status: 'deleted', title: 'Bye' },
       conflicts: [],
     })
@@ -182,8 +182,8 @@ describe('a withdrawal concurrent with other saves', () => {
       fc.property(others, fc.integer({ min: 2_000, max: 9_000_000 }), (all, ms) => {
         const withdrawal = save([live], withdrawnAt(ms), ms)
         const saves = all.map((each) => save([live], each.change, each.ms))
-        const seen = see(post(live, ...saves, withdrawal), savedOf(live))
-        expect(seen.fields).toMatchObject(withdrawnAt(ms))
+        const result = resolveView(post(live, ...saves, withdrawal), byId(live))
+        expect(result.fields).toMatchObject(withdrawnAt(ms))
       }),
     )
   })
@@ -192,14 +192,17 @@ describe('a withdrawal concurrent with other saves', () => {
     const withdrawal = save([live], withdrawnAt(2_000), 2_000)
     const again = save([withdrawal], { status: 'published' }, 3_000)
     const edit = save([live], { title: 'Late' }, 4_000)
-    const seen = see(post(live, withdrawal, again), savedOf(live, withdrawal))
-    expect(seen.fields.status).toBe('published')
-    expect(seen.fields).not.toHaveProperty('withdrawn')
-    const beside = see(post(live, withdrawal, again, edit), savedOf(live, withdrawal))
-    expect(beside.fields).toMatchObject({ status: 'published', title: 'Late' })
+    const result = resolveView(post(live, withdrawal, again), byId(live, withdrawal))
+    expect(result.fields.status).toBe('published')
+    expect(result.fields).not.toHaveProperty('withdrawn')
+    const concurrent = resolveView(post(live, withdrawal, again, edit), byId(live, withdrawal))
+    expect(concurrent.fields).toMatchObject({ status: 'published', title: 'Late' })
     const twice = save([again], withdrawnAt(5_000), 5_000)
     const other = save([again], { title: 'Later' }, 6_000)
-    const both = see(post(live, withdrawal, again, twice, other), savedOf(live, withdrawal, again))
+    const both = resolveView(
+      post(live, withdrawal, again, twice, other),
+      byId(live, withdrawal, again),
+    )
     expect(both.fields).toMatchObject({ ...withdrawnAt(5_000), title: 'Later' })
   })
 })
@@ -208,8 +211,8 @@ test('a stale save is merged with what was saved since, against the revision it 
   const second = save([root], { body: 'ONE\ntwo\nthree\nfour\nfive\n' }, 2_000)
   const third = save([second], { body: 'ONE\nTWO\nthree\nfour\nfive\n' }, 3_000)
   const stale = save([root], { body: 'one\ntwo\nthree\nfour\nfive\nsix\n' }, 4_000)
-  const seen = see(post(root, second, third, stale), savedOf(root, second))
-  expect(seen).toMatchObject({
+  const result = resolveView(post(root, second, third, stale), byId(root, second))
+  expect(result).toMatchObject({
     fields: { body: 'ONE\nTWO\nthree\nfour\nfive\nsix\n' },
     conflicts: [],
     heads: [third.id, stale.id].sort(),
@@ -220,7 +223,7 @@ test('restoring a revision keeps a concurrent edit to other lines', () => {
   const second = save([root], { body: 'ONE\ntwo\nthree\nfour\nfive\n' }, 2_000)
   const restore = save([second], { body: rootFields.body }, 3_000)
   const edit = save([second], { body: 'ONE\ntwo\nthree\nfour\nFIVE\n' }, 4_000)
-  expect(see(post(root, second, restore, edit), savedOf(second)).fields.body).toBe(
+  expect(resolveView(post(root, second, restore, edit), byId(second)).fields.body).toBe(
     'one\ntwo\nthree\nfour\nFIVE\n',
   )
 })
@@ -230,19 +233,19 @@ describe('criss-cross: two servers merged two heads, and both merges were edited
   const ben = save([root], { body: 'one\ntwo\nthree\nfour\nFIVE\n' }, 3_000)
   const left = save([ana, ben], { body: 'ONE\ntwo\nTHREE\nfour\nFIVE\n' }, 4_000)
   const right = save([ben, ana], { body: 'ONE\ntwo\nthree\nFOUR by Cleo\nFIVE\n' }, 5_000)
-  const saved = savedOf(root, ana, ben, left, right)
+  const saved = byId(root, ana, ben, left, right)
 
   test('the base is the merge of the two nearest ancestors: all edits are there, no conflict', () => {
-    const seen = see(post(root, ana, ben, left, right), saved)
-    expect(seen.fields.body).toBe('ONE\ntwo\nTHREE\nFOUR by Cleo\nFIVE\n')
-    expect(seen.conflicts).toEqual([])
+    const result = resolveView(post(root, ana, ben, left, right), saved)
+    expect(result.fields.body).toBe('ONE\ntwo\nTHREE\nFOUR by Cleo\nFIVE\n')
+    expect(result.conflicts).toEqual([])
   })
 
   test('a change that one side reverted stays reverted', () => {
     const back = save([ana, ben], { body: 'one\ntwo\nthree\nfour\nfive\n' }, 4_000)
-    const seen = see(post(root, ana, ben, back, right), savedOf(root, ana, ben, back, right))
+    const result = resolveView(post(root, ana, ben, back, right), byId(root, ana, ben, back, right))
     // Against Ana's or Ben's text alone one of the two lines would seem to be changed by `right`.
-    expect(seen.fields.body).toBe('one\ntwo\nthree\nFOUR by Cleo\nfive\n')
+    expect(result.fields.body).toBe('one\ntwo\nthree\nFOUR by Cleo\nfive\n')
   })
 
   test('reads both merge bases and their common ancestor', () => {
@@ -254,16 +257,16 @@ describe('criss-cross: two servers merged two heads, and both merges were edited
 describe('open conflicts', () => {
   const ana = save([root], { title: 'By Ana' }, 2_000)
   const ben = save([root], { title: 'By Ben' }, 3_000)
-  const clash = see(post(root, ana, ben), savedOf(root))
-  const merge = mergeRevision(clash)
+  const conflicted = resolveView(post(root, ana, ben), byId(root))
+  const merge = mergeRevision(conflicted)
 
   test('stay open in the merge that a server saves, and in an edit of it', () => {
     const edit = revisionOf({ ...merge.fields, body: 'more\n' }, [merge], {
       conflicts: merge.conflicts,
     })
-    const seen = see(post(root, ana, ben, merge, edit), savedOf(root))
-    expect(seen.conflicts).toEqual(clash.conflicts)
-    expect(seen.heads).toEqual([edit.id])
+    const result = resolveView(post(root, ana, ben, merge, edit), byId(root))
+    expect(result.conflicts).toEqual(conflicted.conflicts)
+    expect(result.heads).toEqual([edit.id])
   })
 
   test('are resolved if either side resolves them', () => {
@@ -271,7 +274,7 @@ describe('open conflicts', () => {
     const edit = revisionOf({ ...merge.fields, summary: 'S' }, [merge], {
       conflicts: merge.conflicts,
     })
-    expect(see(post(root, ana, ben, merge, settled, edit), savedOf(merge))).toMatchObject({
+    expect(resolveView(post(root, ana, ben, merge, settled, edit), byId(merge))).toMatchObject({
       fields: { title: 'Ours', summary: 'S' },
       conflicts: [],
     })
@@ -299,8 +302,8 @@ describe('view with unreadable revisions', () => {
   test('shows the latest readable head if a referenced head is missing', () => {
     const large = save([root], { body: 'x'.repeat(20_000) }, 9_000)
     const fitted = fitHeads(post(root, ana, large), 15_000).value
-    expect(view(fitted, savedOf(root))).toMatchObject({ fields: ana.fields, isPending: true })
-    expect(view(fitted, savedOf(root, large))).toMatchObject({ isPending: false })
+    expect(view(fitted, byId(root))).toMatchObject({ fields: ana.fields, isPending: true })
+    expect(view(fitted, byId(root, large))).toMatchObject({ isPending: false })
   })
 
   test('returns undefined if no head is readable', () => {
@@ -311,9 +314,9 @@ describe('view with unreadable revisions', () => {
 test('merging unrelated revisions shows the later one and reports each difference as a conflict', () => {
   const one = revisionOf({ title: 'One', body: 'one\n', tags: ['x'] }, [], { nowMs: 1_000 })
   const two = revisionOf({ title: 'Two', body: 'two\n', tags: ['y'] }, [], { nowMs: 2_000 })
-  const seen = see(mergePosts(newPost('p', one), newPost('p', two)), new Map())
-  expect(seen.fields).toMatchObject({ title: 'Two', body: 'two\n', tags: ['x', 'y'] })
-  expect(seen.conflicts.map(({ field, base }) => [field, base]).sort()).toEqual([
+  const result = resolveView(mergePosts(newPost('p', one), newPost('p', two)), new Map())
+  expect(result.fields).toMatchObject({ title: 'Two', body: 'two\n', tags: ['x', 'y'] })
+  expect(result.conflicts.map(({ field, base }) => [field, base]).sort()).toEqual([
     ['body', null],
     ['slug', null],
     ['title', null],
@@ -325,7 +328,7 @@ describe('a history longer than the 500 stored ancestors', () => {
   for (let n = 1; n <= 560; n++) {
     chain.push(save([chain.at(-1)!], { title: `Title ${n}` }, 2_000 + n))
   }
-  const saved = savedOf(...chain)
+  const saved = byId(...chain)
   const long = chain.slice(1).reduce(addRevision, newPost('p', root))
   const remembered = { ...long, ancestors: newestAncestors(long.ancestors, 500) }
 
@@ -333,8 +336,8 @@ describe('a history longer than the 500 stored ancestors', () => {
     const stale = save([chain[20]!], { body: 'stale\n' }, 9_000)
     const value = addRevision(remembered, stale)
     expect(neededBases(value, new Map())).not.toEqual([])
-    const seen = see(value, saved)
-    expect(seen).toMatchObject({
+    const result = resolveView(value, saved)
+    expect(result).toMatchObject({
       fields: { title: 'Title 560', body: 'stale\n' },
       conflicts: [],
       isPending: false,
@@ -368,7 +371,7 @@ describe('the view of any history', () => {
       fc.property(shuffled, ([{ moments, saved }, mixed]) => {
         const one = moments.reduce(mergePosts)
         const other = mixed.reduce(mergePosts)
-        expect(see(other, saved)).toEqual(see(one, saved))
+        expect(resolveView(other, saved)).toEqual(resolveView(one, saved))
       }),
     )
   })
@@ -376,9 +379,9 @@ describe('the view of any history', () => {
   test('does not depend on how many ancestors are stored', () => {
     fc.assert(
       fc.property(histories(), fc.nat(3), ({ servers, saved }, kept) => {
-        const whole = servers.reduce(mergePosts)
-        const cut = { ...whole, ancestors: newestAncestors(whole.ancestors, kept) }
-        expect(see(cut, saved)).toEqual(see(whole, saved))
+        const complete = servers.reduce(mergePosts)
+        const truncated = { ...complete, ancestors: newestAncestors(complete.ancestors, kept) }
+        expect(resolveView(truncated, saved)).toEqual(resolveView(complete, saved))
       }),
       { numRuns: 300 },
     )
@@ -398,14 +401,14 @@ describe('the view of any history', () => {
       fc.property(histories(), fc.func(fc.boolean()), ({ servers, saved }, can) => {
         const value = servers.reduce(mergePosts)
         const bases = readBases(value, saved, can)
-        const seen = view(value, bases)!
-        expect(seen.isPending).toBe(neededBases(value, bases).length > 0)
-        if (!seen.isPending) return
-        expect(seen.heads).toHaveLength(1)
-        const { fields } = saved.get(seen.heads[0]!)!
+        const result = view(value, bases)!
+        expect(result.isPending).toBe(neededBases(value, bases).length > 0)
+        if (!result.isPending) return
+        expect(result.heads).toHaveLength(1)
+        const { fields } = saved.get(result.heads[0]!)!
         const isDeleted = value.heads.some(({ id }) => saved.get(id)?.fields.status === 'deleted')
         const status = isDeleted && fields.status === 'published' ? 'draft' : fields.status
-        expect(withoutMetadata(seen.fields)).toEqual({ ...fields, status })
+        expect(withoutMetadata(result.fields)).toEqual({ ...fields, status })
       }),
     )
   })
@@ -414,17 +417,19 @@ describe('the view of any history', () => {
     fc.assert(
       fc.property(histories(), ({ servers, saved }) => {
         const value = servers.reduce(mergePosts)
-        const seen = see(value, saved)
-        for (const id of seen.heads) {
-          expect(seen.heads.some((other) => other !== id && descends(saved, other, id))).toBe(false)
+        const result = resolveView(value, saved)
+        for (const id of result.heads) {
+          expect(result.heads.some((other) => other !== id && descends(saved, other, id))).toBe(
+            false,
+          )
         }
-        const merge = mergeRevision(seen)
+        const merge = mergeRevision(result)
         const merged = addRevision(value, merge)
         expect(merged.heads).toEqual([merge])
         expect(hasValidHash(merge)).toBe(true)
-        expect(see(merged, saved)).toMatchObject({
-          fields: seen.fields,
-          conflicts: seen.conflicts,
+        expect(resolveView(merged, saved)).toMatchObject({
+          fields: result.fields,
+          conflicts: result.conflicts,
           isPending: false,
         })
       }),
@@ -441,13 +446,13 @@ test('merging three saves with 200 conflicting lines does not diff again for eac
     save([start], { body: by(name) }, 3_000 + at),
   )
   const startedMs = cpuMs()
-  const seen = see(post(start, ...saves), savedOf(root, start))
-  expect(seen.conflicts).toHaveLength(400)
+  const result = resolveView(post(start, ...saves), byId(root, start))
+  expect(result.conflicts).toHaveLength(400)
   // This takes half a second, or ten if the bodies are diffed again for each conflict.
   const tookMs = cpuMs() - startedMs
   expect(tookMs).toBeLessThan(5_000)
   // Finding the needed revisions must not merge any text.
   const askedMs = cpuMs()
-  expect(neededBases(post(start, ...saves), savedOf(root, start))).toEqual([])
+  expect(neededBases(post(start, ...saves), byId(root, start))).toEqual([])
   expect(cpuMs() - askedMs).toBeLessThan(tookMs / 4)
 })

@@ -199,8 +199,8 @@ describe('mergeText', () => {
   test('combines a moved paragraph with an edit to another', () => {
     const base = 'p one is here\n\np two is here\n\np three is here\n'
     const moved = 'p two is here\n\np one is here\n\np three is here\n'
-    const mended = 'p one is here\n\np two is here\n\np three stays here\n'
-    expect(mergeText(base, moved, mended)).toEqual({
+    const edited = 'p one is here\n\np two is here\n\np three stays here\n'
+    expect(mergeText(base, moved, edited)).toEqual({
       text: 'p two is here\n\np one is here\n\np three stays here\n',
       conflicts: [],
     })
@@ -211,8 +211,8 @@ describe('mergeText', () => {
 function longText(seed: number, lines: number): string[] {
   const random = seededRandom(seed)
   return Array.from({ length: lines }, (_, n) => {
-    const throws = random.uint32() % 10
-    return throws < 5 ? '' : throws < 7 ? `- item ${random.uint32() % 20}` : `sentence ${n} of it`
+    const roll = random.uint32() % 10
+    return roll < 5 ? '' : roll < 7 ? `- item ${random.uint32() % 20}` : `sentence ${n} of it`
   })
 }
 

@@ -9,7 +9,7 @@ const put = 11
 const preflist = 33
 
 /** The message codes in a pipelined packet. */
-function codesOf(command: Command): readonly number[] {
+function readCodes(command: Command): readonly number[] {
   const { header: bytes } = command.getRiakMessage()
   const codes: number[] = []
   for (let from = 0; from < bytes.length; from += 4 + bytes.readUInt32BE(from)) {
@@ -23,13 +23,13 @@ const ownersAre = (...nodes: readonly string[]): ExchangeResult => ({
   value: nodes.map((node) => ({ partition: 0, node, isPrimary: true })),
 })
 
-function asked(kind: CallKind, request: PbRequest<unknown>) {
+function createExchange(kind: CallKind, request: PbRequest<unknown>) {
   const events: string[] = []
-  const end = (ending: ExchangeResult) => events.push(Object.values(ending).join(': '))
-  const company = { node: 'riak1', preflistRequest: requests.preflist(at) }
+  const end = (result: ExchangeResult) => events.push(Object.values(result).join(': '))
+  const check = { node: 'riak1', preflistRequest: requests.preflist(at) }
   return {
     events,
-    exchange: withMembershipCheck({ request, end }, kind, company, () => events.push('left')),
+    exchange: withMembershipCheck({ request, end }, kind, check, () => events.push('left')),
   }
 }
 
@@ -37,13 +37,13 @@ const done = { kind: 'done', value: 'stored' } as const
 
 const writing = () => {
   const content = { value: Buffer.from('text'), contentType: 'text/plain' }
-  return asked('put', requests.put(at, content, {}, 1_000))
+  return createExchange('put', requests.put(at, content, {}, 1_000))
 }
 
 describe('withMembershipCheck', () => {
   test('pipelines the check with a write, and completes after its response', () => {
     const { events, exchange } = writing()
-    expect(codesOf(exchange.request)).toEqual([put, preflist])
+    expect(readCodes(exchange.request)).toEqual([put, preflist])
     expect(exchange.request.expectedCode).toBe(put + 1)
     const second = exchange.next!(done)!
     expect(second).toMatchObject({ isSent: true, request: { expectedCode: preflist + 1 } })
@@ -67,8 +67,8 @@ describe('withMembershipCheck', () => {
   })
 
   test('checks after a read only if nothing was found', () => {
-    const { exchange } = asked('get', requests.get(at, {}, 1_000))
-    expect(codesOf(exchange.request)).toHaveLength(1)
+    const { exchange } = createExchange('get', requests.get(at, {}, 1_000))
+    expect(readCodes(exchange.request)).toHaveLength(1)
     expect(exchange.next!(done)).toBeUndefined()
     expect(exchange.next!({ kind: 'done', value: undefined })).toMatchObject({ isSent: false })
   })

@@ -4,7 +4,7 @@ import { ResponseDecoder } from '../../../src/riak/client/connection.ts'
 import { decodeMessage, encodeFrame } from '../../../src/wire/messages.ts'
 
 /** Encodes a get response with one value. */
-function found(value: Uint8Array): Buffer {
+function getResponse(value: Uint8Array): Buffer {
   return encodeFrame('RpbGetResp', { content: [{ value }], vclock: Buffer.from('clock') })
 }
 
@@ -14,41 +14,41 @@ describe('ResponseDecoder', () => {
   test('decodes the same responses however the stream is chunked', () => {
     fc.assert(
       fc.property(values, fc.array(fc.nat(60), { maxLength: 60 }), (sent, sizes) => {
-        const all = Buffer.concat(sent.map(found))
-        const answers = new ResponseDecoder()
-        const got: unknown[] = []
+        const all = Buffer.concat(sent.map(getResponse))
+        const decoder = new ResponseDecoder()
+        const decoded: unknown[] = []
         let from = 0
         for (const size of [...sizes, all.length]) {
-          got.push(...answers.decode(all.subarray(from, from + size)))
+          decoded.push(...decoder.decode(all.subarray(from, from + size)))
           from = Math.min(all.length, from + size)
         }
         const expected = sent.map((value) => ({
           code: 10,
-          message: decodeMessage('RpbGetResp', found(value).subarray(5)),
+          message: decodeMessage('RpbGetResp', getResponse(value).subarray(5)),
         }))
-        expect(got).toEqual(expected)
+        expect(decoded).toEqual(expected)
       }),
     )
   })
 
   test('does not copy values', () => {
-    const chunk = found(Buffer.from('a value'))
-    const [answer] = new ResponseDecoder().decode(chunk)
-    const { content } = answer?.message as { content: { value: Buffer }[] }
+    const chunk = getResponse(Buffer.from('a value'))
+    const [response] = new ResponseDecoder().decode(chunk)
+    const { content } = response?.message as { content: { value: Buffer }[] }
     chunk.fill('x')
     expect(content[0]?.value.toString()).toBe('xxxxxxx')
   })
 
   test('returns a multi-megabyte response once its last chunk arrives', () => {
-    const answers = new ResponseDecoder()
-    const large = found(Buffer.alloc(4_000_000))
+    const decoder = new ResponseDecoder()
+    const large = getResponse(Buffer.alloc(4_000_000))
     const size = 65_536
     for (let from = 0; from < large.length - size; from += size) {
-      expect(answers.decode(large.subarray(from, from + size))).toEqual([])
+      expect(decoder.decode(large.subarray(from, from + size))).toEqual([])
     }
     const last = large.length - (large.length % size || size)
-    const [answer] = answers.decode(large.subarray(last))
-    const { content } = answer?.message as { content: { value: Buffer }[] }
+    const [response] = decoder.decode(large.subarray(last))
+    const { content } = response?.message as { content: { value: Buffer }[] }
     expect(content[0]?.value.length).toBe(4_000_000)
   })
 
@@ -66,7 +66,7 @@ describe('ResponseDecoder', () => {
   })
 
   test('rejects an HTTP response immediately', () => {
-    const answer = Buffer.from('HTTP/1.1 400 Bad Request\r\n\r\n')
-    expect(() => new ResponseDecoder().decode(answer)).toThrow('not Protocol Buffers')
+    const response = Buffer.from('HTTP/1.1 400 Bad Request\r\n\r\n')
+    expect(() => new ResponseDecoder().decode(response)).toThrow('not Protocol Buffers')
   })
 })

@@ -18,7 +18,7 @@ interface Call {
   tries: number
 }
 
-interface More {
+interface CallOverrides {
   avoid?: string
   isRepeatable?: boolean
   everywhere?: boolean
@@ -26,10 +26,10 @@ interface More {
   foundFrom?: number
 }
 
-interface World {
+interface Fixture {
   readonly clock: FakeClock
   readonly dispatcher: Dispatcher
-  call(kind?: CallKind, more?: More): Call
+  call(kind?: CallKind, more?: CallOverrides): Call
   /** Connections with a request on them, of one node or all. */
   busy(node?: number): readonly FakeConnection[]
   alive(): readonly FakeConnection[]
@@ -37,7 +37,7 @@ interface World {
 }
 
 /** Creates nodes that connect and respond to pings immediately. The test responds to other requests. */
-async function world(nodeCount: number): Promise<World> {
+async function setUp(nodeCount: number): Promise<Fixture> {
   const clock = fakeClock()
   const fake = fakeRiakClient({
     connecting: (connection) => {
@@ -88,7 +88,7 @@ async function world(nodeCount: number): Promise<World> {
     alive: () => fake.alive(),
     pass: async (ms) => {
       await settle()
-      for (let gone = 0; gone < ms; gone += 5) {
+      for (let elapsed = 0; elapsed < ms; elapsed += 5) {
         clock.advance(5)
         await settle()
       }
@@ -96,14 +96,14 @@ async function world(nodeCount: number): Promise<World> {
   }
 }
 
-function refuse(connection: FakeConnection, text: string): void {
+function sendError(connection: FakeConnection, text: string): void {
   const message = { errmsg: Buffer.from(text) }
   connection.emit('responseReceived', connection, connection.command, 0, message)
 }
 
 describe('hedged requests', () => {
   test('a slow read uses the response of a second node and keeps the slow connection open', async () => {
-    const w = await world(2)
+    const w = await setUp(2)
     const read = w.call()
     await w.pass(lateMs - 10)
     expect(read.tries).toBe(1)
@@ -125,7 +125,7 @@ describe('hedged requests', () => {
   })
 
   test('the first node wins if it responds before the second', async () => {
-    const w = await world(2)
+    const w = await setUp(2)
     const read = w.call()
     const [first] = w.busy()
     await w.pass(lateMs + 10)
@@ -137,11 +137,11 @@ describe('hedged requests', () => {
   })
 
   test('a read fails only if both attempts fail, with the first error', async () => {
-    const w = await world(2)
+    const w = await setUp(2)
     const good = w.call()
     await w.pass(lateMs + 20)
     const [first, second] = w.busy()
-    refuse(first!, 'overload')
+    sendError(first!, 'overload')
     await w.pass(5)
     expect(good).toEqual({ tries: 2 })
     second!.answer()
@@ -150,17 +150,17 @@ describe('hedged requests', () => {
     const bad = w.call()
     await w.pass(lateMs + 20)
     const [third, fourth] = w.busy()
-    refuse(fourth!, 'overload')
+    sendError(fourth!, 'overload')
     await w.pass(5)
     expect(bad).toEqual({ tries: 2 })
-    refuse(third!, 'timeout')
+    sendError(third!, 'timeout')
     await w.pass(5)
     expect(bad.ended).toMatchObject({ code: 'BLOG_OVERLOADED' })
     w.dispatcher.stop()
   })
 
   test('the slow connection is closed at the deadline', async () => {
-    const w = await world(2)
+    const w = await setUp(2)
     const read = w.call()
     const [slow] = w.busy()
     await w.pass(lateMs + 10)
@@ -176,7 +176,7 @@ describe('hedged requests', () => {
   })
 
   test('a new connection is opened for the hedge if none is free', async () => {
-    const w = await world(2)
+    const w = await setUp(2)
     const writes = [w.call('put'), w.call('put')]
     expect(writes.map(({ tries }) => tries)).toEqual([1, 1])
     const read = w.call()
@@ -192,7 +192,7 @@ describe('hedged requests', () => {
   })
 
   test('non-repeatable writes and long-running calls are never hedged', async () => {
-    const w = await world(2)
+    const w = await setUp(2)
     const calls = [
       w.call('put'),
       ...(['delete', 'updateCounter', 'mapReduce', 'listKeys'] as const).map((kind) =>
@@ -205,7 +205,7 @@ describe('hedged requests', () => {
   })
 
   test('a repeatable write is hedged after its node is unresponsive for a second', async () => {
-    const w = await world(2)
+    const w = await setUp(2)
     const write = w.call('put', { isRepeatable: true })
     const [silent] = w.busy()
     await w.pass(1_010)
@@ -219,7 +219,7 @@ describe('hedged requests', () => {
   })
 
   test('a uniformly slow cluster gets at most 5% more requests, plus a burst of 64', async () => {
-    const w = await world(3)
+    const w = await setUp(3)
     let tries = 0
     for (let round = 0; round < 20; round++) {
       const calls = Array.from({ length: 100 }, () => w.call())
@@ -240,7 +240,7 @@ describe('hedged requests', () => {
 
 describe('node selection', () => {
   test('skips a node with overdue responses while others are free', async () => {
-    const w = await world(3)
+    const w = await setUp(3)
     w.call('put')
     const [slow] = w.busy()
     const node = Number(slow!.options.remoteAddress.at(-1))
@@ -263,7 +263,7 @@ describe('node selection', () => {
   })
 
   test('sends reads but no writes for five seconds to a node with repeatedly slow writes', async () => {
-    const w = await world(3)
+    const w = await setUp(3)
     const write = async (slowMs: number): Promise<string> => {
       w.call('put')
       const [asked] = w.busy()
@@ -273,24 +273,24 @@ describe('node selection', () => {
       await w.pass(5)
       return node
     }
-    const nodesOf = async (count: number): Promise<ReadonlySet<string>> => {
+    const nodesUsed = async (count: number): Promise<ReadonlySet<string>> => {
       const nodes = new Set<string>()
       for (let n = 0; n < count; n++) nodes.add(await write(200))
       return nodes
     }
-    await nodesOf(100)
-    expect([...(await nodesOf(30))].toSorted()).toEqual(['riak1', 'riak2'])
+    await nodesUsed(100)
+    expect([...(await nodesUsed(30))].toSorted()).toEqual(['riak1', 'riak2'])
     const reads = [w.call(), w.call(), w.call()]
     expect(reads.map(({ tries }) => tries)).toEqual([1, 1, 1])
     expect(w.busy(0)).toHaveLength(1)
     for (const one of w.busy()) one.answer()
     await w.pass(riakSlowMs)
-    expect(await nodesOf(3)).toContain('riak0')
+    expect(await nodesUsed(3)).toContain('riak0')
     w.dispatcher.stop()
   })
 
   test('skips an avoided node if another has a connection within 100 ms', async () => {
-    const w = await world(2)
+    const w = await setUp(2)
     for (let n = 0; n < 6; n++) w.call('put', { avoid: 'riak0:8087' })
     await w.pass(20)
     expect(w.busy(0)).toEqual([])
@@ -300,7 +300,7 @@ describe('node selection', () => {
   })
 
   test('uses an avoided node if it is the only one', async () => {
-    const w = await world(1)
+    const w = await setUp(1)
     const read = w.call('get', { avoid: 'riak0:8087' })
     await w.pass(5)
     expect(read.tries).toBe(1)
@@ -308,14 +308,14 @@ describe('node selection', () => {
   })
 
   test('names the node in errors, unless nothing was sent', async () => {
-    const w = await world(1)
-    const [refused, broken, owed] = [w.call('put'), w.call('put'), w.call('put')]
+    const w = await setUp(1)
+    const [refused, broken, timedOut] = [w.call('put'), w.call('put'), w.call('put')]
     await w.pass(20)
     const [one, two] = w.busy()
-    refuse(one!, 'overload')
+    sendError(one!, 'overload')
     two!.break()
     await w.pass(4_600)
-    for (const { ended } of [refused, broken, owed]) {
+    for (const { ended } of [refused, broken, timedOut]) {
       expect(ended).toMatchObject({ node: 'riak0:8087', outcome: 'indefinite' })
     }
     w.dispatcher.stop()
@@ -325,12 +325,12 @@ describe('node selection', () => {
   })
 
   test('reports a rejected retry of a write as indefinite', async () => {
-    const w = await world(2)
+    const w = await setUp(2)
     const write = w.call('put', { isRepeatable: true })
     w.busy()[0]!.break()
     await w.pass(20)
     expect(write.tries).toBe(2)
-    refuse(w.busy()[0]!, 'all_nodes_down')
+    sendError(w.busy()[0]!, 'all_nodes_down')
     await w.pass(5)
     expect(write.ended).toMatchObject({ code: 'BLOG_UNAVAILABLE', outcome: 'indefinite' })
     w.dispatcher.stop()
@@ -338,8 +338,8 @@ describe('node selection', () => {
 })
 
 describe('a read with the everywhere option', () => {
-  async function nodesAsked(foundFrom: number): Promise<readonly [Call, readonly string[]]> {
-    const w = await world(4)
+  async function readEverywhere(foundFrom: number): Promise<readonly [Call, readonly string[]]> {
+    const w = await setUp(4)
     const read = w.call('get', { everywhere: true, foundFrom })
     const nodes: string[] = []
     for (let [one] = w.busy(); one !== undefined; [one] = w.busy()) {
@@ -353,13 +353,13 @@ describe('a read with the everywhere option', () => {
   }
 
   test('tries further nodes until one has the object', async () => {
-    const [read, nodes] = await nodesAsked(3)
+    const [read, nodes] = await readEverywhere(3)
     expect(read.ended).toBe(3)
     expect(new Set(nodes).size).toBe(3)
   })
 
   test('returns undefined only after trying each node once', async () => {
-    const [read, nodes] = await nodesAsked(Infinity)
+    const [read, nodes] = await readEverywhere(Infinity)
     expect(read).toEqual({ tries: 4, ended: undefined })
     expect(nodes).toEqual(['riak0', 'riak1', 'riak2', 'riak3'])
   })

@@ -30,11 +30,11 @@ describe('system clock', () => {
   })
 
   test('clamps a negative delay to zero', async () => {
-    const asked = vi.spyOn(globalThis, 'setTimeout')
+    const spy = vi.spyOn(globalThis, 'setTimeout')
     const ran = new Promise<void>((resolve) => systemClock().after(-0.3, resolve))
     // Before anything is awaited: the process has other timers, too.
-    const delays = asked.mock.calls.map(([, delayMs]) => delayMs)
-    asked.mockRestore()
+    const delays = spy.mock.calls.map(([, delayMs]) => delayMs)
+    spy.mockRestore()
     await ran
     expect(delays).toEqual([0])
   })
@@ -42,9 +42,9 @@ describe('system clock', () => {
 
 test('cryptoRandom returns 32-bit integers and the requested number of bytes', () => {
   const random = cryptoRandom()
-  const throws = Array.from({ length: 1_000 }, () => random.uint32())
-  expect(throws.every((n) => Number.isInteger(n) && n >= 0 && n < 2 ** 32)).toBe(true)
-  expect(new Set(throws).size).toBeGreaterThan(990)
+  const samples = Array.from({ length: 1_000 }, () => random.uint32())
+  expect(samples.every((n) => Number.isInteger(n) && n >= 0 && n < 2 ** 32)).toBe(true)
+  expect(new Set(samples).size).toBeGreaterThan(990)
   expect(random.bytes(20).length).toBe(20)
   expect(random.bytes(20)).not.toEqual(random.bytes(20))
 })
@@ -57,25 +57,25 @@ describe('TCP network', () => {
     )
 
   test('sends data both ways and reports the close at both ends', async () => {
-    const heard: string[] = []
+    const received: string[] = []
     let closed = (): void => undefined
     const isClosed = new Promise<void>((resolve) => (closed = resolve))
     const listening = await listen((connection) => {
       connection.onData((chunk) => {
-        heard.push(Buffer.from(chunk).toString())
+        received.push(Buffer.from(chunk).toString())
         connection.write(Buffer.from('pong'))
         connection.end()
       })
       connection.onClose(closed)
     })
-    const answer = await new Promise<string>((resolve) => {
+    const response = await new Promise<string>((resolve) => {
       let text = ''
       const socket = connect(listening.port, listening.host, () => socket.write('ping'))
       socket.on('data', (chunk) => (text += chunk.toString()))
       socket.on('close', () => resolve(text))
     })
     await isClosed
-    expect([heard, answer]).toEqual([['ping'], 'pong'])
+    expect([received, response]).toEqual([['ping'], 'pong'])
     await listening.close()
   })
 
@@ -127,12 +127,12 @@ describe('TCP network', () => {
     const ends = [listening.port, Number(socket.localPort)].map((port) => {
       return `0100007F:${port.toString(16).toUpperCase().padStart(4, '0')}`
     })
-    const timerOf = (): string | undefined => {
+    const readTimer = (): string | undefined => {
       const rows = readFileSync('/proc/net/tcp', 'utf8').split('\n')
       const row = rows.find((line) => line.includes(ends.join(' '))) ?? ''
       return /^(?:\s*\S+){5}\s+(\w\w):/.exec(row)?.[1]
     }
-    await expect.poll(timerOf, { timeout: 5_000 }).toBe('02')
+    await expect.poll(readTimer, { timeout: 5_000 }).toBe('02')
     await listening.close()
   })
 

@@ -11,14 +11,14 @@ const text = fc.oneof(
   fc.string({ unit: 'grapheme' }),
 )
 
-const joined = (stretches: readonly DiffBlock[], without: DiffPiece['kind']): string =>
-  stretches
+const joined = (blocks: readonly DiffBlock[], without: DiffPiece['kind']): string =>
+  blocks
     .flatMap(({ pieces }) => pieces)
     .flatMap((piece) => (piece.kind === without ? [] : [piece.text]))
     .join('')
 
 /** `[-gone-]{+new+}`, as git writes word differences. */
-const told = (before: string, after: string): string =>
+const formatDiff = (before: string, after: string): string =>
   diffTexts(before, after)
     .flatMap(({ pieces }) => pieces)
     .map((piece) =>
@@ -38,11 +38,11 @@ describe('diffTexts', () => {
         expect(joined(found, 'new')).toBe(before)
         expect(joined(found, 'gone')).toBe(after)
         let [beforeAt, afterAt] = [0, 0]
-        for (const stretch of found) {
-          expect([stretch.before[0], stretch.after[0]]).toEqual([beforeAt, afterAt])
-          ;[beforeAt, afterAt] = [stretch.before[1], stretch.after[1]]
-          const alike = sliceLines(before, stretch.before) === sliceLines(after, stretch.after)
-          expect(alike).toBe(!stretch.isChanged)
+        for (const block of found) {
+          expect([block.before[0], block.after[0]]).toEqual([beforeAt, afterAt])
+          ;[beforeAt, afterAt] = [block.before[1], block.after[1]]
+          const alike = sliceLines(before, block.before) === sliceLines(after, block.after)
+          expect(alike).toBe(!block.isChanged)
         }
       }),
       { numRuns: 500 },
@@ -50,19 +50,19 @@ describe('diffTexts', () => {
   })
 
   test('marks changed words rather than whole lines', () => {
-    expect(told('One.\nThe quick fox jumps.\nTwo.', 'One.\nThe slow fox jumps.\nTwo.')).toBe(
+    expect(formatDiff('One.\nThe quick fox jumps.\nTwo.', 'One.\nThe slow fox jumps.\nTwo.')).toBe(
       'One.\nThe [-quick-]{+slow+} fox jumps.\nTwo.',
     )
   })
 
   test('shows a rewritten sentence as one change', () => {
-    expect(told('The cat of my aunt sat there.', 'The dogs from our village ran there.')).toBe(
-      'The [-cat of my aunt sat-]{+dogs from our village ran+} there.',
-    )
+    expect(
+      formatDiff('The cat of my aunt sat there.', 'The dogs from our village ran there.'),
+    ).toBe('The [-cat of my aunt sat-]{+dogs from our village ran+} there.')
   })
 
   test('keeps changes to separate list items apart', () => {
-    expect(told('- red\n- green\n', '- blue\n- yellow\n')).toBe(
+    expect(formatDiff('- red\n- green\n', '- blue\n- yellow\n')).toBe(
       '- [-red-]{+blue+}\n- [-green-]{+yellow+}\n',
     )
   })

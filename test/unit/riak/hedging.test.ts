@@ -42,7 +42,7 @@ describe('LatencyHistogram', () => {
   })
 })
 
-function world(nodeCount = 3): {
+function setUp(nodeCount = 3): {
   readonly clock: FakeClock
   readonly late: HedgingPolicy
   readonly called: string[]
@@ -66,7 +66,7 @@ function world(nodeCount = 3): {
 
 describe('HedgingPolicy', () => {
   test('fires after the threshold unless the timer is cancelled', () => {
-    const w = world()
+    const w = setUp()
     for (const node of [0, 1, 2]) w.answers(node, 60)
     w.ask('a')
     w.clock.advance(10)
@@ -85,7 +85,7 @@ describe('HedgingPolicy', () => {
 
   test('uses the latency of the median node as the threshold, within bounds', () => {
     const lateAfter = (...usualMs: readonly number[]): number => {
-      const w = world(usualMs.length)
+      const w = setUp(usualMs.length)
       usualMs.forEach((ms, node) => w.answers(node, ms))
       w.ask('a')
       w.clock.advance(5_000)
@@ -98,7 +98,7 @@ describe('HedgingPolicy', () => {
   })
 
   test('uses the maximum threshold until it has enough samples', () => {
-    const w = world()
+    const w = setUp()
     w.ask('a')
     w.clock.advance(riakLateMsMax - 1)
     expect(w.called).toEqual([])
@@ -107,7 +107,7 @@ describe('HedgingPolicy', () => {
   })
 
   test('allows a burst of 64 hedges, then one per 20 requests', () => {
-    const { late } = world()
+    const { late } = setUp()
     const allowed = (): number => {
       let count = 0
       while (late.tryAcquire()) count++

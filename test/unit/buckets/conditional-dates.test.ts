@@ -10,11 +10,11 @@ import {
 const at = (text: string): number => Date.parse(text)
 const nowMs = at('2027-06-15T12:00:00Z')
 
-const momentSchema = fc.tuple(
+const dateCounts = fc.tuple(
   fc.integer({ min: at('2027-01-01T00:00:00Z'), max: at('2028-12-31T00:00:00Z') }),
   fc.integer({ min: 1, max: 9 }),
 )
-const reckoning = fc.record({
+const contexts = fc.record({
   month: fc.constantFrom(undefined, '2027-06', '2027-07'),
   nowMs: fc.integer({ min: at('2027-01-01T00:00:00Z'), max: at('2028-12-31T00:00:00Z') }),
 })
@@ -56,7 +56,7 @@ describe('conditionalDates', () => {
 
   test('is idempotent', () => {
     fc.assert(
-      fc.property(fc.array(momentSchema, { maxLength: 300 }), reckoning, (all, when) => {
+      fc.property(fc.array(dateCounts, { maxLength: 300 }), contexts, (all, when) => {
         const once = conditionalDates(all, when)
         expect(conditionalDates(once, when)).toEqual(once)
         expect(countScheduled(once, when.nowMs)).toBe(countScheduled(all, when.nowMs))

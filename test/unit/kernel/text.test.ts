@@ -13,9 +13,9 @@ describe('normaliseWebUrl', () => {
     ['http://localhost:3000', 'http://localhost:3000'],
     ['http:mara.example', 'http://mara.example/'],
     ['https://mara.example/a b', 'https://mara.example/a%20b'],
-  ])('converts %j to %j', (typed, address) => {
-    expect(normaliseWebUrl(typed)).toBe(address)
-    expect(normaliseWebUrl(address)).toBe(address)
+  ])('converts %j to %j', (input, url) => {
+    expect(normaliseWebUrl(input)).toBe(url)
+    expect(normaliseWebUrl(url)).toBe(url)
   })
 
   test.each([
@@ -36,8 +36,8 @@ describe('normaliseWebUrl', () => {
       'file:///etc/passwd',
       '/about',
     ],
-  ])('rejects %j', (typed) => {
-    expect(normaliseWebUrl(typed)).toBeUndefined()
+  ])('rejects %j', (input) => {
+    expect(normaliseWebUrl(input)).toBeUndefined()
   })
 
   test('still accepts a non-ASCII host after 30,000 calls', () => {
@@ -61,8 +61,8 @@ describe('text normalisation', () => {
     ['whole \u{1f600}', 'whole \u{1f600}'],
     ['e\u0301', 'é'],
     ['&amp; stays as it was typed', '&amp; stays as it was typed'],
-  ])('oneLine converts %j to %j', (typed, line) => {
-    expect(oneLine(typed)).toBe(line)
+  ])('oneLine converts %j to %j', (input, line) => {
+    expect(oneLine(input)).toBe(line)
     expect(oneLine(line)).toBe(line)
   })
 

@@ -9,8 +9,8 @@ interface Work {
   readonly end: (name: string, error?: Error) => Promise<void>
 }
 
-function open(atOnce: number, waitingMax: number): Work {
-  const inTurn = limitConcurrency(atOnce, waitingMax, 'too many')
+function open(concurrency: number, waitingMax: number): Work {
+  const limit = limitConcurrency(concurrency, waitingMax, 'too many')
   const begun: string[] = []
   const ends = new Map<string, { done: (name: string) => void; fail: (error: Error) => void }>()
   const settled = async (): Promise<void> => {
@@ -19,7 +19,7 @@ function open(atOnce: number, waitingMax: number): Work {
   return {
     begun,
     run: (name) =>
-      inTurn(() => {
+      limit(() => {
         begun.push(name)
         return new Promise((done, fail) => ends.set(name, { done, fail }))
       }),
@@ -77,20 +77,20 @@ describe('limitConcurrency', () => {
   })
 
   test('releases the slot of a task that throws synchronously', async () => {
-    const inTurn = limitConcurrency(1, 0)
+    const limit = limitConcurrency(1, 0)
     const throws = (): Promise<never> => {
       throw new Error('at once')
     }
-    for (let time = 0; time < 3; time++) await expect(inTurn(throws)).rejects.toThrow('at once')
-    expect(await inTurn(() => Promise.resolve('fine'))).toBe('fine')
+    for (let time = 0; time < 3; time++) await expect(limit(throws)).rejects.toThrow('at once')
+    expect(await limit(() => Promise.resolve('fine'))).toBe('fine')
   })
 
   test('keeps the same limit after a burst', async () => {
     const { begun, run, end } = open(2, 10)
     const names = Array.from({ length: 8 }, (_, n) => `crowd ${n}`)
-    const crowd = names.map(run)
+    const burst = names.map(run)
     for (const name of names) await end(name)
-    await Promise.all(crowd)
+    await Promise.all(burst)
     begun.length = 0
     const next = ['x', 'y', 'z'].map(run)
     expect(begun).toEqual(['x', 'y'])

@@ -13,7 +13,7 @@ import { fakeRiakClient } from '../../support/fake-riak-client.ts'
 type State = 'answers' | 'refuses' | 'is silent'
 
 /** Creates two nodes that are initially up. */
-async function world() {
+async function setUp() {
   const clock = fakeClock()
   const nodes: [State, State] = ['answers', 'answers']
   const fake = fakeRiakClient({
@@ -39,7 +39,7 @@ async function world() {
     for (let i = 0; i < 20; i++) await Promise.resolve()
   }
   const pass = async (ms: number): Promise<void> => {
-    for (let gone = 0; gone < ms; gone += 10) {
+    for (let elapsed = 0; elapsed < ms; elapsed += 10) {
       clock.advance(10)
       await settle()
     }
@@ -84,10 +84,10 @@ async function world() {
 
 describe('Dispatcher with all nodes down', () => {
   test('completes a write as soon as one node recovers, after any downtime', async () => {
-    const w = await world()
-    for (const awayMs of [1_500, 4_000, 60_000]) {
+    const w = await setUp()
+    for (const downtimeMs of [1_500, 4_000, 60_000]) {
       await w.become('refuses', 'refuses')
-      await w.pass(awayMs)
+      await w.pass(downtimeMs)
       await w.become('refuses', 'answers')
       await w.pass(riakBackoffMsMin)
       const put = w.put()
@@ -100,7 +100,7 @@ describe('Dispatcher with all nodes down', () => {
   })
 
   test('fails fast and reports the reason for each node', async () => {
-    const w = await world()
+    const w = await setUp()
     await w.become('refuses', 'refuses')
     await w.pass(10_000)
     const refused = w.put()
@@ -111,7 +111,7 @@ describe('Dispatcher with all nodes down', () => {
   })
 
   test('waits at most 500 ms for an unresponsive node, and rarely again', async () => {
-    const w = await world()
+    const w = await setUp()
     await w.become('is silent', 'refuses')
     await w.pass(10_000)
     let waitedMs = 0
@@ -127,7 +127,7 @@ describe('Dispatcher with all nodes down', () => {
   })
 
   test('probes each node at most every 50 ms under load', async () => {
-    const w = await world()
+    const w = await setUp()
     await w.become('refuses', 'refuses')
     await w.pass(10_000)
     const before = w.pings()

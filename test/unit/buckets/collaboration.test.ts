@@ -51,7 +51,7 @@ const siblings = fc
   })
 
 /** Compares the resulting document, because Yjs may encode the same content as different structs. */
-function meaning(value: WorkingCopyValue): unknown {
+function documentState(value: WorkingCopyValue): unknown {
   const doc = createSeedDoc(first)
   Y.applyUpdate(doc, fromBase64(value.update))
   const state = toBase64(Y.encodeSnapshot(Y.snapshot(doc)))
@@ -67,8 +67,8 @@ describe('working copy siblings', () => {
         const all = merge(merge(a, b), c)
         expect(merge(a, a)).toEqual(a)
         expect(merge(a, b)).toEqual(merge(b, a))
-        expect(meaning(merge(a, merge(b, c)))).toEqual(meaning(all))
-        expect(meaning(merge(all, b))).toEqual(meaning(all))
+        expect(documentState(merge(a, merge(b, c)))).toEqual(documentState(all))
+        expect(documentState(merge(all, b))).toEqual(documentState(all))
         expect(workingCopyBucket.parse(workingCopyBucket.encode(all))).toEqual({
           kind: 'value',
           value: all,
@@ -78,15 +78,19 @@ describe('working copy siblings', () => {
   })
 
   test('accept only plain-text updates of the body', () => {
-    const updateOf = (change: (doc: Y.Doc) => void): string => {
+    const createUpdate = (change: (doc: Y.Doc) => void): string => {
       const doc = createSeedDoc('')
       change(doc)
       return toBase64(Y.encodeStateAsUpdate(doc))
     }
-    expect(isPlainTextUpdate(updateOf((doc) => getBodyText(doc).insert(0, 'words')))).toBe(true)
-    expect(isPlainTextUpdate(updateOf((doc) => getBodyText(doc).insert(0, 'a\r')))).toBe(false)
-    expect(isPlainTextUpdate(updateOf((doc) => getBodyText(doc).insertEmbed(0, {})))).toBe(false)
-    expect(isPlainTextUpdate(updateOf((doc) => doc.getText('other').insert(0, 'a')))).toBe(false)
+    expect(isPlainTextUpdate(createUpdate((doc) => getBodyText(doc).insert(0, 'words')))).toBe(true)
+    expect(isPlainTextUpdate(createUpdate((doc) => getBodyText(doc).insert(0, 'a\r')))).toBe(false)
+    expect(isPlainTextUpdate(createUpdate((doc) => getBodyText(doc).insertEmbed(0, {})))).toBe(
+      false,
+    )
+    expect(isPlainTextUpdate(createUpdate((doc) => doc.getText('other').insert(0, 'a')))).toBe(
+      false,
+    )
     expect(isPlainTextUpdate('no update')).toBe(false)
   })
 })

@@ -4,7 +4,7 @@ import type { Log } from '../../../src/kernel/ports.ts'
 import { sharpImageScaler, scaledPixelsMax } from '../../../src/runtime/sharp-images.ts'
 
 const quiet: Log = { write: () => undefined }
-const pictures = sharpImageScaler(quiet)
+const scaler = sharpImageScaler(quiet)
 
 /** One quadrant is red, to reveal the orientation. */
 async function photo(width: number, height: number): Promise<Uint8Array> {
@@ -21,20 +21,20 @@ describe('sharpImageScaler', () => {
   test('resizes, auto-orients and strips metadata', async () => {
     const bytes = await photo(400, 200)
     expect(Buffer.from(bytes).includes('Solveig')).toBe(true)
-    const made = await pictures.scale(bytes, 100)
-    const about = await sharp(made).metadata()
-    expect(about).toMatchObject({ format: 'webp', width: 100, height: 200 })
-    expect(about.exif).toBeUndefined()
-    expect(Buffer.from(made).includes('Solveig')).toBe(false)
-    const { data } = await sharp(made).raw().toBuffer({ resolveWithObject: true })
-    const redOf = (x: number, y: number): number => data[(y * 100 + x) * 3] ?? 0
-    expect(redOf(90, 10)).toBeGreaterThan(200)
-    expect(redOf(10, 10)).toBeLessThan(50)
+    const resized = await scaler.scale(bytes, 100)
+    const metadata = await sharp(resized).metadata()
+    expect(metadata).toMatchObject({ format: 'webp', width: 100, height: 200 })
+    expect(metadata.exif).toBeUndefined()
+    expect(Buffer.from(resized).includes('Solveig')).toBe(false)
+    const { data } = await sharp(resized).raw().toBuffer({ resolveWithObject: true })
+    const redAt = (x: number, y: number): number => data[(y * 100 + x) * 3] ?? 0
+    expect(redAt(90, 10)).toBeGreaterThan(200)
+    expect(redAt(10, 10)).toBeLessThan(50)
   })
 
   test('never enlarges an image', async () => {
-    const made = await pictures.scale(await photo(400, 200), 1_600)
-    expect(await sharp(made).metadata()).toMatchObject({ width: 200, height: 400 })
+    const resized = await scaler.scale(await photo(400, 200), 1_600)
+    expect(await sharp(resized).metadata()).toMatchObject({ width: 200, height: 400 })
   })
 
   test('rejects an image above the pixel limit', async () => {
@@ -42,24 +42,24 @@ describe('sharpImageScaler', () => {
     const create = { width: side, height: side, channels: 3, background: 'white' } as const
     const bomb = await sharp({ create, limitInputPixels: false }).png().toBuffer()
     expect(bomb.length).toBeLessThan(1_000_000)
-    await expect(pictures.scale(bomb, 100)).rejects.toThrow('pixel limit')
+    await expect(scaler.scale(bomb, 100)).rejects.toThrow('pixel limit')
   })
 
   test('rejects formats outside the allowlist', async () => {
-    expect(await pictures.canScale()).toBe(true)
+    expect(await scaler.canScale()).toBe(true)
     const svg = Buffer.from('<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"></svg>')
-    await expect(pictures.scale(svg, 100)).rejects.toThrow('unsupported')
-    await expect(pictures.scale(Buffer.from('GIF89a'), 100)).rejects.toThrow('unsupported')
+    await expect(scaler.scale(svg, 100)).rejects.toThrow('unsupported')
+    await expect(scaler.scale(Buffer.from('GIF89a'), 100)).rejects.toThrow('unsupported')
   })
 })
 
 test('sharpImageScaler warns once and disables resizing if sharp cannot be loaded', async () => {
-  const said: string[] = []
+  const logged: string[] = []
   const without = sharpImageScaler(
-    { write: (level, event) => void said.push(`${level} ${event}`) },
+    { write: (level, event) => void logged.push(`${level} ${event}`) },
     () => Promise.reject(new Error('Could not load the "sharp" module')),
   )
   expect(await Promise.all([without.canScale(), without.canScale()])).toEqual([false, false])
   await expect(without.scale(new Uint8Array(9), 100)).rejects.toThrow('sharp is not loaded')
-  expect(said).toEqual(['warn images are served without resizing: sharp cannot be loaded'])
+  expect(logged).toEqual(['warn images are served without resizing: sharp cannot be loaded'])
 })
