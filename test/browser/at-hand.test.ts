@@ -40,7 +40,7 @@ describe.skipIf(!hasBrowser)('at hand', { timeout: 120_000 }, () => {
     const context = await desk.sitDown(browser, 'ann', { width: 390, hasTouch: true })
     const page = await context.newPage()
     await page.goto(`${desk.url}/admin/comments`)
-    const spam = page.getByRole('button', { name: 'Spam: the ticked comments' }).first()
+    const spam = page.getByRole('button', { name: 'Spam: selected comments' }).first()
     const isInSight = async (): Promise<boolean> => {
       const { y } = (await spam.boundingBox()) ?? { y: -1 }
       return y >= 0 && y < 900
@@ -74,7 +74,7 @@ describe.skipIf(!hasBrowser)('at hand', { timeout: 120_000 }, () => {
     const { id } = await desk.post({ title: 'Harbour', body: 'The boat came back.\n' })
     const page = await context.newPage()
     await page.goto(`${desk.url}/admin/posts/${id}`)
-    const preview = page.getByText('As readers see it')
+    const preview = page.getByText('Live preview')
     await preview.waitFor()
     await page.setViewportSize({ width: 700, height: 900 })
     await preview.waitFor({ state: 'detached' })
@@ -82,7 +82,7 @@ describe.skipIf(!hasBrowser)('at hand', { timeout: 120_000 }, () => {
     await preview.waitFor()
     const [chooser] = await Promise.all([
       page.waitForEvent('filechooser'),
-      page.getByRole('button', { name: 'Picture', exact: true }).click(),
+      page.getByRole('button', { name: 'Image', exact: true }).click(),
     ])
     await chooser.setFiles(picture)
     await page.getByLabel('What does pier.png show?').fill('A pier')

@@ -97,7 +97,7 @@ describe.runIf(hasBrowser && isWhole)(
         /^The sky is red tonight\.\n\nGrass is (hers|his)\.\n\nSnow is falling\.\n$/,
       )
       const page = await open(ana, id, '/conflicts')
-      await page.locator('h2', { hasText: 'changed the same words' }).waitFor()
+      await page.locator('h2', { hasText: 'saved conflicting changes' }).waitFor()
       expect(await page.locator('.side ins').allTextContents()).toEqual(
         expect.arrayContaining(['hers', 'his']),
       )

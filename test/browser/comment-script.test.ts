@@ -98,7 +98,7 @@ describe.skipIf(!hasBrowser)('with the script', { timeout: 60_000 }, () => {
     await reply.click()
     expect(await page.inputValue('[name=parent]')).toMatch(/^[0-9A-Z]{26}$/)
     expect(await page.locator('#comments #respond h2').textContent()).toBe('Reply to Ada')
-    await page.getByRole('button', { name: 'Cancel the reply' }).click()
+    await page.getByRole('button', { name: 'Cancel reply' }).click()
     expect(await page.inputValue('[name=parent]')).toBe('')
     expect(await page.locator('#comments #respond').count()).toBe(0)
     expect(await page.locator('#respond h2').textContent()).toBe('Leave a comment')

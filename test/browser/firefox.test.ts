@@ -69,7 +69,7 @@ describe.skipIf(!hasFirefox)('in Firefox', { timeout: 120_000 }, () => {
     await page.waitForFunction(
       "document.querySelector('iframe').contentDocument.querySelector('li + li')?.textContent === 'two'",
     )
-    await told('Kept. Only you see it so far.')
+    await told('Autosaved')
     await page.reload()
     expect([await valueOf('#title'), await body()]).toEqual(['By fox', written])
     await page.click('#do-publish')
@@ -128,7 +128,7 @@ describe.skipIf(!hasFirefox)('in Firefox', { timeout: 120_000 }, () => {
     await page.waitForSelector('#comment-notice')
     const reader = page
     await open('/admin/comments', 'ben')
-    await page.click('button[aria-label="Approve: the comment by Ada"]')
+    await page.click('button[aria-label="Approve: comment by Ada"]')
     await until('readers see it', 30_000, async () => {
       await reader.goto(`${desk.url}/posts/asked`)
       return reader.$eval('#comments', (all) => all.textContent.includes('Seen from Firefox'))

@@ -74,7 +74,7 @@ describe.skipIf(!hasBrowser)('the library of media', { timeout: 120_000 }, () =>
         route.request().method() === 'POST' ? route.fulfill(answer) : route.continue(),
       )
       await page.locator('input[type=file]').setInputFiles(file('long.png', png))
-      await stateOf(page, 'long.png', 'A web server before this blog takes no file of this size.')
+      await stateOf(page, 'long.png', 'The file exceeds the upload limit of the proxy server in front of this blog.')
     }))
 
   test('files dropped anywhere on the page are sent, shown and copied', () =>
@@ -87,8 +87,8 @@ describe.skipIf(!hasBrowser)('the library of media', { timeout: 120_000 }, () =>
         return dropped
       })()`)
       await page.dispatchEvent('main', 'drop', { dataTransfer: dropped })
-      await stateOf(page, 'dropped.png', 'is here')
-      await stateOf(page, 'words.png', 'this file is none of them')
+      await stateOf(page, 'dropped.png', 'uploaded')
+      await stateOf(page, 'words.png', 'Unsupported file type.')
       await page.locator('.files .name', { hasText: 'dropped.png' }).waitFor()
       await page.getByRole('button', { name: 'Copy' }).first().click()
       await page.getByRole('button', { name: 'Copied' }).waitFor()
@@ -106,7 +106,7 @@ describe.skipIf(!hasBrowser)('the library of media', { timeout: 120_000 }, () =>
       await page.keyboard.press('Enter')
       const chooser = await opened
       await chooser.setFiles([file('by key.svg', svg, 'image/svg+xml')])
-      await stateOf(page, 'by key.svg', 'is here')
+      await stateOf(page, 'by key.svg', 'uploaded')
       await page.locator('.files .name', { hasText: 'by key.svg' }).waitFor()
     }))
 
@@ -117,7 +117,7 @@ describe.skipIf(!hasBrowser)('the library of media', { timeout: 120_000 }, () =>
       await stateOf(page, 'late.png', 'You are no longer signed in')
       await page.context().addCookies([{ name: 'ringpost_session', value: cookie, url }])
       await page.getByRole('button', { name: 'Try again' }).click()
-      await stateOf(page, 'late.png', 'is here')
+      await stateOf(page, 'late.png', 'uploaded')
     }))
 
   test('without a script: the form, on a narrow page', () =>
@@ -125,7 +125,7 @@ describe.skipIf(!hasBrowser)('the library of media', { timeout: 120_000 }, () =>
       async (page) => {
         await page.setInputFiles('#file', [file('plain.png', Buffer.concat([png, svg]))])
         await page.getByRole('button', { name: 'Upload' }).press('Enter')
-        await page.getByText('The file is here:').waitFor()
+        await page.getByText('File uploaded:').waitFor()
         expect(await overflow(page)).toBe(0)
         await keepPicture(page, 'media-plain')
       },
@@ -145,12 +145,12 @@ describe.skipIf(!hasBrowser)('the library of media', { timeout: 120_000 }, () =>
         const how = { bubbles: true, cancelable: true, clipboardData }
         document.querySelector('#body').dispatchEvent(new ClipboardEvent('paste', how))
       }`)
-      const left = page.locator('.uploads li', { hasText: 'A picture stays at closed.example' })
+      const left = page.locator('.uploads li', { hasText: 'It still loads from closed.example' })
       await left.getByText('its server answers 403').waitFor()
       expect(await page.locator('#body').inputValue()).toMatch(
         /^Our boat !\[a\]\(\/media\/[^)]+\)\n\nThe \*\*pier\*\* !\[b\]\(https:\/\/closed.example\/pier.png\)$/,
       )
-      await left.getByRole('button', { name: 'Leave it there' }).click()
+      await left.getByRole('button', { name: 'Keep external image' }).click()
       expect(await left.count()).toBe(0)
     }))
 

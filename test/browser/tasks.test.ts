@@ -54,10 +54,10 @@ const tasks: Readonly<Record<string, (hand: Hand) => Promise<void>>> = {
     await page.keyboard.type('At the pier')
     await page.keyboard.press('Enter')
     await page.keyboard.type('It rained.')
-    await choose(button(page, 'Picture'), picture)
+    await choose(button(page, 'Image'), picture)
     await page.locator('.words', { hasText: /^[3-9]|\d\d/ }).waitFor()
     await press(button(page, 'Publish').first())
-    await link(page, 'view it').waitFor()
+    await link(page, 'View post').waitFor()
   },
   async 'Correct a published post'({ page, desk, press }) {
     const { slug } = await desk.post({ title: 'Wether', body: '    code', status: 'published' })
@@ -73,7 +73,7 @@ const tasks: Readonly<Record<string, (hand: Hand) => Promise<void>>> = {
     await press('New post')
     await page.locator('.tools').waitFor()
     await page.keyboard.type('Tomorrow')
-    const at = page.getByLabel('Publication date')
+    const at = page.getByLabel('Publish date')
     await press(at)
     await at.fill(`${new Date(Date.now() + 86_400_000).toISOString().slice(0, 10)}T09:30`)
     await press(button(page, 'Schedule').first())
@@ -85,8 +85,8 @@ const tasks: Readonly<Record<string, (hand: Hand) => Promise<void>>> = {
     await page.goto(`${desk.url}/admin/posts/${post.id}`)
     await press('History')
     await press(page.getByRole('link', { name: /^Restore/ }).last())
-    await press(button(page, 'Restore this version'))
-    await page.getByText('The old version is back.').waitFor()
+    await press(button(page, 'Restore this revision'))
+    await page.getByText('Revision restored.').waitFor()
   },
   async 'Change the accent colour'({ page, press }) {
     await press(page.locator('nav').getByRole('link', { name: 'Appearance' }).first())
@@ -106,7 +106,7 @@ const tasks: Readonly<Record<string, (hand: Hand) => Promise<void>>> = {
     await page.getByRole('navigation', { name: 'Site' }).getByText('Now').waitFor()
   },
   async 'Invite a second author'({ page, press }) {
-    await press(page.locator('main').getByRole('link', { name: 'People' }))
+    await press(page.locator('main').getByRole('link', { name: 'Users' }))
     await press(page.locator('main').getByLabel('Name'))
     await page.keyboard.type(`dee${page.viewportSize()?.width ?? 0}`)
     await press(button(page, 'Invite'))
@@ -115,7 +115,7 @@ const tasks: Readonly<Record<string, (hand: Hand) => Promise<void>>> = {
   async 'Approve a comment'({ page, desk, press }) {
     await commentOn(desk, 'Held')
     await press(page.locator('nav').getByRole('link', { name: /^Comments/ }))
-    await press(page.getByRole('button', { name: /^Approve: the comment by Sanna/ }).first())
+    await press(page.getByRole('button', { name: /^Approve: comment by Sanna/ }).first())
     await page.getByText('Undo').waitFor()
   },
   async 'Answer a comment'({ page, desk, press }) {
@@ -124,7 +124,7 @@ const tasks: Readonly<Record<string, (hand: Hand) => Promise<void>>> = {
     await press(page.getByRole('link', { name: 'Reply' }).first())
     await page.locator('#body:focus').waitFor()
     await page.keyboard.type('Yes, it did.')
-    await press(button(page, 'Send'))
+    await press(button(page, 'Post comment'))
     await page.locator('.comment', { hasText: 'Yes, it did.' }).waitFor()
   },
   async 'Bring the posts of a WordPress blog'({ page, press, choose }) {

@@ -97,7 +97,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     }
     await Promise.all([
       his.waitForURL(/\/conflicts$/),
-      his.locator('#said a', { hasText: /look at both/ }).click(),
+      his.locator('#said a', { hasText: /review the conflict/ }).click(),
     ])
     await judged(his, 'two-authors-conflict')
     expect(await his.locator('.side ins').allTextContents()).toEqual(
@@ -167,7 +167,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     await page.locator('.history li').nth(1).getByText('Restore…').click()
     await page.waitForURL(/\/compare/)
     await judged(page, 'two-authors-compare')
-    await page.locator('button', { hasText: 'Restore this version' }).click()
+    await page.locator('button', { hasText: 'Restore this revision' }).click()
     await page.waitForURL(/\/history\?back/)
     expect((await now(ben, id)).body).toBe(
       'The sky is endless.\n\nGrass grows.\n\nSnow is white.\n',

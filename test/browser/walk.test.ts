@@ -79,7 +79,7 @@ async function setUp(page: Page, { server, width }: Stage): Promise<void> {
   await page.getByRole('button', { name: 'Sign out' }).waitFor()
   await look(page, width, '02-signed-in')
   await page.goto(link!)
-  await page.getByRole('heading', { name: 'This link does not work' }).waitFor()
+  await page.getByRole('heading', { name: 'This setup link is not valid' }).waitFor()
 }
 
 /** A file of another program, taken by the page and imported by a process of its own. */
@@ -92,7 +92,7 @@ async function bringIn(page: Page, { server, width }: Stage): Promise<void> {
   await page.locator('[data-state=done]').waitFor({ timeout: patienceMs })
   // Who comes back later finds the same.
   await page.reload()
-  await page.getByText('older.md is imported. 1 new post.').waitFor()
+  await page.getByText('older.md has been imported. 1 new post.').waitFor()
   await look(page, width, '02-imported')
   const download = page.waitForEvent('download', { timeout: patienceMs })
   await page.getByRole('button', { name: 'Download' }).click()
@@ -217,7 +217,7 @@ const queueOf = (server: Served, status: string): string =>
   `${server.url}/admin/comments?status=${status}`
 
 async function decide(page: Page, button: string, author: string): Promise<void> {
-  await page.getByRole('button', { name: `${button}: the comment by ${author}` }).click()
+  await page.getByRole('button', { name: `${button}: comment by ${author}` }).click()
   await page.getByRole('status').first().waitFor()
 }
 
@@ -255,9 +255,9 @@ async function manyAtOnce(page: Page, browser: Browser, stage: Stage): Promise<v
   }
   await page.goto(queueOf(server, 'pending'))
   for (const name of ['Barbara', 'Edsger']) {
-    await page.getByRole('checkbox', { name: `Tick the comment by ${name}` }).check()
+    await page.getByRole('checkbox', { name: `Select comment by ${name}` }).check()
   }
-  await page.getByRole('button', { name: 'Approve: the ticked comments' }).first().click()
+  await page.getByRole('button', { name: 'Approve: selected comments' }).first().click()
   await page.getByRole('status').first().waitFor()
   await look(page, width, '13-many-approved')
   expect(await commentsNow(server)).toContain('A remark of Barbara')

@@ -40,7 +40,7 @@ async function write(page: Page, { url }: Desk, picture: Picture): Promise<void>
   await page.locator('.shelf.scheduled').waitFor()
   await page.fill('#at', '2020-01-01T09:30')
   await button(page, 'Update').first().click()
-  await page.getByRole('link', { name: 'view it' }).click()
+  await page.getByRole('link', { name: 'View post' }).click()
   await page.locator('.prose img').waitFor()
 }
 
@@ -64,11 +64,11 @@ async function decideAndGoBack(page: Page, desk: Desk): Promise<void> {
   await page.fill('#body', 'It hailed.')
   await desk.change(post, { body: 'It snowed.' }, 'ben')
   await button(page, 'Update').first().click()
-  await page.getByRole('link', { name: 'look at both' }).click()
+  await page.getByRole('link', { name: 'review the conflict' }).click()
   await page.getByLabel('Write a new version').check()
   await page.getByLabel('Your version').fill('It stormed.')
   await button(page, 'Save my choice').click()
-  await page.getByText('1 conflict settled.').waitFor()
+  await page.getByText('1 conflict resolved.').waitFor()
   expect((await desk.now(post.id)).body).toBe('It stormed.')
 
   await page.getByRole('link', { name: 'History' }).click()
@@ -76,8 +76,8 @@ async function decideAndGoBack(page: Page, desk: Desk): Promise<void> {
     .getByRole('link', { name: /^Restore/ })
     .last()
     .click()
-  await button(page, 'Restore this version').click()
-  await page.getByText('The old version is back.').waitFor()
+  await button(page, 'Restore this revision').click()
+  await page.getByText('Revision restored.').waitFor()
   expect((await desk.now(post.id)).body).toBe('It rained.')
 }
 
@@ -86,7 +86,7 @@ async function comment(page: Page, { url }: Desk): Promise<void> {
   for (const words of ['Where was that?', 'Did it?']) {
     await page.fill('#author', 'Frances')
     await page.fill('#body', words)
-    await button(page, 'Send').click()
+    await button(page, 'Post comment').click()
   }
   await page
     .getByRole('link', { name: /^Edit or delete/ })
@@ -100,7 +100,7 @@ async function comment(page: Page, { url }: Desk): Promise<void> {
 async function moderate(page: Page, { url }: Desk): Promise<void> {
   await open(page, `${url}/admin/comments`)
   await page.locator('[name=every-above]').check()
-  await button(page, 'Approve: the ticked comments').first().click()
+  await button(page, 'Approve: selected comments').first().click()
   await button(page, 'Undo').waitFor()
   await page.goto(`${url}/posts/without-a-script`)
   await page.locator('.comment', { hasText: 'Did it rain?' }).waitFor()
@@ -109,7 +109,7 @@ async function moderate(page: Page, { url }: Desk): Promise<void> {
 /** Nothing ticks "My own colour" by itself: the colour is offered after it. */
 async function changeLook(page: Page, { url }: Desk): Promise<void> {
   await open(page, `${url}/admin/appearance`)
-  const isOwn = page.getByLabel('My own colour')
+  const isOwn = page.getByLabel('Custom colour')
   await isOwn.uncheck()
   expect(await page.locator('#accent').isVisible()).toBe(false)
   await isOwn.check()

@@ -89,7 +89,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     const page = await edit(ann, post.id)
     await caretBehind(page, 'Second')
     await page.keyboard.type(' and best')
-    await told(page, 'Kept. Only you see it so far.')
+    await told(page, 'Autosaved')
     expect((await desk.blog.drafts.read(post.id, 'ann'))?.versions[0]?.fields.body).toContain(
       'Second and best paragraph.',
     )
@@ -218,7 +218,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     const page = await edit(ann, post.id)
     expect(await body(page)).toBe(newer)
     const offer = page.locator('.unsaved-texts')
-    expect(await offer.textContent()).toContain('The post was saved since')
+    expect(await offer.textContent()).toContain('The post has been updated since')
     await offer.locator('summary').click()
     expect(await offer.locator('ins, del').allTextContents()).toContain('Old second')
     await Promise.all([page.waitForURL(/draft=/), offer.locator('button[name=take]').click()])
@@ -255,7 +255,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     await caretBehind(page, 'First paragraph.')
     const [chooser] = await Promise.all([
       page.waitForEvent('filechooser'),
-      page.getByRole('button', { name: 'Picture', exact: true }).click(),
+      page.getByRole('button', { name: 'Image', exact: true }).click(),
     ])
     await chooser.setFiles(pixel)
     await until('it is in the text', 30_000, async () => (await body(page)).includes('/media/'))
@@ -285,8 +285,8 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     await page.keyboard.press('Enter')
     await paste('image/png', btoa('<script>alert(1)</script>'), "new DragEvent('drop', how)")
     const refused = page.locator('.uploads li')
-    await refused.getByText('by its bytes this file is none of them').waitFor()
-    await refused.getByRole('button', { name: 'Leave it out' }).click()
+    await refused.getByText('Unsupported file type. Choose an image').waitFor()
+    await refused.getByRole('button', { name: 'Skip this file' }).click()
     expect(await refused.count()).toBe(0)
     await page.frameLocator('iframe').locator('img[alt="One pixel"][width="1"]').waitFor()
     // On a slow line: a button that is pressed meanwhile saves them, too.
@@ -430,7 +430,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     expect(await others.textContent()).toBe('')
     const ben = await desk.sitDown(browser, 'ben')
     const his = await edit(ben, post.id)
-    await his.locator('#others', { hasText: 'Ann is editing this post, too.' }).waitFor()
+    await his.locator('#others', { hasText: 'Ann is also editing this post.' }).waitFor()
     // She comes back to her window.
     await until('he is named', 30_000, async () => {
       await hers.evaluate("dispatchEvent(new Event('focus'))")
@@ -467,7 +467,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     const post = await desk.post({ title: 'Tomorrow', body: text })
     const page = await edit(ann, post.id)
     const ahead = new Date(Date.now() + 86_400_000).toISOString().slice(0, 10)
-    await page.getByLabel('Publication date').fill(`${ahead}T09:30`)
+    await page.getByLabel('Publish date').fill(`${ahead}T09:30`)
     await page.getByRole('button', { name: 'Schedule' }).first().click()
     await told(page, 'Saved')
     expect(await desk.now(post.id)).toMatchObject({
@@ -481,7 +481,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
   test('what few posts have is folded away, until one has it or it is wrong', async () => {
     ann = await desk.sitDown(browser, 'ann')
     const page = await edit(ann, (await desk.post({ title: 'One part', body: '' })).id)
-    const [relations, fold] = [page.getByLabel('Relations'), page.getByText('Relations and old')]
+    const [relations, fold] = [page.getByLabel('Relations'), page.getByText('Relations and redirects')]
     expect(await relations.isVisible()).toBe(false)
     await fold.click()
     await relations.fill('my series, the second')

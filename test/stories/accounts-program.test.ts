@@ -138,7 +138,7 @@ describe('accounts of the real program', () => {
     expect((await author(['add', 'ana', '--role', 'author'], `${password}\r\n`)).code).toBe(0)
     expect(await told(['add', 'ANA', '--role', 'admin'], `${password}\n`)).toEqual([
       2,
-      expect.stringContaining('name: "ana" is taken'),
+      expect.stringContaining('name: "ana" is already taken'),
     ])
     expect(await told(['close', 'ben'])).toEqual([
       1,

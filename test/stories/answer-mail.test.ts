@@ -64,9 +64,9 @@ describe('mail about answers', () => {
 
     const parent = await comment('ana', 'Why salt?')
     const question = await mailTo('ana')
-    expect(question.headers.get('subject')).toContain('Do you want mail')
+    expect(question.headers.get('subject')).toContain('Confirm email notifications')
     const link = /^http\S+\/mail\?key=\S+$/m.exec(question.text)?.[0] ?? ''
-    expect(await press(link, 'mail')).toContain('You get mail when somebody answers')
+    expect(await press(link, 'mail')).toContain('You will be emailed when someone replies')
 
     // The answer is approved while the mail server is away, and the blog dies.
     await mails.stop()
@@ -77,7 +77,7 @@ describe('mail about answers', () => {
     mails = await startMailServer(port)
     server = await start()
     const told = await mailTo('ana')
-    expect(told.text).toContain('ben answered your comment on “Bread”')
+    expect(told.text).toContain('ben replied to your comment on “Bread”')
     expect(told.headers.get('message-id')).toBe(`<answer.${answer}@blog.example>`)
     expect(told.text).toContain('> For the taste.')
     expect(told.text).toContain(`/posts/${postId}/comments/${answer}`)

@@ -49,7 +49,7 @@ describe('`ringpost serve` with RIAK_NODES at a closed port', () => {
     expect([answer.status, answer.headers.get('ringpost-stale')]).toEqual([200, '1'])
     const text = await answer.text()
     expect(text).toContain('Read in the dark')
-    expect(text).toMatch(/this is a copy of [A-Z][a-z]+ \d+\w\w, 20\d\d at \d\d:\d\d UTC/)
+    expect(text).toMatch(/a cached copy from [A-Z][a-z]+ \d+\w\w, 20\d\d at \d\d:\d\d UTC/)
     const unseen = await fetch(`${dark.url}/tags/lamp`)
     expect([unseen.status, unseen.headers.get('retry-after')]).toEqual([503, '5'])
     const ready = await fetch(`${dark.url}/readyz`)
@@ -68,7 +68,7 @@ describe('`ringpost serve` with RIAK_NODES at a closed port', () => {
     const answer = await fetch(dark.url)
     expect([answer.status, answer.headers.get('retry-after')]).toEqual([503, '5'])
     expect(answer.headers.get('cache-control')).toContain('no-store')
-    expect(await answer.text()).toContain('The posts cannot be reached right now')
+    expect(await answer.text()).toContain('Posts are temporarily unavailable')
     for (const path of ['archive', 'subscribe', 'search?q=lamp', 'sitemap.xml']) {
       expect((await fetch(`${dark.url}/${path}`)).status, path).toBe(503)
     }

@@ -45,7 +45,7 @@ describe('files that are dropped together', () => {
     faulty.append('file', new File(['# Figs\n![A fig](fig.gif)\n{{< chart 5 >}}\n'], 'figs.md'))
     faulty.append('file', new File([Buffer.from('cff0eee3f3ebeae0', 'hex')], 'old.md'))
     const tried = await send('/admin/import?dry-run', faulty)
-    expect(tried).toMatch(/1 new post, 1 could not be imported.* 1 picture is missing/)
+    expect(tried).toMatch(/1 new post, 1 could not be imported.* 1 image is missing/)
     expect(tried).toContain('1 post may be incomplete')
     expect(tried).toContain('figs.md: unconverted tags: chart')
     expect(tried).toMatch(/<select[^>]* name="encoding".*windows-1251/s)

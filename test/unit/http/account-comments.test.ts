@@ -28,7 +28,7 @@ const read = async (headers?: Record<string, string>): Promise<string> => {
 
 test('whoever is signed in is asked for the comment alone', async () => {
   const html = await read(mira)
-  expect(html).toContain('You write as <b>Mira</b>')
+  expect(html).toContain('Signed in as <b>Mira</b>')
   expect(html).not.toContain('name="email"')
   expect(await read()).toContain('name="email"')
 })

@@ -189,7 +189,7 @@ describe('the store is away', () => {
     expect(old.headers.get('ringpost-stale')).toBe('1')
     const html = await old.text()
     expect(html).toContain('Everything at once')
-    expect(html).toContain('The store does not answer right now')
+    expect(html).toContain('The database is temporarily unavailable')
     const other = await app.get('/posts/note-1')
     expect([other.status, other.headers.get('retry-after')]).toEqual([503, '5'])
     expect(await other.text()).toContain('Nothing is lost')

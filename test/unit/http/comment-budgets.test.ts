@@ -53,7 +53,7 @@ describe('previews', () => {
       expect(refused.headers.get('retry-after')).toBe(String(previewRefillMs / 1_000))
       const html = await refused.text()
       expect(html).toContain(
-        'Many previews were asked for from your address. Ask again in 3 seconds.',
+        'Too many previews from your IP address. Try again in 3 seconds.',
       )
       expect(html).toContain(
         where === 'edit' ? '>Now *new*</textarea>' : '>First &amp; *best*</textarea>',

@@ -93,8 +93,8 @@ describe('within ten minutes', () => {
   })
 
   test.each([
-    [' \n', 'write something'],
-    ['x'.repeat(40_000), 'too long for one comment'],
+    [' \n', 'enter a comment'],
+    ['x'.repeat(40_000), 'This comment is too long'],
   ])('a text that cannot be taken is given back with what is wrong', async (body, words) => {
     const { id, cookie, edit } = await send()
     const answer = await app.form(edit, { body }, { cookie })
@@ -129,8 +129,8 @@ describe('within ten minutes', () => {
     expect(gone.headers.get('set-cookie')).toMatch(/^ringpost_own=; .*Max-Age=0/)
     expect(await stored(id)).toMatchObject({ status: 'deleted' })
     const html = await textOf(app.get('/posts/short?comment=deleted'))
-    expect(html).toContain('Your comment is deleted.')
-    expect(html).toMatch(/A comment that is not shown\.<\/p><ol[^>]*>.*An answer/s)
+    expect(html).toContain('Your comment has been deleted.')
+    expect(html).toMatch(/This comment is not available\.<\/p><ol[^>]*>.*An answer/s)
   })
 
   test('several comments of one visitor can each be changed', async () => {
@@ -157,7 +157,7 @@ describe('nobody changes a comment', () => {
     const answer = await app.form(edit, { body: 'Too late' }, { cookie })
     const html = await answer.text()
     expect(answer.status).toBe(403)
-    expect(html).toContain('can be changed for ten minutes')
+    expect(html).toContain('for ten minutes, in the browser')
     expect(html).toContain('>Too late</textarea>')
     expect(await stored(id)).toMatchObject({ body: typed.body })
     expect(await textOf(app.get('/posts/short', { cookie }))).not.toContain('/edit"')

@@ -83,10 +83,10 @@ describe('the comment form', () => {
 
   test.each([
     [{ author: '  ' }, 'author', 'Please enter a name'],
-    [{ email: 'nonsense' }, 'email', 'does not look like an email address'],
-    [{ url: 'javascript:alert(1)' }, 'url', 'not a web address'],
-    [{ body: ' \n ' }, 'body', 'write something'],
-    [{ body: 'x'.repeat(40_000) }, 'body', 'too long for one comment'],
+    [{ email: 'nonsense' }, 'email', 'enter a valid email address'],
+    [{ url: 'javascript:alert(1)' }, 'url', 'enter a valid URL'],
+    [{ body: ' \n ' }, 'body', 'enter a comment'],
+    [{ body: 'x'.repeat(40_000) }, 'body', 'This comment is too long'],
   ])(
     'keeps what was typed and says beside the field what is wrong: %j',
     async (wrong, field, words) => {

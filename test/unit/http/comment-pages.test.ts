@@ -75,7 +75,7 @@ describe('a thread on its page', () => {
     await add('An answer', { parent: held })
     await app.blog.comments.moderate(held, 'pending', 'x')
     const html = await page('/posts/short')
-    expect(html).toContain('A comment that is not shown.')
+    expect(html).toContain('This comment is not available.')
     expect(html).toContain('An answer')
     expect(html).not.toMatch(/Secret words|Mallory/)
   })
@@ -96,7 +96,7 @@ describe('more comments than a page holds', () => {
     const shownOn = (html: string): readonly string[] =>
       [...html.matchAll(/<article id="comment-(\w+)"/g)].map((match) => match[1] ?? '')
     expect([...shownOn(first), ...shownOn(second)]).toEqual(ids)
-    expect(second).toContain('<a href="/posts/short#comments">The first comments</a>')
+    expect(second).toContain('<a href="/posts/short#comments">First page of comments</a>')
     const reply = /href="([^"]*reply=[^"]*)"/.exec(second)?.[1]?.replaceAll('&amp;', '&') ?? ''
     expect(await page(reply.split('#')[0] ?? '')).toContain('Reply to Ada</h2>')
   })
@@ -160,7 +160,7 @@ describe('the permalink of a comment', () => {
     const refused = await app.form('/posts/short/comments', typed)
     expect(refused.status).toBe(422)
     const html = await refused.text()
-    expect(html).toContain('What this answers cannot be found.')
+    expect(html).toContain('The comment you are replying to could not be found.')
     expect(html).toContain('>Two hours of work</textarea>')
   })
 

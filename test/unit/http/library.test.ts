@@ -47,7 +47,7 @@ describe('a post that other sites show', () => {
     expect((await garden.read('/admin', { cookie })).text).not.toContain('<small></small>')
     const library = await garden.read('/admin/library', { cookie })
     expect(library.text).toContain('href="https://blog.example/posts/roses"')
-    expect(library.text).toContain('Show here')
+    expect(library.text).toContain('Cross-post')
     expect(await htmlFaults(library.text)).toEqual([])
 
     await take('garden', post)
@@ -68,7 +68,7 @@ describe('a post that other sites show', () => {
     expect((await home.read(`/sitemap-${year}.xml`)).text).toContain('/posts/roses')
     expect((await garden.read(`/sitemap-${year}.xml`)).text).not.toContain('/posts/roses')
     const after = await garden.read('/admin/library', { cookie })
-    expect(after.text).toContain('Shown here')
+    expect(after.text).toContain('Edit cross-post')
     expect(await garden.blog.jobs.verify()).toEqual([])
   })
 
@@ -202,7 +202,7 @@ describe('a post that other sites show', () => {
     const find = async (query: string): Promise<string> =>
       (await server.site('garden').read(`/admin/library?${query}`, { cookie })).text
     await vi.waitFor(async () => {
-      expect(await find('find=velvet')).toContain('Show here')
+      expect(await find('find=velvet')).toContain('Cross-post')
     }, 5_000)
     expect(await find('find=velvet&site=kitchen')).toContain('No posts.')
     expect(await find('find=velvet&site=blog')).toContain('/posts/roses')

@@ -44,11 +44,11 @@ async function approve(body: string): Promise<MailedComment> {
 describe('the box for mail about answers', () => {
   test('is there where this server sends mail, and never ticked beforehand', async () => {
     const html = await (await app.get('/posts/short')).text()
-    expect(html).toContain('Mail me when somebody answers')
+    expect(html).toContain('Email me about replies')
     expect(sentForm(html, '/comments').has('answers')).toBe(false)
     const without = openTestApp()
     await fillSampleBlog(without.blog)
-    expect(await (await without.get('/posts/short')).text()).not.toContain('Mail me when')
+    expect(await (await without.get('/posts/short')).text()).not.toContain('Email me about')
   })
 
   test('asks for the address where that is missing, and stays ticked', async () => {
@@ -85,16 +85,16 @@ describe('the link in a mail', () => {
     const opened = await app.get(path)
     const html = await opened.text()
     expect(await htmlFaults(html)).toEqual([])
-    expect(html).toContain('Do you want mail when somebody answers your comments?')
+    expect(html).toContain('Confirm email notifications for replies to your comments')
     expect(await wants()).toBeUndefined()
     const confirmed = await (await press(html, 'mail')).text()
-    expect(confirmed).toContain('You get mail when somebody answers')
+    expect(confirmed).toContain('You will be emailed when someone replies')
     expect(await wants()).toBe(true)
     const quiet = await (await press(confirmed, 'post')).text()
-    expect(quiet).toContain('You get no more mail about “')
+    expect(quiet).toContain('Reply notifications for “')
     const again = await (await press(quiet, 'mail')).text()
-    expect(again).toContain('You get mail when somebody answers')
-    expect(await (await press(again, 'none')).text()).toContain('You get no mail from this blog.')
+    expect(again).toContain('You will be emailed when someone replies')
+    expect(await (await press(again, 'none')).text()).toContain('Reply notifications are turned off.')
     expect(await wants()).toBe(false)
   })
 

@@ -74,7 +74,7 @@ describe('a server restarted while the store is away', () => {
     const text = await answer.text()
     const notice = /<p class="notice away" role="status">([^<]*)<\/p>/.exec(text)
     expect(notice?.[1]).toMatch(
-      /^The store does not answer right now: this is a copy of November 23rd, 2026 at 12:0\d UTC\. Nothing is lost\.$/,
+      /^The database is temporarily unavailable\. You are viewing a cached copy from November 23rd, 2026 at 12:0\d UTC\.$/,
     )
     expect(text.replace(notice?.[0] ?? '', '<!--notice-->')).toBe(whole)
     expect((await after.get('/readyz')).status).toBe(503)
@@ -99,7 +99,7 @@ describe('a server restarted while the store is away', () => {
     const after = await serverOf()
     const fresh = await after.get('/')
     expect(fresh.headers.get('ringpost-stale')).toBeNull()
-    expect(await fresh.text()).not.toContain('this is a copy')
+    expect(await fresh.text()).not.toContain('a cached copy')
   })
 
   test('is fresh by itself once the store is back (readers saw the copy meanwhile)', async () => {
@@ -138,7 +138,7 @@ describe('a server restarted while the store is away', () => {
     await before.close()
     const after = await serverInTheDark(settings)
     expect((await after.get('/posts/short')).status).toBe(503)
-    expect(await (await after.get('/')).text()).toContain('The posts cannot be reached right now')
+    expect(await (await after.get('/')).text()).toContain('Posts are temporarily unavailable')
   })
 
   test('shows no copy that is older than a week', async () => {
@@ -170,7 +170,7 @@ describe('a server restarted while the store is away', () => {
     await turn(before)
     file.bytes = spoil(file.bytes ?? new Uint8Array())
     const after = await serverInTheDark()
-    expect(await (await after.get('/')).text()).toContain('The posts cannot be reached right now')
+    expect(await (await after.get('/')).text()).toContain('Posts are temporarily unavailable')
     expect(after.logged.join()).toContain('kept copies of pages cannot be read')
   })
 })

@@ -97,7 +97,7 @@ describe('a post that only its link opens', () => {
     const headers = await app.blog.signIn('ed')
     for (const query of ['', '?tag=sea', '?find=secret']) {
       const html = await (await app.get(`/admin/posts${query}`, headers)).text()
-      expect(html.match(/>Only by link</g), query).toHaveLength(1)
+      expect(html.match(/>Unlisted</g), query).toHaveLength(1)
     }
   })
 })

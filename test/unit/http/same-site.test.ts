@@ -111,6 +111,6 @@ describe('a refusal says what to do', () => {
 
   test('where the browser says that it was another site: nothing about the server', () => {
     const said = words({ origin: 'https://evil.example', 'sec-fetch-site': 'cross-site' })
-    expect(said).toBe('Open the page itself and send the form from there.')
+    expect(said).toBe('Open the page on this site and submit the form from there.')
   })
 })

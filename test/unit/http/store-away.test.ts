@@ -59,7 +59,7 @@ describe.each([
         expect(answer.headers.get('cache-control')).toContain('no-store')
         expect(answer.headers.get('etag')).toBeNull()
         const text = await answer.text()
-        if (method === 'GET') expect(text).toContain('Nothing is lost: try again in a few seconds')
+        if (method === 'GET') expect(text).toContain('This page could not be loaded. Try again in a few seconds')
         else expect(text).toBe('')
       }
     },
@@ -74,7 +74,7 @@ describe.each([
         expect([answer.status, answer.headers.get('retry-after')]).toEqual([503, '5'])
         expect(answer.headers.get('cache-control')).toBe('private, no-store')
         const text = await answer.text()
-        if (method === 'GET') expect(text).toContain('The posts cannot be reached right now')
+        if (method === 'GET') expect(text).toContain('Posts are temporarily unavailable')
       }
       app.blog.failure = undefined
       expect(await (await app.get('/')).text()).toContain('Everything at once')
@@ -151,7 +151,7 @@ describe.each([
     ] as const) {
       const answer = await app.get(path, cookie === '' ? {} : { cookie })
       expect([path, answer.status, answer.headers.get('ringpost-stale')]).toEqual([path, 200, '1'])
-      expect(await answer.text()).toContain('The store does not answer right now')
+      expect(await answer.text()).toContain('The database is temporarily unavailable')
     }
     const other = await app.get('/posts/node-v8', { cookie: 'ringpost_x=1' })
     expect(other.status).toBe(503)
@@ -211,10 +211,10 @@ describe('a frame that was never read', () => {
 describe('a page of which a part could not be read', () => {
   test('is made again before it is shown again, and stands in while the store is away', async () => {
     app.blog.failing.set('comments.ofPost', unsettled)
-    expect(await (await app.get('/posts/short')).text()).toContain('could not be read right now')
+    expect(await (await app.get('/posts/short')).text()).toContain('Comments could not be loaded')
     app.blog.failing.delete('comments.ofPost')
     app.clock.advance(limits.missingPageFreshMs)
-    expect(await (await app.get('/posts/short')).text()).not.toContain('could not be read')
+    expect(await (await app.get('/posts/short')).text()).not.toContain('could not be loaded')
     app.blog.failing.set('comments.ofPost', unsettled)
     app.clock.advance(pageStaleMs)
     await app.get('/posts/short')

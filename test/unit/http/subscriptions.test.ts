@@ -116,7 +116,7 @@ describe('files of subscribers', () => {
     await app.form(link, {})
     await upload({ 'b.csv': 'Email Address,UNSUB_TIME\nben@example.org,2021-04-14' })
     const again = await (await upload({ 'a.csv': `${ana}\nben@example.org\nnobody` })).text()
-    expect(again).toContain('Addresses read: 2. New or changed: 0.')
+    expect(again).toContain('Email addresses read: 2. Added or updated: 0.')
     expect(again).toContain('Will get email: 0. Will not get email: 2.')
     expect(again).toContain('<code>nobody</code>')
     expect(await htmlFaults(again)).toEqual([])
@@ -126,7 +126,7 @@ describe('files of subscribers', () => {
   test('are counted by a dry run, and taken back but for those who were there', async () => {
     await app.blog.subscribers.bring({ email: ana, state: 'each', createdMs: 1 })
     const files = { 'a.csv': `${ana}\nben@example.org` }
-    expect(await (await upload(files, '?dry-run')).text()).toContain('New or changed: 1.')
+    expect(await (await upload(files, '?dry-run')).text()).toContain('Added or updated: 1.')
     expect(await app.blog.subscribers.count('each')).toBe(1)
     await upload(files)
     const [logged] = await app.blog.importLog.list()

@@ -116,8 +116,8 @@ async function confirmed(): Promise<string> {
 const subjects = (letters: readonly Sent[]): readonly string[] =>
   letters.map(({ to, subject }) => `${to}: ${subject}`)
 
-const answered = `${ana}: ben answered your comment on “Bread”`
-const question = `${ana}: Do you want mail when somebody answers your comments?`
+const answered = `${ana}: ben replied to your comment on “Bread”`
+const question = `${ana}: Confirm email notifications for replies to your comments`
 
 beforeEach(async () => {
   clock = createVirtualClock()
@@ -222,7 +222,7 @@ describe('an answer', () => {
     postId = (await blog.posts.create(cake, { by: 'ann' })).post.id
     const parent = await comment({ email: ana, wantsAnswers: true })
     await comment({ email: ben, parent })
-    expect(subjects(await nextMails())).toEqual([`${ana}: ben answered your comment on “Cake”`])
+    expect(subjects(await nextMails())).toEqual([`${ana}: ben replied to your comment on “Cake”`])
   })
 
   test('comes no more for a post that the reader has enough of, until they ask for it again', async () => {

@@ -95,7 +95,7 @@ describe('an invalid cursor', () => {
     const response = await get('/posts/post-4?comments=zzz')
     expect(response.status).toBe(400)
     expect(response.headers.get('content-type')).toContain('text/html')
-    expect(await response.text()).toContain('This address is broken')
+    expect(await response.text()).toContain('Invalid URL')
   })
 })
 

@@ -35,7 +35,7 @@ describe('the account page', () => {
     expect(await htmlFaults(html)).toEqual([])
     expect(html).toContain('value="ana@example.org"')
     expect(html.match(/aria-label="Sign out /g)).toHaveLength(1)
-    expect(html.match(/\(this one\)/g)).toHaveLength(1)
+    expect(html.match(/\(this session\)/g)).toHaveLength(1)
     expect(html).not.toContain(session.cookie.split('=')[1])
   })
 
@@ -48,14 +48,14 @@ describe('the account page', () => {
     ])
     const html = await (await app.get('/admin/account?done=profile', session)).text()
     expect(html).toContain('value="Ana &lt;Lind&gt;"')
-    expect(html).toContain('Your account was changed.')
+    expect(html).toContain('Profile updated.')
   })
 
   test('is shown without its list while that cannot be read', async () => {
     app.blog.failing.set('sessions.list', away)
     const answer = await app.get('/admin/account', session)
     expect(answer.status).toBe(200)
-    expect(await answer.text()).toContain('The list cannot be read right now.')
+    expect(await answer.text()).toContain('Sessions could not be loaded.')
   })
 })
 
@@ -74,7 +74,7 @@ describe('a new password', () => {
   })
 
   test.each([
-    ['the old one is wrong', { old: 'wrong' }, 'This is not your password.'],
+    ['the old one is wrong', { old: 'wrong' }, 'Incorrect password.'],
     ['the two differ', { again: 'mistyped here' }, 'The passwords do not match.'],
     ['it is short', { password: 'short', again: 'short' }, 'At least 10 characters.'],
   ])('is refused where %s, in words beside the field', async (_what, fields, words) => {

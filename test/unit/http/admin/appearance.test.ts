@@ -130,7 +130,7 @@ describe('/admin/appearance', () => {
     const refused = await save(await typed({ logo: 'javascript:x' }))
     expect(refused.status).toBe(422)
     const html = await refused.text()
-    expect(html).toContain('Nothing was changed: logo: a path of this site')
+    expect(html).toContain('Your changes were not saved: logo: a path of this site')
     expect(html).toContain('value="javascript:x"')
     expect(await look()).toEqual({})
     app.blog.addAccount('bob', 'editor')
@@ -152,14 +152,14 @@ describe('a theme file', () => {
   })
 
   test.each([
-    ['{"preset": ', 'the file is no theme: Unexpected end of JSON input'],
-    ['{"title": "My blog"}', 'the file is no theme of Ringpost'],
+    ['{"preset": ', 'the file is not a valid theme: Unexpected end of JSON input'],
+    ['{"title": "My blog"}', 'the file is not a Ringpost theme'],
     ['{"ringpost": "theme", "accent": "red"}', 'accent: must be a colour such as #8a3b12'],
     ['{"ringpost": "theme", "preset": "loud"}', 'preset: one of quiet, magazine'],
     ['{"ringpost": "theme", "blocks": [{"id": 7}]}', 'blocks.0.id: Invalid input'],
   ])('with a fault changes nothing, and the fault is named: %s', async (content, fault) => {
     const { take, look } = await openDesk(theme)
-    expect(await take(content)).toContain(`Nothing was changed: ${fault}`)
+    expect(await take(content)).toContain(`Your changes were not saved: ${fault}`)
     expect(await look()).toEqual(theme)
   })
 })

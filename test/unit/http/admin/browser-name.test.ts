@@ -21,9 +21,9 @@ test.each([
     'Safari on macOS',
   ],
   ['w3m/0.5.3', 'w3m'],
-  ['Something (Linux)', 'A browser on Linux'],
-  ['', 'An unknown browser'],
-  ['<script>alert(1)</script>', 'An unknown browser'],
+  ['Something (Linux)', 'Unknown browser on Linux'],
+  ['', 'Unknown browser'],
+  ['<script>alert(1)</script>', 'Unknown browser'],
 ])('a browser is named so that its owner knows it again: %s', (agent, name) => {
   expect(browserName(agent)).toBe(name)
 })

@@ -49,9 +49,9 @@ test('who answers, who owns what, how fast, and what needs a hand, in words besi
   expect(html).toContain('does not answer: &lt;b&gt;.')
   expect(html).toContain('0.7 ms, 3.2 ms')
   expect(html).toContain('120 gets, 7 puts, 2 repaired')
-  expect(html).toContain('its /stats are closed to this server')
+  expect(html).toContain('this server cannot access /stats')
   expect(html).toMatch(/riak@10\.0\.0\.1<\/strong> 2 of 4, 50 %/)
-  expect(html).toContain('1 of a node that is away')
+  expect(html).toContain('1 on a node that is down')
   expect(html.match(/<path /g)).toHaveLength(4)
 })
 
@@ -65,14 +65,14 @@ test('its picture runs in no AsyncLocalStorage, which would burden every promise
 test('a node that answers and is given nothing says so beside its name', async () => {
   const nodes = [up, { ...up, address: '10.0.0.3:8087', name: 'riak@10.0.0.3', isStranger: true }]
   const html = await page(() => Promise.resolve({ ...report, nodes }))
-  expect(html.match(/gets no requests/g)).toHaveLength(1)
-  expect(html).toMatch(/riak@10\.0\.0\.3<strong class="error"> gets no requests/)
+  expect(html.match(/not receiving requests/g)).toHaveLength(1)
+  expect(html).toMatch(/riak@10\.0\.0\.3<strong class="error"> not receiving requests/)
 })
 
 test('a cluster that cannot be asked, or shows no owners, still has a page', async () => {
-  expect(await page()).toContain('cannot ask the cluster')
+  expect(await page()).toContain('Cluster status is not available')
   const old = await page(() => Promise.resolve({ ...report, owners: [], findings: [] }))
-  expect(old).toContain('does not show where keys lie')
+  expect(old).toContain('does not report partition ownership')
 })
 
 test('when the last backup was made, and what was repaired, stands below', async () => {

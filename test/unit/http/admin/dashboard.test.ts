@@ -20,7 +20,7 @@ test('what needs somebody comes first, and each figure leads there', async () =>
   await fillSampleBlog(app.blog)
   expect(await overview(app, 'admin')).not.toContain('No backup')
   app.clock.advance(8 * 86_400_000)
-  expect(await overview(app, 'admin')).toContain('No backup within a week')
+  expect(await overview(app, 'admin')).toContain('No backup in the last week')
   await app.blog.copies.noteExport(app.clock.nowMs())
   const html = await overview(app, 'admin')
   expect(html).not.toContain('No backup')
@@ -49,7 +49,7 @@ test('a text that was typed and not saved waits there for its writer', async () 
   const draft = { fields: { title: 'Half a <story>' }, basedOn: [], replaces: [] }
   await app.blog.drafts.save(id, 'ann', draft)
   expect(await overview(app, 'author')).toContain(
-    `<a href="/admin/posts/${id}">Not saved yet: Half a &lt;story&gt;</a>`,
+    `<a href="/admin/posts/${id}">Unsaved changes: Half a &lt;story&gt;</a>`,
   )
 })
 

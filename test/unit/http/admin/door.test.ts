@@ -101,7 +101,7 @@ describe.each(posts)('POST $path', ({ path, role: needed }) => {
   test('writes no password into a page', async () => {
     const typed = { old: 'secret 1', password: 'secret 2', again: 'secret 3' }
     const html = await (await app.form(path, typed, own)).text()
-    expect(html).toContain('passwords have to be typed once more')
+    expect(html).toContain('re-enter the passwords')
     expect(html).not.toContain('secret')
     expect(await htmlFaults(html)).toEqual([])
   })
@@ -148,7 +148,7 @@ describe.each(uploads)('POST $path, with files', ({ path }) => {
     const [page, isRead] = await send(own)
     expect([page.status, isRead]).toEqual([401, false])
     const html = await page.text()
-    expect(html).toContain('choose them again')
+    expect(html).toContain('select them again')
     expect(await htmlFaults(html)).toEqual([])
     expect(writes()).toEqual([])
   })

@@ -62,7 +62,7 @@ describe('/admin/erasing', () => {
     const sent = { do: 'erase', kind: 'person', id: mail }
     const unsure = await ask('/admin/erasing', { ...sent, sure: 'yes' })
     expect(unsure.status).toBe(422)
-    expect(await page(unsure)).toContain('Nothing was erased yet')
+    expect(await page(unsure)).toContain('Nothing has been erased')
     expect((await blog.comments.ofPost(postId, { limit: 9 })).total).toBe(2)
 
     const done = await ask('/admin/erasing', { ...sent, sure: ' Erase ' })
@@ -82,12 +82,12 @@ describe('/admin/erasing', () => {
     running.mockReturnValue([{ ...long, commentsErased: 30_000, hasFailed: false }])
     const answer = await ask(`/admin/erasing?done=${id}`)
     expect(answer.headers.get('refresh')).toBe('2')
-    expect(await page(answer)).toMatch(/Being erased: .*<progress value="30000" max="90000"/)
+    expect(await page(answer)).toMatch(/Erasing .*<progress value="30000" max="90000"/)
     running.mockReturnValue([{ ...long, commentsErased: 30_000, hasFailed: true }])
     const failed = await ask(`/admin/erasing?done=${id}`)
     expect([failed.headers.get('refresh'), await page(failed)]).toEqual([
       null,
-      expect.stringContaining('Erase it again'),
+      expect.stringContaining('Run it again'),
     ])
   })
 
@@ -112,9 +112,9 @@ describe('/admin/erasing', () => {
       'Rea: second',
     )
     for (const link of ['https://blog.example/posts/herons', `/admin/posts/${postId}`, postId]) {
-      expect(await find(link)).toContain('1 post, 1 saved version, 2 comments')
+      expect(await find(link)).toContain('1 post, 1 revision, 2 comments')
     }
-    expect(await find('nobody@example.org')).toContain('Nothing is found')
+    expect(await find('nobody@example.org')).toContain('No matching account')
   })
 
   test('is opened from the editor and the queue of comments, by administrators alone', async () => {
@@ -127,7 +127,7 @@ describe('/admin/erasing', () => {
     const [ofPost = '', ...more] = await links(`/admin/posts/${postId}`)
     const [ofComment = ''] = await links('/admin/comments?status=spam')
     expect(more).toEqual([])
-    expect(await page(await ask(ofPost))).toContain('1 post, 1 saved version, 3 comments')
+    expect(await page(await ask(ofPost))).toContain('1 post, 1 revision, 3 comments')
     expect(await page(await ask(ofComment))).toContain('Zoe: buy pills')
     expect(await blog.comments.read(held?.comment.id ?? '')).toMatchObject({ status: 'spam' })
     expect((await ask('/admin/erasing?post=01HZ0000000000000000000000')).status).toBe(404)
@@ -139,7 +139,7 @@ describe('/admin/erasing', () => {
 
   test('does not erase the account of whoever asks', async () => {
     const sent = { do: 'erase', kind: 'person', id: 'ann', sure: 'erase' }
-    expect(await page(await ask('/admin/erasing', sent))).toContain('This is your own account')
+    expect(await page(await ask('/admin/erasing', sent))).toContain('You cannot erase your own account')
     expect(await blog.authors.read('ann')).toMatchObject({ role: 'admin' })
   })
 

@@ -161,7 +161,7 @@ describe('the page of the import', () => {
     const results = [{ ...nothing, created: 12, unchanged: 3, failed: 1 }]
     last = { file: 'blog.xml', state: 'done', lines, results }
     const html = await page()
-    expect(html).toContain('12 new posts, 3 as before, 1 could not be imported')
+    expect(html).toContain('12 new posts, 3 unchanged, 1 could not be imported')
     expect(html).toContain('texts that are drafts now: 2')
   })
 
@@ -173,7 +173,7 @@ describe('the page of the import', () => {
     ]
     last = { file: 'a.zip, b.zip', state: 'done', lines, results }
     const html = await page()
-    expect(html).toContain('7 new posts, 3 pictures are missing: see the report.')
+    expect(html).toContain('7 new posts, 3 images are missing: see the report.')
     expect(html).toMatch(/<details open.*b\.png is not there/s)
   })
 
@@ -203,7 +203,7 @@ test('taking an import back names the posts that stay, and waits for an administ
   const undone = { ...posts, comments: 0, settings: 0, subscribers: 0 }
   last = { file: 'blog.xml', state: 'done', isUndo: true, dryRun: 'first', lines: [], undone }
   const html = await page()
-  expect(html).toMatch(/Nothing is changed yet\..*3 posts deleted\..*&lt;Nets&gt;<\/a>/s)
+  expect(html).toMatch(/Nothing has been changed yet\..*3 posts deleted\..*&lt;Nets&gt;<\/a>/s)
   await press({ confirm: /name="confirm" value="(\w+)"/.exec(html)?.[1] ?? '' })
   expect(steps).toEqual(['undo blog.xml', 'confirm first'])
 })

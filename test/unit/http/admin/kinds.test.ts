@@ -123,7 +123,7 @@ describe('the page of kinds', () => {
     await send('/admin/kinds', { do: 'remove', kind: 'recipe' })
     expect((await app.blog.settings()).kinds).toEqual([])
     const html = await read(`/admin/posts/${post.id}`)
-    expect(html).toContain('this blog has no such kind any more')
+    expect(html).toContain('this content type has been removed')
     const form = { was: post.revision, writer: 'ann', kind: 'recipe', title: 'Good soup' }
     await send(`/admin/posts/${post.id}`, form)
     expect(await app.blog.posts.read(post.id)).toMatchObject({ title: 'Good soup', data })
@@ -144,7 +144,7 @@ describe('a post of a kind', () => {
     })
     expect(saved.status).toBe(303)
     const page = await read('/posts/soup')
-    expect(page).toContain('<dt>Cooking in minutes</dt><dd dir="auto">20</dd>')
+    expect(page).toContain('<dt>Cook time (minutes)</dt><dd dir="auto">20</dd>')
     expect(page).toContain('<li dir="auto">&lt;b&gt;salt&lt;/b&gt;</li>')
     expect(await htmlFaults(page)).toEqual([])
     expect(jsonLdIn(page)['@graph']?.[1]).toMatchObject({
@@ -167,7 +167,7 @@ describe('a post of a kind', () => {
     const refused = await send(`/admin/posts/${id}`, { ...form, 'data.recipe.cookTime': 'long' })
     const html = await refused.text()
     expect(refused.status).toBe(422)
-    expect(html).toContain('id="data.recipe.cookTime-error">A number.')
+    expect(html).toContain('id="data.recipe.cookTime-error">Must be a number.')
     expect(html).toContain('value="long"')
   })
 
@@ -208,7 +208,7 @@ describe('a post of a kind', () => {
     await begin('recipe')
     const kind = { do: 'save', kind: 'recipe', title: 'Recipe', ...recipeRows }
     const refused = await send('/admin/kinds', { ...kind, template: 'In {{time}}' })
-    expect(await refused.text()).toContain('{{time}} in the template is none of its fields')
+    expect(await refused.text()).toContain('{{time}} in the template does not match any field')
     const template = [
       '## Ready in {{cookTime}} minutes',
       'From {{cookTime}} to {{recipeYield}}',
@@ -252,7 +252,7 @@ describe('a post of a kind', () => {
     expect((await save(45, 'bob'))?.merge).toBe('conflict')
     const path = `/admin/posts/${post.id}/conflicts`
     const html = await read(path)
-    expect(html).toContain('changed the field “Cooking in minutes”')
+    expect(html).toContain('changed the field “Cook time (minutes)”')
     expect(await htmlFaults(html)).toEqual([])
     const merged = await app.blog.posts.read(post.id)
     expect([merged?.data?.['cookTime'], merged?.conflicts.length]).toEqual([45, 1])

@@ -51,14 +51,14 @@ describe('signing in', () => {
     expect([answer.status, answer.headers.get('location')]).toEqual([303, '/admin/account?x=1'])
     const page = await app.get('/admin/account', sentBack(cookieOf(answer, sessionName)))
     expect([page.status, page.headers.get('cache-control')]).toEqual([200, 'private, no-store'])
-    expect(await page.text()).toContain('You sign in as <strong>ana</strong>')
+    expect(await page.text()).toContain('Your username is <strong>ana</strong>')
   })
 
   test('whoever types the name that readers see, or a mail address, is told which one is meant', async () => {
     for (const name of ['Лена', 'ana@example.org']) {
-      expect(await (await signIn({ name })).text()).toContain('letters from a to z')
+      expect(await (await signIn({ name })).text()).toContain('letters a to z')
     }
-    expect(await (await signIn({ name: 'nobody' })).text()).toContain('Wrong name or password.')
+    expect(await (await signIn({ name: 'nobody' })).text()).toContain('Incorrect username or password.')
   })
 
   test('at a plain http address of a blog with TLS: told where it works, for no browser keeps the cookie there', async () => {

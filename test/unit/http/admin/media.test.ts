@@ -39,8 +39,8 @@ describe('the form of the library', () => {
     ])
     expect(answer.status).toBe(303)
     const html = await library(answer.headers.get('location')?.slice('/admin/media'.length))
-    expect(html).toContain('2 files are here:')
-    expect(html).toMatch(/value="!\[What the picture shows\]\(\/media\/a-1-[0-9a-v]{12}\.png\)"/)
+    expect(html).toContain('2 files uploaded:')
+    expect(html).toMatch(/value="!\[Image description\]\(\/media\/a-1-[0-9a-v]{12}\.png\)"/)
     expect(html).toContain('2 × 1')
     expect(html).toContain('by Ann')
   })
@@ -54,8 +54,8 @@ describe('the form of the library', () => {
     expect(answer.status).toBe(422)
     const html = await answer.text()
     expect(await htmlFaults(html)).toEqual([])
-    expect(html).toContain('The file is here:')
-    expect(html).toMatch(/&lt;b&gt;\.png: <\/strong>Choose a picture/)
+    expect(html).toContain('File uploaded:')
+    expect(html).toMatch(/&lt;b&gt;\.png: <\/strong>Unsupported file type/)
     expect(html).toMatch(/c\.png: <\/strong>The file is empty/)
   })
 
@@ -68,7 +68,7 @@ describe('the form of the library', () => {
     const cut = await send([['a.png', png]], { 'content-type': 'multipart/form-data; boundary=x' })
     expect([cut.status, await cut.text()]).toEqual([
       400,
-      expect.stringContaining('did not arrive whole'),
+      expect.stringContaining('upload was incomplete'),
     ])
     const large = await send([['a.png', png]], { 'content-length': String(1e9) })
     expect([large.status, await large.text()]).toEqual([413, expect.stringContaining('64 MB')])
@@ -78,7 +78,7 @@ describe('the form of the library', () => {
     app.blog.failing.set('media.put', new OperationError('BLOG_TIMEOUT', 'no answer'))
     const answer = await send([['a.png', png]])
     expect(answer.status).toBe(503)
-    expect(await answer.text()).toContain('choose them again')
+    expect(await answer.text()).toContain('select them again')
   })
 })
 
@@ -106,10 +106,10 @@ describe('the library', () => {
     const next = /href="\/admin\/media(\?cursor=[^"]+)" rel="next"/.exec(first)?.[1]
     expect(await library(next)).toContain('picture 0.png')
     expect(await library('?find=picture+7')).toContain('picture 7.png')
-    expect(await library('?find=%3Cb%3E')).toContain('No name with “&lt;b&gt;”.')
+    expect(await library('?find=%3Cb%3E')).toContain('No file names match “&lt;b&gt;”.')
   })
 
   test('is empty in words', async () => {
-    expect(await library()).toContain('Nothing was uploaded yet.')
+    expect(await library()).toContain('No files uploaded yet.')
   })
 })

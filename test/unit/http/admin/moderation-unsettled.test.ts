@@ -21,11 +21,11 @@ test('while nodes are away or have just returned the queue says that comments ma
   Object.assign(app.blog, { health })
   const html = await shown(app)
   expect(html).toContain('may be missing from these lists')
-  expect(html).not.toContain('No comments are waiting')
+  expect(html).not.toContain('No pending comments')
 })
 
 test('in a store that is settled it says neither more nor less than there is', async () => {
   const html = await shown(openTestApp())
   expect(html).not.toContain('may be missing')
-  expect(html).toContain('No comments are waiting')
+  expect(html).toContain('No pending comments')
 })

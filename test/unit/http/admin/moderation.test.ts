@@ -88,11 +88,11 @@ describe('the lists', () => {
     const html = await show()
     expect([...picksOf(html).keys()]).toEqual([second, first])
     expect(html.replaceAll(/<[^>]*>/g, ' ').replaceAll(/\s+/g, ' ')).toMatch(
-      /Waiting 2 Spam 1 Approved 1 (?!Deleted)/,
+      /Pending 2 Spam 1 Approved 1 (?!Deleted)/,
     )
     expect(html).toMatch(/href="\/admin\/comments" aria-current="page"/)
     expect([...picksOf(await show('?status=spam')).keys()]).toHaveLength(1)
-    expect(await show('?status=deleted')).toContain('No comment has been deleted.')
+    expect(await show('?status=deleted')).toContain('No deleted comments.')
   })
 
   test('lists whose counts cannot be read are shown without', async () => {
@@ -117,7 +117,7 @@ describe('the lists', () => {
     const rest = await show(older!.slice(path.length))
     expect([...picksOf(rest).keys()]).toEqual(ids.slice(queuePageComments))
     expect([...picksOf(await show('?find=TEXT+23.')).keys()]).toHaveLength(1)
-    expect(await show('?find=nowhere')).toContain('Nothing was found for “nowhere”.')
+    expect(await show('?find=nowhere')).toContain('No results for “nowhere”.')
   })
 
   test('while the store is away the page says so, and to come back', async () => {
@@ -138,7 +138,7 @@ describe('deciding', () => {
     const picks = picksOf(html)
     const after = await press(html, ['one', `approved ${picks.get(one)!}`], [picks.get(two)!])
     expect([await statusOf(one), await statusOf(two)]).toEqual(['approved', 'pending'])
-    expect(noticeOf(after)).toContain('1 comment approved: readers see it now.')
+    expect(noticeOf(after)).toContain('1 comment approved.')
     expect(await show('?status=approved')).toContain('Approved by Eve on')
   })
 
@@ -168,7 +168,7 @@ describe('deciding', () => {
     const id = await add('one')
     await add('two')
     const html = await press(await show(), ['all', 'deleted'])
-    expect(noticeOf(html)).toContain('Nothing was ticked')
+    expect(noticeOf(html)).toContain('Select at least one comment')
     expect(await statusOf(id)).toBe('pending')
   })
 
@@ -205,7 +205,7 @@ describe('deciding', () => {
     const undone = await app.get(answer.headers.get('location')!.split('#')[0]!, { cookie })
     const html = await undone.text()
     expect(noticeOf(html)).toContain('Undone: 1 comment held')
-    expect(noticeOf(html)).toContain('1 comment was edited, or decided about by somebody else')
+    expect(noticeOf(html)).toContain('1 comment was skipped because someone edited or moderated it')
     expect(noticeOf(html)).not.toContain('>Undo<')
     expect(await Promise.all(ids.map(statusOf))).toEqual(['pending', 'approved'])
   })
@@ -216,7 +216,7 @@ describe('deciding', () => {
     app.blog.failing.set(`comments.moderate ${ids[1]!}`, away)
     const html = await press(await show(), ['all', 'approved'], ['yes'])
     expect(noticeOf(html)).toContain('2 comments approved')
-    expect(noticeOf(html)).toContain('1 comment could not be stored just now.')
+    expect(noticeOf(html)).toContain('1 comment could not be updated.')
     app.blog.failing.clear()
     const again = sentForm(html, 'class="queue"')
     expect(again.getAll('pick[]')).toEqual([picksOf(html).get(ids[1]!)])
@@ -231,7 +231,7 @@ describe('deciding', () => {
     await app.blog.comments.edit(id, { body: 'buy pills' })
     const after = await press(html, ['one', `approved ${picksOf(html).get(id)!}`])
     expect(await statusOf(id)).toBe('pending')
-    expect(noticeOf(after)).toContain('after you opened the page: nothing was changed there')
+    expect(noticeOf(after)).toContain('skipped because someone edited or moderated')
     expect(after).toContain('buy pills')
   })
 

@@ -97,7 +97,7 @@ describe('an invitation', () => {
   test('of a name that is taken, or with no role, changes nothing', async () => {
     const taken = await invite('Bob')
     const html = await taken.text()
-    expect([taken.status, html]).toEqual([422, expect.stringContaining('is taken')])
+    expect([taken.status, html]).toEqual([422, expect.stringContaining('is already taken')])
     expect(html).toContain('value="Bob"')
     expect((await invite('Cleo', 'king')).status).toBe(422)
     expect(await app.blog.authors.read('cleo')).toBeUndefined()
@@ -114,14 +114,14 @@ describe('an administrator', () => {
       return /role="status"><p>([^<]*)/.exec(html)?.[1] ?? ''
     }
     expect(await said(await send({ do: 'role', name: 'bob', role: 'editor' }))).toBe(
-      'Bob has the role editor now, and signs in again.',
+      'Bob now has the editor role and must sign in again.',
     )
     expect((await app.get('/admin', theirs)).status).toBe(303)
     const next = await app.blog.signIn('bob')
     expect(await said(await send({ do: 'end', name: 'bob' }))).toContain('signed out everywhere')
     expect((await app.get('/admin', next)).status).toBe(303)
     expect(await said(await send({ do: 'close', name: 'bob' }))).toContain(
-      'cannot sign in any more',
+      'can no longer sign in',
     )
     await send({ do: 'role', name: 'bob', role: 'admin' })
     expect((await app.blog.authors.read('bob'))?.role, 'after a stale role form').toBe('none')
@@ -134,7 +134,7 @@ describe('an administrator', () => {
       const answer = await send({ do: what, name: 'ann', role: 'author' })
       expect([answer.status, await answer.text()]).toEqual([
         422,
-        expect.stringContaining('own account'),
+        expect.stringContaining('your own profile'),
       ])
     }
     expect(await app.blog.authors.read('ann')).toMatchObject({ role: 'admin' })

@@ -32,8 +32,8 @@ describe('the page of sites', () => {
       '/admin/sites?done=remove',
     ])
     const after = await (await app.get('/admin/sites?done=remove', session)).text()
-    expect(after).toContain('Everything in it is still stored')
-    expect(after).toContain('No further sites yet')
+    expect(after).toContain('Its content has not been deleted')
+    expect(after).toContain('No additional sites yet')
     expect((await send({ do: 'remove', name: 'garden' })).status).toBe(422)
   })
 
@@ -49,7 +49,7 @@ describe('the page of sites', () => {
     const refused = await send({ do: 'add', name: 'garden', url: 'https://blog.example' })
     const html = await refused.text()
     expect(refused.status).toBe(422)
-    expect(html).toContain('The first site is at blog.example')
+    expect(html).toContain('The primary site already uses blog.example')
     expect(html).toContain('value="garden"')
     expect(await htmlFaults(html)).toEqual([])
   })

@@ -267,7 +267,7 @@ describe('a post', () => {
     const response = await broken.get('/posts/everything')
     const html = await response.text()
     expect(response.status).toBe(200)
-    expect(html).toContain('comments could not be read')
+    expect(html).toContain('Comments could not be loaded')
     expect(await htmlFaults(html)).toEqual([])
   })
 

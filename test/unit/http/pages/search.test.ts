@@ -74,7 +74,7 @@ describe('/search', () => {
     await on.publish('Tea', 'A cup of tea.')
     const { status, html } = await (await started(on)).page('?q=oter')
     expect(status).toBe(200)
-    expect(html).toContain('1 post for “oter”')
+    expect(html).toContain('1 result for “oter”')
     expect(html).toContain('The <mark>otter</mark>')
     expect(html).toContain('An <mark>otter</mark> swims')
     expect(html).toContain('href="/tags/animals"')
@@ -90,13 +90,13 @@ describe('/search', () => {
 
   test('without words it says what can be asked', async () => {
     const { status, html } = await (await started(stage())).page('')
-    expect([status, html.includes('Titles, tags and texts')]).toEqual([200, true])
+    expect([status, html.includes('Search covers the titles, tags and content')]).toEqual([200, true])
   })
 
   test('where nothing is found it says so, keeps the words and shows other ways', async () => {
     const { status, html } = await (await started(stage())).page('?q=xylophone')
     expect(status).toBe(200)
-    expect(html).toContain('Nothing was found for “xylophone”')
+    expect(html).toContain('No results for “xylophone”')
     expect(html).toContain('value="xylophone"')
     expect(html).toContain('href="/archive"')
   })
@@ -106,7 +106,7 @@ describe('/search', () => {
     const on = await started(stage())
     const { status, html, response } = await on.page(`?q=${encodeURIComponent(words)}`)
     expect(status).toBe(400)
-    expect(html).toContain(`more than ${limits.searchQueryCharsMax} characters`)
+    expect(html).toContain(`longer than ${limits.searchQueryCharsMax} characters`)
     expect(html).toContain(`value="${words}"`)
     expect(response.headers.get('cache-control')).toContain('no-store')
   })
@@ -179,7 +179,7 @@ describe('/search', () => {
     await on.publish('Otter', 'river')
     on.blog.failing.set('walk.changedSince', new OperationError('BLOG_UNAVAILABLE', 'away'))
     on.search.start()
-    const said = 'Search is still reading the archive: 0 of about 1 post'
+    const said = 'The search index is still being built (0 of about 1 post)'
     await until('the index is there', 10_000, async () =>
       (await on.page('?q=otter')).html.includes(said),
     )
@@ -193,20 +193,20 @@ describe('/search', () => {
       const answer = await find(...asked)
       return { ...answer, state: { ...answer.state, isWhole: false, unread: 1_049 } }
     }
-    expect((await on.page('?q=heron')).html).toContain('1,049 posts just came in')
+    expect((await on.page('?q=heron')).html).toContain('1,049 new posts are still being indexed')
     expect((await on.api('?q=heron')).json).toMatchObject({ total: 0, isWhole: false })
     on.search.find = find
     await on.publish('Heron', 'marsh')
     await until('it is in the index', 10_000, () => on.search.state().posts === 1)
     const { html } = await on.page('?q=heron')
-    expect(html).toContain('1 post for “heron”')
-    expect(html).not.toContain('just came in')
+    expect(html).toContain('1 result for “heron”')
+    expect(html).not.toContain('still being indexed')
   })
 
   test('before there is an index it is 503 in plain words, with the words kept', async () => {
     const { status, html, response } = await stage().page('?q=otter')
     expect(status).toBe(503)
-    expect(html).toContain('just starting')
+    expect(html).toContain('starting up')
     expect(html).toContain('value="otter"')
     expect(response.headers.get('retry-after')).not.toBeNull()
     expect(response.headers.get('cache-control')).toContain('no-store')
@@ -222,7 +222,7 @@ describe('/search', () => {
     on.search.find = () => Promise.reject(refused)
     const { status, html, response } = await on.page('?q=otter')
     expect(status).toBe(503)
-    expect(html).toContain('The search is busy')
+    expect(html).toContain('Search is busy')
     expect(html).toContain('value="otter"')
     expect(response.headers.get('retry-after')).toBe('5')
     expect(response.headers.get('cache-control')).toContain('no-store')
@@ -257,7 +257,7 @@ describe('/search', () => {
     const { status, html } = await on.page('?q=river')
     expect(status).toBe(503)
     expect(html).toContain('value="river"')
-    expect(html).toContain('The store does not answer right now')
+    expect(html).toContain('The database is temporarily unavailable')
   })
 })
 

@@ -161,7 +161,7 @@ describe('pages that say no', () => {
     const page = await answer.text()
     expect(answer.status).toBe(404)
     expect(page.match(/role="search"/g)).toHaveLength(1)
-    expect(page).toMatch(/The newest posts.*<a href="\/posts\/everything">/s)
+    expect(page).toMatch(/Recent posts.*<a href="\/posts\/everything">/s)
     expect(app.blog.calls.get('listings.page')).toBe(asked)
   })
 
@@ -180,7 +180,7 @@ describe('pages that say no', () => {
     app.blog.failing.set('listings.months', new Error('a bug'))
     const answer = await app.get('/archive')
     expect(answer.status).toBe(500)
-    expect(await answer.text()).toMatch(/The fault is ours.*<a href="\/">front page<\/a>/s)
+    expect(await answer.text()).toMatch(/A server error occurred.*<a href="\/">home page<\/a>/s)
   })
 })
 

@@ -92,7 +92,7 @@ async function saysSo(answer: Response, { path, bytesMax }: Door): Promise<void>
   const isApi = path.startsWith('/api/')
   const type = isApi ? 'application/problem+json' : 'text/html'
   expect(answer.headers.get('content-type'), path).toContain(type)
-  expect(await answer.text(), path).toContain(isApi ? `${bytesMax} bytes` : 'This is too large')
+  expect(await answer.text(), path).toContain(isApi ? `${bytesMax} bytes` : 'Request too large')
 }
 
 describe('a body larger than its door', () => {

@@ -50,7 +50,7 @@ function browserAfter(answer: Response, before = ''): string {
 
 async function whoIs(cookie: string): Promise<string | undefined> {
   const html = await (await app.get('/admin/account', { cookie })).text()
-  return /You sign in as <strong>([^<]*)</.exec(html)?.[1]
+  return /Your username is <strong>([^<]*)</.exec(html)?.[1]
 }
 
 describe('a session that somebody planted', () => {

@@ -22,7 +22,7 @@ test('translators read the same as programs, as a sentence', () => {
 test('people read it in their language: with its plural, its numbers and its names of roles', async () => {
   const german = await speechTo(['de'], 'UTC')
   const role = reason('role', { needed: 'editor', role: 'author' })
-  expect(role.message).toBe('This is for the role editor; you are signed in as author.')
+  expect(role.message).toBe('This requires the editor role. Your role is author.')
   expect(reasonWords(german, role)).toContain(german.admin.roles.editor)
   expect(reasonWords(german, reason('bytes', { count: 16_384 }))).toContain('16.384')
   const polish = await speechTo(['pl'], 'UTC')

@@ -84,6 +84,6 @@ test.each(['draft', 'published'] as const)(
     const done = await submit({ every: post.id, do: 'published' })
     const html = await (await app.get(location(done), headers)).text()
     expect(html).toContain('1 post is scheduled')
-    expect(html).not.toContain('Nothing was changed')
+    expect(html).not.toContain('No posts were updated')
   },
 )

@@ -55,7 +55,7 @@ describe('a text without scripts', () => {
     const saved = await press(path, 'draft', typed)
     expect(saved.status).toBe(303)
     const page = await show(saved.headers.get('location')!)
-    expect(page).toContain('Saved as a draft')
+    expect(page).toContain('Draft saved')
     expect(await stored(path)).toMatchObject({
       title: 'Hello there',
       body: 'It *works*.\n',
@@ -66,11 +66,11 @@ describe('a text without scripts', () => {
     })
 
     const steps = [
-      ['publish', 'published', 'Published:'],
-      ['keep', 'published', 'Updated:'],
-      ['draft', 'draft', 'Saved as a draft'],
-      ['delete', 'deleted', 'Deleted: readers no longer see it'],
-      ['restore', 'draft', 'Saved as a draft'],
+      ['publish', 'published', 'Post published.'],
+      ['keep', 'published', 'Post updated.'],
+      ['draft', 'draft', 'Draft saved'],
+      ['delete', 'deleted', 'Post deleted'],
+      ['restore', 'draft', 'Draft saved'],
     ] as const
     for (const [button, status, words] of steps) {
       const answer = await press(path, button)
@@ -113,14 +113,14 @@ describe('a text without scripts', () => {
     const at = new Date(app.clock.nowMs() + 3_600_000).toISOString().slice(0, 16)
     const answer = await press(path, 'publish', { title: 'Later', slug: 'later', at })
     const page = await show(answer.headers.get('location')!)
-    expect(page).toContain('Scheduled: readers see it from')
+    expect(page).toContain('Post scheduled for')
     expect((await app.get('/posts/later')).status).toBe(404)
     const open = sentForm(page, 'id="writing"', { button: ['do', 'keep'] })
     app.clock.advance(7_200_000)
     expect((await app.get('/posts/later')).status).toBe(200)
     open.set('body', 'Written while it came out.')
     const updated = await app.form(path.split('?')[0]!, open, headers)
-    expect(await show(updated.headers.get('location')!)).toContain('Updated:')
+    expect(await show(updated.headers.get('location')!)).toContain('Post updated.')
     expect(await stored(path)).toMatchObject({ status: 'published', body: open.get('body') })
   })
 
@@ -238,7 +238,7 @@ describe('what was typed and not saved', () => {
     )
     const html = await show(path.split('?')[0]!)
     expect(bodyOf(html)).toBe('Saved since.')
-    expect(html).toContain('The post was saved since')
+    expect(html).toContain('The post has been updated since')
   })
 
   test('is offered where a new text is begun, and thrown away it can be brought back', async () => {
@@ -253,7 +253,7 @@ describe('what was typed and not saved', () => {
     const answer = await app.form(path.split('?')[0]!, drop, headers)
     const list = await show(answer.headers.get('location')!)
     expect(list).not.toContain('Not saved yet')
-    const [, link = ''] = /href="([^"]+)">Bring it back/.exec(list) ?? []
+    const [, link = ''] = /href="([^"]+)">Undo/.exec(list) ?? []
     expect(bodyOf(await show(link))).toBe('Never saved.')
   })
 
@@ -264,7 +264,7 @@ describe('what was typed and not saved', () => {
     await app.blog.drafts.save(idIn(path), 'ann', draft)
     app.clock.advance(86_400_000)
     const html = await show(path)
-    expect(html.slice(html.indexOf('<main'))).not.toContain('is editing this post')
+    expect(html.slice(html.indexOf('<main'))).not.toContain('is also editing this post')
     expect(html).toContain('Ann has unsaved changes to this post.')
   })
 })
@@ -281,7 +281,7 @@ describe('two tabs of one post', () => {
     const answer = await app.form(path.split('?')[0]!, stale, headers)
     expect(stale.get('was')).toBe(revision)
     expect(await show(answer.headers.get('location')!)).toMatch(
-      /<strong>You<\/strong> \(the text, .*all changes are in it now\./s,
+      /<strong>You<\/strong> \(the content, .*All changes have been merged\./s,
     )
   })
 
@@ -290,7 +290,7 @@ describe('two tabs of one post', () => {
     await press(path, 'draft', { title: 'Shared' })
     const draft = { fields: { title: 'Mine' }, basedOn: [], replaces: [] }
     await app.blog.drafts.save(idIn(path), 'ann', draft)
-    expect(await show(path)).toContain('Ann is editing this post, too.')
+    expect(await show(path)).toContain('Ann is also editing this post.')
   })
 
   test('a first save that is sent twice makes one post', async () => {
@@ -316,7 +316,7 @@ describe('whose text', () => {
     for (const each of [address, `/admin/preview/${post.id}`]) {
       const answer = await app.get(each, ann)
       expect(answer.status).toBe(403)
-      expect(await answer.text()).toContain('This text is by ed')
+      expect(await answer.text()).toContain('This post belongs to ed')
     }
     for (const was of ['', post.revision]) {
       const fields = { title: 'Taken', kind: 'post', was, do: 'keep' }

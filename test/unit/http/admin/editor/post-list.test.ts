@@ -122,7 +122,7 @@ test('ticked posts are published, and undo makes them drafts without a date agai
     one,
     two,
   ])
-  expect(done).toContain('2 posts were changed.')
+  expect(done).toContain('2 posts updated.')
   expect(await htmlFaults(done)).toEqual([])
   expect((await app.get('/posts/two')).status).toBe(200)
   expect(await stored(other)).toMatchObject({ status: 'draft' })
@@ -163,7 +163,7 @@ test('authors find and change their own posts only, and nobody forges an undo', 
     do: 'deleted',
     every: `${mine} ${theirs}`,
   })
-  expect(done).toContain('1 post was changed. 1 post could not be changed')
+  expect(done).toContain('1 post updated. 1 post could not be updated')
   const forged = Buffer.from(JSON.stringify({ undo: [[mine, { status: 'published' }]] }))
   await press(done, 'class="acts"', { undo: `${forged.toString('base64url')}.x` })
   expect([(await stored(mine))?.status, (await stored(theirs))?.status]).toEqual([
@@ -178,7 +178,7 @@ test('a tag is renamed in all its posts, merges with one of that name, and its a
   const done = await press(await show('/admin/posts?tag=js'), 'class="find rename"', {
     rename: 'JavaScript',
   })
-  expect(done).toContain(`${limits.adminPagePosts + 2} posts were changed.`)
+  expect(done).toContain(`${limits.adminPagePosts + 2} posts updated.`)
   expect(await stored(both)).toMatchObject({ tags: ['javascript'], tagNames: ['JavaScript'] })
   expect(await titles('?tag=js')).toEqual([])
   expect((await app.get('/tags/js/feed.atom')).headers.get('location')).toBe(
@@ -196,7 +196,7 @@ test('a merge of tags is undone: each post has the tags that it had, and what wa
   })
   app.clock.advance(1)
   await app.blog.posts.save(old, { body: 'Since.' }, { ifMatch: '*', mode: 'change', by: 'ed' })
-  expect(await undo(done)).toContain('2 posts were changed.')
+  expect(await undo(done)).toContain('2 posts updated.')
   expect(await stored(old)).toMatchObject({ tags: ['js'], tagNames: ['JS'], body: 'Since.' })
   expect((await stored(both))?.tags).toEqual(['js', 'web'])
   expect((await stored(other))?.tags).toEqual(['web'])

@@ -43,7 +43,7 @@ describe('the preview of what is in the form', () => {
   test('is a whole page without scripts, which says that nothing was saved', async () => {
     const answer = await app.form(`/admin/preview/${post.id}`, { title: 'New', body }, headers)
     const html = await answer.text()
-    expect(html).toContain('it was not saved by this')
+    expect(html).toContain('Previewing does not save them')
     expect(html).toContain('<h1 class="title p-name" dir="auto">New</h1>')
     expect(answer.headers.get('cache-control')).toBe('private, no-store')
     expect(await htmlFaults(html)).toEqual([])

@@ -57,16 +57,16 @@ describe('open conflicts', () => {
     const html = await page(ben, path(post, 'conflicts'))
     expect(html).toContain('The sky is <del>blue</del><ins>red</ins>.')
     expect(html).toContain('The sky is <del>blue</del><ins>grey</ins>.')
-    expect(plainText(html)).toContain('Ana Lind and ben changed the same words')
+    expect(plainText(html)).toContain('Ana Lind and ben changed the same passage')
     const [conflict] = post.conflicts
     const answer = await ben.post(path(post, 'conflicts'), { [`answer-${conflict!.id}`]: 'hidden' })
     expect(answer.headers.get('location')).toBe(`${path(post, 'conflicts')}?settled=1`)
     const now = await blog.posts.read(post.id)
     expect([now?.body, now?.conflicts]).toEqual([skies[0].body, []])
     expect(plainText(await page(ben, `${path(post, 'conflicts')}?settled=1`))).toContain(
-      'Nothing else is open in this text.',
+      'This post has no more conflicts.',
     )
-    expect(plainText(await page(ana, path(post, 'history')))).toContain('Settled a conflict.')
+    expect(plainText(await page(ana, path(post, 'history')))).toContain('Resolved a conflict.')
   })
 
   test('never put marks before readers', async () => {
@@ -116,7 +116,7 @@ describe('open conflicts', () => {
       [`answer-${conflict!.id}`]: 'own',
       [`own-${conflict!.id}`]: 'My own sky.',
     })
-    expect(plainText(await answer.text())).toContain('Somebody else decided this before you.')
+    expect(plainText(await answer.text())).toContain('Someone else has already resolved this conflict')
   })
 
   test('are counted in the menu, and listed, for whoever may settle them', async () => {
@@ -145,10 +145,10 @@ describe('the history', () => {
   test('names who, what and what each was based on', async () => {
     const post = await apart(await created(), { title: 'Red sky' }, { tags: ['sky'] })
     const html = plainText(await page(ana, path(post, 'history')))
-    expect(html).toContain('Two versions became one: nothing of either is lost.')
+    expect(html).toContain('Merged two revisions, keeping all changes.')
     expect(html).toContain('Changed the title.')
     expect(html).toContain('Changed the tags.')
-    expect(html).toMatch(/Based on (?:Ana Lind’s|ben’s) of \d\d:\d\d and/)
+    expect(html).toMatch(/Based on (?:Ana Lind’s|ben’s) revision from \d\d:\d\d and/)
   })
 
   test('says that another post had the address first', async () => {
@@ -156,7 +156,7 @@ describe('the history', () => {
     const second = await created({ slug: 'sky', status: 'published' })
     await blog.settle()
     const html = plainText(await page(ana, path(second, 'history')))
-    expect(html).toContain('Another post had the address “sky” first; this one is now at “sky-2”.')
+    expect(html).toContain('Another post already used the slug “sky”, so it was changed to “sky-2”.')
   })
 
   test('and the save itself tell whoever asked for an address that was taken', async () => {
@@ -164,7 +164,7 @@ describe('the history', () => {
     const second = await openText(ana, (await created({ title: 'Clouds' })).id)
     second.type('slug', () => 'Sky')
     expect(await second.press('keep')).toContain(
-      'Another post had the address “sky” first; yours is now “sky-2”.',
+      'Another post already uses the slug “sky”, so yours was changed to “sky-2”.',
     )
   })
 
@@ -238,5 +238,5 @@ test('who saved on one server and looks at another that is late finds what was s
   await dora.post(path(post, 'history'), { was: revision, restore: post.revision })
   const html = plainText(await (await dora.at(serverOf(there)).get(path(post, 'history'))).text())
   expect(html).toContain('History of “Spoilt”')
-  expect(html).toContain('Still spreading: what you saved is stored')
+  expect(html).toContain('Your changes are saved and still syncing')
 })
