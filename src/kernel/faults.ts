@@ -7,7 +7,7 @@
  * What only programs get wrong needs no code: its message is enough.
  */
 
-/** English, by code. Programs read these texts: they stay as they are. */
+/** English messages by code. `admin.faults` in `src/http/locales/en.json` has the same text for translators. */
 export const faults = {
   empty: 'must not be empty',
   tooLong: 'at most {count} characters',

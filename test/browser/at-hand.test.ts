@@ -85,7 +85,7 @@ describe.skipIf(!hasBrowser)('at hand', { timeout: 120_000 }, () => {
       page.getByRole('button', { name: 'Image', exact: true }).click(),
     ])
     await chooser.setFiles(picture)
-    await page.getByLabel('What does pier.png show?').fill('A pier')
+    await page.getByLabel('Alt text for pier.png').fill('A pier')
     expect(await page.locator('#body').inputValue()).toMatch(
       /^The boat came back\.\n\n!\[A pier\]\(\/media\/pier-\w+\.png\)\n\n$/,
     )

@@ -97,7 +97,7 @@ describe.runIf(hasBrowser && isWhole)(
         /^The sky is red tonight\.\n\nGrass is (hers|his)\.\n\nSnow is falling\.\n$/,
       )
       const page = await open(ana, id, '/conflicts')
-      await page.locator('h2', { hasText: 'saved conflicting changes' }).waitFor()
+      await page.locator('h2', { hasText: 'changed the same passage' }).waitFor()
       expect(await page.locator('.side ins').allTextContents()).toEqual(
         expect.arrayContaining(['hers', 'his']),
       )

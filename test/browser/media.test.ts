@@ -74,7 +74,11 @@ describe.skipIf(!hasBrowser)('the library of media', { timeout: 120_000 }, () =>
         route.request().method() === 'POST' ? route.fulfill(answer) : route.continue(),
       )
       await page.locator('input[type=file]').setInputFiles(file('long.png', png))
-      await stateOf(page, 'long.png', 'The file exceeds the upload limit of the proxy server in front of this blog.')
+      await stateOf(
+        page,
+        'long.png',
+        'The file exceeds the upload limit of the proxy server in front of this blog.',
+      )
     }))
 
   test('files dropped anywhere on the page are sent, shown and copied', () =>

@@ -133,7 +133,7 @@ describe.skipIf(!hasBrowser)('over plain http, at a name of the home network', (
     await page.getByRole('button', { name: 'Copied' }).waitFor()
     const link = await page.locator('#link').inputValue()
     // The page of a secret has forms of its own.
-    await page.getByText('Change odd').first().click()
+    await page.getByText('Manage odd').first().click()
     await page.getByRole('button', { name: /^Sign out everywhere/ }).click()
     await page.getByText('signed out everywhere').waitFor()
 
@@ -141,7 +141,7 @@ describe.skipIf(!hasBrowser)('over plain http, at a name of the home network', (
     const theirs = await second.newPage()
     await theirs.goto(here(link))
     await theirs.getByRole('heading', { name: 'This link is no longer valid' }).waitFor()
-    await page.getByText('Change odd').first().click()
+    await page.getByText('Manage odd').first().click()
     await page.getByRole('button', { name: /^New invitation link/ }).click()
     await theirs.goto(here(await page.locator('#link').inputValue()))
     await theirs.fill('[name=password]', password)

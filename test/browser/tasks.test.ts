@@ -94,7 +94,7 @@ const tasks: Readonly<Record<string, (hand: Hand) => Promise<void>>> = {
     await press(colour)
     await colour.fill('#0a6b4f')
     await press(button(page, 'Save'))
-    await page.getByText('Saved.').waitFor()
+    await page.getByText('Appearance saved.').waitFor()
   },
   async 'Put a page into the menu'({ page, desk, press }) {
     await desk.post({ title: 'Now', kind: 'page', body: 'x', status: 'published' })

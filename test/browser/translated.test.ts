@@ -59,7 +59,7 @@ describe.skipIf(!hasBrowser)(
       const kept = page.locator('#kept')
       await page.locator('#body').press('Control+End')
       await page.keyboard.type(' Water.')
-      await kept.getByText('ONLY YOU SEE IT').waitFor()
+      await kept.getByText('AUTOSAVED').waitFor()
       await page.evaluate(`{
       window.said = []
       new MutationObserver(() => said.push(kept.textContent)).observe(kept, { childList: true, subtree: true })

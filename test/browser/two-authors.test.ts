@@ -84,7 +84,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     await write(his, 'Grass is green.', 'Grass is what cows eat.')
     await save(hers)
     await save(his)
-    await his.locator('#said', { hasText: 'same words' }).waitFor()
+    await his.locator('#said', { hasText: 'conflicting changes' }).waitFor()
     await judged(his, 'two-authors-clash')
     const shownBy = async ({ server }: Author): Promise<string> =>
       (await fetch(`${server.url}/posts/clash`)).text()
@@ -123,7 +123,9 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     await save(his)
     expect(await now(ana, id)).toMatchObject({ status: 'draft' })
     const page = await open(ana, id, '/conflicts')
-    await page.locator('h2', { hasText: 'ana deleted this, while ben went on writing' }).waitFor()
+    await page
+      .locator('h2', { hasText: 'ana deleted this post while ben was editing it' })
+      .waitFor()
     await judged(page, 'two-authors-deleted')
   })
 

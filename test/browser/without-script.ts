@@ -117,7 +117,7 @@ async function changeLook(page: Page, { url }: Desk): Promise<void> {
   await button(page, 'Preview').click()
   await page.frameLocator('[name=look]').locator('.masthead').waitFor()
   await button(page, 'Save').click()
-  await page.getByText('Saved.').waitFor()
+  await page.getByText('Appearance saved.').waitFor()
 }
 
 /** @param name - of an administrator. */

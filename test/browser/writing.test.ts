@@ -264,7 +264,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     await page.getByRole('button', { name: 'Save draft' }).click()
     await told(page, 'Saved')
     expect((await desk.now(post.id)).body).toContain('![One \\[pixel](/media/')
-    await page.getByLabel('What does pixel.png show?').fill('One pixel')
+    await page.getByLabel('Alt text for pixel.png').fill('One pixel')
     await page.keyboard.press('Enter')
     await page.keyboard.type('Below.')
     expect(await body(page)).toMatch(
@@ -434,7 +434,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     // She comes back to her window.
     await until('he is named', 30_000, async () => {
       await hers.evaluate("dispatchEvent(new Event('focus'))")
-      return (await others.textContent())?.includes('Ben is editing')
+      return (await others.textContent())?.includes('Ben is also editing')
     })
     await closeBrowser(ben)
   })
@@ -481,7 +481,10 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
   test('what few posts have is folded away, until one has it or it is wrong', async () => {
     ann = await desk.sitDown(browser, 'ann')
     const page = await edit(ann, (await desk.post({ title: 'One part', body: '' })).id)
-    const [relations, fold] = [page.getByLabel('Relations'), page.getByText('Relations and redirects')]
+    const [relations, fold] = [
+      page.getByLabel('Relations'),
+      page.getByText('Relations and redirects'),
+    ]
     expect(await relations.isVisible()).toBe(false)
     await fold.click()
     await relations.fill('my series, the second')

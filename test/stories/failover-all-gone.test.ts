@@ -95,7 +95,7 @@ describe('all nodes are gone, and come back', () => {
         return answer.headers.get('ringpost-stale') === '1' && { answer, text }
       })
       expect(copy.text).toContain(path === '/archive' || path === '/tags' ? 'story' : 'Seen before')
-      if (!path.startsWith('/feed')) expect(copy.text).toContain('The store does not answer')
+      if (!path.startsWith('/feed')) expect(copy.text).toContain('a cached copy')
       expect(copy.answer.headers.get('cache-control')).toBe('no-cache')
       const etag = copy.answer.headers.get('etag') ?? ''
       const again = await fetch(url + path, { headers: { 'if-none-match': etag } })
@@ -111,7 +111,7 @@ describe('all nodes are gone, and come back', () => {
         expect([path, answer.status]).toEqual([path, 503])
         expect(answer.headers.get('retry-after')).toMatch(/^\d+$/)
         expect(answer.headers.get('cache-control')).toContain('no-store')
-        if (method === 'GET') expect(await answer.text()).toContain('Nothing is lost')
+        if (method === 'GET') expect(await answer.text()).toMatch(/temporarily unavailable/i)
       }
     }
 

@@ -21,7 +21,7 @@ describe('a server that starts while nodes are away', () => {
       const answer = await fetch(server.url + path)
       expect([path, answer.status]).toEqual([path, 503])
       expect(answer.headers.get('retry-after')).toMatch(/^\d+$/)
-      expect(await answer.text()).toContain('Nothing is lost')
+      expect(await answer.text()).toMatch(/temporarily unavailable/i)
     }
     expect((await writePost(server.url, blog.token, 'Too early', 'early')).status).toBe(503)
     await blog.allBack()

@@ -28,7 +28,7 @@ function phrasesOf({ cards, marks, post }: Words): ReadonlyMap<string, string> {
     ['Caution', marks.caution],
     ['done', marks.done],
     ['to do', marks.toDo],
-    ['Back to the text', post.backToText],
+    ['Back to content', post.backToText],
   ])
 }
 

@@ -107,7 +107,7 @@ export function createFootnotes(): Footnotes {
       let items = ''
       // A note may refer to another: the map grows during the loop.
       for (const [name, { number }] of named) {
-        const back = `<a href="#fnref-${number}" class="fn-back" aria-label="Back to the text">↩</a>`
+        const back = `<a href="#fnref-${number}" class="fn-back" aria-label="Back to content">↩</a>`
         items += `<li id="fn-${number}">${noteHtml(notes.get(name) ?? [], parser, back)}</li>`
       }
       return items === '' ? '' : `<div class="footnotes"><hr><ol>${items}</ol></div>`

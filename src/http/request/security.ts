@@ -162,7 +162,7 @@ function isOurs(address: string | null, headers: Headers, publicOrigin: string):
  * @param origin - as the browser names it; null where it said itself that the form is of another site.
  */
 function whyRefused(origin: string | null, publicOrigin: string): string {
-  const again = 'Open the page itself and send the form from there.'
+  const again = 'Open the page on this site and submit the form from there.'
   if (origin === null) return again
   const from = parseUrl(origin)?.origin
   if (from === undefined) {

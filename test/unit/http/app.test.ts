@@ -192,7 +192,7 @@ describe('the store is away', () => {
     expect(html).toContain('The database is temporarily unavailable')
     const other = await app.get('/posts/note-1')
     expect([other.status, other.headers.get('retry-after')]).toEqual([503, '5'])
-    expect(await other.text()).toContain('Nothing is lost')
+    expect(await other.text()).toMatch(/temporarily unavailable/i)
     expect(other.headers.get('cache-control')).toBe('private, no-store')
     app.blog.failure = undefined
     expect((await app.get('/posts/note-1')).status).toBe(200)

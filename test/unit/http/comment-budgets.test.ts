@@ -52,9 +52,7 @@ describe('previews', () => {
       expect([where, refused.status]).toEqual([where, 429])
       expect(refused.headers.get('retry-after')).toBe(String(previewRefillMs / 1_000))
       const html = await refused.text()
-      expect(html).toContain(
-        'Too many previews from your IP address. Try again in 3 seconds.',
-      )
+      expect(html).toContain('Too many previews from your IP address. Try again in 3 seconds.')
       expect(html).toContain(
         where === 'edit' ? '>Now *new*</textarea>' : '>First &amp; *best*</textarea>',
       )

@@ -94,7 +94,9 @@ describe('the link in a mail', () => {
     expect(quiet).toContain('Reply notifications for “')
     const again = await (await press(quiet, 'mail')).text()
     expect(again).toContain('You will be emailed when someone replies')
-    expect(await (await press(again, 'none')).text()).toContain('Reply notifications are turned off.')
+    expect(await (await press(again, 'none')).text()).toContain(
+      'Reply notifications are turned off.',
+    )
     expect(await wants()).toBe(false)
   })
 

@@ -59,7 +59,8 @@ describe.each([
         expect(answer.headers.get('cache-control')).toContain('no-store')
         expect(answer.headers.get('etag')).toBeNull()
         const text = await answer.text()
-        if (method === 'GET') expect(text).toContain('This page could not be loaded. Try again in a few seconds')
+        if (method === 'GET')
+          expect(text).toContain('This page could not be loaded. Try again in a few seconds')
         else expect(text).toBe('')
       }
     },

@@ -78,9 +78,7 @@ test('the overview tells the views in words, too, and names no post that was era
   await app.get('/posts/boats', { ...reader, referer: 'https://news.example/' })
   const html = await overview()
   expect(await htmlFaults(html)).toEqual([])
-  expect(shownWords(html)).toMatch(
-    /1 view .*Top posts Boats <b> 1 Referrers news\.example 1/,
-  )
+  expect(shownWords(html)).toMatch(/1 view .*Top posts Boats <b> 1 Referrers news\.example 1/)
   await app.blog.erasures.erase({ kind: 'post', id: postId }, 'ana')
   expect(shownWords(await overview())).toMatch(/1 view (?!.*Boats)/)
 })

@@ -214,7 +214,7 @@ export function NewPassword({ label, errors }: { label: string; errors: FieldErr
       />
       <Field
         {...fieldOf('again')}
-        label={fill(words.again, { what: label })}
+        label={words.again}
         type="password"
         autocomplete="new-password"
         isRequired

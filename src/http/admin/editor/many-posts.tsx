@@ -37,6 +37,8 @@ type Change = Pick<PostInput, 'status' | 'publishedAt'> & {
 interface Outcome {
   readonly changed: number
   readonly failed: number
+  /** The status that the bulk action set. Absent after tagging, renaming and undoing. */
+  readonly status?: Change['status'] | undefined
   /** Posts that were to be published, and wait for a future date. */
   readonly scheduled?: number
   /** The way back, by post. */
@@ -217,10 +219,8 @@ export async function changeMany(visit: AdminForm): Promise<Response> {
     const ticked = form.has('every') ? (form.get('every') ?? '').split(' ') : form.getAll('post[]')
     const change = changeAsked(form)
     const ids = [...new Set(ticked.filter(isId))].slice(0, tickedMax)
-    outcome = await changeEach(
-      visit,
-      ids.map((id) => [id, change]),
-    )
+    const changes = ids.map((id) => [id, change] as const)
+    outcome = { ...(await changeEach(visit, changes)), status: change.status }
   }
   return c.redirect(listPath(view, seal(purpose, outcome, web.config.secret)), 303)
 }
@@ -233,11 +233,16 @@ export function Done({ visit, view }: { visit: AdminVisit; view: ListView }): Ch
   const { changed, failed, undo, renamed, scheduled = 0, isMore = false } = outcome
   const { speech } = visit
   const { posts: words, moderation } = speech.admin
+  // Scheduled posts are not public yet, so the notice must not call them published.
+  const summary =
+    outcome.status === undefined || scheduled > 0
+      ? words.changed
+      : words.statusChanged[outcome.status]
   return (
     <div class={failed > 0 ? 'notice bad' : 'notice'} role={failed > 0 ? 'alert' : 'status'}>
       <p>
         {changed + failed + scheduled === 0 ? words.unchanged : null}
-        {changed + failed === 0 ? null : counted(speech, words.changed, changed)}{' '}
+        {changed + failed === 0 ? null : counted(speech, summary, changed)}{' '}
         {scheduled === 0 ? null : `${counted(speech, words.stillScheduled, scheduled)} `}
         {failed === 0 ? null : counted(speech, words.failed, failed)}{' '}
         {isMore ? (renamed?.cursor === undefined ? words.renameAgain : words.undoAgain) : null}

@@ -129,8 +129,14 @@ function Merged({ outcome, post }: NoticeProps): Child {
 }
 
 /** The notice about others' saves while a text is being written. @param isMerged - false: there is a conflict. */
-export function CameInNow(props: { cameIn: readonly NamedSave[]; isMerged: boolean }): Child {
-  const { cameIn, cameInConflict } = useAdminWords().saves
+export function CameInNow(props: {
+  cameIn: readonly NamedSave[]
+  isMerged: boolean
+  /** Whether the signed-in user made all of these saves. */
+  isOwn: boolean
+}): Child {
+  const { cameIn, cameInConflict, mergedOwn } = useAdminWords().saves
+  if (props.isMerged && props.isOwn) return <Notice>{mergedOwn}</Notice>
   const savers = <Savers cameIn={props.cameIn} />
   return <Notice>{fillWith(props.isMerged ? cameIn : cameInConflict, { savers })}</Notice>
 }

@@ -104,7 +104,11 @@ async function newsFor(visit: AdminForm, post: PostView): Promise<TypingAnswer> 
   const { kinds } = (await visit.web.frames.load()).settings
   const merged = bringIn(typed, base, pickPostFields(post), kinds)
   const speech = await speechOf(visit.web, visit.c, typed.zone)
-  const said = renderToText(<CameInNow cameIn={cameIn} isMerged={merged !== undefined} />, speech)
+  const isOwn = saves.length > 0 && saves.every(({ by }) => by === visit.signedIn.name)
+  const said = renderToText(
+    <CameInNow cameIn={cameIn} isMerged={merged !== undefined} isOwn={isOwn} />,
+    speech,
+  )
   if (merged === undefined) return { parts: { said } }
   const { standing, acts } = barParts(barProps(visit, post), speech)
   return {

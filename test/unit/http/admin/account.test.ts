@@ -76,7 +76,7 @@ describe('a new password', () => {
   test.each([
     ['the old one is wrong', { old: 'wrong' }, 'Incorrect password.'],
     ['the two differ', { again: 'mistyped here' }, 'The passwords do not match.'],
-    ['it is short', { password: 'short', again: 'short' }, 'At least 10 characters.'],
+    ['it is short', { password: 'short', again: 'short' }, 'Use at least 10 characters'],
   ])('is refused where %s, in words beside the field', async (_what, fields, words) => {
     const answer = await changePassword(fields)
     expect(answer.status).toBe(422)

@@ -26,7 +26,7 @@ test('what needs somebody comes first, and each figure leads there', async () =>
   expect(html).not.toContain('No backup')
   expect(html).toMatch(/<dt>Published posts<\/dt><dd><a href="\/admin\/posts\?shelf=published">\d/)
   expect(html).toMatch(/<dt>Comments<\/dt><dd><a href="\/admin\/comments\?status=approved">\d/)
-  expect(html).not.toMatch(/sibling|sweeper/i)
+  expect(html).not.toMatch(/sibling|index repairs/i)
 })
 
 test('an author sees own texts, and nothing of the site', async () => {

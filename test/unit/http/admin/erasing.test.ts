@@ -139,7 +139,9 @@ describe('/admin/erasing', () => {
 
   test('does not erase the account of whoever asks', async () => {
     const sent = { do: 'erase', kind: 'person', id: 'ann', sure: 'erase' }
-    expect(await page(await ask('/admin/erasing', sent))).toContain('You cannot erase your own account')
+    expect(await page(await ask('/admin/erasing', sent))).toContain(
+      'You cannot erase your own account',
+    )
     expect(await blog.authors.read('ann')).toMatchObject({ role: 'admin' })
   })
 

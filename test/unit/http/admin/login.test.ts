@@ -58,7 +58,9 @@ describe('signing in', () => {
     for (const name of ['Лена', 'ana@example.org']) {
       expect(await (await signIn({ name })).text()).toContain('letters a to z')
     }
-    expect(await (await signIn({ name: 'nobody' })).text()).toContain('Incorrect username or password.')
+    expect(await (await signIn({ name: 'nobody' })).text()).toContain(
+      'Incorrect username or password.',
+    )
   })
 
   test('at a plain http address of a blog with TLS: told where it works, for no browser keeps the cookie there', async () => {

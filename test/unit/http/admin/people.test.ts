@@ -120,9 +120,7 @@ describe('an administrator', () => {
     const next = await app.blog.signIn('bob')
     expect(await said(await send({ do: 'end', name: 'bob' }))).toContain('signed out everywhere')
     expect((await app.get('/admin', next)).status).toBe(303)
-    expect(await said(await send({ do: 'close', name: 'bob' }))).toContain(
-      'can no longer sign in',
-    )
+    expect(await said(await send({ do: 'close', name: 'bob' }))).toContain('can no longer sign in')
     await send({ do: 'role', name: 'bob', role: 'admin' })
     expect((await app.blog.authors.read('bob'))?.role, 'after a stale role form').toBe('none')
     await linkIn(await invite('bob', 'author'))

@@ -112,7 +112,7 @@ describe('the link of a fresh blog', () => {
 
   test.each([
     ['the passwords differ', { again: 'mistyped' }, 'The passwords do not match.'],
-    ['the password is short', { password: 'short', again: 'short' }, 'At least 10 characters.'],
+    ['the password is short', { password: 'short', again: 'short' }, 'Use at least 10 characters'],
     ['there is no title', { title: ' ' }, 'Must not be empty.'],
   ])(
     'stays good where %s; what was typed is kept, but for passwords',

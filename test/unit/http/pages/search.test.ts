@@ -90,7 +90,10 @@ describe('/search', () => {
 
   test('without words it says what can be asked', async () => {
     const { status, html } = await (await started(stage())).page('')
-    expect([status, html.includes('Search covers the titles, tags and content')]).toEqual([200, true])
+    expect([status, html.includes('Search covers the titles, tags and content')]).toEqual([
+      200,
+      true,
+    ])
   })
 
   test('where nothing is found it says so, keeps the words and shows other ways', async () => {

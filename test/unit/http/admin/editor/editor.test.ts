@@ -252,7 +252,7 @@ describe('what was typed and not saved', () => {
     const drop = sentForm(html, 'id="writing"', { button: ['drop', version] })
     const answer = await app.form(path.split('?')[0]!, drop, headers)
     const list = await show(answer.headers.get('location')!)
-    expect(list).not.toContain('Not saved yet')
+    expect(list).not.toContain('Autosaves')
     const [, link = ''] = /href="([^"]+)">Undo/.exec(list) ?? []
     expect(bodyOf(await show(link))).toBe('Never saved.')
   })

@@ -116,7 +116,9 @@ describe('open conflicts', () => {
       [`answer-${conflict!.id}`]: 'own',
       [`own-${conflict!.id}`]: 'My own sky.',
     })
-    expect(plainText(await answer.text())).toContain('Someone else has already resolved this conflict')
+    expect(plainText(await answer.text())).toContain(
+      'Someone else has already resolved this conflict',
+    )
   })
 
   test('are counted in the menu, and listed, for whoever may settle them', async () => {
@@ -156,7 +158,9 @@ describe('the history', () => {
     const second = await created({ slug: 'sky', status: 'published' })
     await blog.settle()
     const html = plainText(await page(ana, path(second, 'history')))
-    expect(html).toContain('Another post already used the slug “sky”, so it was changed to “sky-2”.')
+    expect(html).toContain(
+      'Another post already used the slug “sky”, so it was changed to “sky-2”.',
+    )
   })
 
   test('and the save itself tell whoever asked for an address that was taken', async () => {
