@@ -38,7 +38,7 @@ describe.skipIf(!hasBrowser)('the desk', { timeout: 120_000 }, () => {
       if (javaScriptEnabled) expect(await axeViolations(page)).toEqual([])
       await page.locator('.many [name=tag]').fill('Sea')
       await page.keyboard.press('Enter')
-      await page.getByText('1 post moved to drafts.').waitFor()
+      await page.getByText('1 post updated.').waitFor()
       await tick.press('Space')
       await press(page, 'Unpublish')
       await page.locator('.shelf.draft').waitFor()

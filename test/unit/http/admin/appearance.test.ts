@@ -155,7 +155,7 @@ describe('a theme file', () => {
     ['{"preset": ', 'the file is not a valid theme: Unexpected end of JSON input'],
     ['{"title": "My blog"}', 'the file is not a Ringpost theme'],
     ['{"ringpost": "theme", "accent": "red"}', 'accent: must be a colour such as #8a3b12'],
-    ['{"ringpost": "theme", "preset": "loud"}', 'preset: must be one of quiet, magazine'],
+    ['{"ringpost": "theme", "preset": "loud"}', 'preset: one of quiet, magazine'],
     ['{"ringpost": "theme", "blocks": [{"id": 7}]}', 'blocks.0.id: Invalid input'],
   ])('with a fault changes nothing, and the fault is named: %s', async (content, fault) => {
     const { take, look } = await openDesk(theme)

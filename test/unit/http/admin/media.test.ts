@@ -68,7 +68,7 @@ describe('the form of the library', () => {
     const cut = await send([['a.png', png]], { 'content-type': 'multipart/form-data; boundary=x' })
     expect([cut.status, await cut.text()]).toEqual([
       400,
-      expect.stringContaining('upload was incomplete'),
+      expect.stringContaining('did not arrive whole'),
     ])
     const large = await send([['a.png', png]], { 'content-length': String(1e9) })
     expect([large.status, await large.text()]).toEqual([413, expect.stringContaining('64 MB')])

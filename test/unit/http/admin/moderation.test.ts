@@ -204,7 +204,7 @@ describe('deciding', () => {
     const answer = await send(sentForm(noticeOf(done), 'method="post"'))
     const undone = await app.get(answer.headers.get('location')!.split('#')[0]!, { cookie })
     const html = await undone.text()
-    expect(noticeOf(html)).toContain('Undone: 1 comment held')
+    expect(noticeOf(html)).toContain('Undone: 1 comment marked as pending')
     expect(noticeOf(html)).toContain('1 comment was skipped because someone edited or moderated it')
     expect(noticeOf(html)).not.toContain('>Undo<')
     expect(await Promise.all(ids.map(statusOf))).toEqual(['pending', 'approved'])

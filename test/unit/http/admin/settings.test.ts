@@ -78,7 +78,9 @@ describe('the settings', () => {
     expect(page).toContain('<html lang="pt-BR">')
     expect(page).toContain('<a href="/">Other &amp; new</a>')
     expect(page).toContain('<a href="https://tmux.org/">tmux</a>')
-    expect(await (await app.get('/admin/settings?done=saved', headers)).text()).toContain('Saved.')
+    expect(await (await app.get('/admin/settings?done=saved', headers)).text()).toContain(
+      'Settings saved.',
+    )
   })
 
   test('two forms opened at once that change different fields both count', async () => {

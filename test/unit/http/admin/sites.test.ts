@@ -20,7 +20,7 @@ describe('the page of sites', () => {
     const added = await send({ do: 'add', name: 'garden', url: 'garden.example' })
     const html = await added.text()
     expect(added.status).toBe(200)
-    expect(html).toContain('garden is shown at https://garden.example')
+    expect(html).toContain('garden will be available at https://garden.example')
     expect(await htmlFaults(html)).toEqual([])
     expect(await app.blog.others.list()).toEqual([
       { name: 'garden', url: 'https://garden.example' },
@@ -42,7 +42,7 @@ describe('the page of sites', () => {
     app.blog.addAccount('ann', 'admin')
     session = await app.blog.signIn('ann')
     const added = await send({ do: 'add', name: 'garden', url: 'garden.localhost:3000' })
-    expect(await added.text()).toContain('garden is shown at http://garden.localhost:3000')
+    expect(await added.text()).toContain('garden will be available at http://garden.localhost:3000')
   })
 
   test('says what is wrong beside its field, and keeps what was typed', async () => {

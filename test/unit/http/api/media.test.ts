@@ -110,7 +110,7 @@ describe('POST /api/media', () => {
     // Its first box: 24 bytes, the brand heic, version 0, and two compatible brands.
     const photo = Buffer.from('\0\0\0\x18ftypheic\0\0\0\0mif1heic', 'latin1')
     const heic = (await (await upload(formOf(['IMG_1.HEIC', photo]))).json()) as { detail: string }
-    expect(heic.detail).toMatch(/^Save the photo as JPEG/)
+    expect(heic.detail).toMatch(/^Most browsers cannot display HEIC\. Save the photo as JPEG/)
     const refused = 'BLOG_INVALID_INPUT'
     expect(await codeOf(await upload(formOf(['a.png', new Uint8Array(0)])))).toEqual([422, refused])
     expect(await codeOf(await upload(new FormData()))).toEqual([422, refused])

@@ -28,7 +28,7 @@ test('readers see who mentions a post, the parts of its series and its translati
   expect(words(two)).toContain('Part 2 of Series')
   expect(words(two)).toContain('Previous part: One Next part: Three')
   expect(words(two)).toContain('Also in Deutsch')
-  expect(words(two)).toMatch(/Mentioned in \S+ \d+, \d+ Reply &lt;b&gt; answers this/)
+  expect(words(two)).toMatch(/Mentioned in \S+ \d+, \d+ Reply &lt;b&gt; replies to this/)
   for (const [language, path] of [
     ['en', 'two'],
     ['de', 'zwei'],

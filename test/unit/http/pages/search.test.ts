@@ -260,7 +260,7 @@ describe('/search', () => {
     const { status, html } = await on.page('?q=river')
     expect(status).toBe(503)
     expect(html).toContain('value="river"')
-    expect(html).toContain('The database is temporarily unavailable')
+    expect(html).toContain('Search is temporarily unavailable')
   })
 })
 

@@ -202,6 +202,17 @@ describe('what was typed and not saved', () => {
   }
   const bodyOf = (html: string): string | null => sentForm(html, 'id="writing"').get('body')
 
+  test('autosave reports changes merged from the same user’s other tab', async () => {
+    const path = await begin()
+    await press(path, 'publish', { title: 'First title', body: 'As published.' })
+    const form = sentForm(await show(path), 'id="writing"')
+    await press(path, 'keep', { title: 'Second title' })
+    form.set('body', 'Edited.')
+    const json = { ...headers, accept: 'application/json' }
+    const response = await app.form(`${path.split('?')[0]!}/typing`, form, json)
+    expect(await response.text()).toContain('Merged changes from your other tab or device.')
+  })
+
   test('is what the editor shows, with the way back beside it; older texts are in the history', async () => {
     const path = await begin()
     await press(path, 'publish', { title: 'Out', body: 'As published.' })

@@ -122,7 +122,7 @@ test('ticked posts are published, and undo makes them drafts without a date agai
     one,
     two,
   ])
-  expect(done).toContain('2 posts updated.')
+  expect(done).toContain('2 posts published.')
   expect(await htmlFaults(done)).toEqual([])
   expect((await app.get('/posts/two')).status).toBe(200)
   expect(await stored(other)).toMatchObject({ status: 'draft' })
@@ -148,6 +148,7 @@ test('all of a page are tagged or deleted, and undo takes a tag only from those 
   expect([(await stored(had))?.tags, (await stored(got))?.tags]).toEqual([['sea-fish'], ['a-b']])
   const deleted = await press(tagged, 'class="many"', { do: 'deleted', every })
   expect(titlesIn(deleted)).toEqual([])
+  expect(deleted).toContain('2 posts deleted.')
   expect(titlesIn(await undo(deleted))).toHaveLength(2)
 })
 
@@ -163,7 +164,7 @@ test('authors find and change their own posts only, and nobody forges an undo', 
     do: 'deleted',
     every: `${mine} ${theirs}`,
   })
-  expect(done).toContain('1 post updated. 1 post could not be updated')
+  expect(done).toContain('1 post deleted. 1 post could not be updated')
   const forged = Buffer.from(JSON.stringify({ undo: [[mine, { status: 'published' }]] }))
   await press(done, 'class="acts"', { undo: `${forged.toString('base64url')}.x` })
   expect([(await stored(mine))?.status, (await stored(theirs))?.status]).toEqual([

@@ -136,7 +136,7 @@ describe('open conflicts', () => {
     const post = await apart(await created(), { status: 'deleted' }, { title: 'My sky' })
     expect([post.status, post.title]).toEqual(['draft', 'My sky'])
     const html = plainText(await page(ana, path(post, 'conflicts')))
-    expect(html).toContain('Ana Lind deleted this, while ben went on writing')
+    expect(html).toContain('Ana Lind deleted this post while ben was editing it')
     const [conflict] = post.conflicts
     await ana.post(path(post, 'conflicts'), { [`answer-${conflict!.id}`]: 'hidden' })
     expect((await blog.posts.read(post.id))?.status).toBe('deleted')

@@ -187,7 +187,7 @@ describe('two halves of a cluster that cannot see each other', () => {
     expect(one?.body).toBe('One, she says.\n\nTwo.\n\nThree, he says.\n\nFour.\n\nFive.\n\nEight.')
     expect(one?.status).toBe('draft')
     const page = plainText(await (await dora.get(`/admin/posts/${post.id}/conflicts`)).text())
-    expect(page).toContain('emil deleted this, while dora went on writing')
+    expect(page).toContain('emil deleted this post while dora was editing it')
     expect(page).toContain('dora and emil changed the same passage')
     expect(page).toContain('Seven')
   })
