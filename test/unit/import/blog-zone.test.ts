@@ -1,4 +1,4 @@
-/** The zone in which a site's days were seen becomes the blog's, unless somebody has chosen one. */
+/** An import sets the blog's time zone, unless one has already been chosen. */
 
 import { expect, test } from 'vitest'
 import type { ImportSource } from '../../../src/import/source/import-source.ts'
@@ -24,7 +24,7 @@ async function zoneAfter(timeZone: string | undefined, isDryRun = false): Promis
   return (await blog.settings()).timeZone
 }
 
-test('a site that names one gives it to a blog that has none', async () => {
+test('an import sets the time zone of a blog that has none', async () => {
   expect(await zoneAfter(undefined)).toBe('UTC')
   expect(await zoneAfter('Asia/Tokyo', true)).toBe('UTC')
   expect(await zoneAfter('Nowhere/Land')).toBe('UTC')
@@ -32,7 +32,7 @@ test('a site that names one gives it to a blog that has none', async () => {
   expect(await zoneAfter('Europe/Berlin')).toBe('Asia/Tokyo')
 })
 
-test('one that was chosen stays, also where it is UTC', async () => {
+test('an import keeps an explicitly chosen time zone, even UTC', async () => {
   await blog.changeSettings({ timeZone: 'UTC' }, 'ann')
   expect(await zoneAfter('Asia/Tokyo')).toBe('UTC')
 })

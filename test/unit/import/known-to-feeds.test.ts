@@ -1,4 +1,4 @@
-/** Whoever reads the feeds of a blog sees no old post as a new one after its move, and no unchanged one as changed. */
+/** After a migration, feed readers must not see old posts as new, or unchanged posts as updated. */
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -58,7 +58,7 @@ const allOf = (date: string): Record<string, string> => ({
   sitemap: date,
 })
 
-test('a post keeps the id of its old feed, and the day of its last change', async () => {
+test('an imported post keeps its feed id and modification date', async () => {
   await bring('blog.xml', wordpress())
   expect(await textAt('/feed.rss')).toContain(`<guid isPermaLink="false">${guid}</guid>`)
   expect(await textAt('/feed.atom')).toContain(`<id>${guid}</id>`)
@@ -71,12 +71,12 @@ test('a post keeps the id of its old feed, and the day of its last change', asyn
   ).toEqual(allOf('2019-08-09T10:11:12'))
 })
 
-test('without a day of change it has that of its publication', async () => {
+test('the modification date defaults to the publication date', async () => {
   await bring('blog.xml', wordpress({ changed: '0000-00-00 00:00:00' }))
   expect((await datesShown())['atom']).toBe('2019-08-01T08:00:00Z')
 })
 
-test('whoever edits it here changes it now, and its id stays', async () => {
+test('editing an imported post updates its modification date but keeps its feed id', async () => {
   await bring('blog.xml', wordpress())
   const { id, revision } = await postAt(app.blog, 'harvest')
   const options = { ifMatch: [revision], mode: 'replace', by: 'ann' } as const
@@ -89,7 +89,7 @@ test('whoever edits it here changes it now, and its id stays', async () => {
   expect([now.updatedAt, now.feedId?.slice(-4)]).toEqual([now.savedAt, 'p=77'])
 })
 
-test('the same file again changes nothing, also where somebody has edited', async () => {
+test('importing the same file again does not change an edited post', async () => {
   await bring('blog.xml', wordpress())
   const { id, revision } = await postAt(app.blog, 'harvest')
   await app.blog.posts.save(
@@ -102,13 +102,13 @@ test('the same file again changes nothing, also where somebody has edited', asyn
   expect(await postAt(app.blog, 'harvest')).toEqual(before)
 })
 
-test('a text that has changed at its old place since has the day of that change', async () => {
+test("a post that changed in the source gets the source's modification date", async () => {
   await bring('blog.xml', wordpress())
   await bring('blog.xml', wordpress({ text: 'Pears alone.', changed: '2020-01-02 03:04:05' }))
   expect((await postAt(app.blog, 'harvest')).updatedAt).toBe('2020-01-02T03:04:05.000Z')
 })
 
-test('a post that was imported when ids were not kept stays what its readers know', async () => {
+test('a post first imported without a feed id keeps its generated id', async () => {
   await bring('blog.xml', wordpress())
   const imported = await postAt(app.blog, 'harvest')
   const older = openTestApp()
@@ -122,7 +122,7 @@ test('a post that was imported when ids were not kept stays what its readers kno
   expect(feed).toContain(`>${urnOf(imported.id)}</guid>`)
 })
 
-describe('what each format says', () => {
+describe('feed id and modification date', () => {
   const ghost = JSON.stringify({
     db: [
       {
@@ -157,9 +157,9 @@ INSERT INTO \`field_data_body\` (\`entity_type\`, \`entity_id\`, \`body_value\`,
     ['ghost.json', ghost, '6512bd43d9caa6e02c990b0a'],
     ['feed.xml', atom, 'urn:x-pear:9'],
     ['fig.md', markdown, 'urn:x-pear:9'],
-    // Its feeds have the site's address in their ids, which the copy does not name.
+    // Drupal's feed ids contain the site's URL, which is not in the dump.
     ['drupal.sql', drupal, undefined],
-  ])('%s', async (name, text, id) => {
+  ])('are read from %s', async (name, text, id) => {
     await bring(name, text)
     const [entry] = (await app.blog.listings.page({ kind: 'all' }, { limit: 1 })).entries
     const post = await app.blog.posts.read(entry?.id ?? '')
@@ -167,7 +167,7 @@ INSERT INTO \`field_data_body\` (\`entity_type\`, \`entity_id\`, \`body_value\`,
   })
 })
 
-describe('a site of files has feeds that call a post by its address', () => {
+describe('feed ids of static sites', () => {
   const post = '---\ntitle: Fig\ndate: 2018-02-03\n---\nFig\n'
   const named = '---\ntitle: Fig\ndate: 2018-02-03\nurl: /fruit/fig/\n---\nFig\n'
   test.each([
@@ -180,7 +180,7 @@ describe('a site of files has feeds that call a post by its address', () => {
       'https://f.example/posts/fig/',
     ],
     [
-      'Hugo, with an address of its own',
+      'Hugo with an explicit URL',
       'hugo.toml',
       'baseURL = "https://f.example"',
       'content/posts/fig.md',
@@ -220,7 +220,7 @@ describe('a site of files has feeds that call a post by its address', () => {
       'https://f.example/posts/fig/',
     ],
     [
-      'Nikola, with files in its addresses',
+      'Nikola without pretty URLs',
       'conf.py',
       'BLOG_TITLE = "F"\nSITE_URL = "https://f.example/"\nPRETTY_URLS = False',
       'posts/fig.md',
@@ -228,20 +228,20 @@ describe('a site of files has feeds that call a post by its address', () => {
       'https://f.example/posts/fig.html',
     ],
     [
-      'Hugo, whose address nobody has changed',
+      'Hugo with the placeholder baseURL',
       'hugo.toml',
       'baseURL = "https://example.org/"',
       'content/posts/fig.md',
       post,
       undefined,
     ],
-  ])('%s', async (_name, config, said, file, text, id) => {
+  ])('match those of %s', async (_name, config, said, file, text, id) => {
     writeInto(root, { [config]: `${said}\n`, [file]: text })
     await importInto(app.blog, root)
     expect((await postAt(app.blog, 'fig')).feedId).toBe(id)
   })
 
-  test('Pelican, whose address is in the settings for publishing', async () => {
+  test("use the site URL in Pelican's publishconf.py", async () => {
     const settings = {
       'pelicanconf.py': "SITEURL = ''",
       'publishconf.py': "SITEURL = 'https://f.example'",
@@ -252,7 +252,7 @@ describe('a site of files has feeds that call a post by its address', () => {
   })
 })
 
-test('an export carries both into another blog', async () => {
+test('export and restore preserve the feed id and modification date', async () => {
   await bring('blog.xml', wordpress())
   const other = openTestApp()
   for await (const step of app.blog.copies.walk({ addresses: true })) {
@@ -262,7 +262,7 @@ test('an export carries both into another blog', async () => {
   expect(await postAt(other.blog, 'harvest')).toMatchObject({ feedId, updatedAt })
 })
 
-test('where the copy of a database does not name its site, --old-site does', async () => {
+test('--old-site supplies the site URL for the feed ids of a database dump', async () => {
   const nodes = `INSERT INTO \`node\` (\`nid\`, \`type\`, \`title\`, \`uid\`, \`status\`, \`created\`, \`changed\`) VALUES
 (9,'article','Fig',1,1,1517630706,1520139967);
 INSERT INTO \`field_data_body\` (\`entity_type\`, \`entity_id\`, \`body_value\`, \`body_summary\`, \`body_format\`) VALUES
@@ -276,6 +276,6 @@ INSERT INTO \`field_data_body\` (\`entity_type\`, \`entity_id\`, \`body_value\`,
   expect(await textAt('/feed.rss')).toContain(
     '<guid isPermaLink="false">9 at https://f.example</guid>',
   )
-  // An id of Atom is an address.
+  // An Atom id must be a URI.
   expect(await textAt('/feed.atom')).not.toContain('9 at https')
 })

@@ -1,4 +1,4 @@
-/** Texts of megabytes, in each format: none stops a run, and none takes longer than its length. */
+/** Bodies of several megabytes must not stop an import or take more than linear time. */
 
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -66,8 +66,8 @@ const formats: Readonly<Record<string, () => Promise<ImportSource>>> = {
   },
 }
 
-describe.each(Object.entries(formats))('%s', (_format, open) => {
-  test('pictures of 6 MiB inside a text become files; a text longer than any post is named; the rest comes along', async () => {
+describe.each(Object.entries(formats))('large posts from %s', (_format, open) => {
+  test('extracts a 6 MiB inline image, reports an oversized post and imports the rest', async () => {
     const failed: string[] = []
     const listener: ImportListener = {
       ...hears(),
@@ -86,7 +86,7 @@ describe.each(Object.entries(formats))('%s', (_format, open) => {
   }, 60_000)
 })
 
-test('what is no picture is put back where it stood, and words that look like its place stay', () => {
+test('InlineFiles restores extracted URIs and ignores text that resembles a placeholder', () => {
   const script = `data:text/html,${'x'.repeat(5_000)}`
   const text = `data:, [a](${script}) data:,held9x5 (data:image/png;base64,QUJD) data:`
   const inline = new InlineFiles()

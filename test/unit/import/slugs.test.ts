@@ -1,4 +1,4 @@
-/** A title makes the same address wherever it comes in; what was imported under another one keeps it. */
+/** A title gives the same slug in every importer and in the editor. Previously imported posts keep theirs. */
 
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -23,7 +23,7 @@ const slugs = async (): Promise<readonly string[]> => {
   return entries.map(({ slug }) => slug).sort()
 }
 
-/** @param stated - the address that WordPress gave it; empty for a draft that never had one. */
+/** @param stated - the WordPress slug, which is empty for a draft that never had one. */
 const item = (id: number, title: string, stated: string, content = 'Text'): string =>
   `<item><title>${title}</title><guid>https://old.example/?p=${id}</guid><wp:post_id>${id}</wp:post_id>` +
   `<wp:post_name>${stated}</wp:post_name><wp:post_date_gmt>2020-01-02 03:04:05</wp:post_date_gmt>` +
@@ -32,7 +32,7 @@ const wordpress = (...items: readonly string[]): string =>
   `<?xml version="1.0"?><rss xmlns:wp="http://wordpress.org/export/1.2/"><channel>` +
   `<link>https://old.example</link>${items.join('')}</channel></rss>`
 
-describe('a post whose source gives it no address', () => {
+describe('an imported post without a slug', () => {
   const title = 'Über uns: v1.2 und snake_case'
 
   test.each([
@@ -45,12 +45,12 @@ describe('a post whose source gives it no address', () => {
         data: { posts: [{ id: '1', title, html: '<p>Text</p>', published_at: '2020-01-02' }] },
       }),
     ],
-  ])('of %s has the one that the editor would make of its title', async (_, name, content) => {
+  ])('gets the slug that the editor would derive from its title (%s)', async (_, name, content) => {
     expect(await bring(name, content)).toContain('created 1,')
     expect(await slugs()).toEqual([normaliseFields({ title }).slug])
   })
 
-  test('keeps the one under which it is there, and links to it stay', async () => {
+  test('keeps its previously imported slug, so that links to it are unchanged', async () => {
     const other = item(2, 'Other', 'other', '<a href="https://old.example/?p=1">there</a>')
     const stated = 'über-uns-v1.2-und-snake_case'
     await bring('export.xml', wordpress(item(1, title, stated), other))

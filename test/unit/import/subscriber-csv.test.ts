@@ -40,8 +40,8 @@ b@x.org,true,,yearly,true,2021-04-14T10:00:00.000Z
     both,
   ],
   ['Mailchimp', 'Email Address,OPTIN_TIME\na@x.org,2021-04-14 10:00:00', ['a@x.org each']],
-  ['Mailchimp: who left', 'Email Address,UNSUB_TIME\nb@x.org,', ['b@x.org left']],
-  ['Mailchimp: who bounced', 'Email Address,CLEAN_TIME\nc@x.org,2021-04-14', ['c@x.org dropped']],
+  ["Mailchimp's unsubscribed list", 'Email Address,UNSUB_TIME\nb@x.org,', ['b@x.org left']],
+  ["Mailchimp's bounced list", 'Email Address,CLEAN_TIME\nc@x.org,2021-04-14', ['c@x.org dropped']],
   [
     'a German spreadsheet with a title',
     'Leser, 2024\r\n\r\nE-Mail;subscribed_to_emails\r\n a@x.org ;WAHR\r\n;\r\nb@x.org;FALSCH\r\n',

@@ -1,4 +1,4 @@
-/** The old address of a tag leads to it, also where no rule makes one from the other. */
+/** Old tag URLs redirect even if the old slug cannot be derived from the tag's name. */
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -27,7 +27,7 @@ const bring = (name: string, text: string): Promise<string> => {
   return importInto(app.blog, join(root, name))
 }
 
-test('of WordPress, with its feed, its further pages and what it was part of', async () => {
+test('redirects WordPress tag and category URLs, including feeds, pagination and nested categories', async () => {
   const term = (domain: string, slug: string, name: string): string =>
     `<category domain="${domain}" nicename="${slug}"><![CDATA[${name}]]></category>`
   const xml = `<rss xmlns:wp="w" xmlns:content="c"><channel><wp:wxr_version>1.2</wp:wxr_version><item><title>A</title>
@@ -47,7 +47,7 @@ ${term('post_tag', 'aepfel-2', 'Äpfel')}${term('post_tag', '%d1%81%d0%b0%d0%b4'
   ])
 })
 
-test('of Ghost', async () => {
+test('redirects Ghost tag URLs', async () => {
   const posts = [
     {
       id: 'a1',

@@ -19,8 +19,8 @@ test.each([
     'Tools → Export',
   ],
   ['backup.txt', '///DOTCLEAR|1.2.8|single\n\n[categorie cat_id]\n', 'Dotclear', 'Dotclear 2'],
-  ['blog.tar.gz', gzipSync(`${'a.md'.padEnd(257, '\0')}ustar\0`), 'packed', 'unpack it'],
-  ['blog.sql.xz', Buffer.from('fd377a585a000004e6d6b446', 'hex'), 'packed', 'unpack it'],
+  ['blog.tar.gz', gzipSync(`${'a.md'.padEnd(257, '\0')}ustar\0`), 'archive format', 'unpack it'],
+  ['blog.sql.xz', Buffer.from('fd377a585a000004e6d6b446', 'hex'), 'archive format', 'unpack it'],
   [
     'site.zip',
     craftedZip([
@@ -30,7 +30,7 @@ test.each([
     'WordPress',
     'Tools → Export',
   ],
-  ['blog.rar', 'Rar!\x1a\x07\x01\0', 'packed', 'unpack it'],
+  ['blog.rar', 'Rar!\x1a\x07\x01\0', 'archive format', 'unpack it'],
   ['blog.sql.gz', gzipSync('-- MySQL dump 10.13\nCREATE TABLE `node` (\n'), 'database', 'feed'],
   [
     'theme.xml',
@@ -53,11 +53,11 @@ test.each([
   ['blog.xml', '<?xml version="1.0"?>\n<mysqldump>\n</mysqldump>', 'database', 'as SQL'],
   ['notes.enex', '<?xml version="1.0"?>\n<en-export><note/></en-export>', 'Evernote', 'Markdown'],
   ['roam.json', '[{"title":"A","create-time":1,"children":[]}]', 'Roam', 'Markdown'],
-  ['trip.mp4', '\0\0\0 ftypisom\0\0\0\0', 'is a film, and no blog', '/admin/media'],
-  ['setup.exe', 'MZ\0\0\0\0\0\0\0', 'is a program', 'no blog'],
+  ['trip.mp4', '\0\0\0 ftypisom\0\0\0\0', 'is a video, not a blog export', '/admin/media'],
+  ['setup.exe', 'MZ\0\0\0\0\0\0\0', 'is an executable', 'not a blog export'],
   ['blog.wpress', 'package.json\0\0\0', 'All-in-One WP Migration', 'Tools → Export'],
 ])(
-  'a file that is not read is named, with what to do instead (%s)',
+  'identifies an unsupported format and suggests an alternative (%s)',
   async (name, text, kind, way) => {
     writeInto(root, { [name]: text })
     const importing = importInto(blog, join(root, name))

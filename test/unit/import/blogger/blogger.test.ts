@@ -1,4 +1,4 @@
-/** An export of Blogger brought into a blog: as Google Takeout packs it, and as Blogger wrote it before. */
+/** Imports Blogger exports in the Google Takeout and legacy formats. */
 
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -40,7 +40,7 @@ const ofTakeout = feed([
    <title>Not yet</title><content type='html'>Secret</content><published>2012-01-01T00:00:00Z</published></entry>`,
 ])
 
-/** The older export names kinds of entries, and has templates and settings among the posts. */
+/** The legacy export marks entry types with a category, and mixes templates and settings with the posts. */
 const before = feed([
   `<entry><id>tag:blogger.com,1999:blog-4.template.post</id><title>Template</title><content>x</content>
    <category scheme='http://schemas.google.com/g/2005#kind' term='http://schemas.google.com/blogger/2008/kind#template'/></entry>`,
@@ -59,7 +59,7 @@ const before = feed([
    <thr:in-reply-to xmlns:thr='http://purl.org/syndication/thread/1.0' ref='tag:blogger.com,1999:blog-4.post-1'/></entry>`,
 ])
 
-describe('an export of Blogger', () => {
+describe('Blogger import', () => {
   test.each([
     ['feed.atom', ofTakeout],
     ['blog-05-11-2011.xml', before],
@@ -67,7 +67,7 @@ describe('an export of Blogger', () => {
       'takeout.zip',
       craftedZip([{ name: 'Takeout/Blogger/Blogs/Bread/feed.atom', bytes: ofTakeout }]),
     ],
-  ])('brings posts, drafts, comments and old addresses (%s)', async (name, bytes) => {
+  ])('imports posts, drafts, comments and old URLs (%s)', async (name, bytes) => {
     writeInto(root, { [name]: bytes })
     expect(await importInto(blog, join(root, name))).toBe(
       'created 2, updated 0, unchanged 0, failed 0',
@@ -89,7 +89,7 @@ describe('an export of Blogger', () => {
     )
   })
 
-  test('has no shortcodes: brackets are words', async () => {
+  test('treats brackets as text, not shortcodes', async () => {
     const words = 'Run [set a="1"] or [b]not[/b]'
     const entry = `<entry><id>tag:blogger.com,1999:blog-4.post-9</id><blogger:type>POST</blogger:type>
       <blogger:status>LIVE</blogger:status><title>Set</title><content type='html'>${words}</content>

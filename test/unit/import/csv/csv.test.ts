@@ -18,7 +18,7 @@ emptyForEach((...made) => {
   ;[root, blog] = made
 })
 
-test('a table of Webflow brings its posts; what was archived, or never published, is a draft', async () => {
+test('imports a Webflow CSV file, with archived and unpublished posts as drafts', async () => {
   writeInto(root, {
     'posts.csv':
       'Name,Slug,Item ID,Archived,Draft,Published On,Post Body,Post Summary,Tags\r\n' +
@@ -39,7 +39,7 @@ test('a table of Webflow brings its posts; what was archived, or never published
   for (const slug of ['old', 'new']) expect((await anyPostAt(blog, slug)).status).toBe('draft')
 })
 
-test('a spreadsheet as Windows saves it: semicolons, a title above the columns, and its code page', async () => {
+test('imports a Windows CSV file with semicolons, a caption row and a legacy encoding', async () => {
   const text =
     'My posts;;\r\nTitle;Date;Text\r\nTo Málaga;14.04.2021;"By *train*.\r\n\r\nAnd back."\r\n;;\r\n'
   writeInto(root, { 'a.csv': Buffer.from(text, 'latin1') })
@@ -54,7 +54,7 @@ test('a spreadsheet as Windows saves it: semicolons, a title above the columns, 
   })
 })
 
-test('a table of Shopify, with days before months', async () => {
+test('imports a Shopify CSV file with day-first dates', async () => {
   writeInto(root, {
     'a.csv':
       'ID,Handle,Title,Body HTML,Published At,Image Src\n' +
@@ -69,13 +69,13 @@ test('a table of Shopify, with days before months', async () => {
   })
 })
 
-test('a table whose dates a spreadsheet saved as numbers, and whose columns have other names', async () => {
+test('imports a CSV file with serial dates and alternative column names', async () => {
   writeInto(root, { 'a.csv': 'Title,Time,Post\nTo Porto,45678,By train.\n' })
   expect(await importInto(blog, join(root, 'a.csv'))).toMatch('created 1')
   expect((await postAt(blog, 'to-porto')).publishedAt).toBe('2025-01-21T00:00:00.000Z')
 })
 
-test('a table of something else is refused with what its columns should be called', async () => {
+test('rejects a CSV file without title and body columns, and names the expected ones', async () => {
   writeInto(root, { 'a.csv': 'Datum,Betrag\n1.2.2021,12\n' })
   await expect(importInto(blog, join(root, 'a.csv'))).rejects.toThrow(
     /has the columns Datum, Betrag: call that of the titles "title"/,
@@ -89,7 +89,7 @@ const ofWix = (text: string, ...decorations: readonly unknown[]): unknown => ({
   textData: { text, decorations },
 })
 
-test('a table of Wix: the text as it looked, its pictures, and no ids for tags', async () => {
+test('imports rich text and images from a Wix CSV file, and ignores tag ids', async () => {
   const link = { type: 'LINK', linkData: { link: { url: 'https://a.example/' } } }
   const rich = ricos(
     { type: 'HEADING', headingData: { level: 2 }, nodes: [ofWix('By train')] },
@@ -121,7 +121,7 @@ test('a table of Wix: the text as it looked, its pictures, and no ids for tags',
   expect(await anyPostAt(blog, 'new')).toMatchObject({ status: 'draft', body: 'Plain', tags: [] })
 })
 
-test('a table of beehiiv: what only those who pay could read is a draft', async () => {
+test('imports premium posts from a beehiiv CSV file as drafts', async () => {
   writeInto(root, {
     'posts.csv':
       'id,web_title,status,audience,content_tags,url,web_subtitle,content_html,created_at\n' +

@@ -1,5 +1,3 @@
-/** A blog from a copy of the database of b2evolution. */
-
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
@@ -18,7 +16,7 @@ emptyForEach((...made) => {
   ;[root, blog] = made
 })
 
-test('texts with their pictures, tags, authors and comments; what not everybody could read is a draft', async () => {
+test('imports b2evolution posts with images, tags, authors and comments, and restricted posts as drafts', async () => {
   const item = {
     ...{ post_creator_user_ID: 1, post_datestart: '2012-05-06 07:08:09', post_ityp_ID: 1 },
     ...{ post_status: 'published', post_single_view: 'normal', post_main_cat_ID: 3 },

@@ -1,4 +1,4 @@
-/** Blogs from copies of the databases of other programs. */
+/** Imports blogs from the SQL dumps of several CMSs. */
 
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -39,7 +39,7 @@ async function areDrafts(...slugs: readonly string[]): Promise<void> {
     expect([slug, (await anyPostAt(blog, slug)).status]).toEqual([slug, 'draft'])
 }
 
-test('WordPress: the posts of its export, with old addresses, terms, authors and comments', async () => {
+test('WordPress: imports posts with old URLs, terms, authors and comments', async () => {
   const post = { ...{ post_author: 1, post_excerpt: '', post_password: '', post_parent: 0 } }
   const shown = { ...post, post_type: 'post', post_status: 'publish' }
   const date = { post_date: '2020-02-03 01:00:00', post_date_gmt: '2020-02-03 00:00:00' }
@@ -116,7 +116,7 @@ test('WordPress: the posts of its export, with old addresses, terms, authors and
   expect((await blog.listings.page({ kind: 'all' }, { limit: 9 })).entries).toHaveLength(2)
 })
 
-test('Joomla: its articles; what not everybody could read is a draft', async () => {
+test('Joomla: imports articles, and restricted ones as drafts', async () => {
   const article = {
     ...{
       introtext: '<p>First [sic].</p>',
@@ -183,55 +183,58 @@ test.each([
     ],
     ['comment__comment_body', 'taxonomy_term_field_data', 'users_field_data'],
   ],
-] as const)('%s: its nodes, under both of their addresses', async (_name, names, more) => {
-  const [nodes, bodies, aliases, from, path, comments, node] = names
-  const [words, terms, users] = more
-  const text = {
-    entity_id: 1,
-    body_value: '<p>See\n<a href="/node/2">two</a></p>',
-    body_summary: '',
-    body_format: 'full_html',
-  }
-  await bring(
-    table(
-      nodes,
-      { nid: 1, type: 'article', title: 'One < two', uid: 3, status: 1, created: 1_300_000_000 },
-      { nid: 2, type: 'page', title: 'Two', uid: 3, status: 1, created: 1_300_000_001 },
-      { nid: 3, type: 'article', title: 'Three', uid: 3, status: 0, created: 1_300_000_002 },
-    ),
-    table(
-      bodies,
-      text,
-      { ...text, entity_id: 2, body_value: 'a <b>\nc', body_format: 'plain_text' },
-      { ...text, entity_id: 3 },
-    ),
-    table(aliases, { [from]: path, alias: 'blog/one' }),
-    table('taxonomy_index', { nid: 1, tid: 5 }),
-    table(terms, { tid: 5, name: 'Rail' }),
-    table(users, { uid: 3, name: 'ann' }),
-    table(comments, {
-      cid: 6,
-      pid: 0,
-      [node]: 1,
-      uid: 0,
-      name: 'Bo',
-      mail: '',
-      homepage: '',
-      created: 1_300_000_009,
-      status: 1,
-    }),
-    table(words, { entity_id: 6, comment_body_value: '<p>Good</p>' }),
-  )
-  expect(await postAt(blog, 'one')).toMatchObject({
-    ...{ title: 'One < two', author: 'ann', tags: ['rail'], aliases: ['blog/one', 'node/1'] },
-    ...{ publishedAt: '2011-03-13T07:06:40.000Z', body: 'See [two](/pages/two)\n' },
-  })
-  expect(await postAt(blog, 'two')).toMatchObject({ kind: 'page', body: 'a \\<b>\\\nc\n' })
-  expect(await commentsOn('one')).toEqual([['Bo', 'Good']])
-  await areDrafts('three')
-})
+] as const)(
+  '%s: imports nodes with both their alias and their node URL',
+  async (_name, names, more) => {
+    const [nodes, bodies, aliases, from, path, comments, node] = names
+    const [words, terms, users] = more
+    const text = {
+      entity_id: 1,
+      body_value: '<p>See\n<a href="/node/2">two</a></p>',
+      body_summary: '',
+      body_format: 'full_html',
+    }
+    await bring(
+      table(
+        nodes,
+        { nid: 1, type: 'article', title: 'One < two', uid: 3, status: 1, created: 1_300_000_000 },
+        { nid: 2, type: 'page', title: 'Two', uid: 3, status: 1, created: 1_300_000_001 },
+        { nid: 3, type: 'article', title: 'Three', uid: 3, status: 0, created: 1_300_000_002 },
+      ),
+      table(
+        bodies,
+        text,
+        { ...text, entity_id: 2, body_value: 'a <b>\nc', body_format: 'plain_text' },
+        { ...text, entity_id: 3 },
+      ),
+      table(aliases, { [from]: path, alias: 'blog/one' }),
+      table('taxonomy_index', { nid: 1, tid: 5 }),
+      table(terms, { tid: 5, name: 'Rail' }),
+      table(users, { uid: 3, name: 'ann' }),
+      table(comments, {
+        cid: 6,
+        pid: 0,
+        [node]: 1,
+        uid: 0,
+        name: 'Bo',
+        mail: '',
+        homepage: '',
+        created: 1_300_000_009,
+        status: 1,
+      }),
+      table(words, { entity_id: 6, comment_body_value: '<p>Good</p>' }),
+    )
+    expect(await postAt(blog, 'one')).toMatchObject({
+      ...{ title: 'One < two', author: 'ann', tags: ['rail'], aliases: ['blog/one', 'node/1'] },
+      ...{ publishedAt: '2011-03-13T07:06:40.000Z', body: 'See [two](/pages/two)\n' },
+    })
+    expect(await postAt(blog, 'two')).toMatchObject({ kind: 'page', body: 'a \\<b>\\\nc\n' })
+    expect(await commentsOn('one')).toEqual([['Bo', 'Good']])
+    await areDrafts('three')
+  },
+)
 
-test('Drupal: what a module or the site closed to visitors is a draft', async () => {
+test('Drupal: imports nodes that anonymous visitors could not read as drafts', async () => {
   const node = { type: 'article', uid: 3, status: 1, created: 1_300_000_000 }
   const body = { body_value: '<p>x</p>', body_summary: '', body_format: 'full_html' }
   const tables = [
@@ -253,7 +256,7 @@ test('Drupal: what a module or the site closed to visitors is a draft', async ()
   )
 })
 
-test('Textpattern: the HTML that it made, without the tags of its templates', async () => {
+test('Textpattern: imports the rendered HTML without template tags', async () => {
   const article = {
     ...{
       Posted: '2009-07-01 00:30:00',
@@ -313,7 +316,7 @@ test('Textpattern: the HTML that it made, without the tags of its templates', as
   await areDrafts('two', 'three')
 })
 
-test('Serendipity: both parts of an entry; its own marks where their plugin was on', async () => {
+test('Serendipity: joins both parts of an entry and applies the markup plugin', async () => {
   const entry = {
     timestamp: 1_267_660_800,
     author: 'ann',
@@ -357,7 +360,7 @@ test('Serendipity: both parts of an entry; its own marks where their plugin was 
   await areDrafts('two', 'three', 'four')
 })
 
-test('Typecho: Markdown as it was written, by the clock of its site', async () => {
+test("Typecho: keeps Markdown and uses the site's time zone", async () => {
   const text = {
     created: 1_580_661_000,
     authorId: 1,
@@ -408,7 +411,7 @@ test('Typecho: Markdown as it was written, by the clock of its site', async () =
   expect((await blog.listings.page({ kind: 'all' }, { limit: 9 })).entries).toHaveLength(1)
 })
 
-test('pictures of a site that its database does not name are fetched from the address that is said', async () => {
+test('downloads images from --old-site when the dump has no site URL', async () => {
   const asked: string[] = []
   const fetched = await openFetchedMedia({
     get: (address) => {
@@ -435,7 +438,7 @@ test('pictures of a site that its database does not name are fetched from the ad
   expect((await postAt(blog, 'one')).body).toMatch(/^!\[\]\(\/media\/a-\w+\.png\)\n$/)
 })
 
-test('of several blogs in one database the largest is brought, and the others are named', async () => {
+test('imports the largest blog in a dump and reports the others', async () => {
   const post = {
     post_type: 'post',
     post_status: 'publish',
@@ -455,7 +458,7 @@ test('of several blogs in one database the largest is brought, and the others ar
   expect((await blog.posts.bySlug('one')).kind).not.toBe('post')
 })
 
-test('a database without a blog that is known is refused, with what to do instead', async () => {
+test('rejects a dump of an unsupported CMS and suggests an alternative', async () => {
   await expect(bring(table('phpbb_topics', { id: 1, title: 'x' }))).rejects.toThrow(
     'save its feed and import that',
   )

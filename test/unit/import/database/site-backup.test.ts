@@ -1,4 +1,4 @@
-/** Copies of WordPress, as its owners have them: in old encodings, and among all files of the site. */
+/** WordPress dumps in legacy encodings and inside full site backups. */
 
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -14,7 +14,7 @@ emptyForEach((...made) => {
   ;[root, blog] = made
 })
 
-describe('a copy of WordPress', () => {
+describe('WordPress dump import', () => {
   const posts = (content: string): string =>
     table('wp_posts', {
       ...{ ID: 1, post_type: 'post', post_status: 'publish', post_name: 'one', post_title: 'One' },
@@ -26,7 +26,7 @@ describe('a copy of WordPress', () => {
     ['latin1', Buffer.from('Straße').toString('latin1'), 'Straße'],
     ['cp1251', '\xef\xf0\xe8\xe2\xe5\xf2', 'привет'],
     ['gbk', '\xc4\xe3\xba\xc3', '你好'],
-  ])('in the encoding that it names, %s, has its letters', async (encoding, written, read) => {
+  ])('decodes the declared encoding %s', async (encoding, written, read) => {
     const copy = `-- MySQL dump 10.13\n/*!40101 SET NAMES ${encoding} */;\n${posts(written)}`
     writeInto(root, { 'blog.sql': Buffer.from(copy, 'latin1') })
     await importInto(blog, join(root, 'blog.sql'))
@@ -44,7 +44,7 @@ describe('a copy of WordPress', () => {
   }
 
   test.each(['folder', 'zip'])(
-    'among the files of its site is found, with the pictures (%s)',
+    'finds the dump and images in a full site backup (%s)',
     async (form) => {
       if (form === 'folder') writeInto(root, backup)
       else {

@@ -1,10 +1,8 @@
-/** The rows in a copy of a database, as mysqldump and phpMyAdmin write them. */
-
 import { describe, expect, test } from 'vitest'
 
 import { SqlRowParser } from '../../../../src/import/database/sql-rows.ts'
 
-/** @param step - characters that arrive at a time. */
+/** @param step - the chunk size in characters. */
 function rowsIn(dump: string, step = dump.length): { rows: readonly unknown[]; isWhole: boolean } {
   const wanted = new Set(['id', 'text', 'last'])
   const reader = new SqlRowParser((table) => (table === 'skipped' ? undefined : wanted), new Map())
@@ -42,8 +40,8 @@ const expected = [
   { id: '-4', last: '山' },
 ]
 
-describe('a copy of a database', () => {
-  test.each([1, 2, 7, 64, 100_000])('gives its rows, however it arrives (%d)', (step) => {
+describe('SqlRowParser', () => {
+  test.each([1, 2, 7, 64, 100_000])('parses the same rows with a chunk size of %d', (step) => {
     expect(rowsIn(dump, step)).toEqual({ rows: expected, isWhole: true })
   })
 
@@ -51,7 +49,7 @@ describe('a copy of a database', () => {
     ['ANSI', 'CREATE TABLE "a" (\n  "id" int,\n  "text" text,\n  KEY "k" ("id")\n);\n', `'b "" c'`],
     ['no', 'CREATE TABLE a (\n  id int,\n  text text,\n  PRIMARY KEY (id)\n);\n', `'b "" c'`],
     ['mydumper’s', 'CREATE TABLE `a` (\n`id` int,\n`text` text\n);\n', String.raw`"b \"\" c"`],
-  ])('is read with %s quotes', (_whose, table, value) => {
+  ])('parses a dump with %s quotes', (_whose, table, value) => {
     const { rows } = rowsIn(`${table}INSERT INTO a VALUES (1,${value}),(2,'it''s');`)
     expect(rows).toEqual([
       { id: '1', text: 'b "" c' },
@@ -59,18 +57,18 @@ describe('a copy of a database', () => {
     ])
   })
 
-  test('that was cut off gives the rows before the cut', () => {
+  test('yields the complete rows of a truncated dump', () => {
     const cut = dump.slice(0, dump.indexOf('(3,'))
     expect(rowsIn(cut, 50)).toEqual({ rows: expected.slice(0, 2), isWhole: false })
   })
 
-  test('of long texts in small pieces is read in the time that its length takes', () => {
+  test('parses a long value that arrives in small chunks in linear time', () => {
     const text = "a''\\n".repeat(400_000)
     const { rows } = rowsIn(`INSERT INTO a (text) VALUES ('${text}');`, 4_096)
     expect(JSON.stringify(rows).length).toBeGreaterThan(1_500_000)
   })
 
-  test('with a row that no post could be is refused', () => {
+  test('rejects a row that exceeds the maximum post size', () => {
     expect(() => rowsIn(`INSERT INTO a (text) VALUES ('${'a'.repeat(40_000_000)}`)).toThrow(
       'larger than any post',
     )

@@ -28,7 +28,6 @@ emptyForEach((...made) => {
   ;[root, blog] = made
 })
 
-/** @param more - of the run, and of the blog that it meets. */
 async function bring(
   source: string | Uint8Array,
   more: { readonly isDryRun?: boolean; readonly into?: Blog } = {},
@@ -41,7 +40,7 @@ async function bring(
   return counts(await importDisqus(path, await openXmlFiles(path), options))
 }
 
-/** Posts as people have them before their comments come: a folder of Markdown. */
+/** Imports the posts that the comments belong to. */
 async function posts(files: Readonly<Record<string, string>>): Promise<void> {
   said = []
   const folder = join(root, 'posts')
@@ -86,15 +85,15 @@ const bodies = async (slug: string): Promise<readonly string[]> =>
 
 const hello = { 'hello.md': '---\ntitle: Hello\ndate: 2012-01-01\n---\nText\n' }
 
-describe('comments of Disqus', () => {
-  test('of a thread that was deleted stay behind, and are counted', async () => {
+describe('Disqus import', () => {
+  test('skips and reports the comments of a deleted thread', async () => {
     await posts(hello)
     const gone = thread(1, 'http://old.example/hello/', '', '<isDeleted>true</isDeleted>')
     expect(await bring(disqus(gone + post(8)))).toBe('created 0, updated 0, unchanged 0, failed 0')
     expect(said.join()).toContain('threads that were deleted')
   })
 
-  test('come to posts of Markdown with author, date, thread and text; a second run writes nothing', async () => {
+  test('imports author, date, parent and body, and changes nothing on a second run', async () => {
     await posts(hello)
     const source = disqus(
       thread(1, 'http://old.example/hello/') +
@@ -132,7 +131,7 @@ describe('comments of Disqus', () => {
     )
   })
 
-  test('that were written for Disqus to take come to the same posts, and are no posts', async () => {
+  test("reads Disqus's WXR import format as comments, not posts", async () => {
     await posts(hello)
     const comment = (id: number, parent: number, approved: string): string =>
       `<item><title>Hello</title><link>http://old.example/hello/</link><content:encoded/>
@@ -155,7 +154,7 @@ ${comment(1, 0, '1')}${comment(2, 1, '1')}${comment(3, 0, '0')}</channel></rss>`
     expect(third?.status).toBe('pending')
   })
 
-  test('what moderators and authors did with them since stays', async () => {
+  test('keeps moderation decisions made since the last import', async () => {
     await posts(hello)
     const source = disqus(thread(1, 'http://old.example/hello/') + post(1) + post(2))
     await bring(source)
@@ -166,7 +165,7 @@ ${comment(1, 0, '1')}${comment(2, 1, '1')}${comment(3, 0, '0')}</channel></rss>`
     expect(await bodies('hello')).toEqual(['Comment 2'])
   })
 
-  test('links lead where they said, without the way over disq.us', async () => {
+  test('unwraps disq.us redirect links', async () => {
     await posts(hello)
     const to = (address: string, words: string): string =>
       `<a href="http://disq.us/url?url=${encodeURIComponent(`${address}:PeM-F2Xc12ChZhRwn5y4c14vlvI`)}&amp;cuid=3321886" rel="nofollow noopener" title="${address}">${words}</a>`
@@ -186,7 +185,7 @@ ${comment(1, 0, '1')}${comment(2, 1, '1')}${comment(3, 0, '0')}</channel></rss>`
     expect(other).toContain('disq.us/url')
   })
 
-  test('deleted ones stay behind, spam and held ones come as such; an answer keeps its place', async () => {
+  test('skips deleted comments but not their replies, and keeps spam and pending statuses', async () => {
     await posts(hello)
     expect(
       await bring(
@@ -207,32 +206,28 @@ ${comment(1, 0, '1')}${comment(2, 1, '1')}${comment(3, 0, '0')}</channel></rss>`
   })
 })
 
-describe('a thread finds its post', () => {
+describe('matching a Disqus thread to a post', () => {
   const old = {
     'a.md':
       '---\ntitle: A\ndate: 2012-05-06\nslug: new-name\naliases: [/2012/05/old-name.html, "/?p=42"]\n---\nText\n',
     'draft.md': '---\ntitle: Draft\ndraft: true\n---\nText\n',
   }
   test.each([
-    ['by an old address', 'http://www.old.example/2012/05/old-name.html?utm_source=x#more', ''],
-    ['by an old address without its ending', 'https://old.example/2012/05/old-name/', ''],
-    [
-      'by its slug at the end of any address',
-      'http://old.example/blog/2012/05/new-name/index.html',
-      '',
-    ],
-    ['by its address here', 'http://new.example/posts/new-name', ''],
-    ["by WordPress's number", 'http://old.example/gone/', '42 http://old.example/?p=42'],
-    ['by the identifier that is an address', '', 'http://old.example/2012/05/old-name.html'],
-    ['by the identifier that is a path', 'http://old.example/?x=1', '/2012/05/old-name.html'],
-    ['by the identifier that is its slug', 'http://old.example/', 'new-name'],
-  ])('%s', async (_, link, identifier) => {
+    ['an old URL', 'http://www.old.example/2012/05/old-name.html?utm_source=x#more', ''],
+    ['an old URL without its extension', 'https://old.example/2012/05/old-name/', ''],
+    ['the slug at the end of any URL', 'http://old.example/blog/2012/05/new-name/index.html', ''],
+    ['the new URL', 'http://new.example/posts/new-name', ''],
+    ['the WordPress post id', 'http://old.example/gone/', '42 http://old.example/?p=42'],
+    ['a URL identifier', '', 'http://old.example/2012/05/old-name.html'],
+    ['a path identifier', 'http://old.example/?x=1', '/2012/05/old-name.html'],
+    ['a slug identifier', 'http://old.example/', 'new-name'],
+  ])('matches by %s', async (_, link, identifier) => {
     await posts(old)
     expect(await bring(disqus(thread(1, link, identifier) + post(1)))).toContain('created 1,')
     expect(await bodies('new-name')).toEqual(['Comment 1'])
   })
 
-  test('that is a draft; two threads of one page are one discussion', async () => {
+  test('matches drafts, and merges two threads of the same page', async () => {
     await posts({ ...old, ...hello })
     const threads =
       thread(1, 'http://old.example/draft/') +
@@ -245,7 +240,7 @@ describe('a thread finds its post', () => {
     expect(second?.parent).toBe(first?.id)
   })
 
-  test('of several with one name, the one of that date; where none is, none', async () => {
+  test('uses the date to choose between equal slugs, and skips the thread if none fits', async () => {
     await posts({
       '2012/05/06-news.md': '---\ntitle: News\n---\nOld\n',
       '2013/07/08-news.md': '---\ntitle: News\n---\nNew\n',
@@ -265,7 +260,7 @@ describe('a thread finds its post', () => {
     ])
   })
 
-  test('that is not here yet: it is named with what to do, and doing it helps', async () => {
+  test('reports a thread without a post, and imports it once the post exists', async () => {
     const source = disqus(
       thread(1, 'http://old.example/hello/') +
         thread(2, 'http://old.example/') +
@@ -286,7 +281,7 @@ describe('a thread finds its post', () => {
     expect(await bring(source)).toBe('created 2, updated 0, unchanged 0, failed 2')
   })
 
-  test('that was deleted here: its comments are not brought to nobody', async () => {
+  test('skips the comments of a deleted post', async () => {
     await posts(hello)
     const id = (await blog.posts.holder({ slug: 'hello' })) ?? ''
     await blog.posts.save(id, { status: 'deleted' }, { ifMatch: '*', mode: 'change', by: 'ann' })
@@ -298,7 +293,7 @@ describe('a thread finds its post', () => {
   })
 })
 
-test('a blog whose WordPress was kept in step with Disqus has each comment once, and answers find theirs', async () => {
+test('deduplicates comments that are in both WordPress and Disqus, and keeps replies attached', async () => {
   const wordpress = join(root, 'wordpress.xml')
   const comment = (id: number, parent: number, words: string): string =>
     `<wp:comment><wp:comment_id>${id}</wp:comment_id><wp:comment_author>Ann Bee</wp:comment_author><wp:comment_date_gmt>2012-02-03 04:05:0${id}</wp:comment_date_gmt>` +
@@ -331,11 +326,11 @@ ${comment(1, 0, 'Comment 1')}${comment(2, 1, 'Comment *2*')}</item></channel></r
   }
 })
 
-describe('files of Disqus', () => {
+describe('Disqus export parsing', () => {
   const whole = disqus(thread(1, 'http://old.example/hello/') + post(1) + post(2) + post(3))
   beforeEach(() => posts(hello))
 
-  test('by gzip, in UTF-16, with a mark and other line ends are read as they are', async () => {
+  test('reads gzip, UTF-16, a BOM and CRLF line endings', async () => {
     const forms = [
       gzipSync(whole),
       `\uFEFF${whole.replaceAll('\n', '\r\n')}`,
@@ -345,7 +340,7 @@ describe('files of Disqus', () => {
     for (const form of forms) expect(await bring(form)).toContain('unchanged 3, failed 0')
   })
 
-  test('as the documentation of Disqus shows them, with what the site called its things', async () => {
+  test("reads the documented format that refers to threads by the site's ids", async () => {
     const source = `<?xml version="1.0"?><disqus xmlns="http://disqus.com" xmlns:dsq="http://disqus.com/disqus-internals">
       <thread dsq:id="2"><id>hello</id><link/><title/><message/><createdAt>2012-12-12T12:12:12</createdAt></thread>
       <post dsq:id="1"><id>2</id><message>Mother
@@ -363,7 +358,7 @@ describe('files of Disqus', () => {
     expect(found[1]?.parent).toBe(found[0]?.id)
   })
 
-  test('cut off at any place give what came before, and say so', async () => {
+  test('imports the start of a file truncated at any offset, and reports the truncation', async () => {
     const from = whole.indexOf('<post dsq:id="2"')
     await fc.assert(
       fc.asyncProperty(fc.integer({ min: from, max: whole.length - 12 }), async (at) => {
@@ -377,7 +372,7 @@ describe('files of Disqus', () => {
     expect(await bodies('hello')).toHaveLength(3)
   })
 
-  test('with a comment larger than any, or one without an end: it is named, the rest comes', async () => {
+  test('reports oversized and unclosed comments, and imports the rest', async () => {
     const huge = post(2, { html: 'x'.repeat(5_000_000) })
     const open = post(3).replace('</post>', '')
     const source = disqus(
@@ -388,7 +383,7 @@ describe('files of Disqus', () => {
     expect(said).toEqual(['comment 2: larger than 4 MiB', 'comment 3: it has no end'])
   })
 
-  test('with entities of their own, or elements without end inside one another, do no harm', async () => {
+  test('does not expand entities, and survives very deep nesting', async () => {
     const bomb = whole
       .replace(
         '<disqus',
@@ -400,13 +395,13 @@ describe('files of Disqus', () => {
     expect((await commentsOf('hello'))[0]?.author).toBe('&b;&c;')
   })
 
-  test('that are none are refused in words', async () => {
+  test('rejects a file that is not a Disqus export', async () => {
     await expect(bring('<html><body>Not found</body></html>')).rejects.toThrow(
       'is no export of Disqus',
     )
   })
 
-  test('of any comment never end the run', async () => {
+  test("accepts arbitrary text in a comment's fields", async () => {
     const text = fc.string({ unit: 'binary', maxLength: 60 })
     await fc.assert(
       fc.asyncProperty(text, text, text, async (html, author, at) => {
@@ -427,7 +422,7 @@ describe('files of Disqus', () => {
   })
 })
 
-test('a store that refuses ends the run with what is left; the next run goes on', async () => {
+test('a store failure stops a Disqus import with the remaining count, and the next run resumes', async () => {
   await posts(hello)
   const source = disqus(thread(1, 'http://old.example/hello/') + post(1) + post(2))
   const refusing: Blog = {

@@ -35,7 +35,7 @@ const backup = String.raw`///DOTCLEAR|2.27|single
 "2","7","2010-05-13 11:00:00","Europe/Paris","Buy","","<p>Buy this.</p>","-2","0"
 `
 
-test('a backup of Dotclear brings posts, pages, drafts, comments, categories, tags and old addresses', async () => {
+test('imports posts, pages, drafts, comments, categories, tags and old URLs from a Dotclear backup', async () => {
   writeInto(root, { 'backup.txt': backup, 'uploads/mer.png': png })
   expect(await importInto(blog, join(root, 'backup.txt'))).toBe(
     'created 3, updated 0, unchanged 0, failed 0',
@@ -61,7 +61,7 @@ test('a backup of Dotclear brings posts, pages, drafts, comments, categories, ta
   expect((await postAt(blog, 'a-propos')).kind).toBe('page')
 })
 
-test('of a backup that is cut off, the last post is left out, and that is said', async () => {
+test('skips the incomplete last post of a truncated Dotclear backup and reports the truncation', async () => {
   writeInto(root, { 'backup.txt': backup.slice(0, backup.indexOf('Du pain')) })
   const said: string[] = []
   expect(await importInto(blog, join(root, 'backup.txt'), said)).toBe(
@@ -70,7 +70,7 @@ test('of a backup that is cut off, the last post is left out, and that is said',
   expect(said).toContain('truncated files')
 })
 
-test('the names of authors are those that readers saw', async () => {
+test('uses the display names of Dotclear authors', async () => {
   const users = `
 [user user_id,user_name,user_firstname,user_displayname]
 "anne","Moreau","Anne",""
@@ -86,7 +86,7 @@ test.each([
     'entries.txt',
     'TITLE: Vers Porto\nDATE: 05/12/2010 09:00:00\n-----\nBODY:\nEn train.\n-----\n--------\n',
   ],
-])('an export that was packed alone (%s) is read as if it had not been', async (name, bytes) => {
+])('imports a zip that contains a single export file (%s)', async (name, bytes) => {
   const [of, resource] = ['blog/', '__MACOSX/blog/._'].map((start) => start + name)
   writeInto(root, {
     'backup.zip': craftedZip([

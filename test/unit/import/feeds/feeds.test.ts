@@ -1,4 +1,4 @@
-/** Feeds brought into a blog: RSS, Atom and JSON Feed, which are the only export of many programs. */
+/** Imports RSS, Atom and JSON feeds. */
 
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -62,7 +62,7 @@ test.each([
   ['feed.xml', ofRss],
   ['atom.xml', ofAtom],
   ['feed.json', ofJson],
-])('a feed brings posts with words, dates, tags and old addresses (%s)', async (name, feed) => {
+])('imports bodies, dates, tags and old URLs from a feed (%s)', async (name, feed) => {
   expect(await bring(name, feed)).toBe('created 1, updated 0, unchanged 0, failed 0')
   const post = await postAt(blog, 'to-porto')
   expect(post).toMatchObject({
@@ -77,7 +77,7 @@ test.each([
   expect(await bring(name, feed)).toBe('created 0, updated 0, unchanged 1, failed 0')
 })
 
-test('a post of which the feed has only the beginning is a draft that leads to the rest', async () => {
+test('imports a truncated feed entry as a draft that links to the full post', async () => {
   const item = (name: string, description: string): string =>
     `<item><title>${name}</title><link>https://bread.example/post/${name}</link>
      <pubDate>Thu, 12 May 2011 00:46:00 GMT</pubDate><description><![CDATA[${description}]]></description>
@@ -95,14 +95,14 @@ test('a post of which the feed has only the beginning is a draft that leads to t
   expect(body).toContain('We went by ...\n\n<https://bread.example/post/cut>')
 })
 
-test('entries that are parts of one page have no old address, and are named by their titles', async () => {
+test('feed entries with fragment URLs get no alias, and a slug from their title', async () => {
   const item = (name: string): string => `<item><title>${name}</title>
     <guid>https://bread.example/index.html#${name}</guid><description>&lt;p&gt;Rye&lt;/p&gt;</description></item>`
   await bring('rss.xml', rss(item('one') + item('two')))
   expect((await postAt(blog, 'two')).aliases).toEqual([])
 })
 
-test('pictures of the old site are fetched: from its own address, and from where its program keeps them', async () => {
+test('selects images on the old site and its media host for download, but no others', async () => {
   const pictures = [
     'https://bread.example/oven.jpg',
     'https://static.wixstatic.com/media/a~mv2.png',
@@ -126,7 +126,7 @@ test('pictures of the old site are fetched: from its own address, and from where
   expect(fetched).toEqual(pictures)
 })
 
-test('what a program adds to each text in its feed does not come: a line that leads back, a picture that counts', async () => {
+test('removes feed footers and tracking pixels', async () => {
   const link = 'https://bread.example/2011/to-porto/'
   const counting =
     '<img src="https://medium.example/_/stat?event=seen" width="1" height="1" alt="">'
@@ -142,7 +142,7 @@ test('what a program adds to each text in its feed does not come: a line that le
   )
 })
 
-test('a summary is the words of the post alone', async () => {
+test('removes footers and "read more" links from summaries', async () => {
   const address = 'https://bread.example/rye/'
   const added = `<p>The post <a href="${address}?utm_source=rss">Rye</a> first appeared on <a href="https://bread.example">Bread</a>.</p>`
   const item = (name: string, summary: string): string =>
@@ -154,7 +154,7 @@ test('a summary is the words of the post alone', async () => {
   expect(entries.map(({ summary }) => summary).sort()).toEqual(['Rye and …', 'Rye and…'])
 })
 
-test('relative addresses lead where they led on the page of their entry', async () => {
+test("resolves relative URLs against the entry's URL", async () => {
   const html = '<p><img src="crust.png"> <a href="../rye/">Rye</a> <a href="#top">Up</a></p>'
   const item = (name: string, text: string): string =>
     `<item><title>${name}</title><link>/baked/${name}/</link><description><![CDATA[${text}]]></description></item>`
@@ -164,7 +164,7 @@ test('relative addresses lead where they led on the page of their entry', async 
   )
 })
 
-test('in Atom they lead to where xml:base says', async () => {
+test('resolves relative URLs in Atom against xml:base', async () => {
   await bring(
     'feed.xml',
     `<feed xmlns="http://www.w3.org/2005/Atom"><entry><title>Oats</title><link href="https://bread.example/oats"/>

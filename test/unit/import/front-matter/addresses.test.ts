@@ -33,7 +33,7 @@ describe('slugs', () => {
     expect(slugFromFile(path)).toBe(slug)
   })
 
-  test('any text gives a slug that the store takes, or none', () => {
+  test('any string gives a valid or empty slug', () => {
     fc.assert(
       fc.property(
         fc.oneof(fc.string({ unit: 'grapheme' }), fc.string({ maxLength: 400 })),
@@ -67,7 +67,7 @@ describe('slugs', () => {
     expect(read.aliases).toEqual(aliases)
   })
 
-  test('two files that want one slug get two, in the order they come', () => {
+  test('duplicate slugs are numbered in order', () => {
     const own = uniqueSlugs()
     expect(['a', 'b', 'a', 'a-2', 'a', 'b'].map((name) => own(name))).toEqual([
       'a',
@@ -79,7 +79,7 @@ describe('slugs', () => {
     ])
   })
 
-  test('a number behind a slug of the longest length keeps it within that length', () => {
+  test('a numeric suffix does not exceed the maximum slug length', () => {
     const own = uniqueSlugs()
     const long = 'x'.repeat(120)
     own(long)
@@ -87,18 +87,18 @@ describe('slugs', () => {
   })
 })
 
-describe('ids', () => {
+describe('idFromPath', () => {
   test('an id has the shape of a ULID and depends on the path alone', () => {
     expect(idFromPath('release/v8.0.0.md')).toBe(idFromPath('release/v8.0.0.md'))
     expect(idFromPath('release/v8.0.0.md')).toMatch(/^[0-7][0-9A-HJKMNP-TV-Z]{25}$/)
     expect(idFromPath('release/v8.0.0.md')).not.toBe(idFromPath('v8.0.0.md'))
   })
 
-  test('an id never changes between versions of the program', () => {
+  test('an id is stable across releases', () => {
     expect(idFromPath('a.md')).toMatchInlineSnapshot(`"7NJ1RXNMR68HR835HTV4YNF47D"`)
   })
 
-  test('a path with decomposed accents (macOS) is the same path', () => {
+  test('NFD and NFC paths give the same id', () => {
     expect(idFromPath('u\u0308ber.md')).toBe(idFromPath('über.md'))
   })
 })

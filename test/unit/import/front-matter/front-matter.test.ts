@@ -19,8 +19,8 @@ const headOf = (text: string): unknown => {
   return read.kind === 'head' ? plain(read.head) : read
 }
 
-describe('front matter', () => {
-  test('YAML between dashes is read, and the text after it kept as it is', () => {
+describe('readFrontMatter', () => {
+  test('parses YAML and leaves the body unchanged', () => {
     expect(readFrontMatter('---\ntitle: Hello\n---\n\n\n  indented\ntext\n')).toEqual({
       kind: 'head',
       head: new Map([['title', 'Hello']]),
@@ -31,15 +31,15 @@ describe('front matter', () => {
   test.each([
     ['a number', 'title: 1.10', '1.10'],
     ['a year', 'title: 2020', '2020'],
-    ['a truth', 'title: Yes', 'Yes'],
+    ['a boolean', 'title: Yes', 'Yes'],
     ['a date with a zone', 'title: 2013-02-08T00:00:00+01:00', '2013-02-08T00:00:00+01:00'],
     ['quotes', `title: 'It''s: here'`, "It's: here"],
-    ['a folded text', 'title: >\n  two\n  lines', 'two lines\n'],
-  ])('a YAML scalar stays the text that stands there (%s)', (_what, source, expected) => {
+    ['a folded scalar', 'title: >\n  two\n  lines', 'two lines\n'],
+  ])('keeps a YAML scalar as a string (%s)', (_what, source, expected) => {
     expect(headOf(`---\n${source}\n---\n`)).toEqual({ title: expected })
   })
 
-  test('blanks of a page that it was copied from are blanks; in a value they stay', () => {
+  test('accepts non-breaking spaces as YAML whitespace, but keeps them inside values', () => {
     const text = '---\ntitle:\u00A0A\u00A0b\ntags:\n\u00A0\u00A0-\u00A0x\n  - y\n---\nText'
     const read = readFrontMatter(text)
     expect(read.kind === 'head' && [...read.head]).toEqual([
@@ -48,15 +48,15 @@ describe('front matter', () => {
     ])
   })
 
-  test('names are compared without case, the first of two wins', () => {
+  test('treats keys as case-insensitive, and uses the first duplicate', () => {
     expect(headOf('---\nTitle: One\ntitle: Two\n---\n')).toEqual({ title: 'One' })
   })
 
-  test.each(['~', 'null', '""', ''])('a value that says nothing is left out (%s)', (value) => {
+  test.each(['~', 'null', '""', ''])('omits an empty value (%s)', (value) => {
     expect(headOf(`---\ntitle: ${value}\nslug: s\n---\n`)).toEqual({ slug: 's' })
   })
 
-  test('TOML between plus signs is read: tables, lists, local and zoned times as written', () => {
+  test('parses TOML tables, lists, and local and zoned dates', () => {
     const source = `+++
 title = "Hello"
 date = 2020-01-31
@@ -77,48 +77,51 @@ Text`
 
   test.each([
     ['no fence', 'Just a text\n---\nwith a rule'],
-    ['a rule that nothing closes', '---\nProse goes on, and on.\n'],
-    ['prose between two rules', '---\nOnly some words here.\n---\nmore'],
+    ['an unclosed thematic break', '---\nProse goes on, and on.\n'],
+    ['prose between two thematic breaks', '---\nOnly some words here.\n---\nmore'],
     ['prose that is broken YAML', '---\n*emphasis* and [a link](x)\n---\n'],
-  ])('a text that only looks like a head is a text (%s)', (_what, text) => {
+  ])('treats text that only resembles front matter as body (%s)', (_what, text) => {
     expect(readFrontMatter(text)).toEqual({ kind: 'none', body: text })
   })
 
   test.each([
     ['a list', '---\n- a\n- b\n---\n', /is a list/],
     ['no closing line', '---\ntitle: A\n\nText', /no closing line/],
-    ['broken TOML', '+++\ntitle = Hello\n+++\n', /^broken TOML.*line 2/],
-    ['data of Clojure', '{:title "A"\n :draft? true}\n\nText', /Clojure/],
-    ['broken JSON', '{ "title": "A", }\nText', /^broken JSON/],
-    ['TOML without an end', '+++\ntitle = "A"\n', /no closing line/],
-    ['a program', '---js\nconst title = "A"\n---\nText', /is a program \(js\), and is not run/],
+    ['malformed TOML', '+++\ntitle = Hello\n+++\n', /^broken TOML.*line 2/],
+    ['EDN', '{:title "A"\n :draft? true}\n\nText', /Clojure/],
+    ['malformed JSON', '{ "title": "A", }\nText', /^broken JSON/],
+    ['unclosed TOML', '+++\ntitle = "A"\n', /no closing line/],
+    ['JavaScript', '---js\nconst title = "A"\n---\nText', /is a program \(js\), and is not run/],
     [
-      'aliases that explode',
+      'an alias bomb',
       `---\na: &a [x,x,x,x,x,x,x,x,x]\nb: &b [*a,*a,*a,*a,*a,*a,*a,*a,*a]\nc: &c [*b,*b,*b,*b,*b,*b,*b,*b,*b]\nd: [*c,*c,*c,*c,*c,*c,*c,*c,*c]\n---\n`,
       /^broken YAML/,
     ],
-  ])('what cannot be read is named, never a text (%s)', (_what, text, reason) => {
-    const read = readFrontMatter(text)
-    expect(read.kind).toBe('broken')
-    expect(read.kind === 'broken' && read.reason).toMatch(reason)
-    expect(read.kind === 'broken' && read.reason).not.toContain('\n')
-  })
+  ])(
+    'reports unreadable front matter instead of treating it as body (%s)',
+    (_what, text, reason) => {
+      const read = readFrontMatter(text)
+      expect(read.kind).toBe('broken')
+      expect(read.kind === 'broken' && read.reason).toMatch(reason)
+      expect(read.kind === 'broken' && read.reason).not.toContain('\n')
+    },
+  )
 
   test.each([
     ['a colon', 'title: Bread: how I bake it', 'Bread: how I bake it'],
-    ['a colon at its end', 'title: What I need:', 'What I need:'],
+    ['a trailing colon', 'title: What I need:', 'What I need:'],
     ['a bracket', 'title: [Review] A good oven', '[Review] A good oven'],
     ['an @', 'title: @ann and me', '@ann and me'],
-    ['a star', 'title: *Really* good', '*Really* good'],
+    ['an asterisk', 'title: *Really* good', '*Really* good'],
     ['a backtick', 'title: `make` it', '`make` it'],
     ['a percent sign', 'title: %d of it', '%d of it'],
     ['quotes within quotes', 'title: "He said "yes" to me"', 'He said "yes" to me'],
-    ['an apostrophe within them', "title: 'It's here'", "It's here"],
+    ['an apostrophe in single quotes', "title: 'It's here'", "It's here"],
     ['a word in quotes', 'title: "Yes" he said', '"Yes" he said'],
     ['two words in quotes', 'title: "A" and "B"', '"A" and "B"'],
-    ['an open quote', 'title: "Hello', 'Hello'],
-    ['a value that goes on', 'title: "It goes\non here."', 'It goes on here.'],
-  ])('what people write with %s is the value, and is told', (_what, line, title) => {
+    ['an unclosed quote', 'title: "Hello', 'Hello'],
+    ['an unindented continuation line', 'title: "It goes\non here."', 'It goes on here.'],
+  ])('reads an invalid YAML value with %s literally and reports it', (_what, line, title) => {
     const read = readFrontMatter(`---\n${line}\ndate: 2020-01-01\ntags:\n  - a\n  - b\n---\nText`)
     expect(read).toMatchObject({ kind: 'head', body: 'Text' })
     expect(read.kind === 'head' && [...read.head]).toEqual([
@@ -137,7 +140,7 @@ Text`
     ['title: A: b\ndraft true'],
     ['title: A\ndraft: true\ndraft: false'],
     ['title: "A\ndraft: true'],
-  ])('a slip of the pen hides no line that says draft: %j', (source) => {
+  ])('finds the draft flag despite a typo: %j', (source) => {
     const read = readFrontMatter(`---\n${source}\n---\nText`)
     const draft = read.kind === 'head' ? read.head.get('draft') : undefined
     expect([draft].flat()).toContain('true')
@@ -145,26 +148,26 @@ Text`
 
   test.each([
     ['blank lines', '\n \n---\ntitle: A\n---\nText'],
-    ['a remark', '<!-- for the linter -->\n---\ntitle: A\n---\nText'],
-    ['signs that nobody sees', '\u200B\uFEFF---\ntitle: A\n---\nText'],
+    ['a leading comment', '<!-- for the linter -->\n---\ntitle: A\n---\nText'],
+    ['invisible characters', '\u200B\uFEFF---\ntitle: A\n---\nText'],
     ['more dashes', '-----\ntitle: A\n-----\nText'],
-    ['dashes that a program made long', '\u2014-\ntitle: A\n\u2014-\nText'],
-    ['its language', '---yaml\ntitle: A\n---\nText'],
+    ['em dashes', '\u2014-\ntitle: A\n\u2014-\nText'],
+    ['a language name', '---yaml\ntitle: A\n---\nText'],
     ['TOML between dashes', '---toml\ntitle = "A"\n---\nText'],
     ['JSON between dashes', '---json\n{ "title": "A" }\n---\nText'],
-    ['JSON of Hexo', ';;;\n"title": "A"\n;;;\nText'],
-    ['JSON of Hugo after a blank line', '\n{\n  "title": "A"\n}\n\nText'],
-    ['nothing before it, and dashes behind it', 'title: A\n---\nText'],
-    ['nothing around it', 'Title: A\n\nText'],
-    ['a remark around it', '<!--\n.. title: A\n-->\n\nText'],
-    ['a remark around indented names', '<!--\n    .. title: A\n    .. slug:\n-->\n\nText'],
-    ['two dots before its names', '.. title: A\n\nText'],
-  ])('a head is one with %s', (_what, text) => {
+    ["Hexo's JSON delimiters", ';;;\n"title": "A"\n;;;\nText'],
+    ["Hugo's JSON after a blank line", '\n{\n  "title": "A"\n}\n\nText'],
+    ['only a closing delimiter', 'title: A\n---\nText'],
+    ['no delimiters', 'Title: A\n\nText'],
+    ['an enclosing comment', '<!--\n.. title: A\n-->\n\nText'],
+    ['indented keys in a comment', '<!--\n    .. title: A\n    .. slug:\n-->\n\nText'],
+    ['reST comment prefixes', '.. title: A\n\nText'],
+  ])('recognises front matter with %s', (_what, text) => {
     expect(readFrontMatter(text)).toMatchObject({ kind: 'head', body: 'Text' })
     expect(headOf(text)).toEqual({ title: 'A' })
   })
 
-  test('without dashes, values are texts as they are; what is indented goes on', () => {
+  test('reads undelimited values literally and joins indented lines', () => {
     const text = 'Title: "A": b\nSummary: One\n    and two\nTags: a, b\nTags: c\n\nText: more\n'
     expect(headOf(text)).toEqual({ title: '"A": b', summary: 'One and two', tags: ['a, b', 'c'] })
   })
@@ -174,11 +177,11 @@ Text`
     'Title: of a chapter\n====\nMore',
     'Warning: hot\nDate: today\n\nMore',
     '\u2014 said she\n\nMore',
-  ])('words with a colon are words: %j', (text) => {
+  ])('treats prose with a colon as body: %j', (text) => {
     expect(readFrontMatter(text)).toEqual({ kind: 'none', body: text })
   })
 
-  test('an empty head is a head', () => {
+  test('accepts empty front matter', () => {
     expect(headOf('---\n---\nText')).toEqual({})
   })
 })

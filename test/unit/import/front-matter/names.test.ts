@@ -6,11 +6,11 @@ import { readByline, readTags } from '../../../../src/import/front-matter/access
 
 const headOf = (yaml: string) => {
   const read = readFrontMatter(`---\n${yaml}\n---\n`)
-  if (read.kind !== 'head') throw new Error('not a head')
+  if (read.kind !== 'head') throw new Error('no front matter found')
   return read.head
 }
 
-describe('authors', () => {
+describe('readByline', () => {
   test.each([
     ['author: Isaac Z. Schlueter', 'Isaac Z. Schlueter'],
     ["author: 'Rod Vagg (@rvagg)'", 'Rod Vagg (@rvagg)'],
@@ -21,12 +21,12 @@ describe('authors', () => {
     ['authors: [Ann, Ann]', 'Ann'],
     ['author: []', ''],
     ['title: x', ''],
-  ])('%s', (yaml, author) => {
+  ])('reads the authors in %s', (yaml, author) => {
     expect(readByline(headOf(yaml))).toBe(author)
   })
 })
 
-describe('tags', () => {
+describe('readTags', () => {
   test.each([
     ['category: release', ['release']],
     ['tags: [Node, "Event Loop"]\ncategory: Node', ['event-loop', 'node']],
@@ -44,7 +44,7 @@ describe('tags', () => {
     ['tags: [C/C++, ""]', ['c/c++']],
     ['tags: [Ünï, ünï]', ['ünï']],
     ['tags:', []],
-  ])('%s', (yaml, tags) => {
+  ])('reads the tags in %s', (yaml, tags) => {
     expect(normaliseTags(readTags(headOf(yaml))).tags).toEqual(tags)
   })
 })

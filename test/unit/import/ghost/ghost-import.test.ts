@@ -1,4 +1,4 @@
-/** An export of Ghost brought into a blog: the JSON alone, a folder, a zip. */
+/** Imports Ghost exports from a JSON file, a folder or a zip. */
 
 import {
   createWriteStream,
@@ -76,8 +76,8 @@ const picture = Buffer.from(
   'base64',
 )
 
-describe('an export of Ghost', () => {
-  test('brings posts and pages with tags, authors, dates, summaries and pictures; again it changes nothing', async () => {
+describe('Ghost import', () => {
+  test('imports posts and pages with tags, authors, dates, summaries and images, and is idempotent', async () => {
     const path = write(
       'blog.ghost.2023-05-01.json',
       site(
@@ -130,7 +130,7 @@ describe('an export of Ghost', () => {
     expect(counts(await bring(path))).toBe('created 0, updated 0, unchanged 2, failed 0')
   })
 
-  test('of the versions 1 to 6 is read: Lexical, Mobiledoc, HTML alone; old dates and pages', async () => {
+  test('reads versions 1 to 6: Lexical, Mobiledoc, plain HTML, and legacy dates and pages', async () => {
     const mobiledoc = JSON.stringify({
       version: '0.3.1',
       atoms: [],
@@ -160,23 +160,23 @@ describe('an export of Ghost', () => {
       publishedAt: '2014-05-13T16:53:20.000Z',
     })
     expect((await post('post-5')).body).toBe('Of *Markdown*\n')
-    // As its API gives it.
+    // The format that Ghost's API returns.
     const api = write('api.json', JSON.stringify({ meta: {}, data: { posts: [row(6)] } }))
     expect(counts(await bring(api))).toBe('created 1, updated 0, unchanged 0, failed 0')
   })
 
   test.each([
     [
-      'in an old code page',
+      'in a legacy encoding',
       Buffer.from(site([row(1, { title: 'Café' })]), 'latin1'),
       /old code page/,
     ],
-    ['with a comma too many', '{"db": [{"data": {"posts": [],}}]}', /is no JSON.*position \d+/],
-  ])('names what is wrong with a file %s', async (_name, content, message) => {
+    ['with a trailing comma', '{"db": [{"data": {"posts": [],}}]}', /is no JSON.*position \d+/],
+  ])('explains the error in a file %s', async (_name, content, message) => {
     await expect(bring(write('a.ghost.json', content))).rejects.toThrow(message)
   })
 
-  test('makes drafts of a site that asked for a password', async () => {
+  test('imports the posts of a password-protected site as drafts', async () => {
     const settings = [{ key: 'is_private', value: 'true' }]
     await bring(write('a.ghost.json', site([row(1)], { settings })))
     expect(await blog.posts.bySlug('post-1')).toMatchObject({ kind: 'hidden' })
@@ -185,7 +185,7 @@ describe('an export of Ghost', () => {
   test.each([
     { web: { nonMember: false, memberSegment: 'status:free' } },
     { showOnWeb: false, showOnEmail: true },
-  ])('leaves out a card that not everybody could see, and says so: %j', async (visibility) => {
+  ])('skips and reports a card with restricted visibility: %j', async (visibility) => {
     const card = { type: 'html', html: '<p>Closed</p>', visibility }
     const words = { type: 'paragraph', children: [{ type: 'text', text: 'Open' }] }
     const lexical = JSON.stringify({ root: { type: 'root', children: [words, card] } })
@@ -195,15 +195,15 @@ describe('an export of Ghost', () => {
   })
 
   test.each([
-    ['with a mark', '\uFEFF'],
-    ['without one', ''],
+    ['with a BOM', '\uFEFF'],
+    ['without a BOM', ''],
   ])('reads UTF-16 %s', async (_name, mark) => {
     const json = mark + site([row(1, { title: 'Zoë – 漢字' })])
     await bring(write('a.ghost.json', Buffer.from(json, 'utf16le')))
     expect((await post('post-1')).title).toBe('Zoë – 漢字')
   })
 
-  test('makes drafts of what not everybody could read, and says so', async () => {
+  test('imports non-public posts as drafts and reports why', async () => {
     const path = write(
       'x.json',
       site([
@@ -229,7 +229,7 @@ describe('an export of Ghost', () => {
     ])
   })
 
-  test('leads old addresses on: permalinks of its routes, redirects beside it; links between posts', async () => {
+  test('redirects permalinks and redirects.json entries, and rewrites links between posts', async () => {
     const path = write(
       'x.json',
       site([
@@ -252,7 +252,7 @@ describe('an export of Ghost', () => {
     expect(kindsOf(report)).toContain('skipped: pattern redirects')
   })
 
-  test('has its pictures fetched from the old site, whose address somebody must say', async () => {
+  test('downloads images only when --old-site is given', async () => {
     const asked: string[] = []
     const fetched = await openFetchedMedia({
       get: (address) => {
@@ -272,7 +272,7 @@ describe('an export of Ghost', () => {
     expect(body).toMatch(/^!\[A\]\(\/media\/a-\w+\.png\)\n\n\[two\]\(\/posts\/post-2\)\n$/)
   })
 
-  test('names the time zone in which its readers saw the days', async () => {
+  test("adopts the site's time zone", async () => {
     const zone = (value: string): Row => ({ settings: [{ key: 'timezone', value }] })
     await bring(write('x.json', site([row(1)], zone('Etc/UTC'))))
     expect((await blog.settings()).timeZone).toBe('UTC')
@@ -280,7 +280,7 @@ describe('an export of Ghost', () => {
     expect((await blog.settings()).timeZone).toBe('Asia/Tokyo')
   })
 
-  test('packed with its files is read without unpacking it; a smaller size stands for the picture', async () => {
+  test('reads a zip with media, and replaces a resized image with its original', async () => {
     const zip = new ZipFile()
     const lexical = JSON.stringify({
       root: {
@@ -303,7 +303,7 @@ describe('an export of Ghost', () => {
     expect(kindsOf(report)).toContain('links that still point to files on the old site')
   })
 
-  test('reads no file outside of its folder, by whatever link', async () => {
+  test("reads no file outside the export's folder", async () => {
     const outside = mkdtempSync(join(tmpdir(), 'ringpost-outside-'))
     try {
       writeFileSync(join(outside, 'secret.png'), picture)
@@ -324,14 +324,14 @@ describe('an export of Ghost', () => {
   })
 
   test.each([
-    ['no JSON', '{"db": [', 'was the export copied to its end?'],
-    ['JSON of another kind', '{"data": {"users": []}}', 'it has no list of posts'],
-    ['no object', '[1]', 'it has no list of posts'],
-  ])('that is %s is refused in words', async (_what, text, why) => {
+    ['invalid JSON', '{"db": [', 'was the export copied to its end?'],
+    ['unrelated JSON', '{"data": {"users": []}}', 'it has no list of posts'],
+    ['a JSON array', '[1]', 'it has no list of posts'],
+  ])('rejects %s with a reason', async (_what, text, why) => {
     await expect(bring(write('x.json', text))).rejects.toThrow(why)
   })
 
-  test('with rows of any shape brings what are posts, and names the others', async () => {
+  test('imports valid rows and reports malformed ones', async () => {
     const rows = [
       null,
       7,
@@ -357,7 +357,7 @@ describe('an export of Ghost', () => {
     expect(({} as { x?: unknown }).x).toBeUndefined()
   })
 
-  test('with 10,000 tags on a post takes the first ones, and says so', async () => {
+  test('limits a post with 10,000 tags and reports it', async () => {
     const tags = Array.from({ length: 10_000 }, (_, n) => ({ id: `t${n}`, name: `tag ${n}` }))
     const path = write(
       'x.json',

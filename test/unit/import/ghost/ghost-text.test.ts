@@ -1,4 +1,4 @@
-/** Ghost's texts → Markdown: Lexical (Ghost 5 and 6), Mobiledoc (2 to 4), and their cards. */
+/** Converts Lexical (Ghost 5 and 6), Mobiledoc (Ghost 2 to 4) and their cards to Markdown. */
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -21,19 +21,19 @@ const of = (type: string, children: readonly Node[], more: Node = {}): Node => (
 function lexical(...nodes: readonly Node[]): string {
   const notes: Note[] = []
   const pieces = readLexical(JSON.stringify({ root: of('root', nodes) }), notes)
-  if (pieces === undefined) throw new Error('it was not read')
+  if (pieces === undefined) throw new Error('invalid Lexical document')
   return joinBodyParts(pieces, 'markdown', notes).trimEnd()
 }
 
 function mobiledoc(document: Node): string {
   const whole = { version: '0.3.1', atoms: [], cards: [], markups: [], sections: [], ...document }
   const pieces = readMobiledoc(JSON.stringify(whole), [])
-  if (pieces === undefined) throw new Error('it was not read')
+  if (pieces === undefined) throw new Error('invalid Mobiledoc document')
   return joinBodyParts(pieces, 'markdown', []).trimEnd()
 }
 
-describe('a Lexical text', () => {
-  test('has paragraphs, headings, quotes, breaks and all formats of its words', () => {
+describe('readLexical', () => {
+  test('converts paragraphs, headings, quotes, line breaks and inline formats', () => {
     const line = of('paragraph', [
       words('plain '),
       words('bold', 1),
@@ -56,7 +56,7 @@ describe('a Lexical text', () => {
     )
   })
 
-  test('has links of all three kinds', () => {
+  test('converts all three link types', () => {
     const link = (type: string, url: string): Node => of(type, [words('there')], { url })
     expect(lexical(of('paragraph', [link('link', 'https://a.example/?b=1&c=2')]))).toBe(
       '[there](https://a.example/?b=1&c=2)',
@@ -67,7 +67,7 @@ describe('a Lexical text', () => {
     expect(lexical(of('paragraph', [link('at-link', 'https://a.example/')]))).toContain('[there]')
   })
 
-  test('has lists, numbered ones, lists in lists, and boxes that are ticked', () => {
+  test('converts bulleted, numbered, nested and task lists', () => {
     const item = (children: readonly Node[], more: Node = {}): Node =>
       of('listitem', children, more)
     const inner = of('list', [item([words('inner')])], { listType: 'bullet', tag: 'ul' })
@@ -94,7 +94,7 @@ describe('a Lexical text', () => {
 
   const cards: readonly (readonly [string, Node, RegExp])[] = [
     [
-      'a picture with words below it, that leads somewhere',
+      'a linked image with a caption',
       {
         type: 'image',
         src: '__GHOST_URL__/content/images/a.png',
@@ -115,17 +115,17 @@ describe('a Lexical text', () => {
       /^!\[A\]\(\/a\.png "One"\)\n!\[\]\(\/b\.png\)\n\n\*Both\*$/,
     ],
     [
-      'code in its language',
+      'a code block with a language',
       { type: 'codeblock', code: 'if (a < b) {\n\n}', language: 'js', caption: 'How' },
       /^```js\nif \(a < b\) \{\n\n\}\n```\n\n\*How\*$/,
     ],
     [
-      'Markdown as it was written',
+      'a Markdown card verbatim',
       { type: 'markdown', markdown: '## Mine\n\n* a\n* b' },
       /^## Mine\n\n\* a\n\* b$/,
     ],
     [
-      'HTML as it was written',
+      'an HTML card verbatim',
       { type: 'html', html: '<div class="x">\n\n<b>own</b></div>' },
       /^<div class="x">\n<b>own<\/b><\/div>$/,
     ],
@@ -140,7 +140,7 @@ describe('a Lexical text', () => {
       /> \*\*\[A page\]\(https:\/\/a\.example\/x\)\*\*[\s\S]*About \\?<it\\?>|&lt;it/,
     ],
     [
-      'an embedded film',
+      'an embedded video',
       {
         type: 'embed',
         url: 'https://v.example/1',
@@ -150,7 +150,7 @@ describe('a Lexical text', () => {
       /<iframe src="https:\/\/v\.example\/e\/1">/,
     ],
     [
-      'a post of a network, in its words',
+      'an embedded social media post to its text',
       {
         type: 'embed',
         url: 'https://t.example/1',
@@ -160,7 +160,7 @@ describe('a Lexical text', () => {
       /^> x$/,
     ],
     [
-      'an embedded script, as a link',
+      'an embedded script to a link',
       {
         type: 'embed',
         url: 'https://t.example/1',
@@ -175,7 +175,7 @@ describe('a Lexical text', () => {
       /^> 💡 \*\*Mind\*\* this$/,
     ],
     [
-      'a callout of paragraphs',
+      'a callout with several paragraphs',
       { type: 'callout', calloutEmoji: '💡', calloutText: '<p dir="ltr">Mind</p><p>this</p>' },
       /^> 💡 Mind\n>\n> this$/,
     ],
@@ -204,12 +204,12 @@ describe('a Lexical text', () => {
       /^#### Pen\n\n★★★★☆\n\nBlue\n\n\[Buy\]\(https:\/\/a\.example\)$/,
     ],
     [
-      'a sound',
+      'an audio card',
       { type: 'audio', src: '/content/media/a.mp3', title: 'Talk' },
       /Talk\n\n<audio src="\/content\/media\/a\.mp3"/,
     ],
     [
-      'a film',
+      'a video card',
       { type: 'video', src: '/content/media/a.mp4', caption: 'See' },
       /<video src="\/content\/media\/a\.mp4"[\s\S]*\*See\*/,
     ],
@@ -229,7 +229,7 @@ describe('a Lexical text', () => {
       /> Join\n>\n> \[Now\]\(https:\/\/a\.example\)/,
     ],
   ]
-  test.each(cards)('has %s', (_what, node, expected) => {
+  test.each(cards)('converts %s', (_what, node, expected) => {
     expect(lexical(node)).toMatch(expected)
   })
 
@@ -264,22 +264,22 @@ describe('a Lexical text', () => {
       '> Join',
     ],
     [
-      'the button of a form for subscribers, which leads nowhere',
+      'the button of a sign-up form',
       { type: 'signup', header: 'Letters', buttonText: 'Subscribe', disclaimer: 'No spam' },
       '## Letters\n\nNo spam',
     ],
-  ])('shows no words that its readers did not see: %s', (_what, node, expected) => {
+  ])('omits a disabled or unusable element: %s', (_what, node, expected) => {
     expect(lexical(node)).toBe(expected)
   })
 
-  test('leaves out what is for letters and members only, and says so', () => {
+  test('skips and reports email-only and paywall cards', () => {
     const notes: Note[] = []
     const nodes = [{ type: 'email', html: '<p>Dear member</p>' }, { type: 'paywall' }]
     expect(readLexical(JSON.stringify({ root: of('root', nodes) }), notes)).toEqual([])
     expect(notes).toHaveLength(2)
   })
 
-  test('keeps the words of cards that are not known, and says so', () => {
+  test('keeps the text of unknown cards and reports them', () => {
     const notes: Note[] = []
     const card = {
       type: 'poll-2031',
@@ -292,7 +292,7 @@ describe('a Lexical text', () => {
     expect(notes.map(({ kind }) => kind)).toEqual(['unknown cards converted to plain text'])
   })
 
-  test('loses no word, whatever its nodes are and stand in (generated trees)', () => {
+  test('preserves all text in randomly generated trees', () => {
     const leaf = fc.record({
       type: fc.constantFrom('text', 'extended-text'),
       text: fc.stringMatching(/^[a-z]{3,8}$/),
@@ -320,13 +320,13 @@ describe('a Lexical text', () => {
         const root = of('root', nodes)
         const pieces = readLexical(JSON.stringify({ root }), []) ?? []
         const plain = pieces.map(({ text }) => text.replace(/<[^>]*>/g, '')).join('')
-        // A link without words says its address.
+        // A link without text shows its URL.
         expect(plain.replace(/\s|#x/g, '')).toBe(lettersOf(root))
       }),
     )
   })
 
-  test('that is nested beyond any text, or is none, is not read: its HTML is there', () => {
+  test('returns undefined for invalid or too deeply nested documents, and ignores invalid nodes', () => {
     const deep = '{"type":"quote","children":['.repeat(5_000) + ']}'.repeat(5_000)
     expect(readLexical(`{"root":{"children":[${deep}]}}`, [])).toBeUndefined()
     for (const text of ['', '{', '[]', '{"root":1}', 'null', '{"root":{"children":{}}}'])
@@ -336,8 +336,8 @@ describe('a Lexical text', () => {
   })
 })
 
-describe('a Mobiledoc text', () => {
-  test('has sections, markups that overlap, links, soft returns, lists and pictures', () => {
+describe('readMobiledoc', () => {
+  test('converts sections, overlapping markups, links, soft returns, lists and images', () => {
     expect(
       mobiledoc({
         atoms: [
@@ -371,7 +371,7 @@ describe('a Mobiledoc text', () => {
     )
   })
 
-  test('has the cards of Lexical under their older names', () => {
+  test('converts cards with legacy names', () => {
     expect(
       mobiledoc({
         cards: [
@@ -391,7 +391,7 @@ describe('a Mobiledoc text', () => {
     ).toMatch(/^Mine \*too\*\n\n```sh\nx\n```\n\n(?:---|\*\*\*)$/)
   })
 
-  test('of any shape is read without a fault, or not at all', () => {
+  test('does not throw on arbitrary JSON', () => {
     fc.assert(
       fc.property(fc.json({ maxDepth: 4 }), (json) => {
         readMobiledoc(
@@ -403,7 +403,7 @@ describe('a Mobiledoc text', () => {
     )
   })
 
-  test('with an object where a number belongs is read without a fault', () => {
+  test('does not throw on an object in place of a number', () => {
     const odd = '{"toString":"","valueOf":""}'
     const marker = `[${odd},[${odd}],${odd},${odd}]`
     expect(

@@ -11,20 +11,20 @@ test.each([
   '$$\n\\begin{matrix} a & b \\\\ c & d \\end{matrix}\n$$',
   '$$\\{a\\} \\, b_1 * c_1 * d$$, and $a < b$',
   '$$\na\n= b\n- c\n+ d\n$$',
-])('readers see a formula as it was typed: %s', (text) => {
+])('renders a formula as typed: %s', (text) => {
   const typed = text.replace(/\s+/g, ' ')
   expect(shownWords(renderPostMarkdown(text))).toBe(typed)
   expect(shownWords(renderCommentMarkdown(text))).toBe(typed)
-  // As older imports have it.
+  // Older imports stored formulas already escaped.
   expect(shownWords(renderPostMarkdown(escapeFormulas(text)))).toBe(typed)
 })
 
-test('also in a list', () => {
+test('escapes formulas inside a list', () => {
   const text = '1. So:\n\n    - $a_1*b*c$\n    $$\n    a*b*c\n    $$\n'
   expect(escapeFormulas(text)).toBe('1. So:\n\n    - $a_1\\*b\\*c$\n    $$\na\\*b\\*c\n$$\n')
 })
 
-test('also in a quotation, whose marks are none of it', () => {
+test('escapes formulas inside a blockquote, but not its markers', () => {
   const text = '> So:\n> $$\n> a_1\n> - b_1\n> $$\n'
   expect(escapeFormulas(text)).toBe('> So:\n> $$\n> a_1\n> \\- b_1\n> $$\n')
 })
@@ -36,11 +36,11 @@ test.each([
   "**echo '$?'** shows “$?”, and $* all",
   'In ${a_1}*/b*/${c}',
   'From **$5** to **$6**, [see $x](a_b_c) and $y.',
-])('what is none stays: %s', (text) => {
+])('leaves text that is not a formula unchanged: %s', (text) => {
   expect(escapeFormulas(text)).toBe(text)
 })
 
-test('many signs cost no more than their number', () => {
+test('escapeFormulas handles many dollar signs in linear time', () => {
   for (const part of ['$a ', '$$', '$a_', '$ \n', '$a` '])
     expect(escapeFormulas(part.repeat(100_000))).toHaveLength(part.length * 100_000)
 }, 5_000)

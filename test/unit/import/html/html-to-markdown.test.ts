@@ -6,8 +6,8 @@ import { renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
 
 const escaped = (text: string): string => text.replace(/&/g, '&amp;').replace(/</g, '&lt;')
 
-describe('HTML as Markdown', () => {
-  test('words that mean something to Markdown are words again when they are shown', () => {
+describe('htmlToMarkdown', () => {
+  test('escapes text that looks like Markdown syntax', () => {
     const word = fc.constantFrom(
       ...[
         '*',
@@ -61,16 +61,16 @@ describe('HTML as Markdown', () => {
       '<math><semantics><mi>x</mi><mo>&#42;</mo></semantics></math>',
     ],
     ['Within <head>, not below', 'Within , not below'],
-  ])('%s is %s', (html, markdown) => {
+  ])('converts %s to %s', (html, markdown) => {
     expect(htmlToMarkdown(html)).toBe(markdown)
   })
 
-  test('a tree of 5,000 levels is nobody’s text', () => {
+  test('returns undefined for 5,000 levels of nesting', () => {
     expect(htmlToMarkdown(`${'<div>'.repeat(5_000)}x`)).toBeUndefined()
   })
 })
 
-test('pictures in preformatted text are not lost', () => {
+test('htmlToMarkdown keeps images inside preformatted text', () => {
   expect(htmlToMarkdown('<pre>a\n<a href="b.png"><img src="b.png" alt="B"></a></pre>')).toBe(
     '```\na\n```\n\n![B](b.png)',
   )

@@ -1,4 +1,4 @@
-/** What the clipboard holds after copying, as each program writes it. */
+/** Clipboard HTML as various applications write it. */
 
 import { expect, test } from 'vitest'
 
@@ -47,12 +47,12 @@ test.each([
   ],
   ['LibreOffice', libreOffice, '## The way\n\nWe **left** at *noon*.\n\n1. out\n2. home'],
   [
-    'a web page, from within a sentence',
+    'part of a sentence on a web page',
     `<meta charset='utf-8'><span style="color: rgb(0, 0, 0); font-family: Georgia; font-weight: 400; white-space: normal;">a </span><code style="font-family: monospace;">b*c</code><span style="font-style: normal;"> d</span>`,
     'a `b*c` d',
   ],
   [
-    'a post of a blog',
+    'a blog post',
     `<h2 id="way">The <a href="https://a.example/b#way">way</a></h2><p><time datetime="2026-12-22">Tuesday</time>, <a href="https://a.example/#c">c</a></p>`,
     '## The way\n\nTuesday, [c](https://a.example/#c)',
   ],
@@ -61,17 +61,17 @@ test.each([
     `<google-sheets-html-origin><style>td {border: 1px}</style><table><colgroup><col width="100"/></colgroup><tbody><tr><td>Day</td><td>Wind</td></tr><tr><td>Mon</td><td>4|5</td></tr></tbody></table></google-sheets-html-origin>`,
     '| Day | Wind |\n| --- | --- |\n| Mon | 4\\|5 |',
   ],
-])('%s: what was copied is Markdown', (_program, html, markdown) => {
+])('converts HTML pasted from %s to Markdown', (_program, html, markdown) => {
   expect(pastedToMarkdown(html)).toBe(markdown)
 })
 
 test.each([
-  ['one line without marks', '<meta charset="utf-8"><span style="color:red">2 * 3 * 4 _a_</span>'],
+  ['one unformatted line', '<meta charset="utf-8"><span style="color:red">2 * 3 * 4 _a_</span>'],
   [
-    'lines of a code editor',
+    'lines from a code editor',
     '<div style="color: #333;font-family: Menlo, monospace;white-space: pre;"><div><span>if (a) {</span></div><div>  b()</div></div>',
   ],
-  ['elements without end', '<b>'.repeat(100_000)],
-])('%s: the plain text says as much', (_what, html) => {
+  ['very deep nesting', '<b>'.repeat(100_000)],
+])('falls back to plain text when pasting %s', (_what, html) => {
   expect(pastedToMarkdown(html)).toBeUndefined()
 })

@@ -1,4 +1,4 @@
-/** The words that readers saw before are the words that they see now, wherever the blanks between them stood. */
+/** Converting HTML to Markdown and rendering it must preserve the visible text and its whitespace. */
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -14,7 +14,7 @@ import { shownWords } from '../../../support/shown-words.ts'
 const before = (html: string): string => shownWords(sanitize(html, 'post'))
 const now = (html: string): string => shownWords(renderPostMarkdown(htmlToMarkdown(html) ?? ''))
 
-describe('a blank at the edge of an element', () => {
+describe('htmlToMarkdown at element boundaries', () => {
   test.each([
     ['<span>We went to </span><b>Faro</b><span> and back.</span>', 'We went to **Faro** and back.'],
     ['One<b> two</b> three<i> </i>four', 'One **two** three four'],
@@ -27,29 +27,29 @@ describe('a blank at the edge of an element', () => {
     ['<b><i>a</i> <i>b</i></b>', '<strong>*a* *b*</strong>'],
     ['<b><s>a <i>b</i></s></b>', '**<del>a *b*</del>**'],
     ['So!<b><a href="/x">y</a></b>', 'So\\!**[y](/x)**'],
-  ])('stays: %s', (html, markdown) => {
+  ])('preserves the spacing in %s', (html, markdown) => {
     expect(htmlToMarkdown(html)).toBe(markdown)
   })
 
-  test('of a picture alone its title is no caption: nobody saw it before', () => {
+  test('does not turn the title of a standalone image into a caption', () => {
     expect(htmlToMarkdown('<p><img src="/a.jpg" title="DSC01" alt="A"></p>')).toBe('![A](/a.jpg)')
   })
 
-  test('an address that begins with www is a link, and shows no backslash', () => {
+  test('renders a www URL without a backslash', () => {
     expect(htmlToMarkdown('See http://www.a.example/b now')).toBe('See http://www.a.example/b now')
     expect(now('<p>http://www.a.example/b?c=1</p>')).toBe('http://www.a.example/b?c=1')
     expect(now('http://a.example/b[www.c.example]')).toBe('http://a.example/b[www.c.example]')
     expect(now('or www.a.example')).toBe('or www.a.example')
   })
 
-  test('an address in words ends where it ended', () => {
+  test('ends a bare URL at a line break', () => {
     expect(htmlToMarkdown('http://a.example/b<br>c')).toBe('<http://a.example/b>\\\nc')
     expect(now('http://a.example/b<br>c')).toBe('http://a.example/b c')
   })
 })
 
-describe('HTML of other programs, as Markdown on a page', () => {
-  test('shows the words that it showed before, in a line', () => {
+describe('HTML to Markdown round trip', () => {
+  test('preserves the visible text of inline content', () => {
     fc.assert(
       fc.property(line, (html) => {
         expect(now(html)).toBe(before(html))
@@ -58,7 +58,7 @@ describe('HTML of other programs, as Markdown on a page', () => {
     )
   })
 
-  test('shows the words that it showed before, in a comment', () => {
+  test('preserves the visible text of a comment', () => {
     fc.assert(
       fc.property(fc.array(block, { minLength: 1, maxLength: 3 }), (blocks) => {
         const html = blocks.join('\n').replace(/<img[^<>]*>/g, '')
@@ -69,7 +69,7 @@ describe('HTML of other programs, as Markdown on a page', () => {
     )
   })
 
-  test('shows the words that it showed before, in blocks', () => {
+  test('preserves the visible text of block content', () => {
     fc.assert(
       fc.property(fc.array(block, { minLength: 1, maxLength: 3 }), (blocks) => {
         const html = blocks.join('\n')

@@ -1,5 +1,3 @@
-/** Exports of LiveJournal, a file for each month, brought into a blog. */
-
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
@@ -30,7 +28,7 @@ const entry = (
 const month = (...entries: readonly string[]): string =>
   `<?xml version="1.0" encoding='utf-8'?>\n<livejournal>\n${entries.join('\n')}\n</livejournal>`
 
-test('months of a journal are one blog: with local times, breaks and old addresses; friends-only entries are drafts', async () => {
+test('imports monthly LiveJournal files with local times, line breaks and old URLs, and friends-only entries as drafts', async () => {
   writeInto(root, {
     'journal/2004-12.xml': month(
       entry(

@@ -1,4 +1,4 @@
-/** Boxes that themes of Hexo and Hugo draw around words. */
+/** The callout tags of Hexo and Hugo themes. */
 
 import { expect, test } from 'vitest'
 import { convertCallouts } from '../../../../src/import/markdown/callouts.ts'
@@ -20,7 +20,7 @@ test.each([
   "{% note warning 'Mind' %}\nTwo *words*.\n{% endnote %}",
   '{%note warning "Mind"%}\nTwo *words*.\n{%endnote%}',
   '{% warning(title="Mind") %}\nTwo *words*.\n{% end %}',
-])('%j is a box', (text) => {
+])('converts %j to an alert', (text) => {
   expect(shown(text)).toBe(warning)
 })
 
@@ -29,11 +29,11 @@ test.each([
   '{% hideToggle The answer,blue %}\n42\n{% endhideToggle %}',
   '{{< details title="The answer" open=true >}}\n42\n{{< /details >}}',
   '{{< expand "The answer" >}}\n42\n{{< /expand >}}',
-])('%j stays folded', (text) => {
+])('converts %j to a details element', (text) => {
   expect(shown(text)).toBe('<details><summary>The answer</summary>\n\n42\n\n</details>')
 })
 
-test('the look that a theme gives a box is no title', () => {
+test("does not use a callout's style arguments as its title", () => {
   const text = "{% note blue 'fas fa-fan' simple %}\na\n{% endnote %}"
   expect(shown(text)).toBe('> [!NOTE]\n> a')
 })

@@ -12,11 +12,11 @@ test.each([
   ['So:\n\n    :::python\n    if a:\n        b()\n\n    c()\n\nEnd', 'python'],
   ['So:\n\n    #!python\n    if a:\n        b()\n\n    c()\n\nEnd', 'python'],
   ['So:\n\n\t:::c++ hl_lines="1 2"\n\tif a:\n\t    b()\n\n\tc()\n\nEnd', 'c++'],
-])('%j is code of its language, without that line', (text, language) => {
+])('converts %j to a fenced block in its declared language', (text, language) => {
   expect(bodyOf(text)).toBe(`So:\n\n\`\`\`${language}\nif a:\n    b()\n\nc()\n\`\`\`\n\nEnd`)
 })
 
-test('a script that names its program, and a box within a list, stay what they are', () => {
+test('does not mistake a shebang or a nested callout for a language line', () => {
   const script = 'So:\n\n    #!/bin/sh\n    ls'
   expect(bodyOf(script)).toBe(script)
   expect(bodyOf('1. One\n\n    :::tip\n    Two\n    :::')).toContain('> [!TIP]\n')

@@ -1,5 +1,3 @@
-/** Names of files above code, in the ways in which other programs write them. */
-
 import { expect, test } from 'vitest'
 import { withCodeTitles } from '../../../../src/import/markdown/code-blocks.ts'
 
@@ -11,7 +9,7 @@ test.each([
   ['Docusaurus', 'js title="src/my_app.js"'],
   ['Nextra', 'js filename="src/my_app.js"'],
   ['VitePress', 'js [src/my_app.js]'],
-])('a name as %s writes it stands above the code', (_program, info) => {
+])('moves a code title in the syntax of %s above the block', (_program, info) => {
   expect(withCodeTitles(`One\n\`\`\`${info}\na\n\`\`\`\n`)).toBe(shown)
   expect(withCodeTitles(`One\n\n\`\`\`${info}\na\n\`\`\`\n`)).toBe(shown)
 })
@@ -21,12 +19,12 @@ test.each([
   ['```diff js:a.js\n+ b\n```', '*a.js*\n\n```diff js\n+ b\n```'],
   ['```py title="__init__.py" {1,3}\na\n```', '*\\_\\_init\\_\\_.py*\n\n```py {1,3}\na\n```'],
   ['- One\n\n  ```sh:run.sh\n  a\n  ```', '- One\n\n  *run.sh*\n\n  ```sh\n  a\n  ```'],
-])('%j becomes %j', (text, made) => {
+])('converts the code title in %j to %j', (text, made) => {
   expect(withCodeTitles(text)).toBe(made)
 })
 
 test.each(['js', 'js:no-line-numbers', 'js {1,3}', 'js [1,3]', '{r, eval=FALSE}', 'c++ ins="a"'])(
-  'code that has no name stays: %s',
+  'leaves a code block without a title unchanged: %s',
   (info) => {
     const text = `One\n\`\`\`${info}\n\`\`\`js:a.js\n\`\`\`\n`
     expect(withCodeTitles(text)).toBe(text)

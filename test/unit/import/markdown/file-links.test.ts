@@ -12,7 +12,7 @@ const addresses = indexPostUrls([
 const linked = (target: string, notes: Note[] = []): string =>
   rewriteFileLinks(`[x](${target})`, 'content/blog/a.md', addresses, notes)
 
-describe('a link from file to file', () => {
+describe('rewriteFileLinks', () => {
   test.each([
     ['b/index.md#part', '/posts/b#part'],
     ['../../about.md', '/pages/about'],
@@ -21,22 +21,22 @@ describe('a link from file to file', () => {
     ['/2020-01-02-c.md', '/posts/c'],
     ['/_posts/2020-01-02-c.md', '/posts/c'],
     ['2020-01-02-c.md', '/posts/c'],
-    // Hugo's `relref` finds a text in a folder of its own by the folder's name.
+    // Hugo's `relref` finds a page bundle by its folder name.
     ['other.md', '/posts/other'],
-  ])('%s leads to the post', (target, address) => {
+  ])("rewrites %s to the post's URL", (target, address) => {
     const notes: Note[] = []
     expect(linked(target, notes)).toBe(`[x](${address})`)
     expect(notes).toEqual([])
   })
 
-  test('may be in double brackets, which mean something else around other words', () => {
+  test('converts only the wiki links that match a post', () => {
     const text = '[[a]] [[Other|the other]] [[ -f a ]] `[[a]]` [[none]]'
     expect(rewriteFileLinks(text, 'content/blog/b.md', addresses, [])).toBe(
       '[a](</posts/a>) [the other](</posts/other>) [[ -f a ]] `[[a]]` [[none]]',
     )
   })
 
-  test('stays as it is where no file, or more than one, can be meant, and is noted', () => {
+  test('keeps and reports a link whose target is missing or ambiguous', () => {
     for (const target of ['none.md', 'else/index.md', '../../../../x.md']) {
       const notes: Note[] = []
       expect(linked(target, notes)).toBe(`[x](${target})`)
@@ -44,7 +44,7 @@ describe('a link from file to file', () => {
     }
   })
 
-  test('is none where it leads to another site, to no text, or stands in code', () => {
+  test('ignores external links, links to other file types, and code', () => {
     const notes: Note[] = []
     for (const target of ['https://github.com/a/b/README.md', '//a/about.md', 'a.png', '#x']) {
       expect(linked(target, notes)).toBe(`[x](${target})`)

@@ -1,4 +1,6 @@
-/** Folders that nobody made to be imported: each odd thing is named, nothing is half-written, the rest comes. */
+/**
+ * Malformed and malicious folders: each problem is reported, nothing is partially written, and the rest is imported.
+ */
 import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
 import {
@@ -36,7 +38,7 @@ afterEach(() => {
 
 const write = (files: Readonly<Record<string, string | Uint8Array>>): void => writeInto(root, files)
 
-/** @param meddle - what becomes of the folder while it is read. */
+/** @param tamper - modifies the folder while it is being read. */
 async function bring(
   meddle: (folder: SourceFolder) => SourceFolder = (folder) => folder,
 ): Promise<ImportReport> {
@@ -50,7 +52,7 @@ async function bring(
 
 const post = (slug: string): Promise<PostView> => postAt(blog, slug)
 
-describe('front matter', () => {
+describe('hostile front matter', () => {
   const bomb = ['a: &a [x,x,x,x,x,x,x,x,x]', ...'b c d e f g h i j'.split(' ')].map(
     (name, depth, all) => {
       const above = depth === 1 ? 'a' : all[depth - 1]
@@ -60,25 +62,25 @@ describe('front matter', () => {
   const deep = 100_000
 
   test.each([
-    ['aliases that unfold without end', `---\n${bomb.join('\n')}\n---\nText`, 'broken YAML'],
+    ['an alias bomb', `---\n${bomb.join('\n')}\n---\nText`, 'broken YAML'],
     [
-      'lists in lists',
+      'deeply nested flow lists',
       `---\ntitle: ${'['.repeat(deep)}${']'.repeat(deep)}\n---\nText`,
       'broken YAML',
     ],
-    ['lists in lists, by lines', `---\ntitle:\n  ${'- '.repeat(deep)}a\n---\nText`, 'broken YAML'],
-    ['tables in tables', `---\ntitle: ${'{a: '.repeat(deep / 2)}\n---\nText`, 'broken YAML'],
+    ['deeply nested block lists', `---\ntitle:\n  ${'- '.repeat(deep)}a\n---\nText`, 'broken YAML'],
+    ['deeply nested mappings', `---\ntitle: ${'{a: '.repeat(deep / 2)}\n---\nText`, 'broken YAML'],
     [
-      'arrays of TOML in arrays',
+      'deeply nested TOML arrays',
       `+++\ntitle = ${'['.repeat(deep)}${']'.repeat(deep)}\n+++\nText`,
       'broken TOML',
     ],
     [
-      'arrays of JSON in arrays',
+      'deeply nested JSON arrays',
       `{"title": ${'['.repeat(deep)}${']'.repeat(deep)}\n}\nText`,
       'broken JSON',
     ],
-  ])('with %s is named', async (_, text, reason) => {
+  ])('reports %s', async (_, text, reason) => {
     write({ 'bomb.md': text })
     const before = cpuMs()
     expect(await bring()).toMatchObject({ created: 1, failed: 1 })
@@ -87,7 +89,7 @@ describe('front matter', () => {
     expect(cpuMs() - before).toBeLessThan(10_000)
   })
 
-  test('with 10,000 tags: the post has the first hundred, and says so', async () => {
+  test('keeps the first 100 of 10,000 tags and reports it', async () => {
     write({
       'tags.md': `---\ntitle: T\ntags: [${Array.from({ length: 10_000 }, (_, n) => `t${n}`).join()}]\n---\nText`,
     })
@@ -98,8 +100,8 @@ describe('front matter', () => {
   })
 })
 
-describe('bytes', () => {
-  test('of UTF-8 and UTF-16, with and without a mark, are one text; others are named', async () => {
+describe('file contents', () => {
+  test('decodes UTF-8 and UTF-16 with or without a BOM, and reports other encodings', async () => {
     const text = '---\ntitle: Übung\n---\nText für alle\n'
     const swapped = Buffer.from(text, 'utf16le').swap16()
     write({
@@ -126,7 +128,7 @@ describe('bytes', () => {
     ])
   })
 
-  test('of a gigabyte are not read', async () => {
+  test('does not read files of 1 GiB', async () => {
     for (const name of ['big.md', 'big.png']) {
       closeSync(openSync(join(root, name), 'w'))
       truncateSync(join(root, name), 1_073_741_824)
@@ -141,8 +143,8 @@ describe('bytes', () => {
   })
 })
 
-describe('names', () => {
-  test('with line feeds, pictures, dots, spaces or 250 letters are names; what is no UTF-8 is told', async () => {
+describe('file names', () => {
+  test('accepts newlines, emoji, dots, spaces and 250 characters, and reports invalid UTF-8', async () => {
     write({
       'two\nlines.md': '# A\n',
       '🎉 party 🎉.md': '# B\n',
@@ -159,7 +161,7 @@ describe('names', () => {
     expect((await post('party')).title).toBe('B')
   })
 
-  test('that differ only in case are two posts; only in Unicode form, one and a word about the other', async () => {
+  test('imports both names that differ in case, but reports a Unicode normalisation duplicate', async () => {
     write({ 'Hello.md': '# One\n', 'hello.md': '# Two\n' })
     write({ 'caf\u00e9.md': '# Three\n', 'cafe\u0301.md': '# Four\n' })
     expect(await bring()).toMatchObject({ created: 4, failed: 1 })
@@ -171,16 +173,14 @@ describe('names', () => {
     expect(await bring()).toMatchObject({ created: 0, updated: 0, unchanged: 4, failed: 1 })
   })
 
-  test('that differ only in Unicode form, with the same text, are one post', async () => {
+  test('imports identical files whose names differ only in normalisation as one post', async () => {
     write({ 'caf\u00e9.md': '# Three\n', 'cafe\u0301.md': '# Three\n' })
     expect(await bring()).toMatchObject({ created: 2, failed: 0 })
   })
 })
 
-describe('what is no file', () => {
-  test('pipes, sockets and devices are not waited for, whatever they are called', async ({
-    skip,
-  }) => {
+describe('special files', () => {
+  test('does not block on pipes, sockets or devices', async ({ skip }) => {
     for (const name of ['pipe.md', 'hugo.toml', '_config.yml', 'pipe.png', 'posts.json']) {
       execFileSync('mkfifo', [join(root, name)])
     }
@@ -191,7 +191,7 @@ describe('what is no file', () => {
     try {
       execFileSync('mknod', [join(root, 'zero.md'), 'c', '1', '5'], { stdio: 'ignore' })
     } catch {
-      console.log('devices are not tried: only root may make them')
+      console.log('device files are not tested: only root can create them')
     }
     expect(await bring()).toMatchObject({ created: 2 })
     server.close()
@@ -200,7 +200,7 @@ describe('what is no file', () => {
     if (said.length < 2) skip('neither sockets nor devices')
   })
 
-  test('links in circles and out of the folder are named; no configuration is read through one', async () => {
+  test('reports circular and escaping symbolic links, and reads no configuration through them', async () => {
     const outside = mkdtempSync(join(tmpdir(), 'ringpost-outside-'))
     writeFileSync(join(outside, 'secret.md'), '# Secret\n')
     writeFileSync(join(outside, 'hugo.toml'), "baseURL = 'https://a.example'\n")
@@ -223,7 +223,7 @@ describe('what is no file', () => {
 })
 
 describe('a folder that changes while it is read', () => {
-  test('a text that is gone is named', async () => {
+  test('reports a file that was deleted', async () => {
     write({ 'a.md': '# A\n' })
     const gone = (folder: SourceFolder): SourceFolder => {
       rmSync(join(root, 'a.md'))
@@ -233,7 +233,7 @@ describe('a folder that changes while it is read', () => {
     expect(said).toEqual(['a.md: cannot be read (ENOENT)'])
   })
 
-  test('a text that grows without end is given up', async () => {
+  test('gives up on a file that keeps growing', async () => {
     write({ 'a.md': `# A\n\n${'x'.repeat(8_300_000)}` })
     let isOver = false
     const grow = (): void => {
@@ -251,22 +251,22 @@ describe('a folder that changes while it is read', () => {
 
   test.each([
     [
-      'gone',
+      'deleted',
       (path: string) => rmSync(path),
       'map.png cannot be read (ENOENT): run the import again',
     ],
     [
-      'another',
+      'replaced',
       (path: string) => writeFileSync(path, 'othe'),
       'map.png changed while it was read: run the import again',
     ],
     [
-      'longer',
+      'extended',
       (path: string) => appendFileSync(path, 'more'),
       'map.png changed while it was read: run the import again',
     ],
   ])(
-    'a post whose picture is %s by the time it is stored waits for the next run',
+    'defers a post to the next run if its image is %s before it is stored',
     async (_, change, reason) => {
       write({ 'a.md': '# A\n\n![Map](map.png)\n', 'map.png': 'png!' })
       const meddle = (folder: SourceFolder): SourceFolder => ({
@@ -292,7 +292,7 @@ describe('a folder that changes while it is read', () => {
   )
 })
 
-test('a folder that may not be written is read', async () => {
+test('imports a read-only folder', async () => {
   chmodSync(join(root, 'zz-good.md'), 0o400)
   chmodSync(root, 0o500)
   expect(await bring()).toMatchObject({ created: 1, failed: 0 })

@@ -1,5 +1,3 @@
-/** Code that the old site showed within a text, and that has a file of its own. */
-
 import { expect, test } from 'vitest'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { emptyForEach, importInto, postAt, writeInto } from '../../../support/import-into.ts'
@@ -15,7 +13,7 @@ const walk = 'go()\nstop()\n'
 test.each([
   ['Octopress', 'source/downloads/code', '{% include_code My walk lang:js trips/walk.mjs %}'],
   ['Pelican', 'content/downloads/code', '{% include_code trips/walk.mjs lang:js My walk %}'],
-])('readers see the code that %s took from a file', async (_program, folder, tag) => {
+])('inlines a code file included with the syntax of %s', async (_program, folder, tag) => {
   writeInto(root, { 'a.md': `# A\n\nSo:\n\n${tag}\n\nEnd\n`, [`${folder}/trips/walk.mjs`]: walk })
   await importInto(blog, root)
   expect((await postAt(blog, 'a')).body.replace(/\n{3,}/g, '\n\n').trim()).toBe(
@@ -23,7 +21,7 @@ test.each([
   )
 })
 
-test('readers see the code that VuePress took from a file, and some lines of Hexo', async () => {
+test('inlines a VuePress code snippet and a Hexo line range', async () => {
   writeInto(root, {
     'a.md': '# A\n\n<<< @/code/walk.js{1,2}\n\n{% include_code from:2 to:2 walk.js %}\n',
     'code/walk.js': walk,
@@ -42,7 +40,7 @@ test.each([
   ['MkDocs', '--8<-- "blog/_part.md"'],
   ['mdBook', '{{#include _part.md}}'],
   ['Docusaurus', "import Part from './_part.md'\n\n<Part of={1} />"],
-])('readers see the words that %s took from a file', async (_program, tag) => {
+])('inlines a Markdown file included with the syntax of %s', async (_program, tag) => {
   writeInto(root, {
     'blog/a.mdx': `# A\n\n${tag}\n\nEnd\n`,
     'blog/_part.md': '---\ntitle: Part\n---\n*Salt*\n',
@@ -51,7 +49,7 @@ test.each([
   expect((await postAt(blog, 'a')).body.trim()).toBe('*Salt*\n\nEnd')
 })
 
-test('no file outside the folder is shown', async () => {
+test('does not include files outside the folder', async () => {
   writeInto(root, {
     'secret.txt': 'secret',
     'blog/a.md': '# A\n\n<<< @/../secret.txt\n\n{{#include ../secret.txt}}\n',

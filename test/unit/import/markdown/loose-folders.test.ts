@@ -1,4 +1,4 @@
-/** Folders of Markdown without a program that explains them. */
+/** Markdown folders without a recognised site generator. */
 
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -19,16 +19,13 @@ const dated = (date: string): string => `---\ntitle: A day\ndate: ${date}\n---\n
 test.each([
   ['27-11-2022', '2022-12-02T00:00:00.000Z'],
   ['11-27-2022', '2022-02-12T00:00:00.000Z'],
-])(
-  'other dates of a blog show whether the day or the month stands first (%s)',
-  async (clear, day) => {
-    writeInto(root, { 'a.md': dated(clear), 'b.md': dated('02-12-2022') })
-    await importInto(blog, root)
-    expect((await postAt(blog, 'b')).publishedAt).toBe(day)
-  },
-)
+])('infers the day/month order from another date in the folder (%s)', async (clear, day) => {
+  writeInto(root, { 'a.md': dated(clear), 'b.md': dated('02-12-2022') })
+  await importInto(blog, root)
+  expect((await postAt(blog, 'b')).publishedAt).toBe(day)
+})
 
-test('tables of contents of GitBook, mdBook, Docsify and wikis are no posts', async () => {
+test('skips the navigation files of GitBook, mdBook, Docsify and wikis', async () => {
   writeInto(root, {
     'SUMMARY.md':
       '# Summary\n\n* [Porto](porto.md)\n  - [The sea](sea.md)\n\n---\n\n[Bread](bread.md)\n',
@@ -41,7 +38,7 @@ test('tables of contents of GitBook, mdBook, Docsify and wikis are no posts', as
   expect(await importInto(blog, root)).toBe('created 2, updated 0, unchanged 0, failed 0')
 })
 
-test('a note named as Notion names its pages does not hide the front matter of the others', async () => {
+test('still reads front matter when one file has a Notion-style name', async () => {
   writeInto(root, {
     'posts/Porto 0f1e2d3c4b5a69788796a5b4c3d2e1f0.md':
       '---\ntitle: To Porto\ntags: [trains]\n---\nSlow\n',
@@ -52,7 +49,7 @@ test('a note named as Notion names its pages does not hide the front matter of t
   expect((await postAt(blog, 'bread')).publishedAt).toBe('2020-02-03T00:00:00.000Z')
 })
 
-test('a site whose texts are in a database says what to do', async () => {
+test('suggests importing the feed when a site stores its posts in SQLite', async () => {
   writeInto(root, { 'input/db.sqlite': 'SQLite format 3', 'input/media/posts/1/a.txt': 'a' })
   const said: string[] = []
   const options = { format: undefined, html: 'markdown', media: undefined } as const
@@ -62,7 +59,7 @@ test('a site whose texts are in a database says what to do', async () => {
   expect(said.join()).toContain('import the feed')
 })
 
-test('notes for programmers within a site are no posts', async () => {
+test("skips a README in a site's source code", async () => {
   writeInto(root, {
     'package.json': '{}',
     'content/posts/porto.md': '---\ntitle: Porto\n---\nSlow\n',
@@ -71,7 +68,7 @@ test('notes for programmers within a site are no posts', async () => {
   expect(await importInto(blog, root)).toBe('created 1, updated 0, unchanged 0, failed 0')
 })
 
-test('what a repository says of itself is no post beside others', async () => {
+test('skips repository boilerplate unless it is imported on its own', async () => {
   writeInto(root, {
     ...{ 'LICENSE.md': 'All mine\n', 'TODO.md': 'Write more\n', 'HISTORY.rst': 'First\n=====\n' },
     'bread.md': 'Rye\n',
@@ -82,7 +79,7 @@ test('what a repository says of itself is no post beside others', async () => {
   )
 })
 
-test('templates of feeds and styles are no posts', async () => {
+test('skips feed and stylesheet templates', async () => {
   writeInto(root, {
     'feed.xml.njk': '---\ntitle: All\n---\n<feed>{{ posts }}</feed>\n',
     'og/card.css.liquid': '---\ntitle: Card\n---\nmain { color: red }\n',

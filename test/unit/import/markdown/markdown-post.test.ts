@@ -12,8 +12,8 @@ const postOf = (text: string, path?: string): SourcePost => {
   return result.post
 }
 
-describe('a Markdown file', () => {
-  test('becomes a post with all that its front matter says', () => {
+describe('readMarkdownPost', () => {
+  test('maps every front matter field to the post', () => {
     const post = postOf(`---
 date: '2013-03-11T16:00:00.000Z'
 category: release
@@ -51,19 +51,19 @@ I am pleased.
     })
   })
 
-  test('of which the name says no more than a time is called by its first words', () => {
+  test('takes the title from the body if the file name is a time or an opaque id', () => {
     const post = postOf('A *run* with [Ann](https://a.example).\n', '2024/03/2024-03-01_150300.md')
     expect(post).toMatchObject({ title: 'A run with Ann.', slug: '150300' })
     const keyed = postOf('## My *oven*\n\nText', 'ckzmuwpmi046on1s124j4cb64.md')
     expect(keyed).toMatchObject({ title: 'My oven', slug: 'my-oven', body: 'Text' })
   })
 
-  test('a page of Bear is one, also where the list of all its blogs left it out', () => {
+  test('imports a Bear page as published even if it is not discoverable', () => {
     const post = postOf('---\ntitle: About\nis_page: true\nmake_discoverable: false\n---\nMe')
     expect(post).toMatchObject({ kind: 'page', status: 'published' })
   })
 
-  test('a BOM and CRLF line ends change nothing', () => {
+  test('ignores a BOM and CRLF line endings', () => {
     const text = '---\ntitle: A\ndate: 2020-01-01\n---\n\nOne\n\nTwo $BIGCMS\n'
     expect(postOf(`\uFEFF${text.replaceAll('\n', '\r\n')}`)).toEqual(postOf(text))
   })
@@ -77,14 +77,14 @@ I am pleased.
     ['---\nslug: s\n---\n# The title {#top}\nText', 'The title', 'Text'],
     ['## The title\n\nText\n\n# A part', 'The title', 'Text\n\n# A part'],
     ['# snake_case_name and 2 * 3 * 4\n\nText', 'snake_case_name and 2 * 3 * 4', 'Text'],
-  ])('without a stated title the first heading is it: %j', (text, title, body) => {
+  ])('uses the first heading if there is no title: %j', (text, title, body) => {
     const post = postOf(text)
     expect(post.title).toBe(title)
     if (body !== undefined) expect(post.body).toBe(body)
     else expect(text).toContain(post.body)
   })
 
-  test('a heading that repeats the stated title is not shown twice; another one stays', () => {
+  test('removes an opening heading only if it repeats the title', () => {
     expect(postOf('---\ntitle: Same\n---\n# Same\n\nText').body).toBe('Text')
     expect(postOf('---\ntitle: One\n---\n# Other\n\nText').body).toBe('# Other\n\nText')
     expect(postOf('---\ntitle: One\n---\nText\n\n# One\n').body).toBe('Text\n\n# One\n')
@@ -93,7 +93,7 @@ I am pleased.
   test.each([
     ['', 'the file is empty'],
     ['\uFEFF \r\n\r\n', 'the file is empty'],
-  ])('what cannot be a post says why: %j', (text, reason) => {
+  ])('reports an empty file: %j', (text, reason) => {
     const result = read(text)
     expect(result.kind).toBe('odd')
     expect(result.kind === 'odd' && result.reason).toContain(reason)
@@ -108,13 +108,13 @@ I am pleased.
     ['2024-05-03.md', '2024-05-03'],
     ['trips/lisbon/index.md', 'Lisbon'],
     ['日本の旅.md', '日本の旅'],
-  ])('a text without a title has the name of its file: %s', (path, title) => {
+  ])('derives a missing title from the file name: %s', (path, title) => {
     for (const text of ['Only text.', '## Second level only', '---\ntitle:\n---\nText']) {
       expect(postOf(text, path).title).toBe(title)
     }
   })
 
-  test('a head that cannot be read makes a draft of it, with all words that stood there', () => {
+  test('imports a post with unreadable front matter as a draft that contains it', () => {
     const post = postOf('---js\nconst title = "Not yet"\nconst draft = true\n---\nSecret')
     expect(post).toMatchObject({
       title: 'Not yet',
@@ -125,13 +125,13 @@ I am pleased.
     expect(postOf('+++\ntitle = Open\ndraft = yes\n+++\nText').status).toBe('draft')
   })
 
-  test('a title that is too long is cut between words, and told', () => {
+  test('truncates a long title at a word boundary and reports it', () => {
     const post = postOf(`---\ntitle: ${'word '.repeat(80)}\n---\nText`)
     expect(post.title).toMatch(/^(?:word ){50,59}word…$/)
     expect(post.notes).toEqual([{ kind: 'titles shortened', text: 'the title had 399 characters' }])
   })
 
-  test('what stood in HTML as a title, a name or a tag is what readers saw of it', () => {
+  test('decodes HTML in the title, author, tags and summary', () => {
     const post = postOf(`---
 title: "Salt &amp; <em>bread</em> &#8211; Vec<T>"
 author: Zo&euml;
@@ -172,7 +172,7 @@ Text`)
     ['public: no', 'x.md', 'draft'],
     ['tags: [draft, a]', 'x.md', 'draft'],
     ['slug: y', 'posts/Drafts/x.md', 'draft'],
-  ])('%s in %s is %s', (line, path, status) => {
+  ])('gives %s in %s the status %s', (line, path, status) => {
     expect(postOf(`---\ntitle: A\n${line}\n---\nText`, path).status).toBe(status)
   })
 
@@ -189,7 +189,7 @@ Text`)
     ['unpublish_date: 2020-01-01'],
     ['expires: someday'],
     ['id: null\nignorePublish: false'],
-  ])('what was not for everybody is a draft, and says why: %s', (line) => {
+  ])('imports a non-public post as a draft and reports why: %s', (line) => {
     const post = postOf(`---\ntitle: A\n${line}\n---\nText`)
     expect(post.status).toBe('draft')
     expect(post.notes[0]?.kind).toMatch(/, which are drafts now$/)
@@ -203,7 +203,7 @@ Text`)
     ['sticky: 100', 'pinned'],
     ['pin: true', 'pinned'],
     ['comments: false', 'commentsClosed'],
-  ])('%s is published, and %s', (line, flag) => {
+  ])('publishes a post with %s and sets %s', (line, flag) => {
     const none = { unlisted: false, pinned: false, commentsClosed: false }
     const post = postOf(`---\ntitle: A\n${line}\n---\nText`)
     expect(post).toMatchObject({ status: 'published', ...none, [flag]: true })
@@ -216,7 +216,7 @@ Text`)
     ['permalink: /a/'],
     ['status: evergreen'],
     ['published: 2020-01-01'],
-  ])('what everybody could read stays public: %s', (line) => {
+  ])('keeps a public post published: %s', (line) => {
     expect(postOf(`---\ntitle: A\n${line}\n---\nText`).status).toBe('published')
   })
 
@@ -224,10 +224,10 @@ Text`)
     ['date: 2023-03-01\npublishDate: 2099-01-01', '2099-01-01'],
     ['date: 2023-03-01\npublish_date: 2099-01-01', '2099-01-01'],
     ['date: 2099-01-01', '2099-01-01'],
-    // The date that it shows is not the day from which it is public.
+    // The displayed date can differ from the publication date.
     ['date: 2023-03-01\npublishDate: 2023-04-01', '2023-03-01'],
     ['date: 2099-01-01\npublishDate: 2023-04-01', '2023-04-01'],
-  ])('it is public from the day that its author named: %j', (lines, day) => {
+  ])('respects the publication date in %j', (lines, day) => {
     const post = postOf(`---\ntitle: A\n${lines}\n---\nText`)
     expect([post.status, post.publishedAt]).toEqual(['published', `${day}T00:00:00.000Z`])
     expect(post.notes.some(({ kind }) => kind === 'scheduled texts')).toBe(day === '2099-01-01')
@@ -241,12 +241,12 @@ Text`)
     ['layout: post', '2015/05/16/x.md'],
     ['layout: post', '2015-05-16/index.md'],
     ['layout: post', '2015-5-16-x.md'],
-  ])('a date in an address or a folder is its date: %s, %s', (line, path) => {
+  ])('takes the date from a URL or path: %s, %s', (line, path) => {
     const post = postOf(`---\ntitle: A\n${line}\n---\nText`, path)
     expect([post.publishedAt, post.dateSource]).toEqual(['2015-05-16T00:00:00.000Z', 'path'])
   })
 
-  test('a date is stated, else the path\u2019s, else the file\u2019s (and a draft needs none)', () => {
+  test('takes the date from front matter, then the path, then the file time, except for drafts', () => {
     const stated = postOf('---\ntitle: A\npublished: 2020-01-01\n---\n', '2013-03-11-x.md')
     expect([stated.publishedAt, stated.dateSource]).toEqual(['2020-01-01T00:00:00.000Z', 'stated'])
     const ofPath = postOf('---\ntitle: A\npublished: true\n---\n', '2013-03-11-x.md')
@@ -257,25 +257,25 @@ Text`)
     expect([draft.publishedAt, draft.dateSource]).toEqual([null, 'none'])
   })
 
-  test('a date that is not understood is noted, and the next source taken', () => {
+  test('reports an invalid date and falls back to the next source', () => {
     const post = postOf('---\ntitle: A\ndate: someday\n---\n', '2013-03-11-x.md')
     expect(post.publishedAt).toBe('2013-03-11T00:00:00.000Z')
     expect(post.notes.map((note) => note.text)).toEqual(['the date "someday" was not understood'])
   })
 
-  test('control characters that the store refuses are taken out and noted', () => {
+  test('removes and reports control characters', () => {
     const post = postOf('---\ntitle: A\n---\na\u001b[0mb\u000cc\td')
     expect(post.body).toBe('a[0mbc\td')
     expect(post.notes.map((note) => note.text)).toEqual(['2 control characters left out'])
   })
 
-  test('a file of which no slug can be made takes its title\u2019s, or its id', () => {
+  test('falls back to the title, then the id, if the file name gives no slug', () => {
     expect(postOf('# Hello there', '!!!.md').slug).toBe('hello-there')
     const nameless = postOf('# !!!', '!!!.md')
     expect(nameless.slug).toBe(nameless.id.toLowerCase())
   })
 
-  test('MDX: module lines and components go, their words and code stay', () => {
+  test('removes MDX imports and components, but keeps their text and code', () => {
     const text = `---
 title: A
 ---
@@ -300,20 +300,20 @@ import x from 'y'
     expect(postOf(text, 'x.md').body).toContain('import Box from')
   })
 
-  test('a page says so itself; a layout says nothing', () => {
+  test('creates a page for "type: page", but not for "layout: page"', () => {
     expect(postOf('---\ntitle: A\ntype: page\n---\n').kind).toBe('page')
     expect(postOf('---\ntitle: A\nlayout: page\n---\n').kind).toBe('post')
   })
 })
 
-test('a page of HTML that shows how to write one keeps all its words', () => {
+test('an HTML post that contains an example HTML document keeps all its text', () => {
   const text =
     '---\ntitle: A\n---\n<p>First.</p><pre><html><body bgcolor="white">x</body></html></pre>Last.'
   const { body } = postOf(text, 'a.html')
   expect(body).toMatch(/^First\.[^]*Last\.$/)
 })
 
-test('tags of React are none of its words, whatever the file is called', () => {
+test('JSX attributes are removed from .md files too', () => {
   const tag = '<span style={{ color: "red" }}>'
   expect(postOf(`Some ${tag}salt</span> and \`${tag}\`.`, 'a.md').body).toMatch(
     /^Some (?:<span>)?salt(?:<\/span>)? and `<span style=.*`\.$/,

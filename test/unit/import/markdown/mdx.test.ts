@@ -7,7 +7,7 @@ import { cpuMs } from '../../../support/cpu-ms.ts'
 let notes: Note[]
 const shown = (text: string): string => convertMdx(text, (notes = []))
 
-describe('MDX becomes Markdown', () => {
+describe('convertMdx', () => {
   test.each([
     ['import a from \'./a.png\'\n\n<Image src={a} alt="An a" />\n', '![An a](<./a.png>)\n'],
     [
@@ -37,11 +37,11 @@ describe('MDX becomes Markdown', () => {
     ['export const meta = {\n  a: 1,\n}\n\nText', 'Text'],
     ['1 < 2 and a<b and <https://a.example>', '1 < 2 and a<b and <https://a.example>'],
     ['`<Tag />` and\n\n```jsx\n<Tag />\n```\n', '`<Tag />` and\n\n```jsx\n<Tag />\n```\n'],
-  ])('%j is %j', (text, markdown) => {
+  ])('converts %j to %j', (text, markdown) => {
     expect(shown(text)).toBe(markdown)
   })
 
-  test('tabs: each with its name, and their code as it is', () => {
+  test('labels each tab and leaves its code unchanged', () => {
     const tabs = `<Tabs>
   <TabItem label="npm">
     \`\`\`jsx
@@ -57,13 +57,13 @@ describe('MDX becomes Markdown', () => {
     )
   })
 
-  test('what shows nothing without its program is gone, and named once', () => {
+  test('removes a component without content and reports it once', () => {
     expect(shown('<Counter client:load />\n\nText <Counter /> here')).toBe('Text  here')
     expect(notes.map(({ text }) => text)).toEqual(['<Counter> shows nothing without its program'])
   })
 
   test.each(['<A {', '<A "', "<A '", '<A>', '</A>', '<A x={', '{/*', '{"', '<A b="c" ', '`<A>'])(
-    'a text of nothing but %j costs no time',
+    'handles many repetitions of %j in linear time',
     (piece) => {
       const before = cpuMs()
       shown(piece.repeat(200_000))
@@ -71,7 +71,7 @@ describe('MDX becomes Markdown', () => {
     },
   )
 
-  test('any text is read to its end', () => {
+  test('never throws or duplicates text on random input', () => {
     const pieces = [
       '<A>',
       '</A>',

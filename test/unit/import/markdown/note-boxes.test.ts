@@ -1,5 +1,3 @@
-/** Boxes around words, in the ways in which other programs write them. */
-
 import { expect, test } from 'vitest'
 import { convertCallouts } from '../../../../src/import/markdown/callouts.ts'
 import { cpuMs } from '../../../support/cpu-ms.ts'
@@ -9,11 +7,11 @@ const tip = '> [!TIP]\n> **Mind the gap**\n>\n> Two words.\n>\n> - a'
 test.each([
   ['VitePress', '::: tip Mind the gap\nTwo words.\n\n- a\n:::'],
   ['Docusaurus', ':::tip[Mind the gap]\n\nTwo words.\n\n- a\n\n:::'],
-  ['Docusaurus, with a name', ':::tip{title="Mind the gap"}\nTwo words.\n\n- a\n:::'],
+  ['Docusaurus (title attribute)', ':::tip{title="Mind the gap"}\nTwo words.\n\n- a\n:::'],
   ['Quarto', '::: {.callout-tip title="Mind the gap"}\nTwo words.\n\n- a\n:::'],
   ['MkDocs', '!!! tip "Mind the gap"\n\n    Two words.\n\n    - a\n'],
   ['Obsidian', '> [!hint]+ Mind the gap\n> Two words.\n>\n> - a'],
-])('a box of %s is an alert', (_program, text) => {
+])('converts a %s callout to an alert', (_program, text) => {
   expect(convertCallouts(text).trim()).toBe(tip)
 })
 
@@ -23,35 +21,35 @@ test.each([
   [':::note info', 'NOTE'],
   [':::note warn', 'WARNING'],
   [':::note alert', 'CAUTION'],
-])('a box of Zenn or Qiita, %s, says how much it matters', (box, alert) => {
+])('maps the Zenn or Qiita callout %s to its alert type', (box, alert) => {
   expect(convertCallouts(`${box}\nMind.\n:::`).trim()).toBe(`> [!${alert}]\n> Mind.`)
 })
 
 test.each([
   ['::: details The answer\n42\n:::', '<details><summary>The answer</summary>\n\n42\n\n</details>'],
   ['??? note "A < B"\n    42', '<details><summary>A &lt; B</summary>\n\n42\n\n</details>'],
-])('what could be folded stays so: %s', (text, shown) => {
+])('converts a collapsible callout to a details element: %s', (text, shown) => {
   expect(convertCallouts(text).trim()).toBe(shown)
 })
 
-test('tabs have their names above them', () => {
+test("puts each tab's name above its content", () => {
   expect(
     convertCallouts('::: code-tabs#shell\n@tab Rye\nOne\n@tab:active Oat#b\nTwo\n:::').trim(),
   ).toBe('**Rye**\n\nOne\n\n**Oat**\n\nTwo')
 })
 
-test('code in a box stays code, and what follows stands outside', () => {
+test('keeps code inside a callout, and following text outside it', () => {
   const text = '!!! warning\n    ```sh\n    ls\n      -a\n    ```\nAfter.'
   expect(convertCallouts(text)).toBe('\n> [!WARNING]\n> ```sh\n> ls\n>   -a\n> ```\n\nAfter.')
 })
 
-test('boxes may stand in boxes, and in a list', () => {
+test('converts callouts nested in callouts and lists', () => {
   const text = '- a\n\n  ::: tip\n  b\n\n  :::: danger\n  c\n  ::::\n  :::\n- d'
   const shown = convertCallouts(text).replace(/\n{2,}/g, '\n')
   expect(shown).toBe('- a\n  > [!TIP]\n  > b\n  >\n  >\n  > > [!CAUTION]\n  > > c\n- d')
 })
 
-test('tabs and columns lose their frame only', () => {
+test('unwraps tabs and columns', () => {
   const tabs = '=== "C"\n\n    ```c\n    a\n    ```\n\n=== "Go"\n\n    b\n\nEnd'
   expect(
     convertCallouts(tabs)
@@ -69,11 +67,11 @@ test.each([
   'Title\n===\n\n    code',
   '> [!NOTE]\n> As GitHub writes it.',
   ':::',
-])('what is no box stays: %j', (text) => {
+])('leaves text that is not a callout unchanged: %j', (text) => {
   expect(convertCallouts(text)).toBe(text)
 })
 
-test('thousands of boxes without an end take no time', () => {
+test('handles thousands of unclosed callouts in linear time', () => {
   const begun = cpuMs()
   convertCallouts('::: tip\n'.repeat(20_000))
   convertCallouts('!!! tip\n    a\n'.repeat(10_000))

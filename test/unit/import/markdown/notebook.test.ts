@@ -1,5 +1,3 @@
-/** What readers see of a notebook of Jupyter. */
-
 import { expect, test } from 'vitest'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { notebookToMarkdown } from '../../../../src/import/markdown/notebook.ts'
@@ -20,7 +18,7 @@ const code = (source: string, ...outputs: readonly object[]): object => ({
 const seen = (...cells: readonly object[]): string | undefined =>
   notebookToMarkdown(JSON.stringify({ cells }))?.trim()
 
-test('a notebook is a post: its words, its code, and the pictures that it drew', async () => {
+test("imports a notebook's text, code and output images", async () => {
   const picture = {
     data: { 'image/png': Buffer.from(png).toString('base64'), 'text/plain': ['x'] },
   }
@@ -37,7 +35,7 @@ test('a notebook is a post: its words, its code, and the pictures that it drew',
   )
 })
 
-test('cells that their author hid do not come, and tables are tables', () => {
+test('omits hidden notebook cells and converts HTML tables', () => {
   const table = '<table><tr><th>a</th></tr><tr><td>1</td></tr></table>'
   expect(seen(code('#hide\nsecret()'), code('#| include: false\nsecret()'))).toBe('')
   expect(seen(code('#| echo: false\nshow()', { data: { 'text/html': [table] } }))).toBe(
@@ -45,7 +43,7 @@ test('cells that their author hid do not come, and tables are tables', () => {
   )
 })
 
-test('a notebook of version 3', () => {
+test('converts a version 3 notebook', () => {
   const cells = [
     { cell_type: 'heading', level: 2, source: 'One' },
     { cell_type: 'code', input: '1', outputs: [{ text: ['1'] }] },
@@ -55,7 +53,7 @@ test('a notebook of version 3', () => {
   )
 })
 
-test('a text of Pelican shows some cells of a notebook', async () => {
+test('inlines a range of notebook cells in a Pelican post', async () => {
   const cells = ['One', 'Two', 'Three'].map((source) => ({ cell_type: 'markdown', source }))
   writeInto(root, {
     'pelicanconf.py': "SITENAME = 'Trips'\nPATH = 'content'\n",

@@ -1,4 +1,4 @@
-/** Texts of Quarto and R Markdown: readers see what they saw there, and none of the code that made it. */
+/** Converts Quarto and R Markdown posts. */
 import { describe, expect, test } from 'vitest'
 import { renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
 import { readMarkdownPost } from '../../../../src/import/markdown/markdown-post.ts'
@@ -22,11 +22,11 @@ test.each([
   ['$$\na^2+b^2\n$$ {#eq-a}', '<p>$$\na^2+b^2\n$$</p>\n'],
   ['#. One\n#. Two', '<ol>\n<li>One</li>\n<li>Two</li>\n</ol>\n'],
   ['| Roses are\n|   red', '<p>Roses are<br />red</p>\n'],
-])('%j', (text, html) => {
+])('converts the pandoc syntax in %j', (text, html) => {
   expect(shown(text)).toBe(html)
 })
 
-test('the words of a picture that stands alone are its caption', () => {
+test('uses the label of a standalone image as its caption', () => {
   expect(
     shown('![Rye in *May*](https://a.example/r.png){width=50% fig-alt="A field"}\n\nOne'),
   ).toContain('alt="A field" decoding="async" /><figcaption>')
@@ -35,7 +35,7 @@ test('the words of a picture that stands alone are its caption', () => {
   )
 })
 
-test('tables that are drawn are tables, with their captions', () => {
+test('converts grid and simple tables with their captions', () => {
   const drawn = shown(
     '+-----+-----+\n| Rye | Sum |\n+=====+=====+\n| one | 1   |\n|     | 2   |\n+-----+-----+\n\n: Prices {#tbl-a}\n\nEnd',
   )
@@ -48,7 +48,7 @@ test('tables that are drawn are tables, with their captions', () => {
   expect(simple).not.toContain('<h2')
 })
 
-describe('code that was run', () => {
+describe('executable code cells', () => {
   test.each([
     ['```{r}\n#| label: a\n#| fig-cap: B\nplot(1)\n```', '```r\nplot(1)\n```'],
     ['```{r, echo=FALSE, fig.cap="A"}\nplot(1)\n```', ''],
@@ -59,25 +59,25 @@ describe('code that was run', () => {
     ['```{=latex}\n\\newpage\n```', ''],
     ['```{r}\nknitr::opts_chunk$set(echo = FALSE)\n```\n\n```{r}\nplot(1)\n```', ''],
     ['```python\n#| echo: false\n```', '```python\n#| echo: false\n```'],
-  ])('%j', (text, body) => {
+  ])('keeps only the visible code of %j', (text, body) => {
     expect(postOf(text).body.trim()).toBe(body)
   })
 
-  test('has results that are not in the file, and that is said', () => {
+  test('reports output that is missing from the file', () => {
     const kinds = (text: string): readonly string[] => postOf(text).notes.map(({ kind }) => kind)
     expect(kinds('```{r}\nplot(1)\n```')).toEqual(['posts with missing code output'])
     expect(kinds('```{r, eval=FALSE}\nplot(1)\n```')).toEqual([])
   })
 })
 
-test('Markdown within HTML is Markdown, and a tag in three braces is shown', () => {
+test('renders Markdown inside HTML, and shows a triple-brace shortcode literally', () => {
   expect(shown('<figure>\n<figcaption>\n    By [Ann](/ann)\n</figcaption>\n</figure>')).toContain(
     '<figcaption><p>By <a href="/ann">Ann</a></p>',
   )
   expect(shown('`{{{< video a.mp4 >}}}`')).toBe('<p><code>{{&lt; video a.mp4 &gt;}}</code></p>\n')
 })
 
-test('a box has the title that stands in it, and what is for print alone is none', () => {
+test("takes a callout's title from its heading, and drops print-only content", () => {
   expect(postOf('::: {.callout-tip collapse="true"}\n## Salt\nA pinch.\n:::').body.trim()).toBe(
     '> [!TIP]\n> **Salt**\n>\n> A pinch.',
   )

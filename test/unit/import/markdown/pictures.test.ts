@@ -9,7 +9,7 @@ import { toShortHash } from '../../../../buckets/media/urls.ts'
 import { findImage } from '../../../../src/import/markdown/images.ts'
 import { openSourceFolder, type SourceFolder } from '../../../../src/import/source/source-folder.ts'
 
-describe('where a text points', () => {
+describe('findDestinations', () => {
   test.each([
     ['![a](b.png) and [c](d.png "title")', ['b.png', 'd.png']],
     ['![a [b] c](<with space.png>)', ['with space.png']],
@@ -24,14 +24,14 @@ describe('where a text points', () => {
     ['a lone ` tick ![b](real.png)', ['real.png']],
     ['a lone ` tick\n\nanother ` tick ![b](real.png)', ['real.png']],
     ['[not a link] (x.png) and text](y', []],
-  ])('%j', (text, targets) => {
+  ])('finds the link targets in %j', (text, targets) => {
     expect(findDestinations(text).map((destination) => destination.target)).toEqual(targets)
     for (const { start, end, target } of findDestinations(text)) {
       expect(text.slice(start, end)).toBe(target)
     }
   })
 
-  test('a text of 1 MiB of brackets and backticks is one pass, not a square of it', () => {
+  test('scans 1 MiB of brackets and backticks in linear time', () => {
     for (const hostile of ['![', '](', '`', '` ``', '<img ', '[a]: ']) {
       const text = hostile.repeat(Math.floor(1_000_000 / hostile.length))
       expect(findDestinations(text).length).toBeLessThan(200_000)
@@ -39,8 +39,8 @@ describe('where a text points', () => {
   })
 })
 
-describe('large pictures inside a text', () => {
-  test('a data: URI of 6 MiB is found whole', () => {
+describe('InlineFiles', () => {
+  test('extracts a complete 6 MiB data: URI', () => {
     const uri = `data:image/png;base64,${'QUJD'.repeat(1_500_000)}`
     const inline = new InlineFiles()
     const found = findDestinations(inline.extract(`text ![x](${uri}) <img src="${uri}">`))
@@ -49,7 +49,7 @@ describe('large pictures inside a text', () => {
   })
 })
 
-describe('pictures beside a text', () => {
+describe('findImage', () => {
   const root = mkdtempSync(join(tmpdir(), 'ringpost-pictures-'))
   const png = Buffer.from('89504e470d0a1a0a00', 'hex')
   const hash = createHash('sha256').update(png).digest('hex')
@@ -75,7 +75,7 @@ describe('pictures beside a text', () => {
   const bodyOf = (body: string) =>
     resolveFiles(body, (target, notes) => findImage(folder, 'posts/post.md', target, notes))
 
-  test('a file beside the text becomes media, and its link leads there', async () => {
+  test('imports a file next to the post and rewrites its link', async () => {
     const made = await bodyOf('![Map](img/map%20%281%29.png "T") ![again](<img/map (1).png>)')
     const address = `/media/map-1-${digits}.png`
     expect(made.body).toBe(`![Map](${address} "T") ![again](<${address}>)`)
@@ -85,18 +85,18 @@ describe('pictures beside a text', () => {
     expect(Buffer.from(await made.files[0]!.bytes())).toEqual(png)
   })
 
-  test('a name with accents is found as a Mac stores it', async () => {
+  test('finds a file name stored in NFD, as on macOS', async () => {
     const made = await bodyOf('![A](img/caf\u00e9.png) ![B](img/caf%C3%A9.png)')
     expect(made.files).toHaveLength(1)
     expect(made.body).not.toContain('img/')
   })
 
-  test('a picture whose name has no ending is known by its bytes', async () => {
+  test('recognises an image without an extension by its content', async () => {
     const made = await bodyOf('![View](view) [terms](LICENSE) [posts](img)')
     expect(made.body).toBe(`![View](/media/view-${digits}.png) [terms](LICENSE) [posts](img)`)
   })
 
-  test('a site shows what lies at the address of a text as if it lay beside it', async () => {
+  test("finds an image in the static folder that matches the post's URL", async () => {
     for (const path of ['content/trips/sea.md', 'content/trips/sea/index.md']) {
       const found = await findImage(folder, path, 'boat.png', [])
       expect(found?.name).toBe('boat.png')
@@ -104,39 +104,42 @@ describe('pictures beside a text', () => {
     expect(await findImage(folder, 'content/trips/hill.md', 'boat.png', [])).toBeUndefined()
   })
 
-  test('a path from the root is looked for in the imported folder', async () => {
+  test('resolves a root-relative path in the imported folder', async () => {
     expect((await bodyOf('![x](/top.png?w=3#a)')).body).toBe(`![x](/media/top-${digits}.png)`)
     expect((await bodyOf('![x](../top.png)')).body).toBe(`![x](/media/top-${digits}.png)`)
   })
 
   test.each(['../../../top.png', 'top.png', './top.png?w=3'])(
-    'a page may have lain deeper or higher than its file: %s',
+    'falls back to the root if the old URL had a different depth than the file: %s',
     async (target) => {
       expect((await bodyOf(`![x](${target})`)).body).toBe(`![x](/media/top-${digits}.png)`)
     },
   )
 
-  test('a picture inside the text (data: URI) becomes media', async () => {
+  test('imports a data: URI as a media file', async () => {
     const made = await bodyOf(`![x](data:image/png;base64,${png.toString('base64')})`)
     expect(made.body).toBe(`![x](/media/picture-${digits}.png)`)
     expect(Buffer.from(await made.files[0]!.bytes())).toEqual(png)
   })
 
   test.each([
-    ['an address', '![x](https://a.example/x.png)', []],
-    ['an address without a scheme', '![x](//a.example/x.png)', []],
-    ['an old address of the site', '![x](/static/x.png)', []],
-    ['a file that is not there', '![x](gone.png)', ['gone.png is not there']],
+    ['an external URL', '![x](https://a.example/x.png)', []],
+    ['a protocol-relative URL', '![x](//a.example/x.png)', []],
+    ['a path on the old site', '![x](/static/x.png)', []],
+    ['a missing file', '![x](gone.png)', ['gone.png is not there']],
     ['outside the folder', '![x](../../secret.png)', ['../../secret.png is outside the folder']],
-    ['a symbolic link that leaves', '![x](link.png)', ['link.png is not there']],
-    ['no picture', '[x](notes.txt)', []],
+    ['a symbolic link out of the folder', '![x](link.png)', ['link.png is not there']],
+    ['an unsupported file type', '[x](notes.txt)', []],
     ['another post', '[x](other.md#part)', []],
     ['a script', '![x](data:text/html;base64,aGk=)', []],
     ['a stray percent sign', '![x](100%.png)', ['100%.png is not there']],
-  ])('what is no file of the folder stays as it is (%s)', async (_what, text, notes) => {
-    const made = await bodyOf(text)
-    expect(made.body).toBe(text)
-    expect(made.files).toEqual([])
-    expect(made.notes.map((note) => note.text)).toEqual(notes)
-  })
+  ])(
+    'leaves a link unchanged unless it is a media file in the folder (%s)',
+    async (_what, text, notes) => {
+      const made = await bodyOf(text)
+      expect(made.body).toBe(text)
+      expect(made.files).toEqual([])
+      expect(made.notes.map((note) => note.text)).toEqual(notes)
+    },
+  )
 })

@@ -3,7 +3,7 @@ import { renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
 import type { Note } from '../../../../src/import/text/notes.ts'
 import { convertTemplateTags } from '../../../../src/import/markdown/template-tags.ts'
 
-describe('tags of other programs in a text', () => {
+describe('convertTemplateTags', () => {
   test.each([
     ['{{< figure\n  src="a.png"\n  link="b.png"\n>}}', '[![](<a.png>)](<b.png>)'],
     ['{{< youtube abc-123 >}}', '<https://www.youtube.com/watch?v=abc-123>'],
@@ -45,7 +45,7 @@ describe('tags of other programs in a text', () => {
     ['{% raw %}{{ x }} {% y %}{% endraw %}', '{{ x }} {% y %}'],
     ['{% highlight ruby linenos %}\nputs `1`\n{% endhighlight %}', '```ruby\nputs `1`\n```'],
     ['{{< highlight go "a=1" >}}\n```\n{{< /highlight >}}', '````go\n```\n````'],
-  ])('%j is understood', (text, words) => {
+  ])('converts %j', (text, words) => {
     const notes: Note[] = []
     expect(convertTemplateTags(`Before ${text} after`, notes)).toBe(`Before ${words} after`)
     expect(notes).toEqual([])
@@ -64,7 +64,7 @@ describe('tags of other programs in a text', () => {
     ['{{ figure(src="a.png", credits="By [B](/b)") }}', '![](<a.png>)\n\n*By [B](/b)*'],
     ['{{< figure src="a.png" alt="A" attr="By B" >}}', '![A](<a.png> "By B")'],
     ['{% include figure.html image_path="a.png" caption="A" %}', '![A](<a.png> "A")'],
-  ])('%j has a caption that readers see, wherever it stands', (text, words) => {
+  ])('keeps the caption of %j in paragraphs, lists and tables', (text, words) => {
     expect(convertTemplateTags(`${text}\n${text}\n`, [])).toBe(`${words}\n${words}\n`)
     expect(convertTemplateTags(`One ${text} two`, [])).toBe(`One \n\n${words}\n\n two`)
     expect(convertTemplateTags(`- One\n  ${text}\n  two`, [])).toBe(
@@ -89,7 +89,7 @@ describe('tags of other programs in a text', () => {
     ['`{{</* ref "a.md" */>}}` {{%/* b */%}}', '`{{< ref "a.md" >}}` {{% b %}}'],
     ['```\n{{/* film(id="x") */}}\n{%/* b() */%}\n```', '```\n{{ film(id="x") }}\n{% b() %}\n```'],
     ['```\n{{/* Words of Go */}}\n```', '```\n{{/* Words of Go */}}\n```'],
-  ])('%j is read as its manual has it', (text, words) => {
+  ])('converts %j as its generator documents', (text, words) => {
     expect(convertTemplateTags(text, [], { hasBoxes: true })).toBe(words)
   })
 
@@ -112,11 +112,11 @@ describe('tags of other programs in a text', () => {
       '{% tabs A %}\n<!-- tab Rye@icon -->\nOne\n<!-- endtab -->\n{% endtabs %}',
       '\n**Rye**\n\nOne\n\n',
     ],
-  ])('%j of a theme of Hexo keeps its words', (text, words) => {
+  ])('keeps the text of the Hexo theme tag %j', (text, words) => {
     expect(convertTemplateTags(text, [], { hasTags: true, hasBoxes: true })).toBe(words)
   })
 
-  test('a box around words goes, and they stay; what a program chooses from stays as it is', () => {
+  test('unwraps unknown wrappers but leaves conditionals unchanged', () => {
     const notes: Note[] = []
     const text =
       '{{< notice title="Mind" >}}\nOne\n{{< /notice >}}\n{% note info %}Two{% endnote %}\n{% if a %}Three{% endif %}'
@@ -126,7 +126,7 @@ describe('tags of other programs in a text', () => {
     expect(notes.map((note) => note.text.split(' ')[0])).toEqual(['notice', 'note', 'if'])
   })
 
-  test('a box of Zola ends with the word for all ends, within others too', () => {
+  test("matches Zola's generic end tag in nested blocks", () => {
     const notes: Note[] = []
     const text =
       '{% info(title="Mind") %}\nOne\n{% aside() %}Two{% end %}\n{% end %}\n`{% end %}` {{ chart(id=1) }}'
@@ -136,12 +136,12 @@ describe('tags of other programs in a text', () => {
     expect(notes.map((note) => note.text.split(' ')[0])).toEqual(['info', 'aside', 'chart'])
   })
 
-  test('what is not known is no text for readers, and is noted once', () => {
+  test('hides an unknown tag and reports it once', () => {
     const notes: Note[] = []
     const text =
       'A {{< chart 1 >}}b\n\n{{< chart 2 -- 3 >}}\n\n{% include a.html %}\n{{ a.b }} `{{< youtube x >}}`'
     const plain = 'A b\n\n<!-- {{< chart 2 - - 3 >}} -->\n\n'
-    // In a folder of plain texts these may be words.
+    // Without a recognised generator, Liquid-style tags may be literal text.
     expect(convertTemplateTags(text, notes)).toBe(
       `${plain}{% include a.html %}\n{{ a.b }} \`{{< youtube x >}}\``,
     )
@@ -152,17 +152,17 @@ describe('tags of other programs in a text', () => {
     expect(renderPostMarkdown(convertTemplateTags('{{< a >}}\n\nB', []))).toBe('<p>B</p>\n')
   })
 
-  test('a sentence that touched words stays apart from them', () => {
+  test("separates a tag's text from adjacent words", () => {
     const text = 'We came{{< toggled "by slow train" >}}, and left{{< toggled "by boat at" >}}noon.'
     expect(convertTemplateTags(text, [])).toBe('We came by slow train, and left by boat at noon.')
   })
 
-  test('a sentence among the arguments is kept', () => {
+  test("keeps a sentence among a tag's arguments", () => {
     const text = 'A {% aside "Not so fast" %} {% chart "b_c", title="D e" %}{% assign x = "y z" %}'
     expect(convertTemplateTags(text, [], { hasTags: true })).toBe('A Not so fast ')
   })
 
-  test('code stays in silence', () => {
+  test('leaves tags in code unchanged and unreported', () => {
     const notes: Note[] = []
     const code = '```\n{% highlight ruby %}\n{{< ref "x" >}}\n```\n'
     expect(convertTemplateTags(code, notes, { hasTags: true })).toBe(code)
@@ -171,13 +171,13 @@ describe('tags of other programs in a text', () => {
     expect(convertTemplateTags(indented, notes, { hasTags: true })).toBe(indented)
   })
 
-  test('an address that is no film\u2019s id is not made a link, and an open block loses no text', () => {
+  test('does not link an invalid video id, and keeps the text of an unclosed block', () => {
     expect(convertTemplateTags('{{< youtube "a>b" >}}', [])).toMatch(/^<!--/)
     const open = 'a {% highlight x %} b {{< youtube y >}}'
     expect(convertTemplateTags(open, [])).toBe(open)
   })
 
-  test('a text of 1 MiB of openings is one pass', () => {
+  test('scans 1 MiB of unclosed tags in linear time', () => {
     for (const hostile of ['{{<', '{%', '{{', '{% highlight x %}', '{{< a ', '{{<     ']) {
       const text = hostile.repeat(Math.floor(1_000_000 / hostile.length))
       expect(convertTemplateTags(text, [])).toBe(text)

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { Note } from '../../../../src/import/text/notes.ts'
 import { convertTemplateTags } from '../../../../src/import/markdown/template-tags.ts'
 
-test('readers see what a template would have put in, and no names of values', () => {
+test('substitutes known template variables, and removes and reports unknown ones', () => {
   const values = {
     page: new Map([['title', 'About & more']]),
     site: new Map([['author', new Map([['email', 'ann@example.org']])]]),

@@ -1,4 +1,4 @@
-/** Exports of Movable Type, as TypePad and Hatena write them, brought into a blog. */
+/** Imports the Movable Type exports of TypePad and Hatena. */
 
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -60,7 +60,7 @@ Secret
 --------
 `
 
-test('posts, drafts, comments, tags and old addresses come', async () => {
+test('imports posts, drafts, comments, tags and old URLs from a Movable Type export', async () => {
   writeInto(root, { 'ann.txt': ofTypePad })
   const path = join(root, 'ann.txt')
   expect(await importInto(blog, path)).toBe('created 2, updated 0, unchanged 0, failed 0')
@@ -84,16 +84,16 @@ test('posts, drafts, comments, tags and old addresses come', async () => {
 })
 
 test.each([
-  ['of old Macs', Buffer.from(ofTypePad.replaceAll('\n', '\r'))],
+  ['with CR line endings', Buffer.from(ofTypePad.replaceAll('\n', '\r'))],
   ['in UTF-16', Buffer.from(`\uFEFF${ofTypePad}`, 'utf16le')],
-  ['with blanks at their ends', Buffer.from(ofTypePad.replaceAll('\n', ' \n'))],
-])('line ends and letters %s are read', async (_what, bytes) => {
+  ['with trailing spaces', Buffer.from(ofTypePad.replaceAll('\n', ' \n'))],
+])('reads a Movable Type export %s', async (_what, bytes) => {
   writeInto(root, { 'ann.txt': bytes })
   expect(await importInto(blog, join(root, 'ann.txt'))).toMatch(/^created 2,/)
   expect((await postAt(blog, 'to-porto')).tags).toEqual(['by-train', 'slow', 'travel'])
 })
 
-test('a Japanese text has the time of Japan, and the addresses of Hatena', async () => {
+test("uses Japan's time zone and Hatena URLs for a Japanese export", async () => {
   const entry = `AUTHOR: ann\nTITLE: パン\nBASENAME: 2020/08/10/001133\nSTATUS: Publish\nCONVERT BREAKS: 0
 DATE: 08/10/2020 00:11:33\nCATEGORY: 料理\n-----\nBODY:\n<p>ライ麦の\nパン</p>\n-----\n--------\n`
   writeInto(root, { 'ann.hatenablog.com.export.txt': entry.replaceAll('\n', '\r\n') })
@@ -106,13 +106,13 @@ DATE: 08/10/2020 00:11:33\nCATEGORY: 料理\n-----\nBODY:\n<p>ライ麦の\nパ�
   })
 })
 
-test('a few Japanese words in another language do not move its dates', async () => {
+test("does not switch to Japan's time zone because of a few Japanese words", async () => {
   writeInto(root, { 'ann.txt': ofTypePad.replace('And back.', 'They say さようなら.') })
   await importInto(blog, join(root, 'ann.txt'))
   expect((await postAt(blog, 'to-porto')).publishedAt).toBe('2011-05-11T19:46:00.000Z')
 })
 
-test('another encoding is named, and read when it is', async () => {
+test('rejects an export that is not UTF-8 and suggests its encoding', async () => {
   const latin = Buffer.from(ofTypePad.replace('It was', 'C’était'.replace('’', "'")), 'latin1')
   writeInto(root, { 'a.txt': latin })
   await expect(importInto(blog, join(root, 'a.txt'))).rejects.toThrow(

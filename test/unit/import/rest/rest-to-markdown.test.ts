@@ -1,5 +1,3 @@
-/** What readers see of texts in reStructuredText. */
-
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { restToMarkdown } from '../../../../src/import/rest/rest-to-markdown.ts'
@@ -53,11 +51,11 @@ test.each([
   ],
   ['| Roses\n| Violets', 'Roses\\\nViolets'],
   ['.. contents::\n\n.. a remark\n\nText <b>', 'Text \\<b>'],
-])('%j is shown as in %j', (rest, markdown) => {
+])('converts the reStructuredText %j to %j', (rest, markdown) => {
   expect(restToMarkdown(rest).trim()).toBe(markdown)
 })
 
-test('a blog of Pelican comes along, with its dates, tags and pictures', async () => {
+test('imports a Pelican reStructuredText post with its date, tags and images', async () => {
   writeInto(root, {
     'pelicanconf.py': "SITENAME = 'Trips'\nPATH = 'content'\n",
     'content/porto.rst':
@@ -71,7 +69,7 @@ test('a blog of Pelican comes along, with its dates, tags and pictures', async (
   expect(post.body).toMatch(/^!\[\]\(\/media\/sea-\w+\.png\)\n\n## A day\n\nSlowly\.\n*$/)
 })
 
-test('texts of Nikola are called .txt, and may have their front matter in a file beside them', async () => {
+test('imports Nikola .txt posts with inline or separate metadata', async () => {
   writeInto(root, {
     'conf.py': 'BLOG_TITLE = "Trips"\nPOSTS = ()\n',
     'posts/one.txt': '.. title: One\n.. date: 2019-03-05\n\nSee `it <https://a.example/>`_.\n',
@@ -102,7 +100,7 @@ test.each([
   '.. _a',
   'a.a',
   '`a <',
-])('a text of nothing but %j takes no time', (part) => {
+])('restToMarkdown handles many repetitions of %j quickly', (part) => {
   const from = performance.now()
   restToMarkdown(part.repeat(100_000 / part.length))
   expect(performance.now() - from).toBeLessThan(10_000)

@@ -1,5 +1,3 @@
-/** Closed comments and pins come along from each format that has them, and the report counts them. */
-
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 
@@ -31,11 +29,14 @@ test.each([
   ['blog.sql', database, true, true],
   ['blog.txt', movableType, false, true],
   ['blog.json', ghost, true, false],
-])('%s', async (name, text, isPinned, isClosed) => {
-  const notes: string[] = []
-  writeInto(root, { [name]: text })
-  await importInto(blog, join(root, name), notes)
-  const { pinned = false, commentsClosed = false } = await postAt(blog, 'boats')
-  expect([pinned, commentsClosed]).toEqual([isPinned, isClosed])
-  expect(notes.includes('posts with comments closed, as in the old blog')).toBe(isClosed)
-})
+])(
+  'imports the pinned and closed-comments flags from %s',
+  async (name, text, isPinned, isClosed) => {
+    const notes: string[] = []
+    writeInto(root, { [name]: text })
+    await importInto(blog, join(root, name), notes)
+    const { pinned = false, commentsClosed = false } = await postAt(blog, 'boats')
+    expect([pinned, commentsClosed]).toEqual([isPinned, isClosed])
+    expect(notes.includes('posts with comments closed, as in the old blog')).toBe(isClosed)
+  },
+)

@@ -27,7 +27,7 @@ import { wholeFile } from '../../../support/whole-file.ts'
 
 const silent = { write: () => undefined }
 
-describe('an import', () => {
+describe('importAll', () => {
   let root: string
   let riak: MemoryRiakKv
   let blog: Blog
@@ -73,7 +73,7 @@ describe('an import', () => {
     `created ${created}, updated ${updated}, unchanged ${unchanged}, failed ${failed}`
   const post = async (path: string): Promise<PostView> => {
     const found = await blog.posts.read(idFromPath(path))
-    if (found === undefined) throw new Error(`${path} is no post`)
+    if (found === undefined) throw new Error(`no post was imported from ${path}`)
     return found
   }
   const head = (title: string, more = ''): string => `---\ntitle: ${title}\n${more}\n---\n\n`
@@ -86,7 +86,7 @@ describe('an import', () => {
     await blog.posts.save(id, { body: body.replace(over, text) }, how)
   }
 
-  test('posts are there under their slugs, tags and old addresses', async () => {
+  test('stores posts with their slugs, tags and old URLs', async () => {
     write({
       'news/hello.md': `${head('Hello', 'date: 2020-01-31\ntags: [A B]\ncategory: news\naliases: /2020/hello')}Text`,
       'drafts/later.md': `${head('Later')}Text`,
@@ -100,7 +100,7 @@ describe('an import', () => {
     expect(all.entries.map((entry) => entry.title)).toEqual(['Hello'])
   })
 
-  test('a second run writes nothing at all', async () => {
+  test('writes nothing on a second run', async () => {
     write({
       'a.md': `${head('A', 'date: 2020-01-01')}![x](p.png)`,
       'b.md': `${head('B')}![y](data:image/png;base64,QUJD)`,
@@ -114,7 +114,7 @@ describe('an import', () => {
     expect(riak.counts()['delete']).toBe(before['delete'])
   })
 
-  test('a changed file is an update; the others stay', async () => {
+  test('updates only the file that changed', async () => {
     write({ 'a.md': `${head('A')}One`, 'b.md': `${head('B')}Two` })
     await run()
     write({ 'a.md': `${head('A, again')}One and more` })
@@ -123,7 +123,7 @@ describe('an import', () => {
     expect(counts(await run())).toBe('created 0, updated 0, unchanged 2, failed 0')
   })
 
-  test('an edit made in the blog is kept where the file did not change', async () => {
+  test('keeps an edit made in the blog if the file is unchanged', async () => {
     write({ 'a.md': head('A') + lines })
     await run()
     await annWrites('Line 1, by Ann.', 'Line 1.')
@@ -131,7 +131,7 @@ describe('an import', () => {
     expect((await post('a.md')).body).toContain('by Ann')
   })
 
-  test('a changed file is merged with edits made in the blog since, not put over them', async () => {
+  test('merges a changed file with edits made in the blog', async () => {
     write({ 'a.md': head('A') + lines })
     await run()
     await annWrites('Line 1, by Ann.', 'Line 1.')
@@ -142,7 +142,7 @@ describe('an import', () => {
     expect(merged.body).toContain('Line 10, in the file.')
     expect(merged.conflicts).toEqual([])
     expect(counts(await run())).toBe('created 0, updated 0, unchanged 1, failed 0')
-    // The next change has the last import as its parent, though a merge stands between.
+    // The next change uses the last import as its parent, even though a merge came in between.
     write({ 'a.md': head('A') + lines.replace('Line 10.', 'Line 10, in the file, twice.') })
     expect(counts(await run())).toBe('created 0, updated 1, unchanged 0, failed 0')
     const again = await post('a.md')
@@ -151,7 +151,7 @@ describe('an import', () => {
     expect(again.conflicts).toEqual([])
   })
 
-  test('the file and the blog changing one line leave a conflict and lose neither', async () => {
+  test('records a conflict if the file and the blog change the same line', async () => {
     write({ 'a.md': head('A') + lines })
     await run()
     await annWrites('Ann wrote this.', 'Line 5.')
@@ -162,7 +162,7 @@ describe('an import', () => {
     expect(said).toEqual(['a.md: the same part was changed in both the blog and the source'])
   })
 
-  test('a post deleted in the blog stays deleted while its file stays the same', async () => {
+  test('does not restore a deleted post while its file is unchanged', async () => {
     write({ 'a.md': `${head('A')}Text` })
     await run()
     const there = await post('a.md')
@@ -175,7 +175,7 @@ describe('an import', () => {
     expect((await post('a.md')).status).toBe('deleted')
   })
 
-  test('two files of one name get two slugs, the same in every run, and keep them when a third comes', async () => {
+  test('gives files with the same name distinct slugs that stay stable when a third is added', async () => {
     write({ 'b/x.md': `${head('In b')}Text`, 'c/x.md': `${head('In c')}Text` })
     await run()
     expect([(await post('b/x.md')).slug, (await post('c/x.md')).slug]).toEqual(['x', 'x-2'])
@@ -185,7 +185,7 @@ describe('an import', () => {
     expect((await post('a/x.md')).slug).not.toBe('x')
   })
 
-  test('a date that only the file\u2019s time gave is counted, and kept when the file is copied', async () => {
+  test('counts dates taken from the file time, and keeps them when that time changes', async () => {
     write({
       'a.md': '# A\n\nText',
       '2020-01-02-b.md': '# B',
@@ -202,7 +202,7 @@ describe('an import', () => {
     expect((await post('a.md')).publishedAt).toBe('2017-07-14T02:40:00.000Z')
   })
 
-  test('pictures are stored once, and the text leads to them', async () => {
+  test('stores a shared image once and rewrites the links to it', async () => {
     write({
       'a.md': `${head('A')}![x](img/p.png)`,
       'b.md': `${head('B')}![x](img/p.png) ![y](img/gone.png)`,
@@ -215,7 +215,7 @@ describe('an import', () => {
     expect(await wholeFile(blog.media, file?.mark ?? '')).toEqual(Buffer.from([1, 2, 3]))
   })
 
-  test('odd files are named with a reason, and the rest goes on', async () => {
+  test('reports each unreadable file with a reason and imports the rest', async () => {
     write({
       'good.md': `${head('Good')}Text`,
       'empty.md': '',
@@ -260,7 +260,7 @@ describe('an import', () => {
     expect((await post('folder.md/inside.md')).title).toBe('Inside')
   })
 
-  test('a file that may not be read is named', async ({ skip }) => {
+  test('reports a file without read permission', async ({ skip }) => {
     if (process.getuid?.() === 0) {
       console.log('skipped: a file that may not be read (root may read every file)')
       skip('root may read every file')
@@ -271,7 +271,7 @@ describe('an import', () => {
     expect(said).toEqual(['a.md: cannot be read (EACCES)'])
   })
 
-  test('a folder larger than what is held in memory is imported whole', async () => {
+  test('imports every post of a folder that exceeds the in-memory cache', async () => {
     const long = (letter: string): string => letter.repeat(900_000)
     write(
       Object.fromEntries(
@@ -285,7 +285,7 @@ describe('an import', () => {
     for (const n of [0, 11, 23]) expect((await post(`p${n}.md`)).body).toBe(long('abc'[n % 3]!))
   })
 
-  test('an answer that is lost is asked for again, and makes no second post', async () => {
+  test('retries after a lost response without creating a duplicate', async () => {
     write(Object.fromEntries(Array.from({ length: 30 }, (_, n) => [`p${n}.md`, head(`Post ${n}`)])))
     let refusals = 3
     const flaky: Blog = {
@@ -304,7 +304,7 @@ describe('an import', () => {
     expect((await blog.listings.page({ kind: 'all' }, { limit: 100 })).entries).toHaveLength(30)
   })
 
-  test('a post that is stored although the store said otherwise is listed as well', async () => {
+  test('lists a post that was stored despite a timeout', async () => {
     write(Object.fromEntries(Array.from({ length: 5 }, (_, n) => [`p${n}.md`, head(`Post ${n}`)])))
     const tries = new Map<string, number>()
     const flaky = interceptRiak(riak, {
@@ -322,7 +322,7 @@ describe('an import', () => {
     expect((await blog.listings.page({ kind: 'all' }, { limit: 100 })).entries).toHaveLength(5)
   })
 
-  test('a post that was there before is not counted as new, however often the store is asked', async () => {
+  test('does not count an existing post as created after a retry', async () => {
     write({ 'a.md': head('A') })
     await run()
     let refusals = 1
@@ -336,7 +336,7 @@ describe('an import', () => {
     expect(refusals).toBeLessThan(1)
   })
 
-  test('a listing that could not be written in the rush is written before the run ends', async () => {
+  test('retries a failed listing write before the run ends', async () => {
     write(Object.fromEntries(Array.from({ length: 5 }, (_, n) => [`p${n}.md`, head(`Post ${n}`)])))
     let refusals = 4
     const busy = interceptRiak(riak, {
@@ -355,7 +355,7 @@ describe('an import', () => {
     expect((await blog.listings.page({ kind: 'all' }, { limit: 100 })).entries).toHaveLength(5)
   })
 
-  test('a store that goes on refusing stops the run, which says what is left and goes on later', async () => {
+  test('stops on a persistent store failure, reports the remaining count and resumes later', async () => {
     write(Object.fromEntries(Array.from({ length: 60 }, (_, n) => [`p${n}.md`, head(`Post ${n}`)])))
     let taken = 0
     const away: Blog = {
@@ -377,7 +377,7 @@ describe('an import', () => {
     expect(counts(await run())).toBe('created 40, updated 0, unchanged 20, failed 0')
   })
 
-  test('a run that died before its posts were listed: the next one lists them, without a sweep', async () => {
+  test('lists the posts of an interrupted run on the next run, without a sweep', async () => {
     const titles = Array.from({ length: 30 }, (_, n) => `Post ${n}`)
     write(
       Object.fromEntries(
@@ -408,7 +408,7 @@ describe('an import', () => {
     expect(riak.counts()['put']).toBe(before['put'])
   })
 
-  test('a save under the importer\u2019s id that no import made is named, not covered', async () => {
+  test('reports a post with the same id that no import created, instead of overwriting it', async () => {
     await blog.posts.create({ title: 'Mine', body: 'Mine.' }, { id: idFromPath('a.md'), by: 'ann' })
     write({ 'a.md': `${head('Theirs')}Text` })
     expect(counts(await run())).toBe('created 0, updated 0, unchanged 0, failed 1')

@@ -1,4 +1,4 @@
-/** An import can be taken back: what it brought goes, what it changed returns, and what others did since stays. */
+/** Undoing an import deletes what it created, restores what it changed, and keeps later changes by others. */
 
 import { join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
@@ -14,12 +14,12 @@ import { brought, exported, newBlog } from '../../../support/round-trip.ts'
 
 let root: string
 let blog: Blog
-/** What the last `undo` did beside posts. */
+/** The last undo's counts for everything except posts. */
 let rest: ImportUndoCounts
 
 emptyForEach((...empty) => ([root, blog] = empty))
 
-/** @param texts - by title. */
+/** @param texts - post bodies, keyed by title. */
 function bring(texts: Readonly<Record<string, string>>, folder = 'a'): Promise<string> {
   const files = Object.entries(texts).map(([title, body]) => [
     `${folder}/${folder}-${title}.md`,
@@ -46,7 +46,7 @@ async function listed(): Promise<readonly string[]> {
   return entries.map(({ title }) => title).sort()
 }
 
-test('each post has its fate, and a dry run tells the same and writes nothing', async () => {
+test("undo reports each post's outcome, and a dry run reports the same without writing", async () => {
   await bring({ same: 'One.', updated: 'Before.' })
   await bring({ updated: 'After.', plain: 'A.', edited: 'B.', discussed: 'C.', spammed: 'D.' })
   const how = { ifMatch: '*', mode: 'change', by: 'ed' } as const
@@ -71,7 +71,7 @@ test('each post has its fate, and a dry run tells the same and writes nothing', 
   expect(await blog.jobs.verify()).toEqual([])
 })
 
-test('the same file comes in whole afterwards, and can be taken back again', async () => {
+test('a file can be imported and undone again after an undo', async () => {
   await bring({ one: 'One.' })
   await undo()
   expect(await blog.posts.byAlias('old/one')).toEqual({ kind: 'gone' })
@@ -84,7 +84,7 @@ test.each([
   ['a', 'b'],
   ['b', 'a'],
 ])(
-  'another export of the blog gets its addresses, also the old ones (%s, %s)',
+  'after an undo, another import can reuse the slugs and aliases (%s, %s)',
   async (first, next) => {
     await bring({ one: 'One.' }, first)
     await undo()
@@ -93,7 +93,7 @@ test.each([
   },
 )
 
-test('an import that was interrupted is taken back, also in two tries', async () => {
+test('an interrupted import can be undone, and a failed undo can be retried', async () => {
   const begin = blog.importLog.begin.bind(blog.importLog)
   blog.importLog.begin = (name, sinceMs) => begin(name, sinceMs).then(() => () => Promise.resolve())
   await bring({ one: 'One.', two: 'Two.' })
@@ -106,7 +106,9 @@ test('an import that was interrupted is taken back, also in two tries', async ()
   await expect.poll(listed).toEqual(['two'])
   const completed = vi.spyOn(blog.posts, 'complete')
   expect(await undo()).toEqual({ two: 'deleted' })
-  expect(completed.mock.calls, 'the first try may not have unlisted it').toEqual([[one.id]])
+  expect(completed.mock.calls, 'the first attempt may have left it in the listings').toEqual([
+    [one.id],
+  ])
   expect(await listed()).toEqual([])
 })
 
@@ -128,7 +130,7 @@ async function thread(postId: string): Promise<readonly string[]> {
   return comments.map(({ body }) => body).sort()
 }
 
-test('comments of Disqus go, but for those that were there, moderated or answered, and come again', async () => {
+test('undo deletes Disqus comments unless they were moderated or replied to, and they can be reimported', async () => {
   const id = await write(blog, 'one')
   await comment(blog, id, 'mine')
   const posts = ['plain', 'judged', 'asked', 'answered'].map(
@@ -158,8 +160,8 @@ test('comments of Disqus go, but for those that were there, moderated or answere
   expect(await blog.jobs.verify()).toEqual([])
 })
 
-describe('an export of Ringpost', () => {
-  /** A copy of the blog, in which work goes on; `older` is from before that, `newer` from after. */
+describe('undoing the restore of a Ringpost export', () => {
+  /** Clones the blog and edits the clone. `older` is an export from before the edits, and `newer` from after. */
   async function copyWithNews() {
     const { blog: copy } = await newBlog()
     const [older, newer] = [join(root, 'older'), join(root, 'newer')]
@@ -188,7 +190,7 @@ describe('an export of Ringpost', () => {
     return { older, newer, shared, fresh, state }
   }
 
-  test('is taken back whole, comes again whole, and an older one does not bring it again', async () => {
+  test('reverts everything, and only the newer export reapplies the changes', async () => {
     const { older, newer, fresh, state } = await copyWithNews()
     const before = await state()
     await brought(blog, newer)
@@ -208,7 +210,7 @@ describe('an export of Ringpost', () => {
     expect(await blog.jobs.verify()).toEqual([])
   })
 
-  test('leaves what was written beside it, or changed since', async () => {
+  test('keeps concurrent and later edits', async () => {
     const { newer, shared, fresh, state } = await copyWithNews()
     await blog.posts.save(shared, { title: 'beside' }, change)
     await brought(blog, newer)
@@ -223,7 +225,7 @@ describe('an export of Ringpost', () => {
     expect(await thread(fresh)).toEqual(['with its post'])
   })
 
-  test('whose post got another address is taken back, and the post that had it stays', async () => {
+  test("deletes a post whose slug collided, and keeps the slug's owner", async () => {
     const { newer } = await copyWithNews()
     const id = await write(blog, 'fresh')
     await brought(blog, newer)
@@ -231,7 +233,7 @@ describe('an export of Ringpost', () => {
     expect((await postAt(blog, 'fresh')).id).toBe(id)
   })
 
-  test('a dry run counts as the import does, also after taking back, and writes nothing', async () => {
+  test('a dry-run restore reports the same counts as a real one, before and after an undo', async () => {
     const { newer, state } = await copyWithNews()
     const archive = (await openExportArchive(newer))!
     const listener = { found: vi.fn(), done: vi.fn(), failed: vi.fn() }

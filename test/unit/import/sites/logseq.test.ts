@@ -26,19 +26,19 @@ const graph = {
   'journals/2024_05_03.md': '- Slept long.\n',
 }
 
-test('of a graph of Logseq only pages that say so become public', async () => {
+test('publishes only the Logseq pages marked as public', async () => {
   writeInto(root, graph)
   expect(await importInto(blog, root)).toBe('created 4, updated 0, unchanged 0, failed 0')
   const post = await postAt(blog, 'bread-rye')
   expect(post).toMatchObject({ title: 'Bread Rye', tags: ['oven', 'slow-food'] })
-  // What a private page says is shown nowhere.
+  // A block on a private page is never embedded.
   expect(post.body).toBe(
     `- Rye takes time.\n\t- See [Porto](</posts/porto>): Hot stones, ((${secret}))`,
   )
   expect((await anyPostAt(blog, 'porto')).status).toBe('draft')
 })
 
-test('where all pages of a graph are public, its journal is too, with its days', async () => {
+test('publishes dated journal entries if the whole Logseq graph is public', async () => {
   const config = '{:publishing/all-pages-public? true}'
   writeInto(root, { ...graph, 'logseq/config.edn': config })
   await importInto(blog, root)

@@ -1,4 +1,4 @@
-/** What programs leave out of their sites, and call by other names: nothing of it becomes public, or gets lost. */
+/** Generator-specific rules: content that a site hid must not become public, and nothing may be lost. */
 import { createHash } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
 import type { SourcePost } from '../../../../src/import/source/import-source.ts'
@@ -16,7 +16,7 @@ emptyForEach((made) => {
 interface Read {
   /** By slug. */
   readonly posts: Readonly<Record<string, SourcePost & { readonly files: number }>>
-  /** Whatever was said of a file that is none of them. */
+  /** Failures and notes reported during planning. */
   readonly said: readonly string[]
   readonly zone: string | undefined
 }
@@ -48,8 +48,8 @@ const text = (head: string, body = 'Text\n'): string => `---\n${head}\n---\n${bo
 const statusOf = ({ posts }: Read): unknown =>
   Object.fromEntries(Object.entries(posts).map(([slug, { status }]) => [slug, status]))
 
-describe('a site of Jekyll', () => {
-  test('without posts has pages, and its layouts are none', async () => {
+describe('Jekyll', () => {
+  test('imports the pages of a site without posts, but not its layouts', async () => {
     const { posts } = await read({
       '_config.yml': 'title: A',
       '_layouts/home.html': text('layout: default', '{{ content }}'),
@@ -58,7 +58,7 @@ describe('a site of Jekyll', () => {
     expect(Object.keys(posts)).toEqual(['about'])
   })
 
-  test('posts of every ending come, HTML as Markdown; what does not come is named', async () => {
+  test('imports every supported extension, converts HTML and reports skipped files', async () => {
     const { posts, said } = await read({
       '_config.yml': 'title: J\n',
       '_posts/2013-05-06-moved.html': text(
@@ -81,7 +81,7 @@ describe('a site of Jekyll', () => {
     ])
   })
 
-  test('words of a text are tags in the plural, one tag in the singular, or parted by commas', async () => {
+  test('splits plural tag fields at spaces or commas, but not singular ones', async () => {
     const { posts } = await read({
       '_config.yml': 'title: J\n',
       '_posts/2024-01-01-a.md': text('title: A\ncategories: bread oven\ntags: home garden'),
@@ -91,7 +91,7 @@ describe('a site of Jekyll', () => {
     expect(posts['b']?.tags).toEqual(['bread-oven', 'home-garden', 'yard'])
   })
 
-  test('what it makes no page of is a draft', async () => {
+  test('imports content without a generated page as drafts', async () => {
     const found = await read({
       '_config.yml':
         'collections:\n  notes:\n    output: false\ndefaults:\n  - scope: {path: _posts/old}\n    values: {published: false}\n',
@@ -103,7 +103,7 @@ describe('a site of Jekyll', () => {
     expect(statusOf(found)).toEqual({ a: 'published', idea: 'draft', b: 'draft', one: 'draft' })
   })
 
-  test('an author is called as the site calls him, and code shows no marks of Liquid', async () => {
+  test('resolves author names and removes raw tags from code', async () => {
     const { posts } = await read({
       '_config.yml': 'title: J\n',
       '_data/authors.yml': 'ann:\n  name: Ann Bee\n',
@@ -116,10 +116,10 @@ describe('a site of Jekyll', () => {
   })
 })
 
-describe('a site of Hexo', () => {
+describe('Hexo', () => {
   const png = Buffer.from('iVBORw0KGgo=', 'base64')
 
-  test('is one without its scaffolds; files of a post lie in a folder of its name', async () => {
+  test('is detected without scaffolds, and supports asset folders and Hexo tags', async () => {
     const { posts, zone } = await read({
       '_config.yml': 'title: H\ntimezone: Asia/Tokyo\n',
       'package.json': '{ "hexo": { "version": "7.0.0" } }',
@@ -189,8 +189,8 @@ bake
   })
 })
 
-describe('a site of Hugo', () => {
-  test('languages of every name come; one that is switched off, and what a section hides, are drafts', async () => {
+describe('Hugo', () => {
+  test('imports every language, with disabled languages and hidden sections as drafts', async () => {
     const found = await read({
       'hugo.toml': `disableLanguages = ["fr"]
 [languages.en]
@@ -222,7 +222,7 @@ target = "content/notes"
     })
   })
 
-  test('what it ignores is a draft, and why is said', async () => {
+  test('imports files matching ignoreFiles as drafts and reports why', async () => {
     const day = text('title: T\ndate: 2024-01-01')
     const found = await read({
       'hugo.toml': `ignoreFiles = ['\\.inner\\.md$', '(?i)/KITCHEN$', '*.old.md', '/v\\d{1,2}/']\n`,
@@ -247,7 +247,7 @@ target = "content/notes"
     ])
   })
 
-  test('a pattern that takes for ever hides all texts', async () => {
+  test('imports everything as drafts if an ignoreFiles pattern times out', async () => {
     const found = await read({
       'hugo.toml': "ignoreFiles = ['(a+)+$']\n",
       [`content/posts/${'a'.repeat(60)}-tea.md`]: text('title: Tea\ndate: 2024-01-01\nslug: tea'),
@@ -255,7 +255,7 @@ target = "content/notes"
     expect(statusOf(found)).toEqual({ tea: 'draft' })
   })
 
-  test('what its mounts leave out is a draft', async () => {
+  test('imports files excluded by a mount as drafts', async () => {
     const day = text('title: T\ndate: 2024-01-01')
     const found = await read({
       'hugo.yaml': `module:
@@ -283,7 +283,7 @@ target = "content/notes"
     })
   })
 
-  test('whose mounts do not name its folder of texts has none of them', async () => {
+  test('imports an unmounted content folder as drafts', async () => {
     const day = text('title: T\ndate: 2024-01-01')
     const found = await read({
       'hugo.toml': "[[module.mounts]]\nsource = 'blog'\ntarget = 'content'\n",
@@ -293,7 +293,7 @@ target = "content/notes"
     expect(statusOf(found)).toEqual({ tea: 'published', cake: 'draft' })
   })
 
-  test('a picture above a text may lie at the root of the site, or at a service', async () => {
+  test('finds a cover image at the site root or on an image service', async () => {
     const covered = (image: string, body: string): string =>
       text(`title: T\ndate: 2024-01-01\ncover:\n  image: ${image}`, body)
     const { posts } = await read({
@@ -308,7 +308,7 @@ target = "content/notes"
     expect(posts['hill']?.body).toBe('Text\n')
   })
 
-  test('whose dates have offsets has the zone that fits them', async () => {
+  test('infers the time zone from the UTC offsets of the dates', async () => {
     const { posts, zone } = await read({
       'hugo.toml': "title = 'H'\n",
       'content/posts/a.md': text('title: A\ndate: 2024-01-01T00:30:00+01:00'),
@@ -319,7 +319,7 @@ target = "content/notes"
   })
 })
 
-test('a page without words, which a template fills, is left out, and that is said', async () => {
+test('Zola: skips and reports an empty page that a template fills', async () => {
   const { posts, said } = await read({
     'config.toml': 'base_url = "https://a.example"\n',
     'content/search.md': '+++\ntitle = "Search"\ntemplate = "search.html"\n+++\n',
@@ -330,7 +330,7 @@ test('a page without words, which a template fills, is left out, and that is sai
   expect(said).toContain('content/search.md: left out: template-generated pages')
 })
 
-test('a site of Zola: a date in a path, and a section that is a draft', async () => {
+test('Zola: reads a date from the path, and imports draft sections and ignored files as drafts', async () => {
   const found = await read({
     'config.toml': 'base_url = "https://a.example"\nignored_content = ["*.private.md"]\n',
     'content/light.md': '+++\npath = "2015/05/15/light"\ntitle = "Light"\n+++\nText\n',
@@ -345,8 +345,8 @@ test('a site of Zola: a date in a path, and a section that is a draft', async ()
   expect(statusOf(found)).toEqual({ light: 'published', one: 'draft', 'two.private': 'draft' })
 })
 
-describe('a site of Astro', () => {
-  test('has its texts where its configuration says', async () => {
+describe('Astro', () => {
+  test('reads content from the configured folder', async () => {
     const { posts } = await read({
       'astro.config.mjs': 'export default {}\n',
       'src/content.config.ts': "loader: glob({ base: './writing', pattern: '**/*.md' })\n",
@@ -357,7 +357,7 @@ describe('a site of Astro', () => {
     expect(Object.keys(posts)).toHaveLength(1)
   })
 
-  test('or anywhere, where nothing names the folder; where nothing is found, that is said', async () => {
+  test('reports an empty site, and falls back to any folder if none is configured', async () => {
     const site = { 'astro.config.mjs': 'export default {}\n', 'README.md': '# Sources\n' }
     expect((await read(site)).said.at(-1)).toBe('astro.config.mjs: nothing found')
     const { posts } = await read({ 'texts/a.md': text('title: A\ndate: 2024-01-01') })
@@ -365,7 +365,7 @@ describe('a site of Astro', () => {
   })
 })
 
-test('a site of Eleventy: data in a program hides texts where it says so in plain words', async () => {
+test('Eleventy: respects a literal draft flag in a JavaScript data file', async () => {
   const found = await read({
     'eleventy.config.js': 'config.setInputDirectory("src")\n',
     'src/later/later.11tydata.js': 'module.exports = { draft: true }\n',
@@ -375,7 +375,7 @@ test('a site of Eleventy: data in a program hides texts where it says so in plai
   expect(statusOf(found)).toEqual({ one: 'draft', two: 'published' })
 })
 
-test('a site of Eleventy: texts in _posts are posts, those in _drafts are drafts, and templates are none', async () => {
+test('Eleventy: imports _posts as posts and _drafts as drafts, and skips _includes', async () => {
   const found = await read({
     'eleventy.config.js': 'config.setInputDirectory("src")\n',
     'src/_posts/js/one.md': text('title: One\ndate: 2024-01-01'),
@@ -385,7 +385,7 @@ test('a site of Eleventy: texts in _posts are posts, those in _drafts are drafts
   expect(statusOf(found)).toEqual({ one: 'published', two: 'draft' })
 })
 
-test('a site with a plugin for links in double brackets shows no brackets', async () => {
+test('converts all wiki links if the site has a wiki link plugin', async () => {
   const site = {
     'astro.config.mjs': 'export default {}\n',
     'src/content/blog/a.md': text('title: A\ndate: 2024-01-01', '[[Later|Not yet]] [[b]]'),
@@ -400,7 +400,7 @@ test('a site with a plugin for links in double brackets shows no brackets', asyn
   expect(posts['a']?.body).toBe('[Not yet](<Later.md>) [b](</posts/b>)')
 })
 
-test('a site of Pelican: folders are categories, what has no date was never shown', async () => {
+test('Pelican: uses folders as categories, and imports undated articles as drafts', async () => {
   const found = await read({
     'pelicanconf.py': "PATH = 'content'\nTIMEZONE = 'Europe/Paris'\nAUTHOR = 'Ann Bee'\n",
     'content/bread/oven.md': 'Title: Oven\nDate: 2013-07-30 00:02\nTags: a, b\n\nText\n',
@@ -415,7 +415,7 @@ test('a site of Pelican: folders are categories, what has no date was never show
   expect(statusOf(found)).toEqual({ oven: 'published', idea: 'draft', me: 'draft' })
 })
 
-test('a site of Pelican: its links lead to files, posts and tags, but in code they stay', async () => {
+test('Pelican: resolves links to files, posts and tags outside code', async () => {
   const { posts } = await read({
     'pelicanconf.py': "PATH = 'content'\n",
     'content/a.md':
@@ -428,7 +428,7 @@ test('a site of Pelican: its links lead to files, posts and tags, but in code th
   )
 })
 
-test('a site of Nikola: heads in remarks, or in files beside the texts', async () => {
+test('Nikola: reads metadata from comments and .meta files', async () => {
   const found = await read({
     'conf.py': 'BLOG_TITLE = "N"\nTIMEZONE = "Europe/Rome"\n',
     'posts/one.md':
@@ -440,7 +440,7 @@ test('a site of Nikola: heads in remarks, or in files beside the texts', async (
   expect(statusOf(found)).toEqual({ one: 'draft', two: 'published' })
 })
 
-test('a site of Docusaurus: its blog, its pages, and its authors by name', async () => {
+test('Docusaurus: imports blog posts, pages and author names', async () => {
   const { posts } = await read({
     'docusaurus.config.js': 'module.exports = {}\n',
     'README.md': '# Sources\n',
@@ -456,15 +456,15 @@ test('a site of Docusaurus: its blog, its pages, and its authors by name', async
   expect(Object.keys(posts)).toHaveLength(2)
 })
 
-test('a vault of notes: where some say that they are public, the others are not', async () => {
+test('Obsidian: imports unmarked notes as drafts once any note is marked as public', async () => {
   const vault = { '.obsidian/app.json': '{}', 'a.md': '# A\n\nText', 'b.md': '# B\n\nText' }
   expect(statusOf(await read(vault))).toEqual({ a: 'published', b: 'published' })
   const mixed = { ...vault, 'b.md': text('publish: true', '# B\n') }
   expect(statusOf(await read(mixed))).toEqual({ a: 'draft', b: 'published' })
 })
 
-describe('a vault of notes', () => {
-  test('has drawings, boards and forms for new notes, which are none', async () => {
+describe('Obsidian', () => {
+  test('skips drawings, boards and note templates', async () => {
     const { posts, said } = await read({
       '.obsidian/app.json': '{}',
       '.obsidian/plugins/templater-obsidian/data.json': '{"templates_folder": "Forms"}',
@@ -481,7 +481,7 @@ describe('a vault of notes', () => {
       expect(said.some((each) => each.startsWith(`${name}.md: left out: `))).toBe(true)
   })
 
-  test('shows no marks of its program, and its tags are tags', async () => {
+  test('removes Obsidian syntax and imports inline tags', async () => {
     const { posts } = await read({
       '.obsidian/app.json': '{}',
       'Oven.md':
@@ -502,7 +502,7 @@ describe('a vault of notes', () => {
   })
 })
 
-test('an export of Notion: a box holds Markdown, and links to other pages of it lead there', async () => {
+test('Notion: converts callouts and rewrites links between pages', async () => {
   const [one, two] = ['0'.repeat(31) + 'a', '0'.repeat(31) + 'b']
   const { posts } = await read({
     [`Rye ${one}.md`]: `# Rye\n\n<aside>\n<img src="https://www.notion.so/icons/sun_red.svg" alt="x" width="40px" />\n\nTake **salt**.\n\n</aside>\n\n[Oat](https://www.notion.so/Oat-${two}?pvs=21)`,
@@ -513,7 +513,7 @@ test('an export of Notion: a box holds Markdown, and links to other pages of it 
   )
 })
 
-test('a site of Nikola: its links name a post, a file or a tag', async () => {
+test('Nikola: resolves link:// URLs to posts, files and tags', async () => {
   const { posts } = await read({
     'conf.py': 'POSTS = ()\n',
     'posts/a.md':
@@ -524,7 +524,7 @@ test('a site of Nikola: its links name a post, a file or a tag', async () => {
   expect(posts['a']?.body).toBe('[b](/posts/bee) [c](/posts/c) [d](/tags/rye)')
 })
 
-test('texts of R Markdown and Quarto have their results, where these are kept', async () => {
+test('Quarto and R Markdown: use the stored output if it is up to date', async () => {
   const source = text('title: Rye', '```{r}\nplot(1)\n```\n')
   const kept = text(
     'title: Rye',
@@ -549,7 +549,7 @@ test('texts of R Markdown and Quarto have their results, where these are kept', 
   )
 })
 
-test('a site of Hugo: tags show their pictures within HTML, too', async () => {
+test('Hugo: converts figure shortcodes inside HTML', async () => {
   const tag = '{{< figure src="https://a.example/r.png" alt="Rye" >}}'
   const { posts } = await read({
     'hugo.toml': 'title = "A"',
@@ -564,7 +564,7 @@ test('a site of Hugo: tags show their pictures within HTML, too', async () => {
   expect(posts['b']?.body).toBe(`<div class="row">\n\n${picture}\n</div>`)
 })
 
-test('an export of Notion: names without ids, and properties that are none of the text', async () => {
+test('Notion: strips ids from names and reads properties as metadata', async () => {
   const ids = ['0f1e2d3c4b5a69788796a5b4c3d2e1f0', '1a2b3c4d5e6f708192a3b4c5d6e7f809']
   const { posts } = await read({
     [`Blog ${ids[0]}/Summer in Porto ${ids[1]}.md`]: `# Summer in Porto
@@ -590,7 +590,7 @@ See [bread](Bread%20${ids[0]}.md).
   })
 })
 
-test('an export of Medium: the text without its frame under its whole title, and drafts as drafts', async () => {
+test('Medium: imports the cleaned body and full title, with drafts and responses as drafts', async () => {
   const page = (title: string, date: string): string => `<html><body><article class="h-entry">
 <header><h1 class="p-name">${title.slice(0, 5)}…</h1></header>
 <section data-field="subtitle" class="p-summary">By train &amp; slowly</section>
@@ -639,7 +639,7 @@ ${code('a {<br>b()', 'c()<br>}<br>')}<p>Typed by lines:</p>${code('a {', '  b()'
   expect(said).toHaveLength(2)
 })
 
-test('an export of Substack: titles from its table; what not everybody may read is a draft', async () => {
+test('Substack: reads titles from posts.csv, and imports restricted posts as drafts', async () => {
   const { posts } = await read({
     'posts.csv': [
       'post_id,post_date,is_published,type,audience,title,subtitle',
@@ -667,7 +667,7 @@ test('an export of Substack: titles from its table; what not everybody may read 
   })
 })
 
-test('an export of Substack: what its scripts would show is there', async () => {
+test('Substack: converts script-rendered embeds', async () => {
   const card = (of: object): string =>
     `<div class="x" data-attrs="${JSON.stringify(of).replaceAll('"', '&quot;')}" data-component-name="X"></div>`
   const { posts } = await read({
@@ -696,14 +696,14 @@ test('an export of Substack: what its scripts would show is there', async () => 
   ])
 })
 
-test('a folder of a vault is told by the links of its notes', async () => {
+test('Obsidian: detects a subfolder of a vault by its wiki links', async () => {
   const { posts } = await read({ 'a.md': 'See [[b|the oven]].\n', 'b.md': 'Text\n' })
   expect(posts['a']?.body).toBe('See [the oven](</posts/b>).\n')
   const { posts: others } = await read({ 'a.md': 'Lists [[of]] lists, `![[x.png]]`\n' })
   expect(others['a']?.body).toBe('Lists [[of]] lists, `![[x.png]]`\n')
 })
 
-test('notes link to each other by name, and show each other\u2019s pictures', async () => {
+test('Obsidian: resolves notes and images by name', async () => {
   const { posts } = await read({
     '.obsidian/app.json': '{}',
     'a.md':
@@ -733,11 +733,11 @@ test.each([
   ['`{% comment %}` is how', '`{% comment %}` is how'],
   ['100%% sure %% of it', '100%% sure %% of it'],
   ['A {# that nothing closes', 'A {# that nothing closes'],
-])('what authors remarked for themselves is shown to nobody: %j', async (body, shown) => {
+])('removes complete template comments outside code: %j', async (body, shown) => {
   expect((await read({ 'a.md': text('title: A', body) })).posts['a']?.body).toBe(shown)
 })
 
-test('a site in a folder of what is imported speaks for its texts, pictures included', async () => {
+test('applies the rules of a site in a subfolder, including its image paths', async () => {
   const { posts, said, zone } = await read({
     'README.md': '# Code\n',
     'docs/_config.yml': 'timezone: UTC+8\n',
@@ -751,25 +751,25 @@ test('a site in a folder of what is imported speaks for its texts, pictures incl
   ])
 })
 
-test('of two texts with one name, the public one has the address', async () => {
+test('gives the plain slug to the published post if a draft has the same name', async () => {
   const { posts } = await read({ 'a/one.md': text('title: A\ndraft: true'), 'b/one.md': '# B\n' })
   expect([posts['one']?.title, posts['one-2']?.title]).toEqual(['B', 'A'])
 })
 
-describe('a text in an old code page', () => {
+describe('a file in a legacy encoding', () => {
   const files = {
     'west.md': Buffer.from('---\ntitle: K\u00e4se\n---\nGr\u00fc\u00dfe\n', 'latin1'),
     'east.md': Buffer.from('# \u00cf\u00f0\u00e8\u00e2\u00e5\u00f2\n', 'latin1'),
   }
 
-  test('is named, with what it would be in each', async () => {
+  test('is reported with a preview in the likely encoding', async () => {
     const { posts, said } = await read(files)
     expect(posts).toEqual({})
     expect(said[0]).toContain('line 1; it reads "# Привет" in windows-1251')
     expect(said[1]).toContain('line 2; it reads "title: Käse" in windows-1252')
   })
 
-  test('is read in the one that a person names, and UTF-8 beside it as such', async () => {
+  test('is decoded with --encoding, without affecting UTF-8 files', async () => {
     const { posts } = await read({ ...files, 'new.md': '# Käse\n' }, 'windows-1252')
     expect(posts).toMatchObject({
       west: { title: 'Käse', body: 'Grüße\n' },
@@ -777,7 +777,7 @@ describe('a text in an old code page', () => {
     })
   })
 
-  test('is none where it is UTF-8 with a letter that was damaged, or a zero byte', async () => {
+  test('is distinguished from corrupt UTF-8 and binary data', async () => {
     const damaged = Buffer.concat([
       Buffer.from('# Käse, Öl und Br'),
       Buffer.of(0xf6),
@@ -795,7 +795,7 @@ describe('a text in an old code page', () => {
   })
 })
 
-test('an export of Medium: links between its texts lead to the posts, also from a domain of its own', async () => {
+test('Medium: rewrites links between posts, including those on a custom domain', async () => {
   const page = (title: string, text: string): string =>
     `<article><header><h1 class="p-name">${title}</h1></header><section data-field="subtitle" class="p-summary">About it</section>
 <section data-field="body" class="e-content"><h3 class="graf graf--title">${title}</h3>${text}</section><footer></footer></article>`
@@ -814,7 +814,7 @@ test('an export of Medium: links between its texts lead to the posts, also from 
   )
 })
 
-test('an export of Substack: its form and its buttons are no part of a letter', async () => {
+test('Substack: removes subscribe and share buttons', async () => {
   const button = (url: string, words: string): string =>
     `<p class="button-wrapper" data-component-name="ButtonCreateButton"><a class="button primary" href="${url}"><span>${words}</span></a></p>`
   const { posts } = await read({
@@ -826,7 +826,7 @@ ${button('https://soup.example/subscribe?', 'Subscribe now')}${button('https://s
   expect(posts['soup']?.body).toBe('Boil.\n\n[Buy the pot](https://shop.example/pot)')
 })
 
-test('an export of Substack: the mark of a footnote is raised, and its number stands before its words', async () => {
+test('Substack: renders footnote references in superscript and numbers the footnotes', async () => {
   const { posts } = await read({
     'posts.csv':
       'post_id,post_date,is_published,audience,title\n8.tide,2024-03-01,true,everyone,Tide\n',
@@ -840,7 +840,7 @@ test('an export of Substack: the mark of a footnote is raised, and its number st
   )
 })
 
-test('Hugo: param is a value of the front matter', async () => {
+test('Hugo: substitutes the param shortcode from the front matter', async () => {
   const { posts } = await read({
     'hugo.toml': 'title = "T"\n',
     'content/posts/tide.md':
@@ -849,7 +849,7 @@ test('Hugo: param is a value of the front matter', async () => {
   expect(posts['tide']?.body).toBe('In the Baltic.')
 })
 
-test('Pelican: a title among the fields of reStructuredText counts before its heading', async () => {
+test('Pelican: prefers a reStructuredText title field to the heading', async () => {
   const { posts } = await read({
     'pelicanconf.py': "PATH = 'content'\n",
     'content/tide.rst': 'Low tide\n========\n\n:title: At low tide\n:date: 2020-01-02\n\nMud.\n',
@@ -857,7 +857,7 @@ test('Pelican: a title among the fields of reStructuredText counts before its he
   expect(posts['tide']?.title).toBe('At low tide')
 })
 
-test('the boards of a vault are named, although they are no texts', async () => {
+test('Obsidian: reports canvas files as skipped', async () => {
   const { said } = await read({
     '.obsidian/app.json': '{}',
     'Tide.md': 'Mud.',
@@ -866,7 +866,7 @@ test('the boards of a vault are named, although they are no texts', async () => 
   expect(said.filter((line) => line.includes('drawings, boards'))).toHaveLength(1)
 })
 
-test('Eleventy: where a program names the folder of its texts, it is the one with the templates', async () => {
+test('Eleventy: infers a computed input folder from the location of _includes', async () => {
   const { posts } = await read({
     '.eleventy.js': 'module.exports = () => ({ dir: { input: folders.texts } })',
     'site/_includes/post.njk': '{{ content }}',

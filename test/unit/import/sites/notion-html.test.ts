@@ -22,7 +22,7 @@ const page = (title: string, rows: string, body: string): string =>
 const row = (type: string, name: string, value: string): string =>
   `<tr class="property-row property-row-${type}"><th><span class="icon property-icon"><svg></svg></span>${name}</th><td>${value}</td></tr>`
 
-test('an export of Notion as HTML brings pages with their properties, pictures and links', async () => {
+test('imports properties, images and links from a Notion HTML export', async () => {
   const ids = ['0f1e2d3c4b5a69788796a5b4c3d2e1f0', '1a2b3c4d5e6f708192a3b4c5d6e7f809']
   const item = (words: string): string => `<ul class="bulleted-list"><li>${words}</li></ul>`
   writeInto(root, {

@@ -1,5 +1,3 @@
-/** Sites of Grav and Kirby: a page is a folder with a number, and its text is named after its template. */
-
 import { expect, test } from 'vitest'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { png } from '../../../support/files.ts'
@@ -17,7 +15,7 @@ emptyForEach((...made) => {
   ;[root, blog] = made
 })
 
-test('a site of Grav brings its pages, and nothing of its program', async () => {
+test("Grav: imports pages and skips the CMS's own files", async () => {
   writeInto(root, {
     'README.md': '# Grav\n',
     'vendor/twig/CHANGELOG.md': '# Changes\n',
@@ -51,7 +49,7 @@ const kirby = (fields: Readonly<Record<string, string>>): string =>
     .map(([name, value]) => `${name}: ${value}`)
     .join('\n\n----\n\n')
 
-test('a site of Kirby brings fields, texts with its tags, and drafts', async () => {
+test('Kirby: imports fields, KirbyTags and drafts', async () => {
   writeInto(root, {
     'content/site.txt': kirby({ Title: 'Bread' }),
     'content/1_blog/blog.txt': kirby({ Title: 'Blog', Text: '' }),

@@ -1,5 +1,3 @@
-/** Sites of Lektor and Bludit: a page is a folder, and what is known of it stands in fields or in a file of its own. */
-
 import { expect, test } from 'vitest'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { png } from '../../../support/files.ts'
@@ -17,7 +15,7 @@ emptyForEach((...made) => {
   ;[root, blog] = made
 })
 
-test('a site of Lektor brings its pages in all languages; what it hides stays hidden', async () => {
+test('Lektor: imports pages in all languages, and hidden pages as drafts', async () => {
   writeInto(root, {
     'README.md': '# Sources\n',
     'models/blog.ini': '[model]\nname = Blog\n',
@@ -59,7 +57,7 @@ test('a site of Lektor brings its pages in all languages; what it hides stays hi
 const database = (value: object): string =>
   `<?php defined('BLUDIT') or die('Bludit CMS.'); ?>\n${JSON.stringify(value)}`
 
-test('a site of Bludit brings its posts, pages and drafts, with names, times and pictures', async () => {
+test('Bludit: imports posts, pages and drafts with authors, dates and images', async () => {
   const page = { type: 'published', date: '2021-04-14 22:30:00', username: 'ann', tags: [] }
   writeInto(root, {
     'bl-kernel/README.md': '# Parser\n',

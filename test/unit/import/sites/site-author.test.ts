@@ -1,4 +1,4 @@
-/** Posts that name no author have that of their site. */
+/** Posts without an author get the site's default author. */
 
 import { expect, test } from 'vitest'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
@@ -22,13 +22,13 @@ test.each([
   ['Zola', 'config.toml', 'base_url = "/"\nauthor = "Ann Bee"\n'],
   ['Zola', 'config.toml', 'base_url = "/"\nauthor = "a@b.example (Ann Bee)"\n'],
   ['Pelican', 'pelicanconf.py', "PATH = 'content'\nAUTHOR = 'Ann Bee'\n"],
-])('as %s has it in %s', async (_, name, config) => {
+])('reads the default author of a %s site from %s', async (_, name, config) => {
   write(name, config)
   expect(await importInto(blog, root)).toContain('created 2,')
   expect([await authorOf('mine'), await authorOf('hers')]).toEqual(['Ann Bee', 'Mia'])
 })
 
-test('a post that was imported without one stays as it is', async () => {
+test('does not add the default author to a post that was already imported', async () => {
   write('hugo.toml', 'baseURL = "/"\n')
   await importInto(blog, root)
   write('hugo.toml', 'baseURL = "/"\n[params]\nauthor = "Ann Bee"\n')

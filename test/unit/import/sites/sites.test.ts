@@ -17,7 +17,7 @@ import {
   hears,
 } from '../../../support/import-into.ts'
 
-/** The smallest picture that is one. */
+/** A minimal valid PNG. */
 const png = Buffer.from(
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
   'base64',
@@ -45,7 +45,7 @@ async function bring(files: Readonly<Record<string, string | Uint8Array>>): Prom
 
 const post = (slug: string): Promise<PostView> => anyPostAt(blog, slug)
 
-/** Where an old address leads, as browsers follow it. */
+/** Returns the redirect target of each URL, or its status if it does not redirect. */
 async function ledTo(...addresses: readonly string[]): Promise<readonly (string | null)[]> {
   const app = createApp({
     blog,
@@ -63,7 +63,7 @@ async function ledTo(...addresses: readonly string[]): Promise<readonly (string 
 }
 const text = (head: string, body = 'Text\n'): string => `---\n${head}\n---\n${body}`
 
-describe('a site of Hugo', () => {
+describe('Hugo', () => {
   const site = {
     'hugo.toml': `baseURL = 'https://old.example/'
 title = 'Old'
@@ -91,7 +91,7 @@ weight = 2
     'content/talks/riak.md': text('title: On Riak\ndate: 2016-07-08'),
   }
 
-  test('its texts are posts and pages under their old addresses, whatever else is in it', async () => {
+  test('imports posts and pages, redirects their old URLs and skips other files', async () => {
     const report = await bring(site)
     expect(report).toMatchObject({ created: 7, failed: 0, files: 1 })
     expect(said[0]).toBe(
@@ -107,14 +107,14 @@ weight = 2
     expect((await bring({})).unchanged).toBe(7)
   })
 
-  test('a translation is a post of its own, with its language as a tag', async () => {
+  test('imports a translation as a separate post tagged with its language', async () => {
     await bring(site)
     expect(await post('first')).toMatchObject({ title: 'First', tags: ['riak'] })
     expect(await post('first-de')).toMatchObject({ title: 'Erster', tags: ['de'] })
     expect(await ledTo('/de/2013/03/erster/')).toEqual(['/posts/first-de'])
   })
 
-  test('each language in a folder of its own; addresses with an ending; a configuration in parts', async () => {
+  test('supports language folders, ugly URLs and a split configuration', async () => {
     await bring({
       'config/_default/hugo.yaml':
         'baseURL: https://old.example/\ndefaultContentLanguage: de\nuglyURLs: true\n',
@@ -134,7 +134,7 @@ weight = 2
     ])
   })
 
-  test('without the site around them, its texts are posts all the same', async () => {
+  test('imports a content folder without its site as posts', async () => {
     const report = await bring({
       '_index.md': text('title: Posts', ''),
       'a.md': text('title: A\ndate: 2020-01-01'),
@@ -147,7 +147,7 @@ weight = 2
   })
 })
 
-describe('a site of Jekyll', () => {
+describe('Jekyll', () => {
   const site = {
     '_config.yml': `title: Old
 permalink: /blog/:categories/:year/:title.html
@@ -182,7 +182,7 @@ defaults:
     '_recipes/soup.md': text('title: Soup', 'Water.\n'),
   }
 
-  test('its configuration speaks for its posts, pages and collections', async () => {
+  test('applies the configuration to posts, pages and collections', async () => {
     const report = await bring(site)
     expect(report).toMatchObject({ created: 6, failed: 0 })
     expect(await post('first-post')).toMatchObject({
@@ -200,7 +200,7 @@ defaults:
     ).toEqual(['/posts/first-post', '/posts/far', '/pages/soup'])
   })
 
-  test('a folder that it includes has pages; what programs read, and lists, are none', async () => {
+  test('imports pages from an included folder, but not robots.txt or listings', async () => {
     const report = await bring({
       '_config.yml': 'include: ["_pages"]\n',
       '_posts/2012-05-06-news.md': text('title: News'),
@@ -216,7 +216,7 @@ defaults:
     expect(await post('about')).toMatchObject({ kind: 'page', title: 'About' })
   })
 
-  test('two posts of one name keep their addresses apart', async () => {
+  test('redirects two posts with the same name separately', async () => {
     await bring({
       '_config.yml': 'permalink: pretty\n',
       '_posts/2012-05-06-news.md': text('title: Old news'),
@@ -228,7 +228,7 @@ defaults:
     ])
   })
 
-  test('Hexo keeps its posts in the same folders under other addresses', async () => {
+  test('recognises Hexo, which uses the same folders with different URLs', async () => {
     await bring({
       '_config.yml': 'title: Hexo\npermalink: :year/:month/:day/:title/\n',
       'scaffolds/post.md': text('title: {{ title }}'),
@@ -241,7 +241,7 @@ defaults:
   })
 })
 
-test('a site of Zola: sections, pages beside them, languages, addresses', async () => {
+test('Zola: imports sections, pages, translations and old URLs', async () => {
   const report = await bring({
     'config.toml': 'base_url = "https://old.example"\ndefault_language = "en"\n[languages.fr]\n',
     'templates/page.html': '',
@@ -270,7 +270,7 @@ test('a site of Zola: sections, pages beside them, languages, addresses', async 
   ])
 })
 
-describe('a site of Eleventy', () => {
+describe('Eleventy', () => {
   const site = {
     'eleventy.config.js': 'export default function (config) { return { dir: { input: "src" } } }\n',
     'README.md': '# Sources\n',
@@ -289,7 +289,7 @@ describe('a site of Eleventy', () => {
     'src/blog/three.md': text('title: Three\ndate: Last Modified'),
   }
 
-  test('data beside its texts is theirs', async () => {
+  test('applies directory and template data files', async () => {
     write(site)
     utimesSync(join(root, 'src/blog/three.md'), 1_600_000_000, 1_600_000_000)
     const report = await bring({})
@@ -308,10 +308,10 @@ describe('a site of Eleventy', () => {
     ])
   })
 
-  test('dates that git knows are asked of it, and nothing that a repository says is run', async ({
+  test('reads dates from Git without running programs configured in the repository', async ({
     skip,
   }) => {
-    // The sources may have come as an archive, onto a machine without it.
+    // Git may be missing if the sources were downloaded as an archive.
     skip(spawnSync('git', ['--version']).status !== 0, 'git is not installed')
     write({
       'eleventy.config.js': 'export default () => {}\n',
@@ -341,13 +341,13 @@ describe('a site of Eleventy', () => {
     await bring({})
     expect((await post('old')).publishedAt).toBe('2015-01-01T00:00:00.000Z')
     expect((await post('new')).publishedAt).toBe('2016-01-01T00:00:00.000Z')
-    // Its file is of today.
+    // Its modification time is today, so this date must come from Git.
     expect((await post('plain')).publishedAt).toBe('2015-01-01T00:00:00.000Z')
     expect(() => execFileSync('test', ['-e', trap])).toThrow()
   })
 })
 
-test('a site of Astro: collections, pictures of the front matter, components', async () => {
+test('Astro: imports collections, hero images and MDX components', async () => {
   const report = await bring({
     'astro.config.mjs': 'export default {}\n',
     'README.md': '# Sources\n',
@@ -419,8 +419,8 @@ This <HeaderLink href="/about">about **me**</HeaderLink>.
   )
 })
 
-describe('a folder that is no site', () => {
-  test('is read as before: a README is a post, and a folder of data means nothing', async () => {
+describe('a folder without a usable site configuration', () => {
+  test('imports a README as a post and ignores data files', async () => {
     const report = await bring({
       'README.md': '# Read me\n\nText\n',
       'posts/posts.json': '{"title": "Not this"}',
@@ -431,17 +431,17 @@ describe('a folder that is no site', () => {
     expect((await post('readme')).kind).toBe('post')
   })
 
-  test('a configuration that cannot be read is said, and the texts come', async () => {
+  test('reports an unreadable configuration and still imports the posts', async () => {
     const report = await bring({
       '_config.yml': 'permalink: [\n',
       '_posts/2020-01-01-a.md': text('title: A'),
     })
     expect(report).toMatchObject({ created: 1, failed: 0 })
-    expect(said[0]).toContain('cannot be read')
+    expect(said[0]).toContain('not valid YAML')
   })
 })
 
-describe('the zone of a site', () => {
+describe("a site's time zone", () => {
   const zoneOf = async (files: Readonly<Record<string, string>>): Promise<string | undefined> => {
     write(files)
     const source = markdownSource(await openSourceFolder(root))
@@ -451,7 +451,7 @@ describe('the zone of a site', () => {
     return (await source.plan(listener, { nowMs: Date.now(), importedSlug })).timeZone
   }
 
-  test('is told with its plan, and a day in it is that day there', async () => {
+  test('is included in the plan and applied to local dates', async () => {
     const files = {
       '_config.yml': 'timezone: America/New_York\n',
       '_posts/2024-01-01-happy.md': text('title: Happy'),
@@ -468,7 +468,7 @@ describe('the zone of a site', () => {
     ])
   })
 
-  test('is that of the blog where nothing else tells it: a day stays that day', async () => {
+  test("defaults to the blog's time zone", async () => {
     await blog.changeSettings({ timeZone: 'America/New_York' }, 'ann')
     await bring({ 'a.md': text('title: A\ndate: 2024-01-01'), '2024-01-02-b.md': '# B\n' })
     expect([(await post('a')).publishedAt, (await post('b')).publishedAt]).toEqual([
@@ -477,7 +477,7 @@ describe('the zone of a site', () => {
     ])
   })
 
-  test('is none where the configuration names none that is known', async () => {
+  test('is undefined if the configured zone is unknown', async () => {
     expect(await zoneOf({ '_config.yml': 'timezone: Home/Sofa\n', '_posts/a.md': '# A' })).toBe(
       undefined,
     )

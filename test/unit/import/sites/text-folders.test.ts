@@ -1,5 +1,3 @@
-/** Sites of programs that make a page of each text: what is a post, what is none, and where it was. */
-
 import { expect, test } from 'vitest'
 import type { ImportReport } from '../../../../src/import/run/import-run.ts'
 import { markdownSource } from '../../../../src/import/markdown/markdown-source.ts'
@@ -23,7 +21,7 @@ const namesOf = (report: ImportReport): readonly string[] =>
     .flatMap(({ examples }) => examples.map(({ origin }) => origin))
     .sort()
 
-test('MkDocs: posts of its blog are posts, the rest are pages', async () => {
+test('MkDocs: imports blog entries as posts and everything else as pages', async () => {
   const report = await bring({
     'README.md': '# How to build this\n',
     'mkdocs.yml': 'site_name: A\ndocs_dir: text\nmarkdown_extensions:\n  - x: !!python/name:a.b\n',
@@ -48,25 +46,28 @@ test.each([
   ['VuePress', '.vuepress/config.js', 'linux/ssh.md', 'index.md'],
   ['Gatsby', 'gatsby-config.js', 'content/linux/ssh.md', 'index.md'],
   ['Quartz', 'quartz.config.ts', 'content/linux/ssh.md', 'content/index.md'],
-  ['a program of its own', 'package.json', 'content/linux/ssh.md', 'index.md'],
-])('%s: notes without dates are posts; a README and the home page are none', async (...names) => {
-  const [program, config, note, home] = names
-  const report = await bring({
-    [config]: '{}',
-    'README.md': '# How to build this\n',
-    'CODE_OF_CONDUCT.md': '# Be kind\n',
-    [home]: '---\nlayout: home\nhero: x\n---\n',
-    [note]: '# SSH\n\nWords.\n',
-  })
-  expect(report.noted.flatMap(({ examples }) => examples.map(({ text }) => text))).toContain(
-    `it looks like a site of ${program}`,
-  )
-  expect(report.created).toBe(1)
-  expect(namesOf(report)).toEqual(['CODE_OF_CONDUCT.md', 'README.md', home].sort())
-  expect((await postAt(blog, 'ssh')).kind).toBe('post')
-})
+  ['custom', 'package.json', 'content/linux/ssh.md', 'index.md'],
+])(
+  '%s site: imports undated notes as posts, and skips the README and home page',
+  async (...names) => {
+    const [program, config, note, home] = names
+    const report = await bring({
+      [config]: '{}',
+      'README.md': '# How to build this\n',
+      'CODE_OF_CONDUCT.md': '# Be kind\n',
+      [home]: '---\nlayout: home\nhero: x\n---\n',
+      [note]: '# SSH\n\nWords.\n',
+    })
+    expect(report.noted.flatMap(({ examples }) => examples.map(({ text }) => text))).toContain(
+      `detected a ${program} site`,
+    )
+    expect(report.created).toBe(1)
+    expect(namesOf(report)).toEqual(['CODE_OF_CONDUCT.md', 'README.md', home].sort())
+    expect((await postAt(blog, 'ssh')).kind).toBe('post')
+  },
+)
 
-test('Quarto: what it does not render is no text of the site', async () => {
+test('Quarto: skips files that are not render targets', async () => {
   const report = await bring({
     '_quarto.yml':
       'project:\n  type: website\n  render: ["*.qmd", "posts/**/*.qmd", "!posts/old/"]\n',
@@ -87,7 +88,7 @@ test.each([
   ['.vitepress/config.ts', "export default {\n  srcExclude: ['drafts/**', 'secret.md'],\n}", ''],
   ['quartz.config.ts', "const a = {\n  ignorePatterns: ['drafts', 'secret.md'],\n}", 'content/'],
   ['mkdocs.yml', 'site_name: A\nexclude_docs: |\n  drafts/\n  secret.md\n', 'docs/'],
-])('what %s hides is a draft', async (config, text, folder) => {
+])('imports files excluded by %s as drafts', async (config, text, folder) => {
   await bring({
     [config]: text,
     [`${folder}notes/open.md`]: '# Open\n\nWords.\n',
@@ -100,7 +101,7 @@ test.each([
   }
 })
 
-test('Quartz may show only the notes that say so', async () => {
+test('Quartz: publishes only marked notes if ExplicitPublish is enabled', async () => {
   await bring({
     'quartz.config.ts': 'filters: [\n  Plugin.ExplicitPublish(),\n]',
     'content/notes/open.md': '---\npublish: true\n---\n# Open\n\nWords.\n',
@@ -110,18 +111,18 @@ test('Quartz may show only the notes that say so', async () => {
   expect((await blog.posts.bySlug('mine')).kind).not.toBe('post')
 })
 
-test('the pages of a built site lead to its texts, or its feed', async () => {
+test('suggests importing the sources or the feed of a built site', async () => {
   const { noted } = await bring({
     'a.html': '<p>A</p>',
     'b/index.html': '<p>B</p>',
     'feed.xml': '',
   })
   const said = noted.flatMap(({ examples }) => examples.map(({ text }) => text))
-  expect(said.join('\n')).toContain('the feed of the site')
+  expect(said.join('\n')).toContain("the site's feed")
 })
 
-test('a folder of texts in another format says what to do with them', async () => {
+test('suggests pandoc for a folder in an unsupported format', async () => {
   const report = await bring({ 'org/a.org': '* A\n', 'org/b.org': '* B\n' })
   const said = report.noted.flatMap(({ examples }) => examples.map(({ text }) => text))
-  expect(said.join('\n')).toContain('pandoc makes Markdown of them')
+  expect(said.join('\n')).toContain('convert them to Markdown with pandoc')
 })

@@ -1,5 +1,3 @@
-/** Texts of old computers: which code page the message proposes. */
-
 import { expect, test } from 'vitest'
 import {
   detectDecoder,
@@ -8,7 +6,7 @@ import {
 } from '../../../../src/import/source/decode-text.ts'
 import { decodeFile } from '../../../../src/import/source/source-folder.ts'
 
-/** `title: …`, and a line of text, as such a computer stored them. */
+/** A title and one line of text in each legacy encoding. */
 const texts: readonly (readonly [codePage: string, hex: string])[] = [
   ['windows-1250', 'a3f3649f0a447a699c206279b36120b361646e6120706f676f64612e'],
   ['windows-1251', 'cff0eee3f3ebeae00ad1e5e3eee4edff20e1fbebe020f5eef0eef8e0ff20efeee3eee4e02e'],
@@ -27,7 +25,7 @@ const texts: readonly (readonly [codePage: string, hex: string])[] = [
   ],
 ]
 
-test.each(texts)('a text in %s reads as its author wrote it', (codePage, hex) => {
+test.each(texts)('the encoding error suggests %s with a correct preview', (codePage, hex) => {
   const bytes = Buffer.from(hex, 'hex')
   const [title = ''] = new TextDecoder(codePage).decode(bytes).split('\n', 1)
   const { reason, encodings } = describeEncodingError(bytes)
@@ -35,19 +33,19 @@ test.each(texts)('a text in %s reads as its author wrote it', (codePage, hex) =>
   expect(encodings).toContain(codePage)
 })
 
-test('quotes and dashes of windows-1252 are read', () => {
+test('decodes the quotes and dashes of windows-1252', () => {
   const bytes = Buffer.from('93e9942096208020929c', 'hex')
   expect(decodeText(bytes, 'windows-1252')).toBe('“é” – € ’œ')
 })
 
-test('a single zero byte does not make a text something else', () => {
+test('accepts one zero byte in a text file, but not four', () => {
   const times = { changedAtMs: 0 }
   const text = `C:\\Users\\0 ${'word '.repeat(50)}`
   expect(decodeFile(Buffer.from(text.replace('\\0', '\0')), times, undefined).kind).toBe('text')
   expect(decodeFile(Buffer.from(`${text}\0\0\0\0`), times, undefined).kind).toBe('odd')
 })
 
-test('Japanese letters behind an escape are read, and the escapes of a terminal are not taken for them', () => {
+test('decodes ISO-2022-JP, and does not mistake terminal escapes for it', () => {
   const old = Buffer.from('title: \x1b$B;6Jb\x1b(B\n\x1b$B:#F|$O$$$$E75$\x1b(B.', 'latin1')
   expect(decodeText(old)).toBe('title: 散歩\n今日はいい天気.')
   expect(detectDecoder(old).decode(old)).toBe('title: 散歩\n今日はいい天気.')

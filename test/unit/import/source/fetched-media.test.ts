@@ -21,8 +21,8 @@ async function open(
   }
 }
 
-describe('files that are fetched from the old site', () => {
-  test('are known by their bytes: the type is the real one, and so is the ending', async () => {
+describe('media downloads', () => {
+  test('detects the content type and extension from the bytes', async () => {
     const fetchFile = await open(() => Promise.resolve(png))
     const file = await fetchFile('https://old.example/a%20b.jpg?w=300')
     expect(file).toMatchObject({ name: 'a b.png', contentType: 'image/png' })
@@ -30,7 +30,7 @@ describe('files that are fetched from the old site', () => {
     expect(Buffer.from(await file.bytes())).toEqual(png)
   })
 
-  test('are asked for once each, and four at once at most', async () => {
+  test('requests each URL once, at most four at a time', async () => {
     let [asked, running, most] = [0, 0, 0]
     const fetchFile = await open(async () => {
       asked += 1
@@ -44,14 +44,14 @@ describe('files that are fetched from the old site', () => {
     expect([asked, most]).toEqual([20, 4])
   })
 
-  test('that are a page, or a program, are none', async () => {
+  test('rejects a download that is HTML instead of media', async () => {
     const fetchFile = await open(() => Promise.resolve(Buffer.from('<html>Not found</html>')))
     expect(await fetchFile('https://old.example/a.png')).toBe(
       'https://old.example/a.png: not an image, document, video or audio file',
     )
   })
 
-  test('of a server that is gone are not waited for one by one', async () => {
+  test('stops requesting from a host after five connection failures', async () => {
     let asked = 0
     const fetchFile = await open(() => {
       asked += 1
@@ -59,10 +59,10 @@ describe('files that are fetched from the old site', () => {
     })
     for (let n = 0; n < 20; n++) await fetchFile(`https://gone.example/${n}.png`)
     expect(asked).toBe(5)
-    expect(await fetchFile('https://gone.example/z.png')).toContain('was not asked again')
+    expect(await fetchFile('https://gone.example/z.png')).toContain('was not tried again')
   })
 
-  test('leave nothing on the disk when the run is over', async () => {
+  test('deletes temporary files on close', async () => {
     const fetchFile = await open(() => Promise.resolve(png))
     const file = await fetchFile('https://old.example/a.png')
     await opened?.close()
@@ -83,6 +83,6 @@ test.each([
   [undefined, '<!doctype html><svg>'],
   [undefined, 'MZ\x90\0'],
   [undefined, ''],
-])('%s is told from its first bytes', (type, bytes) => {
+])('detects the content type %s from the first bytes', (type, bytes) => {
   expect(sniffContentType(Buffer.from(bytes, 'latin1'))).toBe(type)
 })

@@ -1,5 +1,3 @@
-/** A folder of Markdown that people have packed: it brings what the folder brings. */
-
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { isRingpostExport } from '../../../../src/import/restore/export-archive.ts'
@@ -35,9 +33,9 @@ function zipped(files: Readonly<Record<string, CraftedFile['bytes']>>, folder = 
   return join(root, 'packed.zip')
 }
 
-describe('a zip of Markdown files', () => {
+describe('importing a zip of Markdown files', () => {
   test.each(['', 'my blog/'])(
-    'brings what its folder brings, and is known again (%j)',
+    'gives the same posts as the unpacked folder (prefix %j)',
     async (top) => {
       const zip = zipped({ [`__MACOSX/._x`]: 'x', ...files }, top)
       expect(await isRingpostExport(zip)).toBe(false)
@@ -53,7 +51,7 @@ describe('a zip of Markdown files', () => {
   )
 
   test.each(['/', './', './/blog/./', 'C:\\blog\\', 'd:/'])(
-    'brings all texts where its names begin with %j',
+    'imports every file when entry names start with %j',
     async (top) => {
       const zip = zipped(
         { 'a.md': 'One', 'b.md': 'Two', 'c/d.md': '![](../e.png)', 'e.png': png },
@@ -64,14 +62,14 @@ describe('a zip of Markdown files', () => {
     },
   )
 
-  test('says which names lead out of it', async () => {
+  test('reports entry names that escape the archive', async () => {
     const said: string[] = []
     const zip = zipped({ 'a.md': 'One', '../b.md': 'Two' })
     expect(await importInto(blog, zip, said)).toBe('created 1, updated 0, unchanged 0, failed 1')
     expect(said.join('\n')).toContain('"../b.md"')
   })
 
-  test('has the names that macOS packs, which are UTF-8 and do not say so', async () => {
+  test('decodes the unflagged UTF-8 names that macOS writes', async () => {
     const name = Buffer.from('Café in Porto.md'.normalize('NFD'))
     writeInto(root, { 'packed.zip': craftedZip([{ name, bytes: 'We had tea.' }]) })
     await importInto(blog, join(root, 'packed.zip'))
@@ -84,7 +82,7 @@ describe('a zip of Markdown files', () => {
     ['Russian', 'Прогулка', '8fe0aea3e3abaaa0'],
     ['Brazilian', 'São João', '53c66f204a6fc66f'],
     ['Polish', 'Żółw', 'bda288 77'],
-  ])('has the names that a %s Windows packs', async (_language, title, hex) => {
+  ])('decodes the entry names written by %s Windows', async (_language, title, hex) => {
     const name = Buffer.from(hex.replaceAll(' ', ''), 'hex')
     const folder = Buffer.from('blog\\')
     const picture = Buffer.concat([folder, name, Buffer.from('.png')])
@@ -100,7 +98,7 @@ describe('a zip of Markdown files', () => {
     expect((await postAt(blog, entry?.slug ?? '')).body).toContain('](</media/')
   })
 
-  test('is read as one where it holds other zips, as Notion gives an export out', async () => {
+  test('reads nested zips as one archive, as in a Notion export', async () => {
     const parts = ['# A\n\n![The sea](../sea.png)', png].map((bytes, at) => ({
       name: `Export-Part-${at + 1}.zip`,
       bytes: craftedZip([{ name: at === 0 ? 'notes/a.md' : 'sea.png', bytes }]),
@@ -110,7 +108,7 @@ describe('a zip of Markdown files', () => {
     expect((await postAt(blog, 'a')).body).toMatch(/!\[The sea\]\(\/media\/sea-/)
   })
 
-  test('unpacks no zip in it that is made of blanks', async () => {
+  test('does not extract a nested zip bomb', async () => {
     const zip = zipped({ 'Part-1.zip': Buffer.alloc(10_000_000) })
     await expect(importInto(blog, zip)).rejects.toThrow('Part-1.zip is no zip')
   })
@@ -118,13 +116,13 @@ describe('a zip of Markdown files', () => {
   test.each([
     ['Export-Part-1.zip', 'it is no whole zip file'],
     ['photo.jpg', 'is nothing that is known here'],
-  ])('says what is wrong where none are in it (%s)', async (name, why) => {
+  ])('explains the error if there is no Markdown (%s)', async (name, why) => {
     const zip = zipped({ [name]: 'x' })
     expect(await isRingpostExport(zip)).toBe(false)
     await expect(importInto(blog, zip)).rejects.toThrow(why)
   })
 
-  test('brings the rest where one file is damaged', async () => {
+  test('imports the other files if one is corrupt', async () => {
     const damaged = { name: 'b.md', bytes: '# B', crc: 1 }
     writeInto(root, { 'packed.zip': craftedZip([{ name: 'a.md', bytes: '# A' }, damaged]) })
     expect(await importInto(blog, join(root, 'packed.zip'))).toBe(

@@ -18,11 +18,11 @@ test.each([
   ],
   ['"a, b" , c', ',', [['a, b', 'c']]],
   ['a\r\nb\nc\rd', ',', [['a'], ['b'], ['c'], ['d']]],
-])('csvRows keeps every cell of %j', (text, separator, rows) => {
+])('parseCsv keeps every cell of %j', (text, separator, rows) => {
   expect(parseCsv(text, separator)).toEqual(rows)
 })
 
-test('csvRows loses no letter of malformed input', () => {
+test('parseCsv loses no text from malformed input', () => {
   const text = fc.string({ unit: fc.constantFrom('a', 'b', '"', ',', '\t', ' ', '\n') })
   const letters = (value: string): string => value.replace(/[^ab]/g, '')
   const property = fc.property(text, fc.constantFrom(',', '\t'), (csv, separator) => {

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { dateFromPath, readDate } from '../../../../src/import/text/dates.ts'
 
-describe('dates in front matter', () => {
+describe('readDate', () => {
   test.each([
     ['2013-03-11', '2013-03-11T00:00:00.000Z'],
     ['2013-3-1', '2013-03-01T00:00:00.000Z'],
@@ -44,7 +44,7 @@ describe('dates in front matter', () => {
     ['1362988800000', '2013-03-11T08:00:00.000Z'],
     ['  2013-03-11  ', '2013-03-11T00:00:00.000Z'],
     ['2016-02-29', '2016-02-29T00:00:00.000Z'],
-  ])('%s is %s, certainly', (text, iso) => {
+  ])('parses %s as %s without guessing', (text, iso) => {
     expect(readDate(text)).toMatchObject({ iso })
     expect(readDate(text)?.readAs).toBeUndefined()
   })
@@ -66,11 +66,11 @@ describe('dates in front matter', () => {
     '5 березня 2019 14:05',
     '5 Μαρτίου 2019 14:05',
     '5 مارس 2019 14:05',
-  ])('%s is a date in its language', (text) => {
+  ])('parses the non-English date %s', (text) => {
     expect(readDate(text)).toMatchObject({ iso: '2019-03-05T14:05:00.000Z' })
   })
 
-  test('03/04/2017 is read as the fourth of March, and called a guess', () => {
+  test('reads 03/04/2017 as 4 March and flags it as a guess', () => {
     expect(readDate('03/04/2017')).toMatchObject({
       iso: '2017-03-04T00:00:00.000Z',
       readAs: 'month/day/year',
@@ -81,11 +81,11 @@ describe('dates in front matter', () => {
     ['45678', '2025-01-21T00:00:00.000Z'],
     ['45678.6041666667', '2025-01-21T14:30:00.000Z'],
     ['45678,5', '2025-01-21T12:00:00.000Z'],
-  ])('%s, as a spreadsheet stores it, is the day that it showed', (text, iso) => {
+  ])('parses the spreadsheet serial date %s', (text, iso) => {
     expect(readDate(text)).toMatchObject({ iso, readAs: 'days since 1900' })
   })
 
-  test.each(['12345', '99999', '045678'])('%s is no date', (text) => {
+  test.each(['12345', '99999', '045678'])('rejects the invalid serial date %s', (text) => {
     expect(readDate(text)).toBeUndefined()
   })
 
@@ -103,11 +103,11 @@ describe('dates in front matter', () => {
     '31/31/2017',
     '13:00',
     'tomorrow at noon',
-  ])('%s is not understood', (text) => {
+  ])('rejects "%s"', (text) => {
     expect(readDate(text)).toBeUndefined()
   })
 
-  test('every moment that ISO 8601 can say is read as itself', () => {
+  test('round-trips any ISO 8601 timestamp', () => {
     fc.assert(
       fc.property(
         fc.date({
@@ -122,7 +122,7 @@ describe('dates in front matter', () => {
     )
   })
 
-  test('any text ends in a date or in none, never in an exception', () => {
+  test('returns a valid date or undefined for any string', () => {
     fc.assert(
       fc.property(fc.oneof(fc.string(), fc.stringMatching(/^[\d:/T .+-]{0,30}$/)), (text) => {
         const date = readDate(text)
@@ -132,7 +132,7 @@ describe('dates in front matter', () => {
   })
 })
 
-describe('dates in paths', () => {
+describe('dateFromPath', () => {
   test.each([
     ['2013-03-11-title.md', '2013-03-11'],
     ['_posts/2013-03-11-title.md', '2013-03-11'],
@@ -148,12 +148,12 @@ describe('dates in paths', () => {
     ['posts/2013/title.md', '2013-01-01'],
     ['articles/weekly-20130311.md', '2013-03-11'],
     ['2013/weekly 2013-03-11.md', '2013-03-11'],
-  ])('%s is of %s', (path, day) => {
+  ])('reads %s as %s', (path, day) => {
     expect(dateFromPath(path)).toBe(`${day}T00:00:00.000Z`)
   })
 
   test.each(['title.md', 'release/v10.0.0.md', '2013-99-99-title.md', 'a/1234567890.md'])(
-    '%s has no date',
+    'finds no date in %s',
     (path) => {
       expect(dateFromPath(path)).toBeUndefined()
     },

@@ -1,10 +1,8 @@
-/** Markdown as other programs read it, and as it stands in the blog. */
-
 import { describe, expect, test } from 'vitest'
 import { convertDialect } from '../../../../src/import/text/dialects.ts'
 import { cpuMs } from '../../../support/cpu-ms.ts'
 
-describe('in every text', () => {
+describe('convertDialect with default options', () => {
   test.each([
     ['##A part##\n\n#The whole\n', '## A part\n\n# The whole\n'],
     ['###Learn C#', '### Learn C#'],
@@ -13,7 +11,7 @@ describe('in every text', () => {
     ['#oven', '#oven'],
     ['#1 is not ##2', '#1 is not ##2'],
     ['```\n##a\n```', '```\n##a\n```'],
-  ])('headings need no blank: %j', (text, plain) => {
+  ])('adds the missing space to headings but not to hashtags: %j', (text, plain) => {
     expect(convertDialect(text)).toBe(plain)
   })
 
@@ -24,7 +22,7 @@ describe('in every text', () => {
     '@[TOC](Contents)',
     '* Contents\n{:toc}',
     '1. x\n{: .a toc}',
-  ])('a mark for the table of contents is not shown: %j', (mark) => {
+  ])('removes the table of contents marker %j', (mark) => {
     expect(convertDialect(`${mark}\n\nText`)).toBe('\n\nText')
     expect(convertDialect(`\`\`\`\n${mark}\n\`\`\``)).toContain(mark)
   })
@@ -38,7 +36,7 @@ describe('in every text', () => {
     ['[b](<a b.md>)', '[b](<a b.md>)'],
     ['[sic](as he said)', '[sic](as he said)'],
     ['`[b](a/b c)`', '`[b](a/b c)`'],
-  ])('addresses may have blanks: %s', (text, plain) => {
+  ])('brackets only those link targets that contain spaces: %s', (text, plain) => {
     expect(convertDialect(text)).toBe(plain)
   })
 })
@@ -49,7 +47,7 @@ test.each([
   ['@[card](https://a.example/b)', 'https://a.example/b'],
   ['@[youtube](WRVsOCh907o)', 'https://youtu.be/WRVsOCh907o'],
   ['@[unknown](b)', '@[unknown](b)'],
-])('sizes of pictures, and cards: %s', (text, plain) => {
+])('removes image sizes and converts known embed cards: %s', (text, plain) => {
   expect(convertDialect(text)).toBe(plain)
 })
 
@@ -58,7 +56,7 @@ test.each([
   ['完成:+1:。', '完成👍。'],
   [':constructor: :nothing: 12:100:30 https://a.example:80:', undefined],
   ['`:tada:`\n\n```\n:tada:\n```', undefined],
-])('emoji that are written by their names: %j', (text, shown) => {
+])('converts known emoji shortcodes outside code: %j', (text, shown) => {
   expect(convertDialect(text)).toBe(shown ?? text)
 })
 
@@ -68,25 +66,25 @@ test.each([
   ['Only**(*10*)**', 'Only**(*10*)**'],
   ['Only**“ten”**.', 'Only<strong>“ten”</strong>.'],
   ['`**Note:**bring` 2 **3 `**/` *** a', '`**Note:**bring` 2 **3 `**/` *** a'],
-])('kramdown has bold text also between signs and letters: %s', (text, shown) => {
+])("keeps kramdown's bold text between punctuation and letters: %s", (text, shown) => {
   expect(convertDialect(text, { hasWholeBlocks: true })).toBe(shown)
   expect(convertDialect(text)).toBe(text)
 })
 
-test('a note within the text stands below it', () => {
+test('moves inline footnotes to the end', () => {
   const text = 'Salt^[From the [sea](/s).] and 油^[植物] `^[ab]` x^[2] ^[a-z]\n'
   expect(convertDialect(text)).toBe(
     'Salt[^note-1] and 油[^note-2] `^[ab]` x^[2] ^[a-z]\n\n[^note-1]: From the [sea](/s).\n\n[^note-2]: 植物\n',
   )
 })
 
-test('cards and pictures of Hashnode are an address and a picture', () => {
+test('converts Hashnode embeds and aligned images', () => {
   const text = '%[https://a.example/b]\n\n![A](https://a.example/c.png align="left") 5 %[x]'
   expect(convertDialect(text)).toBe('https://a.example/b\n\n![A](https://a.example/c.png) 5 %[x]')
   expect(convertDialect(`\`\`\`\n${text}\n\`\`\``)).toContain(text)
 })
 
-test('a film that stands alone becomes a card, and keeps its title', () => {
+test('converts a standalone video to an embed and keeps its title', () => {
   const films = '![Boat|300](https://youtu.be/x)\n\n[https://a.example/b](https://a.example/b)'
   expect(convertDialect(films)).toBe('![Boat](https://youtu.be/x)\n\nhttps://a.example/b')
   expect(convertDialect('![300](https://youtu.be/x)')).toBe('https://youtu.be/x')
@@ -94,10 +92,10 @@ test('a film that stands alone becomes a card, and keeps its title', () => {
   expect(convertDialect(others)).toBe(others)
 })
 
-describe('where a line was shown as a line', () => {
+describe('convertDialect with hard breaks', () => {
   const lines = (text: string): string => convertDialect(text, { hasHardBreaks: true })
 
-  test('it stays one', () => {
+  test('turns newlines in paragraphs into line breaks', () => {
     expect(lines('Roses are red,\nviolets  \nare\n\nblue.')).toBe(
       'Roses are red,  \nviolets  \nare\n\nblue.',
     )
@@ -113,12 +111,12 @@ describe('where a line was shown as a line', () => {
     '$$\na\nb\n$$',
     'Title\n===\n\n    a\n    b',
     '[a]: /a\n[b]: /b',
-  ])('other blocks stay as they are: %j', (text) => {
+  ])('leaves other blocks unchanged: %j', (text) => {
     expect(lines(text)).toBe(text)
   })
 })
 
-test('==words== are highlighted, and comparisons are none', () => {
+test('highlights ==text== but not comparisons', () => {
   const options = { hasHighlights: true }
   expect(convertDialect('so ==very== good', options)).toBe('so <mark>very</mark> good')
   expect(convertDialect('a==b or c==d, ==== and `==e==`', options)).toBe(
@@ -126,7 +124,7 @@ test('==words== are highlighted, and comparisons are none', () => {
   )
 })
 
-test('long texts take no time', () => {
+test('convertDialect handles long repetitive input in linear time', () => {
   const begun = cpuMs()
   const all = { hasShortHeadings: true, hasHardBreaks: true, hasHighlights: true }
   for (const part of [
@@ -145,7 +143,7 @@ test('long texts take no time', () => {
   expect(cpuMs() - begun).toBeLessThan(10_000)
 })
 
-test('bold words that end in a non-breaking space, as converters of HTML write them, are bold', () => {
+test('keeps bold text that ends in a non-breaking space', () => {
   expect(convertDialect('**Flour:\u00a0**rye')).toBe('<strong>Flour:</strong>\u00a0rye')
   for (const text of ['**Flour: **rye', '**a *b* c**,\u00a0**d**'])
     expect(convertDialect(text)).toBe(text)

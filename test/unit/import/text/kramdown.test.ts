@@ -1,4 +1,3 @@
-/** What only Jekyll's Markdown has: readers see the same table, line or quotation as there. */
 import { expect, test } from 'vitest'
 import { convertDialect } from '../../../../src/import/text/dialects.ts'
 import { renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
@@ -6,7 +5,7 @@ import { renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
 const shown = (text: string): string =>
   renderPostMarkdown(convertDialect(text, { isKramdown: true, hasWholeBlocks: true }))
 
-test('a table may have no head, and lines between its parts', () => {
+test('converts kramdown tables without a header or with extra separators', () => {
   const plain = shown('Rye:\n\n| one | 1 |\n| two | 2 |\n')
   expect(plain).toContain('<tr><td>one</td><td>1</td></tr>')
   expect(plain).not.toMatch(/<th|<\/td><td><\/td>|---/)
@@ -26,12 +25,12 @@ test.each([
   ['{::options toc_levels="2" /}\n\nOne\n^\ntwo', '<p>One</p>\n<p>two</p>\n'],
   ['{::nomarkdown}<b>One</b>{:/nomarkdown}', '<p><b>One</b></p>\n'],
   ['`a\\\\`\n\n```\na <<b>>\\\\\nc\n```', /<code>a\\\\<\/code>[^]*&lt;&lt;b&gt;&gt;\\\\\nc/],
-])('%j is read as there', (text, html) => {
+])('renders %j as kramdown does', (text, html) => {
   if (typeof html === 'string') expect(shown(text)).toBe(html)
   else expect(shown(text)).toMatch(html)
 })
 
-test('a formula has the same signs, and stays', () => {
+test('leaves double backslashes in formulas unchanged', () => {
   const text = '$$\na \\\\\nb\n$$\n\n\\begin{align}\na \\\\\nb\n\\end{align}\n'
   expect(convertDialect(text, { isKramdown: true })).toBe(text)
 })

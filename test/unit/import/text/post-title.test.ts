@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { Note } from '../../../../src/import/text/notes.ts'
 import { formatByline, postTitle, sanitizeText } from '../../../../src/import/text/plain-text.ts'
 
-test('a post without a title is called by its first words', () => {
+test('postTitle falls back to the first words of the body', () => {
   const notes: Note[] = []
   const text = `https://a.example/b We went to Porto by train, ${'and back again '.repeat(9)}`
   const title = 'We went to Porto by train, and back again and back again…'
@@ -17,11 +17,11 @@ test.each([
   ['ann@a.example', 'ann'],
   ['Ann (ann@a.example), bob@b.example', 'Ann, bob'],
   ['@ann@social.example', '@ann@social.example'],
-])('the author %s is shown as %s: nobody reads the address', (text, shown) => {
+])('formatByline hides email addresses: %s becomes %s', (text, shown) => {
   expect(formatByline(text)).toBe(shown)
 })
 
-test('line breaks within a paragraph, as Word writes them, do not join two words', () => {
+test("sanitizeText converts Word's vertical tab to a newline", () => {
   const notes: Note[] = []
   expect(sanitizeText('Hammer Street 4\vOldtown', notes)).toBe('Hammer Street 4\nOldtown')
   expect(notes).toEqual([])

@@ -7,7 +7,7 @@ import { cpuMs } from '../../../support/cpu-ms.ts'
 const shown = (text: string): string =>
   renderPostMarkdown(convertDialect(text, { hasWholeBlocks: true }))
 
-test('a table of HTML with blank lines between its cells is no code', () => {
+test('an HTML table with blank lines between its cells is not rendered as code', () => {
   const html = shown(
     '<table>\n  <tr>\n    <td>\n      Salt\n    </td>\n\n    <td>\n      Oil\n    </td>\n  </tr>\n</table>\n\nEnd',
   )
@@ -23,7 +23,7 @@ test.each([
     '<details markdown="1">\n  <summary>More</summary>\n  *Salt*\n\n  - a\n    - b\n</details>',
     '<summary>More</summary><p><em>Salt</em></p>\n<ul>\n<li>a<ul>',
   ],
-])('Markdown in HTML that says so is Markdown: %j', (text, part) => {
+])('renders Markdown inside an element with a markdown attribute: %j', (text, part) => {
   expect(shown(text)).toContain(part)
   expect(shown(text)).not.toContain('markdown')
   expect(renderPostMarkdown(convertDialect(text))).toContain(part)
@@ -36,32 +36,32 @@ test.each([
   '<p>a</p>',
   '<h2 id="a">a</h2>',
   '<div>\n  <i>a</i>\n</div>',
-])('the line behind %j is Markdown', (html) => {
+])('renders the line after %j as Markdown', (html) => {
   expect(shown(`One\n\n${html}\n**Salt** [b](/c)`)).toContain('<strong>Salt</strong> <a')
   const fence = `\`\`\`\n${html}\nb\n\`\`\`\n`
   expect(convertDialect(fence, { hasWholeBlocks: true })).toBe(fence)
 })
 
-test('code in HTML keeps its lines as they are', () => {
+test('preserves the indentation of code inside HTML', () => {
   const pre = '<div>\n<pre>\n    a\n\n      b\n</pre>\n</div>'
   expect(convertDialect(pre, { hasWholeBlocks: true })).toBe(pre)
   const fence = '```html\n<table>\n\n    <td>\n</table>\n```\n'
   expect(convertDialect(fence, { hasWholeBlocks: true })).toBe(fence)
 })
 
-test('thousands of elements without an end take no time', () => {
+test('handles thousands of unclosed elements in linear time', () => {
   const begun = cpuMs()
   convertDialect('<div>\n\n    a\n'.repeat(50_000), { hasWholeBlocks: true })
   expect(cpuMs() - begun).toBeLessThan(2_000)
 })
 
-test('fenced code directly behind HTML is code', () => {
+test('renders fenced code that directly follows HTML', () => {
   const html = shown('<p>So:</p>\n~~~html\n<b>x</b>\n~~~\n\nEnd')
   expect(html).toContain('<pre')
   expect(html).not.toContain('~~~')
 })
 
-test('code that a script of GitHub showed is a link to it; in code it stays', () => {
+test('converts a Gist script outside code to a link', () => {
   const script = '<script src="https://gist.github.com/ann/12ab.js?file=a.js"></script>'
   const link = '<a href="https://gist.github.com/ann/12ab">'
   expect(shown(`Run this:\n\n${script}\n\nEnd`)).toContain(link)

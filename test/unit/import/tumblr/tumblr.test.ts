@@ -1,4 +1,4 @@
-/** An export of Tumblr brought into a blog: as a zip, with its posts in a zip of their own, unpacked, and by its table. */
+/** Imports a Tumblr export from a zip, a nested zip, a folder or `posts.xml`. */
 
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -95,36 +95,32 @@ test.each<[string, Readonly<Record<string, CraftedFile['bytes']>>]>([
     },
   ],
   ['posts/posts.xml', { ...pictures, 'posts/posts.xml': table }],
-])(
-  'every kind of post comes with its pictures, tags and old addresses (%s)',
-  async (path, files) => {
-    writeInto(root, files)
-    expect(await importInto(blog, join(root, path))).toBe(
-      'created 9, updated 0, unchanged 0, failed 0',
-    )
-    expect(await postAt(blog, 'porto')).toMatchObject({
-      title: 'Porto',
-      tagNames: ['Slow Trains'],
-      publishedAt: '2015-01-03T23:00:00.000Z',
-      aliases: ['post/1', 'post/1/porto'],
-    })
-    const bodyOf = async (slug: string): Promise<string> =>
-      (await postAt(blog, slug)).body.replaceAll('\\', '').trim()
-    expect(await bodyOf('porto')).toBe('By **train** [sic]')
-    expect(await bodyOf('sea')).toMatch(
-      /^!\[\]\(\/media\/2-0-\w+\.png\)\n\nThe sea\n\n!\[\]\(\/media\/2-\w+-\w+\.png\)\n\nThe pier\n\nBlue$/,
-    )
-    expect(await bodyOf('said')).toBe('> Slowly.\n\nBob')
-    expect(await bodyOf('asked')).toBe('> Why?\n\nWhy not.')
-    expect(await bodyOf('chat')).toBe('**A:** Tea?\n\n**B:** Yes.')
-    expect(await bodyOf('film')).toContain('https://youtu.be/abc')
-    expect(await bodyOf('page')).toBe('[Trains](https://trains.example/)')
-    for (const slug of ['later', 'secret'])
-      expect((await anyPostAt(blog, slug)).status).toBe('draft')
-  },
-)
+])('imports every Tumblr post type with images, tags and old URLs (%s)', async (path, files) => {
+  writeInto(root, files)
+  expect(await importInto(blog, join(root, path))).toBe(
+    'created 9, updated 0, unchanged 0, failed 0',
+  )
+  expect(await postAt(blog, 'porto')).toMatchObject({
+    title: 'Porto',
+    tagNames: ['Slow Trains'],
+    publishedAt: '2015-01-03T23:00:00.000Z',
+    aliases: ['post/1', 'post/1/porto'],
+  })
+  const bodyOf = async (slug: string): Promise<string> =>
+    (await postAt(blog, slug)).body.replaceAll('\\', '').trim()
+  expect(await bodyOf('porto')).toBe('By **train** [sic]')
+  expect(await bodyOf('sea')).toMatch(
+    /^!\[\]\(\/media\/2-0-\w+\.png\)\n\nThe sea\n\n!\[\]\(\/media\/2-\w+-\w+\.png\)\n\nThe pier\n\nBlue$/,
+  )
+  expect(await bodyOf('said')).toBe('> Slowly.\n\nBob')
+  expect(await bodyOf('asked')).toBe('> Why?\n\nWhy not.')
+  expect(await bodyOf('chat')).toBe('**A:** Tea?\n\n**B:** Yes.')
+  expect(await bodyOf('film')).toContain('https://youtu.be/abc')
+  expect(await bodyOf('page')).toBe('[Trains](https://trains.example/)')
+  for (const slug of ['later', 'secret']) expect((await anyPostAt(blog, slug)).status).toBe('draft')
+})
 
-test('an export without its table is refused with the reason: its pages do not say what was public', async () => {
+test('rejects a Tumblr export without posts.xml, which records what was public', async () => {
   writeInto(root, pages)
   await expect(importInto(blog, root)).rejects.toThrow('posts.xml is missing')
 })

@@ -1,5 +1,3 @@
-/** A post with a hundred thousand comments is read with all of them; where they end, the post still comes. */
-
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
@@ -28,7 +26,7 @@ async function itemsWith(comments: number, charsMax?: number): Promise<readonly 
   return found
 }
 
-test('all of 100,000 comments are there, without what nobody needs of a visitor', async () => {
+test('reads all 100,000 comments of a post, without user agents', async () => {
   const [pears, plums] = await itemsWith(100_000)
   expect(pears?.comments).toHaveLength(100_000)
   expect(Object.values(pears?.comments.at(-1) ?? {}).filter(Boolean)).toEqual([
@@ -39,14 +37,14 @@ test('all of 100,000 comments are there, without what nobody needs of a visitor'
   expect([pears?.row.ID, plums?.row.post_title]).toEqual(['1', 'Plums'])
 })
 
-test('beyond the limit comments are counted, and the post is there', async () => {
+test('keeps the post and counts the comments that exceed the size limit', async () => {
   const [pears] = await itemsWith(50, 10_000)
   expect(pears?.row.post_title).toBe('Pears')
   expect((pears?.comments.length ?? 0) + (pears?.commentsLeftOut ?? 0)).toBe(50)
   expect(pears?.commentsLeftOut).toBeGreaterThan(0)
 })
 
-test('the comments of a post are counted before the post is done', async () => {
+test('reports comment progress before the post is finished', async () => {
   const folder = freshFolder('comments')
   onTestFinished(folder.remove)
   const file = join(folder.path, 'export.xml')

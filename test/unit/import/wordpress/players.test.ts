@@ -1,5 +1,3 @@
-/** Films and other embeds that a text names by their number or address alone. */
-
 import { expect, test } from 'vitest'
 import { shortcodesToHtml } from '../../../../src/import/old-blog/shortcodes.ts'
 
@@ -12,6 +10,6 @@ test.each([
   ['[dailymotion id=x8oma9]', 'https://www.dailymotion.com/video/x8oma9'],
   ['[gist https://gist.github.com/12ab34 /]', 'https://gist.github.com/12ab34'],
   ['[googlemaps https://maps.example/embed?pb=1]', 'https://maps.example/embed?pb=1'],
-])('%s is a link of its own, of which a player is made', (text, address) => {
+])('converts the embed shortcode %s to a standalone URL', (text, address) => {
   expect(shortcodesToHtml(`So: ${text}`, () => [])).toBe(`So: \n\n${address}\n\n`)
 })

@@ -1,5 +1,3 @@
-/** What readers see of shortcodes that only a plugin or a page builder can show. */
-
 import { expect, test } from 'vitest'
 import { htmlToMarkdown } from '../../../../src/import/html/html-to-markdown.ts'
 import { autop } from '../../../../src/import/html/autop.ts'
@@ -14,48 +12,56 @@ const seen = (text: string): string | undefined =>
 
 test.each([
   [
-    'the words in a layout',
+    'a layout to its text',
     '[vc_row css=".a{b: c}"][vc_column][vc_column_text]One[/vc_column_text][/vc_column][vc_column]Two[/vc_column][/vc_row]',
     'One\n\nTwo',
   ],
   ['a heading', '[vc_custom_heading text="About us" use_theme_fonts="yes"]', '**About us**'],
   ['a button', '[et_pb_button button_text="Buy" button_url="/shop/"]', '[Buy](/shop/)'],
   [
-    'a button of WPBakery',
+    'a WPBakery button',
     '[vc_btn title="Read" link="url:https%3A%2F%2Fa.example%2Fb|title:B||"]',
     '[Read](https://a.example/b)',
   ],
-  ['a picture by its number', '[vc_single_image image="42" img_size="full"]', '![](/42.jpg)'],
-  ['a picture by its address', '[et_pb_image src="/a.png" alt="A"][/et_pb_image]', '![A](/a.png)'],
-  ['a question and its answer', '[toggle title="When?"]Now.[/toggle]', '**When?**\n\nNow.'],
-  ['packed HTML', `[vc_raw_html]${btoa(encodeURIComponent('<b>é</b>'))}[/vc_raw_html]`, '**é**'],
-  ['words within a line', 'So [highlight color="red"]good[/highlight] it is', 'So good it is'],
+  ['an image given by id', '[vc_single_image image="42" img_size="full"]', '![](/42.jpg)'],
+  ['an image given by URL', '[et_pb_image src="/a.png" alt="A"][/et_pb_image]', '![A](/a.png)'],
+  ['a toggle', '[toggle title="When?"]Now.[/toggle]', '**When?**\n\nNow.'],
+  [
+    'Base64-encoded HTML',
+    `[vc_raw_html]${btoa(encodeURIComponent('<b>é</b>'))}[/vc_raw_html]`,
+    '**é**',
+  ],
+  ['inline text', 'So [highlight color="red"]good[/highlight] it is', 'So good it is'],
   ['a player', '[soundcloud url="https://a.example/b" params="x=1"]', 'https://a.example/b'],
   [
     'slides',
     'So:\n\n[slideshare id=68&doc=a-phpapp02]',
     'So:\n\nhttps://www.slideshare.net/slideshow/embed_code/68',
   ],
-  ['nothing of a form', 'Write!\n\n[contact-form-7 id="7" title="Contact"]', 'Write!'],
+  ['a form to nothing', 'Write!\n\n[contact-form-7 id="7" title="Contact"]', 'Write!'],
   [
-    'nothing of a form whose subject has brackets',
+    'a form with brackets in its subject to nothing',
     "Write!\n\n[contact-form to='a@a.example' subject='[My blog] Hello'][contact-field label='Name' type='name' /][/contact-form]",
     'Write!',
   ],
-  ['a button around its words', '[su_button url="/shop"]Buy[/su_button] now', '[Buy](/shop) now'],
   [
-    'who said it',
+    'a button that encloses its label',
+    '[su_button url="/shop"]Buy[/su_button] now',
+    '[Buy](/shop) now',
+  ],
+  [
+    'a testimonial with its author',
     '[testimonial author="Mia"]Good pears.[/testimonial]',
     '> Good pears.\n>\n> *Mia*',
   ],
   [
-    'a gallery of a page builder',
+    'a page builder gallery',
     "[av_gallery ids='4, 5' style='thumbnails']",
     '![](/4.jpg)\n![](/5.jpg)',
   ],
-  ['nothing of one that closes itself', 'Here:\n\n[my_map zoom=3 /]', 'Here:'],
-  ['nothing of a shop', 'Cart:\n\n[woocommerce_cart]\n\nBye', 'Cart:\n\nBye'],
-])('readers see %s', (_what, text, markdown) => {
+  ['a self-closing map to nothing', 'Here:\n\n[my_map zoom=3 /]', 'Here:'],
+  ['a shopping cart to nothing', 'Cart:\n\n[woocommerce_cart]\n\nBye', 'Cart:\n\nBye'],
+])('convertPluginShortcodes converts %s', (_what, text, markdown) => {
   expect(seen(text)).toBe(markdown)
 })
 
@@ -66,16 +72,16 @@ test.each([
   '[Chorus]',
   'in [my_list] or list[my_index]',
   'thanks [and to <a href="https://a.example/">Ann</a>, too]',
-])('brackets stay where they are words: %s', (text) => {
+])('keeps brackets that are not shortcodes: %s', (text) => {
   expect(convertPluginShortcodes(text, pictures)).toEqual({ html: text, gone: [] })
 })
 
-test('each name is told once', () => {
+test('reports each removed shortcode name once', () => {
   const text = '[a_b c="1"][a_b c="2"][d_e]f[/d_e] [[a_b c="3"]]'
   expect(convertPluginShortcodes(text, pictures).gone).toEqual(['a_b', 'd_e'])
 })
 
-test('many brackets cost no more than their number', () => {
+test('handles many brackets in linear time', () => {
   const begun = cpuMs()
   for (const part of ['[a', '[a b=', '[/a', '[a_b] ', '[a b="1"] ', '[a b="1" '])
     convertPluginShortcodes(part.repeat(200_000), pictures)

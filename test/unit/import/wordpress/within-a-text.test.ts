@@ -1,4 +1,4 @@
-/** What plugins show within a text, by a shortcode: galleries, footnotes, tables. */
+/** Shortcodes for galleries, footnotes, tables and code. */
 
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -45,7 +45,7 @@ test.each([
   ['[gallery id="5" size="full"]', shown(23)],
   ['[slideshow]', shown(21, 22)],
   ['[envira-gallery images="22,23"]', shown(22, 23)],
-])('a gallery has its pictures: %s', async (shortcode, body) => {
+])('imports the images selected by %s', async (shortcode, body) => {
   expect(await textOf(`A\n\n${shortcode}\n\nB`, pictures)).toBe(`A\n\n${body}\n\nB`)
 })
 
@@ -53,7 +53,7 @@ test.each([
   'Salt[fn]Of the sea.[/fn] and pears[fn]Of <em>ours</em>.[/fn]',
   'Salt[efn_note]Of the sea.[/efn_note] and pears[footnote]Of <em>ours</em>.[/footnote]\n\n[footnotes]',
   'Salt((Of the sea.)) and pears((Of <em>ours</em>.))',
-])('footnotes stand below the text, and each leads to its place: %s', async (text) => {
+])('moves footnotes below the body and links to them: %s', async (text) => {
   const body = await textOf(text)
   expect(body).toMatch(
     /^Salt<sup>.*\[1\]\(#([\w-]+)\)<\/sup> and pears<sup>.*\[2\]\(#[\w-]+\)<\/sup>\n/,
@@ -64,7 +64,7 @@ test.each([
 })
 
 test.each(['f((a b)) = c', '<code>x((a b c))</code>', 'a ((b c)) d'])(
-  'brackets that are none stay: %s',
+  'keeps double parentheses that are not footnotes: %s',
   async (text) => {
     expect(await textOf(text)).not.toContain('***')
   },
@@ -73,19 +73,19 @@ test.each(['f((a b)) = c', '<code>x((a b c))</code>', 'a ((b c)) d'])(
 const rows = '[["Day","Hours"],["Monday","9 to 12\\nand later"]]'
 const table = '| Day | Hours |\n| --- | --- |\n| Monday | 9 to 12<br>and later |'
 
-test('a table of a plugin stands where the text shows it, by its own number', async () => {
+test('inlines a TablePress table by its table id', async () => {
   const stored = item(40, 'tablepress_table', rows, meta('_tablepress_export_table_id', '7'))
   expect(await textOf('Open:\n\n[table id=7 responsive=scroll /]\n\nCome!', stored)).toBe(
     `Open:\n\n${table}\n\nCome!`,
   )
 })
 
-test('a table that no text shows is named', async () => {
+test('reports a TablePress table that no post uses', async () => {
   await textOf('No table.', item(40, 'tablepress_table', rows))
   expect(said).toContain('skipped: tables not used by any post')
 })
 
-test('a table whose cells stand in the text is one', async () => {
+test('converts a table shortcode with inline cells', async () => {
   const text = '[table]\nDay,Hours\nMonday,"9 to 12"\n[/table]'
   expect(await textOf(text)).toBe('| Day | Hours |\n| --- | --- |\n| Monday | 9 to 12 |')
 })
@@ -96,18 +96,18 @@ test.each([
   ['[crayon lang="php"]$a = "[b]";\n$c = 1;[/crayon]', 'php'],
   ['<pre class="lang:php decode:true">$a = "[b]";\n$c = 1;</pre>', 'php'],
   ['<pre data-enlighter-language="php">$a = "[b]";\n$c = 1;</pre>', 'php'],
-])('code of a plugin is code, with its language: %s', async (text, language) => {
+])("converts a plugin's code block and keeps its language: %s", async (text, language) => {
   expect(await textOf(text)).toBe(`\`\`\`${language}\n$a = "[b]";\n$c = 1;\n\`\`\``)
 })
 
-test('an entry of a menu is no post, also where it has a description', async () => {
+test('skips a menu item even if it has a description', async () => {
   const more =
     '<link>https://w.example/menu/</link><category domain="nav_menu" nicename="top">Top</category>'
   await textOf('A', item(8, 'nav_menu_item', 'Where we are', more))
   expect(said).toContain('left out, as they are no posts: nav_menu_item')
 })
 
-test('a gallery whose pictures are not in the export is named as that', async () => {
+test('reports a gallery whose images are missing from the export', async () => {
   expect(await textOf('A\n\n[gallery ids="8,9"]')).toBe('A')
   expect(said).toEqual(['galleries whose images are not in the export'])
 })

@@ -58,8 +58,8 @@ const comment = (id: number, parent: number, more = ''): string =>
   `<wp:comment_approved>1</wp:comment_approved><wp:comment_parent>${parent}</wp:comment_parent>${more}</wp:comment>`
 const post = (slug: string): Promise<PostView> => postAt(blog, slug)
 
-describe('an export of WordPress', () => {
-  test('names no time zone: it follows from the two dates of its posts, in winter and in summer', async () => {
+describe('WXR import', () => {
+  test('infers the time zone from local and UTC dates in winter and summer', async () => {
     const at = (id: number, local: string, gmt: string): string =>
       item(id, `<wp:post_date>${local}</wp:post_date>`).replace('2020-01-02 03:04:05', gmt)
     await bringXml(
@@ -97,7 +97,7 @@ describe('an export of WordPress', () => {
     expect([again.commentsCreated, again.commentsUnchanged]).toEqual([0, 2])
   })
 
-  test('threads stay threads; what nobody should see is not shown; circles are opened', async () => {
+  test('keeps comment threads, skips pingbacks and breaks reply cycles', async () => {
     const more =
       comment(1, 0) +
       comment(2, 1) +
@@ -113,7 +113,7 @@ describe('an export of WordPress', () => {
     expect(said).toContain('skipped: pingbacks and trackbacks')
   })
 
-  test('a moderator’s decision and an author’s edit survive another run', async () => {
+  test('keeps moderation decisions and comment edits on a second run', async () => {
     const xml = channel(item(1, comment(1, 0) + comment(2, 0)))
     await bringXml(xml)
     const { id } = await post('post-1')
@@ -125,7 +125,7 @@ describe('an export of WordPress', () => {
     expect(comments.map(({ body }) => body)).toEqual(['Edited'])
   })
 
-  test('private, scheduled and protected posts are drafts; the trash and other types stay behind', async () => {
+  test('imports private, scheduled and protected posts as drafts, and skips trash and menu items', async () => {
     const status = (n: number, name: string, more = ''): string =>
       item(n, more).replace('>publish<', `>${name}<`)
     const report = await bringXml(
@@ -142,7 +142,7 @@ describe('an export of WordPress', () => {
     expect(said).toContain('left out, as they are no posts: nav_menu_item')
   })
 
-  test('uploads beside the file become media', async () => {
+  test('imports uploads next to the export as media', async () => {
     mkdirSync(join(root, 'wp-content/uploads/2020/01'), { recursive: true })
     writeFileSync(join(root, 'wp-content/uploads/2020/01/a.png'), 'png')
     const url = 'https://old.example/wp-content/uploads/2020/01/a-300x200.png'
@@ -159,7 +159,7 @@ describe('an export of WordPress', () => {
       '<img src="/wp-content/uploads/a.png" alt="A" /><img src="https://x.example/b.png" alt="B" />',
     )
 
-  test('nothing is fetched without being asked for: no socket is opened', async () => {
+  test('opens no socket without --fetch-media', async () => {
     const connect = vi.spyOn(Socket.prototype, 'connect')
     const report = await bringXml(channel(pictured))
     expect(report.files).toBe(0)
@@ -168,7 +168,7 @@ describe('an export of WordPress', () => {
     connect.mockRestore()
   })
 
-  test('files of the old site are fetched where it is asked for; a run without them keeps them', async () => {
+  test('downloads media once with --fetch-media, and keeps it on a later run without the flag', async () => {
     const asked: string[] = []
     const get = (address: string): Promise<Uint8Array> => {
       asked.push(address)
@@ -182,7 +182,9 @@ describe('an export of WordPress', () => {
     const again = await bringXml(channel(pictured), { fetched: later })
     await later.close()
     expect(counts(again)).toBe('created 0, updated 0, unchanged 1, failed 0')
-    expect(asked, 'once, in two runs').toEqual(['https://old.example/wp-content/uploads/a.png'])
+    expect(asked, 'requested only once across two runs').toEqual([
+      'https://old.example/wp-content/uploads/a.png',
+    ])
     const { body } = await post('post-1')
     expect(body).toMatch(/!\[A\]\(\/media\/a-\w+\.png\)!\[B\]\(https:\/\/x\.example\/b\.png\)/)
     expect(counts(await bringXml(channel(pictured)))).toBe(
@@ -190,7 +192,7 @@ describe('an export of WordPress', () => {
     )
   })
 
-  test('links between the posts of the old site lead to where these are now, and are counted', async () => {
+  test('rewrites and counts links between posts', async () => {
     const link = (href: string): string => `<a href="${href}">x</a> `
     const content =
       link('http://www.old.example/2020/01/post-2/#comment-3') +
@@ -217,7 +219,7 @@ describe('an export of WordPress', () => {
     expect(report.noted.find((each) => each.kind === kind)?.count).toBe(5)
   })
 
-  test('classic paragraphs, code and captions are read as WordPress shows them', async () => {
+  test('converts classic paragraphs, code and captions', async () => {
     const content =
       'One\ntwo\n\nThree [[x]] $BIGCMS\n\n[code lang="js"]\na &lt; b\n\nc\n[/code]\n\n' +
       '[caption id="1"]<img src="https://x.example/a.png" alt="A" /> Words[/caption]<!--more-->'
@@ -228,7 +230,7 @@ describe('an export of WordPress', () => {
   })
 })
 
-describe('blocks of WordPress’s editor', () => {
+describe('WordPress blocks', () => {
   const block = (name: string, html: string): string =>
     `<!-- wp:${name} -->${html}<!-- /wp:${name} -->`
 
@@ -240,7 +242,7 @@ describe('blocks of WordPress’s editor', () => {
       '![A](https://o.e/a.png "One")\n![B](https://o.e/b.png)\n\nBoth\n',
     ],
     [
-      'gallery of before 2021, with a caption that has a link',
+      'pre-2021 gallery with a link in its caption',
       '<figure class="wp-block-gallery"><ul class="blocks-gallery-grid"><li class="blocks-gallery-item"><figure><img src="a.png" alt="A"/><figcaption>By <a href="/ann">Ann</a></figcaption></figure></li></ul></figure>',
       '<div class="gallery"><figure><img src="a.png" alt="A"><figcaption>By <a href="/ann">Ann</a></figcaption></figure></div>\n',
     ],
@@ -255,7 +257,7 @@ describe('blocks of WordPress’s editor', () => {
       'https://a.example/1\n',
     ],
     [
-      'cover of before 2020',
+      'pre-2020 cover',
       '<div class="wp-block-cover" style="background-image:url(https://o.e/a.png)"><p>On it</p></div>',
       '![](https://o.e/a.png)\n\nOn it\n',
     ],
@@ -282,7 +284,7 @@ describe('blocks of WordPress’s editor', () => {
       '[Paper](https://o.e/f.pdf)\n',
     ],
     [
-      'file of which only the button was left',
+      'file with only a button',
       '<div class="wp-block-file"><a href="https://o.e/f.pdf" class="wp-block-file__button" download>Take it</a></div>',
       '[Take it](https://o.e/f.pdf)\n',
     ],
@@ -299,7 +301,7 @@ describe('blocks of WordPress’s editor', () => {
       '<math><semantics><msup><mi>a</mi><mn>2</mn></msup></semantics></math>\n',
     ],
     [
-      'query that found something',
+      'query with results',
       `<div class="wp-block-query">${block('query-no-results', '<p>Nothing was found</p>')}</div><p>Text</p>`,
       'Text\n',
     ],
@@ -331,12 +333,12 @@ describe('blocks of WordPress’s editor', () => {
       '| H |\n| --- |\n| a |\n',
     ],
     ['nextpage', '<!--nextpage--><p>U</p>', '***\n\nU\n'],
-  ])('%s', async (name, html, markdown) => {
+  ])('converts a block: %s', async (name, html, markdown) => {
     await bringXml(channel(item(1, '', block(name, html))))
     expect((await post('post-1')).body).toBe(markdown)
   })
 
-  test('what WordPress would fill is left out and told; of a plugin’s block the words are kept', async () => {
+  test('skips and reports dynamic blocks, and keeps the text of plugin blocks', async () => {
     const text =
       '<!-- wp:latest-posts {"postsToShow":3} /--><!-- wp:spacer /-->' +
       '<!-- wp:acf/quote {"data":{"words":"Said \\u003cb\\u003eso\\u003c/b\\u003e","_words":"field_1"}} /-->' +
@@ -344,13 +346,13 @@ describe('blocks of WordPress’s editor', () => {
     const report = await bringXml(channel(item(1, '', text)))
     expect((await post('post-1')).body).toBe('Said so\n')
     expect(report.noted.map(({ kind, examples }) => [kind, examples[0]?.text])).toEqual([
-      ['synced patterns missing from the export', '1 of them'],
+      ['synced patterns missing from the export', '1 missing'],
       ['skipped: dynamic WordPress blocks', 'latest-posts'],
       ['plugin blocks reduced to their text', 'acf/quote'],
     ])
   })
 
-  test('a pattern that shows itself, or thousands of others, ends', async () => {
+  test('limits recursive and oversized synced patterns', async () => {
     const pattern = (id: number, text: string): string =>
       item(id, '', text).replace('>post<', '>wp_block<')
     const show = (id: number): string => `<!-- wp:block {"ref":${id}} /-->`
@@ -364,7 +366,7 @@ describe('blocks of WordPress’s editor', () => {
     expect((await post('post-1')).body).toBe('A B B B B B\n')
   })
 
-  test('footnotes, which are kept beside the text, come along and lead back', async () => {
+  test('imports block editor footnotes with backlinks', async () => {
     const meta = (value: string): string =>
       `<wp:postmeta><wp:meta_key>footnotes</wp:meta_key><wp:meta_value><![CDATA[${value}]]></wp:meta_value></wp:postmeta>` +
       '<wp:postmeta><wp:meta_key>_yoast_wpseo_title</wp:meta_key><wp:meta_value>x</wp:meta_value></wp:postmeta>'
@@ -378,15 +380,15 @@ describe('blocks of WordPress’s editor', () => {
   })
 })
 
-describe('files that are broken or hostile', () => {
-  test('a file that is cut off gives what came before, and says so', async () => {
+describe('malformed or malicious WXR files', () => {
+  test('imports the start of a truncated file and reports the truncation', async () => {
     const whole = channel(item(1) + item(2))
     const report = await bringXml(whole.slice(0, whole.indexOf('Post 2') + 200))
     expect(counts(report)).toBe('created 1, updated 0, unchanged 0, failed 1')
     expect(said).toContain('"Post 2": the file ends in the middle of it')
   })
 
-  test('entities of its own are words: nothing is expanded, nothing is read', async () => {
+  test('does not expand internal or external entities', async () => {
     const dtd =
       '<!DOCTYPE rss [<!ENTITY a "aaaaaaaaaa"><!ENTITY b "&a;&a;&a;"><!ENTITY c SYSTEM "file:///etc/passwd">]>'
     const xml = channel(item(1).replace('Post 1', 'Post &b;&c;')).replace('<rss', `${dtd}<rss`)
@@ -395,7 +397,7 @@ describe('files that are broken or hostile', () => {
     expect(said).toContain('files with custom XML entities')
   })
 
-  test('openings without an end, by the hundred thousand, take no longer than other words', async () => {
+  test('handles a very large number of unclosed tags in linear time', async () => {
     const openings = [
       ...['<!-- ', '<!-- more ', '<!-- wp:a {', '[code]', '[caption]<img>', '[gallery ', '[embed]'],
       ...['<pre>', '<div>x', '<em>a', '[[code]', '<a wp-block-file__button '],
@@ -405,7 +407,7 @@ describe('files that are broken or hostile', () => {
     expect(report.created + report.failed).toBe(openings.length)
   }, 60_000)
 
-  test('zero bytes, broken UTF-8 and a CDATA end within CDATA lose no post', async () => {
+  test('tolerates zero bytes, invalid UTF-8 and split CDATA sections', async () => {
     const xml = channel(item(1, '', 'a\u0000b ]]]]><![CDATA[> c') + item(2, '', 'BAD'))
     const bytes = Buffer.from(xml)
     bytes[bytes.indexOf('BAD')] = 0xff
@@ -413,7 +415,7 @@ describe('files that are broken or hostile', () => {
     expect((await post('post-1')).body).toBe('ab \\]\\]> c\n')
   })
 
-  test('an item larger than any post is named, and the next ones are brought', async () => {
+  test('reports an oversized item and imports the following ones', async () => {
     const report = await bringXml(channel(item(1, '', 'x'.repeat(36_000_000)) + item(2) + item(3)))
     expect(report.failed).toBe(1)
     expect(said).toContainEqual(expect.stringContaining('larger than 32 MiB'))
@@ -426,7 +428,7 @@ describe('files that are broken or hostile', () => {
     expect(counts(report)).toBe('created 3, updated 0, unchanged 0, failed 2')
   })
 
-  test('10,000 tags on a post are the first hundred; equal slugs are numbered', async () => {
+  test('keeps the first 100 of 10,000 tags, and numbers duplicate slugs', async () => {
     const tags = Array.from({ length: 10_000 }, (_, n) => `<category>t${n}</category>`).join('')
     const report = await bringXml(channel(item(1, tags) + item(2).replace('post-2', 'post-1')))
     expect(counts(report)).toBe('created 2, updated 0, unchanged 0, failed 0')
@@ -434,7 +436,7 @@ describe('files that are broken or hostile', () => {
     expect((await post('post-1-2')).title).toBe('Post 2')
   })
 
-  test('cut off at any place: what came before is brought whole, what was begun is named', async () => {
+  test('imports complete items and reports the partial one when truncated at any offset', async () => {
     const whole = channel(item(1, comment(1, 0)) + item(2, comment(2, 0)) + item(3))
     const ends = [...whole.matchAll(/<\/item>/g)].map(({ index }) => index + '</item>'.length)
     await fc.assert(
@@ -464,19 +466,19 @@ describe('files that are broken or hostile', () => {
 
   test.each([
     ['Latin-1', 'latin1', '<?xml version="1.0" encoding="ISO-8859-1"?>'],
-    ['UTF-16 with a mark', 'utf16le', '\uFEFF<?xml version="1.0" encoding="UTF-16"?>'],
-    ['UTF-16 without a mark', 'utf16le', '<?xml version="1.0" encoding="UTF-16"?>'],
-    ['UTF-8 that calls itself UTF-16', 'utf8', '<?xml version="1.0" encoding="UTF-16"?>'],
-    ['UTF-8 of an unknown name', 'utf8', '<?xml version="1.0" encoding="x-klingon"?>'],
+    ['UTF-16 with a BOM', 'utf16le', '\uFEFF<?xml version="1.0" encoding="UTF-16"?>'],
+    ['UTF-16 without a BOM', 'utf16le', '<?xml version="1.0" encoding="UTF-16"?>'],
+    ['UTF-8 declared as UTF-16', 'utf8', '<?xml version="1.0" encoding="UTF-16"?>'],
+    ['UTF-8 declared as an unknown encoding', 'utf8', '<?xml version="1.0" encoding="x-klingon"?>'],
     ['XML 1.1', 'utf8', '<?xml version="1.1" encoding="UTF-8"?>'],
-  ] as const)('%s is read', async (_name, encoding, head) => {
+  ] as const)('reads %s', async (_name, encoding, head) => {
     const xml = channel(item(1, '', 'Größe')).replace('<?xml version="1.0"?>', head)
     await bringXml(Buffer.from(xml, encoding))
     expect((await post('post-1')).body).toBe('Größe\n')
   })
 })
 
-describe('exports that are packed', () => {
+describe('compressed WXR exports', () => {
   const bringPacked = (name: string, bytes: Uint8Array): Promise<ImportReport> => {
     writeFileSync(join(root, name), bytes)
     return bring(join(root, name))
@@ -488,7 +490,7 @@ describe('exports that are packed', () => {
     return buffer(zip.outputStream)
   }
 
-  test('by gzip are read as they are; one that is cut off gives what came before', async () => {
+  test('reads gzip, including the start of a truncated file', async () => {
     const filler = Array.from({ length: 20_000 }, (_, n) => (n * 7_919).toString(36)).join(' ')
     const packed = gzipSync(channel(item(1) + item(2, '', filler) + item(3)))
     const cut = await bringPacked('cut.xml.gz', packed.subarray(0, packed.length - 40_000))
@@ -497,7 +499,7 @@ describe('exports that are packed', () => {
     expect(counts(whole)).toBe('created 2, updated 0, unchanged 1, failed 0')
   })
 
-  test('as several files of a zip are one blog: its links and authors are found across them', async () => {
+  test('resolves links and authors across the files of a zip', async () => {
     const zip = await zipOf({
       'blog.002.xml': channel(
         '<wp:author><wp:author_login>ann</wp:author_login><wp:author_display_name>Ann B.</wp:author_display_name></wp:author>' +
@@ -513,7 +515,7 @@ describe('exports that are packed', () => {
     expect(await post('post-1')).toMatchObject({ author: 'Ann B.', body: '[two](/posts/post-2)\n' })
   })
 
-  test('names of authors are words, which WordPress keeps as HTML', async () => {
+  test('decodes HTML entities in author names', async () => {
     const writer =
       '<wp:author><wp:author_login>jo</wp:author_login>' +
       '<wp:author_display_name><![CDATA[Jo &amp; the &#8220;Owls&#8221;]]></wp:author_display_name></wp:author>'
@@ -521,19 +523,19 @@ describe('exports that are packed', () => {
     expect((await post('post-1')).author).toBe('Jo & the “Owls”')
   })
 
-  test('whose checksum is wrong, though it comes after everything, are told', async () => {
+  test('reports a checksum mismatch found at the end of the file', async () => {
     const zip = craftedZip([{ name: 'blog.xml', bytes: channel(item(1)), isPacked: true, crc: 1 }])
     const report = await bringPacked('blog.zip', zip)
     expect(counts(report)).toBe('created 1, updated 0, unchanged 0, failed 0')
     expect(report.noted.map(({ kind }) => kind)).toContain('files with a checksum mismatch')
   })
 
-  test('of nothing but blanks without end are given up', async () => {
+  test('rejects a gzip bomb', async () => {
     const bomb = gzipSync(Buffer.alloc(96_000_000, ' '))
     await expect(bringPacked('bomb.xml.gz', bomb)).rejects.toThrow('times its size')
   })
 
-  test('without an XML file, or damaged, are refused as a whole', async () => {
+  test('rejects a zip that is corrupt or has no XML file', async () => {
     await expect(bringPacked('a.zip', await zipOf({ 'a.txt': 'a' }))).rejects.toThrow(
       'no .xml file',
     )

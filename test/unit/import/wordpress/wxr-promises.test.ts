@@ -1,4 +1,4 @@
-/** Nothing becomes public that was not; nothing is left out without a word; code and authors are as readers saw them. */
+/** A WXR import publishes nothing that was private, reports everything it skips, and preserves code and authors. */
 
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -14,7 +14,7 @@ emptyForEach((...made) => {
   ;[root, blog] = made
 })
 
-/** @returns what was said, by kind. */
+/** @returns the number of notes of each kind. */
 async function bring(
   items: readonly WordpressItem[],
   change: (xml: string) => string = (xml) => xml,
@@ -34,16 +34,16 @@ const item = (more: Partial<WordpressItem> = {}): WordpressItem => ({
   ...more,
 })
 
-describe('a post that not everybody could read', () => {
+describe('restricted WordPress posts', () => {
   test.each<[string, Partial<WordpressItem>]>([
     ['for subscribers', { meta: { _jetpack_newsletter_access: 'paid_subscribers' } }],
     ['for a role', { meta: { _members_access_role: 'subscriber' } }],
-    ['with a part for members', { content: 'Open\n\n[members_only]Closed[/members_only]' }],
+    ['with a members-only section', { content: 'Open\n\n[members_only]Closed[/members_only]' }],
     ['with a premium block', { content: '<!-- wp:premium-content/container --><p>Closed</p>' }],
     ['with a password', { password: 'pear' }],
-    ['a part of another', { status: 'inherit' }],
-    ['of a status that a plugin made', { status: 'archive' }],
-  ])('is a draft, and named: %s', async (_name, more) => {
+    ['with the status "inherit"', { status: 'inherit' }],
+    ['with a custom status', { status: 'archive' }],
+  ])('imports a post %s as a draft and reports it', async (_name, more) => {
     const said = await bring([item(more)])
     expect((await post('one')).status).toBe('draft')
     expect([...said.keys()].join()).toContain('which are drafts now')
@@ -52,21 +52,21 @@ describe('a post that not everybody could read', () => {
   test.each<[string, Partial<WordpressItem>]>([
     ['open to all', { meta: { _jetpack_newsletter_access: 'everybody' } }],
     ['about shortcodes', { content: 'Write <code>[[private]x[/private]]</code>' }],
-    ['with a part to unfold', { content: '[showhide type="more"]Words[/showhide]' }],
-    ['about a programme', { content: 'We are [members] of it' }],
-  ])('is not taken for one: %s', async (_name, more) => {
+    ['with a collapsible section', { content: '[showhide type="more"]Words[/showhide]' }],
+    ['with "[members]" as plain text', { content: 'We are [members] of it' }],
+  ])('publishes a post %s', async (_name, more) => {
     await bring([item(more)])
     expect((await post('one')).status).toBe('published')
   })
 })
 
-test('a draft that never had a date has none, whatever its export says', async () => {
+test('a draft with the placeholder date 1970 has no publication date', async () => {
   const draft = item({ status: 'draft' })
   await bring([draft], (xml) => xml.replace('Wed, 30 Nov -0001', 'Thu, 01 Jan 1970'))
   expect(await post('one')).toMatchObject({ status: 'draft', publishedAt: null })
 })
 
-test('all who wrote a post stand above it, guests by the names that readers saw', async () => {
+test('the byline lists all co-authors, with the display names of guests', async () => {
   await bring([
     item({
       terms: [
@@ -86,7 +86,7 @@ test('all who wrote a post stand above it, guests by the names that readers saw'
   expect((await post('one')).author).toBe('Bob & Sons, Mia Guest, Zoë')
 })
 
-test('the category of posts without a category is no tag', async () => {
+test('the "Uncategorized" category does not become a tag', async () => {
   const said = await bring([
     item({
       terms: [
@@ -101,14 +101,14 @@ test('the category of posts without a category is no tag', async () => {
   expect(said.size).toBe(0)
 })
 
-describe('a text of a type that a theme or plugin made', () => {
+describe('custom post types', () => {
   const soup = item({
     comments: [{ id: 1, text: 'Good', type: 'review' }],
     ...{ type: 'recipe', link: '/recipes/one/', meta: { _edit_last: '1' } },
     terms: [['recipe-tag', 'winter', 'Winter']],
   })
 
-  test('is a post where readers could open it, under the list that it stood in', async () => {
+  test("imports an item with a permalink as a post tagged with its archive's name", async () => {
     const said = await bring([soup])
     expect(await post('one')).toMatchObject({ kind: 'post', status: 'published' })
     expect((await post('one')).tags).toEqual(['recipes', 'winter'])
@@ -118,23 +118,23 @@ describe('a text of a type that a theme or plugin made', () => {
   })
 
   test.each<[string, Partial<WordpressItem>]>([
-    ['what a visitor wrote into a form', { link: '/?post_type=recipe&p=1' }],
-    ['what a program wrote', { meta: {}, terms: [] }],
+    ['a form submission', { link: '/?post_type=recipe&p=1' }],
+    ['a generated item', { meta: {}, terms: [] }],
     ['an order', { status: 'wc-completed' }],
     ['a template', { type: 'page_template' }],
-    ['a slide without words', { content: ' ' }],
-  ])('stays behind where it was none for readers: %s', async (_name, more) => {
+    ['an empty slide', { content: ' ' }],
+  ])('skips %s', async (_name, more) => {
     const said = await bring([{ ...soup, ...more }])
     expect([...said.keys()].join()).toMatch(/^left out, as they are no posts: \w+$/)
   })
 
-  test('is a draft where it was one, though drafts have no address yet', async () => {
+  test('imports a draft even though it has no permalink', async () => {
     await bring([{ ...soup, status: 'draft', link: '/?post_type=recipe&p=1' }])
     expect((await post('one')).status).toBe('draft')
   })
 })
 
-test('what has no place here is counted by its kind, with the comments on it', async () => {
+test('the report counts skipped items, terms and attachment comments by type', async () => {
   const comments = [{ id: 1, text: 'Nice' }]
   const said = await bring([
     item({ terms: [['genre', 'noir', 'Noir']] }),
@@ -147,7 +147,7 @@ test('what has no place here is counted by its kind, with the comments on it', a
   expect(said.get('skipped: comments on attachment pages')).toBe(1)
 })
 
-describe('code', () => {
+describe('code in WordPress posts', () => {
   test.each([
     [
       '<pre lang="rust">let a: Vec<u8> = b"&amp;";</pre>',
@@ -164,7 +164,7 @@ describe('code', () => {
     ['A <code>Map<K, V></code> is one', 'A `Map<K, V>` is one'],
     ['[perl]print "$a->[0]\\n";\n\n# *b*[/perl]', '```perl\nprint "$a->[0]\\n";\n\n# *b*\n```'],
     ['[code lang="js"]a[0] = "[gallery]"[/code]', '```js\na[0] = "[gallery]"\n```'],
-  ])('is as it was typed: %s', async (html, markdown) => {
+  ])('is preserved verbatim: %s', async (html, markdown) => {
     await bring([item({ content: html })])
     expect((await post('one')).body.trim()).toBe(markdown)
   })

@@ -1,4 +1,4 @@
-/** Whole sites of WordPress, in the three forms of its export: what is there afterwards, and what its old addresses lead to. */
+/** Imports complete WordPress sites in all three WXR versions, and checks their content and redirects. */
 
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -40,7 +40,7 @@ const kindsOf = (report: ImportReport): Record<string, number> =>
   Object.fromEntries(report.noted.map(({ kind, count }) => [kind, count]))
 const post = (slug: string): Promise<PostView> => postAt(blog, slug)
 
-/** What a reader is shown, by path. */
+/** Returns a function that requests a public page. */
 function pages(): (path: string) => Promise<{ status: string; text: string }> {
   const config = { publicUrl: 'https://new.example', trustProxy: 0, secret: 'a secret of tests' }
   const app = createApp({ blog, clock: realClock(), log: recordingLog(), config })
@@ -101,7 +101,7 @@ const site: readonly WordpressItem[] = [
 ]
 
 describe.each(['1.0', '1.1', '1.2'] as const)('a site exported as WXR %s', (version) => {
-  test('has its posts, authors, terms, threads and dates; what is no post is counted', async () => {
+  test('imports posts, authors, terms, threads and dates, and counts skipped items', async () => {
     const report = await bring(version, site)
     expect(report).toMatchObject({ created: 8, failed: 0, commentsCreated: 5 })
     const hello = await post('hello')
@@ -138,7 +138,7 @@ describe.each(['1.0', '1.1', '1.2'] as const)('a site exported as WXR %s', (vers
   })
 })
 
-test('every old address leads to what stood there, or to where it is listed now', async () => {
+test('every old WordPress URL redirects to its new equivalent', async () => {
   const picture = `${oldSite}/wp-content/uploads/2020/02/map.png`
   await bring('1.2', [
     ...site,
@@ -170,7 +170,7 @@ test('every old address leads to what stood there, or to where it is listed now'
   }
 })
 
-test('an export of Squarespace: its addresses, and pictures that a script loads late', async () => {
+test('imports old URLs and lazy-loaded images from a Squarespace export', async () => {
   const path = join(root, 'squarespace.xml')
   const picture = 'https://pictures.example/boat.jpg'
   writeFileSync(
@@ -192,11 +192,11 @@ test('an export of Squarespace: its addresses, and pictures that a script loads 
   })
 })
 
-describe.each(['markdown', 'keep'] as const)('texts with --html %s', (html) => {
+describe.each(['markdown', 'keep'] as const)('WXR import with --html %s', (html) => {
   const upload = (name: string): string => `${oldSite}/wp-content/uploads/2020/02/${name}`
   const files = ['a.png', 'b.png', 'talk.mp3']
 
-  /** The page of a post with this text, its article alone. */
+  /** Imports a post and returns its rendered body. */
   async function shown(content: string, more: readonly WordpressItem[] = []): Promise<string> {
     for (const name of files) {
       const path = join(root, 'wp-content/uploads/2020/02', name)
@@ -225,7 +225,7 @@ describe.each(['markdown', 'keep'] as const)('texts with --html %s', (html) => {
     )
   }
 
-  test('galleries, old and new, are pictures side by side with their captions', async () => {
+  test('renders classic and block galleries with their captions', async () => {
     const block =
       '<!-- wp:gallery {"linkTo":"none"} --><figure class="wp-block-gallery has-nested-images columns-2">' +
       `<!-- wp:image --><figure class="wp-block-image"><img src="${upload('a.png')}" alt="Alt a.png"/><figcaption>A &amp; co</figcaption></figure><!-- /wp:image -->` +
@@ -239,7 +239,7 @@ describe.each(['markdown', 'keep'] as const)('texts with --html %s', (html) => {
     expect(page).not.toContain('old.example')
   })
 
-  test('captions, embeds, players, breaks of pages and what is shared are there; marks are not', async () => {
+  test('renders captions, embeds, players, page breaks and patterns without leftover markup', async () => {
     const page = await shown(
       `[caption id="x" width="300"]<img src="${upload('a.png')}" alt="A" /> Under it[/caption]\n\n` +
         '[embed width="1"]https://films.example/1[/embed]\n\nBefore<!--more-->\n\nAfter\n\n<!--nextpage-->\n\n' +

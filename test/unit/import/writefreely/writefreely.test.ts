@@ -24,7 +24,7 @@ const post = (id: string, title: string): object => ({
   tags: ['slow'],
 })
 
-test('the export of write.as brings posts of public blogs; drafts and other blogs are drafts', async () => {
+test('imports public write.as blogs as published, and private blogs and drafts as drafts', async () => {
   const collections = [
     { alias: 'ann', public: true, posts: [post('abc1', 'To Porto'), post('abc2', '')] },
     { alias: 'secret', public: false, posts: [post('abc3', 'Diary')] },
