@@ -317,7 +317,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'pictures-in-their-folder': {
     against: 'Path traversal by a picture in an imported text',
     by: 'a path that climbs out of the folder is none',
-    test: 'test/unit/import/markdown/pictures.test.ts',
+    test: 'test/unit/import/markdown/images.test.ts',
   },
   'own-origin': {
     against: 'Cache poisoning by Host',

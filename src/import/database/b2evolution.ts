@@ -44,19 +44,19 @@ const statuses: Readonly<Record<string, OldStatus>> = {
 }
 
 function* readRecords(tables: Tables<typeof schema>): Iterable<OldRecord> {
-  const types = tables.by('items__type', 'ityp_ID')
-  const tags = tables.by('items__tag', 'tag_ID')
-  const categories = tables.by('categories', 'cat_ID')
-  const users = tables.by('users', 'user_ID')
-  const accessRestrictions = tables.all(
+  const types = tables.indexBy('items__type', 'ityp_ID')
+  const tags = tables.indexBy('items__tag', 'tag_ID')
+  const categories = tables.indexBy('categories', 'cat_ID')
+  const users = tables.indexBy('users', 'user_ID')
+  const accessRestrictions = tables.groupBy(
     'coll_settings',
     'cset_coll_ID',
     (row) => !/^(?:public)?$/.test(row.cset_value),
   )
-  const tagged = tables.all('items__itemtag', 'itag_itm_ID')
-  const postCategories = tables.all('postcats', 'postcat_post_ID')
+  const tagged = tables.groupBy('items__itemtag', 'itag_itm_ID')
+  const postCategories = tables.groupBy('postcats', 'postcat_post_ID')
   // Skip internal comments between authors.
-  const comments = tables.all(
+  const comments = tables.groupBy(
     'comments',
     'comment_item_ID',
     (row) => !/^(?:meta|internal)$/.test(row.comment_type),
@@ -113,10 +113,10 @@ const typeByNumber = (id: string): string =>
 type LinkedFile = Row<typeof schema.links> & { readonly url: string; readonly alt: string }
 
 function linkedFiles(tables: Tables<typeof schema>): (item: string) => readonly LinkedFile[] {
-  const links = tables.all('links', 'link_itm_ID')
-  const files = tables.by('files', 'file_ID')
-  const blogs = tables.by('blogs', 'blog_ID')
-  const users = tables.by('users', 'user_ID')
+  const links = tables.groupBy('links', 'link_itm_ID')
+  const files = tables.indexBy('files', 'file_ID')
+  const blogs = tables.indexBy('blogs', 'blog_ID')
+  const users = tables.indexBy('users', 'user_ID')
   return (item) =>
     links(item).map((link) => {
       const file = files(link.link_file_ID)

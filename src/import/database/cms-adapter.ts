@@ -42,18 +42,18 @@ export class Tables<S extends Schema> {
   }
 
   /** Returns a lookup for the last row with a given value in `column`. It yields an empty row if none matches. */
-  by<T extends keyof S & string>(
+  indexBy<T extends keyof S & string>(
     table: T,
     column: Column<S[T]>,
     where: (row: Row<S[T]>) => boolean = () => true,
   ): Lookup<S[T]> {
-    const findAll = this.all(table, column, where)
+    const findAll = this.groupBy(table, column, where)
     const empty = buildRow(this.#schema[table] as S[T], () => '')
     return (key) => findAll(key).at(-1) ?? empty
   }
 
   /** Returns a lookup for all rows with a given value in `column`. */
-  all<T extends keyof S & string>(
+  groupBy<T extends keyof S & string>(
     table: T,
     column: Column<S[T]>,
     where: (row: Row<S[T]>) => boolean = () => true,

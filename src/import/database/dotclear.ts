@@ -40,10 +40,10 @@ export function openDotclear(path: string, options: FormatOptions): Promise<Impo
 async function* readRecords(path: string): AsyncGenerator<XmlPart<OldRecord>> {
   const backup = parseTables(await readExportText(path))
   const tables = new Tables(schema, (table) => backup.tables.get(table) ?? [])
-  const categories = tables.by('category', 'cat_id')
-  const users = tables.by('user', 'user_id')
-  const tags = tables.all('meta', 'post_id', (meta) => meta.meta_type === 'tag')
-  const comments = tables.all('comment', 'post_id')
+  const categories = tables.indexBy('category', 'cat_id')
+  const users = tables.indexBy('user', 'user_id')
+  const tags = tables.groupBy('meta', 'post_id', (meta) => meta.meta_type === 'tag')
+  const comments = tables.groupBy('comment', 'post_id')
   const [blog] = tables.rows('blog')
   for (const row of tables.rows('post')) {
     const { cat_title: name, cat_url: url } = categories(row.cat_id)

@@ -65,20 +65,20 @@ export const drupal: readonly CmsAdapter[] = [false, true].map((isDrupal8) => {
 
 function* readRecords(tables: Tables<typeof schema>, isDrupal8: boolean): Iterable<OldRecord> {
   const isNode = (row: Row<'entity_type'>): boolean => /^(?:node)?$/.test(row.entity_type)
-  const bodies = tables.all('field_data_body', 'entity_id', isNode)
-  const images = tables.by('field_data_field_image', 'entity_id', isNode)
-  const files = tables.by('file_managed', 'fid')
-  const terms = tables.by('taxonomy_term_data', 'tid')
-  const users = tables.by('users', 'uid')
-  const tags = tables.all('taxonomy_index', 'nid')
-  const comments = tables.all('comment', isDrupal8 ? 'entity_id' : 'nid')
-  const commentBodies = tables.by('field_data_comment_body', 'entity_id')
+  const bodies = tables.groupBy('field_data_body', 'entity_id', isNode)
+  const images = tables.indexBy('field_data_field_image', 'entity_id', isNode)
+  const files = tables.indexBy('file_managed', 'fid')
+  const terms = tables.indexBy('taxonomy_term_data', 'tid')
+  const users = tables.indexBy('users', 'uid')
+  const tags = tables.groupBy('taxonomy_index', 'nid')
+  const comments = tables.groupBy('comment', isDrupal8 ? 'entity_id' : 'nid')
+  const commentBodies = tables.indexBy('field_data_comment_body', 'entity_id')
   const aliases = new Map([
     ...tables.rows('url_alias').map((row) => [row.source.replace(/^\//, ''), row.alias] as const),
     ...tables.rows('path_alias').map((row) => [row.path.replace(/^\//, ''), row.alias] as const),
   ])
   const zone = findTimeZone(tables.rows('variable'))
-  const breaks = tables.all(
+  const breaks = tables.groupBy(
     'filter',
     'format',
     (row) => row.name === 'filter_autop' && row.status === '1',
@@ -132,10 +132,10 @@ function* readRecords(tables: Tables<typeof schema>, isDrupal8: boolean): Iterab
  * Returns a predicate for whether anonymous visitors could read a node. Access can be restricted site-wide or per node.
  */
 function createAccessCheck(tables: Tables<typeof schema>): (node: string) => boolean {
-  const [role] = tables.all('variable', 'name')('user.role.anonymous')
+  const [role] = tables.groupBy('variable', 'name')('user.role.anonymous')
   // Role 1 is the anonymous role.
   const permissions = tables
-    .all(
+    .groupBy(
       'role_permission',
       'rid',
     )('1')
@@ -146,7 +146,7 @@ function createAccessCheck(tables: Tables<typeof schema>): (node: string) => boo
   )
   if (isKnown && !mayRead) return () => false
   if (tables.rows('node_access').length === 0) return () => true
-  const grants = tables.all(
+  const grants = tables.groupBy(
     'node_access',
     'nid',
     (row) => row.realm === 'all' && row.gid === '0' && row.grant_view === '1',

@@ -37,10 +37,10 @@ const states: Readonly<Record<string, OldStatus>> = {
 }
 
 function* readRecords(tables: Tables<typeof schema>, nowMs: number): Iterable<OldRecord> {
-  const categories = tables.by('categories', 'id')
-  const users = tables.by('users', 'id')
-  const tags = tables.by('tags', 'id')
-  const tagged = tables.all(
+  const categories = tables.indexBy('categories', 'id')
+  const users = tables.indexBy('users', 'id')
+  const tags = tables.indexBy('tags', 'id')
+  const tagged = tables.groupBy(
     'contentitem_tag_map',
     'content_item_id',
     (row) => row.type_alias === 'com_content.article',

@@ -35,13 +35,13 @@ function* readRecords(tables: Tables<typeof schema>): Iterable<OldRecord> {
     tables.rows('plugins').some((row) => row.name.startsWith(`serendipity_event_${plugin}:`))
   const applyMarkup = hasPlugin('s9ymarkup') ? withMarkup : (text: string): string => text
   const isMarkdown = hasPlugin('markdown')
-  const authors = tables.by('authors', 'authorid')
-  const names = tables.by('category', 'categoryid')
-  const categories = tables.all('entrycat', 'entryid')
-  const tags = tables.all('entrytags', 'entryid')
-  const properties = tables.all('entryproperties', 'entryid')
-  const comments = tables.all('comments', 'entry_id')
-  const permalinks = tables.by('permalinks', 'entry_id')
+  const authors = tables.indexBy('authors', 'authorid')
+  const names = tables.indexBy('category', 'categoryid')
+  const categories = tables.groupBy('entrycat', 'entryid')
+  const tags = tables.groupBy('entrytags', 'entryid')
+  const properties = tables.groupBy('entryproperties', 'entryid')
+  const comments = tables.groupBy('comments', 'entry_id')
+  const permalinks = tables.indexBy('permalinks', 'entry_id')
   for (const entry of tables.rows('entries')) {
     const id = entry.id
     const property = (name: string): string =>

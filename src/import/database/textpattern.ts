@@ -38,16 +38,16 @@ const statuses: Readonly<Record<string, OldStatus>> = {
 }
 
 function* readRecords(tables: Tables<typeof schema>, nowMs: number): Iterable<OldRecord> {
-  const preferences = tables.all('txp_prefs', 'name')
+  const preferences = tables.groupBy('txp_prefs', 'name')
   const preference = (name: string): string => preferences(name)[0]?.val ?? ''
   yield { kind: 'site', address: `http://${preference('siteurl')}` }
   const permalinkMode = preference('permlink_mode')
   const zoneName = preference('timezone_key')
   const zone = isZone(zoneName) ? zoneName : 'UTC'
-  const authors = tables.by('txp_users', 'name')
-  const images = tables.by('txp_image', 'id')
-  const categories = tables.by('txp_category', 'name', (row) => row.type === 'article')
-  const comments = tables.all('txp_discuss', 'parentid')
+  const authors = tables.indexBy('txp_users', 'name')
+  const images = tables.indexBy('txp_image', 'id')
+  const categories = tables.indexBy('txp_category', 'name', (row) => row.type === 'article')
+  const comments = tables.groupBy('txp_discuss', 'parentid')
   for (const article of tables.rows('textpattern')) {
     const id = article.ID
     const expires = article.Expires

@@ -38,16 +38,16 @@ const statuses: Readonly<Record<string, OldStatus>> = {
 }
 
 function* readRecords(tables: Tables<typeof schema>): Iterable<OldRecord> {
-  const options = tables.all('options', 'name')
+  const options = tables.groupBy('options', 'name')
   const option = (name: string): string => options(name)[0]?.value ?? ''
   yield { kind: 'site', address: option('siteUrl') }
   const hours = Number(option('timezone')) / 3_600
   const zone = Number.isInteger(hours) ? `Etc/GMT${hours > 0 ? '-' : '+'}${Math.abs(hours)}` : 'UTC'
   const routes = asObject(tryParseJson(option('routingTable')))
-  const users = tables.by('users', 'uid')
-  const metas = tables.by('metas', 'mid')
-  const relationships = tables.all('relationships', 'cid')
-  const comments = tables.all('comments', 'cid')
+  const users = tables.indexBy('users', 'uid')
+  const metas = tables.indexBy('metas', 'mid')
+  const relationships = tables.groupBy('relationships', 'cid')
+  const comments = tables.groupBy('comments', 'cid')
   for (const content of tables.rows('contents')) {
     // This row holds unpublished edits to a published post.
     if (content.type.endsWith('_draft') && Number(content.parent) > 0) continue

@@ -42,20 +42,20 @@ export const wordpress: CmsAdapter = {
 }
 
 function* readRecords(tables: Tables<typeof schema>): Iterable<OldRecord> {
-  const options = tables.all('options', 'option_name')
+  const options = tables.groupBy('options', 'option_name')
   const option = (name: string): string => options(name)[0]?.option_value ?? ''
   const home = option('home') || option('siteurl')
   yield { kind: 'site', address: home }
-  const users = tables.by('users', 'ID')
+  const users = tables.indexBy('users', 'ID')
   for (const { user_login: login, display_name: name } of tables.rows('users')) {
     yield { kind: 'author', login: login.trim(), name: name.trim() }
   }
   const posts = new Map(tables.rows('posts').map((row) => [row.ID, row]))
-  const metas = tables.all('postmeta', 'post_id')
-  const comments = tables.all('comments', 'comment_post_ID')
-  const relationships = tables.all('term_relationships', 'object_id')
-  const taxonomies = tables.by('term_taxonomy', 'term_taxonomy_id')
-  const names = tables.by('terms', 'term_id')
+  const metas = tables.groupBy('postmeta', 'post_id')
+  const comments = tables.groupBy('comments', 'comment_post_ID')
+  const relationships = tables.groupBy('term_relationships', 'object_id')
+  const taxonomies = tables.indexBy('term_taxonomy', 'term_taxonomy_id')
+  const names = tables.indexBy('terms', 'term_id')
   const { table_post: tablePosts } = asObject(tryParseJson(option('tablepress_tables')))
   const tableIds = new Map(
     Object.entries(asObject(tablePosts)).map(([id, post]) => [asString(post), id]),

@@ -18,7 +18,7 @@ export interface PostPaths {
   /** Whether the front matter sets the slug. It still gets a numeric suffix on a collision. */
   readonly isExplicit: boolean
   /** Whether the front matter sets the full old URL. */
-  readonly isWhole: boolean
+  readonly hasPermalink: boolean
   /** Old paths without a slash at either end, sorted, unique. */
   readonly aliases: readonly string[]
 }
@@ -47,7 +47,7 @@ export function derivePostPaths(head: MetadataTable, path: string): PostPaths {
   return {
     slug,
     isExplicit: explicitSlug !== '',
-    isWhole: hasPermalink,
+    hasPermalink,
     aliases: [...aliases].sort(),
   }
 }

@@ -66,7 +66,7 @@ export async function openGhost(path: string, options: FormatOptions): Promise<I
       return {
         total: planned.length,
         timeZone: timeZone === 'Etc/UTC' ? undefined : timeZone,
-        tagAddresses: tags.found,
+        tagAddresses: tags.bySlug,
         posts: () => posts(planned, files, options),
       }
     },

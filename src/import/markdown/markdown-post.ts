@@ -149,7 +149,7 @@ function buildPost(
   const byline = readByline(head)
   const siteAuthor = byline === '' && kind === 'post' ? stripInlineHtml(site?.author ?? '') : ''
   const explicit = { title, slug: urls.isExplicit ? urls.slug : '', written }
-  const url = urls.isWhole ? readPermalink(head) : (classified.address?.(explicit) ?? '')
+  const url = urls.hasPermalink ? readPermalink(head) : (classified.address?.(explicit) ?? '')
   const day = (written ?? publishedAt ?? '').slice(0, 10)
   // Blog-to-Markdown converters record the post's feed id as `guid`.
   const guid = head.get('guid') ?? (status === 'published' ? site?.feedIdAt?.(url, day) : '')
@@ -180,7 +180,7 @@ function buildPost(
     },
     isSlugOfTitle: urls.slug === '',
     picture: readLeadImage(head, titled.body),
-    oldAddress: urls.isWhole ? undefined : url,
+    oldAddress: urls.hasPermalink ? undefined : url,
     language,
   }
 }

@@ -125,7 +125,7 @@ async function firstPass(
     throw new SourceError(`${path} is not a WordPress or Blogger export: no records found`)
   }
   const timeZone = inferTimeZone([...offsets.values()])
-  return { total: number + broken, timeZone, tagAddresses: tags.found }
+  return { total: number + broken, timeZone, tagAddresses: tags.bySlug }
 }
 
 /** The media hosts of WordPress, Blogger, Squarespace, Wix, Tumblr and LiveJournal. */

@@ -280,9 +280,9 @@ class Run {
     const existing = this.#isFetching ? await this.#target.storedPost(post.id) : undefined
     const resolved = await item.resolveFiles(existing?.body)
     const fields = toStoredFields(post, resolved.body)
-    const stored = await this.#target.files(resolved.files)
+    const stored = await this.#target.saveFiles(resolved.files)
     this.#tally.counts.files += stored
-    const { id, namesake, outcome, isConflict } = await this.#target.post(post, fields)
+    const { id, namesake, outcome, isConflict } = await this.#target.savePost(post, fields)
     const comments = item.comments?.(id)
     if (comments !== undefined) await this.#importComments({ ...post, id }, comments)
     // Counted after its comments: a post that fails there counts as failed only.
@@ -322,7 +322,7 @@ class Run {
   ): Promise<void> {
     let batch: SourceComment[] = []
     const flush = async (): Promise<void> => {
-      const { created, unchanged, refused } = await this.#target.comments(post.id, batch)
+      const { created, unchanged, refused } = await this.#target.saveComments(post.id, batch)
       batch = []
       this.#tally.counts.commentsCreated += created
       this.#tally.counts.commentsUnchanged += unchanged

@@ -86,7 +86,7 @@ export class ImportTarget {
   }
 
   /** Stores one file at a time, because each may be large. @returns the number of files new to this run. */
-  files(files: readonly ImportedFile[]): Promise<number> {
+  saveFiles(files: readonly ImportedFile[]): Promise<number> {
     return this.#serially(async () => {
       const before = this.#stored.size
       for (const file of files) {
@@ -105,7 +105,7 @@ export class ImportTarget {
   }
 
   /** @param wanted - the post's normalised fields. */
-  async post(post: SourcePost, wanted: PostFields): Promise<SavedPost> {
+  async savePost(post: SourcePost, wanted: PostFields): Promise<SavedPost> {
     let namesake: string | undefined
     for (let number = 0; number < collisionsMax; number++) {
       const id = numberedId(post.id, number)
@@ -157,7 +157,7 @@ export class ImportTarget {
   }
 
   /** A dry run does not look comments up: those of a new post count as new, all others as unchanged. */
-  async comments(
+  async saveComments(
     postId: string,
     comments: readonly CommentToImport[],
   ): Promise<CommentImportResult> {

@@ -104,13 +104,13 @@ export function importTags(names: readonly string[], notes: Note[]): Tagged {
 /** Collects old tag slugs that cannot be derived from the name, such as `/category/novosti/` for "Новости". */
 export class TagRedirects {
   /** Tag keys, keyed by old slug. */
-  readonly found: Map<string, string> = new Map()
+  readonly bySlug: Map<string, string> = new Map()
 
   /** @param name - the tag's display name. */
   add(rawSlug: string, name: string): void {
     const slug = (tryDecodeUri(rawSlug) ?? rawSlug).normalize('NFC').toLowerCase()
     const [tag] = importTags([name], []).tags
-    if (slug === '' || tag === undefined || tagKey(slug) === tag || this.found.has(slug)) return
-    this.found.set(slug, tag)
+    if (slug === '' || tag === undefined || tagKey(slug) === tag || this.bySlug.has(slug)) return
+    this.bySlug.set(slug, tag)
   }
 }

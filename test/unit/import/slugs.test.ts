@@ -9,11 +9,11 @@ import { importInto, emptyForEach } from '../../support/import-into.ts'
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
-function bring(name: string, content: string): Promise<string> {
+function runImport(name: string, content: string): Promise<string> {
   writeFileSync(join(root, name), content)
   return importInto(blog, join(root, name))
 }
@@ -46,15 +46,15 @@ describe('an imported post without a slug', () => {
       }),
     ],
   ])('gets the slug that the editor would derive from its title (%s)', async (_, name, content) => {
-    expect(await bring(name, content)).toContain('created 1,')
+    expect(await runImport(name, content)).toContain('created 1,')
     expect(await slugs()).toEqual([normaliseFields({ title }).slug])
   })
 
   test('keeps its previously imported slug, so that links to it are unchanged', async () => {
     const other = item(2, 'Other', 'other', '<a href="https://old.example/?p=1">there</a>')
     const stated = 'über-uns-v1.2-und-snake_case'
-    await bring('export.xml', wordpress(item(1, title, stated), other))
-    expect(await bring('export.xml', wordpress(item(1, title, ''), other))).toBe(
+    await runImport('export.xml', wordpress(item(1, title, stated), other))
+    expect(await runImport('export.xml', wordpress(item(1, title, ''), other))).toBe(
       'created 0, updated 0, unchanged 2, failed 0',
     )
     expect(await slugs()).toEqual(['other', stated])

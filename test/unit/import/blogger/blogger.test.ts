@@ -8,8 +8,8 @@ import { emptyForEach, importInto, postAt, writeInto } from '../../../support/im
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 const feed = (entries: readonly string[]): string => `<?xml version='1.0' encoding='UTF-8'?>
@@ -21,7 +21,7 @@ ${entries.join('\n')}</feed>`
 const text = `&lt;div&gt;We went
 by &lt;b&gt;train&lt;/b&gt;.&lt;br /&gt;&lt;br /&gt;It was slow.&lt;/div&gt;`
 
-const ofTakeout = feed([
+const takeoutExport = feed([
   `<entry><id>tag:blogger.com,1999:blog-4.post-31</id><blogger:parent>tag:blogger.com,1999:blog-4.post-1</blogger:parent>
    <blogger:inReplyTo/><blogger:type>COMMENT</blogger:type><blogger:status>LIVE</blogger:status>
    <author><name>Bob</name><blogger:type>ANONYMOUS</blogger:type></author><title/>
@@ -41,7 +41,7 @@ const ofTakeout = feed([
 ])
 
 /** The legacy export marks entry types with a category, and mixes templates and settings with the posts. */
-const before = feed([
+const legacyExport = feed([
   `<entry><id>tag:blogger.com,1999:blog-4.template.post</id><title>Template</title><content>x</content>
    <category scheme='http://schemas.google.com/g/2005#kind' term='http://schemas.google.com/blogger/2008/kind#template'/></entry>`,
   `<entry><id>tag:blogger.com,1999:blog-4.post-1</id><published>2011-05-11T16:46:00.000-03:00</published>
@@ -61,11 +61,11 @@ const before = feed([
 
 describe('Blogger import', () => {
   test.each([
-    ['feed.atom', ofTakeout],
-    ['blog-05-11-2011.xml', before],
+    ['feed.atom', takeoutExport],
+    ['blog-05-11-2011.xml', legacyExport],
     [
       'takeout.zip',
-      craftedZip([{ name: 'Takeout/Blogger/Blogs/Bread/feed.atom', bytes: ofTakeout }]),
+      craftedZip([{ name: 'Takeout/Blogger/Blogs/Bread/feed.atom', bytes: takeoutExport }]),
     ],
   ])('imports posts, drafts, comments and old URLs (%s)', async (name, bytes) => {
     writeInto(root, { [name]: bytes })

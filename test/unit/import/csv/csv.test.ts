@@ -14,8 +14,8 @@ import { openCsv } from '../../../../src/import/csv/csv-source.ts'
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 test('imports a Webflow CSV file, with archived and unpublished posts as drafts', async () => {
@@ -84,7 +84,7 @@ test('rejects a CSV file without title and body columns, and names the expected 
 
 const ricos = (...nodes: readonly unknown[]): string =>
   JSON.stringify({ nodes }).replaceAll('"', '""')
-const ofWix = (text: string, ...decorations: readonly unknown[]): unknown => ({
+const textNode = (text: string, ...decorations: readonly unknown[]): unknown => ({
   type: 'TEXT',
   textData: { text, decorations },
 })
@@ -92,18 +92,18 @@ const ofWix = (text: string, ...decorations: readonly unknown[]): unknown => ({
 test('imports rich text and images from a Wix CSV file, and ignores tag ids', async () => {
   const link = { type: 'LINK', linkData: { link: { url: 'https://a.example/' } } }
   const rich = ricos(
-    { type: 'HEADING', headingData: { level: 2 }, nodes: [ofWix('By train')] },
+    { type: 'HEADING', headingData: { level: 2 }, nodes: [textNode('By train')] },
     {
       type: 'PARAGRAPH',
-      nodes: [ofWix('So <'), ofWix('slow', { type: 'BOLD' }, link), ofWix('.\nYes')],
+      nodes: [textNode('So <'), textNode('slow', { type: 'BOLD' }, link), textNode('.\nYes')],
     },
     { type: 'IMAGE', imageData: { image: { src: { id: 'a1~mv2.jpg' } }, altText: 'The sea' } },
     {
       type: 'BULLETED_LIST',
-      nodes: [{ type: 'LIST_ITEM', nodes: [{ type: 'PARAGRAPH', nodes: [ofWix('one')] }] }],
+      nodes: [{ type: 'LIST_ITEM', nodes: [{ type: 'PARAGRAPH', nodes: [textNode('one')] }] }],
     },
     { type: 'VIDEO', videoData: { video: { src: { url: 'https://youtu.be/x' } } } },
-    { type: 'LATER', nodes: [ofWix('Kept')] },
+    { type: 'LATER', nodes: [textNode('Kept')] },
   )
   writeInto(root, {
     'Posts.csv':

@@ -12,8 +12,8 @@ import { table } from '../../../support/sql-table.ts'
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 test('imports b2evolution posts with images, tags, authors and comments, and restricted posts as drafts', async () => {

@@ -18,15 +18,15 @@ import { table, type Row } from '../../../support/sql-table.ts'
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
-async function bring(...tables: readonly string[]): Promise<readonly string[]> {
+async function runImport(...tables: readonly string[]): Promise<readonly string[]> {
   writeInto(root, { 'blog.sql': `-- phpMyAdmin SQL Dump\n${tables.join('')}` })
-  const said: string[] = []
-  await importInto(blog, join(root, 'blog.sql'), said)
-  return said
+  const notes: string[] = []
+  await importInto(blog, join(root, 'blog.sql'), notes)
+  return notes
 }
 
 async function commentsOn(slug: string): Promise<readonly (readonly [string, string])[]> {
@@ -34,49 +34,49 @@ async function commentsOn(slug: string): Promise<readonly (readonly [string, str
   return comments.map(({ author, body }) => [author, body] as const)
 }
 
-async function areDrafts(...slugs: readonly string[]): Promise<void> {
+async function expectDrafts(...slugs: readonly string[]): Promise<void> {
   for (const slug of slugs)
     expect([slug, (await anyPostAt(blog, slug)).status]).toEqual([slug, 'draft'])
 }
 
 test('WordPress: imports posts with old URLs, terms, authors and comments', async () => {
   const post = { ...{ post_author: 1, post_excerpt: '', post_password: '', post_parent: 0 } }
-  const shown = { ...post, post_type: 'post', post_status: 'publish' }
+  const published = { ...post, post_type: 'post', post_status: 'publish' }
   const date = { post_date: '2020-02-03 01:00:00', post_date_gmt: '2020-02-03 00:00:00' }
-  const place = (ID: number): Row => ({ ID, guid: `https://old.example/?p=${ID}` })
-  await bring(
+  const identity = (ID: number): Row => ({ ID, guid: `https://old.example/?p=${ID}` })
+  await runImport(
     table(
       'x1_posts',
       {
-        ...shown,
+        ...published,
         ...date,
-        ...place(4),
+        ...identity(4),
         post_name: 'bread',
         post_title: 'Bread',
         post_content:
           '<!-- wp:paragraph --><p>Warm, <a href="https://old.example/2020/02/soup/">soup</a></p><!-- /wp:paragraph -->',
       },
       {
-        ...shown,
+        ...published,
         ...date,
-        ...place(5),
+        ...identity(5),
         post_name: 'soup',
         post_title: 'Soup',
         post_content: 'One\ntwo',
       },
       {
-        ...shown,
+        ...published,
         ...date,
-        ...place(6),
+        ...identity(6),
         post_name: 'late',
         post_title: 'Late',
         post_content: 'x',
         post_status: 'private',
       },
       {
-        ...shown,
+        ...published,
         ...date,
-        ...place(7),
+        ...identity(7),
         post_name: '4-revision-v1',
         post_title: 'Bread',
         post_content: 'Cold',
@@ -112,7 +112,7 @@ test('WordPress: imports posts with old URLs, terms, authors and comments', asyn
   })
   expect((await postAt(blog, 'soup')).body).toBe('One\\\ntwo\n')
   expect(await commentsOn('bread')).toEqual([['Bo', 'Good']])
-  await areDrafts('late')
+  await expectDrafts('late')
   expect((await blog.listings.page({ kind: 'all' }, { limit: 9 })).entries).toHaveLength(2)
 })
 
@@ -133,7 +133,7 @@ test('Joomla: imports articles, and restricted ones as drafts', async () => {
     title: alias,
     ...more,
   })
-  await bring(
+  await runImport(
     table(
       'jos_content',
       { ...article, id: 1, alias: 'to-porto', title: 'To <Porto> & back' },
@@ -161,7 +161,7 @@ test('Joomla: imports articles, and restricted ones as drafts', async () => {
     ...{ publishedAt: '2014-03-05T00:00:00.000Z', aliases: ['trips/far/to-porto'] },
     body: 'First \\[sic\\].\n\nThen ![A](/images/a.png)\n',
   })
-  await areDrafts('registered', 'unpublished', 'over', 'in-a-closed-category', 'later')
+  await expectDrafts('registered', 'unpublished', 'over', 'in-a-closed-category', 'later')
 })
 
 test.each([
@@ -187,14 +187,14 @@ test.each([
   '%s: imports nodes with both their alias and their node URL',
   async (_name, names, more) => {
     const [nodes, bodies, aliases, from, path, comments, node] = names
-    const [words, terms, users] = more
+    const [commentBodies, terms, users] = more
     const text = {
       entity_id: 1,
       body_value: '<p>See\n<a href="/node/2">two</a></p>',
       body_summary: '',
       body_format: 'full_html',
     }
-    await bring(
+    await runImport(
       table(
         nodes,
         { nid: 1, type: 'article', title: 'One < two', uid: 3, status: 1, created: 1_300_000_000 },
@@ -222,7 +222,7 @@ test.each([
         created: 1_300_000_009,
         status: 1,
       }),
-      table(words, { entity_id: 6, comment_body_value: '<p>Good</p>' }),
+      table(commentBodies, { entity_id: 6, comment_body_value: '<p>Good</p>' }),
     )
     expect(await postAt(blog, 'one')).toMatchObject({
       ...{ title: 'One < two', author: 'ann', tags: ['rail'], aliases: ['blog/one', 'node/1'] },
@@ -230,7 +230,7 @@ test.each([
     })
     expect(await postAt(blog, 'two')).toMatchObject({ kind: 'page', body: 'a \\<b>\\\nc\n' })
     expect(await commentsOn('one')).toEqual([['Bo', 'Good']])
-    await areDrafts('three')
+    await expectDrafts('three')
   },
 )
 
@@ -241,17 +241,17 @@ test('Drupal: imports nodes that anonymous visitors could not read as drafts', a
     table('node', { ...node, nid: 1, title: 'Open' }, { ...node, nid: 2, title: 'Closed' }),
     table('field_data_body', { ...body, entity_id: 1 }, { ...body, entity_id: 2 }),
   ]
-  const right = { gid: 0, realm: 'all', grant_view: 1 }
+  const grant = { gid: 0, realm: 'all', grant_view: 1 }
   const access = table(
     'node_access',
-    { ...right, nid: 1 },
-    { ...right, nid: 2, gid: 7, realm: 'staff' },
+    { ...grant, nid: 1 },
+    { ...grant, nid: 2, gid: 7, realm: 'staff' },
   )
   const visitors = (permission: string): string => table('role_permission', { rid: 1, permission })
-  await bring(...tables, access, visitors('access content'))
+  await runImport(...tables, access, visitors('access content'))
   expect((await postAt(blog, 'open')).status).toBe('published')
-  await areDrafts('closed')
-  expect(await bring(...tables, visitors('access comments'))).toContain(
+  await expectDrafts('closed')
+  expect(await runImport(...tables, visitors('access comments'))).toContain(
     'private posts, which are drafts now',
   )
 })
@@ -267,7 +267,7 @@ test('Textpattern: imports the rendered HTML without template tags', async () =>
     },
     ...{ Category1: 'far', Category2: '', Status: 4, Section: 'notes', Image: '', uid: 'a' },
   }
-  await bring(
+  await runImport(
     table(
       'textpattern',
       { ...article, ID: 2, Title: 'One', url_title: 'one', Body_html: '<p>To <txp:x />Porto</p>' },
@@ -313,7 +313,7 @@ test('Textpattern: imports the rendered HTML without template tags', async () =>
     ...{ publishedAt: '2009-06-30T22:30:00.000Z', body: 'To Porto\n' },
   })
   expect(await commentsOn('one')).toEqual([['Bo', 'Good']])
-  await areDrafts('two', 'three')
+  await expectDrafts('two', 'three')
 })
 
 test('Serendipity: joins both parts of an entry and applies the markup plugin', async () => {
@@ -324,7 +324,7 @@ test('Serendipity: joins both parts of an entry and applies the markup plugin', 
     isdraft: 'false',
     extended: '',
   }
-  await bring(
+  await runImport(
     table(
       's9y_entries',
       { ...entry, id: 1, title: 'One', body: 'First\n*line*', extended: '<em>More</em>' },
@@ -357,7 +357,7 @@ test('Serendipity: joins both parts of an entry and applies the markup plugin', 
     body: 'First\\\n**line**\n\n*More*\n',
   })
   expect(await commentsOn('one')).toEqual([['Bo', 'a \\<b> c']])
-  await areDrafts('two', 'three', 'four')
+  await expectDrafts('two', 'three', 'four')
 })
 
 test("Typecho: keeps Markdown and uses the site's time zone", async () => {
@@ -369,7 +369,7 @@ test("Typecho: keeps Markdown and uses the site's time zone", async () => {
     password: '',
     parent: 0,
   }
-  await bring(
+  await runImport(
     table(
       'typecho_contents',
       {
@@ -407,15 +407,15 @@ test("Typecho: keeps Markdown and uses the site's time zone", async () => {
   expect(post.body).toMatch(/^\*\*a\*\* \[x\]\s+b\n$/)
   expect((await blog.settings()).timeZone).toBe('Asia/Shanghai')
   expect(await commentsOn('shan')).toEqual([['Bo', 'Good']])
-  await areDrafts('two', 'three')
+  await expectDrafts('two', 'three')
   expect((await blog.listings.page({ kind: 'all' }, { limit: 9 })).entries).toHaveLength(1)
 })
 
 test('downloads images from --old-site when the dump has no site URL', async () => {
-  const asked: string[] = []
+  const requested: string[] = []
   const fetched = await openFetchedMedia({
-    get: (address) => {
-      asked.push(address)
+    get: (url) => {
+      requested.push(url)
       return Promise.resolve(png)
     },
   })
@@ -434,7 +434,7 @@ test('downloads images from --old-site when the dump has no site URL', async () 
     blog,
   )
   await fetched.close()
-  expect(asked).toEqual(['https://old.example/images/a.png'])
+  expect(requested).toEqual(['https://old.example/images/a.png'])
   expect((await postAt(blog, 'one')).body).toMatch(/^!\[\]\(\/media\/a-\w+\.png\)\n$/)
 })
 
@@ -445,7 +445,7 @@ test('imports the largest blog in a dump and reports the others', async () => {
     post_content: 'x',
     post_date_gmt: '2020-02-03 00:00:00',
   }
-  const said = await bring(
+  const notes = await runImport(
     table('wp_posts', { ...post, ID: 1, guid: 'a', post_title: 'One', post_name: 'one' }),
     table(
       'wp_2_posts',
@@ -453,13 +453,13 @@ test('imports the largest blog in a dump and reports the others', async () => {
       { ...post, ID: 2, guid: 'c', post_title: 'Three', post_name: 'three' },
     ),
   )
-  expect(said).toContain('skipped: other blogs in the same database')
+  expect(notes).toContain('skipped: other blogs in the same database')
   expect((await postAt(blog, 'three')).title).toBe('Three')
   expect((await blog.posts.bySlug('one')).kind).not.toBe('post')
 })
 
 test('rejects a dump of an unsupported CMS and suggests an alternative', async () => {
-  await expect(bring(table('phpbb_topics', { id: 1, title: 'x' }))).rejects.toThrow(
+  await expect(runImport(table('phpbb_topics', { id: 1, title: 'x' }))).rejects.toThrow(
     'save its feed and import that',
   )
 })

@@ -10,8 +10,8 @@ import { table } from '../../../support/sql-table.ts'
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 describe('WordPress dump import', () => {
@@ -26,21 +26,21 @@ describe('WordPress dump import', () => {
     ['latin1', Buffer.from('Straße').toString('latin1'), 'Straße'],
     ['cp1251', '\xef\xf0\xe8\xe2\xe5\xf2', 'привет'],
     ['gbk', '\xc4\xe3\xba\xc3', '你好'],
-  ])('decodes the declared encoding %s', async (encoding, written, read) => {
-    const copy = `-- MySQL dump 10.13\n/*!40101 SET NAMES ${encoding} */;\n${posts(written)}`
-    writeInto(root, { 'blog.sql': Buffer.from(copy, 'latin1') })
+  ])('decodes the declared encoding %s', async (encoding, source, expected) => {
+    const dump = `-- MySQL dump 10.13\n/*!40101 SET NAMES ${encoding} */;\n${posts(source)}`
+    writeInto(root, { 'blog.sql': Buffer.from(dump, 'latin1') })
     await importInto(blog, join(root, 'blog.sql'))
-    expect((await postAt(blog, 'one')).body).toContain(read)
+    expect((await postAt(blog, 'one')).body).toContain(expected)
   })
 
-  const picture = 'wp-content/uploads/2020/cat.png'
+  const image = 'wp-content/uploads/2020/cat.png'
   const backup = {
     'wp-config.php': '<?php',
     'wp-content/plugins/a/README.md': '# How to use this plugin',
     'installer/copy.sql': posts(
-      `<img src="https://old.example/${picture.replace('.', '-300x200.')}" alt="Cat">`,
+      `<img src="https://old.example/${image.replace('.', '-300x200.')}" alt="Cat">`,
     ),
-    [picture]: png,
+    [image]: png,
   }
 
   test.each(['folder', 'zip'])(
@@ -54,10 +54,10 @@ describe('WordPress dump import', () => {
         }))
         writeInto(root, { 'backup.zip': craftedZip(files) })
       }
-      const brought = await importInto(blog, form === 'folder' ? root : join(root, 'backup.zip'))
-      expect(brought).toBe('created 1, updated 0, unchanged 0, failed 0')
+      const summary = await importInto(blog, form === 'folder' ? root : join(root, 'backup.zip'))
+      expect(summary).toBe('created 1, updated 0, unchanged 0, failed 0')
       expect((await postAt(blog, 'one')).body).toMatch(/!\[Cat\]\(\/media\//)
-      expect((await blog.media.formerlyAt(picture))?.name).toBe('cat.png')
+      expect((await blog.media.formerlyAt(image))?.name).toBe('cat.png')
     },
   )
 })

@@ -3,7 +3,10 @@ import { describe, expect, test } from 'vitest'
 import { SqlRowParser } from '../../../../src/import/database/sql-rows.ts'
 
 /** @param step - the chunk size in characters. */
-function rowsIn(dump: string, step = dump.length): { rows: readonly unknown[]; isWhole: boolean } {
+function parseDump(
+  dump: string,
+  step = dump.length,
+): { rows: readonly unknown[]; isWhole: boolean } {
   const wanted = new Set(['id', 'text', 'last'])
   const reader = new SqlRowParser((table) => (table === 'skipped' ? undefined : wanted), new Map())
   const rows: unknown[] = []
@@ -42,7 +45,7 @@ const expected = [
 
 describe('SqlRowParser', () => {
   test.each([1, 2, 7, 64, 100_000])('parses the same rows with a chunk size of %d', (step) => {
-    expect(rowsIn(dump, step)).toEqual({ rows: expected, isWhole: true })
+    expect(parseDump(dump, step)).toEqual({ rows: expected, isWhole: true })
   })
 
   test.each([
@@ -50,7 +53,7 @@ describe('SqlRowParser', () => {
     ['no', 'CREATE TABLE a (\n  id int,\n  text text,\n  PRIMARY KEY (id)\n);\n', `'b "" c'`],
     ['mydumper’s', 'CREATE TABLE `a` (\n`id` int,\n`text` text\n);\n', String.raw`"b \"\" c"`],
   ])('parses a dump with %s quotes', (_whose, table, value) => {
-    const { rows } = rowsIn(`${table}INSERT INTO a VALUES (1,${value}),(2,'it''s');`)
+    const { rows } = parseDump(`${table}INSERT INTO a VALUES (1,${value}),(2,'it''s');`)
     expect(rows).toEqual([
       { id: '1', text: 'b "" c' },
       { id: '2', text: "it's" },
@@ -58,18 +61,18 @@ describe('SqlRowParser', () => {
   })
 
   test('yields the complete rows of a truncated dump', () => {
-    const cut = dump.slice(0, dump.indexOf('(3,'))
-    expect(rowsIn(cut, 50)).toEqual({ rows: expected.slice(0, 2), isWhole: false })
+    const truncated = dump.slice(0, dump.indexOf('(3,'))
+    expect(parseDump(truncated, 50)).toEqual({ rows: expected.slice(0, 2), isWhole: false })
   })
 
   test('parses a long value that arrives in small chunks in linear time', () => {
     const text = "a''\\n".repeat(400_000)
-    const { rows } = rowsIn(`INSERT INTO a (text) VALUES ('${text}');`, 4_096)
+    const { rows } = parseDump(`INSERT INTO a (text) VALUES ('${text}');`, 4_096)
     expect(JSON.stringify(rows).length).toBeGreaterThan(1_500_000)
   })
 
   test('rejects a row that exceeds the maximum post size', () => {
-    expect(() => rowsIn(`INSERT INTO a (text) VALUES ('${'a'.repeat(40_000_000)}`)).toThrow(
+    expect(() => parseDump(`INSERT INTO a (text) VALUES ('${'a'.repeat(40_000_000)}`)).toThrow(
       'larger than any post',
     )
   })

@@ -23,26 +23,26 @@ import { openWxr } from '../../../../src/import/wordpress/wxr-source.ts'
 
 let root: string
 let blog: Blog
-let said: string[]
-emptyForEach((...made) => {
-  ;[root, blog] = made
+let notes: string[]
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
-async function bring(
+async function runImport(
   source: string | Uint8Array,
   more: { readonly isDryRun?: boolean; readonly into?: Blog } = {},
 ): Promise<string> {
-  said = []
+  notes = []
   const path = join(root, 'export.xml')
   writeFileSync(path, source)
   const { isDryRun = false, into = blog } = more
-  const options = { blog: into, clock: realClock(), listener: hears(said), isDryRun }
+  const options = { blog: into, clock: realClock(), listener: hears(notes), isDryRun }
   return counts(await importDisqus(path, await openXmlFiles(path), options))
 }
 
 /** Imports the posts that the comments belong to. */
-async function posts(files: Readonly<Record<string, string>>): Promise<void> {
-  said = []
+async function importPosts(files: Readonly<Record<string, string>>): Promise<void> {
+  notes = []
   const folder = join(root, 'posts')
   writeInto(folder, files)
   await importFrom(markdownSource(await openSourceFolder(folder)), blog)
@@ -60,7 +60,7 @@ const thread = (id: number, link: string, identifier = '', more = ''): string =>
 <title>Thread ${id}</title><message/><createdAt>2012-01-02T03:04:05Z</createdAt>
 <author><name>Owner</name><isAnonymous>false</isAnonymous><username>owner</username></author>
 <isClosed>false</isClosed>${more || '<isDeleted>false</isDeleted>'}</thread>`
-interface Said {
+interface CommentOptions {
   readonly on?: number
   readonly parent?: number
   readonly html?: string
@@ -68,33 +68,38 @@ interface Said {
   readonly author?: string
   readonly at?: string
 }
-const post = (id: number, { on = 1, parent, html, more = '', author, at }: Said = {}): string =>
+const post = (
+  id: number,
+  { on = 1, parent, html, more = '', author, at }: CommentOptions = {},
+): string =>
   `<post dsq:id="${id}"><id>wp_id=${id}</id><message><![CDATA[${html ?? `<p>Comment ${id}</p>`}]]></message>
 <createdAt>${at ?? `2012-02-03T04:05:${String(id % 60).padStart(2, '0')}Z`}</createdAt>
 ${more || '<isDeleted>false</isDeleted><isSpam>false</isSpam>'}
 <author><email>ann@example.com</email>${author ?? '<name>Ann Bee</name><username>ann_b</username>'}</author>
 <ipAddress>192.0.2.7</ipAddress><thread dsq:id="${on}"/>${parent === undefined ? '' : `<parent dsq:id="${parent}"/>`}</post>`
 
-async function commentsOf(slug: string): Promise<readonly CommentView[]> {
+async function listComments(slug: string): Promise<readonly CommentView[]> {
   const id = await blog.posts.holder({ slug })
   if (id === undefined) throw new Error(`there is no ${slug}`)
   return (await blog.comments.ofPost(id, { limit: 1_000, all: true })).comments
 }
 const bodies = async (slug: string): Promise<readonly string[]> =>
-  (await commentsOf(slug)).map(({ body }) => body)
+  (await listComments(slug)).map(({ body }) => body)
 
 const hello = { 'hello.md': '---\ntitle: Hello\ndate: 2012-01-01\n---\nText\n' }
 
 describe('Disqus import', () => {
   test('skips and reports the comments of a deleted thread', async () => {
-    await posts(hello)
+    await importPosts(hello)
     const gone = thread(1, 'http://old.example/hello/', '', '<isDeleted>true</isDeleted>')
-    expect(await bring(disqus(gone + post(8)))).toBe('created 0, updated 0, unchanged 0, failed 0')
-    expect(said.join()).toContain('threads that were deleted')
+    expect(await runImport(disqus(gone + post(8)))).toBe(
+      'created 0, updated 0, unchanged 0, failed 0',
+    )
+    expect(notes.join()).toContain('threads that were deleted')
   })
 
   test('imports author, date, parent and body, and changes nothing on a second run', async () => {
-    await posts(hello)
+    await importPosts(hello)
     const source = disqus(
       thread(1, 'http://old.example/hello/') +
         post(8, {
@@ -103,13 +108,13 @@ describe('Disqus import', () => {
         post(9, { parent: 8, html: '<p>@ann_b:disqus yes</p>', author: '<name>Bob</name>' }) +
         post(10, { parent: 9, author: '<name></name><username>carl</username>' }),
     )
-    expect(await bring(source, { isDryRun: true })).toBe(
+    expect(await runImport(source, { isDryRun: true })).toBe(
       'created 3, updated 0, unchanged 0, failed 0',
     )
-    expect(await commentsOf('hello')).toEqual([])
+    expect(await listComments('hello')).toEqual([])
 
-    expect(await bring(source)).toBe('created 3, updated 0, unchanged 0, failed 0')
-    const [first, second, third] = await commentsOf('hello')
+    expect(await runImport(source)).toBe('created 3, updated 0, unchanged 0, failed 0')
+    const [first, second, third] = await listComments('hello')
     expect(first).toMatchObject({
       author: 'Ann Bee',
       body: 'First **words**\nand \\<more>\n\n```\nx < 1\n```',
@@ -120,19 +125,19 @@ describe('Disqus import', () => {
     expect(second).toMatchObject({ author: 'Bob', body: '@Ann Bee yes', parent: first?.id })
     expect(third).toMatchObject({ author: 'carl', parent: second?.id })
     expect((await blog.comments.read(first?.id ?? ''))?.email).toBe('ann@example.com')
-    expect(said).toEqual([])
+    expect(notes).toEqual([])
 
-    expect(await bring(source)).toBe('created 0, updated 0, unchanged 3, failed 0')
-    expect(await bring(source, { isDryRun: true })).toBe(
+    expect(await runImport(source)).toBe('created 0, updated 0, unchanged 3, failed 0')
+    expect(await runImport(source, { isDryRun: true })).toBe(
       'created 0, updated 0, unchanged 3, failed 0',
     )
-    expect(await bring(source.replace('</disqus>', `${post(11)}</disqus>`))).toBe(
+    expect(await runImport(source.replace('</disqus>', `${post(11)}</disqus>`))).toBe(
       'created 1, updated 0, unchanged 3, failed 0',
     )
   })
 
   test("reads Disqus's WXR import format as comments, not posts", async () => {
-    await posts(hello)
+    await importPosts(hello)
     const comment = (id: number, parent: number, approved: string): string =>
       `<item><title>Hello</title><link>http://old.example/hello/</link><content:encoded/>
 <dsq:thread_identifier>/hello</dsq:thread_identifier><wp:post_date_gmt>2012-01-01 10:00:00</wp:post_date_gmt>
@@ -147,7 +152,7 @@ ${comment(1, 0, '1')}${comment(2, 1, '1')}${comment(3, 0, '0')}</channel></rss>`
     expect(await importInto(blog, join(root, 'comments.xml'))).toBe(
       'created 3, updated 0, unchanged 0, failed 0',
     )
-    const [first, second, third] = await commentsOf('hello')
+    const [first, second, third] = await listComments('hello')
     const [author, createdAt] = ['Ann', '2012-02-01T04:05:06.000Z']
     expect(first).toMatchObject({ author, createdAt, body: 'Comment 1', status: 'approved' })
     expect(second?.parent).toBe(first?.id)
@@ -155,21 +160,21 @@ ${comment(1, 0, '1')}${comment(2, 1, '1')}${comment(3, 0, '0')}</channel></rss>`
   })
 
   test('keeps moderation decisions made since the last import', async () => {
-    await posts(hello)
+    await importPosts(hello)
     const source = disqus(thread(1, 'http://old.example/hello/') + post(1) + post(2))
-    await bring(source)
-    const [first] = await commentsOf('hello')
+    await runImport(source)
+    const [first] = await listComments('hello')
     await blog.comments.moderate(first?.id ?? '', 'deleted', 'ann')
     await blog.settle()
-    expect(await bring(source)).toBe('created 0, updated 0, unchanged 2, failed 0')
+    expect(await runImport(source)).toBe('created 0, updated 0, unchanged 2, failed 0')
     expect(await bodies('hello')).toEqual(['Comment 2'])
   })
 
   test('unwraps disq.us redirect links', async () => {
-    await posts(hello)
-    const to = (address: string, words: string): string =>
-      `<a href="http://disq.us/url?url=${encodeURIComponent(`${address}:PeM-F2Xc12ChZhRwn5y4c14vlvI`)}&amp;cuid=3321886" rel="nofollow noopener" title="${address}">${words}</a>`
-    await bring(
+    await importPosts(hello)
+    const to = (url: string, text: string): string =>
+      `<a href="http://disq.us/url?url=${encodeURIComponent(`${url}:PeM-F2Xc12ChZhRwn5y4c14vlvI`)}&amp;cuid=3321886" rel="nofollow noopener" title="${url}">${text}</a>`
+    await runImport(
       disqus(
         thread(1, 'http://old.example/hello/') +
           post(1, {
@@ -186,9 +191,9 @@ ${comment(1, 0, '1')}${comment(2, 1, '1')}${comment(3, 0, '0')}</channel></rss>`
   })
 
   test('skips deleted comments but not their replies, and keeps spam and pending statuses', async () => {
-    await posts(hello)
+    await importPosts(hello)
     expect(
-      await bring(
+      await runImport(
         disqus(
           thread(1, 'http://old.example/hello/') +
             post(1, { more: '<isDeleted>true</isDeleted><isSpam>false</isSpam>' }) +
@@ -199,10 +204,10 @@ ${comment(1, 0, '1')}${comment(2, 1, '1')}${comment(3, 0, '0')}</channel></rss>`
         ),
       ),
     ).toBe('created 3, updated 0, unchanged 0, failed 0')
-    const found = await commentsOf('hello')
+    const found = await listComments('hello')
     expect(found.map(({ status }) => status)).toEqual(['approved', 'spam', 'pending'])
     expect(found[0]?.parent).toMatch(/^[0-7][0-9A-Z]{25}$/)
-    expect(said).toEqual(['skipped: comments deleted in Disqus', 'skipped: empty comments'])
+    expect(notes).toEqual(['skipped: comments deleted in Disqus', 'skipped: empty comments'])
   })
 })
 
@@ -222,26 +227,26 @@ describe('matching a Disqus thread to a post', () => {
     ['a path identifier', 'http://old.example/?x=1', '/2012/05/old-name.html'],
     ['a slug identifier', 'http://old.example/', 'new-name'],
   ])('matches by %s', async (_, link, identifier) => {
-    await posts(old)
-    expect(await bring(disqus(thread(1, link, identifier) + post(1)))).toContain('created 1,')
+    await importPosts(old)
+    expect(await runImport(disqus(thread(1, link, identifier) + post(1)))).toContain('created 1,')
     expect(await bodies('new-name')).toEqual(['Comment 1'])
   })
 
   test('matches drafts, and merges two threads of the same page', async () => {
-    await posts({ ...old, ...hello })
+    await importPosts({ ...old, ...hello })
     const threads =
       thread(1, 'http://old.example/draft/') +
       thread(2, 'http://old.example/hello/') +
       thread(3, 'https://old.example/hello/?ref=feed')
     const source = disqus(threads + post(1) + post(2, { on: 2 }) + post(3, { on: 3, parent: 2 }))
-    expect(await bring(source)).toBe('created 3, updated 0, unchanged 0, failed 0')
+    expect(await runImport(source)).toBe('created 3, updated 0, unchanged 0, failed 0')
     expect(await bodies('draft')).toEqual(['Comment 1'])
-    const [first, second] = await commentsOf('hello')
+    const [first, second] = await listComments('hello')
     expect(second?.parent).toBe(first?.id)
   })
 
   test('uses the date to choose between equal slugs, and skips the thread if none fits', async () => {
-    await posts({
+    await importPosts({
       '2012/05/06-news.md': '---\ntitle: News\n---\nOld\n',
       '2013/07/08-news.md': '---\ntitle: News\n---\nNew\n',
     })
@@ -253,9 +258,9 @@ describe('matching a Disqus thread to a post', () => {
         post(2, { on: 2 }) +
         post(3, { on: 3 }),
     )
-    expect(await bring(source)).toBe('created 2, updated 0, unchanged 0, failed 1')
+    expect(await runImport(source)).toBe('created 2, updated 0, unchanged 0, failed 1')
     expect([await bodies('news'), await bodies('news-2')]).toEqual([['Comment 2'], ['Comment 1']])
-    expect(said).toEqual([
+    expect(notes).toEqual([
       '"Thread 3" (http://old.example/2014/news/): 1 comment left out: several posts have this name; add "/2014/news" to the aliases of the right one, and run this again',
     ])
   })
@@ -271,42 +276,42 @@ describe('matching a Disqus thread to a post', () => {
         post(3, { on: 2 }) +
         post(4, { on: 3 }),
     )
-    expect(await bring(source)).toBe('created 0, updated 0, unchanged 0, failed 4')
-    expect(said).toEqual([
+    expect(await runImport(source)).toBe('created 0, updated 0, unchanged 0, failed 4')
+    expect(notes).toEqual([
       '"Thread 1" (http://old.example/hello/): 2 comments left out: no post here stands or stood there; import it first, or add "/hello" to its aliases, and run this again',
       '"Thread 2" (http://old.example/): 1 comment left out: it names no page of a post',
       '"Thread 3" (http://old.example/tags/hello/): 1 comment left out: no post here stands or stood there; import it first, or add "/tags/hello" to its aliases, and run this again',
     ])
-    await posts(hello)
-    expect(await bring(source)).toBe('created 2, updated 0, unchanged 0, failed 2')
+    await importPosts(hello)
+    expect(await runImport(source)).toBe('created 2, updated 0, unchanged 0, failed 2')
   })
 
   test('skips the comments of a deleted post', async () => {
-    await posts(hello)
+    await importPosts(hello)
     const id = (await blog.posts.holder({ slug: 'hello' })) ?? ''
     await blog.posts.save(id, { status: 'deleted' }, { ifMatch: '*', mode: 'change', by: 'ann' })
     await blog.settle()
-    expect(await bring(disqus(thread(1, 'http://old.example/hello/') + post(1)))).toContain(
+    expect(await runImport(disqus(thread(1, 'http://old.example/hello/') + post(1)))).toContain(
       'failed 1',
     )
-    expect(said[0]).toContain('its post was deleted here')
+    expect(notes[0]).toContain('its post was deleted here')
   })
 })
 
 test('deduplicates comments that are in both WordPress and Disqus, and keeps replies attached', async () => {
   const wordpress = join(root, 'wordpress.xml')
-  const comment = (id: number, parent: number, words: string): string =>
+  const comment = (id: number, parent: number, text: string): string =>
     `<wp:comment><wp:comment_id>${id}</wp:comment_id><wp:comment_author>Ann Bee</wp:comment_author><wp:comment_date_gmt>2012-02-03 04:05:0${id}</wp:comment_date_gmt>` +
-    `<wp:comment_content>${words}</wp:comment_content><wp:comment_approved>1</wp:comment_approved><wp:comment_parent>${parent}</wp:comment_parent></wp:comment>`
+    `<wp:comment_content>${text}</wp:comment_content><wp:comment_approved>1</wp:comment_approved><wp:comment_parent>${parent}</wp:comment_parent></wp:comment>`
   writeFileSync(
     wordpress,
     `<?xml version="1.0"?><rss xmlns:wp="http://wordpress.org/export/1.2/"><channel><item><title>Hello</title><guid>http://old.example/?p=42</guid><wp:post_id>42</wp:post_id>
 <wp:post_name>hello</wp:post_name><wp:post_date_gmt>2012-01-02 03:04:05</wp:post_date_gmt><wp:status>publish</wp:status><wp:post_type>post</wp:post_type><content:encoded>Text</content:encoded>
 ${comment(1, 0, 'Comment 1')}${comment(2, 1, 'Comment *2*')}</item></channel></rss>`,
   )
-  said = []
+  notes = []
   const source = await openWxr(wordpress, { html: 'markdown', media: undefined })
-  await importAll(source, { blog, clock: realClock(), listener: hears(said) })
+  await importAll(source, { blog, clock: realClock(), listener: hears(notes) })
   await blog.settle()
   const export_ = disqus(
     thread(1, 'http://old.example/hello/', '42 http://old.example/?p=42') +
@@ -315,8 +320,8 @@ ${comment(1, 0, 'Comment 1')}${comment(2, 1, 'Comment *2*')}</item></channel></r
       post(3, { parent: 2 }),
   )
   for (const result of ['created 1, updated 0, unchanged 2', 'created 0, updated 0, unchanged 3']) {
-    expect(await bring(export_)).toContain(result)
-    const found = await commentsOf('hello')
+    expect(await runImport(export_)).toContain(result)
+    const found = await listComments('hello')
     expect(found.map(({ body }) => body.replaceAll(/[\\*]/g, ''))).toEqual([
       'Comment 1',
       'Comment 2',
@@ -327,17 +332,17 @@ ${comment(1, 0, 'Comment 1')}${comment(2, 1, 'Comment *2*')}</item></channel></r
 })
 
 describe('Disqus export parsing', () => {
-  const whole = disqus(thread(1, 'http://old.example/hello/') + post(1) + post(2) + post(3))
-  beforeEach(() => posts(hello))
+  const full = disqus(thread(1, 'http://old.example/hello/') + post(1) + post(2) + post(3))
+  beforeEach(() => importPosts(hello))
 
   test('reads gzip, UTF-16, a BOM and CRLF line endings', async () => {
     const forms = [
-      gzipSync(whole),
-      `\uFEFF${whole.replaceAll('\n', '\r\n')}`,
-      Buffer.from(`\uFEFF${whole}`, 'utf16le'),
+      gzipSync(full),
+      `\uFEFF${full.replaceAll('\n', '\r\n')}`,
+      Buffer.from(`\uFEFF${full}`, 'utf16le'),
     ]
-    expect(await bring(whole)).toContain('created 3,')
-    for (const form of forms) expect(await bring(form)).toContain('unchanged 3, failed 0')
+    expect(await runImport(full)).toContain('created 3,')
+    for (const form of forms) expect(await runImport(form)).toContain('unchanged 3, failed 0')
   })
 
   test("reads the documented format that refers to threads by the site's ids", async () => {
@@ -348,8 +353,8 @@ describe('Disqus export parsing', () => {
       Earth</message><thread>hello</thread><createdAt>2012-12-12T12:12:12</createdAt><author><name>Baz</name></author></post>
       <post dsq:id="2"><id>1</id><message>Yo</message><parent dsq:id="1">2</parent><thread>hello</thread><createdAt>2012-12-12T12:12:13</createdAt><author><name>Baz</name></author></post>
       <post><id>3</id><message>Third</message><thread dsq:id="2"/><createdAt>2012-12-12T12:12:14</createdAt><author/></post></disqus>`
-    expect(await bring(source)).toBe('created 3, updated 0, unchanged 0, failed 0')
-    const found = await commentsOf('hello')
+    expect(await runImport(source)).toBe('created 3, updated 0, unchanged 0, failed 0')
+    const found = await listComments('hello')
     expect(found.map(({ author, body }) => [author, body])).toEqual([
       ['Baz', 'Mother\n\nEarth'],
       ['Baz', 'Yo'],
@@ -359,16 +364,16 @@ describe('Disqus export parsing', () => {
   })
 
   test('imports the start of a file truncated at any offset, and reports the truncation', async () => {
-    const from = whole.indexOf('<post dsq:id="2"')
+    const from = full.indexOf('<post dsq:id="2"')
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: from, max: whole.length - 12 }), async (at) => {
-        await bring(whole.slice(0, at))
-        expect(said).toContain('truncated files')
+      fc.asyncProperty(fc.integer({ min: from, max: full.length - 12 }), async (at) => {
+        await runImport(full.slice(0, at))
+        expect(notes).toContain('truncated files')
         expect((await bodies('hello'))[0]).toBe('Comment 1')
       }),
       { numRuns: 20 },
     )
-    expect(await bring(whole)).toContain('failed 0')
+    expect(await runImport(full)).toContain('failed 0')
     expect(await bodies('hello')).toHaveLength(3)
   })
 
@@ -378,25 +383,25 @@ describe('Disqus export parsing', () => {
     const source = disqus(
       thread(1, 'http://old.example/hello/') + post(1) + huge + open + post(4) + post(5),
     )
-    expect(await bring(source)).toBe('created 3, updated 0, unchanged 0, failed 2')
+    expect(await runImport(source)).toBe('created 3, updated 0, unchanged 0, failed 2')
     expect(await bodies('hello')).toEqual(['Comment 1', 'Comment 4', 'Comment 5'])
-    expect(said).toEqual(['comment 2: larger than 4 MiB', 'comment 3: it has no end'])
+    expect(notes).toEqual(['comment 2: larger than 4 MiB', 'comment 3: it has no end'])
   })
 
   test('does not expand entities, and survives very deep nesting', async () => {
-    const bomb = whole
+    const bomb = full
       .replace(
         '<disqus',
         '<!DOCTYPE d [<!ENTITY a "aaaaaaaaaa"><!ENTITY b "&a;&a;&a;&a;&a;&a;"><!ENTITY c SYSTEM "file:///etc/passwd">]><disqus',
       )
       .replace('<name>Ann Bee</name>', '<name>&b;&c;</name>')
       .replace('<forum>old</forum>', '<x>'.repeat(100_000) + '</x>'.repeat(100_000))
-    expect(await bring(bomb)).toContain('created 3,')
-    expect((await commentsOf('hello'))[0]?.author).toBe('&b;&c;')
+    expect(await runImport(bomb)).toContain('created 3,')
+    expect((await listComments('hello'))[0]?.author).toBe('&b;&c;')
   })
 
   test('rejects a file that is not a Disqus export', async () => {
-    await expect(bring('<html><body>Not found</body></html>')).rejects.toThrow(
+    await expect(runImport('<html><body>Not found</body></html>')).rejects.toThrow(
       'is no export of Disqus',
     )
   })
@@ -405,7 +410,7 @@ describe('Disqus export parsing', () => {
     const text = fc.string({ unit: 'binary', maxLength: 60 })
     await fc.assert(
       fc.asyncProperty(text, text, text, async (html, author, at) => {
-        const safe = (words: string): string => words.replaceAll(']]>', '')
+        const safe = (text: string): string => text.replaceAll(']]>', '')
         const source = disqus(
           thread(1, 'http://old.example/hello/') +
             post(7, {
@@ -415,7 +420,7 @@ describe('Disqus export parsing', () => {
             }) +
             post(8),
         )
-        expect(await bring(source)).toMatch(/failed 0$/)
+        expect(await runImport(source)).toMatch(/failed 0$/)
       }),
       { numRuns: 40 },
     )
@@ -423,17 +428,17 @@ describe('Disqus export parsing', () => {
 })
 
 test('a store failure stops a Disqus import with the remaining count, and the next run resumes', async () => {
-  await posts(hello)
+  await importPosts(hello)
   const source = disqus(thread(1, 'http://old.example/hello/') + post(1) + post(2))
-  const refusing: Blog = {
+  const failing: Blog = {
     ...blog,
     comments: {
       ...blog.comments,
       bring: () => Promise.reject(new OperationError('BLOG_NO_BUCKET_TYPE', 'no such type')),
     },
   }
-  const stopped = await bring(source, { into: refusing }).catch((error: unknown) => error)
+  const stopped = await runImport(source, { into: failing }).catch((error: unknown) => error)
   expect(stopped).toBeInstanceOf(ImportStoppedError)
   expect((stopped as ImportStoppedError).left).toBe(2)
-  expect(await bring(source)).toContain('created 2,')
+  expect(await runImport(source)).toContain('created 2,')
 })

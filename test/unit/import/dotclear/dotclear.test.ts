@@ -13,8 +13,8 @@ import {
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 const backup = String.raw`///DOTCLEAR|2.27|single
@@ -63,11 +63,11 @@ test('imports posts, pages, drafts, comments, categories, tags and old URLs from
 
 test('skips the incomplete last post of a truncated Dotclear backup and reports the truncation', async () => {
   writeInto(root, { 'backup.txt': backup.slice(0, backup.indexOf('Du pain')) })
-  const said: string[] = []
-  expect(await importInto(blog, join(root, 'backup.txt'), said)).toBe(
+  const notes: string[] = []
+  expect(await importInto(blog, join(root, 'backup.txt'), notes)).toBe(
     'created 2, updated 0, unchanged 0, failed 0',
   )
-  expect(said).toContain('truncated files')
+  expect(notes).toContain('truncated files')
 })
 
 test('uses the display names of Dotclear authors', async () => {
@@ -87,10 +87,10 @@ test.each([
     'TITLE: Vers Porto\nDATE: 05/12/2010 09:00:00\n-----\nBODY:\nEn train.\n-----\n--------\n',
   ],
 ])('imports a zip that contains a single export file (%s)', async (name, bytes) => {
-  const [of, resource] = ['blog/', '__MACOSX/blog/._'].map((start) => start + name)
+  const [entryName, resource] = ['blog/', '__MACOSX/blog/._'].map((start) => start + name)
   writeInto(root, {
     'backup.zip': craftedZip([
-      { name: of ?? '', bytes },
+      { name: entryName ?? '', bytes },
       { name: resource ?? '', bytes: 'Mac OS X' },
     ]),
   })

@@ -14,7 +14,7 @@ const plain = (value: MetadataValue): unknown => {
   }
   return (value as readonly MetadataValue[]).map(plain)
 }
-const headOf = (text: string): unknown => {
+const parse = (text: string): unknown => {
   const read = readFrontMatter(text)
   return read.kind === 'head' ? plain(read.head) : read
 }
@@ -36,7 +36,7 @@ describe('readFrontMatter', () => {
     ['quotes', `title: 'It''s: here'`, "It's: here"],
     ['a folded scalar', 'title: >\n  two\n  lines', 'two lines\n'],
   ])('keeps a YAML scalar as a string (%s)', (_what, source, expected) => {
-    expect(headOf(`---\n${source}\n---\n`)).toEqual({ title: expected })
+    expect(parse(`---\n${source}\n---\n`)).toEqual({ title: expected })
   })
 
   test('accepts non-breaking spaces as YAML whitespace, but keeps them inside values', () => {
@@ -49,11 +49,11 @@ describe('readFrontMatter', () => {
   })
 
   test('treats keys as case-insensitive, and uses the first duplicate', () => {
-    expect(headOf('---\nTitle: One\ntitle: Two\n---\n')).toEqual({ title: 'One' })
+    expect(parse('---\nTitle: One\ntitle: Two\n---\n')).toEqual({ title: 'One' })
   })
 
   test.each(['~', 'null', '""', ''])('omits an empty value (%s)', (value) => {
-    expect(headOf(`---\ntitle: ${value}\nslug: s\n---\n`)).toEqual({ slug: 's' })
+    expect(parse(`---\ntitle: ${value}\nslug: s\n---\n`)).toEqual({ slug: 's' })
   })
 
   test('parses TOML tables, lists, and local and zoned dates', () => {
@@ -66,7 +66,7 @@ draft = true
 tags = ["a", "b"]
 +++
 Text`
-    expect(headOf(source)).toEqual({
+    expect(parse(source)).toEqual({
       title: 'Hello',
       date: '2020-01-31',
       updated: '2020-01-31T10:00:00.000+02:00',
@@ -164,12 +164,12 @@ Text`
     ['reST comment prefixes', '.. title: A\n\nText'],
   ])('recognises front matter with %s', (_what, text) => {
     expect(readFrontMatter(text)).toMatchObject({ kind: 'head', body: 'Text' })
-    expect(headOf(text)).toEqual({ title: 'A' })
+    expect(parse(text)).toEqual({ title: 'A' })
   })
 
   test('reads undelimited values literally and joins indented lines', () => {
     const text = 'Title: "A": b\nSummary: One\n    and two\nTags: a, b\nTags: c\n\nText: more\n'
-    expect(headOf(text)).toEqual({ title: '"A": b', summary: 'One and two', tags: ['a, b', 'c'] })
+    expect(parse(text)).toEqual({ title: '"A": b', summary: 'One and two', tags: ['a, b', 'c'] })
   })
 
   test.each([
@@ -182,6 +182,6 @@ Text`
   })
 
   test('accepts empty front matter', () => {
-    expect(headOf('---\n---\nText')).toEqual({})
+    expect(parse('---\n---\nText')).toEqual({})
   })
 })

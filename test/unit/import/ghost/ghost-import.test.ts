@@ -30,18 +30,21 @@ import {
 
 let root: string
 let blog: Blog
-let said: string[]
-emptyForEach((...made) => {
-  ;[root, blog] = made
+let notes: string[]
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
-async function bring(path: string, options: Partial<FormatOptions> = {}): Promise<ImportReport> {
-  said = []
+async function runImport(
+  path: string,
+  options: Partial<FormatOptions> = {},
+): Promise<ImportReport> {
+  notes = []
   const source = await openGhost(path, { html: 'markdown', media: undefined, ...options })
-  return importFrom(source, blog, { listener: hears(said) })
+  return importFrom(source, blog, { listener: hears(notes) })
 }
 
-const kindsOf = ({ noted }: ImportReport): readonly string[] => noted.map(({ kind }) => kind)
+const noteKinds = ({ noted }: ImportReport): readonly string[] => noted.map(({ kind }) => kind)
 const post = (slug: string): Promise<PostView> => postAt(blog, slug)
 const write = (name: string, content: string | Uint8Array): string => {
   writeInto(root, { [name]: content })
@@ -71,7 +74,7 @@ const row = (n: number, more: Row = {}): Row => ({
 const site = (posts: readonly Row[], tables: Row = {}, version = '5.130.0'): string =>
   JSON.stringify({ db: [{ meta: { exported_on: 1, version }, data: { posts, ...tables } }] })
 
-const picture = Buffer.from(
+const image = Buffer.from(
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
   'base64',
 )
@@ -111,8 +114,8 @@ describe('Ghost import', () => {
         },
       ),
     )
-    write('content/images/2023/a.png', picture)
-    const report = await bring(path)
+    write('content/images/2023/a.png', image)
+    const report = await runImport(path)
     expect(counts(report)).toBe('created 2, updated 0, unchanged 0, failed 0')
     expect(await post('post-1')).toMatchObject({
       title: 'Post 1',
@@ -126,8 +129,8 @@ describe('Ghost import', () => {
       ) as unknown,
     })
     expect(await post('about-us')).toMatchObject({ kind: 'page', title: 'About us' })
-    expect(kindsOf(report)).toEqual(['skipped: internal tags'])
-    expect(counts(await bring(path))).toBe('created 0, updated 0, unchanged 2, failed 0')
+    expect(noteKinds(report)).toEqual(['skipped: internal tags'])
+    expect(counts(await runImport(path))).toBe('created 0, updated 0, unchanged 2, failed 0')
   })
 
   test('reads versions 1 to 6: Lexical, Mobiledoc, plain HTML, and legacy dates and pages', async () => {
@@ -151,7 +154,7 @@ describe('Ghost import', () => {
         row(5, { lexical: null, html: null, markdown: 'Of *Markdown*' }),
       ]),
     )
-    expect(counts(await bring(path))).toBe('created 5, updated 0, unchanged 0, failed 0')
+    expect(counts(await runImport(path))).toBe('created 5, updated 0, unchanged 0, failed 0')
     expect((await post('post-1')).body).toBe('Of Mobiledoc\n')
     expect((await post('post-2')).body).toBe('Of **HTML**\n')
     expect((await post('post-3')).body).toBe('The page\n')
@@ -162,7 +165,7 @@ describe('Ghost import', () => {
     expect((await post('post-5')).body).toBe('Of *Markdown*\n')
     // The format that Ghost's API returns.
     const api = write('api.json', JSON.stringify({ meta: {}, data: { posts: [row(6)] } }))
-    expect(counts(await bring(api))).toBe('created 1, updated 0, unchanged 0, failed 0')
+    expect(counts(await runImport(api))).toBe('created 1, updated 0, unchanged 0, failed 0')
   })
 
   test.each([
@@ -173,12 +176,12 @@ describe('Ghost import', () => {
     ],
     ['with a trailing comma', '{"db": [{"data": {"posts": [],}}]}', /is no JSON.*position \d+/],
   ])('explains the error in a file %s', async (_name, content, message) => {
-    await expect(bring(write('a.ghost.json', content))).rejects.toThrow(message)
+    await expect(runImport(write('a.ghost.json', content))).rejects.toThrow(message)
   })
 
   test('imports the posts of a password-protected site as drafts', async () => {
     const settings = [{ key: 'is_private', value: 'true' }]
-    await bring(write('a.ghost.json', site([row(1)], { settings })))
+    await runImport(write('a.ghost.json', site([row(1)], { settings })))
     expect(await blog.posts.bySlug('post-1')).toMatchObject({ kind: 'hidden' })
   })
 
@@ -187,11 +190,11 @@ describe('Ghost import', () => {
     { showOnWeb: false, showOnEmail: true },
   ])('skips and reports a card with restricted visibility: %j', async (visibility) => {
     const card = { type: 'html', html: '<p>Closed</p>', visibility }
-    const words = { type: 'paragraph', children: [{ type: 'text', text: 'Open' }] }
-    const lexical = JSON.stringify({ root: { type: 'root', children: [words, card] } })
-    const report = await bring(write('a.ghost.json', site([row(1, { lexical })])))
+    const openParagraph = { type: 'paragraph', children: [{ type: 'text', text: 'Open' }] }
+    const lexical = JSON.stringify({ root: { type: 'root', children: [openParagraph, card] } })
+    const report = await runImport(write('a.ghost.json', site([row(1, { lexical })])))
     expect((await post('post-1')).body).toBe('Open\n')
-    expect(kindsOf(report)).toContain('skipped: cards with restricted visibility')
+    expect(noteKinds(report)).toContain('skipped: cards with restricted visibility')
   })
 
   test.each([
@@ -199,7 +202,7 @@ describe('Ghost import', () => {
     ['without a BOM', ''],
   ])('reads UTF-16 %s', async (_name, mark) => {
     const json = mark + site([row(1, { title: 'Zoë – 漢字' })])
-    await bring(write('a.ghost.json', Buffer.from(json, 'utf16le')))
+    await runImport(write('a.ghost.json', Buffer.from(json, 'utf16le')))
     expect((await post('post-1')).title).toBe('Zoë – 漢字')
   })
 
@@ -215,12 +218,12 @@ describe('Ghost import', () => {
         row(6, { codeinjection_head: '<script>x()</script>', canonical_url: 'https://a.example' }),
       ]),
     )
-    const report = await bring(path)
+    const report = await runImport(path)
     expect(counts(report)).toBe('created 6, updated 0, unchanged 0, failed 0')
     for (const n of [1, 2, 3, 4, 5])
       expect(await blog.posts.bySlug(`post-${n}`)).toEqual({ kind: 'hidden' })
     expect((await post('post-6')).body).not.toContain('script')
-    expect([...kindsOf(report)].sort()).toEqual([
+    expect([...noteKinds(report)].sort()).toEqual([
       'skipped: canonical URLs',
       'skipped: code injection',
       'members-only posts, which are drafts now',
@@ -245,38 +248,38 @@ describe('Ghost import', () => {
         { from: '/many/(.*)', to: '/$1' },
       ]),
     )
-    const report = await bring(path)
+    const report = await runImport(path)
     for (const alias of ['post-1', 'blog/2023/post-1', 'was-one'])
       expect(await blog.posts.byAlias(alias)).toMatchObject({ kind: 'moved', slug: 'post-1' })
     expect((await post('post-1')).body).toBe('[two](/posts/post-2#end)\n')
-    expect(kindsOf(report)).toContain('skipped: pattern redirects')
+    expect(noteKinds(report)).toContain('skipped: pattern redirects')
   })
 
   test('downloads images only when --old-site is given', async () => {
-    const asked: string[] = []
+    const requested: string[] = []
     const fetched = await openFetchedMedia({
-      get: (address) => {
-        asked.push(address)
-        return Promise.resolve(picture)
+      get: (url) => {
+        requested.push(url)
+        return Promise.resolve(image)
       },
     })
     const html =
       '<p><img src="__GHOST_URL__/content/images/a.png" alt="A"></p><p><a href="https://old.example/post-2/">two</a></p>'
     const path = write('x.json', site([row(1, { lexical: null, html }), row(2)]))
-    expect(kindsOf(await bring(path, { fetched })).join()).toContain('--old-site')
-    expect(asked).toEqual([])
-    await bring(path, { fetched, oldSite: 'https://old.example/' })
+    expect(noteKinds(await runImport(path, { fetched })).join()).toContain('--old-site')
+    expect(requested).toEqual([])
+    await runImport(path, { fetched, oldSite: 'https://old.example/' })
     await fetched.close()
-    expect(asked).toEqual(['https://old.example/content/images/a.png'])
+    expect(requested).toEqual(['https://old.example/content/images/a.png'])
     const { body } = await post('post-1')
     expect(body).toMatch(/^!\[A\]\(\/media\/a-\w+\.png\)\n\n\[two\]\(\/posts\/post-2\)\n$/)
   })
 
   test("adopts the site's time zone", async () => {
     const zone = (value: string): Row => ({ settings: [{ key: 'timezone', value }] })
-    await bring(write('x.json', site([row(1)], zone('Etc/UTC'))))
+    await runImport(write('x.json', site([row(1)], zone('Etc/UTC'))))
     expect((await blog.settings()).timeZone).toBe('UTC')
-    await bring(write('x.json', site([row(1)], zone('Asia/Tokyo'))))
+    await runImport(write('x.json', site([row(1)], zone('Asia/Tokyo'))))
     expect((await blog.settings()).timeZone).toBe('Asia/Tokyo')
   })
 
@@ -292,21 +295,21 @@ describe('Ghost import', () => {
       },
     })
     zip.addBuffer(Buffer.from(site([row(1, { lexical })])), 'backup/blog.ghost.2023.json')
-    zip.addBuffer(picture, 'backup/content/images/2023/a.png')
+    zip.addBuffer(image, 'backup/content/images/2023/a.png')
     zip.end()
     await pipeline(zip.outputStream, createWriteStream(join(root, 'x.zip')))
-    const report = await bring(join(root, 'x.zip'))
+    const report = await runImport(join(root, 'x.zip'))
     expect(counts(report)).toBe('created 1, updated 0, unchanged 0, failed 0')
     expect((await post('post-1')).body).toMatch(
       /^!\[A\]\(\/media\/a-[0-9a-v]{12}\.png\)\n\n!\[\]\(\/content\/images\/2023\/not-there\.png\)/,
     )
-    expect(kindsOf(report)).toContain('links that still point to files on the old site')
+    expect(noteKinds(report)).toContain('links that still point to files on the old site')
   })
 
   test("reads no file outside the export's folder", async () => {
     const outside = mkdtempSync(join(tmpdir(), 'ringpost-outside-'))
     try {
-      writeFileSync(join(outside, 'secret.png'), picture)
+      writeFileSync(join(outside, 'secret.png'), image)
       mkdirSync(join(root, 'content/images'), { recursive: true })
       symlinkSync(join(outside, 'secret.png'), join(root, 'content/images/link.png'))
       const images = ['link.png', '../../../secret.png', '%2e%2e/%2e%2e/secret.png'].map(
@@ -316,7 +319,7 @@ describe('Ghost import', () => {
         }),
       )
       const lexical = JSON.stringify({ root: { children: images } })
-      await bring(write('x.json', site([row(1, { lexical })])))
+      await runImport(write('x.json', site([row(1, { lexical })])))
       expect((await post('post-1')).body).not.toContain('/media/')
     } finally {
       rmSync(outside, { recursive: true, force: true })
@@ -328,7 +331,7 @@ describe('Ghost import', () => {
     ['unrelated JSON', '{"data": {"users": []}}', 'it has no list of posts'],
     ['a JSON array', '[1]', 'it has no list of posts'],
   ])('rejects %s with a reason', async (_what, text, why) => {
-    await expect(bring(write('x.json', text))).rejects.toThrow(why)
+    await expect(runImport(write('x.json', text))).rejects.toThrow(why)
   })
 
   test('imports valid rows and reports malformed ones', async () => {
@@ -350,10 +353,10 @@ describe('Ghost import', () => {
         users: 'none',
       }),
     )
-    const report = await bring(path)
+    const report = await runImport(path)
     expect(counts(report)).toBe('created 3, updated 0, unchanged 0, failed 5')
     expect((await post('post-1')).title).toBe('Post 1')
-    expect(said.filter((line) => line.includes('neither an id nor a slug'))).toHaveLength(5)
+    expect(notes.filter((line) => line.includes('neither an id nor a slug'))).toHaveLength(5)
     expect(({} as { x?: unknown }).x).toBeUndefined()
   })
 
@@ -366,8 +369,8 @@ describe('Ghost import', () => {
         posts_tags: tags.map(({ id }, n) => ({ post_id: row(1)['id'], tag_id: id, sort_order: n })),
       }),
     )
-    const report = await bring(path)
+    const report = await runImport(path)
     expect(counts(report)).toBe('created 1, updated 0, unchanged 0, failed 0')
-    expect(kindsOf(report)).toContain('posts with too many tags')
+    expect(noteKinds(report)).toContain('posts with too many tags')
   })
 })

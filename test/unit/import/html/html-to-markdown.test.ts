@@ -34,9 +34,9 @@ describe('htmlToMarkdown', () => {
       fc.property(
         fc.array(fc.array(word, { minLength: 1, maxLength: 6 }), { minLength: 1 }),
         (lines) => {
-          const html = lines.map((words) => `<p>${escaped(words.join(' '))}</p>`).join('\n')
-          const shown = htmlToLine(renderPostMarkdown(htmlToMarkdown(html) ?? ''))
-          expect(shown).toBe(htmlToLine(html))
+          const html = lines.map((tokens) => `<p>${escaped(tokens.join(' '))}</p>`).join('\n')
+          const rendered = htmlToLine(renderPostMarkdown(htmlToMarkdown(html) ?? ''))
+          expect(rendered).toBe(htmlToLine(html))
         },
       ),
       { numRuns: 300 },

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Note } from '../../../../src/import/text/notes.ts'
 import { rewriteFileLinks, indexPostUrls } from '../../../../src/import/markdown/file-links.ts'
 
-const addresses = indexPostUrls([
+const urls = indexPostUrls([
   ['content/blog/a.md', '/posts/a'],
   ['content/blog/b/index.md', '/posts/b'],
   ['content/other/index.md', '/posts/other'],
@@ -10,7 +10,7 @@ const addresses = indexPostUrls([
   ['about.md', '/pages/about'],
 ])
 const linked = (target: string, notes: Note[] = []): string =>
-  rewriteFileLinks(`[x](${target})`, 'content/blog/a.md', addresses, notes)
+  rewriteFileLinks(`[x](${target})`, 'content/blog/a.md', urls, notes)
 
 describe('rewriteFileLinks', () => {
   test.each([
@@ -23,15 +23,15 @@ describe('rewriteFileLinks', () => {
     ['2020-01-02-c.md', '/posts/c'],
     // Hugo's `relref` finds a page bundle by its folder name.
     ['other.md', '/posts/other'],
-  ])("rewrites %s to the post's URL", (target, address) => {
+  ])("rewrites %s to the post's URL", (target, url) => {
     const notes: Note[] = []
-    expect(linked(target, notes)).toBe(`[x](${address})`)
+    expect(linked(target, notes)).toBe(`[x](${url})`)
     expect(notes).toEqual([])
   })
 
   test('converts only the wiki links that match a post', () => {
     const text = '[[a]] [[Other|the other]] [[ -f a ]] `[[a]]` [[none]]'
-    expect(rewriteFileLinks(text, 'content/blog/b.md', addresses, [])).toBe(
+    expect(rewriteFileLinks(text, 'content/blog/b.md', urls, [])).toBe(
       '[a](</posts/a>) [the other](</posts/other>) [[ -f a ]] `[[a]]` [[none]]',
     )
   })
@@ -49,9 +49,7 @@ describe('rewriteFileLinks', () => {
     for (const target of ['https://github.com/a/b/README.md', '//a/about.md', 'a.png', '#x']) {
       expect(linked(target, notes)).toBe(`[x](${target})`)
     }
-    expect(rewriteFileLinks('`[x](a.md)`', 'content/blog/b.md', addresses, notes)).toBe(
-      '`[x](a.md)`',
-    )
+    expect(rewriteFileLinks('`[x](a.md)`', 'content/blog/b.md', urls, notes)).toBe('`[x](a.md)`')
     expect(notes).toEqual([])
   })
 })

@@ -27,9 +27,9 @@ import { cpuMs } from '../../../support/cpu-ms.ts'
 
 let root: string
 let blog: Blog
-let said: string[]
-emptyForEach((...made) => {
-  ;[root, blog] = made
+let notes: string[]
+emptyForEach((...created) => {
+  ;[root, blog] = created
   write({ 'zz-good.md': '# Good\n\nText\n' })
 })
 afterEach(() => {
@@ -39,12 +39,12 @@ afterEach(() => {
 const write = (files: Readonly<Record<string, string | Uint8Array>>): void => writeInto(root, files)
 
 /** @param tamper - modifies the folder while it is being read. */
-async function bring(
-  meddle: (folder: SourceFolder) => SourceFolder = (folder) => folder,
+async function runImport(
+  tamper: (folder: SourceFolder) => SourceFolder = (folder) => folder,
 ): Promise<ImportReport> {
-  said = []
-  const folder = meddle(await openSourceFolder(root))
-  const listener = { ...hears(said), noted: () => undefined }
+  notes = []
+  const folder = tamper(await openSourceFolder(root))
+  const listener = { ...hears(notes), noted: () => undefined }
   const report = await importFrom(markdownSource(folder), blog, { listener })
   expect((await blog.posts.bySlug('zz-good')).kind).toBe('post')
   return report
@@ -83,9 +83,9 @@ describe('hostile front matter', () => {
   ])('reports %s', async (_, text, reason) => {
     write({ 'bomb.md': text })
     const before = cpuMs()
-    expect(await bring()).toMatchObject({ created: 1, failed: 1 })
-    expect(said[0]).toContain(reason)
-    expect(said[0]?.length).toBeLessThan(400)
+    expect(await runImport()).toMatchObject({ created: 1, failed: 1 })
+    expect(notes[0]).toContain(reason)
+    expect(notes[0]?.length).toBeLessThan(400)
     expect(cpuMs() - before).toBeLessThan(10_000)
   })
 
@@ -93,7 +93,7 @@ describe('hostile front matter', () => {
     write({
       'tags.md': `---\ntitle: T\ntags: [${Array.from({ length: 10_000 }, (_, n) => `t${n}`).join()}]\n---\nText`,
     })
-    const report = await bring()
+    const report = await runImport()
     expect(report).toMatchObject({ created: 2, failed: 0 })
     expect((await post('tags')).tags).toHaveLength(100)
     expect(report.noted.map(({ kind }) => kind)).toContain('posts with too many tags')
@@ -114,7 +114,7 @@ describe('file contents', () => {
       'old.md': Buffer.from(text, 'latin1'),
       'cut.md': Buffer.from(text).subarray(0, -3).subarray(0, 13),
     })
-    const report = await bring()
+    const report = await runImport()
     expect(report).toMatchObject({ created: 8, failed: 1 })
     expect(report.noted.map(({ kind }) => kind)).toEqual([
       'posts with unreadable front matter, imported as drafts',
@@ -122,7 +122,7 @@ describe('file contents', () => {
     for (const slug of 'abcdef') {
       expect(await post(slug)).toMatchObject({ title: 'Übung', body: 'Text für alle\n' })
     }
-    expect(said).toEqual([
+    expect(notes).toEqual([
       'old.md: the text is not UTF-8, line 2; it reads "title: Übung" in windows-1252: ' +
         'specify the encoding with --encoding, or save it as UTF-8',
     ])
@@ -135,9 +135,9 @@ describe('file contents', () => {
     }
     write({ 'a.md': '# A\n\n![Big](big.png)\n' })
     const before = process.memoryUsage().rss
-    const report = await bring()
+    const report = await runImport()
     expect(report).toMatchObject({ created: 2, failed: 1, files: 0 })
-    expect(said).toEqual(['big.md: 1024.0 MiB is too large for a post'])
+    expect(notes).toEqual(['big.md: 1024.0 MiB is too large for a post'])
     expect(report.noted.map(({ kind }) => kind)).toContain('pictures too large')
     expect(process.memoryUsage().rss - before).toBeLessThan(400_000_000)
   })
@@ -154,28 +154,32 @@ describe('file names', () => {
       [`${'x'.repeat(250)}.md`]: '# F\n',
       [`${`${'deep'.repeat(50)}/`.repeat(15)}end.md`]: '# G\n',
     })
-    const odd = Buffer.concat([Buffer.from(`${root}/`), Buffer.of(0xe9), Buffer.from('.md')])
-    writeFileSync(odd, '# H\n')
-    expect(await bring()).toMatchObject({ created: 8, failed: 1 })
-    expect(said).toEqual(['\uFFFD.md: its name is not UTF-8: rename it'])
+    const invalidName = Buffer.concat([
+      Buffer.from(`${root}/`),
+      Buffer.of(0xe9),
+      Buffer.from('.md'),
+    ])
+    writeFileSync(invalidName, '# H\n')
+    expect(await runImport()).toMatchObject({ created: 8, failed: 1 })
+    expect(notes).toEqual(['\uFFFD.md: its name is not UTF-8: rename it'])
     expect((await post('party')).title).toBe('B')
   })
 
   test('imports both names that differ in case, but reports a Unicode normalisation duplicate', async () => {
     write({ 'Hello.md': '# One\n', 'hello.md': '# Two\n' })
     write({ 'caf\u00e9.md': '# Three\n', 'cafe\u0301.md': '# Four\n' })
-    expect(await bring()).toMatchObject({ created: 4, failed: 1 })
+    expect(await runImport()).toMatchObject({ created: 4, failed: 1 })
     expect([(await post('hello')).title, (await post('hello-2')).title].sort()).toEqual([
       'One',
       'Two',
     ])
-    expect(said[0]).toContain('another file has this name in other Unicode characters')
-    expect(await bring()).toMatchObject({ created: 0, updated: 0, unchanged: 4, failed: 1 })
+    expect(notes[0]).toContain('another file has this name in other Unicode characters')
+    expect(await runImport()).toMatchObject({ created: 0, updated: 0, unchanged: 4, failed: 1 })
   })
 
   test('imports identical files whose names differ only in normalisation as one post', async () => {
     write({ 'caf\u00e9.md': '# Three\n', 'cafe\u0301.md': '# Three\n' })
-    expect(await bring()).toMatchObject({ created: 2, failed: 0 })
+    expect(await runImport()).toMatchObject({ created: 2, failed: 0 })
   })
 })
 
@@ -193,11 +197,11 @@ describe('special files', () => {
     } catch {
       console.log('device files are not tested: only root can create them')
     }
-    expect(await bring()).toMatchObject({ created: 2 })
+    expect(await runImport()).toMatchObject({ created: 2 })
     server.close()
-    expect(said).toContain('pipe.md: not a regular file')
-    expect(said.every((line) => line.endsWith('.md: not a regular file'))).toBe(true)
-    if (said.length < 2) skip('neither sockets nor devices')
+    expect(notes).toContain('pipe.md: not a regular file')
+    expect(notes.every((line) => line.endsWith('.md: not a regular file'))).toBe(true)
+    if (notes.length < 2) skip('neither sockets nor devices')
   })
 
   test('reports circular and escaping symbolic links, and reads no configuration through them', async () => {
@@ -210,10 +214,10 @@ describe('special files', () => {
     symlinkSync(outside, join(root, 'out'))
     symlinkSync(join(outside, 'secret.md'), join(root, 'secret.md'))
     symlinkSync(join(outside, 'hugo.toml'), join(root, 'hugo.toml'))
-    const report = await bring()
+    const report = await runImport()
     rmSync(outside, { recursive: true })
     expect(report).toMatchObject({ created: 1, failed: 4, noted: [] })
-    expect(said.sort()).toEqual([
+    expect(notes.sort()).toEqual([
       'a.md: a symbolic link to nothing (ELOOP)',
       'b.md: a symbolic link to nothing (ELOOP)',
       'out: a symbolic link that leaves the folder',
@@ -229,8 +233,8 @@ describe('a folder that changes while it is read', () => {
       rmSync(join(root, 'a.md'))
       return folder
     }
-    expect(await bring(gone)).toMatchObject({ created: 1, failed: 1 })
-    expect(said).toEqual(['a.md: cannot be read (ENOENT)'])
+    expect(await runImport(gone)).toMatchObject({ created: 1, failed: 1 })
+    expect(notes).toEqual(['a.md: cannot be read (ENOENT)'])
   })
 
   test('gives up on a file that keeps growing', async () => {
@@ -242,9 +246,9 @@ describe('a folder that changes while it is read', () => {
       setImmediate(grow)
     }
     grow()
-    expect(await bring()).toMatchObject({ created: 1, failed: 1 })
+    expect(await runImport()).toMatchObject({ created: 1, failed: 1 })
     isOver = true
-    expect(said[0]).toMatch(
+    expect(notes[0]).toMatch(
       /^a\.md: (?:it grew while it was read|[\d.]+ MiB is too large for a post)$/,
     )
   })
@@ -269,7 +273,7 @@ describe('a folder that changes while it is read', () => {
     'defers a post to the next run if its image is %s before it is stored',
     async (_, change, reason) => {
       write({ 'a.md': '# A\n\n![Map](map.png)\n', 'map.png': 'png!' })
-      const meddle = (folder: SourceFolder): SourceFolder => ({
+      const tamper = (folder: SourceFolder): SourceFolder => ({
         ...folder,
         async find(path) {
           const found = await folder.find(path)
@@ -284,10 +288,10 @@ describe('a folder that changes while it is read', () => {
           }
         },
       })
-      expect(await bring(meddle)).toMatchObject({ created: 1, failed: 1 })
-      expect(said).toEqual([`a.md: ${reason}`])
+      expect(await runImport(tamper)).toMatchObject({ created: 1, failed: 1 })
+      expect(notes).toEqual([`a.md: ${reason}`])
       expect(await blog.posts.bySlug('a')).toEqual({ kind: 'none' })
-      expect(await bring()).toMatchObject({ created: 1, unchanged: 1, failed: 0 })
+      expect(await runImport()).toMatchObject({ created: 1, unchanged: 1, failed: 0 })
     },
   )
 })
@@ -295,5 +299,5 @@ describe('a folder that changes while it is read', () => {
 test('imports a read-only folder', async () => {
   chmodSync(join(root, 'zz-good.md'), 0o400)
   chmodSync(root, 0o500)
-  expect(await bring()).toMatchObject({ created: 1, failed: 0 })
+  expect(await runImport()).toMatchObject({ created: 1, failed: 0 })
 })

@@ -6,7 +6,7 @@ const changedAtMs = Date.parse('2021-05-05T10:11:12.345Z')
 const nowMs = Date.parse('2024-06-01T00:00:00Z')
 const read = (text: string, path = 'posts/file.md'): ReadPost =>
   readMarkdownPost({ path, text, changedAtMs, nowMs })
-const postOf = (text: string, path?: string): SourcePost => {
+const convert = (text: string, path?: string): SourcePost => {
   const result = read(text, path)
   if (result.kind !== 'post') throw new Error(result.reason)
   return result.post
@@ -14,7 +14,7 @@ const postOf = (text: string, path?: string): SourcePost => {
 
 describe('readMarkdownPost', () => {
   test('maps every front matter field to the post', () => {
-    const post = postOf(`---
+    const post = convert(`---
 date: '2013-03-11T16:00:00.000Z'
 category: release
 tags: [v0.10, Stable]
@@ -52,20 +52,20 @@ I am pleased.
   })
 
   test('takes the title from the body if the file name is a time or an opaque id', () => {
-    const post = postOf('A *run* with [Ann](https://a.example).\n', '2024/03/2024-03-01_150300.md')
+    const post = convert('A *run* with [Ann](https://a.example).\n', '2024/03/2024-03-01_150300.md')
     expect(post).toMatchObject({ title: 'A run with Ann.', slug: '150300' })
-    const keyed = postOf('## My *oven*\n\nText', 'ckzmuwpmi046on1s124j4cb64.md')
+    const keyed = convert('## My *oven*\n\nText', 'ckzmuwpmi046on1s124j4cb64.md')
     expect(keyed).toMatchObject({ title: 'My oven', slug: 'my-oven', body: 'Text' })
   })
 
   test('imports a Bear page as published even if it is not discoverable', () => {
-    const post = postOf('---\ntitle: About\nis_page: true\nmake_discoverable: false\n---\nMe')
+    const post = convert('---\ntitle: About\nis_page: true\nmake_discoverable: false\n---\nMe')
     expect(post).toMatchObject({ kind: 'page', status: 'published' })
   })
 
   test('ignores a BOM and CRLF line endings', () => {
     const text = '---\ntitle: A\ndate: 2020-01-01\n---\n\nOne\n\nTwo $BIGCMS\n'
-    expect(postOf(`\uFEFF${text.replaceAll('\n', '\r\n')}`)).toEqual(postOf(text))
+    expect(convert(`\uFEFF${text.replaceAll('\n', '\r\n')}`)).toEqual(convert(text))
   })
 
   test.each([
@@ -78,16 +78,16 @@ I am pleased.
     ['## The title\n\nText\n\n# A part', 'The title', 'Text\n\n# A part'],
     ['# snake_case_name and 2 * 3 * 4\n\nText', 'snake_case_name and 2 * 3 * 4', 'Text'],
   ])('uses the first heading if there is no title: %j', (text, title, body) => {
-    const post = postOf(text)
+    const post = convert(text)
     expect(post.title).toBe(title)
     if (body !== undefined) expect(post.body).toBe(body)
     else expect(text).toContain(post.body)
   })
 
   test('removes an opening heading only if it repeats the title', () => {
-    expect(postOf('---\ntitle: Same\n---\n# Same\n\nText').body).toBe('Text')
-    expect(postOf('---\ntitle: One\n---\n# Other\n\nText').body).toBe('# Other\n\nText')
-    expect(postOf('---\ntitle: One\n---\nText\n\n# One\n').body).toBe('Text\n\n# One\n')
+    expect(convert('---\ntitle: Same\n---\n# Same\n\nText').body).toBe('Text')
+    expect(convert('---\ntitle: One\n---\n# Other\n\nText').body).toBe('# Other\n\nText')
+    expect(convert('---\ntitle: One\n---\nText\n\n# One\n').body).toBe('Text\n\n# One\n')
   })
 
   test.each([
@@ -110,29 +110,29 @@ I am pleased.
     ['日本の旅.md', '日本の旅'],
   ])('derives a missing title from the file name: %s', (path, title) => {
     for (const text of ['Only text.', '## Second level only', '---\ntitle:\n---\nText']) {
-      expect(postOf(text, path).title).toBe(title)
+      expect(convert(text, path).title).toBe(title)
     }
   })
 
   test('imports a post with unreadable front matter as a draft that contains it', () => {
-    const post = postOf('---js\nconst title = "Not yet"\nconst draft = true\n---\nSecret')
+    const post = convert('---js\nconst title = "Not yet"\nconst draft = true\n---\nSecret')
     expect(post).toMatchObject({
       title: 'Not yet',
       status: 'draft',
       body: '```\nconst title = "Not yet"\nconst draft = true\n```\n\nSecret',
     })
     expect(post.notes[0]?.kind).toBe('posts with unreadable front matter, imported as drafts')
-    expect(postOf('+++\ntitle = Open\ndraft = yes\n+++\nText').status).toBe('draft')
+    expect(convert('+++\ntitle = Open\ndraft = yes\n+++\nText').status).toBe('draft')
   })
 
   test('truncates a long title at a word boundary and reports it', () => {
-    const post = postOf(`---\ntitle: ${'word '.repeat(80)}\n---\nText`)
+    const post = convert(`---\ntitle: ${'word '.repeat(80)}\n---\nText`)
     expect(post.title).toMatch(/^(?:word ){50,59}word…$/)
     expect(post.notes).toEqual([{ kind: 'titles shortened', text: 'the title had 399 characters' }])
   })
 
   test('decodes HTML in the title, author, tags and summary', () => {
-    const post = postOf(`---
+    const post = convert(`---
 title: "Salt &amp; <em>bread</em> &#8211; Vec<T>"
 author: Zo&euml;
 tags: ["R&amp;D"]
@@ -145,7 +145,7 @@ Text`)
       tags: ['r&d'],
       summary: 'One < two',
     })
-    expect(postOf('# Salt &amp; bread\n\nText').title).toBe('Salt & bread')
+    expect(convert('# Salt &amp; bread\n\nText').title).toBe('Salt & bread')
   })
 
   test.each([
@@ -173,7 +173,7 @@ Text`)
     ['tags: [draft, a]', 'x.md', 'draft'],
     ['slug: y', 'posts/Drafts/x.md', 'draft'],
   ])('gives %s in %s the status %s', (line, path, status) => {
-    expect(postOf(`---\ntitle: A\n${line}\n---\nText`, path).status).toBe(status)
+    expect(convert(`---\ntitle: A\n${line}\n---\nText`, path).status).toBe(status)
   })
 
   test.each([
@@ -190,7 +190,7 @@ Text`)
     ['expires: someday'],
     ['id: null\nignorePublish: false'],
   ])('imports a non-public post as a draft and reports why: %s', (line) => {
-    const post = postOf(`---\ntitle: A\n${line}\n---\nText`)
+    const post = convert(`---\ntitle: A\n${line}\n---\nText`)
     expect(post.status).toBe('draft')
     expect(post.notes[0]?.kind).toMatch(/, which are drafts now$/)
   })
@@ -205,7 +205,7 @@ Text`)
     ['comments: false', 'commentsClosed'],
   ])('publishes a post with %s and sets %s', (line, flag) => {
     const none = { unlisted: false, pinned: false, commentsClosed: false }
-    const post = postOf(`---\ntitle: A\n${line}\n---\nText`)
+    const post = convert(`---\ntitle: A\n${line}\n---\nText`)
     expect(post).toMatchObject({ status: 'published', ...none, [flag]: true })
   })
 
@@ -217,7 +217,7 @@ Text`)
     ['status: evergreen'],
     ['published: 2020-01-01'],
   ])('keeps a public post published: %s', (line) => {
-    expect(postOf(`---\ntitle: A\n${line}\n---\nText`).status).toBe('published')
+    expect(convert(`---\ntitle: A\n${line}\n---\nText`).status).toBe('published')
   })
 
   test.each([
@@ -228,7 +228,7 @@ Text`)
     ['date: 2023-03-01\npublishDate: 2023-04-01', '2023-03-01'],
     ['date: 2099-01-01\npublishDate: 2023-04-01', '2023-04-01'],
   ])('respects the publication date in %j', (lines, day) => {
-    const post = postOf(`---\ntitle: A\n${lines}\n---\nText`)
+    const post = convert(`---\ntitle: A\n${lines}\n---\nText`)
     expect([post.status, post.publishedAt]).toEqual(['published', `${day}T00:00:00.000Z`])
     expect(post.notes.some(({ kind }) => kind === 'scheduled texts')).toBe(day === '2099-01-01')
   })
@@ -242,36 +242,42 @@ Text`)
     ['layout: post', '2015-05-16/index.md'],
     ['layout: post', '2015-5-16-x.md'],
   ])('takes the date from a URL or path: %s, %s', (line, path) => {
-    const post = postOf(`---\ntitle: A\n${line}\n---\nText`, path)
+    const post = convert(`---\ntitle: A\n${line}\n---\nText`, path)
     expect([post.publishedAt, post.dateSource]).toEqual(['2015-05-16T00:00:00.000Z', 'path'])
   })
 
   test('takes the date from front matter, then the path, then the file time, except for drafts', () => {
-    const stated = postOf('---\ntitle: A\npublished: 2020-01-01\n---\n', '2013-03-11-x.md')
+    const stated = convert('---\ntitle: A\npublished: 2020-01-01\n---\n', '2013-03-11-x.md')
     expect([stated.publishedAt, stated.dateSource]).toEqual(['2020-01-01T00:00:00.000Z', 'stated'])
-    const ofPath = postOf('---\ntitle: A\npublished: true\n---\n', '2013-03-11-x.md')
-    expect([ofPath.publishedAt, ofPath.dateSource]).toEqual(['2013-03-11T00:00:00.000Z', 'path'])
-    const ofFile = postOf('# A', 'x.md')
-    expect([ofFile.publishedAt, ofFile.dateSource]).toEqual(['2021-05-05T10:11:12.000Z', 'mtime'])
-    const draft = postOf('---\ndraft: true\ntitle: A\n---\n', 'x.md')
+    const fromPath = convert('---\ntitle: A\npublished: true\n---\n', '2013-03-11-x.md')
+    expect([fromPath.publishedAt, fromPath.dateSource]).toEqual([
+      '2013-03-11T00:00:00.000Z',
+      'path',
+    ])
+    const fromFile = convert('# A', 'x.md')
+    expect([fromFile.publishedAt, fromFile.dateSource]).toEqual([
+      '2021-05-05T10:11:12.000Z',
+      'mtime',
+    ])
+    const draft = convert('---\ndraft: true\ntitle: A\n---\n', 'x.md')
     expect([draft.publishedAt, draft.dateSource]).toEqual([null, 'none'])
   })
 
   test('reports an invalid date and falls back to the next source', () => {
-    const post = postOf('---\ntitle: A\ndate: someday\n---\n', '2013-03-11-x.md')
+    const post = convert('---\ntitle: A\ndate: someday\n---\n', '2013-03-11-x.md')
     expect(post.publishedAt).toBe('2013-03-11T00:00:00.000Z')
     expect(post.notes.map((note) => note.text)).toEqual(['the date "someday" was not understood'])
   })
 
   test('removes and reports control characters', () => {
-    const post = postOf('---\ntitle: A\n---\na\u001b[0mb\u000cc\td')
+    const post = convert('---\ntitle: A\n---\na\u001b[0mb\u000cc\td')
     expect(post.body).toBe('a[0mbc\td')
     expect(post.notes.map((note) => note.text)).toEqual(['2 control characters left out'])
   })
 
   test('falls back to the title, then the id, if the file name gives no slug', () => {
-    expect(postOf('# Hello there', '!!!.md').slug).toBe('hello-there')
-    const nameless = postOf('# !!!', '!!!.md')
+    expect(convert('# Hello there', '!!!.md').slug).toBe('hello-there')
+    const nameless = convert('# !!!', '!!!.md')
     expect(nameless.slug).toBe(nameless.id.toLowerCase())
   })
 
@@ -295,28 +301,28 @@ import duties are prose.
 import x from 'y'
 \`\`\`
 `
-    const kept = "Text\n\nimport duties are prose.\n\n```js\nimport x from 'y'\n```\n"
-    expect(postOf(text, 'x.mdx').body).toBe(kept)
-    expect(postOf(text, 'x.md').body).toContain('import Box from')
+    const expected = "Text\n\nimport duties are prose.\n\n```js\nimport x from 'y'\n```\n"
+    expect(convert(text, 'x.mdx').body).toBe(expected)
+    expect(convert(text, 'x.md').body).toContain('import Box from')
   })
 
   test('creates a page for "type: page", but not for "layout: page"', () => {
-    expect(postOf('---\ntitle: A\ntype: page\n---\n').kind).toBe('page')
-    expect(postOf('---\ntitle: A\nlayout: page\n---\n').kind).toBe('post')
+    expect(convert('---\ntitle: A\ntype: page\n---\n').kind).toBe('page')
+    expect(convert('---\ntitle: A\nlayout: page\n---\n').kind).toBe('post')
   })
 })
 
 test('an HTML post that contains an example HTML document keeps all its text', () => {
   const text =
     '---\ntitle: A\n---\n<p>First.</p><pre><html><body bgcolor="white">x</body></html></pre>Last.'
-  const { body } = postOf(text, 'a.html')
+  const { body } = convert(text, 'a.html')
   expect(body).toMatch(/^First\.[^]*Last\.$/)
 })
 
 test('JSX attributes are removed from .md files too', () => {
   const tag = '<span style={{ color: "red" }}>'
-  expect(postOf(`Some ${tag}salt</span> and \`${tag}\`.`, 'a.md').body).toMatch(
+  expect(convert(`Some ${tag}salt</span> and \`${tag}\`.`, 'a.md').body).toMatch(
     /^Some (?:<span>)?salt(?:<\/span>)? and `<span style=.*`\.$/,
   )
-  expect(postOf(`Only \`${tag}\` {here}.`, 'a.md').body).toContain('{here}')
+  expect(convert(`Only \`${tag}\` {here}.`, 'a.md').body).toContain('{here}')
 })

@@ -5,7 +5,7 @@ import { convertMdx } from '../../../../src/import/markdown/mdx.ts'
 import { cpuMs } from '../../../support/cpu-ms.ts'
 
 let notes: Note[]
-const shown = (text: string): string => convertMdx(text, (notes = []))
+const convert = (text: string): string => convertMdx(text, (notes = []))
 
 describe('convertMdx', () => {
   test.each([
@@ -38,7 +38,7 @@ describe('convertMdx', () => {
     ['1 < 2 and a<b and <https://a.example>', '1 < 2 and a<b and <https://a.example>'],
     ['`<Tag />` and\n\n```jsx\n<Tag />\n```\n', '`<Tag />` and\n\n```jsx\n<Tag />\n```\n'],
   ])('converts %j to %j', (text, markdown) => {
-    expect(shown(text)).toBe(markdown)
+    expect(convert(text)).toBe(markdown)
   })
 
   test('labels each tab and leaves its code unchanged', () => {
@@ -52,13 +52,13 @@ describe('convertMdx', () => {
   <TabItem label="yarn">yarn</TabItem>
 </Tabs>
 `
-    expect(shown(tabs)).toBe(
+    expect(convert(tabs)).toBe(
       '**npm**\n\n```jsx\n<App run={() => 1} />\n  deeper\n```\n\n**yarn**\n\nyarn\n',
     )
   })
 
   test('removes a component without content and reports it once', () => {
-    expect(shown('<Counter client:load />\n\nText <Counter /> here')).toBe('Text  here')
+    expect(convert('<Counter client:load />\n\nText <Counter /> here')).toBe('Text  here')
     expect(notes.map(({ text }) => text)).toEqual(['<Counter> shows nothing without its program'])
   })
 
@@ -66,7 +66,7 @@ describe('convertMdx', () => {
     'handles many repetitions of %j in linear time',
     (piece) => {
       const before = cpuMs()
-      shown(piece.repeat(200_000))
+      convert(piece.repeat(200_000))
       expect(cpuMs() - before).toBeLessThan(5_000)
     },
   )
@@ -91,8 +91,8 @@ describe('convertMdx', () => {
     fc.assert(
       fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 30 }), (parts) => {
         const text = parts.join('')
-        const words = (found: string): number => found.split('word').length
-        expect(words(shown(text))).toBeLessThanOrEqual(words(text))
+        const countWords = (found: string): number => found.split('word').length
+        expect(countWords(convert(text))).toBeLessThanOrEqual(countWords(text))
       }),
     )
   })

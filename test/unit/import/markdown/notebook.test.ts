@@ -6,8 +6,8 @@ import { emptyForEach, importInto, postAt, writeInto } from '../../../support/im
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 const code = (source: string, ...outputs: readonly object[]): object => ({
@@ -15,16 +15,16 @@ const code = (source: string, ...outputs: readonly object[]): object => ({
   source: source.split(/(?<=\n)/),
   outputs,
 })
-const seen = (...cells: readonly object[]): string | undefined =>
+const convert = (...cells: readonly object[]): string | undefined =>
   notebookToMarkdown(JSON.stringify({ cells }))?.trim()
 
 test("imports a notebook's text, code and output images", async () => {
-  const picture = {
+  const image = {
     data: { 'image/png': Buffer.from(png).toString('base64'), 'text/plain': ['x'] },
   }
   const cells = [
     { cell_type: 'markdown', source: ['# My oven\n', '\n', 'It is *hot*.'] },
-    code('draw(1)\ndraw(2)', { output_type: 'stream', text: ['done\n'] }, picture),
+    code('draw(1)\ndraw(2)', { output_type: 'stream', text: ['done\n'] }, image),
   ]
   writeInto(root, { '2021-02-03-oven.ipynb': JSON.stringify({ cells }), 'odd.ipynb': '{}' })
   expect(await importInto(blog, root)).toMatch('created 1, updated 0, unchanged 0, failed 1')
@@ -37,8 +37,8 @@ test("imports a notebook's text, code and output images", async () => {
 
 test('omits hidden notebook cells and converts HTML tables', () => {
   const table = '<table><tr><th>a</th></tr><tr><td>1</td></tr></table>'
-  expect(seen(code('#hide\nsecret()'), code('#| include: false\nsecret()'))).toBe('')
-  expect(seen(code('#| echo: false\nshow()', { data: { 'text/html': [table] } }))).toBe(
+  expect(convert(code('#hide\nsecret()'), code('#| include: false\nsecret()'))).toBe('')
+  expect(convert(code('#| echo: false\nshow()', { data: { 'text/html': [table] } }))).toBe(
     '| a |\n| --- |\n| 1 |',
   )
 })

@@ -45,9 +45,9 @@ describe('convertTemplateTags', () => {
     ['{% raw %}{{ x }} {% y %}{% endraw %}', '{{ x }} {% y %}'],
     ['{% highlight ruby linenos %}\nputs `1`\n{% endhighlight %}', '```ruby\nputs `1`\n```'],
     ['{{< highlight go "a=1" >}}\n```\n{{< /highlight >}}', '````go\n```\n````'],
-  ])('converts %j', (text, words) => {
+  ])('converts %j', (text, expected) => {
     const notes: Note[] = []
-    expect(convertTemplateTags(`Before ${text} after`, notes)).toBe(`Before ${words} after`)
+    expect(convertTemplateTags(`Before ${text} after`, notes)).toBe(`Before ${expected} after`)
     expect(notes).toEqual([])
   })
 
@@ -64,13 +64,13 @@ describe('convertTemplateTags', () => {
     ['{{ figure(src="a.png", credits="By [B](/b)") }}', '![](<a.png>)\n\n*By [B](/b)*'],
     ['{{< figure src="a.png" alt="A" attr="By B" >}}', '![A](<a.png> "By B")'],
     ['{% include figure.html image_path="a.png" caption="A" %}', '![A](<a.png> "A")'],
-  ])('keeps the caption of %j in paragraphs, lists and tables', (text, words) => {
-    expect(convertTemplateTags(`${text}\n${text}\n`, [])).toBe(`${words}\n${words}\n`)
-    expect(convertTemplateTags(`One ${text} two`, [])).toBe(`One \n\n${words}\n\n two`)
+  ])('keeps the caption of %j in paragraphs, lists and tables', (text, expected) => {
+    expect(convertTemplateTags(`${text}\n${text}\n`, [])).toBe(`${expected}\n${expected}\n`)
+    expect(convertTemplateTags(`One ${text} two`, [])).toBe(`One \n\n${expected}\n\n two`)
     expect(convertTemplateTags(`- One\n  ${text}\n  two`, [])).toBe(
-      `- One\n  \n  ${words}\n\n  two`,
+      `- One\n  \n  ${expected}\n\n  two`,
     )
-    expect(convertTemplateTags(`| One | ${text} |`, [])).toBe(`| One | ${words} |`)
+    expect(convertTemplateTags(`| One | ${text} |`, [])).toBe(`| One | ${expected} |`)
   })
 
   test.each([
@@ -89,8 +89,8 @@ describe('convertTemplateTags', () => {
     ['`{{</* ref "a.md" */>}}` {{%/* b */%}}', '`{{< ref "a.md" >}}` {{% b %}}'],
     ['```\n{{/* film(id="x") */}}\n{%/* b() */%}\n```', '```\n{{ film(id="x") }}\n{% b() %}\n```'],
     ['```\n{{/* Words of Go */}}\n```', '```\n{{/* Words of Go */}}\n```'],
-  ])('converts %j as its generator documents', (text, words) => {
-    expect(convertTemplateTags(text, [], { hasBoxes: true })).toBe(words)
+  ])('converts %j as its generator documents', (text, expected) => {
+    expect(convertTemplateTags(text, [], { hasBoxes: true })).toBe(expected)
   })
 
   test.each([
@@ -112,8 +112,8 @@ describe('convertTemplateTags', () => {
       '{% tabs A %}\n<!-- tab Rye@icon -->\nOne\n<!-- endtab -->\n{% endtabs %}',
       '\n**Rye**\n\nOne\n\n',
     ],
-  ])('keeps the text of the Hexo theme tag %j', (text, words) => {
-    expect(convertTemplateTags(text, [], { hasTags: true, hasBoxes: true })).toBe(words)
+  ])('keeps the text of the Hexo theme tag %j', (text, expected) => {
+    expect(convertTemplateTags(text, [], { hasTags: true, hasBoxes: true })).toBe(expected)
   })
 
   test('unwraps unknown wrappers but leaves conditionals unchanged', () => {

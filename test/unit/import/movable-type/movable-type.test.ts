@@ -7,11 +7,11 @@ import { emptyForEach, importInto, postAt, writeInto } from '../../../support/im
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
-const ofTypePad = `TITLE: To Porto & back
+const typePadExport = `TITLE: To Porto & back
 BASENAME: to-porto
 AUTHOR: Ann
 DATE: 05/11/2011 07:46:00 PM
@@ -61,7 +61,7 @@ Secret
 `
 
 test('imports posts, drafts, comments, tags and old URLs from a Movable Type export', async () => {
-  writeInto(root, { 'ann.txt': ofTypePad })
+  writeInto(root, { 'ann.txt': typePadExport })
   const path = join(root, 'ann.txt')
   expect(await importInto(blog, path)).toBe('created 2, updated 0, unchanged 0, failed 0')
   const post = await postAt(blog, 'to-porto')
@@ -84,9 +84,9 @@ test('imports posts, drafts, comments, tags and old URLs from a Movable Type exp
 })
 
 test.each([
-  ['with CR line endings', Buffer.from(ofTypePad.replaceAll('\n', '\r'))],
-  ['in UTF-16', Buffer.from(`\uFEFF${ofTypePad}`, 'utf16le')],
-  ['with trailing spaces', Buffer.from(ofTypePad.replaceAll('\n', ' \n'))],
+  ['with CR line endings', Buffer.from(typePadExport.replaceAll('\n', '\r'))],
+  ['in UTF-16', Buffer.from(`\uFEFF${typePadExport}`, 'utf16le')],
+  ['with trailing spaces', Buffer.from(typePadExport.replaceAll('\n', ' \n'))],
 ])('reads a Movable Type export %s', async (_what, bytes) => {
   writeInto(root, { 'ann.txt': bytes })
   expect(await importInto(blog, join(root, 'ann.txt'))).toMatch(/^created 2,/)
@@ -107,13 +107,13 @@ DATE: 08/10/2020 00:11:33\nCATEGORY: 料理\n-----\nBODY:\n<p>ライ麦の\nパ�
 })
 
 test("does not switch to Japan's time zone because of a few Japanese words", async () => {
-  writeInto(root, { 'ann.txt': ofTypePad.replace('And back.', 'They say さようなら.') })
+  writeInto(root, { 'ann.txt': typePadExport.replace('And back.', 'They say さようなら.') })
   await importInto(blog, join(root, 'ann.txt'))
   expect((await postAt(blog, 'to-porto')).publishedAt).toBe('2011-05-11T19:46:00.000Z')
 })
 
 test('rejects an export that is not UTF-8 and suggests its encoding', async () => {
-  const latin = Buffer.from(ofTypePad.replace('It was', 'C’était'.replace('’', "'")), 'latin1')
+  const latin = Buffer.from(typePadExport.replace('It was', 'C’était'.replace('’', "'")), 'latin1')
   writeInto(root, { 'a.txt': latin })
   await expect(importInto(blog, join(root, 'a.txt'))).rejects.toThrow(
     /"C'était slow." in windows-1252.*--encoding/,

@@ -7,8 +7,8 @@ import { emptyForEach, importInto, postAt, writeInto } from '../../../support/im
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 test.each([

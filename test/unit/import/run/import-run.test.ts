@@ -31,7 +31,7 @@ describe('importAll', () => {
   let root: string
   let riak: MemoryRiakKv
   let blog: Blog
-  let said: string[]
+  let notes: string[]
   const clock = realClock()
   beforeEach(async () => {
     root = mkdtempSync(join(tmpdir(), 'ringpost-import-'))
@@ -53,7 +53,7 @@ describe('importAll', () => {
 
   const write = (files: Record<string, string | Uint8Array>): void => writeInto(root, files)
   const run = async (into: Blog = blog): Promise<ImportReport> => {
-    said = []
+    notes = []
     const folder = await openSourceFolder(root)
     const report = await importAll(markdownSource(folder), {
       blog: into,
@@ -61,8 +61,8 @@ describe('importAll', () => {
       listener: {
         read: () => undefined,
         found: () => undefined,
-        failed: (path, reason) => said.push(`${path}: ${reason}`),
-        noted: (path, { text }) => said.push(`${path}: ${text}`),
+        failed: (path, reason) => notes.push(`${path}: ${reason}`),
+        noted: (path, { text }) => notes.push(`${path}: ${text}`),
         done: () => undefined,
       },
     })
@@ -80,10 +80,10 @@ describe('importAll', () => {
   const lines = Array.from({ length: 12 }, (_, n) => `Line ${n}.`).join('\n\n')
 
   /** Ann changes the post of `a.md` in the blog. */
-  async function annWrites(text: string, over: string): Promise<void> {
+  async function editAsAnn(text: string, over: string): Promise<void> {
     const { id, body, revision } = await post('a.md')
-    const how = { ifMatch: [revision], mode: 'change', by: 'ann' } as const
-    await blog.posts.save(id, { body: body.replace(over, text) }, how)
+    const saveOptions = { ifMatch: [revision], mode: 'change', by: 'ann' } as const
+    await blog.posts.save(id, { body: body.replace(over, text) }, saveOptions)
   }
 
   test('stores posts with their slugs, tags and old URLs', async () => {
@@ -126,7 +126,7 @@ describe('importAll', () => {
   test('keeps an edit made in the blog if the file is unchanged', async () => {
     write({ 'a.md': head('A') + lines })
     await run()
-    await annWrites('Line 1, by Ann.', 'Line 1.')
+    await editAsAnn('Line 1, by Ann.', 'Line 1.')
     expect(counts(await run())).toBe('created 0, updated 0, unchanged 1, failed 0')
     expect((await post('a.md')).body).toContain('by Ann')
   })
@@ -134,7 +134,7 @@ describe('importAll', () => {
   test('merges a changed file with edits made in the blog', async () => {
     write({ 'a.md': head('A') + lines })
     await run()
-    await annWrites('Line 1, by Ann.', 'Line 1.')
+    await editAsAnn('Line 1, by Ann.', 'Line 1.')
     write({ 'a.md': head('A') + lines.replace('Line 10.', 'Line 10, in the file.') })
     expect(counts(await run())).toBe('created 0, updated 1, unchanged 0, failed 0')
     const merged = await post('a.md')
@@ -154,22 +154,22 @@ describe('importAll', () => {
   test('records a conflict if the file and the blog change the same line', async () => {
     write({ 'a.md': head('A') + lines })
     await run()
-    await annWrites('Ann wrote this.', 'Line 5.')
+    await editAsAnn('Ann wrote this.', 'Line 5.')
     write({ 'a.md': head('A') + lines.replace('Line 5.', 'Ben wrote that.') })
     const report = await run()
     expect(report.conflicts).toBe(1)
     expect((await post('a.md')).conflicts.length).toBeGreaterThan(0)
-    expect(said).toEqual(['a.md: the same part was changed in both the blog and the source'])
+    expect(notes).toEqual(['a.md: the same part was changed in both the blog and the source'])
   })
 
   test('does not restore a deleted post while its file is unchanged', async () => {
     write({ 'a.md': `${head('A')}Text` })
     await run()
-    const there = await post('a.md')
+    const existing = await post('a.md')
     await blog.posts.save(
-      there.id,
+      existing.id,
       { status: 'deleted' },
-      { ifMatch: [there.revision], mode: 'change', by: 'ann' },
+      { ifMatch: [existing.revision], mode: 'change', by: 'ann' },
     )
     expect(counts(await run())).toBe('created 0, updated 0, unchanged 1, failed 0')
     expect((await post('a.md')).status).toBe('deleted')
@@ -210,7 +210,7 @@ describe('importAll', () => {
     })
     const report = await run()
     expect(report.files).toBe(1)
-    expect(said).toEqual(['b.md: img/gone.png is not there'])
+    expect(notes).toEqual(['b.md: img/gone.png is not there'])
     const [file] = findMediaUrls((await post('a.md')).body)
     expect(await wholeFile(blog.media, file?.mark ?? '')).toEqual(Buffer.from([1, 2, 3]))
   })
@@ -237,7 +237,7 @@ describe('importAll', () => {
     symlinkSync(tmpdir(), join(root, 'up'))
     execFileSync('mkfifo', [join(root, 'pipe.md')])
     const report = await run()
-    expect(said.sort()).toEqual([
+    expect(notes.sort()).toEqual([
       'binary.md: not a text file: it contains zero bytes',
       expect.stringMatching(/^broken\.md: broken TOML front matter, line \d/),
       expect.stringMatching(/^dangling\.md: a symbolic link to nothing/),
@@ -268,7 +268,7 @@ describe('importAll', () => {
     write({ 'a.md': head('A'), 'b.md': head('B') })
     chmodSync(join(root, 'a.md'), 0)
     expect(counts(await run())).toBe('created 1, updated 0, unchanged 0, failed 1')
-    expect(said).toEqual(['a.md: cannot be read (EACCES)'])
+    expect(notes).toEqual(['a.md: cannot be read (EACCES)'])
   })
 
   test('imports every post of a folder that exceeds the in-memory cache', async () => {
@@ -287,14 +287,15 @@ describe('importAll', () => {
 
   test('retries after a lost response without creating a duplicate', async () => {
     write(Object.fromEntries(Array.from({ length: 30 }, (_, n) => [`p${n}.md`, head(`Post ${n}`)])))
-    let refusals = 3
+    let failuresLeft = 3
     const flaky: Blog = {
       ...blog,
       posts: {
         ...blog.posts,
         create: async (input, options) => {
           const saved = await blog.posts.create(input, options)
-          if (refusals-- > 0) throw new OperationError('BLOG_TIMEOUT', 'no answer', 'indefinite')
+          if (failuresLeft-- > 0)
+            throw new OperationError('BLOG_TIMEOUT', 'no answer', 'indefinite')
           return saved
         },
       },
@@ -325,40 +326,40 @@ describe('importAll', () => {
   test('does not count an existing post as created after a retry', async () => {
     write({ 'a.md': head('A') })
     await run()
-    let refusals = 1
+    let failuresLeft = 1
     const busy = interceptRiak(riak, {
       beforeGet: ({ type }) => {
-        if (type === 'posts' && refusals-- > 0) throw new OperationError('BLOG_TIMEOUT', 'busy')
+        if (type === 'posts' && failuresLeft-- > 0) throw new OperationError('BLOG_TIMEOUT', 'busy')
       },
     })
     const report = await run(await blogOn(busy))
     expect(counts(report)).toBe('created 0, updated 0, unchanged 1, failed 0')
-    expect(refusals).toBeLessThan(1)
+    expect(failuresLeft).toBeLessThan(1)
   })
 
   test('retries a failed listing write before the run ends', async () => {
     write(Object.fromEntries(Array.from({ length: 5 }, (_, n) => [`p${n}.md`, head(`Post ${n}`)])))
-    let refusals = 4
+    let failuresLeft = 4
     const busy = interceptRiak(riak, {
       beforeGet: ({ type, key }) => {
-        if (type === 'indexes' && key === 'all' && refusals-- > 0) {
+        if (type === 'indexes' && key === 'all' && failuresLeft-- > 0) {
           throw new OperationError('BLOG_UNAVAILABLE', 'no connection became free')
         }
       },
     })
     const into = await blogOn(busy)
     const folder = await openSourceFolder(root)
-    const nobody = () => undefined
-    const listener = { read: nobody, found: nobody, failed: nobody, noted: nobody, done: nobody }
+    const ignore = () => undefined
+    const listener = { read: ignore, found: ignore, failed: ignore, noted: ignore, done: ignore }
     await importAll(markdownSource(folder), { blog: into, clock, listener })
-    expect(refusals).toBeLessThan(1)
+    expect(failuresLeft).toBeLessThan(1)
     expect((await blog.listings.page({ kind: 'all' }, { limit: 100 })).entries).toHaveLength(5)
   })
 
   test('stops on a persistent store failure, reports the remaining count and resumes later', async () => {
     write(Object.fromEntries(Array.from({ length: 60 }, (_, n) => [`p${n}.md`, head(`Post ${n}`)])))
     let taken = 0
-    const away: Blog = {
+    const failing: Blog = {
       ...blog,
       posts: {
         ...blog.posts,
@@ -369,7 +370,7 @@ describe('importAll', () => {
         },
       },
     }
-    const stopped = await run(away).catch((error: unknown) => error)
+    const stopped = await run(failing).catch((error: unknown) => error)
     expect(stopped).toBeInstanceOf(ImportStoppedError)
     const { report, left } = stopped as ImportStoppedError
     expect(report.created).toBe(20)

@@ -20,7 +20,7 @@ let rest: ImportUndoCounts
 emptyForEach((...empty) => ([root, blog] = empty))
 
 /** @param texts - post bodies, keyed by title. */
-function bring(texts: Readonly<Record<string, string>>, folder = 'a'): Promise<string> {
+function runImport(texts: Readonly<Record<string, string>>, folder = 'a'): Promise<string> {
   const files = Object.entries(texts).map(([title, body]) => [
     `${folder}/${folder}-${title}.md`,
     `---\ntitle: ${title}\nslug: ${title}\ndate: 2020-01-01\naliases: [/old/${title}]\n---\n${body}`,
@@ -30,15 +30,15 @@ function bring(texts: Readonly<Record<string, string>>, folder = 'a'): Promise<s
 }
 
 async function undo(isDryRun = false, into = blog): Promise<Record<string, string>> {
-  const fates: Record<string, string> = {}
+  const outcomes: Record<string, string> = {}
   const [last] = await blog.importLog.list()
   rest = await undoImport(last!, {
     blog: into,
     clock: realClock(),
     isDryRun,
-    onPost: (fate, { title }) => (fates[title] = fate),
+    onPost: (outcome, { title }) => (outcomes[title] = outcome),
   })
-  return fates
+  return outcomes
 }
 
 async function listed(): Promise<readonly string[]> {
@@ -47,23 +47,23 @@ async function listed(): Promise<readonly string[]> {
 }
 
 test("undo reports each post's outcome, and a dry run reports the same without writing", async () => {
-  await bring({ same: 'One.', updated: 'Before.' })
-  await bring({ updated: 'After.', plain: 'A.', edited: 'B.', discussed: 'C.', spammed: 'D.' })
-  const how = { ifMatch: '*', mode: 'change', by: 'ed' } as const
-  await blog.posts.save((await postAt(blog, 'edited')).id, { body: 'Mine.' }, how)
+  await runImport({ same: 'One.', updated: 'Before.' })
+  await runImport({ updated: 'After.', plain: 'A.', edited: 'B.', discussed: 'C.', spammed: 'D.' })
+  const saveOptions = { ifMatch: '*', mode: 'change', by: 'ed' } as const
+  await blog.posts.save((await postAt(blog, 'edited')).id, { body: 'Mine.' }, saveOptions)
   const comment = { author: 'Ola', body: 'Well said.' }
   await blog.comments.add((await postAt(blog, 'discussed')).id, comment, { verdict: 'pending' })
   await blog.comments.add((await postAt(blog, 'spammed')).id, comment, { verdict: 'spam' })
-  const fates = {
+  const outcomes = {
     updated: 'restored',
     plain: 'deleted',
     edited: 'changed',
     discussed: 'commented',
     spammed: 'deleted',
   }
-  expect(await undo(true)).toEqual(fates)
+  expect(await undo(true)).toEqual(outcomes)
   expect(await listed()).toHaveLength(6)
-  expect(await undo()).toEqual(fates)
+  expect(await undo()).toEqual(outcomes)
   expect(await listed()).toEqual(['discussed', 'edited', 'same', 'updated'])
   expect((await postAt(blog, 'updated')).body.trim()).toBe('Before.')
   expect(await undo()).toEqual({ same: 'deleted', updated: 'deleted' })
@@ -72,10 +72,10 @@ test("undo reports each post's outcome, and a dry run reports the same without w
 })
 
 test('a file can be imported and undone again after an undo', async () => {
-  await bring({ one: 'One.' })
+  await runImport({ one: 'One.' })
   await undo()
   expect(await blog.posts.byAlias('old/one')).toEqual({ kind: 'gone' })
-  expect(await bring({})).toBe('created 1, updated 0, unchanged 0, failed 0')
+  expect(await runImport({})).toBe('created 1, updated 0, unchanged 0, failed 0')
   expect(await blog.posts.byAlias('old/one')).toMatchObject({ kind: 'moved', slug: 'one' })
   expect(await undo()).toEqual({ one: 'deleted' })
 })
@@ -86,9 +86,9 @@ test.each([
 ])(
   'after an undo, another import can reuse the slugs and aliases (%s, %s)',
   async (first, next) => {
-    await bring({ one: 'One.' }, first)
+    await runImport({ one: 'One.' }, first)
     await undo()
-    await bring({ one: 'One.' }, next)
+    await runImport({ one: 'One.' }, next)
     expect(await blog.posts.byAlias('old/one')).toMatchObject({ kind: 'moved', slug: 'one' })
   },
 )
@@ -96,12 +96,12 @@ test.each([
 test('an interrupted import can be undone, and a failed undo can be retried', async () => {
   const begin = blog.importLog.begin.bind(blog.importLog)
   blog.importLog.begin = (name, sinceMs) => begin(name, sinceMs).then(() => () => Promise.resolve())
-  await bring({ one: 'One.', two: 'Two.' })
+  await runImport({ one: 'One.', two: 'Two.' })
   const [one, { id }] = [await postAt(blog, 'one'), await postAt(blog, 'two')]
-  const save: Blog['posts']['save'] = (each, ...rest) =>
-    each === id
+  const save: Blog['posts']['save'] = (postId, ...rest) =>
+    postId === id
       ? Promise.reject(new OperationError('BLOG_BAD_REQUEST', 'refused'))
-      : blog.posts.save(each, ...rest)
+      : blog.posts.save(postId, ...rest)
   await expect(undo(false, { ...blog, posts: { ...blog.posts, save } })).rejects.toThrow('refused')
   await expect.poll(listed).toEqual(['two'])
   const completed = vi.spyOn(blog.posts, 'complete')
@@ -144,9 +144,9 @@ test('undo deletes Disqus comments unless they were moderated or replied to, and
   })
   const again = (): Promise<string> => importInto(blog, join(root, 'disqus.xml'))
   await again()
-  const [, judged, , answered] = (await blog.comments.ofPost(id, { limit: 4 })).comments
-  await blog.comments.moderate(judged!.id, 'pending', 'ed')
-  await blog.comments.moderate(judged!.id, 'approved', 'ed')
+  const [, moderated, , answered] = (await blog.comments.ofPost(id, { limit: 4 })).comments
+  await blog.comments.moderate(moderated!.id, 'pending', 'ed')
+  await blog.comments.moderate(moderated!.id, 'approved', 'ed')
   await comment(blog, id, 'reply', answered!.id)
   const all = await thread(id)
   await undo(true)
@@ -162,17 +162,17 @@ test('undo deletes Disqus comments unless they were moderated or replied to, and
 
 describe('undoing the restore of a Ringpost export', () => {
   /** Clones the blog and edits the clone. `older` is an export from before the edits, and `newer` from after. */
-  async function copyWithNews() {
+  async function createEditedClone() {
     const { blog: copy } = await newBlog()
     const [older, newer] = [join(root, 'older'), join(root, 'newer')]
     const shared = await write(blog, 'shared')
-    const judged = await comment(blog, shared, 'judged')
+    const moderated = await comment(blog, shared, 'judged')
     await blog.changeSettings({ title: 'Mine' }, 'ed')
     await blog.subscribers.bring({ email: 'own@example.org', state: 'each', createdMs: 1 })
     await exported(blog, older)
     await brought(copy, older)
     await copy.posts.save(shared, { body: 'Theirs.' }, change)
-    await copy.comments.moderate(judged, 'spam', 'ed')
+    await copy.comments.moderate(moderated, 'spam', 'ed')
     await comment(copy, shared, 'new')
     const fresh = await write(copy, 'fresh')
     await comment(copy, fresh, 'with its post')
@@ -191,7 +191,7 @@ describe('undoing the restore of a Ringpost export', () => {
   }
 
   test('reverts everything, and only the newer export reapplies the changes', async () => {
-    const { older, newer, fresh, state } = await copyWithNews()
+    const { older, newer, fresh, state } = await createEditedClone()
     const before = await state()
     await brought(blog, newer)
     const after = await state()
@@ -211,7 +211,7 @@ describe('undoing the restore of a Ringpost export', () => {
   })
 
   test('keeps concurrent and later edits', async () => {
-    const { newer, shared, fresh, state } = await copyWithNews()
+    const { newer, shared, fresh, state } = await createEditedClone()
     await blog.posts.save(shared, { title: 'beside' }, change)
     await brought(blog, newer)
     await blog.posts.save(fresh, { body: 'Mine now.' }, change)
@@ -220,13 +220,13 @@ describe('undoing the restore of a Ringpost export', () => {
       if (email.startsWith('new')) await blog.subscribers.choose(reader, 'each', '')
     }
     expect(await undo()).toEqual({ beside: 'restored', fresh: 'changed' })
-    const kept = { posts: ['beside', 'fresh'], settings: { title: 'Since' }, subscribers: 2 }
-    expect(await state()).toMatchObject({ ...kept, body: 'shared.' })
+    const expected = { posts: ['beside', 'fresh'], settings: { title: 'Since' }, subscribers: 2 }
+    expect(await state()).toMatchObject({ ...expected, body: 'shared.' })
     expect(await thread(fresh)).toEqual(['with its post'])
   })
 
   test("deletes a post whose slug collided, and keeps the slug's owner", async () => {
-    const { newer } = await copyWithNews()
+    const { newer } = await createEditedClone()
     const id = await write(blog, 'fresh')
     await brought(blog, newer)
     expect(await undo()).toMatchObject({ fresh: 'deleted' })
@@ -234,7 +234,7 @@ describe('undoing the restore of a Ringpost export', () => {
   })
 
   test('a dry-run restore reports the same counts as a real one, before and after an undo', async () => {
-    const { newer, state } = await copyWithNews()
+    const { newer, state } = await createEditedClone()
     const archive = (await openExportArchive(newer))!
     const listener = { found: vi.fn(), done: vi.fn(), failed: vi.fn() }
     for (let round = 0; round < 2; round++) {

@@ -10,8 +10,8 @@ import {
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 const id = '680fb9ee-ad2e-4ca3-b0b0-e7f24c09f493'

@@ -11,8 +11,8 @@ import {
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 const page = (title: string, rows: string, body: string): string =>
@@ -24,7 +24,7 @@ const row = (type: string, name: string, value: string): string =>
 
 test('imports properties, images and links from a Notion HTML export', async () => {
   const ids = ['0f1e2d3c4b5a69788796a5b4c3d2e1f0', '1a2b3c4d5e6f708192a3b4c5d6e7f809']
-  const item = (words: string): string => `<ul class="bulleted-list"><li>${words}</li></ul>`
+  const item = (text: string): string => `<ul class="bulleted-list"><li>${text}</li></ul>`
   writeInto(root, {
     [`Blog ${ids[0]}/Summer in Porto ${ids[1]}.html`]: page(
       'Summer in Porto',

@@ -6,15 +6,15 @@ import { importInto, emptyForEach, writeInto, anyPostAt } from '../../../support
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
   write('content/posts/mine.md', '---\ntitle: Mine\ndate: 2024-01-01\n---\nText')
   write('content/posts/hers.md', '---\ntitle: Hers\ndate: 2024-01-01\nauthors: [Mia]\n---\nText')
 })
 
 const write = (path: string, content: string): void => writeInto(root, { [path]: content })
 
-const authorOf = async (slug: string): Promise<string> => (await anyPostAt(blog, slug)).author
+const readAuthor = async (slug: string): Promise<string> => (await anyPostAt(blog, slug)).author
 
 test.each([
   ['Hugo', 'hugo.toml', 'baseURL = "/"\n[params]\nauthor = "Ann Bee"\n'],
@@ -25,7 +25,7 @@ test.each([
 ])('reads the default author of a %s site from %s', async (_, name, config) => {
   write(name, config)
   expect(await importInto(blog, root)).toContain('created 2,')
-  expect([await authorOf('mine'), await authorOf('hers')]).toEqual(['Ann Bee', 'Mia'])
+  expect([await readAuthor('mine'), await readAuthor('hers')]).toEqual(['Ann Bee', 'Mia'])
 })
 
 test('does not add the default author to a post that was already imported', async () => {

@@ -25,20 +25,22 @@ const png = Buffer.from(
 
 let root: string
 let blog: Blog
-let said: string[]
-emptyForEach((...made) => {
-  ;[root, blog] = made
+let notes: string[]
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 const write = (files: Readonly<Record<string, string | Uint8Array>>): void => writeInto(root, files)
 
-async function bring(files: Readonly<Record<string, string | Uint8Array>>): Promise<ImportReport> {
+async function runImport(
+  files: Readonly<Record<string, string | Uint8Array>>,
+): Promise<ImportReport> {
   write(files)
-  said = []
+  notes = []
   const listener: ImportListener = {
     ...hears(),
-    failed: (origin, reason) => said.push(`failed: ${origin}: ${reason}`),
-    noted: (origin, { kind, text }) => said.push(`${kind}: ${origin}: ${text}`),
+    failed: (origin, reason) => notes.push(`failed: ${origin}: ${reason}`),
+    noted: (origin, { kind, text }) => notes.push(`${kind}: ${origin}: ${text}`),
   }
   return importFrom(markdownSource(await openSourceFolder(root)), blog, { listener })
 }
@@ -46,7 +48,7 @@ async function bring(files: Readonly<Record<string, string | Uint8Array>>): Prom
 const post = (slug: string): Promise<PostView> => anyPostAt(blog, slug)
 
 /** Returns the redirect target of each URL, or its status if it does not redirect. */
-async function ledTo(...addresses: readonly string[]): Promise<readonly (string | null)[]> {
+async function getRedirects(...urls: readonly string[]): Promise<readonly (string | null)[]> {
   const app = createApp({
     blog,
     clock: realClock(),
@@ -54,9 +56,9 @@ async function ledTo(...addresses: readonly string[]): Promise<readonly (string 
     config: { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'a secret of tests' },
   })
   const found: (string | null)[] = []
-  for (const address of addresses) {
-    const answer = await app.request(address)
-    found.push(answer.status === 301 ? answer.headers.get('location') : String(answer.status))
+  for (const url of urls) {
+    const response = await app.request(url)
+    found.push(response.status === 301 ? response.headers.get('location') : String(response.status))
   }
   await app.close()
   return found
@@ -92,9 +94,9 @@ weight = 2
   }
 
   test('imports posts and pages, redirects their old URLs and skips other files', async () => {
-    const report = await bring(site)
+    const report = await runImport(site)
     expect(report).toMatchObject({ created: 7, failed: 0, files: 1 })
-    expect(said[0]).toBe(
+    expect(notes[0]).toBe(
       'site generator detected: hugo.toml: it looks like a site of Hugo, with addresses as its permalinks say',
     )
     expect((await post('first')).publishedAt).toBe('2013-03-11T15:00:00.000Z')
@@ -102,20 +104,25 @@ weight = 2
     expect(await post('posts')).toMatchObject({ kind: 'page', body: 'All that I wrote.\n' })
     expect((await post('trip')).body).toMatch(/^!\[Map\]\(\/media\//)
     expect(
-      await ledTo('/2013/03/first/', '/2014/05/the-second/', '/2015/01/a-trip/', '/talks/riak/'),
+      await getRedirects(
+        '/2013/03/first/',
+        '/2014/05/the-second/',
+        '/2015/01/a-trip/',
+        '/talks/riak/',
+      ),
     ).toEqual(['/posts/first', '/posts/the-second', '/posts/trip', '/posts/riak'])
-    expect((await bring({})).unchanged).toBe(7)
+    expect((await runImport({})).unchanged).toBe(7)
   })
 
   test('imports a translation as a separate post tagged with its language', async () => {
-    await bring(site)
+    await runImport(site)
     expect(await post('first')).toMatchObject({ title: 'First', tags: ['riak'] })
     expect(await post('first-de')).toMatchObject({ title: 'Erster', tags: ['de'] })
-    expect(await ledTo('/de/2013/03/erster/')).toEqual(['/posts/first-de'])
+    expect(await getRedirects('/de/2013/03/erster/')).toEqual(['/posts/first-de'])
   })
 
   test('supports language folders, ugly URLs and a split configuration', async () => {
-    await bring({
+    await runImport({
       'config/_default/hugo.yaml':
         'baseURL: https://old.example/\ndefaultContentLanguage: de\nuglyURLs: true\n',
       'config/_default/languages.yaml':
@@ -128,14 +135,13 @@ weight = 2
       'Hallo Welt',
       ['en'],
     ])
-    expect(await ledTo('/blog/2020/hallo-welt.html', '/en/blog/2020/hello-world.html')).toEqual([
-      '/posts/hallo',
-      '/posts/hallo-en',
-    ])
+    expect(
+      await getRedirects('/blog/2020/hallo-welt.html', '/en/blog/2020/hello-world.html'),
+    ).toEqual(['/posts/hallo', '/posts/hallo-en'])
   })
 
   test('imports a content folder without its site as posts', async () => {
-    const report = await bring({
+    const report = await runImport({
       '_index.md': text('title: Posts', ''),
       'a.md': text('title: A\ndate: 2020-01-01'),
       'a.fr.md': text('title: Un\ndate: 2020-01-01'),
@@ -183,7 +189,7 @@ defaults:
   }
 
   test('applies the configuration to posts, pages and collections', async () => {
-    const report = await bring(site)
+    const report = await runImport(site)
     expect(report).toMatchObject({ created: 6, failed: 0 })
     expect(await post('first-post')).toMatchObject({
       author: 'Ann Bee',
@@ -196,12 +202,16 @@ defaults:
     expect(await post('about-me')).toMatchObject({ kind: 'page' })
     expect(await post('soup')).toMatchObject({ kind: 'page', title: 'Soup' })
     expect(
-      await ledTo('/blog/2012/first-post.html', '/blog/travel/sea/2014/far.html', '/food/soup/'),
+      await getRedirects(
+        '/blog/2012/first-post.html',
+        '/blog/travel/sea/2014/far.html',
+        '/food/soup/',
+      ),
     ).toEqual(['/posts/first-post', '/posts/far', '/pages/soup'])
   })
 
   test('imports pages from an included folder, but not robots.txt or listings', async () => {
-    const report = await bring({
+    const report = await runImport({
       '_config.yml': 'include: ["_pages"]\n',
       '_posts/2012-05-06-news.md': text('title: News'),
       '_pages/about.md': text('title: About\npermalink: /about/', 'Me.\n'),
@@ -217,19 +227,19 @@ defaults:
   })
 
   test('redirects two posts with the same name separately', async () => {
-    await bring({
+    await runImport({
       '_config.yml': 'permalink: pretty\n',
       '_posts/2012-05-06-news.md': text('title: Old news'),
       '_posts/2013-07-08-news.md': text('title: New news'),
     })
-    expect(await ledTo('/2012/05/06/news/', '/2013/07/08/news/')).toEqual([
+    expect(await getRedirects('/2012/05/06/news/', '/2013/07/08/news/')).toEqual([
       '/posts/news',
       '/posts/news-2',
     ])
   })
 
   test('recognises Hexo, which uses the same folders with different URLs', async () => {
-    await bring({
+    await runImport({
       '_config.yml': 'title: Hexo\npermalink: :year/:month/:day/:title/\n',
       'scaffolds/post.md': text('title: {{ title }}'),
       'source/_posts/hello-world.md': text('title: Hello\ndate: 2013-07-14 17:01:34'),
@@ -237,12 +247,12 @@ defaults:
     })
     expect(await post('hello-world')).toMatchObject({ kind: 'post' })
     expect(await post('about')).toMatchObject({ kind: 'page' })
-    expect(await ledTo('/2013/07/14/hello-world/')).toEqual(['/posts/hello-world'])
+    expect(await getRedirects('/2013/07/14/hello-world/')).toEqual(['/posts/hello-world'])
   })
 })
 
 test('Zola: imports sections, pages, translations and old URLs', async () => {
-  const report = await bring({
+  const report = await runImport({
     'config.toml': 'base_url = "https://old.example"\ndefault_language = "en"\n[languages.fr]\n',
     'templates/page.html': '',
     'content/_index.md': '+++\ntitle = "Home"\nsort_by = "date"\n+++\n',
@@ -255,19 +265,16 @@ test('Zola: imports sections, pages, translations and old URLs', async () => {
       '+++\ntitle = "Moved"\ndate = 2019-01-01\npath = "elsewhere/it-is"\n+++\nText\n',
   })
   expect(report).toMatchObject({ created: 4, failed: 0 })
-  expect(said[0]).toContain('it looks like a site of Zola')
+  expect(notes[0]).toContain('it looks like a site of Zola')
   expect(await post('hello')).toMatchObject({
     publishedAt: '2018-10-10T00:00:00.000Z',
     tags: ['rust'],
     body: 'See [me](/pages/about).\n',
   })
   expect(await post('about')).toMatchObject({ kind: 'page' })
-  expect(await ledTo('/blog/hello/', '/fr/blog/hello/', '/older', '/elsewhere/it-is/')).toEqual([
-    '/posts/hello',
-    '/posts/hello-fr',
-    '/posts/hello',
-    '/posts/it-is',
-  ])
+  expect(
+    await getRedirects('/blog/hello/', '/fr/blog/hello/', '/older', '/elsewhere/it-is/'),
+  ).toEqual(['/posts/hello', '/posts/hello-fr', '/posts/hello', '/posts/it-is'])
 })
 
 describe('Eleventy', () => {
@@ -292,7 +299,7 @@ describe('Eleventy', () => {
   test('applies directory and template data files', async () => {
     write(site)
     utimesSync(join(root, 'src/blog/three.md'), 1_600_000_000, 1_600_000_000)
-    const report = await bring({})
+    const report = await runImport({})
     expect(report).toMatchObject({ created: 4, failed: 0 })
     expect(await post('one')).toMatchObject({
       author: 'Ann Bee',
@@ -302,7 +309,7 @@ describe('Eleventy', () => {
     expect(await post('two')).toMatchObject({ author: 'Bob' })
     expect((await post('three')).publishedAt).toBe('2020-09-13T12:26:40.000Z')
     expect(await post('about')).toMatchObject({ kind: 'page' })
-    expect(await ledTo('/texts/2020/02/the-one/', '/blog/three/')).toEqual([
+    expect(await getRedirects('/texts/2020/02/the-one/', '/blog/three/')).toEqual([
       '/posts/one',
       '/posts/three',
     ])
@@ -319,10 +326,10 @@ describe('Eleventy', () => {
       'posts/new.md': text('title: New\ndate: git Last Modified'),
       'posts/plain.md': text('title: Plain'),
     })
-    const git = (time: string, ...words: readonly string[]): void => {
+    const git = (time: string, ...args: readonly string[]): void => {
       const who = ['-c', 'user.name=Ann', '-c', 'user.email=ann@example.com']
       const date = `${time}T00:00:00Z`
-      execFileSync('git', [...who, ...words], {
+      execFileSync('git', [...who, ...args], {
         cwd: root,
         env: { GIT_CONFIG_GLOBAL: '/dev/null', GIT_AUTHOR_DATE: date, GIT_COMMITTER_DATE: date },
       })
@@ -338,7 +345,7 @@ describe('Eleventy', () => {
       git('2016-01-01', 'config', name, `touch ${trap}`)
     }
     git('2016-01-01', 'config', 'log.showSignature', 'true')
-    await bring({})
+    await runImport({})
     expect((await post('old')).publishedAt).toBe('2015-01-01T00:00:00.000Z')
     expect((await post('new')).publishedAt).toBe('2016-01-01T00:00:00.000Z')
     // Its modification time is today, so this date must come from Git.
@@ -348,7 +355,7 @@ describe('Eleventy', () => {
 })
 
 test('Astro: imports collections, hero images and MDX components', async () => {
-  const report = await bring({
+  const report = await runImport({
     'astro.config.mjs': 'export default {}\n',
     'README.md': '# Sources\n',
     'src/content.config.ts': '',
@@ -414,39 +421,41 @@ This <HeaderLink href="/about">about **me**</HeaderLink>.
 
 \`<Counter />\` stays, and so does a < b.
 `)
-  expect(said.join('\n')).toContain(
+  expect(notes.join('\n')).toContain(
     'components that were left out: src/content/blog/using-mdx.mdx: <Counter>',
   )
 })
 
 describe('a folder without a usable site configuration', () => {
   test('imports a README as a post and ignores data files', async () => {
-    const report = await bring({
+    const report = await runImport({
       'README.md': '# Read me\n\nText\n',
       'posts/posts.json': '{"title": "Not this"}',
       'posts/a.md': '# A\n\nText\n',
     })
     expect(report).toMatchObject({ created: 2, failed: 0 })
-    expect(said.filter((line) => line.startsWith('site'))).toEqual([])
+    expect(notes.filter((line) => line.startsWith('site'))).toEqual([])
     expect((await post('readme')).kind).toBe('post')
   })
 
   test('reports an unreadable configuration and still imports the posts', async () => {
-    const report = await bring({
+    const report = await runImport({
       '_config.yml': 'permalink: [\n',
       '_posts/2020-01-01-a.md': text('title: A'),
     })
     expect(report).toMatchObject({ created: 1, failed: 0 })
-    expect(said[0]).toContain('not valid YAML')
+    expect(notes[0]).toContain('not valid YAML')
   })
 })
 
 describe("a site's time zone", () => {
-  const zoneOf = async (files: Readonly<Record<string, string>>): Promise<string | undefined> => {
+  const detectZone = async (
+    files: Readonly<Record<string, string>>,
+  ): Promise<string | undefined> => {
     write(files)
     const source = markdownSource(await openSourceFolder(root))
-    const nothing = (): void => undefined
-    const listener = { failed: nothing, noted: nothing, read: nothing }
+    const ignore = (): void => undefined
+    const listener = { failed: ignore, noted: ignore, read: ignore }
     const importedSlug = (): Promise<undefined> => Promise.resolve(undefined)
     return (await source.plan(listener, { nowMs: Date.now(), importedSlug })).timeZone
   }
@@ -458,8 +467,8 @@ describe("a site's time zone", () => {
       '_posts/2024-01-02-late.md': text('title: Late\ndate: 2024-01-02 23:30:00'),
       '_posts/2024-01-03-day.md': text('title: Day\ndate: 2024-01-03'),
     }
-    expect(await zoneOf(files)).toBe('America/New_York')
-    await bring(files)
+    expect(await detectZone(files)).toBe('America/New_York')
+    await runImport(files)
     const dates = await Promise.all(['happy', 'late', 'day'].map(post))
     expect(dates.map(({ publishedAt }) => publishedAt)).toEqual([
       '2024-01-01T05:00:00.000Z',
@@ -470,7 +479,7 @@ describe("a site's time zone", () => {
 
   test("defaults to the blog's time zone", async () => {
     await blog.changeSettings({ timeZone: 'America/New_York' }, 'ann')
-    await bring({ 'a.md': text('title: A\ndate: 2024-01-01'), '2024-01-02-b.md': '# B\n' })
+    await runImport({ 'a.md': text('title: A\ndate: 2024-01-01'), '2024-01-02-b.md': '# B\n' })
     expect([(await post('a')).publishedAt, (await post('b')).publishedAt]).toEqual([
       '2024-01-01T05:00:00.000Z',
       '2024-01-02T05:00:00.000Z',
@@ -478,7 +487,7 @@ describe("a site's time zone", () => {
   })
 
   test('is undefined if the configured zone is unknown', async () => {
-    expect(await zoneOf({ '_config.yml': 'timezone: Home/Sofa\n', '_posts/a.md': '# A' })).toBe(
+    expect(await detectZone({ '_config.yml': 'timezone: Home/Sofa\n', '_posts/a.md': '# A' })).toBe(
       undefined,
     )
   })

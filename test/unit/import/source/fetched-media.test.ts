@@ -11,13 +11,13 @@ let opened: FetchedMedia | undefined
 afterEach(() => opened?.close())
 
 async function open(
-  get: (address: string) => Promise<Uint8Array | FetchFailure>,
-): Promise<(address: string) => Promise<ImportedFile | string>> {
+  get: (url: string) => Promise<Uint8Array | FetchFailure>,
+): Promise<(url: string) => Promise<ImportedFile | string>> {
   const media = await openFetchedMedia({ get })
   opened = media
-  return async (address) => {
+  return async (url) => {
     const notes: Note[] = []
-    return (await media.fetch(address, notes)) ?? notes[0]?.text ?? 'nothing'
+    return (await media.fetch(url, notes)) ?? notes[0]?.text ?? 'nothing'
   }
 }
 
@@ -31,17 +31,17 @@ describe('media downloads', () => {
   })
 
   test('requests each URL once, at most four at a time', async () => {
-    let [asked, running, most] = [0, 0, 0]
+    let [requested, running, most] = [0, 0, 0]
     const fetchFile = await open(async () => {
-      asked += 1
+      requested += 1
       most = Math.max(most, (running += 1))
       await new Promise((next) => setImmediate(next))
       running -= 1
       return png
     })
-    const addresses = Array.from({ length: 40 }, (_, n) => `https://old.example/${n % 20}.png`)
-    await Promise.all(addresses.map(fetchFile))
-    expect([asked, most]).toEqual([20, 4])
+    const urls = Array.from({ length: 40 }, (_, n) => `https://old.example/${n % 20}.png`)
+    await Promise.all(urls.map(fetchFile))
+    expect([requested, most]).toEqual([20, 4])
   })
 
   test('rejects a download that is HTML instead of media', async () => {
@@ -52,13 +52,13 @@ describe('media downloads', () => {
   })
 
   test('stops requesting from a host after five connection failures', async () => {
-    let asked = 0
+    let requested = 0
     const fetchFile = await open(() => {
-      asked += 1
+      requested += 1
       return Promise.resolve({ reason: 'the connection was refused', isUnreachable: true })
     })
     for (let n = 0; n < 20; n++) await fetchFile(`https://gone.example/${n}.png`)
-    expect(asked).toBe(5)
+    expect(requested).toBe(5)
     expect(await fetchFile('https://gone.example/z.png')).toContain('was not tried again')
   })
 

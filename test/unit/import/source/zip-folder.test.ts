@@ -7,8 +7,8 @@ import { emptyForEach, importInto, postAt, writeInto } from '../../../support/im
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 const png = Buffer.from(
@@ -63,10 +63,10 @@ describe('importing a zip of Markdown files', () => {
   )
 
   test('reports entry names that escape the archive', async () => {
-    const said: string[] = []
+    const notes: string[] = []
     const zip = zipped({ 'a.md': 'One', '../b.md': 'Two' })
-    expect(await importInto(blog, zip, said)).toBe('created 1, updated 0, unchanged 0, failed 1')
-    expect(said.join('\n')).toContain('"../b.md"')
+    expect(await importInto(blog, zip, notes)).toBe('created 1, updated 0, unchanged 0, failed 1')
+    expect(notes.join('\n')).toContain('"../b.md"')
   })
 
   test('decodes the unflagged UTF-8 names that macOS writes', async () => {
@@ -85,11 +85,11 @@ describe('importing a zip of Markdown files', () => {
   ])('decodes the entry names written by %s Windows', async (_language, title, hex) => {
     const name = Buffer.from(hex.replaceAll(' ', ''), 'hex')
     const folder = Buffer.from('blog\\')
-    const picture = Buffer.concat([folder, name, Buffer.from('.png')])
+    const image = Buffer.concat([folder, name, Buffer.from('.png')])
     const text = `${title}\n\n![](<${title}.png>)\n`
     const zip = craftedZip([
       { name: Buffer.concat([folder, name, Buffer.from('.md')]), bytes: text },
-      { name: picture, bytes: png },
+      { name: image, bytes: png },
     ])
     writeInto(root, { 'packed.zip': zip })
     await importInto(blog, join(root, 'packed.zip'))

@@ -11,8 +11,8 @@ describe('convertDialect with default options', () => {
     ['#oven', '#oven'],
     ['#1 is not ##2', '#1 is not ##2'],
     ['```\n##a\n```', '```\n##a\n```'],
-  ])('adds the missing space to headings but not to hashtags: %j', (text, plain) => {
-    expect(convertDialect(text)).toBe(plain)
+  ])('adds the missing space to headings but not to hashtags: %j', (text, expected) => {
+    expect(convertDialect(text)).toBe(expected)
   })
 
   test.each([
@@ -36,8 +36,8 @@ describe('convertDialect with default options', () => {
     ['[b](<a b.md>)', '[b](<a b.md>)'],
     ['[sic](as he said)', '[sic](as he said)'],
     ['`[b](a/b c)`', '`[b](a/b c)`'],
-  ])('brackets only those link targets that contain spaces: %s', (text, plain) => {
-    expect(convertDialect(text)).toBe(plain)
+  ])('brackets only those link targets that contain spaces: %s', (text, expected) => {
+    expect(convertDialect(text)).toBe(expected)
   })
 })
 
@@ -47,8 +47,8 @@ test.each([
   ['@[card](https://a.example/b)', 'https://a.example/b'],
   ['@[youtube](WRVsOCh907o)', 'https://youtu.be/WRVsOCh907o'],
   ['@[unknown](b)', '@[unknown](b)'],
-])('removes image sizes and converts known embed cards: %s', (text, plain) => {
-  expect(convertDialect(text)).toBe(plain)
+])('removes image sizes and converts known embed cards: %s', (text, expected) => {
+  expect(convertDialect(text)).toBe(expected)
 })
 
 test.each([
@@ -56,8 +56,8 @@ test.each([
   ['完成:+1:。', '完成👍。'],
   [':constructor: :nothing: 12:100:30 https://a.example:80:', undefined],
   ['`:tada:`\n\n```\n:tada:\n```', undefined],
-])('converts known emoji shortcodes outside code: %j', (text, shown) => {
-  expect(convertDialect(text)).toBe(shown ?? text)
+])('converts known emoji shortcodes outside code: %j', (text, expected) => {
+  expect(convertDialect(text)).toBe(expected ?? text)
 })
 
 test.each([
@@ -66,8 +66,8 @@ test.each([
   ['Only**(*10*)**', 'Only**(*10*)**'],
   ['Only**“ten”**.', 'Only<strong>“ten”</strong>.'],
   ['`**Note:**bring` 2 **3 `**/` *** a', '`**Note:**bring` 2 **3 `**/` *** a'],
-])("keeps kramdown's bold text between punctuation and letters: %s", (text, shown) => {
-  expect(convertDialect(text, { hasWholeBlocks: true })).toBe(shown)
+])("keeps kramdown's bold text between punctuation and letters: %s", (text, expected) => {
+  expect(convertDialect(text, { hasWholeBlocks: true })).toBe(expected)
   expect(convertDialect(text)).toBe(text)
 })
 
@@ -85,8 +85,8 @@ test('converts Hashnode embeds and aligned images', () => {
 })
 
 test('converts a standalone video to an embed and keeps its title', () => {
-  const films = '![Boat|300](https://youtu.be/x)\n\n[https://a.example/b](https://a.example/b)'
-  expect(convertDialect(films)).toBe('![Boat](https://youtu.be/x)\n\nhttps://a.example/b')
+  const videos = '![Boat|300](https://youtu.be/x)\n\n[https://a.example/b](https://a.example/b)'
+  expect(convertDialect(videos)).toBe('![Boat](https://youtu.be/x)\n\nhttps://a.example/b')
   expect(convertDialect('![300](https://youtu.be/x)')).toBe('https://youtu.be/x')
   const others = '![](https://a.example/b.png)\n\n[b](https://a.example/b)'
   expect(convertDialect(others)).toBe(others)

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import { convertDialect } from '../../../../src/import/text/dialects.ts'
 import { renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
 
-const shown = (text: string): string =>
+const render = (text: string): string =>
   renderPostMarkdown(convertDialect(text, { isKramdown: true, hasWholeBlocks: true }))
 
 test('converts kramdown tables without a header or with extra separators', () => {
-  const plain = shown('Rye:\n\n| one | 1 |\n| two | 2 |\n')
+  const plain = render('Rye:\n\n| one | 1 |\n| two | 2 |\n')
   expect(plain).toContain('<tr><td>one</td><td>1</td></tr>')
   expect(plain).not.toMatch(/<th|<\/td><td><\/td>|---/)
-  const framed = shown(
+  const framed = render(
     '|------+-----|\n| Rye  | Sum |\n|:-----|----:|\n| one  | 1   |\n|------+-----|\n| two  | 2   |\n|======+=====|\n| all  | 3   |\n',
   )
   expect(framed.match(/<tr>/g)).toHaveLength(4)
@@ -26,8 +26,8 @@ test.each([
   ['{::nomarkdown}<b>One</b>{:/nomarkdown}', '<p><b>One</b></p>\n'],
   ['`a\\\\`\n\n```\na <<b>>\\\\\nc\n```', /<code>a\\\\<\/code>[^]*&lt;&lt;b&gt;&gt;\\\\\nc/],
 ])('renders %j as kramdown does', (text, html) => {
-  if (typeof html === 'string') expect(shown(text)).toBe(html)
-  else expect(shown(text)).toMatch(html)
+  if (typeof html === 'string') expect(render(text)).toBe(html)
+  else expect(render(text)).toMatch(html)
 })
 
 test('leaves double backslashes in formulas unchanged', () => {

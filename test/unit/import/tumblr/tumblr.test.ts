@@ -15,8 +15,8 @@ import {
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 const post = (id: number, slug: string, type: string, inner: string, state = 'published'): string =>
@@ -26,7 +26,7 @@ const post = (id: number, slug: string, type: string, inner: string, state = 'pu
 const photo = (name: string): string =>
   `<photo caption="The ${name}"><photo-url max-width="1280">https://78.media.tumblr.com/a/tumblr_${name}_1280.png</photo-url>
    <photo-url max-width="75">https://78.media.tumblr.com/a/tumblr_${name}_75sq.png</photo-url></photo>`
-const table = `<?xml version="1.0" encoding="UTF-8"?>
+const postsXml = `<?xml version="1.0" encoding="UTF-8"?>
   <tumblr version="1.0"><posts>${[
     post(
       1,
@@ -68,33 +68,33 @@ const table = `<?xml version="1.0" encoding="UTF-8"?>
     post(8, 'later', 'regular', '<regular-body>Later</regular-body>', 'queued'),
     post(9, 'secret', 'regular', '<regular-body>Secret</regular-body>', 'private'),
   ].join('')}</posts></tumblr>`
-const pictures = { 'media/2_0.png': png, 'media/2_1.png': png }
+const images = { 'media/2_0.png': png, 'media/2_1.png': png }
 const pages = { 'posts/html/1.html': '<!DOCTYPE HTML><html><body><h1>One</h1></body></html>' }
 
-const zipOf = (files: Readonly<Record<string, CraftedFile['bytes']>>): Buffer =>
+const createZip = (files: Readonly<Record<string, CraftedFile['bytes']>>): Buffer =>
   craftedZip(Object.entries(files).map(([name, bytes]) => ({ name, bytes })))
 
 test.each<[string, Readonly<Record<string, CraftedFile['bytes']>>]>([
-  ['ann.zip', { 'ann.zip': zipOf({ ...pictures, ...pages, 'posts/posts.xml': table }) }],
+  ['ann.zip', { 'ann.zip': createZip({ ...images, ...pages, 'posts/posts.xml': postsXml }) }],
   [
     'new.zip',
     {
-      'new.zip': zipOf({
+      'new.zip': createZip({
         'ann/media/2_0.png': png,
         'ann/media/2_1.png': png,
-        'ann/posts.zip': zipOf({ 'posts.xml': table }),
+        'ann/posts.zip': createZip({ 'posts.xml': postsXml }),
       }),
     },
   ],
   [
     'unpacked',
     {
-      'unpacked/posts.zip': zipOf({ 'posts.xml': table }),
+      'unpacked/posts.zip': createZip({ 'posts.xml': postsXml }),
       'unpacked/media/2_0.png': png,
       'unpacked/media/2_1.png': png,
     },
   ],
-  ['posts/posts.xml', { ...pictures, 'posts/posts.xml': table }],
+  ['posts/posts.xml', { ...images, 'posts/posts.xml': postsXml }],
 ])('imports every Tumblr post type with images, tags and old URLs (%s)', async (path, files) => {
   writeInto(root, files)
   expect(await importInto(blog, join(root, path))).toBe(
@@ -106,17 +106,17 @@ test.each<[string, Readonly<Record<string, CraftedFile['bytes']>>]>([
     publishedAt: '2015-01-03T23:00:00.000Z',
     aliases: ['post/1', 'post/1/porto'],
   })
-  const bodyOf = async (slug: string): Promise<string> =>
+  const readBody = async (slug: string): Promise<string> =>
     (await postAt(blog, slug)).body.replaceAll('\\', '').trim()
-  expect(await bodyOf('porto')).toBe('By **train** [sic]')
-  expect(await bodyOf('sea')).toMatch(
+  expect(await readBody('porto')).toBe('By **train** [sic]')
+  expect(await readBody('sea')).toMatch(
     /^!\[\]\(\/media\/2-0-\w+\.png\)\n\nThe sea\n\n!\[\]\(\/media\/2-\w+-\w+\.png\)\n\nThe pier\n\nBlue$/,
   )
-  expect(await bodyOf('said')).toBe('> Slowly.\n\nBob')
-  expect(await bodyOf('asked')).toBe('> Why?\n\nWhy not.')
-  expect(await bodyOf('chat')).toBe('**A:** Tea?\n\n**B:** Yes.')
-  expect(await bodyOf('film')).toContain('https://youtu.be/abc')
-  expect(await bodyOf('page')).toBe('[Trains](https://trains.example/)')
+  expect(await readBody('said')).toBe('> Slowly.\n\nBob')
+  expect(await readBody('asked')).toBe('> Why?\n\nWhy not.')
+  expect(await readBody('chat')).toBe('**A:** Tea?\n\n**B:** Yes.')
+  expect(await readBody('film')).toContain('https://youtu.be/abc')
+  expect(await readBody('page')).toBe('[Trains](https://trains.example/)')
   for (const slug of ['later', 'secret']) expect((await anyPostAt(blog, slug)).status).toBe('draft')
 })
 

@@ -51,13 +51,13 @@ test('reports comment progress before the post is finished', async () => {
   writeFileSync(file, [...wordpressExport({ posts: 1, comments: 501 })].join(''))
   const blog = await blogOn(memoryRiak())
   onTestFinished(() => blog.stop())
-  const heard: (number | 'done')[] = []
+  const events: (number | 'done')[] = []
   await importFrom(await openWxr(file, { html: 'markdown', media: undefined }), blog, {
     listener: {
       ...hears(),
-      commented: (count) => heard.push(count),
-      done: () => heard.push('done'),
+      commented: (count) => events.push(count),
+      done: () => events.push('done'),
     },
   })
-  expect(heard).toEqual([500, 501, 'done'])
+  expect(events).toEqual([500, 501, 'done'])
 })

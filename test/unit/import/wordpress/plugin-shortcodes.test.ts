@@ -5,10 +5,10 @@ import { cpuMs } from '../../../support/cpu-ms.ts'
 import { convertPluginShortcodes } from '../../../../src/import/old-blog/plugin-shortcodes.ts'
 import type { FindImages } from '../../../../src/import/old-blog/shortcodes.ts'
 
-const pictures: FindImages = ({ ids }) =>
+const images: FindImages = ({ ids }) =>
   ids.map((id) => ({ url: `/${id}.jpg`, alt: '', caption: '' }))
-const seen = (text: string): string | undefined =>
-  htmlToMarkdown(autop(convertPluginShortcodes(text, pictures).html))
+const convert = (text: string): string | undefined =>
+  htmlToMarkdown(autop(convertPluginShortcodes(text, images).html))
 
 test.each([
   [
@@ -62,7 +62,7 @@ test.each([
   ['a self-closing map to nothing', 'Here:\n\n[my_map zoom=3 /]', 'Here:'],
   ['a shopping cart to nothing', 'Cart:\n\n[woocommerce_cart]\n\nBye', 'Cart:\n\nBye'],
 ])('convertPluginShortcodes converts %s', (_what, text, markdown) => {
-  expect(seen(text)).toBe(markdown)
+  expect(convert(text)).toBe(markdown)
 })
 
 test.each([
@@ -73,18 +73,18 @@ test.each([
   'in [my_list] or list[my_index]',
   'thanks [and to <a href="https://a.example/">Ann</a>, too]',
 ])('keeps brackets that are not shortcodes: %s', (text) => {
-  expect(convertPluginShortcodes(text, pictures)).toEqual({ html: text, gone: [] })
+  expect(convertPluginShortcodes(text, images)).toEqual({ html: text, gone: [] })
 })
 
 test('reports each removed shortcode name once', () => {
   const text = '[a_b c="1"][a_b c="2"][d_e]f[/d_e] [[a_b c="3"]]'
-  expect(convertPluginShortcodes(text, pictures).gone).toEqual(['a_b', 'd_e'])
+  expect(convertPluginShortcodes(text, images).gone).toEqual(['a_b', 'd_e'])
 })
 
 test('handles many brackets in linear time', () => {
   const begun = cpuMs()
   for (const part of ['[a', '[a b=', '[/a', '[a_b] ', '[a b="1"] ', '[a b="1" '])
-    convertPluginShortcodes(part.repeat(200_000), pictures)
-  convertPluginShortcodes(`[a${' b=1'.repeat(100_000)} c]`, pictures)
+    convertPluginShortcodes(part.repeat(200_000), images)
+  convertPluginShortcodes(`[a${' b=1'.repeat(100_000)} c]`, images)
   expect(cpuMs() - begun).toBeLessThan(10_000)
 })

@@ -22,28 +22,28 @@ const preview = fileURLToPath(
 
 let root: string
 let blog: Blog
-let said: string[]
-emptyForEach((...made) => {
-  ;[root, blog] = made
+let notes: string[]
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
-async function bring(
+async function runImport(
   path: string,
   isDryRun = false,
   options: Partial<FormatOptions> = {},
   into: Blog = blog,
 ): Promise<ImportReport> {
-  said = []
+  notes = []
   const source = await openWxr(path, { html: 'markdown', media: undefined, ...options })
-  return importFrom(source, into, { listener: hears(said), isDryRun })
+  return importFrom(source, into, { listener: hears(notes), isDryRun })
 }
 
-const bringXml = (
+const importXml = (
   xml: string | Uint8Array,
   options: Partial<FormatOptions> = {},
 ): Promise<ImportReport> => {
   writeFileSync(join(root, 'export.xml'), xml)
-  return bring(join(root, 'export.xml'), false, options)
+  return runImport(join(root, 'export.xml'), false, options)
 }
 const channel = (items: string): string =>
   `<?xml version="1.0"?><rss xmlns:wp="http://wordpress.org/export/1.2/"><channel>${items}</channel></rss>`
@@ -62,7 +62,7 @@ describe('WXR import', () => {
   test('infers the time zone from local and UTC dates in winter and summer', async () => {
     const at = (id: number, local: string, gmt: string): string =>
       item(id, `<wp:post_date>${local}</wp:post_date>`).replace('2020-01-02 03:04:05', gmt)
-    await bringXml(
+    await importXml(
       channel(
         at(1, '2019-12-31 23:30:00', '2020-01-01 04:30:00') +
           at(2, '2020-07-01 08:00:00', '2020-07-01 12:00:00'),
@@ -78,9 +78,11 @@ describe('WXR import', () => {
       console.log('skipped: ../shared/data/theme-preview.xml is not there')
       skip()
     }
-    expect(counts(await bring(preview, true))).toBe('created 7, updated 0, unchanged 0, failed 0')
+    expect(counts(await runImport(preview, true))).toBe(
+      'created 7, updated 0, unchanged 0, failed 0',
+    )
     expect((await blog.listings.page({ kind: 'all' }, { limit: 20 })).entries).toEqual([])
-    const report = await bring(preview)
+    const report = await runImport(preview)
     expect(counts(report)).toBe('created 7, updated 0, unchanged 0, failed 0')
     expect(report.commentsCreated).toBe(2)
     const hello = await post('hello-world')
@@ -92,7 +94,7 @@ describe('WXR import', () => {
     expect((await post('category-hierarchy')).tags).toHaveLength(4)
     expect((await post('html')).body).toContain('1. one, two\n   1. buckle my shoe')
     expect((await blog.posts.byAlias('?p=1')).kind).toBe('moved')
-    const again = await bring(preview)
+    const again = await runImport(preview)
     expect(counts(again)).toBe('created 0, updated 0, unchanged 7, failed 0')
     expect([again.commentsCreated, again.commentsUnchanged]).toEqual([0, 2])
   })
@@ -105,22 +107,22 @@ describe('WXR import', () => {
       comment(4, 3) +
       comment(5, 99) +
       comment(6, 0, '<wp:comment_type>pingback</wp:comment_type>')
-    const report = await bringXml(channel(item(1, more)))
+    const report = await importXml(channel(item(1, more)))
     expect(report.commentsCreated).toBe(5)
     const { comments } = await blog.comments.ofPost((await post('post-1')).id, { limit: 10 })
-    const idOf = (n: number) => comments.find(({ body }) => body === `Comment ${n}`)?.id
-    expect(comments.map(({ parent }) => parent)).toEqual([null, idOf(1), idOf(4), null, null])
-    expect(said).toContain('skipped: pingbacks and trackbacks')
+    const findId = (n: number) => comments.find(({ body }) => body === `Comment ${n}`)?.id
+    expect(comments.map(({ parent }) => parent)).toEqual([null, findId(1), findId(4), null, null])
+    expect(notes).toContain('skipped: pingbacks and trackbacks')
   })
 
   test('keeps moderation decisions and comment edits on a second run', async () => {
     const xml = channel(item(1, comment(1, 0) + comment(2, 0)))
-    await bringXml(xml)
+    await importXml(xml)
     const { id } = await post('post-1')
     const [first, second] = (await blog.comments.ofPost(id, { limit: 10 })).comments
     await blog.comments.moderate(first!.id, 'spam', 'mod')
     await blog.comments.edit(second!.id, { body: 'Edited' }, { verdict: 'approved' })
-    await bringXml(xml)
+    await importXml(xml)
     const { comments } = await blog.comments.ofPost(id, { limit: 10 })
     expect(comments.map(({ body }) => body)).toEqual(['Edited'])
   })
@@ -128,7 +130,7 @@ describe('WXR import', () => {
   test('imports private, scheduled and protected posts as drafts, and skips trash and menu items', async () => {
     const status = (n: number, name: string, more = ''): string =>
       item(n, more).replace('>publish<', `>${name}<`)
-    const report = await bringXml(
+    const report = await importXml(
       channel(
         status(1, 'private') +
           status(2, 'future') +
@@ -139,19 +141,19 @@ describe('WXR import', () => {
     )
     expect(counts(report)).toBe('created 3, updated 0, unchanged 0, failed 0')
     expect((await blog.listings.page({ kind: 'all' }, { limit: 20 })).entries).toEqual([])
-    expect(said).toContain('left out, as they are no posts: nav_menu_item')
+    expect(notes).toContain('left out, as they are no posts: nav_menu_item')
   })
 
   test('imports uploads next to the export as media', async () => {
     mkdirSync(join(root, 'wp-content/uploads/2020/01'), { recursive: true })
     writeFileSync(join(root, 'wp-content/uploads/2020/01/a.png'), 'png')
     const url = 'https://old.example/wp-content/uploads/2020/01/a-300x200.png'
-    const report = await bringXml(channel(item(1, '', `<img src="${url}" alt="A" />`)))
+    const report = await importXml(channel(item(1, '', `<img src="${url}" alt="A" />`)))
     expect(report.files).toBe(1)
     expect((await post('post-1')).body).toMatch(/^!\[A\]\(\/media\/a-\w+\.png\)/)
   })
 
-  const pictured =
+  const itemWithImages =
     '<link>https://old.example</link>' +
     item(
       1,
@@ -161,33 +163,33 @@ describe('WXR import', () => {
 
   test('opens no socket without --fetch-media', async () => {
     const connect = vi.spyOn(Socket.prototype, 'connect')
-    const report = await bringXml(channel(pictured))
+    const report = await importXml(channel(itemWithImages))
     expect(report.files).toBe(0)
-    expect(said).toContain('links that still point to files on the old site')
+    expect(notes).toContain('links that still point to files on the old site')
     expect(connect).not.toHaveBeenCalled()
     connect.mockRestore()
   })
 
   test('downloads media once with --fetch-media, and keeps it on a later run without the flag', async () => {
-    const asked: string[] = []
-    const get = (address: string): Promise<Uint8Array> => {
-      asked.push(address)
+    const requested: string[] = []
+    const get = (url: string): Promise<Uint8Array> => {
+      requested.push(url)
       return Promise.resolve(Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'))
     }
     const fetched = await openFetchedMedia({ get })
-    const report = await bringXml(channel(pictured), { fetched })
+    const report = await importXml(channel(itemWithImages), { fetched })
     expect(report.files).toBe(1)
     await fetched.close()
     const later = await openFetchedMedia({ get })
-    const again = await bringXml(channel(pictured), { fetched: later })
+    const again = await importXml(channel(itemWithImages), { fetched: later })
     await later.close()
     expect(counts(again)).toBe('created 0, updated 0, unchanged 1, failed 0')
-    expect(asked, 'requested only once across two runs').toEqual([
+    expect(requested, 'requested only once across two runs').toEqual([
       'https://old.example/wp-content/uploads/a.png',
     ])
     const { body } = await post('post-1')
     expect(body).toMatch(/!\[A\]\(\/media\/a-\w+\.png\)!\[B\]\(https:\/\/x\.example\/b\.png\)/)
-    expect(counts(await bringXml(channel(pictured)))).toBe(
+    expect(counts(await importXml(channel(itemWithImages)))).toBe(
       'created 0, updated 0, unchanged 1, failed 0',
     )
   })
@@ -201,7 +203,7 @@ describe('WXR import', () => {
       link('https://old.example/elsewhere/') +
       link('https://other.example/?p=2') +
       '\n\nhttps://old.example/?p=2\n\n<a href="https://old.example/?p=2">https://old.example/?p=2</a>'
-    const report = await bringXml(
+    const report = await importXml(
       channel(
         '<wp:base_site_url>http://wordpress.com/</wp:base_site_url>' +
           '<wp:base_blog_url>https://old.example</wp:base_blog_url>' +
@@ -216,14 +218,14 @@ describe('WXR import', () => {
         '[https://old.example/?p=2](/posts/post-2)\n\n[https://old.example/?p=2](/posts/post-2)\n',
     )
     const kind = 'links between posts rewritten to their new URLs'
-    expect(report.noted.find((each) => each.kind === kind)?.count).toBe(5)
+    expect(report.noted.find((note) => note.kind === kind)?.count).toBe(5)
   })
 
   test('converts classic paragraphs, code and captions', async () => {
     const content =
       'One\ntwo\n\nThree [[x]] $BIGCMS\n\n[code lang="js"]\na &lt; b\n\nc\n[/code]\n\n' +
       '[caption id="1"]<img src="https://x.example/a.png" alt="A" /> Words[/caption]<!--more-->'
-    await bringXml(channel(item(1, '', content)))
+    await importXml(channel(item(1, '', content)))
     expect((await post('post-1')).body).toBe(
       'One\\\ntwo\n\nThree \\[x\\] $BIGCMS\n\n```js\na < b\n\nc\n```\n\n![A](https://x.example/a.png "Words")\n',
     )
@@ -334,7 +336,7 @@ describe('WordPress blocks', () => {
     ],
     ['nextpage', '<!--nextpage--><p>U</p>', '***\n\nU\n'],
   ])('converts a block: %s', async (name, html, markdown) => {
-    await bringXml(channel(item(1, '', block(name, html))))
+    await importXml(channel(item(1, '', block(name, html))))
     expect((await post('post-1')).body).toBe(markdown)
   })
 
@@ -343,7 +345,7 @@ describe('WordPress blocks', () => {
       '<!-- wp:latest-posts {"postsToShow":3} /--><!-- wp:spacer /-->' +
       '<!-- wp:acf/quote {"data":{"words":"Said \\u003cb\\u003eso\\u003c/b\\u003e","_words":"field_1"}} /-->' +
       '<!-- wp:block {"ref":99} /-->'
-    const report = await bringXml(channel(item(1, '', text)))
+    const report = await importXml(channel(item(1, '', text)))
     expect((await post('post-1')).body).toBe('Said so\n')
     expect(report.noted.map(({ kind, examples }) => [kind, examples[0]?.text])).toEqual([
       ['synced patterns missing from the export', '1 missing'],
@@ -356,10 +358,10 @@ describe('WordPress blocks', () => {
     const pattern = (id: number, text: string): string =>
       item(id, '', text).replace('>post<', '>wp_block<')
     const show = (id: number): string => `<!-- wp:block {"ref":${id}} /-->`
-    const shown = Array.from({ length: 20 }, () => show(9)).join('')
-    const report = await bringXml(
+    const rendered = Array.from({ length: 20 }, () => show(9)).join('')
+    const report = await importXml(
       channel(
-        item(1, '', `A ${show(8)}`) + pattern(8, `B ${show(8)}`) + item(2, '', shown),
+        item(1, '', `A ${show(8)}`) + pattern(8, `B ${show(8)}`) + item(2, '', rendered),
       ).replace('</channel>', `${pattern(9, `${'x'.repeat(300_000)}${show(9)}`)}</channel>`),
     )
     expect(counts(report)).toMatch(/^created 1, updated 0, unchanged 0, failed 1$/)
@@ -371,30 +373,30 @@ describe('WordPress blocks', () => {
       `<wp:postmeta><wp:meta_key>footnotes</wp:meta_key><wp:meta_value><![CDATA[${value}]]></wp:meta_value></wp:postmeta>` +
       '<wp:postmeta><wp:meta_key>_yoast_wpseo_title</wp:meta_key><wp:meta_value>x</wp:meta_value></wp:postmeta>'
     const text = '<p>Said<sup><a id="f1-link" href="#f1">1</a></sup></p><!-- wp:footnotes /-->'
-    await bringXml(channel(item(1, meta('[{"id":"f1","content":"By <em>Ann</em>"}]'), text)))
+    await importXml(channel(item(1, meta('[{"id":"f1","content":"By <em>Ann</em>"}]'), text)))
     expect((await post('post-1')).body).toBe(
       'Said<sup><a id="f1-link"></a>[1](#f1)</sup>\n\n***\n\n1. <a id="f1"></a>By *Ann* [↩](#f1-link)\n',
     )
-    await bringXml(channel(item(2, meta('not JSON'), text)))
-    expect(said).toContain('unreadable footnotes')
+    await importXml(channel(item(2, meta('not JSON'), text)))
+    expect(notes).toContain('unreadable footnotes')
   })
 })
 
 describe('malformed or malicious WXR files', () => {
   test('imports the start of a truncated file and reports the truncation', async () => {
-    const whole = channel(item(1) + item(2))
-    const report = await bringXml(whole.slice(0, whole.indexOf('Post 2') + 200))
+    const full = channel(item(1) + item(2))
+    const report = await importXml(full.slice(0, full.indexOf('Post 2') + 200))
     expect(counts(report)).toBe('created 1, updated 0, unchanged 0, failed 1')
-    expect(said).toContain('"Post 2": the file ends in the middle of it')
+    expect(notes).toContain('"Post 2": the file ends in the middle of it')
   })
 
   test('does not expand internal or external entities', async () => {
     const dtd =
       '<!DOCTYPE rss [<!ENTITY a "aaaaaaaaaa"><!ENTITY b "&a;&a;&a;"><!ENTITY c SYSTEM "file:///etc/passwd">]>'
     const xml = channel(item(1).replace('Post 1', 'Post &b;&c;')).replace('<rss', `${dtd}<rss`)
-    expect(counts(await bringXml(xml))).toBe('created 1, updated 0, unchanged 0, failed 0')
+    expect(counts(await importXml(xml))).toBe('created 1, updated 0, unchanged 0, failed 0')
     expect((await post('post-1')).title).toBe('Post &b;&c;')
-    expect(said).toContain('files with custom XML entities')
+    expect(notes).toContain('files with custom XML entities')
   })
 
   test('handles a very large number of unclosed tags in linear time', async () => {
@@ -403,7 +405,7 @@ describe('malformed or malicious WXR files', () => {
       ...['<pre>', '<div>x', '<em>a', '[[code]', '<a wp-block-file__button '],
     ]
     const items = openings.map((opening, at) => item(at + 1, '', opening.repeat(40_000)))
-    const report = await bringXml(channel(items.join('')))
+    const report = await importXml(channel(items.join('')))
     expect(report.created + report.failed).toBe(openings.length)
   }, 60_000)
 
@@ -411,52 +413,52 @@ describe('malformed or malicious WXR files', () => {
     const xml = channel(item(1, '', 'a\u0000b ]]]]><![CDATA[> c') + item(2, '', 'BAD'))
     const bytes = Buffer.from(xml)
     bytes[bytes.indexOf('BAD')] = 0xff
-    expect(counts(await bringXml(bytes))).toBe('created 2, updated 0, unchanged 0, failed 0')
+    expect(counts(await importXml(bytes))).toBe('created 2, updated 0, unchanged 0, failed 0')
     expect((await post('post-1')).body).toBe('ab \\]\\]> c\n')
   })
 
   test('reports an oversized item and imports the following ones', async () => {
-    const report = await bringXml(channel(item(1, '', 'x'.repeat(36_000_000)) + item(2) + item(3)))
+    const report = await importXml(channel(item(1, '', 'x'.repeat(36_000_000)) + item(2) + item(3)))
     expect(report.failed).toBe(1)
-    expect(said).toContainEqual(expect.stringContaining('larger than 32 MiB'))
+    expect(notes).toContainEqual(expect.stringContaining('larger than 32 MiB'))
     expect((await post('post-3')).title).toBe('Post 3')
   })
 
   test('elements are nested too deeply cost one item, and no time', async () => {
     const deep = item(2, '<x>'.repeat(100_000) + '</x>'.repeat(100_000))
-    const report = await bringXml(channel(item(1) + deep + item(3) + deep + item(4)))
+    const report = await importXml(channel(item(1) + deep + item(3) + deep + item(4)))
     expect(counts(report)).toBe('created 3, updated 0, unchanged 0, failed 2')
   })
 
   test('keeps the first 100 of 10,000 tags, and numbers duplicate slugs', async () => {
     const tags = Array.from({ length: 10_000 }, (_, n) => `<category>t${n}</category>`).join('')
-    const report = await bringXml(channel(item(1, tags) + item(2).replace('post-2', 'post-1')))
+    const report = await importXml(channel(item(1, tags) + item(2).replace('post-2', 'post-1')))
     expect(counts(report)).toBe('created 2, updated 0, unchanged 0, failed 0')
     expect((await post('post-1')).tags).toHaveLength(100)
     expect((await post('post-1-2')).title).toBe('Post 2')
   })
 
   test('imports complete items and reports the partial one when truncated at any offset', async () => {
-    const whole = channel(item(1, comment(1, 0)) + item(2, comment(2, 0)) + item(3))
-    const ends = [...whole.matchAll(/<\/item>/g)].map(({ index }) => index + '</item>'.length)
+    const full = channel(item(1, comment(1, 0)) + item(2, comment(2, 0)) + item(3))
+    const ends = [...full.matchAll(/<\/item>/g)].map(({ index }) => index + '</item>'.length)
     await fc.assert(
       fc.asyncProperty(
-        fc.integer({ min: whole.indexOf('<item>') + 6, max: whole.length - 16 }),
+        fc.integer({ min: full.indexOf('<item>') + 6, max: full.length - 16 }),
         async (at) => {
-          const own = await blogOn(memoryRiak())
+          const target = await blogOn(memoryRiak())
           try {
             const file = join(root, 'cut.xml')
-            writeFileSync(file, whole.slice(0, at))
-            const report = await bring(file, false, {}, own)
+            writeFileSync(file, full.slice(0, at))
+            const report = await runImport(file, false, {}, target)
             const before = ends.filter((end) => end <= at)
-            const isWithin = whole.slice(before.at(-1) ?? 0, at).includes('<item>')
+            const isWithin = full.slice(before.at(-1) ?? 0, at).includes('<item>')
             expect([report.created, report.failed]).toEqual([before.length, isWithin ? 1 : 0])
             expect(report.commentsCreated).toBe(Math.min(before.length, 2))
-            expect(said).toContain('truncated files')
-            const { entries } = await own.listings.page({ kind: 'all' }, { limit: 10 })
+            expect(notes).toContain('truncated files')
+            const { entries } = await target.listings.page({ kind: 'all' }, { limit: 10 })
             expect(entries).toHaveLength(before.length)
           } finally {
-            await own.stop()
+            await target.stop()
           }
         },
       ),
@@ -473,17 +475,17 @@ describe('malformed or malicious WXR files', () => {
     ['XML 1.1', 'utf8', '<?xml version="1.1" encoding="UTF-8"?>'],
   ] as const)('reads %s', async (_name, encoding, head) => {
     const xml = channel(item(1, '', 'Größe')).replace('<?xml version="1.0"?>', head)
-    await bringXml(Buffer.from(xml, encoding))
+    await importXml(Buffer.from(xml, encoding))
     expect((await post('post-1')).body).toBe('Größe\n')
   })
 })
 
 describe('compressed WXR exports', () => {
-  const bringPacked = (name: string, bytes: Uint8Array): Promise<ImportReport> => {
+  const importCompressed = (name: string, bytes: Uint8Array): Promise<ImportReport> => {
     writeFileSync(join(root, name), bytes)
-    return bring(join(root, name))
+    return runImport(join(root, name))
   }
-  const zipOf = async (files: Readonly<Record<string, string>>): Promise<Buffer> => {
+  const createZip = async (files: Readonly<Record<string, string>>): Promise<Buffer> => {
     const zip = new ZipFile()
     for (const [name, text] of Object.entries(files)) zip.addBuffer(Buffer.from(text), name)
     zip.end()
@@ -493,14 +495,17 @@ describe('compressed WXR exports', () => {
   test('reads gzip, including the start of a truncated file', async () => {
     const filler = Array.from({ length: 20_000 }, (_, n) => (n * 7_919).toString(36)).join(' ')
     const packed = gzipSync(channel(item(1) + item(2, '', filler) + item(3)))
-    const cut = await bringPacked('cut.xml.gz', packed.subarray(0, packed.length - 40_000))
-    expect(counts(cut)).toBe('created 1, updated 0, unchanged 0, failed 1')
-    const whole = await bringPacked('export.xml.gz', packed)
-    expect(counts(whole)).toBe('created 2, updated 0, unchanged 1, failed 0')
+    const truncated = await importCompressed(
+      'cut.xml.gz',
+      packed.subarray(0, packed.length - 40_000),
+    )
+    expect(counts(truncated)).toBe('created 1, updated 0, unchanged 0, failed 1')
+    const full = await importCompressed('export.xml.gz', packed)
+    expect(counts(full)).toBe('created 2, updated 0, unchanged 1, failed 0')
   })
 
   test('resolves links and authors across the files of a zip', async () => {
-    const zip = await zipOf({
+    const zip = await createZip({
       'blog.002.xml': channel(
         '<wp:author><wp:author_login>ann</wp:author_login><wp:author_display_name>Ann B.</wp:author_display_name></wp:author>' +
           item(2),
@@ -509,7 +514,7 @@ describe('compressed WXR exports', () => {
       '__MACOSX/._blog.001.xml': 'no XML at all',
       'readme.txt': 'Hello',
     })
-    expect(counts(await bringPacked('blog.zip', zip))).toBe(
+    expect(counts(await importCompressed('blog.zip', zip))).toBe(
       'created 2, updated 0, unchanged 0, failed 0',
     )
     expect(await post('post-1')).toMatchObject({ author: 'Ann B.', body: '[two](/posts/post-2)\n' })
@@ -519,27 +524,29 @@ describe('compressed WXR exports', () => {
     const writer =
       '<wp:author><wp:author_login>jo</wp:author_login>' +
       '<wp:author_display_name><![CDATA[Jo &amp; the &#8220;Owls&#8221;]]></wp:author_display_name></wp:author>'
-    await bringXml(channel(writer + item(1, '<dc:creator>jo</dc:creator>')))
+    await importXml(channel(writer + item(1, '<dc:creator>jo</dc:creator>')))
     expect((await post('post-1')).author).toBe('Jo & the “Owls”')
   })
 
   test('reports a checksum mismatch found at the end of the file', async () => {
     const zip = craftedZip([{ name: 'blog.xml', bytes: channel(item(1)), isPacked: true, crc: 1 }])
-    const report = await bringPacked('blog.zip', zip)
+    const report = await importCompressed('blog.zip', zip)
     expect(counts(report)).toBe('created 1, updated 0, unchanged 0, failed 0')
     expect(report.noted.map(({ kind }) => kind)).toContain('files with a checksum mismatch')
   })
 
   test('rejects a gzip bomb', async () => {
     const bomb = gzipSync(Buffer.alloc(96_000_000, ' '))
-    await expect(bringPacked('bomb.xml.gz', bomb)).rejects.toThrow('times its size')
+    await expect(importCompressed('bomb.xml.gz', bomb)).rejects.toThrow('times its size')
   })
 
   test('rejects a zip that is corrupt or has no XML file', async () => {
-    await expect(bringPacked('a.zip', await zipOf({ 'a.txt': 'a' }))).rejects.toThrow(
+    await expect(importCompressed('a.zip', await createZip({ 'a.txt': 'a' }))).rejects.toThrow(
       'no .xml file',
     )
-    const zip = await zipOf({ 'a.xml': channel(item(1)) })
-    await expect(bringPacked('b.zip', zip.subarray(0, 60))).rejects.toThrow('no whole zip file')
+    const zip = await createZip({ 'a.xml': channel(item(1)) })
+    await expect(importCompressed('b.zip', zip.subarray(0, 60))).rejects.toThrow(
+      'no whole zip file',
+    )
   })
 })

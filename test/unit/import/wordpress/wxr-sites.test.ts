@@ -21,11 +21,11 @@ import { openWxr } from '../../../../src/import/wordpress/wxr-source.ts'
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
-async function bring(
+async function runImport(
   version: WxrVersion,
   items: readonly WordpressItem[],
   options: Partial<FormatOptions> = {},
@@ -36,7 +36,7 @@ async function bring(
   return importFrom(source, blog)
 }
 
-const kindsOf = (report: ImportReport): Record<string, number> =>
+const countNotes = (report: ImportReport): Record<string, number> =>
   Object.fromEntries(report.noted.map(({ kind, count }) => [kind, count]))
 const post = (slug: string): Promise<PostView> => postAt(blog, slug)
 
@@ -45,9 +45,9 @@ function pages(): (path: string) => Promise<{ status: string; text: string }> {
   const config = { publicUrl: 'https://new.example', trustProxy: 0, secret: 'a secret of tests' }
   const app = createApp({ blog, clock: realClock(), log: recordingLog(), config })
   return async (path) => {
-    const answer = await app.request(path)
-    const status = `${answer.status} ${answer.headers.get('location') ?? ''}`.trim()
-    return { status, text: await answer.text() }
+    const response = await app.request(path)
+    const status = `${response.status} ${response.headers.get('location') ?? ''}`.trim()
+    return { status, text: await response.text() }
   }
 }
 
@@ -102,7 +102,7 @@ const site: readonly WordpressItem[] = [
 
 describe.each(['1.0', '1.1', '1.2'] as const)('a site exported as WXR %s', (version) => {
   test('imports posts, authors, terms, threads and dates, and counts skipped items', async () => {
-    const report = await bring(version, site)
+    const report = await runImport(version, site)
     expect(report).toMatchObject({ created: 8, failed: 0, commentsCreated: 5 })
     const hello = await post('hello')
     expect(hello).toMatchObject({
@@ -123,7 +123,7 @@ describe.each(['1.0', '1.1', '1.2'] as const)('a site exported as WXR %s', (vers
     expect((await blog.comments.queue({ status: 'pending', limit: 10 })).comments).toHaveLength(1)
     const listed = await blog.listings.page({ kind: 'all' }, { limit: 20 })
     expect(listed.entries.map(({ slug }) => slug).sort()).toEqual(['by-bob', 'hello', 'pen'])
-    expect(kindsOf(report)).toMatchObject({
+    expect(countNotes(report)).toMatchObject({
       'posts with a password, which are drafts now': 1,
       'scheduled posts (their date is kept), which are drafts now': 1,
       'private posts, which are drafts now': 1,
@@ -139,13 +139,13 @@ describe.each(['1.0', '1.1', '1.2'] as const)('a site exported as WXR %s', (vers
 })
 
 test('every old WordPress URL redirects to its new equivalent', async () => {
-  const picture = `${oldSite}/wp-content/uploads/2020/02/map.png`
-  await bring('1.2', [
+  const image = `${oldSite}/wp-content/uploads/2020/02/map.png`
+  await runImport('1.2', [
     ...site,
-    { id: 9, title: 'Map', slug: 'map', type: 'attachment', parent: 1, file: picture },
+    { id: 9, title: 'Map', slug: 'map', type: 'attachment', parent: 1, file: image },
   ])
   const page = pages()
-  const leads = async (path: string): Promise<string> => (await page(path)).status
+  const getStatus = async (path: string): Promise<string> => (await page(path)).status
   for (const [path, to] of [
     ['/?p=1', '/posts/hello'],
     ['/?page_id=3', '/pages/about-us'],
@@ -162,23 +162,23 @@ test('every old WordPress URL redirects to its new equivalent', async () => {
     ['/feed/', '/feed.rss'],
     ['/feed/atom/', '/feed.atom'],
   ] as const) {
-    expect(await leads(path), path).toBe(`301 ${to}`)
-    expect(await leads(to), to).toBe('200')
+    expect(await getStatus(path), path).toBe(`301 ${to}`)
+    expect(await getStatus(to), to).toBe('200')
   }
   for (const path of ['/?p=4', '/2020/02/03/secret/', '/?p=8']) {
-    expect(await leads(path), path).toBe('404')
+    expect(await getStatus(path), path).toBe('404')
   }
 })
 
 test('imports old URLs and lazy-loaded images from a Squarespace export', async () => {
   const path = join(root, 'squarespace.xml')
-  const picture = 'https://pictures.example/boat.jpg'
+  const image = 'https://pictures.example/boat.jpg'
   writeFileSync(
     path,
     `<?xml version="1.0"?><rss xmlns:wp="http://wordpress.org/export/1.2/"><channel><link>https://old.example</link>
 <item><title>Boats</title><link>/blog/2023/4/5/boats.html</link><content:encoded><![CDATA[<p>One</p>
-<div><noscript><img src="${picture}" /></noscript><img class="thumb"
-  data-src="${picture}"
+<div><noscript><img src="${image}" /></noscript><img class="thumb"
+  data-src="${image}"
   alt="A boat" /></div>]]></content:encoded>
 <wp:post_name>2023/4/5/boats.html</wp:post_name><wp:post_type>post</wp:post_type><wp:post_id>4</wp:post_id>
 <wp:status>publish</wp:status><pubDate>Wed, 05 Apr 2023 14:42:38 +0000</pubDate>
@@ -188,7 +188,7 @@ test('imports old URLs and lazy-loaded images from a Squarespace export', async 
   expect(await post('boats')).toMatchObject({
     author: 'ann',
     aliases: ['?p=4', 'blog/2023/4/5/boats.html'],
-    body: `One\n\n![A boat](${picture})\n`,
+    body: `One\n\n![A boat](${image})\n`,
   })
 })
 
@@ -197,7 +197,10 @@ describe.each(['markdown', 'keep'] as const)('WXR import with --html %s', (html)
   const files = ['a.png', 'b.png', 'talk.mp3']
 
   /** Imports a post and returns its rendered body. */
-  async function shown(content: string, more: readonly WordpressItem[] = []): Promise<string> {
+  async function importAndRender(
+    content: string,
+    more: readonly WordpressItem[] = [],
+  ): Promise<string> {
     for (const name of files) {
       const path = join(root, 'wp-content/uploads/2020/02', name)
       mkdirSync(dirname(path), { recursive: true })
@@ -214,9 +217,13 @@ describe.each(['markdown', 'keep'] as const)('WXR import with --html %s', (html)
       excerpt: name === 'a.png' ? 'A & co' : '',
       meta: { _wp_attachment_image_alt: `Alt ${name}` },
     }))
-    await bring('1.2', [{ id: 40, title: 'Text', slug: 'text', content }, ...attached, ...more], {
-      html,
-    })
+    await runImport(
+      '1.2',
+      [{ id: 40, title: 'Text', slug: 'text', content }, ...attached, ...more],
+      {
+        html,
+      },
+    )
     const { text } = await pages()('/posts/text')
     return (
       /<div class="prose e-content" dir="auto">([\s\S]*?)<\/div>\s*<footer/
@@ -231,7 +238,7 @@ describe.each(['markdown', 'keep'] as const)('WXR import with --html %s', (html)
       `<!-- wp:image --><figure class="wp-block-image"><img src="${upload('a.png')}" alt="Alt a.png"/><figcaption>A &amp; co</figcaption></figure><!-- /wp:image -->` +
       `<!-- wp:image --><figure class="wp-block-image"><img src="${upload('b.png')}" alt="Alt b.png"/></figure><!-- /wp:image -->` +
       '</figure><!-- /wp:gallery -->'
-    const page = await shown(`[gallery]\n\n[gallery ids="51,50"]\n\n${block}`)
+    const page = await importAndRender(`[gallery]\n\n[gallery ids="51,50"]\n\n${block}`)
     const galleries = [...page.matchAll(/class="gallery">([\s\S]*?)<\/(?:div|figure)>\s*(?=<|$)/g)]
     expect(galleries.length, page).toBeGreaterThanOrEqual(3)
     expect(page.match(/<img src="\/media\/a-[0-9a-v]{12}\.png"/g)).toHaveLength(3)
@@ -240,7 +247,7 @@ describe.each(['markdown', 'keep'] as const)('WXR import with --html %s', (html)
   })
 
   test('renders captions, embeds, players, page breaks and patterns without leftover markup', async () => {
-    const page = await shown(
+    const page = await importAndRender(
       `[caption id="x" width="300"]<img src="${upload('a.png')}" alt="A" /> Under it[/caption]\n\n` +
         '[embed width="1"]https://films.example/1[/embed]\n\nBefore<!--more-->\n\nAfter\n\n<!--nextpage-->\n\n' +
         `[audio mp3="${upload('talk.mp3')}"][/audio]\n\n<!-- wp:block {"ref":70} /-->\n\n` +

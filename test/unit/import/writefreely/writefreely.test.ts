@@ -11,8 +11,8 @@ import {
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 const post = (id: string, title: string): object => ({
@@ -29,8 +29,8 @@ test('imports public write.as blogs as published, and private blogs and drafts a
     { alias: 'ann', public: true, posts: [post('abc1', 'To Porto'), post('abc2', '')] },
     { alias: 'secret', public: false, posts: [post('abc3', 'Diary')] },
   ]
-  const whole = { username: 'ann', posts: [{ ...post('abc4', 'Not yet') }], collections }
-  writeInto(root, { 'ann.json': JSON.stringify(whole, null, 2) })
+  const full = { username: 'ann', posts: [{ ...post('abc4', 'Not yet') }], collections }
+  writeInto(root, { 'ann.json': JSON.stringify(full, null, 2) })
   expect(await importInto(blog, join(root, 'ann.json'))).toBe(
     'created 4, updated 0, unchanged 0, failed 0',
   )

@@ -28,8 +28,8 @@ test.each([
 test.each([
   ['::: details The answer\n42\n:::', '<details><summary>The answer</summary>\n\n42\n\n</details>'],
   ['??? note "A < B"\n    42', '<details><summary>A &lt; B</summary>\n\n42\n\n</details>'],
-])('converts a collapsible callout to a details element: %s', (text, shown) => {
-  expect(convertCallouts(text).trim()).toBe(shown)
+])('converts a collapsible callout to a details element: %s', (text, rendered) => {
+  expect(convertCallouts(text).trim()).toBe(rendered)
 })
 
 test("puts each tab's name above its content", () => {
@@ -45,8 +45,8 @@ test('keeps code inside a callout, and following text outside it', () => {
 
 test('converts callouts nested in callouts and lists', () => {
   const text = '- a\n\n  ::: tip\n  b\n\n  :::: danger\n  c\n  ::::\n  :::\n- d'
-  const shown = convertCallouts(text).replace(/\n{2,}/g, '\n')
-  expect(shown).toBe('- a\n  > [!TIP]\n  > b\n  >\n  >\n  > > [!CAUTION]\n  > > c\n- d')
+  const rendered = convertCallouts(text).replace(/\n{2,}/g, '\n')
+  expect(rendered).toBe('- a\n  > [!TIP]\n  > b\n  >\n  >\n  > > [!CAUTION]\n  > > c\n- d')
 })
 
 test('unwraps tabs and columns', () => {

@@ -7,8 +7,8 @@ import { emptyForEach, importInto, writeInto } from '../../support/import-into.t
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 test.each([
@@ -58,10 +58,10 @@ test.each([
   ['blog.wpress', 'package.json\0\0\0', 'All-in-One WP Migration', 'Tools → Export'],
 ])(
   'identifies an unsupported format and suggests an alternative (%s)',
-  async (name, text, kind, way) => {
+  async (name, text, kind, advice) => {
     writeInto(root, { [name]: text })
     const importing = importInto(blog, join(root, name))
     await expect(importing).rejects.toThrow(kind)
-    await expect(importing).rejects.toThrow(way)
+    await expect(importing).rejects.toThrow(advice)
   },
 )

@@ -9,11 +9,11 @@ import { emptyForEach, writeInto } from '../../../support/import-into.ts'
 type Files = Readonly<Record<string, string | Uint8Array>>
 
 let root: string
-emptyForEach((made) => {
-  root = made
+emptyForEach((created) => {
+  root = created
 })
 
-interface Read {
+interface ReadResult {
   /** By slug. */
   readonly posts: Readonly<Record<string, SourcePost & { readonly files: number }>>
   /** Failures and notes reported during planning. */
@@ -21,7 +21,7 @@ interface Read {
   readonly zone: string | undefined
 }
 
-async function read(files: Files, codePage?: string): Promise<Read> {
+async function read(files: Files, codePage?: string): Promise<ReadResult> {
   writeInto(root, files)
   const said: string[] = []
   const plan = await markdownSource(await openSourceFolder(root, codePage)).plan(
@@ -36,16 +36,16 @@ async function read(files: Files, codePage?: string): Promise<Read> {
     },
   )
   const posts: Record<string, SourcePost & { readonly files: number }> = {}
-  for await (const brought of plan.posts()) {
-    const { post } = brought
-    const { body, files: found } = await brought.resolveFiles()
+  for await (const item of plan.posts()) {
+    const { post } = item
+    const { body, files: found } = await item.resolveFiles()
     posts[post.slug] = { ...post, body, files: found.length }
   }
   return { posts, said, zone: plan.timeZone }
 }
 
 const text = (head: string, body = 'Text\n'): string => `---\n${head}\n---\n${body}`
-const statusOf = ({ posts }: Read): unknown =>
+const statusBySlug = ({ posts }: ReadResult): unknown =>
   Object.fromEntries(Object.entries(posts).map(([slug, { status }]) => [slug, status]))
 
 describe('Jekyll', () => {
@@ -100,7 +100,7 @@ describe('Jekyll', () => {
       '_posts/old/2014-01-01-b.md': text('title: B'),
       '_notes/one.md': text('title: One'),
     })
-    expect(statusOf(found)).toEqual({ a: 'published', idea: 'draft', b: 'draft', one: 'draft' })
+    expect(statusBySlug(found)).toEqual({ a: 'published', idea: 'draft', b: 'draft', one: 'draft' })
   })
 
   test('resolves author names and removes raw tags from code', async () => {
@@ -212,7 +212,7 @@ target = "content/notes"
       'content/inner/one.md': text('title: One\ndate: 2024-01-01'),
       'notes/two.md': text('title: Two\ndate: 2024-01-01'),
     })
-    expect(statusOf(found)).toEqual({
+    expect(statusBySlug(found)).toEqual({
       tea: 'published',
       'tea-es-419': 'published',
       'tea-zh-hant-tw': 'published',
@@ -232,7 +232,7 @@ target = "content/notes"
       'content/posts/soup.old.md': day,
       'content/posts/v12/bread.md': day,
     })
-    expect(statusOf(found)).toEqual({
+    expect(statusBySlug(found)).toEqual({
       tea: 'published',
       'cake.inner': 'draft',
       list: 'draft',
@@ -252,7 +252,7 @@ target = "content/notes"
       'hugo.toml': "ignoreFiles = ['(a+)+$']\n",
       [`content/posts/${'a'.repeat(60)}-tea.md`]: text('title: Tea\ndate: 2024-01-01\nslug: tea'),
     })
-    expect(statusOf(found)).toEqual({ tea: 'draft' })
+    expect(statusBySlug(found)).toEqual({ tea: 'draft' })
   })
 
   test('imports files excluded by a mount as drafts', async () => {
@@ -272,7 +272,7 @@ target = "content/notes"
       'plans/garden.md': day,
       'plans/secret/party.md': day,
     })
-    expect(statusOf(found)).toEqual({
+    expect(statusBySlug(found)).toEqual({
       tea: 'published',
       cake: 'draft',
       'soup.inner': 'draft',
@@ -290,7 +290,7 @@ target = "content/notes"
       'blog/posts/tea.md': day,
       'content/posts/cake.md': day,
     })
-    expect(statusOf(found)).toEqual({ tea: 'published', cake: 'draft' })
+    expect(statusBySlug(found)).toEqual({ tea: 'published', cake: 'draft' })
   })
 
   test('finds a cover image at the site root or on an image service', async () => {
@@ -342,7 +342,7 @@ test('Zola: reads a date from the path, and imports draft sections and ignored f
     kind: 'post',
     publishedAt: '2015-05-15T00:00:00.000Z',
   })
-  expect(statusOf(found)).toEqual({ light: 'published', one: 'draft', 'two.private': 'draft' })
+  expect(statusBySlug(found)).toEqual({ light: 'published', one: 'draft', 'two.private': 'draft' })
 })
 
 describe('Astro', () => {
@@ -372,7 +372,7 @@ test('Eleventy: respects a literal draft flag in a JavaScript data file', async 
     'src/later/one.md': text('title: One\ndate: 2024-01-01'),
     'src/blog/two.md': text('title: Two\ndate: 2024-01-01'),
   })
-  expect(statusOf(found)).toEqual({ one: 'draft', two: 'published' })
+  expect(statusBySlug(found)).toEqual({ one: 'draft', two: 'published' })
 })
 
 test('Eleventy: imports _posts as posts and _drafts as drafts, and skips _includes', async () => {
@@ -382,7 +382,7 @@ test('Eleventy: imports _posts as posts and _drafts as drafts, and skips _includ
     'src/_drafts/two.md': text('title: Two\ndate: 2024-01-01'),
     'src/_includes/three.md': text('title: Three\ndate: 2024-01-01'),
   })
-  expect(statusOf(found)).toEqual({ one: 'published', two: 'draft' })
+  expect(statusBySlug(found)).toEqual({ one: 'published', two: 'draft' })
 })
 
 test('converts all wiki links if the site has a wiki link plugin', async () => {
@@ -412,7 +412,7 @@ test('Pelican: uses folders as categories, and imports undated articles as draft
     tags: ['a', 'b', 'bread'],
     publishedAt: '2013-07-29T22:02:00.000Z',
   })
-  expect(statusOf(found)).toEqual({ oven: 'published', idea: 'draft', me: 'draft' })
+  expect(statusBySlug(found)).toEqual({ oven: 'published', idea: 'draft', me: 'draft' })
 })
 
 test('Pelican: resolves links to files, posts and tags outside code', async () => {
@@ -437,7 +437,7 @@ test('Nikola: reads metadata from comments and .meta files', async () => {
     'posts/two.meta': '.. title: The second\n.. date: 2012-09-16 00:52:05 UTC\n.. tags: a, b\n',
   })
   expect(found.posts['two']).toMatchObject({ title: 'The second', tags: ['a', 'b'] })
-  expect(statusOf(found)).toEqual({ one: 'draft', two: 'published' })
+  expect(statusBySlug(found)).toEqual({ one: 'draft', two: 'published' })
 })
 
 test('Docusaurus: imports blog posts, pages and author names', async () => {
@@ -458,9 +458,9 @@ test('Docusaurus: imports blog posts, pages and author names', async () => {
 
 test('Obsidian: imports unmarked notes as drafts once any note is marked as public', async () => {
   const vault = { '.obsidian/app.json': '{}', 'a.md': '# A\n\nText', 'b.md': '# B\n\nText' }
-  expect(statusOf(await read(vault))).toEqual({ a: 'published', b: 'published' })
+  expect(statusBySlug(await read(vault))).toEqual({ a: 'published', b: 'published' })
   const mixed = { ...vault, 'b.md': text('publish: true', '# B\n') }
-  expect(statusOf(await read(mixed))).toEqual({ a: 'draft', b: 'published' })
+  expect(statusBySlug(await read(mixed))).toEqual({ a: 'draft', b: 'published' })
 })
 
 describe('Obsidian', () => {
@@ -478,7 +478,7 @@ describe('Obsidian', () => {
     })
     expect(Object.keys(posts)).toEqual(['oven'])
     for (const name of ['Plan', 'Wall.excalidraw', 'Mind', 'Forms/Day', 'templates/Week', 'Trip'])
-      expect(said.some((each) => each.startsWith(`${name}.md: left out: `))).toBe(true)
+      expect(said.some((item) => item.startsWith(`${name}.md: left out: `))).toBe(true)
   })
 
   test('removes Obsidian syntax and imports inline tags', async () => {
@@ -526,12 +526,15 @@ test('Nikola: resolves link:// URLs to posts, files and tags', async () => {
 
 test('Quarto and R Markdown: use the stored output if it is up to date', async () => {
   const source = text('title: Rye', '```{r}\nplot(1)\n```\n')
-  const kept = text(
+  const stored = text(
     'title: Rye',
     '::: {.cell}\n```{.r .cell-code}\nplot(1)\n```\n\n![](rye_files/figure-html/a.png){width=672}\n:::\n',
   )
   const results = (of: string): string =>
-    JSON.stringify({ hash: createHash('md5').update(of).digest('hex'), result: { markdown: kept } })
+    JSON.stringify({
+      hash: createHash('md5').update(of).digest('hex'),
+      result: { markdown: stored },
+    })
   const { posts, said } = await read({
     '_quarto.yml': 'project:\n  render: ["*.qmd", "*.Rmd"]\n',
     'posts/rye.qmd': source,
@@ -559,9 +562,9 @@ test('Hugo: converts figure shortcodes inside HTML', async () => {
     ),
     'content/posts/b.md': text('title: B\ndate: 2020-01-02', `<div class="row">\n  ${tag}\n</div>`),
   })
-  const picture = '![Rye](<https://a.example/r.png>)'
-  expect(posts['a']?.body).toBe(`One\n\n${picture}\n\nTwo [b](/posts/b)`)
-  expect(posts['b']?.body).toBe(`<div class="row">\n\n${picture}\n</div>`)
+  const image = '![Rye](<https://a.example/r.png>)'
+  expect(posts['a']?.body).toBe(`One\n\n${image}\n\nTwo [b](/posts/b)`)
+  expect(posts['b']?.body).toBe(`<div class="row">\n\n${image}\n</div>`)
 })
 
 test('Notion: strips ids from names and reads properties as metadata', async () => {
@@ -733,8 +736,8 @@ test.each([
   ['`{% comment %}` is how', '`{% comment %}` is how'],
   ['100%% sure %% of it', '100%% sure %% of it'],
   ['A {# that nothing closes', 'A {# that nothing closes'],
-])('removes complete template comments outside code: %j', async (body, shown) => {
-  expect((await read({ 'a.md': text('title: A', body) })).posts['a']?.body).toBe(shown)
+])('removes complete template comments outside code: %j', async (body, rendered) => {
+  expect((await read({ 'a.md': text('title: A', body) })).posts['a']?.body).toBe(rendered)
 })
 
 test('applies the rules of a site in a subfolder, including its image paths', async () => {
@@ -799,7 +802,7 @@ test('Medium: rewrites links between posts, including those on a custom domain',
   const page = (title: string, text: string): string =>
     `<article><header><h1 class="p-name">${title}</h1></header><section data-field="subtitle" class="p-summary">About it</section>
 <section data-field="body" class="e-content"><h3 class="graf graf--title">${title}</h3>${text}</section><footer></footer></article>`
-  const link = (address: string): string => `<p><a href="${address}">On</a></p>`
+  const link = (url: string): string => `<p><a href="${url}">On</a></p>`
   const { posts } = await read({
     'posts/2019-02-03_Dough-aa11bb22cc33.html': page(
       'Dough',
@@ -815,8 +818,8 @@ test('Medium: rewrites links between posts, including those on a custom domain',
 })
 
 test('Substack: removes subscribe and share buttons', async () => {
-  const button = (url: string, words: string): string =>
-    `<p class="button-wrapper" data-component-name="ButtonCreateButton"><a class="button primary" href="${url}"><span>${words}</span></a></p>`
+  const button = (url: string, label: string): string =>
+    `<p class="button-wrapper" data-component-name="ButtonCreateButton"><a class="button primary" href="${url}"><span>${label}</span></a></p>`
   const { posts } = await read({
     'posts.csv':
       'post_id,post_date,is_published,type,audience,title\n7.soup,2022-03-04T05:06:07Z,true,newsletter,everyone,Soup\n',

@@ -8,8 +8,8 @@ import { emptyForEach, importInto, postAt } from '../../../support/import-into.t
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 const item = (id: number, type: string, text: string, more = ''): string =>
@@ -17,36 +17,36 @@ const item = (id: number, type: string, text: string, more = ''): string =>
 <content:encoded><![CDATA[${text.replaceAll(']]>', ']]]]><![CDATA[>')}]]></content:encoded>
 <wp:post_date_gmt>2016-07-08 09:10:11</wp:post_date_gmt><wp:post_name>t${id}</wp:post_name>
 <wp:status>publish</wp:status><wp:post_type>${type}</wp:post_type>${more}</item>`
-const picture = (id: number, of: number): string =>
+const image = (id: number, parent: number): string =>
   item(
     id,
     'attachment',
     '',
-    `<wp:post_parent>${of}</wp:post_parent><wp:attachment_url>https://w.example/f/${id}.jpg</wp:attachment_url>`,
+    `<wp:post_parent>${parent}</wp:post_parent><wp:attachment_url>https://w.example/f/${id}.jpg</wp:attachment_url>`,
   )
 const meta = (name: string, value: string): string =>
   `<wp:postmeta><wp:meta_key>${name}</wp:meta_key><wp:meta_value><![CDATA[${value}]]></wp:meta_value></wp:postmeta>`
 
-async function textOf(text: string, others = ''): Promise<string> {
+async function importBody(text: string, others = ''): Promise<string> {
   const xml = `<rss xmlns:wp="w" xmlns:content="c"><channel><wp:wxr_version>1.2</wp:wxr_version>${others}${item(1, 'post', text)}</channel></rss>`
   writeFileSync(join(root, 'blog.xml'), xml)
-  said.length = 0
-  await importInto(blog, join(root, 'blog.xml'), said)
+  notes.length = 0
+  await importInto(blog, join(root, 'blog.xml'), notes)
   return (await postAt(blog, 't1')).body.trim()
 }
-const said: string[] = []
-const pictures = [picture(21, 1), picture(22, 1), picture(23, 5)].join('')
-const shown = (...ids: number[]): string =>
+const notes: string[] = []
+const images = [image(21, 1), image(22, 1), image(23, 5)].join('')
+const galleryMarkdown = (...ids: number[]): string =>
   ids.map((id) => `![](https://w.example/f/${id}.jpg)`).join('\n')
 
 test.each([
-  ['[gallery include="23, 21"]', shown(23, 21)],
-  ['[gallery exclude="21"]', shown(22)],
-  ['[gallery id="5" size="full"]', shown(23)],
-  ['[slideshow]', shown(21, 22)],
-  ['[envira-gallery images="22,23"]', shown(22, 23)],
+  ['[gallery include="23, 21"]', galleryMarkdown(23, 21)],
+  ['[gallery exclude="21"]', galleryMarkdown(22)],
+  ['[gallery id="5" size="full"]', galleryMarkdown(23)],
+  ['[slideshow]', galleryMarkdown(21, 22)],
+  ['[envira-gallery images="22,23"]', galleryMarkdown(22, 23)],
 ])('imports the images selected by %s', async (shortcode, body) => {
-  expect(await textOf(`A\n\n${shortcode}\n\nB`, pictures)).toBe(`A\n\n${body}\n\nB`)
+  expect(await importBody(`A\n\n${shortcode}\n\nB`, images)).toBe(`A\n\n${body}\n\nB`)
 })
 
 test.each([
@@ -54,7 +54,7 @@ test.each([
   'Salt[efn_note]Of the sea.[/efn_note] and pears[footnote]Of <em>ours</em>.[/footnote]\n\n[footnotes]',
   'Salt((Of the sea.)) and pears((Of <em>ours</em>.))',
 ])('moves footnotes below the body and links to them: %s', async (text) => {
-  const body = await textOf(text)
+  const body = await importBody(text)
   expect(body).toMatch(
     /^Salt<sup>.*\[1\]\(#([\w-]+)\)<\/sup> and pears<sup>.*\[2\]\(#[\w-]+\)<\/sup>\n/,
   )
@@ -66,7 +66,7 @@ test.each([
 test.each(['f((a b)) = c', '<code>x((a b c))</code>', 'a ((b c)) d'])(
   'keeps double parentheses that are not footnotes: %s',
   async (text) => {
-    expect(await textOf(text)).not.toContain('***')
+    expect(await importBody(text)).not.toContain('***')
   },
 )
 
@@ -75,19 +75,19 @@ const table = '| Day | Hours |\n| --- | --- |\n| Monday | 9 to 12<br>and later |
 
 test('inlines a TablePress table by its table id', async () => {
   const stored = item(40, 'tablepress_table', rows, meta('_tablepress_export_table_id', '7'))
-  expect(await textOf('Open:\n\n[table id=7 responsive=scroll /]\n\nCome!', stored)).toBe(
+  expect(await importBody('Open:\n\n[table id=7 responsive=scroll /]\n\nCome!', stored)).toBe(
     `Open:\n\n${table}\n\nCome!`,
   )
 })
 
 test('reports a TablePress table that no post uses', async () => {
-  await textOf('No table.', item(40, 'tablepress_table', rows))
-  expect(said).toContain('skipped: tables not used by any post')
+  await importBody('No table.', item(40, 'tablepress_table', rows))
+  expect(notes).toContain('skipped: tables not used by any post')
 })
 
 test('converts a table shortcode with inline cells', async () => {
   const text = '[table]\nDay,Hours\nMonday,"9 to 12"\n[/table]'
-  expect(await textOf(text)).toBe('| Day | Hours |\n| --- | --- |\n| Monday | 9 to 12 |')
+  expect(await importBody(text)).toBe('| Day | Hours |\n| --- | --- |\n| Monday | 9 to 12 |')
 })
 
 test.each([
@@ -97,17 +97,17 @@ test.each([
   ['<pre class="lang:php decode:true">$a = "[b]";\n$c = 1;</pre>', 'php'],
   ['<pre data-enlighter-language="php">$a = "[b]";\n$c = 1;</pre>', 'php'],
 ])("converts a plugin's code block and keeps its language: %s", async (text, language) => {
-  expect(await textOf(text)).toBe(`\`\`\`${language}\n$a = "[b]";\n$c = 1;\n\`\`\``)
+  expect(await importBody(text)).toBe(`\`\`\`${language}\n$a = "[b]";\n$c = 1;\n\`\`\``)
 })
 
 test('skips a menu item even if it has a description', async () => {
   const more =
     '<link>https://w.example/menu/</link><category domain="nav_menu" nicename="top">Top</category>'
-  await textOf('A', item(8, 'nav_menu_item', 'Where we are', more))
-  expect(said).toContain('left out, as they are no posts: nav_menu_item')
+  await importBody('A', item(8, 'nav_menu_item', 'Where we are', more))
+  expect(notes).toContain('left out, as they are no posts: nav_menu_item')
 })
 
 test('reports a gallery whose images are missing from the export', async () => {
-  expect(await textOf('A\n\n[gallery ids="8,9"]')).toBe('A')
-  expect(said).toEqual(['galleries whose images are not in the export'])
+  expect(await importBody('A\n\n[gallery ids="8,9"]')).toBe('A')
+  expect(notes).toEqual(['galleries whose images are not in the export'])
 })

@@ -23,11 +23,11 @@ afterEach(() => {
   rmSync(root, { recursive: true, force: true })
 })
 
-const bring = (name: string, text: string): Promise<string> => {
+const runImport = (name: string, text: string): Promise<string> => {
   writeFileSync(join(root, name), text)
   return importInto(app.blog, join(root, name))
 }
-const textAt = async (path: string): Promise<string> => (await app.get(path)).text()
+const fetchText = async (path: string): Promise<string> => (await app.get(path)).text()
 
 const wordpress = ({ text = 'Pears and plums.', changed = '2019-08-09 10:11:12' } = {}): string =>
   `<?xml version="1.0"?><rss version="2.0" xmlns:wp="w" xmlns:content="c" xmlns:dc="d"><channel>
@@ -41,17 +41,17 @@ const wordpress = ({ text = 'Pears and plums.', changed = '2019-08-09 10:11:12' 
 
 const guid = 'https://orchard.example/?post_type=fruit&amp;p=77'
 
-async function datesShown(): Promise<Record<string, string | undefined>> {
-  const json = JSON.parse(await textAt('/feed.json')) as { items: { date_modified: string }[] }
+async function readModifiedDates(): Promise<Record<string, string | undefined>> {
+  const json = JSON.parse(await fetchText('/feed.json')) as { items: { date_modified: string }[] }
   return {
-    atom: /<entry>.*?<updated>([^<]*)/s.exec(await textAt('/feed.atom'))?.[1],
+    atom: /<entry>.*?<updated>([^<]*)/s.exec(await fetchText('/feed.atom'))?.[1],
     json: json.items[0]?.date_modified,
-    page: /article:modified_time" content="([^"]*)/.exec(await textAt('/posts/harvest'))?.[1],
-    sitemap: /<lastmod>([^<]*)/.exec(await textAt('/sitemap-2019.xml'))?.[1],
+    page: /article:modified_time" content="([^"]*)/.exec(await fetchText('/posts/harvest'))?.[1],
+    sitemap: /<lastmod>([^<]*)/.exec(await fetchText('/sitemap-2019.xml'))?.[1],
   }
 }
 
-const allOf = (date: string): Record<string, string> => ({
+const everywhere = (date: string): Record<string, string> => ({
   atom: date,
   json: date,
   page: date,
@@ -59,25 +59,25 @@ const allOf = (date: string): Record<string, string> => ({
 })
 
 test('an imported post keeps its feed id and modification date', async () => {
-  await bring('blog.xml', wordpress())
-  expect(await textAt('/feed.rss')).toContain(`<guid isPermaLink="false">${guid}</guid>`)
-  expect(await textAt('/feed.atom')).toContain(`<id>${guid}</id>`)
-  expect(await textAt('/feed.json')).toContain(
+  await runImport('blog.xml', wordpress())
+  expect(await fetchText('/feed.rss')).toContain(`<guid isPermaLink="false">${guid}</guid>`)
+  expect(await fetchText('/feed.atom')).toContain(`<id>${guid}</id>`)
+  expect(await fetchText('/feed.json')).toContain(
     '"id":"https://orchard.example/?post_type=fruit&p=77"',
   )
-  const shown = await datesShown()
+  const rendered = await readModifiedDates()
   expect(
-    Object.fromEntries(Object.entries(shown).map(([at, day]) => [at, day?.slice(0, 19)])),
-  ).toEqual(allOf('2019-08-09T10:11:12'))
+    Object.fromEntries(Object.entries(rendered).map(([at, day]) => [at, day?.slice(0, 19)])),
+  ).toEqual(everywhere('2019-08-09T10:11:12'))
 })
 
 test('the modification date defaults to the publication date', async () => {
-  await bring('blog.xml', wordpress({ changed: '0000-00-00 00:00:00' }))
-  expect((await datesShown())['atom']).toBe('2019-08-01T08:00:00Z')
+  await runImport('blog.xml', wordpress({ changed: '0000-00-00 00:00:00' }))
+  expect((await readModifiedDates())['atom']).toBe('2019-08-01T08:00:00Z')
 })
 
 test('editing an imported post updates its modification date but keeps its feed id', async () => {
-  await bring('blog.xml', wordpress())
+  await runImport('blog.xml', wordpress())
   const { id, revision } = await postAt(app.blog, 'harvest')
   const options = { ifMatch: [revision], mode: 'replace', by: 'ann' } as const
   await app.blog.posts.save(
@@ -90,7 +90,7 @@ test('editing an imported post updates its modification date but keeps its feed 
 })
 
 test('importing the same file again does not change an edited post', async () => {
-  await bring('blog.xml', wordpress())
+  await runImport('blog.xml', wordpress())
   const { id, revision } = await postAt(app.blog, 'harvest')
   await app.blog.posts.save(
     id,
@@ -98,18 +98,20 @@ test('importing the same file again does not change an edited post', async () =>
     { ifMatch: [revision], mode: 'change', by: 'ann' },
   )
   const before = await postAt(app.blog, 'harvest')
-  expect(await bring('blog.xml', wordpress())).toBe('created 0, updated 0, unchanged 1, failed 0')
+  expect(await runImport('blog.xml', wordpress())).toBe(
+    'created 0, updated 0, unchanged 1, failed 0',
+  )
   expect(await postAt(app.blog, 'harvest')).toEqual(before)
 })
 
 test("a post that changed in the source gets the source's modification date", async () => {
-  await bring('blog.xml', wordpress())
-  await bring('blog.xml', wordpress({ text: 'Pears alone.', changed: '2020-01-02 03:04:05' }))
+  await runImport('blog.xml', wordpress())
+  await runImport('blog.xml', wordpress({ text: 'Pears alone.', changed: '2020-01-02 03:04:05' }))
   expect((await postAt(app.blog, 'harvest')).updatedAt).toBe('2020-01-02T03:04:05.000Z')
 })
 
 test('a post first imported without a feed id keeps its generated id', async () => {
-  await bring('blog.xml', wordpress())
+  await runImport('blog.xml', wordpress())
   const imported = await postAt(app.blog, 'harvest')
   const older = openTestApp()
   const { feedId: _id, revisedAt: _day, title, body, slug, publishedAt, status } = imported
@@ -160,7 +162,7 @@ INSERT INTO \`field_data_body\` (\`entity_type\`, \`entity_id\`, \`body_value\`,
     // Drupal's feed ids contain the site's URL, which is not in the dump.
     ['drupal.sql', drupal, undefined],
   ])('are read from %s', async (name, text, id) => {
-    await bring(name, text)
+    await runImport(name, text)
     const [entry] = (await app.blog.listings.page({ kind: 'all' }, { limit: 1 })).entries
     const post = await app.blog.posts.read(entry?.id ?? '')
     expect([post?.feedId, post?.updatedAt]).toEqual([id, '2018-03-04T05:06:07.000Z'])
@@ -235,8 +237,8 @@ describe('feed ids of static sites', () => {
       post,
       undefined,
     ],
-  ])('match those of %s', async (_name, config, said, file, text, id) => {
-    writeInto(root, { [config]: `${said}\n`, [file]: text })
+  ])('match those of %s', async (_name, config, settings, file, text, id) => {
+    writeInto(root, { [config]: `${settings}\n`, [file]: text })
     await importInto(app.blog, root)
     expect((await postAt(app.blog, 'fig')).feedId).toBe(id)
   })
@@ -253,7 +255,7 @@ describe('feed ids of static sites', () => {
 })
 
 test('export and restore preserve the feed id and modification date', async () => {
-  await bring('blog.xml', wordpress())
+  await runImport('blog.xml', wordpress())
   const other = openTestApp()
   for await (const step of app.blog.copies.walk({ addresses: true })) {
     if (step.kind === 'copy' && step.copy.type === 'posts') await other.blog.copies.bring(step.copy)
@@ -273,9 +275,9 @@ INSERT INTO \`field_data_body\` (\`entity_type\`, \`entity_id\`, \`body_value\`,
   await opened.run({ blog: app.blog, clock: realClock(), listener: hears() })
   await opened.close()
   await app.blog.settle()
-  expect(await textAt('/feed.rss')).toContain(
+  expect(await fetchText('/feed.rss')).toContain(
     '<guid isPermaLink="false">9 at https://f.example</guid>',
   )
   // An Atom id must be a URI.
-  expect(await textAt('/feed.atom')).not.toContain('9 at https')
+  expect(await fetchText('/feed.atom')).not.toContain('9 at https')
 })

@@ -18,11 +18,11 @@ afterEach(() => {
   rmSync(root, { recursive: true, force: true })
 })
 
-const leadsTo = async (path: string): Promise<string | undefined> => {
-  const answer = await app.get(path)
-  return answer.status === 301 ? decodeURI(answer.headers.get('location') ?? '') : undefined
+const getRedirect = async (path: string): Promise<string | undefined> => {
+  const response = await app.get(path)
+  return response.status === 301 ? decodeURI(response.headers.get('location') ?? '') : undefined
 }
-const bring = (name: string, text: string): Promise<string> => {
+const runImport = (name: string, text: string): Promise<string> => {
   writeFileSync(join(root, name), text)
   return importInto(app.blog, join(root, name))
 }
@@ -34,13 +34,13 @@ test('redirects WordPress tag and category URLs, including feeds, pagination and
 <guid>https://t.example/?p=1</guid><content:encoded>A</content:encoded><wp:post_date_gmt>2016-07-08 09:10:11</wp:post_date_gmt>
 <wp:status>publish</wp:status><wp:post_type>post</wp:post_type>${term('category', 'grushi', 'Груши')}
 ${term('post_tag', 'aepfel-2', 'Äpfel')}${term('post_tag', '%d1%81%d0%b0%d0%b4', 'Сад')}</item></channel></rss>`
-  await bring('blog.xml', xml)
-  expect(await leadsTo('/category/grushi/')).toBe('/tags/груши')
-  expect(await leadsTo('/category/fruit/grushi')).toBe('/tags/груши')
-  expect(await leadsTo('/category/grushi/feed/')).toBe('/tags/груши/feed.rss')
-  expect(await leadsTo('/tag/aepfel-2/page/2/')).toBe('/tags/äpfel?page=2')
-  expect(await leadsTo('/?tag=aepfel-2')).toBe('/tags/äpfel')
-  expect(await leadsTo('/tag/%D1%81%D0%B0%D0%B4')).toBe('/tags/сад')
+  await runImport('blog.xml', xml)
+  expect(await getRedirect('/category/grushi/')).toBe('/tags/груши')
+  expect(await getRedirect('/category/fruit/grushi')).toBe('/tags/груши')
+  expect(await getRedirect('/category/grushi/feed/')).toBe('/tags/груши/feed.rss')
+  expect(await getRedirect('/tag/aepfel-2/page/2/')).toBe('/tags/äpfel?page=2')
+  expect(await getRedirect('/?tag=aepfel-2')).toBe('/tags/äpfel')
+  expect(await getRedirect('/tag/%D1%81%D0%B0%D0%B4')).toBe('/tags/сад')
   expect([...(await app.blog.tagAddresses())]).toEqual([
     ['aepfel-2', 'äpfel'],
     ['grushi', 'груши'],
@@ -60,9 +60,9 @@ test('redirects Ghost tag URLs', async () => {
   ]
   const tags = [{ id: 't1', name: 'C & D', slug: 'c-d' }]
   const posts_tags = [{ post_id: 'a1', tag_id: 't1' }]
-  await bring(
+  await runImport(
     'ghost.json',
     JSON.stringify({ db: [{ meta: { version: '5.0.0' }, data: { posts, tags, posts_tags } }] }),
   )
-  expect(await leadsTo('/tag/c-d/')).toBe('/tags/c-%26-d')
+  expect(await getRedirect('/tag/c-d/')).toBe('/tags/c-%26-d')
 })

@@ -11,8 +11,9 @@ import { htmlToMarkdown } from '../../../../src/import/html/html-to-markdown.ts'
 import { block, line } from '../../../support/html-arbitraries.ts'
 import { shownWords } from '../../../support/shown-words.ts'
 
-const before = (html: string): string => shownWords(sanitize(html, 'post'))
-const now = (html: string): string => shownWords(renderPostMarkdown(htmlToMarkdown(html) ?? ''))
+const originalText = (html: string): string => shownWords(sanitize(html, 'post'))
+const convertedText = (html: string): string =>
+  shownWords(renderPostMarkdown(htmlToMarkdown(html) ?? ''))
 
 describe('htmlToMarkdown at element boundaries', () => {
   test.each([
@@ -37,14 +38,16 @@ describe('htmlToMarkdown at element boundaries', () => {
 
   test('renders a www URL without a backslash', () => {
     expect(htmlToMarkdown('See http://www.a.example/b now')).toBe('See http://www.a.example/b now')
-    expect(now('<p>http://www.a.example/b?c=1</p>')).toBe('http://www.a.example/b?c=1')
-    expect(now('http://a.example/b[www.c.example]')).toBe('http://a.example/b[www.c.example]')
-    expect(now('or www.a.example')).toBe('or www.a.example')
+    expect(convertedText('<p>http://www.a.example/b?c=1</p>')).toBe('http://www.a.example/b?c=1')
+    expect(convertedText('http://a.example/b[www.c.example]')).toBe(
+      'http://a.example/b[www.c.example]',
+    )
+    expect(convertedText('or www.a.example')).toBe('or www.a.example')
   })
 
   test('ends a bare URL at a line break', () => {
     expect(htmlToMarkdown('http://a.example/b<br>c')).toBe('<http://a.example/b>\\\nc')
-    expect(now('http://a.example/b<br>c')).toBe('http://a.example/b c')
+    expect(convertedText('http://a.example/b<br>c')).toBe('http://a.example/b c')
   })
 })
 
@@ -52,7 +55,7 @@ describe('HTML to Markdown round trip', () => {
   test('preserves the visible text of inline content', () => {
     fc.assert(
       fc.property(line, (html) => {
-        expect(now(html)).toBe(before(html))
+        expect(convertedText(html)).toBe(originalText(html))
       }),
       { numRuns: 300 },
     )
@@ -63,7 +66,7 @@ describe('HTML to Markdown round trip', () => {
       fc.property(fc.array(block, { minLength: 1, maxLength: 3 }), (blocks) => {
         const html = blocks.join('\n').replace(/<img[^<>]*>/g, '')
         const markdown = htmlToMarkdown(html, 'comment') ?? ''
-        expect(shownWords(renderCommentMarkdown(markdown))).toBe(before(html))
+        expect(shownWords(renderCommentMarkdown(markdown))).toBe(originalText(html))
       }),
       { numRuns: 300 },
     )
@@ -73,7 +76,7 @@ describe('HTML to Markdown round trip', () => {
     fc.assert(
       fc.property(fc.array(block, { minLength: 1, maxLength: 3 }), (blocks) => {
         const html = blocks.join('\n')
-        expect(now(html)).toBe(before(html))
+        expect(convertedText(html)).toBe(originalText(html))
       }),
       { numRuns: 300 },
     )

@@ -10,8 +10,8 @@ import { emptyForEach, hears, importInto, postAt, writeInto } from '../../../sup
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 const dated = (date: string): string => `---\ntitle: A day\ndate: ${date}\n---\nText\n`
@@ -51,12 +51,12 @@ test('still reads front matter when one file has a Notion-style name', async () 
 
 test('suggests importing the feed when a site stores its posts in SQLite', async () => {
   writeInto(root, { 'input/db.sqlite': 'SQLite format 3', 'input/media/posts/1/a.txt': 'a' })
-  const said: string[] = []
+  const notes: string[] = []
   const options = { format: undefined, html: 'markdown', media: undefined } as const
   const opened = await openImport(root, options)
-  const noted = (_origin: string, note: Note): number => said.push(note.text)
+  const noted = (_origin: string, note: Note): number => notes.push(note.text)
   await opened.run({ blog, clock: realClock(), listener: { ...hears(), noted } })
-  expect(said.join()).toContain('import the feed')
+  expect(notes.join()).toContain('import the feed')
 })
 
 test("skips a README in a site's source code", async () => {

@@ -4,7 +4,7 @@ import { normaliseTags } from '../../../../buckets/names.ts'
 import { readFrontMatter } from '../../../../src/import/front-matter/front-matter.ts'
 import { readByline, readTags } from '../../../../src/import/front-matter/accessors.ts'
 
-const headOf = (yaml: string) => {
+const parse = (yaml: string) => {
   const read = readFrontMatter(`---\n${yaml}\n---\n`)
   if (read.kind !== 'head') throw new Error('no front matter found')
   return read.head
@@ -22,7 +22,7 @@ describe('readByline', () => {
     ['author: []', ''],
     ['title: x', ''],
   ])('reads the authors in %s', (yaml, author) => {
-    expect(readByline(headOf(yaml))).toBe(author)
+    expect(readByline(parse(yaml))).toBe(author)
   })
 })
 
@@ -45,6 +45,6 @@ describe('readTags', () => {
     ['tags: [Ünï, ünï]', ['ünï']],
     ['tags:', []],
   ])('reads the tags in %s', (yaml, tags) => {
-    expect(normaliseTags(readTags(headOf(yaml))).tags).toEqual(tags)
+    expect(normaliseTags(readTags(parse(yaml))).tags).toEqual(tags)
   })
 })

@@ -14,9 +14,9 @@ import type { ImportListener } from '../../../src/import/run/import-run.ts'
 import { openWxr } from '../../../src/import/wordpress/wxr-source.ts'
 import { InlineFiles } from '../../../src/import/source/resolve-files.ts'
 
-const picture = `data:image/png;base64,${'QUJD'.repeat(1_500_000)}`
+const image = `data:image/png;base64,${'QUJD'.repeat(1_500_000)}`
 const texts = {
-  picture: `Before <img src="${picture}" alt="Map"> after`,
+  picture: `Before <img src="${image}" alt="Map"> after`,
   blanks: `Before${' '.repeat(400_000)}\t${'\n'.repeat(400_000)}${' '.repeat(400_000)}after`,
   endless: 'word '.repeat(500_000),
   ordinary: 'Text',
@@ -24,8 +24,8 @@ const texts = {
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 const formats: Readonly<Record<string, () => Promise<ImportSource>>> = {
@@ -76,13 +76,13 @@ describe.each(Object.entries(formats))('large posts from %s', (_format, open) =>
     const report = await importFrom(await open(), blog, { listener })
     expect(failed).toEqual(['2.4 MiB of text are too large for a post'])
     expect(report).toMatchObject({ created: 3, failed: 1, files: 1 })
-    const bodyOf = async (slug: string): Promise<string> => {
+    const readBody = async (slug: string): Promise<string> => {
       const found = await blog.posts.bySlug(slug)
       return found.kind === 'post' ? found.post.body : found.kind
     }
-    expect(await bodyOf('picture')).toMatch(/\/media\/picture-[0-9a-v]{12}\.png/)
-    expect((await bodyOf('blanks')).replace(/\s+/g, ' ').trim()).toBe('Before after')
-    expect(await bodyOf('ordinary')).toContain('Text')
+    expect(await readBody('picture')).toMatch(/\/media\/picture-[0-9a-v]{12}\.png/)
+    expect((await readBody('blanks')).replace(/\s+/g, ' ').trim()).toBe('Before after')
+    expect(await readBody('ordinary')).toContain('Text')
   }, 60_000)
 })
 

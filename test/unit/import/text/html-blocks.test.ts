@@ -4,11 +4,11 @@ import { convertDialect } from '../../../../src/import/text/dialects.ts'
 import { renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
 import { cpuMs } from '../../../support/cpu-ms.ts'
 
-const shown = (text: string): string =>
+const render = (text: string): string =>
   renderPostMarkdown(convertDialect(text, { hasWholeBlocks: true }))
 
 test('an HTML table with blank lines between its cells is not rendered as code', () => {
-  const html = shown(
+  const html = render(
     '<table>\n  <tr>\n    <td>\n      Salt\n    </td>\n\n    <td>\n      Oil\n    </td>\n  </tr>\n</table>\n\nEnd',
   )
   expect(html).not.toContain('<code')
@@ -24,8 +24,8 @@ test.each([
     '<summary>More</summary><p><em>Salt</em></p>\n<ul>\n<li>a<ul>',
   ],
 ])('renders Markdown inside an element with a markdown attribute: %j', (text, part) => {
-  expect(shown(text)).toContain(part)
-  expect(shown(text)).not.toContain('markdown')
+  expect(render(text)).toContain(part)
+  expect(render(text)).not.toContain('markdown')
   expect(renderPostMarkdown(convertDialect(text))).toContain(part)
 })
 
@@ -37,7 +37,7 @@ test.each([
   '<h2 id="a">a</h2>',
   '<div>\n  <i>a</i>\n</div>',
 ])('renders the line after %j as Markdown', (html) => {
-  expect(shown(`One\n\n${html}\n**Salt** [b](/c)`)).toContain('<strong>Salt</strong> <a')
+  expect(render(`One\n\n${html}\n**Salt** [b](/c)`)).toContain('<strong>Salt</strong> <a')
   const fence = `\`\`\`\n${html}\nb\n\`\`\`\n`
   expect(convertDialect(fence, { hasWholeBlocks: true })).toBe(fence)
 })
@@ -56,7 +56,7 @@ test('handles thousands of unclosed elements in linear time', () => {
 })
 
 test('renders fenced code that directly follows HTML', () => {
-  const html = shown('<p>So:</p>\n~~~html\n<b>x</b>\n~~~\n\nEnd')
+  const html = render('<p>So:</p>\n~~~html\n<b>x</b>\n~~~\n\nEnd')
   expect(html).toContain('<pre')
   expect(html).not.toContain('~~~')
 })
@@ -64,7 +64,7 @@ test('renders fenced code that directly follows HTML', () => {
 test('converts a Gist script outside code to a link', () => {
   const script = '<script src="https://gist.github.com/ann/12ab.js?file=a.js"></script>'
   const link = '<a href="https://gist.github.com/ann/12ab">'
-  expect(shown(`Run this:\n\n${script}\n\nEnd`)).toContain(link)
+  expect(render(`Run this:\n\n${script}\n\nEnd`)).toContain(link)
   expect(htmlToMarkdown(`<p>Run:</p>${script}`)).toContain('https://gist.github.com/ann/12ab')
   expect(convertDialect(`\`${script}\``)).toBe(`\`${script}\``)
 })

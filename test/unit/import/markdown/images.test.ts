@@ -72,28 +72,30 @@ describe('findImage', () => {
   afterAll(() => {
     rmSync(root, { recursive: true })
   })
-  const bodyOf = (body: string) =>
+  const resolveBody = (body: string) =>
     resolveFiles(body, (target, notes) => findImage(folder, 'posts/post.md', target, notes))
 
   test('imports a file next to the post and rewrites its link', async () => {
-    const made = await bodyOf('![Map](img/map%20%281%29.png "T") ![again](<img/map (1).png>)')
-    const address = `/media/map-1-${digits}.png`
-    expect(made.body).toBe(`![Map](${address} "T") ![again](<${address}>)`)
-    expect(made.files.map(({ name, contentType }) => [name, contentType])).toEqual([
+    const resolved = await resolveBody(
+      '![Map](img/map%20%281%29.png "T") ![again](<img/map (1).png>)',
+    )
+    const url = `/media/map-1-${digits}.png`
+    expect(resolved.body).toBe(`![Map](${url} "T") ![again](<${url}>)`)
+    expect(resolved.files.map(({ name, contentType }) => [name, contentType])).toEqual([
       ['map (1).png', 'image/png'],
     ])
-    expect(Buffer.from(await made.files[0]!.bytes())).toEqual(png)
+    expect(Buffer.from(await resolved.files[0]!.bytes())).toEqual(png)
   })
 
   test('finds a file name stored in NFD, as on macOS', async () => {
-    const made = await bodyOf('![A](img/caf\u00e9.png) ![B](img/caf%C3%A9.png)')
-    expect(made.files).toHaveLength(1)
-    expect(made.body).not.toContain('img/')
+    const resolved = await resolveBody('![A](img/caf\u00e9.png) ![B](img/caf%C3%A9.png)')
+    expect(resolved.files).toHaveLength(1)
+    expect(resolved.body).not.toContain('img/')
   })
 
   test('recognises an image without an extension by its content', async () => {
-    const made = await bodyOf('![View](view) [terms](LICENSE) [posts](img)')
-    expect(made.body).toBe(`![View](/media/view-${digits}.png) [terms](LICENSE) [posts](img)`)
+    const resolved = await resolveBody('![View](view) [terms](LICENSE) [posts](img)')
+    expect(resolved.body).toBe(`![View](/media/view-${digits}.png) [terms](LICENSE) [posts](img)`)
   })
 
   test("finds an image in the static folder that matches the post's URL", async () => {
@@ -105,21 +107,21 @@ describe('findImage', () => {
   })
 
   test('resolves a root-relative path in the imported folder', async () => {
-    expect((await bodyOf('![x](/top.png?w=3#a)')).body).toBe(`![x](/media/top-${digits}.png)`)
-    expect((await bodyOf('![x](../top.png)')).body).toBe(`![x](/media/top-${digits}.png)`)
+    expect((await resolveBody('![x](/top.png?w=3#a)')).body).toBe(`![x](/media/top-${digits}.png)`)
+    expect((await resolveBody('![x](../top.png)')).body).toBe(`![x](/media/top-${digits}.png)`)
   })
 
   test.each(['../../../top.png', 'top.png', './top.png?w=3'])(
     'falls back to the root if the old URL had a different depth than the file: %s',
     async (target) => {
-      expect((await bodyOf(`![x](${target})`)).body).toBe(`![x](/media/top-${digits}.png)`)
+      expect((await resolveBody(`![x](${target})`)).body).toBe(`![x](/media/top-${digits}.png)`)
     },
   )
 
   test('imports a data: URI as a media file', async () => {
-    const made = await bodyOf(`![x](data:image/png;base64,${png.toString('base64')})`)
-    expect(made.body).toBe(`![x](/media/picture-${digits}.png)`)
-    expect(Buffer.from(await made.files[0]!.bytes())).toEqual(png)
+    const resolved = await resolveBody(`![x](data:image/png;base64,${png.toString('base64')})`)
+    expect(resolved.body).toBe(`![x](/media/picture-${digits}.png)`)
+    expect(Buffer.from(await resolved.files[0]!.bytes())).toEqual(png)
   })
 
   test.each([
@@ -136,10 +138,10 @@ describe('findImage', () => {
   ])(
     'leaves a link unchanged unless it is a media file in the folder (%s)',
     async (_what, text, notes) => {
-      const made = await bodyOf(text)
-      expect(made.body).toBe(text)
-      expect(made.files).toEqual([])
-      expect(made.notes.map((note) => note.text)).toEqual(notes)
+      const resolved = await resolveBody(text)
+      expect(resolved.body).toBe(text)
+      expect(resolved.files).toEqual([])
+      expect(resolved.notes.map((note) => note.text)).toEqual(notes)
     },
   )
 })

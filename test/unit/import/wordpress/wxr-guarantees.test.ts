@@ -10,12 +10,12 @@ import { openWxr } from '../../../../src/import/wordpress/wxr-source.ts'
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 /** @returns the number of notes of each kind. */
-async function bring(
+async function runImport(
   items: readonly WordpressItem[],
   change: (xml: string) => string = (xml) => xml,
 ): Promise<ReadonlyMap<string, number>> {
@@ -44,9 +44,9 @@ describe('restricted WordPress posts', () => {
     ['with the status "inherit"', { status: 'inherit' }],
     ['with a custom status', { status: 'archive' }],
   ])('imports a post %s as a draft and reports it', async (_name, more) => {
-    const said = await bring([item(more)])
+    const notes = await runImport([item(more)])
     expect((await post('one')).status).toBe('draft')
-    expect([...said.keys()].join()).toContain('which are drafts now')
+    expect([...notes.keys()].join()).toContain('which are drafts now')
   })
 
   test.each<[string, Partial<WordpressItem>]>([
@@ -55,19 +55,19 @@ describe('restricted WordPress posts', () => {
     ['with a collapsible section', { content: '[showhide type="more"]Words[/showhide]' }],
     ['with "[members]" as plain text', { content: 'We are [members] of it' }],
   ])('publishes a post %s', async (_name, more) => {
-    await bring([item(more)])
+    await runImport([item(more)])
     expect((await post('one')).status).toBe('published')
   })
 })
 
 test('a draft with the placeholder date 1970 has no publication date', async () => {
   const draft = item({ status: 'draft' })
-  await bring([draft], (xml) => xml.replace('Wed, 30 Nov -0001', 'Thu, 01 Jan 1970'))
+  await runImport([draft], (xml) => xml.replace('Wed, 30 Nov -0001', 'Thu, 01 Jan 1970'))
   expect(await post('one')).toMatchObject({ status: 'draft', publishedAt: null })
 })
 
 test('the byline lists all co-authors, with the display names of guests', async () => {
-  await bring([
+  await runImport([
     item({
       terms: [
         ['author', 'cap-bob', 'bob'],
@@ -87,7 +87,7 @@ test('the byline lists all co-authors, with the display names of guests', async 
 })
 
 test('the "Uncategorized" category does not become a tag', async () => {
-  const said = await bring([
+  const notes = await runImport([
     item({
       terms: [
         ['category', 'uncategorized', 'Uncategorized'],
@@ -98,7 +98,7 @@ test('the "Uncategorized" category does not become a tag', async () => {
   ])
   expect((await post('one')).tags).toEqual(['travel'])
   expect((await post('two')).tags).toEqual([])
-  expect(said.size).toBe(0)
+  expect(notes.size).toBe(0)
 })
 
 describe('custom post types', () => {
@@ -109,10 +109,10 @@ describe('custom post types', () => {
   })
 
   test("imports an item with a permalink as a post tagged with its archive's name", async () => {
-    const said = await bring([soup])
+    const notes = await runImport([soup])
     expect(await post('one')).toMatchObject({ kind: 'post', status: 'published' })
     expect((await post('one')).tags).toEqual(['recipes', 'winter'])
-    expect(said.get('texts of a type of their own, which are posts now: recipe')).toBe(1)
+    expect(notes.get('texts of a type of their own, which are posts now: recipe')).toBe(1)
     const { comments } = await blog.comments.ofPost((await post('one')).id, { limit: 10 })
     expect(comments.map(({ body }) => body)).toEqual(['Good'])
   })
@@ -124,27 +124,27 @@ describe('custom post types', () => {
     ['a template', { type: 'page_template' }],
     ['an empty slide', { content: ' ' }],
   ])('skips %s', async (_name, more) => {
-    const said = await bring([{ ...soup, ...more }])
-    expect([...said.keys()].join()).toMatch(/^left out, as they are no posts: \w+$/)
+    const notes = await runImport([{ ...soup, ...more }])
+    expect([...notes.keys()].join()).toMatch(/^left out, as they are no posts: \w+$/)
   })
 
   test('imports a draft even though it has no permalink', async () => {
-    await bring([{ ...soup, status: 'draft', link: '/?post_type=recipe&p=1' }])
+    await runImport([{ ...soup, status: 'draft', link: '/?post_type=recipe&p=1' }])
     expect((await post('one')).status).toBe('draft')
   })
 })
 
 test('the report counts skipped items, terms and attachment comments by type', async () => {
   const comments = [{ id: 1, text: 'Nice' }]
-  const said = await bring([
+  const notes = await runImport([
     item({ terms: [['genre', 'noir', 'Noir']] }),
     { id: 2, type: 'recipe', title: 'Soup', comments },
     { id: 3, type: 'recipe', title: 'Bread' },
     { id: 4, type: 'attachment', title: 'a.jpg', file: 'https://old.example/a.jpg', comments },
   ])
-  expect(said.get('left out, as they are no posts: recipe')).toBe(2)
-  expect(said.get('terms that are no tags, left out: genre')).toBe(1)
-  expect(said.get('skipped: comments on attachment pages')).toBe(1)
+  expect(notes.get('left out, as they are no posts: recipe')).toBe(2)
+  expect(notes.get('terms that are no tags, left out: genre')).toBe(1)
+  expect(notes.get('skipped: comments on attachment pages')).toBe(1)
 })
 
 describe('code in WordPress posts', () => {
@@ -165,7 +165,7 @@ describe('code in WordPress posts', () => {
     ['[perl]print "$a->[0]\\n";\n\n# *b*[/perl]', '```perl\nprint "$a->[0]\\n";\n\n# *b*\n```'],
     ['[code lang="js"]a[0] = "[gallery]"[/code]', '```js\na[0] = "[gallery]"\n```'],
   ])('is preserved verbatim: %s', async (html, markdown) => {
-    await bring([item({ content: html })])
+    await runImport([item({ content: html })])
     expect((await post('one')).body.trim()).toBe(markdown)
   })
 })

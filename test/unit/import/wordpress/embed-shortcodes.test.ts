@@ -10,6 +10,6 @@ test.each([
   ['[dailymotion id=x8oma9]', 'https://www.dailymotion.com/video/x8oma9'],
   ['[gist https://gist.github.com/12ab34 /]', 'https://gist.github.com/12ab34'],
   ['[googlemaps https://maps.example/embed?pb=1]', 'https://maps.example/embed?pb=1'],
-])('converts the embed shortcode %s to a standalone URL', (text, address) => {
-  expect(shortcodesToHtml(`So: ${text}`, () => [])).toBe(`So: \n\n${address}\n\n`)
+])('converts the embed shortcode %s to a standalone URL', (text, url) => {
+  expect(shortcodesToHtml(`So: ${text}`, () => [])).toBe(`So: \n\n${url}\n\n`)
 })

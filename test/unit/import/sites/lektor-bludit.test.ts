@@ -11,8 +11,8 @@ import {
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 test('Lektor: imports pages in all languages, and hidden pages as drafts', async () => {

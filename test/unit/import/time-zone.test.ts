@@ -6,8 +6,8 @@ import type { Blog } from '../../../src/store/blog/blog.ts'
 import { emptyForEach, importFrom } from '../../support/import-into.ts'
 
 let blog: Blog
-emptyForEach((_root, made) => {
-  blog = made
+emptyForEach((_root, created) => {
+  blog = created
 })
 
 const siteIn = (timeZone: string | undefined): ImportSource => ({

@@ -10,8 +10,8 @@ import { joinBodyParts } from '../../../../src/import/ghost/ghost-source.ts'
 
 type Node = Readonly<Record<string, unknown>>
 
-const words = (text: string, format = 0): Node => ({ type: 'extended-text', text, format })
-const of = (type: string, children: readonly Node[], more: Node = {}): Node => ({
+const textNode = (text: string, format = 0): Node => ({ type: 'extended-text', text, format })
+const parentNode = (type: string, children: readonly Node[], more: Node = {}): Node => ({
   type,
   children,
   version: 1,
@@ -20,71 +20,79 @@ const of = (type: string, children: readonly Node[], more: Node = {}): Node => (
 
 function lexical(...nodes: readonly Node[]): string {
   const notes: Note[] = []
-  const pieces = readLexical(JSON.stringify({ root: of('root', nodes) }), notes)
+  const pieces = readLexical(JSON.stringify({ root: parentNode('root', nodes) }), notes)
   if (pieces === undefined) throw new Error('invalid Lexical document')
   return joinBodyParts(pieces, 'markdown', notes).trimEnd()
 }
 
 function mobiledoc(document: Node): string {
-  const whole = { version: '0.3.1', atoms: [], cards: [], markups: [], sections: [], ...document }
-  const pieces = readMobiledoc(JSON.stringify(whole), [])
+  const full = { version: '0.3.1', atoms: [], cards: [], markups: [], sections: [], ...document }
+  const pieces = readMobiledoc(JSON.stringify(full), [])
   if (pieces === undefined) throw new Error('invalid Mobiledoc document')
   return joinBodyParts(pieces, 'markdown', []).trimEnd()
 }
 
 describe('readLexical', () => {
   test('converts paragraphs, headings, quotes, line breaks and inline formats', () => {
-    const line = of('paragraph', [
-      words('plain '),
-      words('bold', 1),
-      words(' '),
-      words('slanted', 2),
-      words(' '),
-      words('gone', 4),
-      words(' '),
-      words('code <b>', 16),
+    const line = parentNode('paragraph', [
+      textNode('plain '),
+      textNode('bold', 1),
+      textNode(' '),
+      textNode('slanted', 2),
+      textNode(' '),
+      textNode('gone', 4),
+      textNode(' '),
+      textNode('code <b>', 16),
       { type: 'linebreak' },
-      words('next & last'),
+      textNode('next & last'),
     ])
     expect(lexical(line)).toBe('plain **bold** *slanted* ~~gone~~ `code <b>`\\\nnext & last')
-    expect(lexical(of('extended-heading', [words('Title')], { tag: 'h3' }))).toBe('### Title')
-    expect(lexical(of('extended-quote', [words('Said')]))).toBe('> Said')
-    expect(lexical(of('aside', [words('Beside')]))).toBe('> Beside')
-    expect(lexical({ type: 'horizontalrule' })).toMatch(/^(?:---|\*\*\*)$/)
-    expect(lexical(of('paragraph', [words('H', 0), words('2', 32), words('O')]))).toContain(
-      '<sub>2</sub>',
+    expect(lexical(parentNode('extended-heading', [textNode('Title')], { tag: 'h3' }))).toBe(
+      '### Title',
     )
+    expect(lexical(parentNode('extended-quote', [textNode('Said')]))).toBe('> Said')
+    expect(lexical(parentNode('aside', [textNode('Beside')]))).toBe('> Beside')
+    expect(lexical({ type: 'horizontalrule' })).toMatch(/^(?:---|\*\*\*)$/)
+    expect(
+      lexical(parentNode('paragraph', [textNode('H', 0), textNode('2', 32), textNode('O')])),
+    ).toContain('<sub>2</sub>')
   })
 
   test('converts all three link types', () => {
-    const link = (type: string, url: string): Node => of(type, [words('there')], { url })
-    expect(lexical(of('paragraph', [link('link', 'https://a.example/?b=1&c=2')]))).toBe(
+    const link = (type: string, url: string): Node => parentNode(type, [textNode('there')], { url })
+    expect(lexical(parentNode('paragraph', [link('link', 'https://a.example/?b=1&c=2')]))).toBe(
       '[there](https://a.example/?b=1&c=2)',
     )
-    expect(lexical(of('paragraph', [link('autolink', 'https://a.example/')]))).toContain(
+    expect(lexical(parentNode('paragraph', [link('autolink', 'https://a.example/')]))).toContain(
       '(https://a.example/)',
     )
-    expect(lexical(of('paragraph', [link('at-link', 'https://a.example/')]))).toContain('[there]')
+    expect(lexical(parentNode('paragraph', [link('at-link', 'https://a.example/')]))).toContain(
+      '[there]',
+    )
   })
 
   test('converts bulleted, numbered, nested and task lists', () => {
     const item = (children: readonly Node[], more: Node = {}): Node =>
-      of('listitem', children, more)
-    const inner = of('list', [item([words('inner')])], { listType: 'bullet', tag: 'ul' })
-    const list = of('list', [item([words('one')]), item([inner]), item([words('two')])], {
-      listType: 'bullet',
-      tag: 'ul',
-    })
+      parentNode('listitem', children, more)
+    const inner = parentNode('list', [item([textNode('inner')])], { listType: 'bullet', tag: 'ul' })
+    const list = parentNode(
+      'list',
+      [item([textNode('one')]), item([inner]), item([textNode('two')])],
+      {
+        listType: 'bullet',
+        tag: 'ul',
+      },
+    )
     expect(lexical(list)).toMatch(/^- one\n+ {2}- inner\n+- two$/)
-    const numbered = of('list', [item([words('third')])], {
+    const numbered = parentNode('list', [item([textNode('third')])], {
       listType: 'number',
       tag: 'ol',
       start: 3,
     })
     expect(lexical(numbered)).toBe('3. third')
-    const boxes = of(
+    const boxes = parentNode(
       'list',
-      [item([words('done')], { checked: true }), item([words('open')], { checked: false })],
+      [item([textNode('done')], { checked: true }), item([textNode('open')], { checked: false })],
       {
         listType: 'check',
       },
@@ -275,7 +283,7 @@ describe('readLexical', () => {
   test('skips and reports email-only and paywall cards', () => {
     const notes: Note[] = []
     const nodes = [{ type: 'email', html: '<p>Dear member</p>' }, { type: 'paywall' }]
-    expect(readLexical(JSON.stringify({ root: of('root', nodes) }), notes)).toEqual([])
+    expect(readLexical(JSON.stringify({ root: parentNode('root', nodes) }), notes)).toEqual([])
     expect(notes).toHaveLength(2)
   })
 
@@ -287,7 +295,7 @@ describe('readLexical', () => {
       question: 'Which <b>one</b> is it?',
       size: 'wide',
     }
-    const pieces = readLexical(JSON.stringify({ root: of('root', [card]) }), notes) ?? []
+    const pieces = readLexical(JSON.stringify({ root: parentNode('root', [card]) }), notes) ?? []
     expect(joinBodyParts(pieces, 'markdown', notes)).toBe('Which one is it?\n')
     expect(notes.map(({ kind }) => kind)).toEqual(['unknown cards converted to plain text'])
   })
@@ -311,17 +319,17 @@ describe('readLexical', () => {
           .map((node) => (node.type === 'link' ? { ...node, url: '#x' } : node)),
       ),
     })).node
-    const lettersOf = (node: unknown): string => {
+    const collectText = (node: unknown): string => {
       const { text = '', children = [] } = node as { text?: string; children?: readonly unknown[] }
-      return text + children.map(lettersOf).join('')
+      return text + children.map(collectText).join('')
     }
     fc.assert(
       fc.property(fc.array(tree, { maxLength: 5 }), (nodes) => {
-        const root = of('root', nodes)
+        const root = parentNode('root', nodes)
         const pieces = readLexical(JSON.stringify({ root }), []) ?? []
         const plain = pieces.map(({ text }) => text.replace(/<[^>]*>/g, '')).join('')
         // A link without text shows its URL.
-        expect(plain.replace(/\s|#x/g, '')).toBe(lettersOf(root))
+        expect(plain.replace(/\s|#x/g, '')).toBe(collectText(root))
       }),
     )
   })
@@ -404,11 +412,11 @@ describe('readMobiledoc', () => {
   })
 
   test('does not throw on an object in place of a number', () => {
-    const odd = '{"toString":"","valueOf":""}'
-    const marker = `[${odd},[${odd}],${odd},${odd}]`
+    const invalid = '{"toString":"","valueOf":""}'
+    const marker = `[${invalid},[${invalid}],${invalid},${invalid}]`
     expect(
       readMobiledoc(
-        `{"sections":[[${odd}],[1,"p",[${marker},[1,[],${odd},${odd}],[0,[],0,"Words"]]],[3,"ul",[[${marker}]]],[10,${odd}]],"cards":[[${odd},${odd}]]}`,
+        `{"sections":[[${invalid}],[1,"p",[${marker},[1,[],${invalid},${invalid}],[0,[],0,"Words"]]],[3,"ul",[[${marker}]]],[10,${invalid}]],"cards":[[${invalid},${invalid}]]}`,
         [],
       ),
     ).toContainEqual({ kind: 'html', text: '<p>Words</p>' })

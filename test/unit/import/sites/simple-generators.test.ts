@@ -7,22 +7,22 @@ import { emptyForEach, importFrom, postAt, writeInto } from '../../../support/im
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
-async function bring(files: Readonly<Record<string, string>>): Promise<ImportReport> {
+async function runImport(files: Readonly<Record<string, string>>): Promise<ImportReport> {
   writeInto(root, files)
   return importFrom(markdownSource(await openSourceFolder(root)), blog)
 }
-const namesOf = (report: ImportReport): readonly string[] =>
+const listSkipped = (report: ImportReport): readonly string[] =>
   report.noted
     .filter(({ kind }) => kind.startsWith('left out'))
     .flatMap(({ examples }) => examples.map(({ origin }) => origin))
     .sort()
 
 test('MkDocs: imports blog entries as posts and everything else as pages', async () => {
-  const report = await bring({
+  const report = await runImport({
     'README.md': '# How to build this\n',
     'mkdocs.yml': 'site_name: A\ndocs_dir: text\nmarkdown_extensions:\n  - x: !!python/name:a.b\n',
     'text/index.md': '# Welcome\n\nWords.\n',
@@ -31,7 +31,7 @@ test('MkDocs: imports blog entries as posts and everything else as pages', async
       '---\ndate:\n  created: 2024-01-31\n  updated: 2024-02-02\n---\n# Rye bread\n\nWords.\n',
   })
   expect(report.created).toBe(3)
-  expect(namesOf(report)).toEqual(['README.md'])
+  expect(listSkipped(report)).toEqual(['README.md'])
   expect((await postAt(blog, 'start')).kind).toBe('page')
   expect(await postAt(blog, 'bread')).toMatchObject({
     kind: 'post',
@@ -50,8 +50,8 @@ test.each([
 ])(
   '%s site: imports undated notes as posts, and skips the README and home page',
   async (...names) => {
-    const [program, config, note, home] = names
-    const report = await bring({
+    const [generator, config, note, home] = names
+    const report = await runImport({
       [config]: '{}',
       'README.md': '# How to build this\n',
       'CODE_OF_CONDUCT.md': '# Be kind\n',
@@ -59,16 +59,16 @@ test.each([
       [note]: '# SSH\n\nWords.\n',
     })
     expect(report.noted.flatMap(({ examples }) => examples.map(({ text }) => text))).toContain(
-      `detected a ${program} site`,
+      `detected a ${generator} site`,
     )
     expect(report.created).toBe(1)
-    expect(namesOf(report)).toEqual(['CODE_OF_CONDUCT.md', 'README.md', home].sort())
+    expect(listSkipped(report)).toEqual(['CODE_OF_CONDUCT.md', 'README.md', home].sort())
     expect((await postAt(blog, 'ssh')).kind).toBe('post')
   },
 )
 
 test('Quarto: skips files that are not render targets', async () => {
-  const report = await bring({
+  const report = await runImport({
     '_quarto.yml':
       'project:\n  type: website\n  render: ["*.qmd", "posts/**/*.qmd", "!posts/old/"]\n',
     'index.qmd': '---\ntitle: Home\nlisting:\n  contents: posts\n---\n',
@@ -79,7 +79,7 @@ test('Quarto: skips files that are not render targets', async () => {
     'copies/rye.md': '---\ntitle: Rye\n---\nRye.\n',
   })
   expect(report.created).toBe(2)
-  expect(namesOf(report)).toEqual(['copies/rye.md', 'index.qmd', 'posts/old/index.qmd'])
+  expect(listSkipped(report)).toEqual(['copies/rye.md', 'index.qmd', 'posts/old/index.qmd'])
   expect((await postAt(blog, 'about')).kind).toBe('page')
   expect((await postAt(blog, 'rye')).body).toContain('> [!TIP]')
 })
@@ -89,7 +89,7 @@ test.each([
   ['quartz.config.ts', "const a = {\n  ignorePatterns: ['drafts', 'secret.md'],\n}", 'content/'],
   ['mkdocs.yml', 'site_name: A\nexclude_docs: |\n  drafts/\n  secret.md\n', 'docs/'],
 ])('imports files excluded by %s as drafts', async (config, text, folder) => {
-  await bring({
+  await runImport({
     [config]: text,
     [`${folder}notes/open.md`]: '# Open\n\nWords.\n',
     [`${folder}notes/secret.md`]: '# Secret\n\nWords.\n',
@@ -102,7 +102,7 @@ test.each([
 })
 
 test('Quartz: publishes only marked notes if ExplicitPublish is enabled', async () => {
-  await bring({
+  await runImport({
     'quartz.config.ts': 'filters: [\n  Plugin.ExplicitPublish(),\n]',
     'content/notes/open.md': '---\npublish: true\n---\n# Open\n\nWords.\n',
     'content/notes/mine.md': '# Mine\n\nWords.\n',
@@ -112,17 +112,17 @@ test('Quartz: publishes only marked notes if ExplicitPublish is enabled', async 
 })
 
 test('suggests importing the sources or the feed of a built site', async () => {
-  const { noted } = await bring({
+  const { noted } = await runImport({
     'a.html': '<p>A</p>',
     'b/index.html': '<p>B</p>',
     'feed.xml': '',
   })
-  const said = noted.flatMap(({ examples }) => examples.map(({ text }) => text))
-  expect(said.join('\n')).toContain("the site's feed")
+  const notes = noted.flatMap(({ examples }) => examples.map(({ text }) => text))
+  expect(notes.join('\n')).toContain("the site's feed")
 })
 
 test('suggests pandoc for a folder in an unsupported format', async () => {
-  const report = await bring({ 'org/a.org': '* A\n', 'org/b.org': '* B\n' })
-  const said = report.noted.flatMap(({ examples }) => examples.map(({ text }) => text))
-  expect(said.join('\n')).toContain('convert them to Markdown with pandoc')
+  const report = await runImport({ 'org/a.org': '* A\n', 'org/b.org': '* B\n' })
+  const notes = report.noted.flatMap(({ examples }) => examples.map(({ text }) => text))
+  expect(notes.join('\n')).toContain('convert them to Markdown with pandoc')
 })

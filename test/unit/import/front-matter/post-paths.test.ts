@@ -68,8 +68,8 @@ describe('slugs', () => {
   })
 
   test('duplicate slugs are numbered in order', () => {
-    const own = uniqueSlugs()
-    expect(['a', 'b', 'a', 'a-2', 'a', 'b'].map((name) => own(name))).toEqual([
+    const claimSlug = uniqueSlugs()
+    expect(['a', 'b', 'a', 'a-2', 'a', 'b'].map((name) => claimSlug(name))).toEqual([
       'a',
       'b',
       'a-2',
@@ -80,10 +80,10 @@ describe('slugs', () => {
   })
 
   test('a numeric suffix does not exceed the maximum slug length', () => {
-    const own = uniqueSlugs()
+    const claimSlug = uniqueSlugs()
     const long = 'x'.repeat(120)
-    own(long)
-    expect(own(long)).toBe(`${'x'.repeat(118)}-2`)
+    claimSlug(long)
+    expect(claimSlug(long)).toBe(`${'x'.repeat(118)}-2`)
   })
 })
 

@@ -11,8 +11,8 @@ import {
 
 let root: string
 let blog: Blog
-emptyForEach((...made) => {
-  ;[root, blog] = made
+emptyForEach((...created) => {
+  ;[root, blog] = created
 })
 
 test("Grav: imports pages and skips the CMS's own files", async () => {

@@ -17,8 +17,8 @@ test.each([
   ['ann@a.example', 'ann'],
   ['Ann (ann@a.example), bob@b.example', 'Ann, bob'],
   ['@ann@social.example', '@ann@social.example'],
-])('formatByline hides email addresses: %s becomes %s', (text, shown) => {
-  expect(formatByline(text)).toBe(shown)
+])('formatByline hides email addresses: %s becomes %s', (text, rendered) => {
+  expect(formatByline(text)).toBe(rendered)
 })
 
 test("sanitizeText converts Word's vertical tab to a newline", () => {

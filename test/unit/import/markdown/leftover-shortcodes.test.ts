@@ -18,6 +18,6 @@ test.each([
   ],
   ['`[caption]a[/caption]` [caption] [youtube me]', undefined],
   ['```\n[youtube 3IcwG0jUFxU]\n```', undefined],
-])('converts leftover caption and YouTube shortcodes outside code: %s', (text, shown) => {
-  expect(convertLeftoverShortcodes(text, false)).toBe(shown ?? text)
+])('converts leftover caption and YouTube shortcodes outside code: %s', (text, expected) => {
+  expect(convertLeftoverShortcodes(text, false)).toBe(expected ?? text)
 })

@@ -5,11 +5,11 @@ import { convertCallouts } from '../../../../src/import/markdown/callouts.ts'
 import { convertTemplateTags } from '../../../../src/import/markdown/template-tags.ts'
 import type { Note } from '../../../../src/import/text/notes.ts'
 
-const shown = (text: string): string => {
+const convert = (text: string): string => {
   const notes: Note[] = []
-  const made = convertCallouts(convertTemplateTags(text, notes, { hasBoxes: true })).trim()
+  const markdown = convertCallouts(convertTemplateTags(text, notes, { hasBoxes: true })).trim()
   expect(notes).toEqual([])
-  return made
+  return markdown
 }
 
 const warning = '> [!WARNING]\n> **Mind**\n>\n> Two *words*.'
@@ -21,7 +21,7 @@ test.each([
   '{%note warning "Mind"%}\nTwo *words*.\n{%endnote%}',
   '{% warning(title="Mind") %}\nTwo *words*.\n{% end %}',
 ])('converts %j to an alert', (text) => {
-  expect(shown(text)).toBe(warning)
+  expect(convert(text)).toBe(warning)
 })
 
 test.each([
@@ -30,10 +30,10 @@ test.each([
   '{{< details title="The answer" open=true >}}\n42\n{{< /details >}}',
   '{{< expand "The answer" >}}\n42\n{{< /expand >}}',
 ])('converts %j to a details element', (text) => {
-  expect(shown(text)).toBe('<details><summary>The answer</summary>\n\n42\n\n</details>')
+  expect(convert(text)).toBe('<details><summary>The answer</summary>\n\n42\n\n</details>')
 })
 
 test("does not use a callout's style arguments as its title", () => {
   const text = "{% note blue 'fas fa-fan' simple %}\na\n{% endnote %}"
-  expect(shown(text)).toBe('> [!NOTE]\n> a')
+  expect(convert(text)).toBe('> [!NOTE]\n> a')
 })
