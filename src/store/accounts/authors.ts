@@ -180,7 +180,6 @@ async function addAccount(
       ...existing,
       // The username may now belong to a different person.
       // defence: passkeys-of-a-closed-account
-      // defence: passkeys-of-a-closed-account
       ...withoutPasskeys(existing?.passkeys),
       role: writeRetractable(existing?.role, register<Role | 'none'>(role), id),
     }

@@ -156,8 +156,8 @@ export function openCollaboration(options: CollaborationOptions): InternalCollab
   async function load(post: MergedPost, id: string): Promise<WorkingCopy> {
     const first = isHash(id) ? await history.snapshot(post.value, id) : undefined
     if (first === undefined) throw unsettled(`revision ${id}`)
-    const { WorkingCopy: OpenText } = await import('./working-copy.ts')
-    return new OpenText(options, post, first)
+    const { WorkingCopy } = await import('./working-copy.ts')
+    return new WorkingCopy(options, post, first)
   }
 
   async function getWorkingCopy(post: MergedPost, id: string): Promise<WorkingCopy> {

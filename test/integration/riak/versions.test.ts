@@ -113,7 +113,7 @@ describe('jobs', () => {
       expect(await blog.jobs.verify()).toEqual([])
       expect(await blog.jobs.verify()).toEqual([])
       const refusals = log.lines.filter(({ event }) =>
-        event.includes('does not run the index jobs'),
+        event.includes('does not support index jobs'),
       )
       expect(refusals.map(({ fields }) => fields['next'])).toEqual(said)
       await blog.stop()

@@ -59,7 +59,7 @@ export function openServer(replica: Replica, nowMs: number, seed: number): Posts
     deriver: { derive: (merged: MergedPost) => Promise.resolve({ merged }) },
     absence: cluster,
     emit: ignore,
-    tellOwnWrite: ignore,
+    notifyLocalWrite: ignore,
     history,
     cluster,
     log,

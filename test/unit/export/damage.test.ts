@@ -164,13 +164,13 @@ describe('an import', () => {
     expect((await brought(other, place)).report.edited).toMatchObject({ updated: 0, unchanged: 1 })
   })
 
-  test('of a record that is not what its hash says refuses it alone', async () => {
+  test('of a record that is does not match its hash refuses it alone', async () => {
     await exported(blog, place)
     const file = join(place, 'blog.ndjson')
     writeFileSync(file, readFileSync(file, 'utf8').replace('"body":"first"', '"body":"forged"'))
     const { blog: other } = await newBlog()
     const { report, failed } = await brought(other, place)
-    expect(failed).toEqual([expect.stringContaining('not what its hash says')])
+    expect(failed).toEqual([expect.stringContaining('does not match its hash')])
     expect(report.damage).toEqual(['blog.ndjson: checksum mismatch'])
     expect(report.of.posts.created).toBe(2)
   })
