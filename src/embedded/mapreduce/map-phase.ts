@@ -1,7 +1,7 @@
 /**
  * A map phase: reads a replica of each input's object and calls the function with it.
  *
- *     inputs ──▶ targets ──▶ read, some at once ──▶ call ──▶ rows
+ *     inputs ──▶ targets ──▶ read in batches ──▶ call ──▶ rows
  *
  * Source: basho/riak_kv src/riak_kv_mrc_map.erl, riak_kv_pipe_get.erl.
  */

@@ -1,7 +1,7 @@
 /**
  * Reads the objects for a map phase: each from the first live primary that has it.
  *
- * The size of the last objects decides how many are read at once, so that few large ones are in memory together.
+ * The batch size adapts to the size of recent objects, which bounds memory use.
  *
  * Source: basho/riak_kv src/riak_kv_pipe_get.erl `process/3`, `try_preflist/2`.
  */

@@ -22,7 +22,7 @@ const peerFrameBytesMax = 67_108_864
 const peerWaitingBytesMax = 268_435_456
 const handshakeTimeoutMs = 5_000
 
-export const linkCodes = { challenge: 1, introduction: 2, tick: 3, call: 4, answer: 5 } as const
+export const linkCodes = { challenge: 1, introduction: 2, tick: 3, call: 4, reply: 5 } as const
 
 /** What a link needs from the node that it belongs to. */
 export interface LinkOwner {

@@ -338,13 +338,13 @@ export class Peers implements LinkOwner {
       const [id, name, request] = this.#codec.deserialize(body) as [number, string, unknown]
       const reply = (succeeded: boolean, result: unknown): void => {
         if (id !== noReplyId)
-          link.send(linkCodes.answer, this.#codec.serialize([id, succeeded, result]))
+          link.send(linkCodes.reply, this.#codec.serialize([id, succeeded, result]))
       }
       this.#dispatch(node, name, request).then(
         (result) => reply(true, result),
         (error: unknown) => reply(false, error instanceof PeerError ? error.reason : String(error)),
       )
-    } else if (code === linkCodes.answer) {
+    } else if (code === linkCodes.reply) {
       const [id, succeeded, result] = this.#codec.deserialize(body) as [number, boolean, unknown]
       const pending = this.#takePendingCall(id)
       if (succeeded) pending?.resolve(result)

@@ -2,12 +2,12 @@
  * A secondary index query: exact or range, over `x_bin`, `x_int`, `$key` or `$bucket`.
  *
  *     unsorted   vnode after vnode, in batches
- *     sorted     all vnodes of the plan at once, merged by (term, key); max_results cuts a page
+ *     sorted     all vnodes of the plan concurrently, merged by (term, key); max_results ends a page
  *
  *     continuation = base64 of the external term of the last result:
  *         exact, $key, $bucket   Key              range   {Term, Key}
  *
- * Invariants: all pages together are the whole sorted answer; there is a continuation exactly when a
+ * Invariants: the pages concatenate to the full sorted result; there is a continuation exactly when a
  * page is full. An object with two matching terms appears twice.
  *
  * Source: basho/riak_kv src/riak_index.erl, riak_kv_index_fsm.erl, riak_kv_pb_index.erl.

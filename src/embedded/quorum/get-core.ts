@@ -39,7 +39,7 @@ export interface VnodeReply {
 
 export type ReadOutcome =
   | { readonly kind: 'pending' }
-  | { readonly kind: 'answer'; readonly result: NodeGetResult }
+  | { readonly kind: 'result'; readonly result: NodeGetResult }
   /** Riak's printed term. */
   | { readonly kind: 'error'; readonly text: string }
 
@@ -101,7 +101,7 @@ function toResult(object: RiakObject | undefined): NodeGetResult {
 export function evaluateRead(quorum: ReadQuorum, replies: readonly VnodeReply[]): ReadOutcome {
   const counts = countReplies(quorum, replies)
   if (isMet(quorum, counts)) {
-    return { kind: 'answer', result: toResult(mergeReplies(replies, quorum.rules)) }
+    return { kind: 'result', result: toResult(mergeReplies(replies, quorum.rules)) }
   }
   const cannotSucceed = counts.notFound + counts.failed >= failThreshold(quorum)
   if (!cannotSucceed && replies.length < quorum.n) return { kind: 'pending' }
@@ -120,7 +120,7 @@ function unmetQuorumOutcome(
   const isLive = merged !== undefined && !isDeleted(merged)
   // With no live value and no failure, the result is `notfound` whatever the quorum.
   if (!isLive && counts.failed === 0 && counts.notFound > 0) {
-    return { kind: 'answer', result: toResult(merged) }
+    return { kind: 'result', result: toResult(merged) }
   }
   if (counts.primaryOk < quorum.pr) {
     return { kind: 'error', text: `{pr_val_unsatisfied,${quorum.pr},${counts.primaryOk}}` }

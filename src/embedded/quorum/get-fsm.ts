@@ -71,7 +71,7 @@ export function runGet(
       replies.push({ from, reply })
       const outcome = state === 'waiting' ? evaluateRead(quorum, replies) : undefined
       if (outcome?.kind === 'error') fail(outcome.text)
-      if (outcome?.kind === 'answer') {
+      if (outcome?.kind === 'result') {
         state = 'responded'
         resolve(outcome.result)
       }

@@ -158,7 +158,7 @@ function canFailOver(put: VnodePut, reason: string): boolean {
 /*
  * The conditions of a put: `if_none_match` (nothing is stored yet) and `if_not_modified`.
  *
- * Check-then-act, as in Riak: two conditional puts at once may both pass.
+ * Check-then-act, as in Riak: two concurrent conditional puts may both pass.
  *
  * Source: basho/riak_kv src/riak_kv_pb_object.erl.
  */

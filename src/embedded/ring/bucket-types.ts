@@ -2,7 +2,7 @@
  * Bucket types: created, ready, active.
  *
  *     create ──▶ created ──every member has it──▶ ready ──activate──▶ active ──update──▶ active
- *                (a node alone: ready at once)
+ *                (immediately on a standalone node)
  *
  * Invariant: `default` always exists, is active, and is neither created nor updated.
  * Not here: what a property may hold (`bucket-props.ts`), the printed forms (`console/`).

@@ -2,7 +2,7 @@
  * The node's own records on its disk: format, name, and the ring it belongs to.
  *
  *     format 1   one node that owns everything; types and properties without clocks
- *     format 2   members, and clocks everywhere                  format 1 is upgraded at once, in one write
+ *     format 2   members, and clocks everywhere                  format 1 is upgraded atomically on startup
  *
  * Source: basho/riak_core src/riak_core_ring_manager.erl (ring files).
  */

@@ -55,11 +55,12 @@ import {
   reconcile,
   rejoinRing,
   getMemberStatus,
+  toRing,
   withMember,
   type RingState,
   type Transfer,
 } from './ring-state.ts'
-import { makeRing, type Ring } from './ring.ts'
+import type { Ring } from './ring.ts'
 import { decodeRing, encodeRing } from './ring-codec.ts'
 
 /** Timeout for peer calls made on behalf of an admin command. */
@@ -112,7 +113,7 @@ export class RingManager {
     this.metadata = metadata
     this.#local = state.ring
     this.#joining = state.joining
-    this.#ring = ringFor(state.ring)
+    this.#ring = toRing(state.ring)
     this.#staged = new StagedChanges({
       self: this.self,
       ring: () => this.#local,
@@ -284,7 +285,7 @@ export class RingManager {
     const sameOwners = isDeepStrictEqual(ring.owners, before.owners)
     const sameMembers =
       ring.claimant === before.claimant && isDeepStrictEqual(ringMembers(ring), ringMembers(before))
-    if (!sameOwners || !sameMembers) this.#ring = ringFor(ring)
+    if (!sameOwners || !sameMembers) this.#ring = toRing(ring)
     if (before.claimant === this.self && ring.claimant !== this.self) this.#staged.reset()
     if (gossipTo === 'all') this.#syncPeers()
     // The claimant is the first to learn that all members have seen the ring, and broadcasts that.
@@ -495,10 +496,4 @@ export class RingManager {
     }
     return true
   }
-}
-
-function ringFor(state: RingState): Ring {
-  const members = ringMembers(state, 'valid', 'leaving', 'exiting', 'down')
-  const claimant = members.includes(state.claimant) ? state.claimant : (members[0] ?? '')
-  return makeRing(state.owners, claimant, members)
 }

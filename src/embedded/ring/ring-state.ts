@@ -15,6 +15,7 @@
 
 import { assert } from '../../kernel/errors.ts'
 import { compareText } from '../../kernel/text.ts'
+import { makeRing, type Ring } from './ring.ts'
 
 /** `invalid` is a tombstone for a former member, so that stale gossip cannot re-add it. */
 export type MemberStatus = 'joining' | 'valid' | 'leaving' | 'exiting' | 'down' | 'invalid'
@@ -143,6 +144,13 @@ export function futureState(state: RingState): RingState {
   return ringMembers(future, 'leaving')
     .filter((name) => !owners.includes(name))
     .reduce((ring, name) => withMember(ring, name, name, { status: 'exiting' }), future)
+}
+
+/** Returns the view of the ring that requests use. */
+export function toRing(state: RingState): Ring {
+  const members = ringMembers(state, 'valid', 'leaving', 'exiting', 'down')
+  const claimant = members.includes(state.claimant) ? state.claimant : (members[0] ?? '')
+  return makeRing(state.owners, claimant, members)
 }
 
 export interface Reconciled {

@@ -68,7 +68,7 @@ export class SecurityAdmin {
 
   async enable(isEnabled: boolean): Promise<SecurityErrors> {
     const { tls } = this.#security
-    // Without a certificate nobody could sign in.
+    // Without a certificate no client could authenticate.
     if (isEnabled && tls === undefined) return reject('no_certificate')
     if (isEnabled) await tls?.()
     await this.#security.store(['enabled'], new Map([['value', isEnabled]]))

@@ -150,7 +150,7 @@ describe('riak-admin', () => {
   test('security is not enabled where nobody could sign in', async () => {
     const answer = await runConsole(consoleNode(dev(1)), ['security', 'enable'])
     expect(answer.exitCode).toBe(1)
-    expect(answer.stdout).toMatch(/cannot begin TLS.*\n\{error,no_certificate\}\n$/)
+    expect(answer.stdout).toMatch(/has no TLS certificate.*\n\{error,no_certificate\}\n$/)
   })
 
   test.each([

@@ -164,7 +164,7 @@ describe('read quorum', () => {
     }
     const q = quorum({ r: 1, nodeConfirms: 2 })
     expect(evaluateRead(q, [same('new', 0), same('new', 1)]).kind).toBe('pending')
-    expect(evaluateRead(q, [same('new', 0), vnodeReply('new', 1)]).kind).toBe('answer')
+    expect(evaluateRead(q, [same('new', 0), vnodeReply('new', 1)]).kind).toBe('result')
   })
 
   test('the fail threshold is N − max(R, PR) + 1, with basic_quorum a majority at most', () => {
@@ -193,8 +193,8 @@ describe('read quorum', () => {
                   ({ reply: a }) => a.kind === 'object' || (a.kind === 'notfound' && q.notFoundOk),
                 )
               const isMet = ok.length >= Math.max(r, pr)
-              if (isMet) expect(outcome.kind).toBe('answer')
-              if (outcome.kind === 'answer' && outcome.result.kind === 'found')
+              if (isMet) expect(outcome.kind).toBe('result')
+              if (outcome.kind === 'result' && outcome.result.kind === 'found')
                 expect(isMet).toBe(true)
               checked++
             }

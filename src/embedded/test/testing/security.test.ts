@@ -86,7 +86,9 @@ test('a grant that is revoked counts at once, on every node', async () => {
 
 test('a command that fails is told in its own words', async () => {
   await expect(riak.admin('security', 'add-source', 'all', '10.0.0.0/8', 'pam')).rejects.toThrow(
-    /An embedded node knows the sources password, certificate and trust/,
+    /An embedded node supports password, certificate and trust/,
   )
-  await expect(riak.admin('security', 'del-source', 'all', '10.0.0.0')).rejects.toThrow(/its mask/)
+  await expect(riak.admin('security', 'del-source', 'all', '10.0.0.0')).rejects.toThrow(
+    /CIDR notation/,
+  )
 })
