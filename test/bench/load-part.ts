@@ -9,8 +9,8 @@
  * Any answer that is no 200, 303 or 304 fails the part: what is refused costs little, and is not counted.
  */
 
-import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { corpusPath } from '../support/corpus.ts'
 import { makePosts, writePosts } from './blog-data.ts'
 import { cpuMs, stolenMs } from './machine.ts'
 import { memorySlope, watchMemory, type MemorySample } from './memory.ts'
@@ -18,7 +18,7 @@ import type { MixFloor } from './mix-floor.ts'
 import { kinds } from './kinds.ts'
 import type { MixLoad, MixOf, MixRound, Weights } from './mix-load.ts'
 import type { Context, Part } from './part.ts'
-import { type Served, freshFolder, root, startProgram, startServe } from './program.ts'
+import { type Served, freshFolder, startProgram, startServe } from './program.ts'
 import { readSite } from './read-site.ts'
 import { settledAnswer } from './settled-answer.ts'
 import { median, summarise } from './statistics.ts'
@@ -28,8 +28,8 @@ const weights: Weights = { home: 50, post: 30, tag: 10, feed: 6, search: 3, comm
 const connections = 64
 /** Five times the mean of 40 million page views a day. */
 const peakPerSecond = 2_500
-/** Real posts, where they are; else as many that are made. */
-const realPosts = join(root, '../shared/data/nodejs-blog')
+/** Without `TEST_CORPUS`, about as many posts are generated. */
+const realPosts = corpusPath('nodejs-blog')
 const madePosts = 1_000
 const roundSeconds = 10
 const mixRounds = 3
@@ -69,7 +69,7 @@ export const loadPart: Part = {
 
 /** @returns the data folder of a blog: of real posts, where they are and no number is asked for. */
 export async function importBlog({ tell, posts }: Context, folder: string): Promise<string> {
-  const isReal = posts === undefined && existsSync(realPosts)
+  const isReal = posts === undefined && realPosts !== undefined
   const blog = isReal ? realPosts : join(folder, 'blog')
   const count = posts ?? madePosts
   tell(`${isReal ? "the Node.js project's blog" : `a blog of ${count} posts`} is imported`)

@@ -1,9 +1,4 @@
-/**
- * The two blogs that are judged.
- *
- * The sample: every kind of text in a few posts, over the store in memory. The real one: the Node.js blog,
- * imported into the real program once for the whole run (`set-up.ts`).
- */
+/** The two blogs under test: a small sample on an in-memory store, and a large imported blog on the built server. */
 
 import type { AddressInfo } from 'node:net'
 import { serve } from '@hono/node-server'
@@ -18,8 +13,7 @@ import { openTestApp } from '../support/test-app.ts'
 
 declare module 'vitest' {
   interface ProvidedContext {
-    /** Origin of the real program over the Node.js blog; empty where `../shared/data` is missing. */
-    realBlog: string
+    importedBlogUrl: string
   }
 }
 
@@ -50,13 +44,8 @@ export async function serveSample(): Promise<ServedSample> {
   return { url, blog: app.blog, close }
 }
 
-/** Origin of the real blog, once it is served; undefined where its data is missing. */
-export async function realBlog(): Promise<string | undefined> {
-  const url = inject('realBlog')
-  if (url === '') return undefined
-  await until('the Node.js blog is served', 240_000, async () => (await fetch(`${url}/readyz`)).ok)
-  return url
-}
+/** Origin of the large blog that `set-up.ts` imports and serves. */
+export const importedBlogUrl = (): string => inject('importedBlogUrl')
 
 /** Every kind of public page of the sample, one of each. */
 export const samplePaths: readonly string[] = [
@@ -79,7 +68,7 @@ export const samplePaths: readonly string[] = [
   '/posts/nothing',
 ]
 
-/** The same of the Node.js blog: a short post, a post of ordinary length, one of 2,000 lines. */
+/** The same of the imported blog: a short post, a post of ordinary length, one of 2,000 lines. */
 export const realPaths: readonly string[] = [
   '/',
   '/?page=20',
@@ -91,5 +80,5 @@ export const realPaths: readonly string[] = [
   '/archive/2017/05',
 ]
 
-/** A post of the Node.js blog of ordinary length: 7 kB of Markdown with headings and code. */
+/** A post of the imported blog of ordinary length: 7 kB of Markdown with headings and code. */
 export const ordinaryPost = '/posts/npm-1-0-link'

@@ -1,5 +1,5 @@
 /**
- * Lighthouse's judgements of the front page and of a post of ordinary length, over the Node.js blog.
+ * Lighthouse's judgements of the front page and of a post of ordinary length, over the imported blog.
  *
  * What an author's words cause is named and not counted: a link called "here" is the author's to mend.
  * So are times, the most of `performance`: a page of twenty bare paragraphs has 99 on two cores. What a
@@ -13,7 +13,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { freePort } from '../support/program.ts'
 import { isWhole } from '../support/rounds.ts'
-import { ordinaryPost, realBlog } from './blogs.ts'
+import { ordinaryPost, importedBlogUrl } from './blogs.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 
 /** Audits that judge the words of a post. */
@@ -91,10 +91,9 @@ describe.skipIf(!hasBrowser)('Lighthouse', () => {
   afterAll(() => browser.close())
 
   test.for(isWhole ? ['/', ordinaryPost] : [ordinaryPost])(
-    'finds nothing wrong with %s of the Node.js blog',
-    async (path, { skip }) => {
-      const real = await realBlog()
-      if (real === undefined) return skip('the Node.js blog is not here')
+    'finds nothing wrong with %s of the imported blog',
+    async (path) => {
+      const real = importedBlogUrl()
       await fetch(real + path)
       let verdict: Verdict | undefined
       for (let run = 1; run <= runsMax && verdict === undefined; run++) {

@@ -1,35 +1,39 @@
 /**
- * Once for all judges: the Node.js blog, imported into a data folder of its own and served by the real
- * program. Tests that do not ask for it (`realBlog`) run meanwhile. REAL_BLOG names one that is served
- * already, for those who work on a page.
+ * Imports a large blog once per run and serves it with the built server. A failure here stops the run.
+ * The blog is generated unless `TEST_CORPUS` is set. `REAL_BLOG` names a server that is already running.
  */
 
-import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { TestProject } from 'vitest/node'
 
-import { freePort, freshFolder, runToEnd, serve } from '../support/program.ts'
+import { corpusPath } from '../support/corpus.ts'
+import { freshFolder, runToEnd, serve } from '../support/program.ts'
 import type {} from './blogs.ts'
-
-const source = '../shared/data/nodejs-blog'
+import { writeGeneratedBlog } from './generated-blog.ts'
 
 export async function setup(project: TestProject): Promise<(() => Promise<void>) | undefined> {
-  const given = process.env['REAL_BLOG'] ?? ''
-  if (given !== '' || !existsSync(source)) {
-    if (given === '') console.log(`skipped: the Node.js blog, there is no ${source}`)
-    project.provide('realBlog', given)
+  const runningUrl = process.env['REAL_BLOG'] ?? ''
+  if (runningUrl !== '') {
+    const { ok, status } = await fetch(`${runningUrl}/readyz`)
+    if (!ok) throw new Error(`REAL_BLOG is not ready: /readyz returned ${status}`)
+    project.provide('importedBlogUrl', runningUrl)
     return undefined
   }
-  const folder = freshFolder('judges')
-  const env = { RINGPOST_DATA: join(folder.path, 'data') }
-  const port = await freePort()
-  const served = runToEnd(['import', '--skip-check', source], env).then(({ code, output }) => {
-    if (code !== 0) throw new Error(`the import ended with ${code}: ${output}`)
-    return serve({ ...env, PORT: String(port) })
-  })
-  served.catch((error: unknown) => console.error('the Node.js blog is not served:', error))
-  project.provide('realBlog', `http://127.0.0.1:${port}`)
-  return async () => {
-    await served.then((server) => server.kill('SIGTERM')).finally(folder.remove)
+  const corpus = corpusPath('nodejs-blog')
+  const folder = freshFolder('browser')
+  try {
+    const source = corpus ?? join(folder.path, 'posts')
+    if (corpus === undefined) writeGeneratedBlog(source)
+    const env = { RINGPOST_DATA: join(folder.path, 'data') }
+    const { code, output } = await runToEnd(['import', '--skip-check', source], env)
+    if (code !== 0) throw new Error(`importing ${source} exited with ${code}: ${output}`)
+    const server = await serve(env)
+    project.provide('importedBlogUrl', server.url)
+    return async () => {
+      await server.kill('SIGTERM').finally(folder.remove)
+    }
+  } catch (error) {
+    folder.remove()
+    throw error
   }
 }

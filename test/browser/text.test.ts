@@ -4,7 +4,7 @@ import { spawn, spawnSync } from 'node:child_process'
 import { text as wholeText } from 'node:stream/consumers'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
-import { realBlog, serveSample, type ServedSample } from './blogs.ts'
+import { importedBlogUrl, serveSample, type ServedSample } from './blogs.ts'
 
 const hasW3m = spawnSync('w3m', ['-version']).status === 0
 if (!hasW3m) console.log('skipped: no w3m on this machine (.ci/install brings it)')
@@ -68,9 +68,8 @@ describe.skipIf(!hasW3m)('pages in a text browser', () => {
     expect(shown).toContain('Archive')
   })
 
-  test('a long post of the Node.js blog is readable to its end', async ({ skip }) => {
-    const real = await realBlog()
-    if (real === undefined) return skip('the Node.js blog is not here')
+  test('a long post of the imported blog is readable to its end', async () => {
+    const real = importedBlogUrl()
     const shown = await dump(`${real}/posts/v8.0.0`)
     expect(shown).toContain('Node.js 8')
     expect(shown.trimEnd().split('\n').length).toBeGreaterThan(500)

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { htmlFaults } from '../support/html-faults.ts'
 import { until } from '../support/program.ts'
-import { realBlog, realPaths, samplePaths, serveSample, type ServedSample } from './blogs.ts'
+import { importedBlogUrl, realPaths, samplePaths, serveSample, type ServedSample } from './blogs.ts'
 import { judgeAtom, judgeJsonFeed, judgeRss, judgeSitemap } from './judge-feeds.ts'
 
 let sample: ServedSample
@@ -32,9 +32,8 @@ function overBoth(
 ): void {
   test('of the sample blog', () =>
     judge((path) => answered(sample.url + path), publicOrigin, false))
-  test('of the Node.js blog', async ({ skip }) => {
-    const real = await realBlog()
-    if (real === undefined) return skip('the Node.js blog is not here')
+  test('of the imported blog', async () => {
+    const real = importedBlogUrl()
     await judge((path) => answered(real + path), real, true)
   })
 }
@@ -44,9 +43,8 @@ describe('HTML has no error', () => {
     expect(await htmlFaults(await (await fetch(sample.url + path)).text())).toEqual([])
   })
 
-  test.for(realPaths)('on %s of the Node.js blog', async (path, { skip }) => {
-    const real = await realBlog()
-    if (real === undefined) return skip('the Node.js blog is not here')
+  test.for(realPaths)('on %s of the imported blog', async (path) => {
+    const real = importedBlogUrl()
     expect(await htmlFaults(await (await fetch(real + path)).text())).toEqual([])
   })
 

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { until } from '../support/program.ts'
 import { isWhole } from '../support/rounds.ts'
-import { ordinaryPost, realBlog, realPaths, samplePaths, serveSample } from './blogs.ts'
+import { ordinaryPost, importedBlogUrl, realPaths, samplePaths, serveSample } from './blogs.ts'
 import type { ServedSample } from './blogs.ts'
 import { asVisitor, hasBrowser, listen, openBrowser } from './chromium.ts'
 
@@ -39,7 +39,7 @@ async function weighPage(origin: string, path: string): Promise<number> {
   const { text, gzipBytes } = await weigh(origin + path)
   expect(text).toContain('<style>')
   expect(text).not.toContain('rel="stylesheet"')
-  weights.set(`${origin === sample.url ? 'sample' : 'Node.js'} ${path}`, gzipBytes)
+  weights.set(`${origin === sample.url ? 'sample' : 'imported'} ${path}`, gzipBytes)
   return gzipBytes
 }
 
@@ -76,9 +76,8 @@ describe('weights, gzipped', () => {
     expect(await weighPage(sample.url, '/')).toBeLessThan(30_000)
   })
 
-  test('so it is with the words of the Node.js blog', async ({ skip }) => {
-    const real = await realBlog()
-    if (real === undefined) return skip('the Node.js blog is not here')
+  test('so it is with the words of the imported blog', async () => {
+    const real = importedBlogUrl()
     expect(await weighPage(real, '/')).toBeLessThan(30_000)
     expect(await weighPage(real, ordinaryPost)).toBeLessThan(14_000)
   })
@@ -170,9 +169,8 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     expect(await tops(true)).toEqual(await tops(false))
   })
 
-  test.for(realPaths)('%s of the Node.js blog neither', async (path, { skip }) => {
-    const real = await realBlog()
-    if (real === undefined) return skip('the Node.js blog is not here')
+  test.for(realPaths)('%s of the imported blog neither', async (path) => {
+    const real = importedBlogUrl()
     for (const width of isWhole ? [1280, 320] : [1280]) await visit(real, path, width)
   })
 })

@@ -3,10 +3,11 @@
  * imported, read, written, commented on, merged, damaged, healed, examined.
  */
 
-import { existsSync, readdirSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { makePosts, writePosts } from '../bench/blog-data.ts'
+import { corpusPath } from '../support/corpus.ts'
 import { createToken, freshFolder, runToEnd, serve, until } from '../support/program.ts'
 import type { Served } from '../support/program.ts'
 import { parseXml } from '../support/xml.ts'
@@ -14,8 +15,7 @@ import type { LiveCluster } from './cluster.ts'
 import { connectTo } from './connection.ts'
 
 const generated = 60
-/** A thousand real posts, where they lie beside the project. */
-const realBlog = '../shared/data/nodejs-blog'
+const realBlog = corpusPath('nodejs-blog') ?? ''
 const eventuallyMs = 60_000
 /** Until "not found" is believed, after a node was away. */
 const settledMsMax = 360_000
@@ -148,9 +148,7 @@ function importTests(on: () => Stage): void {
     )
   })
 
-  const isThere = existsSync(realBlog)
-  if (!isThere) console.log(`live  the Node.js blog is not imported: ${realBlog} is not there`)
-  test.runIf(isThere)('the Node.js blog is imported, every file of it', async () => {
+  test.runIf(realBlog !== '')('the Node.js blog is imported, every file of it', async () => {
     const files = readdirSync(realBlog, { recursive: true, encoding: 'utf8' })
     const count = files.filter((file) => /\.mdx?$/.test(file)).length
     const began = performance.now()

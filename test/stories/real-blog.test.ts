@@ -1,11 +1,12 @@
 /**
  * A thousand real posts, through the real program: imported, served, damaged, healed.
  *
- * Needs the Node.js blog beside the project (`../shared/data/nodejs-blog`). In the gate `test/live` holds the same.
+ * Requires `TEST_CORPUS` and `TEST_ALL=1`. `test/live` covers the same steps with generated posts.
  */
-import { existsSync, readdirSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { corpusPath } from '../support/corpus.ts'
 import { connect } from '../support/riak-client.ts'
 import {
   createPost,
@@ -21,9 +22,8 @@ import {
 import { isWhole } from '../support/rounds.ts'
 import { parseXml } from '../support/xml.ts'
 
-const source = '../shared/data/nodejs-blog'
-const isThere = existsSync(source)
-if (!isThere) console.log(`real blog skipped: ${source} is not there`)
+const source = corpusPath('nodejs-blog') ?? ''
+const isThere = source !== ''
 
 describe.runIf(isThere && isWhole)('the Node.js blog', () => {
   let folder: ReturnType<typeof freshFolder>

@@ -5,15 +5,16 @@
  *                                 │                                                   │
  *                                 └── every page, feed, file and answer of both, compared ┘
  *
- * Needs `../shared/data` for the real one.
+ * The real blogs require `TEST_CORPUS`.
  */
 
-import { existsSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { afterAll, describe, expect, test } from 'vitest'
 
 import { openImport } from '../../src/import/open-import.ts'
 import type { ImportFormat } from '../../src/import/source/import-source.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
+import { corpusPath } from '../support/corpus.ts'
 import { everyPage } from '../support/every-page.ts'
 import { largeSlug, oldAddress, wordpressExport } from '../support/large-blog.ts'
 import { realClock } from '../support/real-clock.ts'
@@ -22,7 +23,7 @@ import { brought, exported, exportsFolder, newBlog } from '../support/round-trip
 
 interface Source {
   readonly name: string
-  readonly path: string
+  readonly path: string | undefined
   readonly format: ImportFormat
   readonly posts: number
   readonly comments: number
@@ -47,7 +48,7 @@ function generatedFile(): string {
 const sources: readonly Source[] = [
   {
     name: 'theme-preview.xml',
-    path: '../shared/data/theme-preview.xml',
+    path: corpusPath('theme-preview.xml'),
     format: 'wxr',
     posts: 7,
     comments: 2,
@@ -57,7 +58,7 @@ const sources: readonly Source[] = [
   },
   {
     name: 'the blog of Node.js',
-    path: '../shared/data/nodejs-blog',
+    path: corpusPath('nodejs-blog'),
     format: 'markdown',
     posts: 1_049,
     comments: 0,
@@ -88,7 +89,7 @@ afterAll(() => {
 async function imported(source: Source): Promise<Blog> {
   const { blog } = await newBlog()
   const options = { format: source.format, html: 'markdown', media: undefined } as const
-  const opened = await openImport(source.path, options)
+  const opened = await openImport(source.path!, options)
   const report = await opened.run({
     blog,
     clock: realClock(),
@@ -125,10 +126,7 @@ function differences(
 }
 
 describe.each(sources)('$name', (source) => {
-  const isThere = existsSync(source.path)
-  if (!isThere) console.log(`skipped: ${source.path} is not there`)
-
-  test.skipIf(!isThere || (source.isLong === true && !isWhole))(
+  test.skipIf(source.path === undefined || (source.isLong === true && !isWhole))(
     'exported in either form and brought into an empty store: every page has the same bytes',
     async () => {
       const blog = await imported(source)

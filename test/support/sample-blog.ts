@@ -1,6 +1,5 @@
 /** A blog with something to show: every kind of text the pages must carry well. */
 
-import { existsSync, readFileSync } from 'node:fs'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { createVirtualClock } from './virtual-clock.ts'
 import { openWatchedBlog, type WatchedBlog } from './watched-blog.ts'
@@ -88,14 +87,7 @@ async function addPost(
   return saved.post.id
 }
 
-/** A file of the shared data without its front matter; undefined where the data is not there. */
-export function realBody(path: string): string | undefined {
-  const file = `../shared/data/nodejs-blog/${path}`
-  if (!existsSync(file)) return undefined
-  return readFileSync(file, 'utf8').replace(/^---\r?\n[\s\S]*?\r?\n---\r?\n/, '')
-}
-
-/** As long as the real one, also when compressed: no two lines are alike. */
+/** A long post that compresses poorly, because all of its lines differ. */
 function manyChanges(): string {
   const random = seededRandom(8)
   const word = (): string => random.uint32().toString(36)
@@ -143,11 +135,10 @@ async function write(blog: WatchedBlog, beforeComment: () => void): Promise<Ids>
     tags: ['riak'],
     summary: 'Soon is a kind of now.',
   })
-  const release = realBody('release/v8.0.0.md')
   await add({
     slug: 'node-v8',
     title: 'Node v8.0.0 (Current)',
-    body: release ?? manyChanges(),
+    body: manyChanges(),
     publishedAt: '2017-05-30T21:04:30.000Z',
     tags: ['release', 'node'],
   })

@@ -9,7 +9,7 @@ import {
   splitBlocks,
 } from '../../../../src/http/markdown/html-cuts.ts'
 import { renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
-import { realBody } from '../../../support/sample-blog.ts'
+import { makeText, seeded } from '../../../bench/blog-data.ts'
 
 describe('splitBlocks', () => {
   test('each piece is one whole element, and together they are the text', () => {
@@ -22,10 +22,8 @@ describe('splitBlocks', () => {
     ])
   })
 
-  test('a real post of 170 kB loses nothing', ({ skip }) => {
-    const body = realBody('release/v8.0.0.md')
-    if (body === undefined) skip('../shared/data/nodejs-blog is not here')
-    const html = renderPostMarkdown(body ?? '')
+  test('preserves all content of a 170 kB post', () => {
+    const html = renderPostMarkdown(makeText(170_000, seeded(1)))
     const blocks = splitBlocks(html)
     expect(blocks.length).toBeGreaterThan(20)
     expect(blocks.join('').trim()).toBe(html.trim())

@@ -1,24 +1,22 @@
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { Socket } from 'node:net'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { gzipSync } from 'node:zlib'
-import { fileURLToPath } from 'node:url'
 import fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import { ZipFile } from 'yazl'
 import { openFetchedMedia } from '../../../../src/import/source/fetched-media.ts'
 import type { ImportReport } from '../../../../src/import/run/import-run.ts'
 import type { Blog, PostView } from '../../../../src/store/blog/blog.ts'
+import { corpusPath } from '../../../support/corpus.ts'
 import { craftedZip } from '../../../support/crafted-zip.ts'
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
 import type { FormatOptions } from '../../../../src/import/source/resolve-files.ts'
 import { emptyForEach, hears, importFrom, counts, postAt } from '../../../support/import-into.ts'
 import { openWxr } from '../../../../src/import/wordpress/wxr-source.ts'
 
-const preview = fileURLToPath(
-  new URL('../../../../../shared/data/theme-preview.xml', import.meta.url),
-)
+const preview = corpusPath('theme-preview.xml')
 
 let root: string
 let blog: Blog
@@ -71,13 +69,37 @@ describe('WXR import', () => {
     expect((await blog.settings()).timeZone).toBe('America/New_York')
   })
 
+  test('writes nothing in a dry run, imports posts and comments, and changes nothing when repeated', async () => {
+    const path = join(root, 'export.xml')
+    const details =
+      '<dc:creator>Bea</dc:creator><category domain="category" nicename="boats">boats</category>'
+    const list = '<ol><li>one<ol><li>two</li></ol></li></ol>'
+    writeFileSync(path, channel(item(1, details + comment(1, 0), list) + item(2, comment(2, 0))))
+    expect(counts(await bring(path, true))).toBe('created 2, updated 0, unchanged 0, failed 0')
+    expect((await blog.listings.page({ kind: 'all' }, { limit: 20 })).entries).toEqual([])
+    expect(await bring(path)).toMatchObject({ created: 2, failed: 0, commentsCreated: 2 })
+    const first = await post('post-1')
+    expect(first).toMatchObject({
+      author: 'Bea',
+      publishedAt: '2020-01-02T03:04:05.000Z',
+      tags: ['boats'],
+    })
+    expect(first.body).toContain('1. one\n   1. two')
+    expect((await blog.comments.ofPost(first.id, { limit: 10 })).comments).toMatchObject([
+      { author: 'Ann', createdAt: '2020-02-01T00:00:00.000Z' },
+    ])
+    expect((await blog.posts.byAlias('?p=1')).kind).toBe('moved')
+    expect(await bring(path)).toMatchObject({
+      unchanged: 2,
+      commentsCreated: 0,
+      commentsUnchanged: 2,
+    })
+  })
+
   test('theme-preview.xml: every post, comment and tag is there, and a second run changes nothing', async ({
     skip,
   }) => {
-    if (!existsSync(preview)) {
-      console.log('skipped: ../shared/data/theme-preview.xml is not there')
-      skip()
-    }
+    if (preview === undefined) return skip('TEST_CORPUS is not set')
     expect(counts(await runImport(preview, true))).toBe(
       'created 7, updated 0, unchanged 0, failed 0',
     )
