@@ -36,7 +36,7 @@ import { isFoundBySlug } from '../sites/patterns.ts'
 import { parseTimeZone, inferTimeZone, type OffsetTime } from '../text/dates.ts'
 
 /** How much text is cached between the two passes. The rest of a large blog is read twice. */
-const cachedCharsMax = 33_554_432
+const defaultCachedCharsMax = 33_554_432
 
 interface ReadFile extends MarkdownPost {
   readonly inline: InlineFiles
@@ -64,7 +64,10 @@ interface FolderContext extends TargetBlog {
   readonly habits: DateConventions
 }
 
-export function markdownSource(files: SourceFolder): ImportSource {
+export function markdownSource(
+  files: SourceFolder,
+  cachedCharsMax: number = defaultCachedCharsMax,
+): ImportSource {
   return {
     readsIn: 'files',
     folder: files.root,
@@ -79,7 +82,7 @@ export function markdownSource(files: SourceFolder): ImportSource {
       const zone = parseTimeZone(site?.zone) ?? inferred.zone
       const conventions = { ...inferred, zone: zone ?? timeZone }
       const folder = { files, site, listener, nowMs, habits: conventions, importedSlug }
-      const { planned, leftOut } = await planPosts(folder)
+      const { planned, leftOut } = await planPosts(folder, cachedCharsMax)
       reportUnsupportedFiles(folder)
       if (planned.length === 0 && leftOut === files.files.length) {
         const origin = site?.seen.origin ?? pluralise(leftOut, 'file')
@@ -164,6 +167,7 @@ function explainEmptyImport({ files, foreign }: SourceFolder, site: Site | undef
  */
 async function planPosts(
   folder: FolderContext,
+  cachedCharsMax: number,
 ): Promise<{ readonly planned: readonly PlannedPost[]; readonly leftOut: number }> {
   const { files } = folder.files
   const found: PlannedPost[] = []

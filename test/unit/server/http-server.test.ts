@@ -1,6 +1,6 @@
 import { createServer, connect, type Socket } from 'node:net'
 import { once } from 'node:events'
-import { afterEach, describe, expect, test } from 'vitest'
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 
 import { CommandError } from '../../../src/terminal/command-error.ts'
 import {
@@ -118,6 +118,9 @@ describe('the page server', () => {
     socket.write('GET / HTTP/1.1\r\nHost: x\r\n\r\n')
     await once(socket, 'data')
     const ended = once(socket, 'close')
+    // Otherwise the shutdown timeout would close the connection, and the test could not fail.
+    vi.useFakeTimers({ toFake: ['setTimeout'] })
+    onTestFinished(() => void vi.useRealTimers())
     await close()
     await ended
   })

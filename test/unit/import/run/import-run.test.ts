@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { chmodSync, mkdtempSync, rmSync, symlinkSync, utimesSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { findMediaUrls } from '../../../../buckets/media/urls.ts'
 import { idFromPath } from '../../../../src/import/markdown/markdown-post.ts'
 import {
@@ -18,7 +18,7 @@ import { MemoryRiakKv } from '../../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog, PostView } from '../../../../src/store/blog/blog.ts'
 import { openBlog } from '../../../../src/store/open-blog.ts'
 import { cheapPasswords } from '../../../../src/simulator/world/cheap-passwords.ts'
-import { writeInto } from '../../../support/import-into.ts'
+import { importFrom, writeInto } from '../../../support/import-into.ts'
 import { interceptRiak } from '../../../support/intercept-riak.ts'
 import { blogOn } from '../../../support/open-blog.ts'
 import { until } from '../../../support/program.ts'
@@ -272,7 +272,7 @@ describe('importAll', () => {
   })
 
   test('imports every post of a folder that exceeds the in-memory cache', async () => {
-    const long = (letter: string): string => letter.repeat(900_000)
+    const long = (letter: string): string => letter.repeat(900)
     write(
       Object.fromEntries(
         Array.from({ length: 24 }, (_, n) => [
@@ -281,7 +281,15 @@ describe('importAll', () => {
         ]),
       ),
     )
-    expect(counts(await run())).toBe('created 24, updated 0, unchanged 0, failed 0')
+    const folder = await openSourceFolder(root)
+    const readText = vi.spyOn(folder, 'readText')
+    const readCount = (path: string): number =>
+      readText.mock.calls.filter(([read]) => read === path).length
+    expect(counts(await importFrom(markdownSource(folder, 5_000), blog))).toBe(
+      'created 24, updated 0, unchanged 0, failed 0',
+    )
+    // The first file stays in memory. The last one exceeds the limit and is read again.
+    expect(readCount('p9.md')).toBe(readCount('p0.md') + 1)
     for (const n of [0, 11, 23]) expect((await post(`p${n}.md`)).body).toBe(long('abc'[n % 3]!))
   })
 

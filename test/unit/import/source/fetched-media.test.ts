@@ -1,10 +1,11 @@
-import { existsSync } from 'node:fs'
-import { afterEach, describe, expect, test } from 'vitest'
+import { readdirSync } from 'node:fs'
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import type { ImportedFile } from '../../../../src/import/source/import-source.ts'
 import type { Note } from '../../../../src/import/text/notes.ts'
 import { openFetchedMedia, type FetchedMedia } from '../../../../src/import/source/fetched-media.ts'
 import { sniffContentType } from '../../../../buckets/media/file-types.ts'
 import type { FetchFailure } from '../../../../src/kernel/ports.ts'
+import { freshFolder } from '../../../support/program.ts'
 
 const png = Buffer.from('\x89PNG\r\n\x1a\n and so on', 'latin1')
 let opened: FetchedMedia | undefined
@@ -63,11 +64,18 @@ describe('media downloads', () => {
   })
 
   test('deletes temporary files on close', async () => {
+    const temporary = freshFolder('downloads')
+    vi.stubEnv('TMPDIR', temporary.path)
+    onTestFinished(() => {
+      vi.unstubAllEnvs()
+      temporary.remove()
+    })
     const fetchFile = await open(() => Promise.resolve(png))
     const file = await fetchFile('https://old.example/a.png')
+    expect(readdirSync(temporary.path)).toHaveLength(1)
     await opened?.close()
     await expect(typeof file === 'string' ? undefined : file.bytes()).rejects.toThrow('ENOENT')
-    expect(existsSync('a.png')).toBe(false)
+    expect(readdirSync(temporary.path)).toEqual([])
   })
 })
 
