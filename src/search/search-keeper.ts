@@ -34,7 +34,7 @@ const searchRetryMsMax = 60_000
 /** When the store is back, posts are found after this long at most. */
 const searchAwayMsMax = 4_000
 /** Changed posts that wait to be indexed; further ones are read again later. */
-export const searchNewsMax = 1_000
+const searchNewsMax = 1_000
 
 export interface KeeperDeps {
   readonly blog: Pick<Blog, 'site' | 'walk' | 'listings' | 'changes'> &
@@ -49,6 +49,8 @@ export interface KeeperDeps {
   readonly asked?: (() => number) | undefined
   /** Largest size of the index; default `searchIndexBytesMax`. */
   readonly bytesMax?: number | undefined
+  /** Maximum number of changed posts queued for indexing. Default: `searchNewsMax`. */
+  readonly pendingChangesMax?: number | undefined
 }
 
 export interface KeptState extends IndexState {
@@ -157,7 +159,7 @@ export class SearchKeeper {
 
   #hear(news: PostUpdate): void {
     if (news.post.isPending) return
-    if (this.#news.size >= searchNewsMax) {
+    if (this.#news.size >= (this.#deps.pendingChangesMax ?? searchNewsMax)) {
       this.#isBehind = true
       return
     }

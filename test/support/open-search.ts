@@ -37,6 +37,7 @@ export function searchOn(
     readonly file?: AtomicFile
     readonly threads?: Threads
     readonly bytesMax?: number
+    readonly pendingChangesMax?: number
   } = {},
 ): Search {
   const clock = options.clock ?? realClock()
@@ -47,6 +48,7 @@ export function searchOn(
     threads: options.threads ?? searchThreads(clock),
     file: options.file ?? memoryFile(),
     program: new URL('about:blank'),
+    pendingChangesMax: options.pendingChangesMax,
     ...(options.bytesMax === undefined ? {} : { bytesMax: options.bytesMax }),
   })
 }

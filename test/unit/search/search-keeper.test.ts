@@ -1,6 +1,5 @@
 import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
 import { OperationError } from '../../../src/kernel/errors.ts'
-import { searchNewsMax } from '../../../src/search/search-keeper.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Search } from '../../../src/search/search.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
@@ -35,6 +34,7 @@ async function server(
     file?: MemoryFile
     beforeGet?: (type: string) => void | Promise<void>
     bytesMax?: number
+    pendingChangesMax?: number
   } = {},
 ): Promise<Server> {
   const log = recordingLog()
@@ -403,13 +403,9 @@ describe('when the thread of the index dies', () => {
 
 test('more news than are remembered are read again later (a burst of writes)', async () => {
   const riak = memoryRiak()
-  const on = await server(riak)
+  const on = await server(riak, { pendingChangesMax: 2 })
   await whole(on)
-  const count = searchNewsMax + 200
-  for (let n = 0; n < count; n += 100) {
-    await Promise.all(
-      Array.from({ length: 100 }, (_, at) => write(on.blog, `Post ${n + at}`, 'otter')),
-    )
-  }
+  const count = 50
+  await Promise.all(Array.from({ length: count }, (_, n) => write(on.blog, `Post ${n}`, 'otter')))
   await until('all are found', 15_000, () => on.search.state().posts === count)
 })
