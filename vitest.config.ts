@@ -64,6 +64,7 @@ export default defineConfig({
           execArgv: ['--no-regexp-optimization'],
         },
       },
+      project('budgets', ['test/bench/budgets/*.test.ts'], 60_000),
       project('contract', ['test/contract/**/*.test.ts'], 60_000),
       {
         test: {

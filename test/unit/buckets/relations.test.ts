@@ -9,7 +9,6 @@ import {
   relationSet,
   type Relation,
 } from '../../../buckets/relations.ts'
-import { cpuMs } from '../../support/cpu-ms.ts'
 
 describe('parseRelation', () => {
   test.each([
@@ -108,13 +107,5 @@ describe('findPostLinks', () => {
       host === undefined ? slug : `${host}/${slug}`,
     )
     expect(found).toEqual(slugs)
-  })
-
-  test('stays fast on input full of unfinished links', () => {
-    const startedMs = cpuMs()
-    for (const piece of ['(/posts/', ']: /posts/', 'https://a', '`', '```\n']) {
-      findPostLinks(`/posts/${piece.repeat(100_000)}`)
-    }
-    expect(cpuMs() - startedMs).toBeLessThan(2_000)
   })
 })

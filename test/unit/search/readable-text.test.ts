@@ -25,31 +25,4 @@ describe('the words of a Markdown text', () => {
   ])('%j', (markdown, text) => {
     expect(readableText(markdown)).toBe(text)
   })
-
-  test.each([
-    '[',
-    '](a(',
-    '<a ',
-    '* ',
-    ' ',
-    '`',
-    '_a',
-    '![[',
-    '<!--',
-    '[a] [',
-    '-|: ',
-    '>> ',
-    '\\',
-    '[x](',
-    '[x](()',
-    '&amp',
-    '[^a',
-    '{:',
-    '# a {:',
-    '\n# {',
-    '<sup>[',
-  ])('takes no longer for a hostile one (%j, over and over)', (piece) => {
-    // A pattern that looks again from every place would take minutes here: the test's own time ends it.
-    for (let round = 0; round < 20; round++) readableText(piece.repeat(65_536 / piece.length))
-  })
 })

@@ -24,7 +24,6 @@ import {
   revisionOf,
   rootFields,
 } from '../../../support/histories.ts'
-import { cpuMs } from '../../../support/cpu-ms.ts'
 
 const byId = (...revisions: readonly Revision[]): ReadonlyMap<string, Revision> =>
   new Map(revisions.map((revision) => [revision.id, revision]))
@@ -435,24 +434,4 @@ describe('the view of any history', () => {
       }),
     )
   })
-})
-
-test('merging three saves with 200 conflicting lines does not diff again for each conflict', () => {
-  const lines = Array.from({ length: 10_000 }, (_, n) => `Line ${n} of a long text.`)
-  const by = (name: string): string =>
-    lines.map((line, n) => (n % 50 === 0 ? `${name} wrote ${n}` : line)).join('\n')
-  const start = save([root], { body: lines.join('\n') }, 2_000)
-  const saves = ['ana', 'ben', 'cho'].map((name, at) =>
-    save([start], { body: by(name) }, 3_000 + at),
-  )
-  const startedMs = cpuMs()
-  const result = resolveView(post(start, ...saves), byId(root, start))
-  expect(result.conflicts).toHaveLength(400)
-  // This takes half a second, or ten if the bodies are diffed again for each conflict.
-  const tookMs = cpuMs() - startedMs
-  expect(tookMs).toBeLessThan(5_000)
-  // Finding the needed revisions must not merge any text.
-  const askedMs = cpuMs()
-  expect(neededBases(post(start, ...saves), byId(root, start))).toEqual([])
-  expect(cpuMs() - askedMs).toBeLessThan(tookMs / 4)
 })

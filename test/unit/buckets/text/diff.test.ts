@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest'
 
 import { diffTexts, type DiffPiece, type DiffBlock } from '../../../../buckets/text/diff.ts'
 import { sliceLines } from '../../../../buckets/text/merge-text.ts'
-import { cpuMs } from '../../../support/cpu-ms.ts'
 
 const line = fc.constantFrom('', 'a', 'b', 'c d', 'the cat sat', 'the dog sat on a mat', 'x')
 const text = fc.oneof(
@@ -65,15 +64,5 @@ describe('diffTexts', () => {
     expect(formatDiff('- red\n- green\n', '- blue\n- yellow\n')).toBe(
       '- [-red-]{+blue+}\n- [-green-]{+yellow+}\n',
     )
-  })
-
-  test('skips the word diff for a fully replaced megabyte of text', () => {
-    const words = (seed: number): string =>
-      Array.from({ length: 200_000 }, (_, n) => `w${(n * seed) % 1_009}`).join(' ')
-    const startedMs = cpuMs()
-    const [only] = diffTexts(words(7), words(11))
-    // 4 ms; word by word it would be 600.
-    expect(cpuMs() - startedMs).toBeLessThan(300)
-    expect(only?.pieces.map(({ kind }) => kind)).toEqual(['gone', 'new'])
   })
 })

@@ -7,7 +7,6 @@ import {
   renderCommentMarkdown,
   renderPostMarkdown,
 } from '../../../../src/http/markdown/markdown.ts'
-import { cpuMs } from '../../../support/cpu-ms.ts'
 
 /** What a browser would run or load, looked for in HTML that is well formed. */
 function dangers(html: string): string[] {
@@ -412,16 +411,6 @@ describe('notes, ids and formulas', () => {
     expect(html).toContain('</p>\n<p>End</p>\n<div class="footnotes">')
   })
 
-  test('notes within notes end soon', () => {
-    const source = Array.from(
-      { length: 300 },
-      (_, n) => `${' '.repeat(4 * n)}[^${n}]: x[^${n + 1}]`,
-    )
-    const began = cpuMs()
-    expect(renderPostMarkdown(`a[^0]\n\n${source.join('\n\n')}`)).toContain('fn-1')
-    expect(cpuMs() - began).toBeLessThan(2_000)
-  })
-
   test.each([
     ['## Q & A: C# / Go', 'q--a-c--go'],
     ['## Own {#mine}', 'mine'],
@@ -594,24 +583,6 @@ describe('a comment', () => {
 })
 
 describe('texts made to take long', () => {
-  test.each(['*a_', '[', '![', '<b>', '`a', '> ', '- '])(
-    'a comment of 32 kB of %s is shown within a moment',
-    (piece) => {
-      const source = piece.repeat(Math.floor(32_768 / piece.length))
-      const began = cpuMs()
-      const html = renderCommentMarkdown(source)
-      // Measured: below 300 ms; rendered as Markdown the worst takes ten seconds.
-      expect(cpuMs() - began).toBeLessThan(3_000)
-      expect(html).toContain('<')
-    },
-  )
-
-  test('ten thousand equal headings are numbered in a moment', () => {
-    const began = cpuMs()
-    expect(renderPostMarkdown('# x\n'.repeat(10_000))).toContain('id="x-9999"')
-    expect(cpuMs() - began).toBeLessThan(5_000)
-  })
-
   test('a long text is searched once for what may begin a block, not once for each paragraph', () => {
     const note = /\n {0,3}\[\^/
     expect(lineStart('ne line\n[^a]: a note\n\nMore', note)).toBe(8)

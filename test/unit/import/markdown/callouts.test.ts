@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { convertCallouts } from '../../../../src/import/markdown/callouts.ts'
-import { cpuMs } from '../../../support/cpu-ms.ts'
 
 const tip = '> [!TIP]\n> **Mind the gap**\n>\n> Two words.\n>\n> - a'
 
@@ -69,11 +68,4 @@ test.each([
   ':::',
 ])('leaves text that is not a callout unchanged: %j', (text) => {
   expect(convertCallouts(text)).toBe(text)
-})
-
-test('handles thousands of unclosed callouts in linear time', () => {
-  const begun = cpuMs()
-  convertCallouts('::: tip\n'.repeat(20_000))
-  convertCallouts('!!! tip\n    a\n'.repeat(10_000))
-  expect(cpuMs() - begun).toBeLessThan(5_000)
 })

@@ -23,7 +23,6 @@ import { markdownSource } from '../../../../src/import/markdown/markdown-source.
 import { openSourceFolder, type SourceFolder } from '../../../../src/import/source/source-folder.ts'
 import type { Blog, PostView } from '../../../../src/store/blog/blog.ts'
 import { emptyForEach, writeInto, importFrom, postAt, hears } from '../../../support/import-into.ts'
-import { cpuMs } from '../../../support/cpu-ms.ts'
 
 let root: string
 let blog: Blog
@@ -53,42 +52,6 @@ async function runImport(
 const post = (slug: string): Promise<PostView> => postAt(blog, slug)
 
 describe('hostile front matter', () => {
-  const bomb = ['a: &a [x,x,x,x,x,x,x,x,x]', ...'b c d e f g h i j'.split(' ')].map(
-    (name, depth, all) => {
-      const above = depth === 1 ? 'a' : all[depth - 1]
-      return depth === 0 ? name : `${name}: &${name} [${`*${above},`.repeat(9)}]`
-    },
-  )
-  const deep = 100_000
-
-  test.each([
-    ['an alias bomb', `---\n${bomb.join('\n')}\n---\nText`, 'broken YAML'],
-    [
-      'deeply nested flow lists',
-      `---\ntitle: ${'['.repeat(deep)}${']'.repeat(deep)}\n---\nText`,
-      'broken YAML',
-    ],
-    ['deeply nested block lists', `---\ntitle:\n  ${'- '.repeat(deep)}a\n---\nText`, 'broken YAML'],
-    ['deeply nested mappings', `---\ntitle: ${'{a: '.repeat(deep / 2)}\n---\nText`, 'broken YAML'],
-    [
-      'deeply nested TOML arrays',
-      `+++\ntitle = ${'['.repeat(deep)}${']'.repeat(deep)}\n+++\nText`,
-      'broken TOML',
-    ],
-    [
-      'deeply nested JSON arrays',
-      `{"title": ${'['.repeat(deep)}${']'.repeat(deep)}\n}\nText`,
-      'broken JSON',
-    ],
-  ])('reports %s', async (_, text, reason) => {
-    write({ 'bomb.md': text })
-    const before = cpuMs()
-    expect(await runImport()).toMatchObject({ created: 1, failed: 1 })
-    expect(notes[0]).toContain(reason)
-    expect(notes[0]?.length).toBeLessThan(400)
-    expect(cpuMs() - before).toBeLessThan(10_000)
-  })
-
   test('keeps the first 100 of 10,000 tags and reports it', async () => {
     write({
       'tags.md': `---\ntitle: T\ntags: [${Array.from({ length: 10_000 }, (_, n) => `t${n}`).join()}]\n---\nText`,

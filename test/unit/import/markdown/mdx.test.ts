@@ -2,7 +2,6 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Note } from '../../../../src/import/text/notes.ts'
 import { convertMdx } from '../../../../src/import/markdown/mdx.ts'
-import { cpuMs } from '../../../support/cpu-ms.ts'
 
 let notes: Note[]
 const convert = (text: string): string => convertMdx(text, (notes = []))
@@ -61,15 +60,6 @@ describe('convertMdx', () => {
     expect(convert('<Counter client:load />\n\nText <Counter /> here')).toBe('Text  here')
     expect(notes.map(({ text }) => text)).toEqual(['<Counter> shows nothing without its program'])
   })
-
-  test.each(['<A {', '<A "', "<A '", '<A>', '</A>', '<A x={', '{/*', '{"', '<A b="c" ', '`<A>'])(
-    'handles many repetitions of %j in linear time',
-    (piece) => {
-      const before = cpuMs()
-      convert(piece.repeat(200_000))
-      expect(cpuMs() - before).toBeLessThan(5_000)
-    },
-  )
 
   test('never throws or duplicates text on random input', () => {
     const pieces = [

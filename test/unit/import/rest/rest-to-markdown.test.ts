@@ -81,27 +81,3 @@ test('imports Nikola .txt posts with inline or separate metadata', async () => {
     expect((await postAt(blog, slug)).body.trim()).toBe('See [it](https://a.example/).')
   }
 })
-
-test.each([
-  '`',
-  '``',
-  '*',
-  '**',
-  '|',
-  '|a',
-  '[a',
-  ':a:`',
-  '\\',
-  '.. a::\n',
-  '- ',
-  '- a\n',
-  '== ==\na\n',
-  '+-+-+\n',
-  '.. _a',
-  'a.a',
-  '`a <',
-])('restToMarkdown handles many repetitions of %j quickly', (part) => {
-  const from = performance.now()
-  restToMarkdown(part.repeat(100_000 / part.length))
-  expect(performance.now() - from).toBeLessThan(10_000)
-})

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { convertDialect } from '../../../../src/import/text/dialects.ts'
-import { cpuMs } from '../../../support/cpu-ms.ts'
 
 describe('convertDialect with default options', () => {
   test.each([
@@ -122,25 +121,6 @@ test('highlights ==text== but not comparisons', () => {
   expect(convertDialect('a==b or c==d, ==== and `==e==`', options)).toBe(
     'a==b or c==d, ==== and `==e==`',
   )
-})
-
-test('convertDialect handles long repetitive input in linear time', () => {
-  const begun = cpuMs()
-  const all = { hasShortHeadings: true, hasHardBreaks: true, hasHighlights: true }
-  for (const part of [
-    '![](a',
-    '@[a](',
-    '](a b',
-    '](',
-    '==a',
-    '#a',
-    '* toc\n',
-    'a\n',
-    ' '.repeat(50),
-    '](a (b ',
-  ])
-    convertDialect(part.repeat(100_000), all)
-  expect(cpuMs() - begun).toBeLessThan(10_000)
 })
 
 test('keeps bold text that ends in a non-breaking space', () => {

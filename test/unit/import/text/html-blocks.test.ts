@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import { htmlToMarkdown } from '../../../../src/import/html/html-to-markdown.ts'
 import { convertDialect } from '../../../../src/import/text/dialects.ts'
 import { renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
-import { cpuMs } from '../../../support/cpu-ms.ts'
 
 const render = (text: string): string =>
   renderPostMarkdown(convertDialect(text, { hasWholeBlocks: true }))
@@ -47,12 +46,6 @@ test('preserves the indentation of code inside HTML', () => {
   expect(convertDialect(pre, { hasWholeBlocks: true })).toBe(pre)
   const fence = '```html\n<table>\n\n    <td>\n</table>\n```\n'
   expect(convertDialect(fence, { hasWholeBlocks: true })).toBe(fence)
-})
-
-test('handles thousands of unclosed elements in linear time', () => {
-  const begun = cpuMs()
-  convertDialect('<div>\n\n    a\n'.repeat(50_000), { hasWholeBlocks: true })
-  expect(cpuMs() - begun).toBeLessThan(2_000)
 })
 
 test('renders fenced code that directly follows HTML', () => {

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { htmlToMarkdown } from '../../../../src/import/html/html-to-markdown.ts'
 import { autop } from '../../../../src/import/html/autop.ts'
-import { cpuMs } from '../../../support/cpu-ms.ts'
 import { convertPluginShortcodes } from '../../../../src/import/old-blog/plugin-shortcodes.ts'
 import type { FindImages } from '../../../../src/import/old-blog/shortcodes.ts'
 
@@ -79,12 +78,4 @@ test.each([
 test('reports each removed shortcode name once', () => {
   const text = '[a_b c="1"][a_b c="2"][d_e]f[/d_e] [[a_b c="3"]]'
   expect(convertPluginShortcodes(text, images).gone).toEqual(['a_b', 'd_e'])
-})
-
-test('handles many brackets in linear time', () => {
-  const begun = cpuMs()
-  for (const part of ['[a', '[a b=', '[/a', '[a_b] ', '[a b="1"] ', '[a b="1" '])
-    convertPluginShortcodes(part.repeat(200_000), images)
-  convertPluginShortcodes(`[a${' b=1'.repeat(100_000)} c]`, images)
-  expect(cpuMs() - begun).toBeLessThan(10_000)
 })

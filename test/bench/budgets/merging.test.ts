@@ -1,0 +1,66 @@
+/** CPU time budgets for comparing and merging large posts. */
+
+import { expect, test } from 'vitest'
+import { cpuMs } from '../../support/cpu-ms.ts'
+import { addRevision, newPost } from '../../../buckets/posts/bucket.ts'
+import { type PostFields, type PostValue, type Revision } from '../../../buckets/posts/schema.ts'
+import { type View, neededBases, view } from '../../../buckets/posts/view.ts'
+import { readBases, revisionOf, rootFields } from '../../support/histories.ts'
+import { findPostLinks } from '../../../buckets/relations.ts'
+import { diffTexts } from '../../../buckets/text/diff.ts'
+
+const savedOf = (...revisions: readonly Revision[]): ReadonlyMap<string, Revision> =>
+  new Map(revisions.map((revision) => [revision.id, revision]))
+
+function post(...revisions: readonly Revision[]): PostValue {
+  return revisions.slice(1).reduce(addRevision, newPost('p', revisions[0]!))
+}
+
+function see(value: PostValue, saved: ReadonlyMap<string, Revision>): View {
+  return view(value, readBases(value, saved))!
+}
+
+/** A save of `parents` at a time, changing some fields of the first. */
+function save(parents: readonly Revision[], change: Partial<PostFields>, nowMs: number): Revision {
+  return revisionOf({ ...parents[0]!.fields, ...change }, parents, { nowMs })
+}
+
+const root = revisionOf(rootFields)
+
+test('merges three revisions with 200 conflicting lines each', () => {
+  const lines = Array.from({ length: 10_000 }, (_, n) => `Line ${n} of a long text.`)
+  const by = (name: string): string =>
+    lines.map((line, n) => (n % 50 === 0 ? `${name} wrote ${n}` : line)).join('\n')
+  const start = save([root], { body: lines.join('\n') }, 2_000)
+  const saves = ['ana', 'ben', 'cho'].map((name, at) =>
+    save([start], { body: by(name) }, 3_000 + at),
+  )
+  const startedMs = cpuMs()
+  const seen = see(post(start, ...saves), savedOf(root, start))
+  expect(seen.conflicts).toHaveLength(400)
+  // Half a second; ten where the texts were compared again for each place.
+  const tookMs = cpuMs() - startedMs
+  expect(tookMs).toBeLessThan(5_000)
+  // What must be read first is known without merging a text.
+  const askedMs = cpuMs()
+  expect(neededBases(post(start, ...saves), savedOf(root, start))).toEqual([])
+  expect(cpuMs() - askedMs).toBeLessThan(tookMs / 4)
+})
+
+test('scans a post full of unclosed links', () => {
+  const startedMs = cpuMs()
+  for (const piece of ['(/posts/', ']: /posts/', 'https://a', '`', '```\n']) {
+    findPostLinks(`/posts/${piece.repeat(100_000)}`)
+  }
+  expect(cpuMs() - startedMs).toBeLessThan(2_000)
+})
+
+test('skips the word diff when a megabyte is replaced completely', () => {
+  const words = (seed: number): string =>
+    Array.from({ length: 200_000 }, (_, n) => `w${(n * seed) % 1_009}`).join(' ')
+  const startedMs = cpuMs()
+  const [only] = diffTexts(words(7), words(11))
+  // 4 ms; word by word it would be 600.
+  expect(cpuMs() - startedMs).toBeLessThan(300)
+  expect(only?.pieces.map(({ kind }) => kind)).toEqual(['gone', 'new'])
+})

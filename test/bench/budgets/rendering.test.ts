@@ -1,0 +1,77 @@
+/** CPU time budgets for pathological posts, comments and passwords. */
+
+import { expect, test } from 'vitest'
+import { cpuMs } from '../../support/cpu-ms.ts'
+import { renderCommentMarkdown, renderPostMarkdown } from '../../../src/http/markdown/markdown.ts'
+import { readableText } from '../../../src/search/words/readable-text.ts'
+import { passwordCharsChecked, findPasswordWeakness } from '../../../src/runtime/password-strength.ts'
+import { passwordCharsMax } from '../../../src/store/blog/account-input.ts'
+
+const known = ['sunniva', 'Sunniva Berg', 'kestrel.w@mail.example', 'Harbour Notes']
+
+test('renders 300 nested footnotes', () => {
+  const source = Array.from({ length: 300 }, (_, n) => `${' '.repeat(4 * n)}[^${n}]: x[^${n + 1}]`)
+  const began = cpuMs()
+  expect(renderPostMarkdown(`a[^0]\n\n${source.join('\n\n')}`)).toContain('fn-1')
+  expect(cpuMs() - began).toBeLessThan(2_000)
+})
+
+test.each(['*a_', '[', '![', '<b>', '`a', '> ', '- '])(
+  'renders a 32 kB comment that repeats %s',
+  (piece) => {
+    const source = piece.repeat(Math.floor(32_768 / piece.length))
+    const began = cpuMs()
+    const html = renderCommentMarkdown(source)
+    // Measured: below 300 ms; rendered as Markdown the worst takes ten seconds.
+    expect(cpuMs() - began).toBeLessThan(3_000)
+    expect(html).toContain('<')
+  },
+)
+
+test('numbers 10,000 identical headings', () => {
+  const began = cpuMs()
+  expect(renderPostMarkdown('# x\n'.repeat(10_000))).toContain('id="x-9999"')
+  expect(cpuMs() - began).toBeLessThan(5_000)
+})
+
+test.each([
+  '[',
+  '](a(',
+  '<a ',
+  '* ',
+  ' ',
+  '`',
+  '_a',
+  '![[',
+  '<!--',
+  '[a] [',
+  '-|: ',
+  '>> ',
+  '\\',
+  '[x](',
+  '[x](()',
+  '&amp',
+  '[^a',
+  '{:',
+  '# a {:',
+  '\n# {',
+  '<sup>[',
+])('extracts search text from a post that repeats %j', (piece) => {
+  const startMs = cpuMs()
+  readableText(piece.repeat(65_536 / piece.length))
+  expect(cpuMs() - startMs).toBeLessThan(1_000)
+})
+
+test('limits the cost of checking a password of maximum length', async () => {
+  const tricks = 'p4$$w0rd@1!|'
+  const timed = async (length: number): Promise<number> => {
+    // CPU time: other programs take turns with this one.
+    const began = process.cpuUsage()
+    await findPasswordWeakness(tricks.repeat(30).slice(0, length), known)
+    return process.cpuUsage(began).user / 1_000
+  }
+  await timed(passwordCharsChecked)
+  const short = await timed(passwordCharsChecked)
+  // Two ends are looked at; looked at whole it takes sixty times as long.
+  expect(await timed(passwordCharsMax)).toBeLessThan(12 * short + 100)
+})
