@@ -1,8 +1,8 @@
 /** What html-validate finds wrong with a page: one set of rules for every page, whoever may see it. */
 
-import { HtmlValidate } from 'html-validate'
+import { HtmlValidate, StaticConfigLoader } from 'html-validate'
 
-const validator = new HtmlValidate({
+const loader = new StaticConfigLoader({
   root: true,
   extends: ['html-validate:recommended', 'html-validate:document', 'html-validate:a11y'],
   rules: {
@@ -17,6 +17,10 @@ const validator = new HtmlValidate({
     'require-sri': 'off',
   },
 })
+// By default the configuration is resolved for every page, which costs almost as much as validating it.
+const config = loader.getConfigFor('inline')
+loader.getConfigFor = () => config
+const validator = new HtmlValidate(loader)
 
 /** `rule: message (selector)` of each error. */
 export async function htmlFaults(html: string): Promise<string[]> {

@@ -91,7 +91,8 @@ async function addPost(
 function manyChanges(): string {
   const random = seededRandom(8)
   const word = (): string => random.uint32().toString(36)
-  const lines = Array.from({ length: 2_000 }, () => `- ${word()} ${word()} ${word()}\n`)
+  const line = (): string => `- ${Array.from({ length: 30 }, word).join(' ')}\n`
+  const lines = Array.from({ length: 200 }, line)
   return `Many changes.\n\n${lines.join('')}`
 }
 

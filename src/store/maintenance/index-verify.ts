@@ -26,7 +26,7 @@ import { idOfKey } from '../objects/keys.ts'
 import { locateInCatalog } from '../listings/catalog-counts.ts'
 
 const rechecksMax = 3
-const recheckDelayMs = 500
+export const recheckDelayMs = 500
 
 export async function verifyIndexes(
   options: IndexJobsOptions,

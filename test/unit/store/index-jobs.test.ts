@@ -3,8 +3,10 @@ import type { JsonValue } from '../../../src/kernel/json.ts'
 import type { IndexPage, IndexQuery } from '../../../src/riak/riak-kv.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
+import { verifyRestMs } from '../../../src/store/upkeep/index-verify.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
+import { patientClock } from '../../support/patient-clock.ts'
 import { realClock } from '../../support/real-clock.ts'
 
 const site = 'blog'
@@ -17,7 +19,10 @@ async function setUp(modules: Modules): Promise<{
   readonly ids: string[]
 }> {
   const riak = memoryRiak(realClock(), 1, modules)
-  const blog = await blogOn(riak)
+  const clock = patientClock()
+  // Shortens the pause before `verify` checks a difference again.
+  const after: typeof clock.after = (ms, task) => clock.after(ms === verifyRestMs ? 10 : ms, task)
+  const blog = await blogOn(riak, { clock: { ...clock, after } })
   const ids: string[] = []
   for (let n = 0; n < 12; n++) {
     const { post } = await blog.posts.create(
