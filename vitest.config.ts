@@ -1,110 +1,77 @@
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer } from 'vitest/node'
-import type { TestSpecification } from 'vitest/node'
+import type { TestSpecification, TestUserConfig } from 'vitest/node'
 
-/** Files of minutes, the longest first. None of them may be left over when all others are done. */
-const long = [
-  'live/live',
-  'stories/commands',
-  'simulator/simulator',
-  'browser/pages',
-  'browser/walk',
-  'browser/leaving',
-  'browser/hostile',
-  'stories/hostile-riak',
-  'stories/cluster-words',
-  'stories/failover-servers',
-  'browser/weight',
-  'browser/writing',
-  'stories/failover-all-gone',
-  'integration/page-reads',
-  'integration/import-size',
-  'integration/index-jobs-pb',
+/** What `npm test` covers. All other in-process tests belong to the `component` project. */
+const coreFolders = 'test/unit/{buckets,kernel,mapreduce,riak,store,wire,http/api}'
+const testFiles = '**/*.test.{ts,tsx}'
+const slowFiles = '**/*.slow.test.{ts,tsx}'
+
+const inProcess: TestUserConfig = {
+  setupFiles: ['test/support/seed.ts', 'test/support/stop-blogs.ts'],
+  execArgv: [
+    // V8 stops optimising regular expressions once a process has compiled many, and they then need more stack. Test that case.
+    '--no-regexp-optimization',
+    // Tests allocate many short-lived objects.
+    '--max-semi-space-size=64',
+  ],
+}
+
+function project(name: string, include: string[], timeoutMs: number, options: TestUserConfig = {}) {
+  // Without isolation, each worker loads the sources once. Modules must not keep state between test files.
+  const defaults = { testTimeout: timeoutMs, hookTimeout: timeoutMs, isolate: false }
+  return { test: { name, include, ...defaults, ...options } }
+}
+
+/** In running order: projects with long files start first, so that all workers finish at about the same time. */
+const projects = [
+  project('live', [`test/live/${testFiles}`], 1_200_000, {
+    globalSetup: ['test/live/set-up.ts'],
+    hookTimeout: 600_000,
+    isolate: true,
+  }),
+  project('simulator', [`test/simulator/${testFiles}`], 600_000, { isolate: true }),
+  project('containers', [`test/containers/${testFiles}`], 600_000, { isolate: true }),
+  project('e2e', [`test/{stories,scenario}/${testFiles}`], 1_200_000),
+  project('browser', [`test/browser/${testFiles}`], 300_000, {
+    globalSetup: ['test/browser/set-up.ts'],
+  }),
+  project('integration', [`test/integration/${testFiles}`], 300_000),
+  project(
+    'component',
+    [`test/{unit,surface}/${testFiles}`, `src/embedded/test/${testFiles}`, 'test/*.test.ts'],
+    60_000,
+    {
+      ...inProcess,
+      exclude: [`${coreFolders}/${testFiles}`],
+    },
+  ),
+  project('slow', [`${coreFolders}/${slowFiles}`], 60_000, inProcess),
+  project('unit', [`${coreFolders}/${testFiles}`, `test/contract/${testFiles}`], 60_000, {
+    ...inProcess,
+    exclude: [`${coreFolders}/${slowFiles}`],
+  }),
+  project('budgets', [`test/bench/${testFiles}`], 60_000, inProcess),
 ]
 
-class LongFirst extends BaseSequencer {
+class ProjectOrderSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const place = ({ moduleId }: TestSpecification): number => {
-      const at = long.findIndex((name) => moduleId.endsWith(`/test/${name}.test.ts`))
-      return at === -1 ? long.length : at
-    }
-    return (await super.sort(files)).sort((a, b) => place(a) - place(b))
+    const rank = (file: TestSpecification): number =>
+      projects.findIndex(({ test }) => test.name === file.project.name)
+    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b))
   }
 }
 
-const project = (name: string, include: string[], testTimeout: number) => ({
-  test: { name, include, testTimeout, hookTimeout: testTimeout },
-})
-
 export default defineConfig({
   test: {
-    // As many as the gate has cores; unit tests wait now and then, so `npm test` takes more.
+    // Each additional worker loads and warms up the sources again.
     maxWorkers: 2,
-    sequence: { sequencer: LongFirst },
+    sequence: { sequencer: ProjectOrderSequencer },
     coverage: {
       provider: 'v8',
       include: ['src/**', 'buckets/**', 'mapreduce/**'],
       reporter: ['text-summary'],
     },
-    projects: [
-      {
-        test: {
-          name: 'unit',
-          include: [
-            'test/{unit,surface}/**/*.test.{ts,tsx}',
-            'test/tidy.test.ts',
-            'src/embedded/test/**/*.test.ts',
-          ],
-          setupFiles: ['test/support/seed.ts', 'test/support/stop-blogs.ts'],
-          testTimeout: 60_000,
-          hookTimeout: 60_000,
-          // Sources are loaded once a process, not once a file: no module of ours may keep what a test did.
-          isolate: false,
-          // A process that has compiled many patterns gets its next ones unoptimised from V8; they need more room.
-          execArgv: ['--no-regexp-optimization'],
-        },
-      },
-      project('budgets', ['test/bench/budgets/*.test.ts'], 60_000),
-      project('contract', ['test/contract/**/*.test.ts'], 60_000),
-      {
-        test: {
-          name: 'integration',
-          include: ['test/integration/**/*.test.{ts,tsx}'],
-          testTimeout: 300_000,
-          hookTimeout: 300_000,
-          isolate: false,
-        },
-      },
-      {
-        test: {
-          name: 'stories',
-          include: ['test/{stories,scenario}/**/*.test.ts'],
-          testTimeout: 1_200_000,
-          hookTimeout: 1_200_000,
-          isolate: false,
-        },
-      },
-      {
-        test: {
-          name: 'browser',
-          include: ['test/browser/**/*.test.ts'],
-          globalSetup: ['test/browser/set-up.ts'],
-          testTimeout: 300_000,
-          hookTimeout: 300_000,
-          isolate: false,
-        },
-      },
-      project('simulator', ['test/simulator/**/*.test.ts'], 600_000),
-      project('containers', ['test/containers/**/*.test.ts'], 600_000),
-      {
-        test: {
-          name: 'live',
-          include: ['test/live/**/*.test.ts'],
-          globalSetup: ['test/live/set-up.ts'],
-          testTimeout: 1_200_000,
-          hookTimeout: 600_000,
-        },
-      },
-    ],
+    projects,
   },
 })

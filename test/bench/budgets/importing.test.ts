@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { cpuMs } from '../../support/cpu-ms.ts'
-import { withoutComponents } from '../../../src/import/markdown/mdx.ts'
+import { convertMdx } from '../../../src/import/markdown/mdx.ts'
 import { convertCallouts } from '../../../src/import/markdown/callouts.ts'
 import { convertDialect } from '../../../src/import/text/dialects.ts'
 import { convertPluginShortcodes } from '../../../src/import/old-blog/plugin-shortcodes.ts'
@@ -12,7 +12,7 @@ test.each(['<A {', '<A "', "<A '", '<A>', '</A>', '<A x={', '{/*', '{"', '<A b="
   'converts MDX that repeats %j',
   (piece) => {
     const before = cpuMs()
-    withoutComponents(piece.repeat(200_000), [])
+    convertMdx(piece.repeat(200_000), [])
     expect(cpuMs() - before).toBeLessThan(5_000)
   },
 )

@@ -4,7 +4,10 @@ import { expect, test } from 'vitest'
 import { cpuMs } from '../../support/cpu-ms.ts'
 import { renderCommentMarkdown, renderPostMarkdown } from '../../../src/http/markdown/markdown.ts'
 import { readableText } from '../../../src/search/words/readable-text.ts'
-import { passwordCharsChecked, findPasswordWeakness } from '../../../src/runtime/password-strength.ts'
+import {
+  passwordCharsChecked,
+  findPasswordWeakness,
+} from '../../../src/runtime/password-strength.ts'
 import { passwordCharsMax } from '../../../src/store/blog/account-input.ts'
 
 const known = ['sunniva', 'Sunniva Berg', 'kestrel.w@mail.example', 'Harbour Notes']

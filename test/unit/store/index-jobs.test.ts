@@ -3,7 +3,7 @@ import type { JsonValue } from '../../../src/kernel/json.ts'
 import type { IndexPage, IndexQuery } from '../../../src/riak/riak-kv.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
-import { verifyRestMs } from '../../../src/store/upkeep/index-verify.ts'
+import { recheckDelayMs } from '../../../src/store/maintenance/index-verify.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { patientClock } from '../../support/patient-clock.ts'
@@ -21,7 +21,7 @@ async function setUp(modules: Modules): Promise<{
   const riak = memoryRiak(realClock(), 1, modules)
   const clock = patientClock()
   // Shortens the pause before `verify` checks a difference again.
-  const after: typeof clock.after = (ms, task) => clock.after(ms === verifyRestMs ? 10 : ms, task)
+  const after: typeof clock.after = (ms, task) => clock.after(ms === recheckDelayMs ? 10 : ms, task)
   const blog = await blogOn(riak, { clock: { ...clock, after } })
   const ids: string[] = []
   for (let n = 0; n < 12; n++) {

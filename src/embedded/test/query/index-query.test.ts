@@ -157,19 +157,16 @@ describe('2i (captures/http/13x, 14x; pb-raw-2)', () => {
   test.each([
     ['backtracks catastrophically', '(a+)+$', 'takes too long'],
     ['has hundreds of greedy groups', '(.*)'.repeat(200) + '\\1z', 't[ao]'],
-  ])(
-    'a term_regex that %s fails without affecting later queries',
-    async (_, termRegex, reason) => {
-      const of = bucketId('default', 'long')
-      await node.put(of, bytes(`${'a'.repeat(2_000)}!`), { value: bytes('') }, {})
-      const hostile = { ...query('$key', { from: 'a', to: 'b' }, { termRegex }), of }
-      await expect(run(hostile)).rejects.toThrow(
-        new RegExp(`^Invalid term regular expression .*: ${reason}`, 's'),
-      )
-      const plain = { ...hostile, termRegex: '!$' }
-      expect(await keys(plain)).toEqual([`${'a'.repeat(2_000)}!`])
-    },
-  )
+  ])('a term_regex that %s fails without affecting later queries', async (_, termRegex, reason) => {
+    const of = bucketId('default', 'long')
+    await node.put(of, bytes(`${'a'.repeat(2_000)}!`), { value: bytes('') }, {})
+    const hostile = { ...query('$key', { from: 'a', to: 'b' }, { termRegex }), of }
+    await expect(run(hostile)).rejects.toThrow(
+      new RegExp(`^Invalid term regular expression .*: ${reason}`, 's'),
+    )
+    const plain = { ...hostile, termRegex: '!$' }
+    expect(await keys(plain)).toEqual([`${'a'.repeat(2_000)}!`])
+  })
 
   test('term_regex fails when its cumulative matching time exceeds the limit', () => {
     const clock = createVirtualClock()

@@ -75,9 +75,9 @@ describe('WXR import', () => {
       '<dc:creator>Bea</dc:creator><category domain="category" nicename="boats">boats</category>'
     const list = '<ol><li>one<ol><li>two</li></ol></li></ol>'
     writeFileSync(path, channel(item(1, details + comment(1, 0), list) + item(2, comment(2, 0))))
-    expect(counts(await bring(path, true))).toBe('created 2, updated 0, unchanged 0, failed 0')
+    expect(counts(await runImport(path, true))).toBe('created 2, updated 0, unchanged 0, failed 0')
     expect((await blog.listings.page({ kind: 'all' }, { limit: 20 })).entries).toEqual([])
-    expect(await bring(path)).toMatchObject({ created: 2, failed: 0, commentsCreated: 2 })
+    expect(await runImport(path)).toMatchObject({ created: 2, failed: 0, commentsCreated: 2 })
     const first = await post('post-1')
     expect(first).toMatchObject({
       author: 'Bea',
@@ -89,7 +89,7 @@ describe('WXR import', () => {
       { author: 'Ann', createdAt: '2020-02-01T00:00:00.000Z' },
     ])
     expect((await blog.posts.byAlias('?p=1')).kind).toBe('moved')
-    expect(await bring(path)).toMatchObject({
+    expect(await runImport(path)).toMatchObject({
       unchanged: 2,
       commentsCreated: 0,
       commentsUnchanged: 2,
