@@ -60,12 +60,13 @@ const mayImport = {
     'src/embedded',
     'buckets',
     'mapreduce',
+    'src/simulator/cli',
   ],
-  // It assembles servers and nodes on its own ports. No layer imports it.
+  // It assembles servers and nodes on its own ports. Only `simulate` and `chaos` load it.
   'src/simulator': [
     ...['src/kernel', 'src/runtime', 'src/riak', 'src/store', 'src/search', 'src/spam'],
     ...['src/mail', 'src/http', 'src/embedded', 'src/bootstrap', 'src/server'],
-    ...['src/commands', 'buckets'],
+    ...['src/commands', 'src/terminal', 'buckets'],
   ],
 }
 /** The folders of `src/http` that pages, feeds and routes build on. */
@@ -220,6 +221,7 @@ const folders = {
   'src/simulator/model': ['world'],
   'src/simulator/clients': ['world', 'model'],
   'src/simulator/workloads': ['world', 'model', 'clients'],
+  'src/simulator/report': ['world', 'model'],
 
   'src/commands/store': [],
   'src/commands/checks': [],
@@ -255,7 +257,7 @@ const doors = {
 }
 /** The only layer that may import each package. */
 const packageHome = {
-  hono: '^src/(http|server)/',
+  hono: '^src/(http|server|simulator/report)/',
   '@hono/node-server': '^src/server/',
   'basho-riak-client': '^src/riak/',
   protobufjs: '^src/wire/',
@@ -266,7 +268,7 @@ const packageHome = {
   marked: '^src/http/',
   'sanitize-html': '^src/http/',
   'image-size': '^src/http/',
-  commander: '^src/(commands/|simulator/main|terminal/run-program|embedded/(commands/|main))',
+  commander: '^src/(commands/|terminal/|embedded/(commands/|main))',
   diff: '^buckets/',
   pino: '^src/runtime/',
   sharp: '^src/runtime/',

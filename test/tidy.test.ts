@@ -27,7 +27,7 @@ describe('tidy', () => {
 
   test('only the program itself takes time and random numbers from Node.js', () => {
     const program =
-      /^src\/(main|browser\/|runtime\/|bootstrap\/|server\/|commands\/|embedded\/commands\/)/
+      /^src\/(main|browser\/|runtime\/|bootstrap\/|server\/|commands\/|embedded\/commands\/|simulator\/(chaos|cli)\/)/
     const own = /new Date\(\)|\brandom(UUID|Bytes)\b/
     expect(sources.filter((file) => !program.test(file) && own.test(text(file)))).toEqual([])
   })

@@ -13,6 +13,7 @@ import {
   type NodeOptions,
 } from '../embedded/index.ts'
 import type { ExportFlags } from './export.ts'
+import { addChaos, addSimulate } from './fault-testing.ts'
 import { readEnvironment } from '../bootstrap/environment.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 
@@ -57,6 +58,8 @@ export function createProgram(terminal: Terminal, version: string): Command {
     })
   addRiakAdmin(program, 'riak-admin', nodeHost)
   addDoctor(program, terminal)
+  addSimulate(program, terminal)
+  addChaos(program, terminal)
   for (const command of program.commands) if (ofAnySite.has(command.name())) addSiteOption(command)
   for (const command of program.commands) inherit(command, program)
   return program

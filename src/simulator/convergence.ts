@@ -5,32 +5,36 @@ import { UnexpectedResponse } from './clients/client.ts'
 import { Observer } from './clients/observer.ts'
 import { Report, type Violation } from './model/report.ts'
 import type { WorkloadRun } from './workloads/workload.ts'
-import type { BlogServer } from './world/blog-server.ts'
-import type { World } from './world/world.ts'
+import { ServerDown, type Server, type System } from './world/system.ts'
 
 /** Time for nodes to reconnect and hand off. */
 const reconnectMs = 15_000
 /** Everything but email and webmentions must be correct this long after the faults have ended. */
-const convergenceMsMax = 480_000
-/** Those wait for the lease of a crashed server, and back off after errors. */
-const sideEffectsMsMax = 1_800_000
-/** Idle minutes are most of a run's cost, so it ends at the first of these times at which every check passes. */
-const checkpointsMs = [25_000, 100_000, convergenceMsMax, 900_000, sideEffectsMsMax]
+export const convergenceMsMax = 480_000
+/** Email and webmentions wait for the lease of a crashed server, and back off after errors. */
+export const sideEffectsMsMax = 1_800_000
 /** A server that had no readers may serve one stale page while it renders the current one. */
 const revalidationMs = 2_000
 
 export interface ConvergenceOptions {
-  readonly world: World
+  readonly world: System
   readonly runs: readonly WorkloadRun[]
-  readonly runsUntilSettled: boolean
-  readonly stopAt: string | undefined
+  /** Times after the recovery at which the checks run, until they pass. */
+  readonly checkpointsMs: readonly number[]
+  /** Gives up as soon as this rule is violated. */
+  readonly stopAt?: string | undefined
   readonly trace: (line: string) => void
+}
+
+export interface Convergence {
+  readonly violations: readonly Violation[]
+  readonly checksPassedMs: number | null
 }
 
 type Check = ((observer: Observer) => unknown) | undefined
 
 async function observe(
-  servers: readonly BlogServer[],
+  servers: readonly Server[],
   checks: readonly Check[],
   isSettled: boolean,
 ): Promise<readonly Violation[]> {
@@ -40,12 +44,17 @@ async function observe(
       try {
         await check?.(new Observer(server, round))
       } catch (error) {
-        if (!(error instanceof UnexpectedResponse || error instanceof StoreError)) throw error
+        if (!(
+          error instanceof UnexpectedResponse ||
+          error instanceof StoreError ||
+          error instanceof ServerDown
+        ))
+          throw error
         round.report.require(
           false,
           'convergence',
           'requests succeed after the recovery',
-          `${server.host.name} ${error.message}`,
+          `${server.name} ${error.message}`,
         )
       }
     })
@@ -54,8 +63,8 @@ async function observe(
   return round.report.violations
 }
 
-export async function checkConvergence(options: ConvergenceOptions): Promise<readonly Violation[]> {
-  const { world, runs, runsUntilSettled, stopAt, trace } = options
+export async function checkConvergence(options: ConvergenceOptions): Promise<Convergence> {
+  const { world, runs, checkpointsMs, stopAt, trace } = options
   const { scheduler, servers } = world
   const checks = runs.map(({ check }) => check)
   const recoveredAtMs = scheduler.nowMs
@@ -65,31 +74,31 @@ export async function checkConvergence(options: ConvergenceOptions): Promise<rea
     runs.map(({ reconnect }) => reconnect),
     false,
   )
-  if (violations.length > 0) return violations
+  if (violations.length > 0) return { violations, checksPassedMs: null }
 
   for (const elapsedMs of checkpointsMs) {
     const isSettled = elapsedMs >= convergenceMsMax
-    if (runsUntilSettled && !isSettled) continue
     await scheduler.sleep(recoveredAtMs + elapsedMs - scheduler.nowMs)
     violations = await observe(servers, checks, isSettled)
-    if (violations.length > 0 && elapsedMs !== checkpointsMs[0]) {
+    if (violations.length > 0 && (isSettled || elapsedMs !== checkpointsMs[0])) {
       await scheduler.sleep(revalidationMs)
       violations = await observe(servers, checks, isSettled)
     }
-    for (const { rule, detail } of violations)
-      trace(`not met after ${elapsedMs / 1_000} s: ${rule}: ${detail}`)
+    for (const { rule, cases } of violations)
+      trace(`not met after ${elapsedMs / 1_000} s: ${rule}: ${cases[0]}`)
     if (violations.length === 0) {
       trace(`converged within ${elapsedMs / 1_000} s`)
       // A rebuild must not hide anything, so the checks are repeated after one.
       const rebuild: Check = (observer) => observer.store(({ jobs }) => jobs.rebuild())
-      return observe(
+      violations = await observe(
         [world.server(0)],
         [rebuild, ...checks, ...runs.map(({ finish }) => finish)],
         isSettled,
       )
+      return { violations, checksPassedMs: elapsedMs }
     }
     const isOverdue = isSettled && violations.some(({ invariant }) => invariant !== 'side-effects')
     if (isOverdue || violations.some(({ rule }) => rule === stopAt)) break
   }
-  return violations
+  return { violations, checksPassedMs: null }
 }

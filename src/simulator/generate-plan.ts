@@ -7,13 +7,26 @@
 
 import { Choices } from './model/choices.ts'
 import type { Plan, Step } from './model/plan.ts'
+import { faultGroups } from './workloads/faults.ts'
 import { workloads } from './workloads/registry.ts'
 
+/** Overrides for what the seed would choose. */
+export interface PlanOptions extends Pick<Plan, 'lastWriteWins' | 'quorums'> {
+  readonly nodes?: number | undefined
+  readonly servers?: number | undefined
+  readonly workloads?: readonly string[] | undefined
+  /** Keys of `faultGroups`. */
+  readonly faults?: readonly string[] | undefined
+  readonly stepCount?: number | undefined
+}
+
+/** Every plan has the other two. */
+export const optionalWorkloads: readonly string[] = [...workloads.keys()].filter(
+  (name) => name !== 'faults' && name !== 'maintenance',
+)
+
 /** Posts and comments have the most intricate merges, so they are chosen more often. */
-const candidates = [
-  ...[...workloads.keys()].filter((name) => name !== 'faults' && name !== 'maintenance'),
-  ...['posts', 'posts', 'comments'],
-]
+const candidates = [...optionalWorkloads, 'posts', 'posts', 'comments']
 
 /** @returns operation names, each repeated according to its weight in this run. */
 function chooseOperations(choose: Choices, workload: string): readonly string[] {
@@ -25,7 +38,7 @@ function chooseOperations(choose: Choices, workload: string): readonly string[] 
 }
 
 /**
- * Turns a third of the requests into rivals of the step before them: another operation of its workload, on another server.
+ * Turns a third of the requests into races with the previous step: another operation of its workload, on another server.
  * An operation's first choice is its target, so sharing the seed aims both at the same post, comment or account.
  */
 function withRaces(
@@ -38,37 +51,66 @@ function withRaces(
   for (const step of steps) {
     const previous = result.at(-1) ?? step
     const workload = previous.operation.replace(/\w+$/, '')
-    const rivals = requests.filter(
+    const competing = requests.filter(
       (each) => each.startsWith(workload) && each !== previous.operation,
     )
-    if (rivals.length > 0 && requests.includes(step.operation) && choose.oneIn(3)) {
+    if (competing.length > 0 && requests.includes(step.operation) && choose.oneIn(3)) {
       const server = (previous.server + 1) % servers
-      result.push({ ...step, operation: choose.one(rivals), server, seed: previous.seed })
+      result.push({ ...step, operation: choose.one(competing), server, seed: previous.seed })
     } else result.push(step)
   }
   return result
 }
 
-export function generatePlan(seed: number): Plan {
+/** Every server edits the same post at the same moment: the case that the store exists for, so no seed omits it. */
+function withSimultaneousEdits(
+  steps: readonly Step[],
+  choose: Choices,
+  servers: number,
+): readonly Step[] {
+  const edits = [choose.one(steps), choose.recent(steps)].flatMap(({ atMs, seed }) =>
+    Array.from({ length: servers }, (_, server) => ({
+      operation: 'posts.edit',
+      atMs,
+      server,
+      seed,
+    })),
+  )
+  return [...steps, ...edits].sort((a, b) => a.atMs - b.atMs).map((step, id) => ({ ...step, id }))
+}
+
+export function generatePlan(seed: number, options: PlanOptions = {}): Plan {
   const choose = new Choices(~seed)
-  const nodes = choose.one([3, 4, 5, 5])
-  const servers = choose.one([2, 2, 3])
-  const chosen = [
-    ...new Set([choose.one(candidates), choose.one(candidates), choose.one(candidates)]),
-  ]
+  // Drawn even if overridden, so that an option changes as little else as possible.
+  const drawn = {
+    nodes: choose.one([3, 4, 5, 5]),
+    servers: choose.one([2, 2, 3]),
+    workloads: [choose.one(candidates), choose.one(candidates), choose.one(candidates)],
+  }
+  const { nodes = drawn.nodes, servers = drawn.servers, lastWriteWins, quorums } = options
+  const chosen = [...new Set(options.workloads ?? drawn.workloads)]
   const requests = chosen.flatMap((name) => chooseOperations(choose, name))
   const maintenance = chooseOperations(choose, 'maintenance')
-  const faults = chooseOperations(choose, 'faults')
+  const drawnFaults = chooseOperations(choose, 'faults')
+  const faults =
+    options.faults?.flatMap((group) => faultGroups[group] ?? []).map((name) => `faults.${name}`) ??
+    drawnFaults
   const faultInterval = choose.one([8, 16, 40])
   const repeatInterval = choose.one([3, 8, 20])
   /** Most runs have a partition from an early step on, whatever other faults they draw. */
-  const partitionStep = choose.oneIn(4) ? -1 : choose.below(30)
+  const partitionStep =
+    choose.oneIn(4) || options.faults?.includes('partition') === false ? -1 : choose.below(30)
 
   const steps: Step[] = []
   let atMs = 0
   let server = 0
-  for (let id = 0, count = choose.one([40, 80, 120]); id < count; id++) {
-    const pool = choose.oneIn(faultInterval) ? faults : choose.oneIn(30) ? maintenance : requests
+  for (let id = 0, count = options.stepCount ?? choose.one([40, 80, 120]); id < count; id++) {
+    const pool =
+      choose.oneIn(faultInterval) && faults.length > 0
+        ? faults
+        : choose.oneIn(30)
+          ? maintenance
+          : requests
     const operation = id === partitionStep ? 'faults.partition' : choose.one(pool)
     const isFault = operation.startsWith('faults.')
     // A fault strikes while the previous request is in flight, and at its server.
@@ -90,13 +132,17 @@ export function generatePlan(seed: number): Plan {
     // Sometimes the cluster has detected the partition before the next request.
     if (operation.startsWith('faults.partition') && choose.oneIn(2)) atMs += 15_000
   }
+  const raced = choose.oneIn(2) ? withRaces(steps, choose, requests, servers) : steps
+  const editsPosts = options.workloads?.includes('posts') ?? true
   return {
     seed,
     nodes,
     servers,
-    ringSize: choose.one([8, 8, 16]),
-    workloads: [...chosen, 'maintenance', 'faults'],
+    ringSize: Math.max(choose.one([8, 8, 16]), 2 ** Math.ceil(Math.log2(1.5 * nodes))),
+    lastWriteWins,
+    quorums,
+    workloads: [...new Set([...(editsPosts ? ['posts'] : []), ...chosen, 'maintenance', 'faults'])],
     runsUntilSettled: choose.oneIn(chosen.includes('deliveries') ? 2 : 20),
-    steps: choose.oneIn(2) ? withRaces(steps, choose, requests, servers) : steps,
+    steps: editsPosts ? withSimultaneousEdits(raced, choose, servers) : raced,
   }
 }

@@ -1,55 +1,42 @@
-/**
- * Runs one plan.
- *
- *     form the cluster ─▶ set up ─▶ steps and faults ─▶ recover ─▶ check (`convergence.ts`)
- */
+/** Runs one plan in a simulated world. */
 
 import './world/synchronous-zlib.ts'
 
 import { createHash } from 'node:crypto'
 import { setImmediate } from 'node:timers/promises'
 
-import { StoreError } from '../kernel/errors.ts'
 import type { Log } from '../kernel/ports.ts'
-import { Actor } from './clients/actor.ts'
-import { bearer, signInRequest } from './clients/api.ts'
-import { Client, UnexpectedResponse } from './clients/client.ts'
-import { checkConvergence } from './convergence.ts'
-import { History } from './model/history.ts'
-import type { Plan, Step } from './model/plan.ts'
-import { Report, type Violation } from './model/report.ts'
-import { skewMsMax } from './workloads/faults.ts'
+import { convergenceMsMax, sideEffectsMsMax } from './convergence.ts'
+import type { Outcome } from './model/outcome.ts'
+import type { Plan } from './model/plan.ts'
+import { Scenario } from './scenario.ts'
+import { listActiveFaults, skewMsMax } from './workloads/faults.ts'
 import { workloads } from './workloads/registry.ts'
-import {
-  administrator,
-  initialPassword,
-  siteTitle,
-  type Fixture,
-  type WorkloadRun,
-} from './workloads/workload.ts'
-import { ServerDown } from './world/blog-server.ts'
 import { World } from './world/world.ts'
 
-/** Every request must finish this soon after the faults have ended. */
-const requestMsMax = 120_000
+/** Idle minutes are most of a run's cost, so it ends at the first of these times at which every check passes. */
+const earlyCheckpointsMs = [25_000, 100_000]
+const settledCheckpointsMs = [convergenceMsMax, 900_000, sideEffectsMsMax]
+/** The resolution of the fault bands in the report. */
+const faultSampleMs = 100
 
 export interface RunOptions {
   /** Hosts whose logs go into the trace. They do not affect its hash. */
-  readonly logs?: readonly string[]
+  readonly logs?: readonly string[] | undefined
   /** Ends the run as soon as this rule is violated, even if it might hold later. For shrinking. */
   readonly stopAt?: string
 }
 
-export interface Outcome {
-  readonly violations: readonly Violation[]
+export interface SimulationOutcome extends Outcome {
   readonly trace: readonly string[]
   /** Covers the trace and every network message. */
   readonly hash: string
+  /** Network messages from the first step to the last, background traffic included. */
   readonly messages: number
-  readonly virtualMs: number
+  readonly simulatedMs: number
 }
 
-export function simulate(plan: Plan, options: RunOptions = {}): Promise<Outcome> {
+export function simulate(plan: Plan, options: RunOptions = {}): Promise<SimulationOutcome> {
   return new Simulation(plan, options).run()
 }
 
@@ -57,131 +44,62 @@ class Simulation {
   readonly #plan: Plan
   readonly #options: RunOptions
   readonly #world: World
-  /** Violations during the steps, which no later state can make up for. */
-  readonly #report = new Report()
-  readonly #runs = new Map<string, WorkloadRun>()
+  readonly #scenario: Scenario<World>
   readonly #lines: string[] = []
   readonly #hash = createHash('sha256')
+  #messages = 0
 
   constructor(plan: Plan, options: RunOptions) {
     this.#plan = plan
     this.#options = options
     this.#world = new World(plan, (host) => this.#createLog(host))
+    this.#scenario = new Scenario(this.#world, (line) => this.#trace(line))
   }
 
-  async run(): Promise<Outcome> {
-    const { scheduler, network } = this.#world
-    const onCrash = (error: unknown): void => {
-      const detail = (error instanceof Error && error.stack) || String(error)
-      this.#report.require(false, 'no-crash', 'no error goes unhandled', detail)
-    }
+  async run(): Promise<SimulationOutcome> {
+    const { scheduler, network, cluster } = this.#world
+    const onCrash = (error: unknown): void => this.#scenario.report.addCrash(error)
     process.on('uncaughtException', onCrash)
-    const final = await scheduler.run(() => this.#scenario()).catch(onCrash)
+    await scheduler.run(() => this.#runScenario()).catch(onCrash)
     // Node.js reports unhandled rejections only once the event loop turns.
     await setImmediate()
     process.off('uncaughtException', onCrash)
     return {
-      violations: [...this.#report.violations, ...(final ?? [])],
+      ...this.#scenario.summarise(cluster.names, cluster.replicaLog.objects),
       trace: this.#lines,
       hash: this.#hash.update(String(network.checksum)).digest('hex').slice(0, 12),
-      messages: network.messages,
-      virtualMs: scheduler.nowMs,
+      messages: this.#messages,
+      simulatedMs: scheduler.nowMs,
     }
   }
 
-  async #scenario(): Promise<readonly Violation[]> {
-    const world = this.#world
-    const { scheduler } = world
+  async #runScenario(): Promise<void> {
+    const plan = this.#plan
     const { stopAt } = this.#options
-    await world.start()
-    await this.#setUp()
-    const unfinished = new Set<Step>()
-    const startMs = scheduler.nowMs
-    const waitForSteps = async (timeoutMs: number): Promise<void> => {
-      const deadlineMs = scheduler.nowMs + timeoutMs
-      while (unfinished.size > 0 && scheduler.nowMs < deadlineMs) await scheduler.sleep(100)
-    }
-    for (const step of this.#plan.steps) {
-      await scheduler.sleep(startMs + step.atMs - scheduler.nowMs)
-      unfinished.add(step)
-      void this.#perform(step).finally(() => unfinished.delete(step))
-    }
-    await waitForSteps(20_000)
-    if (this.#report.violations.some(({ rule }) => rule === stopAt)) return []
-    await world.recover()
-    this.#trace('all faults have ended')
-    await waitForSteps(requestMsMax)
-    for (const { id, operation } of unfinished) {
-      this.#report.require(false, 'availability', 'every request finishes', `#${id} ${operation}`)
-    }
-    return checkConvergence({
-      world,
-      runs: [...this.#runs.values()],
-      runsUntilSettled: this.#plan.runsUntilSettled,
-      stopAt,
-      trace: (line) => this.#trace(line),
-    })
-  }
-
-  async #setUp(): Promise<void> {
-    const world = this.#world
-    const client = new Client(world.server(0), this.#report)
-    const { token } = await client.store(async (blog) => {
-      await blog.changeSettings({ title: siteTitle }, administrator)
-      await blog.authors.add(
-        { name: administrator, role: 'admin', password: initialPassword },
-        administrator,
-      )
-      return blog.tokens.create({ name: administrator, scope: 'admin' })
-    })
-    const { cookies } = (
-      await client.request(signInRequest(administrator, initialPassword))
-    ).assertSuccess()
-    const fixture: Fixture = {
-      world,
-      client,
-      token: bearer(token),
-      session: cookies,
-      settings: new History(),
-    }
-    for (const [name, workload] of workloads) {
-      if (this.#plan.workloads.includes(name)) this.#runs.set(name, await workload.setUp(fixture))
-    }
-    // The administrator has used every server before the first fault.
-    for (const server of world.servers) {
-      await client.request({ to: 'GET /api/settings', headers: fixture.token }, server)
-      await client.request({ to: 'GET /admin/login', headers: fixture.session }, server)
-    }
-    await world.scheduler.sleep(6_000)
+    await this.#world.start()
+    await this.#scenario.setUp([...workloads].filter(([name]) => plan.workloads.includes(name)))
     // The setup is in the past even by a slow clock. The varying part moves the run across the product's time windows.
-    world.scheduler.epochMs += 2 * skewMsMax + (this.#plan.seed % 10) * 60_000
+    this.#world.scheduler.epochMs += 2 * skewMsMax + (plan.seed % 10) * 60_000
+    await this.#performSteps()
+    if (this.#scenario.report.violations.some(({ rule }) => rule === stopAt)) return
+    const checkpointsMs = [
+      ...(plan.runsUntilSettled ? [] : earlyCheckpointsMs),
+      ...settledCheckpointsMs,
+    ]
+    await this.#scenario.recoverAndCheck({ checkpointsMs, stopAt })
   }
 
-  async #perform(step: Step): Promise<void> {
-    const [workload = '', name = ''] = step.operation.split('.')
-    const operation = this.#runs.get(workload)?.operations[name]
-    if (operation === undefined)
-      throw new Error(`the plan has an unknown operation: ${step.operation}`)
-    const world = this.#world
-    const trace = (line: string): void => this.#trace(`#${step.id} ${step.operation}: ${line}`)
-    const actor = new Actor({
-      world,
-      step,
-      server: world.server(step.server),
-      report: this.#report,
-      trace,
-    })
-    try {
-      await operation(actor)
-    } catch (error) {
-      const isFailedRead =
-        error instanceof ServerDown ||
-        error instanceof UnexpectedResponse ||
-        error instanceof StoreError
-      if (!isFailedRead) throw error
-      trace(error.message)
+  async #performSteps(): Promise<void> {
+    const { scheduler, network } = this.#world
+    const sampleFaults = (): void => {
+      this.#scenario.timeline.setFaults(listActiveFaults(this.#world), scheduler.nowMs)
+      timer = scheduler.after(faultSampleMs, sampleFaults)
     }
-    await actor.finish()
+    let timer = scheduler.after(0, sampleFaults)
+    const messagesBefore = network.messages
+    await this.#scenario.perform(this.#plan.steps)
+    this.#messages = network.messages - messagesBefore
+    timer.cancel()
   }
 
   #trace(line: string): void {

@@ -27,7 +27,11 @@ export function runsUntilEnded(): boolean {
   return running > 0
 }
 
-export function listenForEnding({ tell }: Pick<Terminal, 'tell'>): Ending {
+/** @param options.canForce - false if the cleanup must finish even after a second signal. */
+export function listenForEnding(
+  { tell }: Pick<Terminal, 'tell'>,
+  { canForce }: { readonly canForce: boolean } = { canForce: true },
+): Ending {
   let resolveAsked = (): void => undefined
   const asked = new Promise<void>((resolve) => {
     resolveAsked = resolve
@@ -36,14 +40,14 @@ export function listenForEnding({ tell }: Pick<Terminal, 'tell'>): Ending {
   let askedAtMs = 0
   const receive = (signal: NodeJS.Signals): void => {
     if (isAsked) {
-      if (performance.now() - askedAtMs < sameSignalMs) return
+      if (!canForce || performance.now() - askedAtMs < sameSignalMs) return
       tell('Ended at once.')
       // As a shell tells of a program that was ended by a signal.
       process.exit(128 + constants.signals[signal])
     }
     isAsked = true
     askedAtMs = performance.now()
-    tell(`${signal}: stopping. Once more ends it at once.`)
+    tell(`${signal}: stopping.${canForce ? ' Once more ends it at once.' : ''}`)
     resolveAsked()
   }
   const signals: NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP']

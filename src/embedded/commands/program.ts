@@ -1,7 +1,8 @@
 /** `ringpost riak …`: starts one embedded node or a cluster of them, and changes it. */
 
-import { InvalidArgumentError, Option, type Command } from 'commander'
+import { Option, type Command } from 'commander'
 import { CommandError } from '../../terminal/command-error.ts'
+import { integerInRange } from '../../terminal/option-parsers.ts'
 import type { Terminal } from '../../terminal/terminal.ts'
 import { adminUsage } from '../console/usage.ts'
 import type * as LaboratoryVerbs from '../laboratory/verbs.ts'
@@ -145,12 +146,12 @@ function addRiakStart(riak: Command, terminal: Terminal, host: Host): void {
     .option(
       '--nodes <n>',
       'so many nodes, each its own process, joined to one cluster',
-      numberFrom(1, 32),
+      integerInRange(1, 32),
     )
     .option(
       '--base-port <port>',
       'P: node i has Protocol Buffers on P+10i+7 and HTTP on P+10i+8 (default: one node on RINGPOST_PB_PORT and RINGPOST_RIAK_HTTP_PORT; several from P=8000)',
-      numberFrom(1, 65_000),
+      integerInRange(1, 65_000),
     )
     .option(
       '--data <folder>',
@@ -176,7 +177,7 @@ function addRiakStart(riak: Command, terminal: Terminal, host: Host): void {
     .option(
       '--port <port>',
       'of a bare node: Protocol Buffers there, HTTP on the next one; 0: any free ones',
-      numberFrom(0, 65_534),
+      integerInRange(0, 65_534),
     )
     .option(
       '--host <address>',
@@ -299,18 +300,8 @@ function addLaboratory(riak: Command, terminal: Terminal, host: Host): void {
     .command('lag')
     .description('delays what a node sends and receives by so many milliseconds')
     .argument('<node>')
-    .argument('<ms>', 'milliseconds; 0 ends it', numberFrom(0, 600_000))
+    .argument('<ms>', 'milliseconds; 0 ends it', integerInRange(0, 600_000))
     .action(onNodes((to, lab, node: string, ms: number) => to.lagNode(lab, node, ms)))
-}
-
-/** Reads an option or argument. */
-function numberFrom(least: number, most: number): (text: string) => number {
-  const digits = new RegExp(`^\\d{1,${String(most).length}}$`)
-  return (text) => {
-    const number = Number(text)
-    if (digits.test(text) && number >= least && number <= most) return number
-    throw new InvalidArgumentError(`It must be a number from ${least} to ${most}.`)
-  }
 }
 
 const checkpointHelp = `

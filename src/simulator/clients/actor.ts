@@ -1,28 +1,25 @@
 /** The client that performs one step. It retries or duplicates its writes as planned, and records them in the model. */
 
-import { StoreError } from '../../kernel/errors.ts'
+import { InvalidInputError, StoreError } from '../../kernel/errors.ts'
 import type { Blog } from '../../store/blog/blog.ts'
 import { Choices } from '../model/choices.ts'
 import type { Write } from '../model/history.ts'
 import type { Report } from '../model/report.ts'
 import type { Step } from '../model/plan.ts'
 import { markerWord } from '../model/text.ts'
-import { ServerDown, type BlogServer } from '../world/blog-server.ts'
+import type { Timeline, WriteAttempt } from '../model/timeline.ts'
+import { ServerDown, type Server, type System } from '../world/system.ts'
 import { mergeClocks } from '../world/causality.ts'
-import type { World } from '../world/world.ts'
 import { Client, type HttpRequest, type HttpResponse } from './client.ts'
-
-/** How long nodes and servers may take to notice a change of connectivity. A request may time out meanwhile. */
-const failureDetectionMs = 15_000
 
 /** Part of the error message for an object that no reachable node has. */
 export const mayExist = 'was not found, but may exist'
 
 export interface ActorOptions {
-  readonly world: World
+  readonly world: System
   readonly step: Step
-  readonly server: BlogServer
   readonly report: Report
+  readonly timeline: Timeline
   readonly trace: (line: string) => void
 }
 
@@ -34,24 +31,39 @@ export interface Guaranteed {
   readonly mayReject?: (response: HttpResponse) => boolean
 }
 
+interface Delivery<T> extends Pick<WriteAttempt, 'result' | 'detail'> {
+  /** Present if the write was acknowledged. */
+  readonly value?: T
+}
+
+function toFailedDelivery(error: unknown): Delivery<never> {
+  if (!(error instanceof ServerDown || error instanceof StoreError)) throw error
+  return {
+    result: error instanceof InvalidInputError ? 'rejected' : 'unavailable',
+    detail: error.message,
+  }
+}
+
 export class Actor extends Client {
   readonly label: string
   /** Text that no other step writes. */
   readonly word: string
   readonly choose: Choices
-  readonly world: World
+  readonly world: System
   readonly trace: (line: string) => void
   readonly #step: Step
+  readonly #timeline: Timeline
   readonly #repeats: Promise<unknown>[] = []
 
-  constructor({ world, step, server, report, trace }: ActorOptions) {
-    super(server, report)
+  constructor({ world, step, report, timeline, trace }: ActorOptions) {
+    super(world.server(step.server), report)
     this.label = `#${step.id}`
     this.word = markerWord(step.id)
     this.choose = new Choices(step.seed)
     this.world = world
     this.trace = trace
     this.#step = step
+    this.#timeline = timeline
   }
 
   /** @returns the first successful response, if there is one. */
@@ -63,23 +75,25 @@ export class Actor extends Client {
     return this.#deliver(write, async (server) => {
       const startMs = this.world.scheduler.nowMs
       const response = await this.request(request, server)
-      this.trace(`${server.host.name} ${String(response)}`)
-      if (response.isSuccess) return response
+      const detail = String(response)
+      if (response.isSuccess)
+        return { result: response.isMerged ? 'merged' : 'acknowledged', detail, value: response }
       if (guaranteed !== undefined && guaranteed.mayReject?.(response) !== true) {
         const isExcused = response.status > 500 && this.#mayBeUnavailable(server, startMs, response)
         const rule = `${guaranteed.what} is accepted, not rejected with ${response.status}`
-        this.report.require(isExcused, 'availability', rule, `${this.label} ${String(response)}`)
+        this.report.require(isExcused, 'availability', rule, `${this.label} ${detail}`)
       }
-      return undefined
+      return { result: response.status < 500 ? 'rejected' : 'unavailable', detail }
     })
   }
 
   /** A write through the store's interface. A result of `undefined` is a rejection. */
   call<T>(write: Write, work: (blog: Blog) => Promise<T | undefined>): Promise<T | undefined> {
-    return this.#deliver(write, async (server) => {
-      const result = await server.run(({ blog }) => work(blog))
-      this.trace(`${server.host.name} → ${result === undefined ? 'not found' : 'ok'}`)
-      return result
+    return this.#deliver<T>(write, async (server) => {
+      const value = await server.store(work)
+      return value === undefined
+        ? { result: 'rejected', detail: 'not found' }
+        : { result: 'acknowledged', detail: 'ok', value }
     })
   }
 
@@ -88,40 +102,34 @@ export class Actor extends Client {
     await this.call(write, (blog) => work(blog).then(() => true))
   }
 
-  #mayBeUnavailable(server: BlogServer, startMs: number, response: HttpResponse): boolean {
+  #mayBeUnavailable(server: Server, startMs: number, response: HttpResponse): boolean {
     // A server cannot accept credentials that it has never seen and cannot read.
     const isUnverified =
       server.hasRestarted && /\bthe (?:token|session|account)\b/i.test(response.text)
-    const isDetected = startMs - this.world.disruptedAtMs >= failureDetectionMs
+    const isDetected = startMs - this.world.disruptedAtMs >= this.world.failureDetectionMs
     const dependsOnAbsence = response.text.includes(mayExist)
-    return isUnverified || (!isDetected && !dependsOnAbsence) || !this.world.reachesNode(server)
+    return isUnverified || (!isDetected && !dependsOnAbsence) || !this.world.mustBeAvailable(server)
   }
 
   /** Resolves with the first result. A repeated request continues in the background, as it would behind a proxy. */
   async #deliver<T>(
     write: Write,
-    attempt: (server: BlogServer) => Promise<T | undefined>,
+    attempt: (server: Server) => Promise<Delivery<T>>,
   ): Promise<T | undefined> {
-    const record = async (server: BlogServer): Promise<T | undefined> => {
+    const { scheduler } = this.world
+    const { operation, repeat } = this.#step
+    const record = async (server: Server): Promise<T | undefined> => {
+      const start = { label: this.label, operation, server: server.name, startMs: scheduler.nowMs }
       write.requests.push(server.nextRequestId())
-      try {
-        const result = await attempt(server)
-        write.isAcknowledged ||= result !== undefined
-        return result
-      } catch (error) {
-        if (!(error instanceof ServerDown || error instanceof StoreError)) throw error
-        this.trace(`${server.host.name} → ${error.message}`)
-        return undefined
-      } finally {
-        write.serverClock = mergeClocks(write.serverClock, server.host.causalClock)
-      }
+      const { value, result, detail } = await attempt(server).catch(toFailedDelivery)
+      write.isAcknowledged ||= value !== undefined
+      write.serverClock = mergeClocks(write.serverClock, server.causalClock)
+      this.trace(`${server.name} ${detail}`)
+      this.#timeline.addAttempt(write, { ...start, endMs: scheduler.nowMs, result, detail })
+      return value
     }
-    const { repeat } = this.#step
     const repeated =
-      repeat &&
-      this.world.scheduler
-        .sleep(repeat.afterMs)
-        .then(() => record(this.world.server(repeat.server)))
+      repeat && scheduler.sleep(repeat.afterMs).then(() => record(this.world.server(repeat.server)))
     if (repeated !== undefined) this.#repeats.push(repeated)
     return (await record(this.server)) ?? repeated
   }

@@ -4,8 +4,7 @@ import type { z } from 'zod'
 
 import type { Blog } from '../../store/blog/blog.ts'
 import type { Report } from '../model/report.ts'
-import { blogUrl } from '../world/blog-process.ts'
-import type { BlogServer } from '../world/blog-server.ts'
+import type { Server } from '../world/system.ts'
 import type { CausalClock } from '../world/causality.ts'
 
 export type HeaderMap = Readonly<Record<string, string>>
@@ -41,6 +40,11 @@ export class HttpResponse {
     return this.status < 400
   }
 
+  /** Whether this save of a post was merged with a concurrent one. */
+  get isMerged(): boolean {
+    return (this.headers.get('ringpost-merge') ?? 'none') !== 'none'
+  }
+
   /** The header with which a browser returns the cookies that this response set. */
   get cookies(): HeaderMap {
     const pairs = this.headers.getSetCookie().map((cookie) => cookie.replace(/;.*/, ''))
@@ -73,10 +77,10 @@ function encodeBody({ json, form, file }: HttpRequest): [type: string, body: str
 }
 
 export class Client {
-  readonly server: BlogServer
+  readonly server: Server
   readonly report: Report
 
-  constructor(server: BlogServer, report: Report) {
+  constructor(server: Server, report: Report) {
     this.server = server
     this.report = report
   }
@@ -86,7 +90,7 @@ export class Client {
   }
 
   /** @throws ServerDown */
-  async request(request: HttpRequest, server: BlogServer = this.server): Promise<HttpResponse> {
+  async request(request: HttpRequest, server: Server = this.server): Promise<HttpResponse> {
     const [method = '', path = ''] = request.to.split(' ')
     const [type, body = null] = encodeBody(request)
     const headers = {
@@ -96,10 +100,8 @@ export class Client {
       ...(type && { 'content-type': type }),
       ...request.headers,
     }
-    const response = await server.run(async ({ app }) => {
-      const raw = await app.fetch(new Request(blogUrl + path, { method, headers, body }))
-      return new HttpResponse(request.to, raw, await raw.text(), server.host.causalClock)
-    })
+    const [raw, text] = await server.fetch(path, { method, headers, body })
+    const response = new HttpResponse(request.to, raw, text, server.causalClock)
     const { status } = response
     const hasRetryAfter = status !== 503 || response.headers.has('retry-after')
     this.report.require(status !== 500, 'no-crash', 'no request fails with 500', String(response))
@@ -109,6 +111,6 @@ export class Client {
 
   /** Calls the store directly, as a command does. @throws ServerDown */
   store<T>(work: (blog: Blog) => Promise<T>): Promise<T> {
-    return this.server.run(({ blog }) => work(blog))
+    return this.server.store(work)
   }
 }

@@ -3,7 +3,7 @@
 import { ignoreUnsettled } from '../../kernel/errors.ts'
 import type { Blog } from '../../store/blog/blog.ts'
 import type { Report } from '../model/report.ts'
-import type { BlogServer } from '../world/blog-server.ts'
+import type { Server } from '../world/system.ts'
 import { Client, type HeaderMap, type HttpResponse } from './client.ts'
 
 /** What the observers of one round of checks share. */
@@ -19,7 +19,7 @@ export class Observer extends Client {
   readonly isSettled: boolean
   readonly #views: Round['views']
 
-  constructor(server: BlogServer, { report, isSettled, views }: Round) {
+  constructor(server: Server, { report, isSettled, views }: Round) {
     super(server, report)
     this.isSettled = isSettled
     this.#views = views
@@ -58,7 +58,7 @@ export class Observer extends Client {
     const [shown, wanted] = [actual, expected].map((text) =>
       JSON.stringify(text.slice(Math.max(0, at - 40), at + 80)),
     )
-    const detail = `${name} on ${this.server.host.name}: ${String(shown)}, expected ${String(wanted)}`
+    const detail = `${name} on ${this.server.name}: ${String(shown)}, expected ${String(wanted)}`
     this.report.require(false, 'convergence', rule, detail)
   }
 }

@@ -25,13 +25,23 @@ export interface Plan extends Topology {
   readonly steps: readonly Step[]
 }
 
+/** Keeps the given steps and their workloads. `maintenance` always stays, because it checks the indexes. */
+export function selectSteps(plan: Plan, ids: readonly number[]): Plan {
+  const steps = plan.steps.filter(({ id }) => ids.includes(id))
+  const used = new Set(['maintenance', ...steps.map(({ operation }) => operation.split('.')[0])])
+  return { ...plan, steps, workloads: plan.workloads.filter((name) => used.has(name)) }
+}
+
 const count = z.int().nonnegative()
+const quorum = z.int().min(0).max(3).exactOptional()
 
 export const planSchema: z.ZodType<Plan> = z.object({
   seed: count,
-  nodes: count,
-  servers: count,
-  ringSize: count,
+  nodes: z.int().min(1).max(32),
+  servers: z.int().min(1).max(8),
+  ringSize: z.literal([8, 16, 32, 64]),
+  lastWriteWins: z.boolean().optional(),
+  quorums: z.object({ r: quorum, w: quorum, pr: quorum, pw: quorum }).optional(),
   workloads: z.array(z.string()),
   runsUntilSettled: z.boolean(),
   steps: z.array(

@@ -5,6 +5,7 @@ import type { History } from './history.ts'
 export type Invariant =
   | 'availability'
   | 'durability'
+  | 'uniqueness'
   | 'retraction'
   | 'convergence'
   | 'not-found'
@@ -15,16 +16,24 @@ export interface Violation {
   readonly invariant: Invariant
   /** The same for every instance of a failure, so that shrinking can recognise it. */
   readonly rule: string
-  readonly detail: string
+  /** What violates the rule, such as each lost edit. */
+  readonly cases: [string, ...string[]]
 }
 
 export class Report {
   readonly violations: Violation[] = []
 
-  /** Records a violation unless the rule holds. Only the first violation of each rule is recorded. */
+  /** Records a violation unless the rule holds. */
   require(holds: boolean, invariant: Invariant, rule: string, detail: string): void {
-    if (holds || this.violations.some((known) => known.rule === rule)) return
-    this.violations.push({ invariant, rule, detail })
+    if (holds) return
+    const known = this.violations.find((violation) => violation.rule === rule)
+    if (known === undefined) this.violations.push({ invariant, rule, cases: [detail] })
+    else if (!known.cases.includes(detail)) known.cases.push(detail)
+  }
+
+  addCrash(error: unknown): void {
+    const detail = (error instanceof Error && error.stack) || String(error)
+    this.require(false, 'no-crash', 'no error goes unhandled', detail)
   }
 
   /** An aspect must not hold while a retraction is binding, and must hold if nobody tried to retract it. */

@@ -47,9 +47,10 @@ export class TextModel {
   check(report: Report, name: string, text: string, conflictText: string): void {
     for (const [word, { insertions, removals, isResolved }] of this.#markers) {
       const count = text.split(word).length - 1
-      const detail = `${word} in ${name}`
+      const changes = (removals.length > 0 ? removals : insertions).map(({ label }) => label)
+      const detail = `${word} in ${name}, ${removals.length > 0 ? 'removed' : 'written'} by ${changes.join(' ')}`
       if (insertions.length === 1) {
-        report.require(count <= 1, 'durability', 'saved text appears once', detail)
+        report.require(count <= 1, 'uniqueness', 'saved text appears once', detail)
       }
       if (isResolved || conflictText.includes(word)) continue
       if (removals.length === 0 && insertions.some((write) => write.isAcknowledged)) {

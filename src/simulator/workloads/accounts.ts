@@ -184,7 +184,7 @@ export const accounts: Workload = defineWorkload(weights, async (fixture) => {
         const { history, headers } = actor.choose.recent(sessions)
         const write = history.add(actor.label, { retracts: ['credential works'] })
         const response = await actor.request({ to: 'POST /admin/logout', headers, form: {} })
-        actor.trace(`${actor.server.host.name} → ${response.headers.get('location') ?? ''}`)
+        actor.trace(`${actor.server.name} → ${response.headers.get('location') ?? ''}`)
         // The other redirect tells the user that only the cookie was removed.
         write.isAcknowledged = response.headers.get('location') === '/admin/login?signed=out'
       }),

@@ -6,7 +6,7 @@ import { mayExist, type Actor } from '../clients/actor.ts'
 import { createPostRequest, postSchema, savePostRequest, type PostFields } from '../clients/api.ts'
 import type { Client } from '../clients/client.ts'
 import { initialBody, paragraphCount } from '../model/text.ts'
-import { blogUrl } from '../world/blog-process.ts'
+import { blogUrl } from '../world/system.ts'
 import { PostModel, signature, type Version } from './post-model.ts'
 import { defineWorkload, type Workload } from './workload.ts'
 

@@ -28,7 +28,7 @@ const weights = {
 type Aspect = 'comment is public' | 'comment exists'
 
 interface CommentModel {
-  /** The author's name, which is unique. */
+  /** Every comment has a different author name, by which the checks find it. */
   readonly name: string
   readonly history: History<Aspect>
   readonly creation: Write<Aspect>
@@ -218,7 +218,7 @@ function checkComment(
   const { report } = observer
   const { name, history, creation, edits } = model
   const [comment] = found
-  report.require(found.length <= 1, 'durability', 'a comment appears once', name)
+  report.require(found.length <= 1, 'uniqueness', 'a comment appears once', name)
   if (creation.isAcknowledged || comment)
     report.requireAspect(model, 'comment exists', comment !== undefined)
   const isPublic = comment?.status === 'approved'

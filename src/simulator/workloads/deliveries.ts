@@ -3,6 +3,7 @@
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import { createPostRequest } from '../clients/api.ts'
 import { Write } from '../model/history.ts'
+import type { World } from '../world/world.ts'
 import { administrator, defineWorkload, type Workload } from './workload.ts'
 
 const weights = { publish: 2, subscribe: 1, throttle: 1, resend: 1 }
@@ -13,70 +14,75 @@ const subscribers = ['a', 'b', 'c'].map((letter) => `subscriber-${letter}@exampl
 const missingMailbox = 'missing@example.org'
 const linkTarget = (word: string): string => `https://linked.example.com/${word}`
 
-export const deliveries: Workload = defineWorkload(weights, async ({ client, token, world }) => {
-  world.services.missingMailboxes.add(missingMailbox)
-  await client.store(async (blog) => {
-    for (const email of [...subscribers, missingMailbox])
-      await blog.subscribers.bring({ email, state: 'each', createdMs: undefined })
-    await blog.newsletter.turn(true, administrator)
-    await blog.changeSettings({ webmentions: 'on' }, administrator)
-  })
-  const posts = new Map<string, Write>()
-  const signups = new Map<string, Write>()
+export const deliveries: Workload<World> = defineWorkload(
+  weights,
+  async ({ client, token, world }) => {
+    world.services.missingMailboxes.add(missingMailbox)
+    await client.store(async (blog) => {
+      for (const email of [...subscribers, missingMailbox])
+        await blog.subscribers.bring({ email, state: 'each', createdMs: undefined })
+      await blog.newsletter.turn(true, administrator)
+      await blog.changeSettings({ webmentions: 'on' }, administrator)
+    })
+    const posts = new Map<string, Write>()
+    const signups = new Map<string, Write>()
 
-  return {
-    operations: {
-      async publish(actor) {
-        if (posts.size >= postsMax) return
-        const { word } = actor
-        const write = new Write(actor.label)
-        posts.set(word, write)
-        await actor.send(
-          write,
-          createPostRequest(token, word, { body: `[A link](${linkTarget(word)})` }),
-        )
+    return {
+      operations: {
+        async publish(actor) {
+          if (posts.size >= postsMax) return
+          const { word } = actor
+          const write = new Write(actor.label)
+          posts.set(word, write)
+          await actor.send(
+            write,
+            createPostRequest(token, word, { body: `[A link](${linkTarget(word)})` }),
+          )
+        },
+        throttle() {
+          world.services.throttledUntilMs = world.scheduler.nowMs + throttleMs
+        },
+        resend: (actor) =>
+          actor.execute(new Write(actor.label), async (blog) => {
+            await blog.subscribers.restore(hashEmail(missingMailbox))
+            for (const post of (await blog.newsletter.read()).posts) {
+              await blog.newsletter.renew(post.id)
+              await blog.subscribers.resend(post)
+            }
+          }),
+        async subscribe(actor) {
+          const email = `${actor.word}@example.org`
+          const write = new Write(actor.label)
+          signups.set(email, write)
+          await actor.send(write, { to: 'POST /subscribe', form: { email } })
+        },
       },
-      throttle() {
-        world.services.throttledUntilMs = world.scheduler.nowMs + throttleMs
-      },
-      resend: (actor) =>
-        actor.execute(new Write(actor.label), async (blog) => {
-          await blog.subscribers.restore(hashEmail(missingMailbox))
-          for (const post of (await blog.newsletter.read()).posts) {
-            await blog.newsletter.renew(post.id)
-            await blog.subscribers.resend(post)
+      check({ report, isSettled }) {
+        const { emails, webmentions } = world.services
+        const require = (holds: boolean, rule: string, detail: string): void =>
+          report.require(holds, 'side-effects', rule, detail)
+        for (const [word, write] of posts) {
+          const isDue = isSettled && write.isAcknowledged
+          require(!isDue ||
+            webmentions.includes(linkTarget(word)), 'a linked site gets a webmention', word)
+          for (const subscriber of subscribers) {
+            const received = emails.filter(
+              ({ to, text }) => to === subscriber && text.includes(word),
+            )
+            const detail = `${word} to ${subscriber}`
+            require(!isDue || received.length > 0, 'every subscriber gets every post', detail)
+            require(new Set(received.map(({ id }) => id)).size <=
+              1, 'a repeated email has the same id', detail)
+            const sentWhileHealthy = received.filter(({ atMs }) => atMs > world.disruptedAtMs)
+            require(sentWhileHealthy.length <= 1, 'only a fault causes a repeated email', detail)
           }
-        }),
-      async subscribe(actor) {
-        const email = `${actor.word}@example.org`
-        const write = new Write(actor.label)
-        signups.set(email, write)
-        await actor.send(write, { to: 'POST /subscribe', form: { email } })
-      },
-    },
-    check({ report, isSettled }) {
-      const { emails, webmentions } = world.services
-      const require = (holds: boolean, rule: string, detail: string): void =>
-        report.require(holds, 'side-effects', rule, detail)
-      for (const [word, write] of posts) {
-        const isDue = isSettled && write.isAcknowledged
-        require(!isDue ||
-          webmentions.includes(linkTarget(word)), 'a linked site gets a webmention', word)
-        for (const subscriber of subscribers) {
-          const received = emails.filter(({ to, text }) => to === subscriber && text.includes(word))
-          const detail = `${word} to ${subscriber}`
-          require(!isDue || received.length > 0, 'every subscriber gets every post', detail)
-          require(new Set(received.map(({ id }) => id)).size <=
-            1, 'a repeated email has the same id', detail)
-          const sentWhileHealthy = received.filter(({ atMs }) => atMs > world.disruptedAtMs)
-          require(sentWhileHealthy.length <= 1, 'only a fault causes a repeated email', detail)
         }
-      }
-      for (const [email, write] of signups) {
-        const isDue = isSettled && write.isAcknowledged
-        require(!isDue ||
-          emails.some(({ to }) => to === email), 'a signup gets its confirmation email', email)
-      }
-    },
-  }
-})
+        for (const [email, write] of signups) {
+          const isDue = isSettled && write.isAcknowledged
+          require(!isDue ||
+            emails.some(({ to }) => to === email), 'a signup gets its confirmation email', email)
+        }
+      },
+    }
+  },
+)

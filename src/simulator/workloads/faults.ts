@@ -1,7 +1,9 @@
 /** Faults of the network, of processes, disks and clocks, and changes of membership. */
 
 import type { Actor } from '../clients/actor.ts'
+import type { Fault } from '../model/timeline.ts'
 import type { Host } from '../world/host.ts'
+import type { World } from '../world/world.ts'
 import { defineWorkload, type Workload } from './workload.ts'
 
 const downtimeMsMax = 30_000
@@ -23,11 +25,41 @@ const weights = {
   leave: 1,
 }
 
+/** The faults that `--faults` selects by each name. */
+export const faultGroups: Readonly<Record<string, readonly string[]>> = {
+  partition: ['partition', 'partitionNodes', 'isolateServer', 'heal'],
+  'one-way': ['partitionOneWay', 'heal'],
+  loss: ['loseResponses'],
+  crash: ['crashNode', 'crashServer'],
+  wipe: ['wipeDisk'],
+  skew: ['skewClock'],
+  membership: ['join', 'leave'],
+  none: [],
+}
+
+export function listActiveFaults({ hosts, network }: World): readonly Fault[] {
+  const active: Fault[] = []
+  for (const { name: host, isRunning, skewMs } of hosts) {
+    const unreachable = names(hosts).filter((other) => !network.isConnected(host, other))
+    const lossPercent = network.lossPercent(host)
+    if (!isRunning) active.push({ host, kind: 'down', detail: 'down' })
+    else if (lossPercent > 0)
+      active.push({ host, kind: 'network', detail: `loses ${lossPercent} % of responses` })
+    else if (unreachable.length > 0)
+      active.push({ host, kind: 'network', detail: `cannot reach ${unreachable.join(' ')}` })
+    if (skewMs !== 0)
+      active.push({ host, kind: 'skew', detail: `clock is off by ${skewMs / 1_000} s` })
+  }
+  return active
+}
+
 const names = (hosts: readonly Host[]): string[] => hosts.map(({ name }) => name)
 
-export const faults: Workload = defineWorkload(weights, ({ world }) => {
+export const faults: Workload<World> = defineWorkload(weights, ({ world }) => {
   const { network, cluster, scheduler } = world
   const nodes = (): string[] => cluster.members.map(({ host }) => host.name)
+  const findServer = ({ server }: Actor) =>
+    world.server(world.servers.findIndex((each) => each === server))
   let hasNodeLeft = false
 
   const heal = (): void => {
@@ -60,7 +92,7 @@ export const faults: Workload = defineWorkload(weights, ({ world }) => {
         trace('all routes are open')
       },
       partition: (actor) =>
-        split(actor, [...actor.choose.some(nodes()), actor.server.host.name], names(world.hosts)),
+        split(actor, [...actor.choose.some(nodes()), actor.server.name], names(world.hosts)),
       partitionNodes: (actor) => split(actor, actor.choose.some(nodes()), nodes()),
       partitionOneWay({ choose, trace }) {
         const from = choose.some(nodes())
@@ -72,29 +104,33 @@ export const faults: Workload = defineWorkload(weights, ({ world }) => {
       isolateServer({ choose, server, trace }) {
         const unreachable = choose.oneIn(3) ? nodes() : choose.some(nodes())
         world.noteDisruption()
-        network.partition([server.host.name], unreachable)
-        trace(`${server.host.name} | ${unreachable.join(' ')}`)
+        network.partition([server.name], unreachable)
+        trace(`${server.name} | ${unreachable.join(' ')}`)
       },
       async loseResponses({ choose, server, trace }) {
         const percent = choose.one([10, 30, 60])
         world.noteDisruption(messageLossMs)
-        network.loseMessagesTo(server.host.name, percent)
-        trace(`${server.host.name} loses ${percent} % of Riak's responses`)
+        network.loseMessagesTo(server.name, percent)
+        trace(`${server.name} loses ${percent} % of Riak's responses`)
         await scheduler.sleep(messageLossMs)
-        network.loseMessagesTo(server.host.name, 0)
+        network.loseMessagesTo(server.name, 0)
       },
       crashNode(actor) {
         const node = actor.choose.one(cluster.members)
         crash(actor, node.host, () => cluster.start(node))
       },
-      crashServer: (actor) => crash(actor, actor.server.host, () => actor.server.start()),
+      crashServer(actor) {
+        const server = findServer(actor)
+        crash(actor, server.host, () => server.start())
+      },
       async wipeDisk(actor) {
         const node = actor.choose.one(cluster.members)
         crash(actor, node.host, () => cluster.start(node))
         actor.trace((await cluster.wipe(node)) ? 'wiped' : 'not wiped: it holds an only replica')
       },
-      skewClock({ choose, server, trace }) {
-        const { host } = choose.oneIn(5) ? choose.one(cluster.members) : server
+      skewClock(actor) {
+        const { choose, trace } = actor
+        const { host } = choose.oneIn(5) ? choose.one(cluster.members) : findServer(actor)
         host.skewMs = choose.below(2 * skewMsMax) - skewMsMax
         trace(`the clock of ${host.name} is off by ${host.skewMs} ms`)
       },

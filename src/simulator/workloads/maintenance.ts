@@ -57,9 +57,7 @@ async function checkIndexes(observer: Observer, token: HeaderMap): Promise<void>
 export const maintenance: Workload = defineWorkload(weights, async ({ client, token }) => {
   // Without any tag there is no tag catalog, and `verify` cannot finish until the cluster is settled.
   await createPost(client, token, 'tagged', { tags, publishedAt: '2020-01-01T00:00:00Z' })
-  const exports = [
-    { objects: await client.store(exportBlog), clock: client.server.host.causalClock },
-  ]
+  const exports = [{ objects: await client.store(exportBlog), clock: client.server.causalClock }]
 
   return {
     operations: {
@@ -73,15 +71,15 @@ export const maintenance: Workload = defineWorkload(weights, async ({ client, to
       importExport(actor) {
         const { objects, clock } = actor.choose.one(exports)
         // The file carries writes across a partition.
-        for (const { host } of actor.world.servers)
-          host.causalClock = mergeClocks(host.causalClock, clock)
+        for (const server of actor.world.servers)
+          server.causalClock = mergeClocks(server.causalClock, clock)
         return actor.execute(new Write(actor.label), async ({ copies }) => {
           for (const copy of objects) await copies.bring(copy)
           await copies.noteRestored()
         })
       },
       async readHomePage(actor) {
-        actor.trace(`${actor.server.host.name} ${String(await actor.get('/'))}`)
+        actor.trace(`${actor.server.name} ${String(await actor.get('/'))}`)
       },
     },
     async check(observer) {

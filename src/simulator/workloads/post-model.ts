@@ -7,7 +7,7 @@ import type { Observer } from '../clients/observer.ts'
 import { History, type Write } from '../model/history.ts'
 import type { Report } from '../model/report.ts'
 import { findMarkers, TextModel } from '../model/text.ts'
-import type { BlogServer } from '../world/blog-server.ts'
+import type { Server } from '../world/system.ts'
 import type { CausalClock } from '../world/causality.ts'
 
 type FieldAspect = 'post is public' | 'post is listed' | 'post accepts comments'
@@ -23,7 +23,7 @@ const aspects: readonly (readonly [FieldAspect, (post: PostFields) => boolean])[
 export interface Version {
   readonly post: Post
   readonly clock: CausalClock
-  readonly server: BlogServer
+  readonly server: Server
 }
 
 const fullText = ({ title, body }: PostFields): string => `${title}\n${body}`
@@ -44,7 +44,7 @@ export class PostModel {
     this.name = name
   }
 
-  observe(server: BlogServer, response: HttpResponse): Version {
+  observe(server: Server, response: HttpResponse): Version {
     const clock = this.history.withBases(response.clock)
     const version = { post: response.parse(postSchema), clock, server }
     this.versions.push(version)

@@ -239,7 +239,7 @@ export const posts: Workload = defineWorkload(weights, async (fixture) => {
         const paths = [`/posts/${model.name}`, `/api/posts/${model.id}`, '/', '/feed.atom']
         const response = await actor.get(actor.choose.one(paths))
         const detail = `${actor.label} ${String(response)}`
-        actor.trace(`${actor.server.host.name} ${String(response)}`)
+        actor.trace(`${actor.server.name} ${String(response)}`)
         for (const each of [first, second, erasable]) each.checkPrivacy(actor.report, response.text)
         const { history } = model
         const mayBeHidden =

@@ -6,7 +6,8 @@ import type { Actor } from '../clients/actor.ts'
 import { commentsSchema, createPost, eraseRequest } from '../clients/api.ts'
 import type { HttpRequest } from '../clients/client.ts'
 import { History, Write, type Effect } from '../model/history.ts'
-import { sessionSecret } from '../world/blog-process.ts'
+import { sessionSecret } from '../world/system.ts'
+import type { World } from '../world/world.ts'
 import { administrator, defineWorkload, type Workload } from './workload.ts'
 
 const weights = {
@@ -37,7 +38,7 @@ interface Reader {
   readonly comments: Map<string, Write>
 }
 
-export const readers: Workload = defineWorkload(
+export const readers: Workload<World> = defineWorkload(
   weights,
   async ({ client, token, session, world }) => {
     const post = await createPost(client, token, 'guestbook')

@@ -10,10 +10,11 @@ import { newPosts } from './new-posts.ts'
 import { posts } from './posts.ts'
 import { readers } from './readers.ts'
 import { site } from './site.ts'
+import type { World } from '../world/world.ts'
 import type { Workload } from './workload.ts'
 import { writing } from './writing.ts'
 
-export const workloads: ReadonlyMap<string, Workload> = new Map(
+export const workloads: ReadonlyMap<string, Workload<World>> = new Map(
   Object.entries({
     posts,
     newPosts,

@@ -94,7 +94,7 @@ export const site: Workload = defineWorkload(weights, async ({ client, token, se
         }),
       async readSettings(actor) {
         const { title } = (await actor.get('/api/settings')).parse(settingsSchema)
-        actor.trace(`${actor.server.host.name} → ${title}`)
+        actor.trace(`${actor.server.name} → ${title}`)
         actor.report.require(
           title === siteTitle,
           'not-found',
@@ -142,7 +142,7 @@ export const site: Workload = defineWorkload(weights, async ({ client, token, se
         (await observer.store((blog) => blog.views.report('UTC', 1))).days[0]?.views ?? 0
       report.require(
         counted <= views,
-        'durability',
+        'uniqueness',
         'no view is counted twice',
         `${counted} of ${views}`,
       )

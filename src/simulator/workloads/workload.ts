@@ -4,11 +4,11 @@ import type { Actor } from '../clients/actor.ts'
 import type { Client, HeaderMap } from '../clients/client.ts'
 import type { Observer } from '../clients/observer.ts'
 import type { History } from '../model/history.ts'
-import type { World } from '../world/world.ts'
+import type { System } from '../world/system.ts'
 
 /** The blog that all workloads of a run share. */
-export interface Fixture {
-  readonly world: World
+export interface Fixture<W extends System = System> {
+  readonly world: W
   /** For the setup, and for whatever follows the recovery. */
   readonly client: Client
   /** An administrator's API token and session. No step revokes them. */
@@ -27,19 +27,20 @@ export interface WorkloadRun<Operation extends string = string> {
   readonly finish?: (observer: Observer) => Promise<void>
 }
 
-export interface Workload {
+/** A `Workload<World>` needs the simulator. Any other also runs against real processes. */
+export interface Workload<W extends System = System> {
   /** The relative frequency of each operation. */
   readonly weights: Readonly<Record<string, number>>
-  readonly setUp: (fixture: Fixture) => Promise<WorkloadRun> | WorkloadRun
+  readonly setUp: (fixture: Fixture<W>) => Promise<WorkloadRun> | WorkloadRun
 }
 
 /** Has the compiler check that weights and operations match. */
-export function defineWorkload<Operation extends string>(
+export function defineWorkload<Operation extends string, W extends System>(
   weights: Readonly<Record<Operation, number>>,
   setUp: (
-    fixture: Fixture,
+    fixture: Fixture<W>,
   ) => Promise<WorkloadRun<NoInfer<Operation>>> | WorkloadRun<NoInfer<Operation>>,
-): Workload {
+): Workload<W> {
   return { weights, setUp }
 }
 

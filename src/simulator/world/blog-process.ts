@@ -3,7 +3,6 @@
 import './synchronous-zlib.ts'
 // The server imports these lazily. Loading a module is real I/O, so it has to happen before the run.
 import '../../http/apps/micropub/micropub.ts'
-import '../../http/apps/micropub/micropub.ts'
 import '../../mail/mentions/tell.ts'
 import '../../store/collaboration/erase-writers.ts'
 import '../../store/collaboration/working-copy.ts'
@@ -25,11 +24,11 @@ import { openBlog } from '../../store/open-blog.ts'
 import { cheapPasswords } from './cheap-passwords.ts'
 import type { ExternalServices } from './external-services.ts'
 import type { Process } from './host.ts'
+import { forceQuorums, type Quorums } from './quorums.ts'
 import { riakConnections } from './riak-connection.ts'
 import { searchThreads } from './search-threads.ts'
+import { blogUrl, sessionSecret } from './system.ts'
 
-export const blogUrl = 'https://blog.example.org'
-export const sessionSecret = 'the session secret of a simulation'
 const site = 'blog'
 
 export interface BlogProcess {
@@ -41,6 +40,7 @@ export interface BlogPorts extends Pick<Process, 'clock' | 'random' | 'log'> {
   readonly network: PeerNetwork
   /** `RIAK_NODES`. */
   readonly nodes: readonly string[]
+  readonly quorums: Quorums | undefined
   readonly services: ExternalServices
   readonly file: (name: string) => AtomicFile
 }
@@ -55,6 +55,7 @@ export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
     mayStartDown: true,
     makeConnection: riakConnections(ports.network),
   })
+  if (ports.quorums !== undefined) forceQuorums(riak, ports.quorums)
   const blog = await openBlog({ ...machine, riak, site, url: blogUrl, passwords: cheapPasswords() })
   await blog.ring.start()
   const search = openSearch({

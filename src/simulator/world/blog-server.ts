@@ -1,33 +1,41 @@
 /** A blog server on a simulated host, across crashes and restarts. */
 
+import type { Blog } from '../../store/blog/blog.ts'
 import { startBlogProcess, type BlogPorts, type BlogProcess } from './blog-process.ts'
-import type { RequestId } from './causality.ts'
+import type { CausalClock, RequestId } from './causality.ts'
 import type { Host, Process } from './host.ts'
 import type { Network } from './network.ts'
 import { mountFile } from './storage.ts'
+import { blogUrl, ServerDown, type Server } from './system.ts'
 
-/** The server was not running, or crashed before it responded. */
-export class ServerDown extends Error {}
-
-export interface ServerOptions extends Pick<BlogPorts, 'nodes' | 'services'> {
+export interface ServerOptions extends Pick<BlogPorts, 'nodes' | 'services' | 'quorums'> {
   readonly index: number
   readonly host: Host
   readonly network: Network
 }
 
-export class BlogServer {
+export class BlogServer implements Server {
+  readonly name: string
   readonly host: Host
   readonly nodes: readonly string[]
-  /** A restart empties its caches. */
   hasRestarted = false
   readonly #options: ServerOptions
   readonly #files = new Map<string, Uint8Array>()
   #current: (BlogProcess & { readonly owner: Process }) | undefined
 
   constructor(options: ServerOptions) {
+    this.name = options.host.name
     this.host = options.host
     this.nodes = options.nodes
     this.#options = options
+  }
+
+  get causalClock(): CausalClock {
+    return this.host.causalClock
+  }
+
+  set causalClock(clock: CausalClock) {
+    this.host.causalClock = clock
   }
 
   /** Does nothing if the server is running. */
@@ -44,7 +52,6 @@ export class BlogServer {
     this.#current = { ...started, owner }
   }
 
-  /** Advances the host's causal clock for a request that is about to start. */
   nextRequestId(): RequestId {
     const { index: server } = this.#options
     const sequence = (this.host.causalClock[server] ?? 0) + 1
@@ -52,8 +59,19 @@ export class BlogServer {
     return { server, sequence }
   }
 
+  fetch(path: string, init: RequestInit): Promise<readonly [Response, string]> {
+    return this.#run(async ({ app }) => {
+      const response = await app.fetch(new Request(blogUrl + path, init))
+      return [response, await response.text()]
+    })
+  }
+
+  store<T>(work: (blog: Blog) => Promise<T>): Promise<T> {
+    return this.#run(({ blog }) => work(blog))
+  }
+
   /** Runs `work` in the server's process. @throws ServerDown */
-  run<T>(work: (process: BlogProcess) => Promise<T>): Promise<T> {
+  #run<T>(work: (process: BlogProcess) => Promise<T>): Promise<T> {
     const current = this.#current
     return new Promise((resolve, reject) => {
       const fail = (): void => reject(new ServerDown(`${this.host.name} is down`))

@@ -49,6 +49,10 @@ export class Network {
     this.#lossPercent.set(host, percent)
   }
 
+  lossPercent(host: string): number {
+    return this.#lossPercent.get(host) ?? 0
+  }
+
   heal(): void {
     this.#blocked.clear()
     this.#lossPercent.clear()
@@ -99,7 +103,7 @@ export class Network {
       admit: (bytes) => {
         this.messages++
         this.checksum = crc32(bytes, (this.checksum ^ this.#scheduler.nowMs) >>> 0)
-        const lossPercent = this.#lossPercent.get(to) ?? 0
+        const lossPercent = this.lossPercent(to)
         return lossPercent === 0 || this.#random.uint32() % 100 >= lossPercent
       },
     }

@@ -10,12 +10,12 @@ import { laboratoryTimers, type ClusterTimers } from '../../embedded/ring/cluste
 import { ClaimantUnreachableError } from '../../embedded/ring/membership.ts'
 import type { ClaimantRequest } from '../../embedded/ring/staged-changes.ts'
 import { assert } from '../../kernel/errors.ts'
-import { MemoryDisk } from '../../runtime/memory-disk.ts'
 import type { Host } from './host.ts'
 import type { Network } from './network.ts'
 import { inMemoryCodec } from './peer-codec.ts'
+import { ReplicaLog } from './replica-log.ts'
 import type { Scheduler } from './scheduler.ts'
-import { isReplicated, mountDisk } from './storage.ts'
+import { isReplicated, mountDisk, ObservedDisk } from './storage.ts'
 
 const peerPort = 1
 const pbPort = 8087
@@ -33,7 +33,7 @@ const timers: ClusterTimers = {
 
 export interface ClusterNode {
   readonly host: Host
-  readonly disk: MemoryDisk
+  readonly disk: ObservedDisk
   /** The latest process, which may have crashed. */
   riak?: EmbeddedRiakNode
   hasLeft: boolean
@@ -43,16 +43,32 @@ export interface ClusterOptions {
   readonly scheduler: Scheduler
   readonly network: Network
   readonly ringSize: number
+  readonly allowMult: boolean
   readonly createHost: (name: string) => Host
 }
 
+/** The blog's bucket types with `allow_mult=false`, except for data types, which require siblings. */
+const lastWriteWinsTypes = new Map(
+  [...blogTenant.bucketTypes].map(([type, props]) => [
+    type,
+    new Map(props).set('allow_mult', props.has('datatype')),
+  ]),
+)
+
 export class RiakCluster {
+  readonly replicaLog: ReplicaLog
   readonly #options: ClusterOptions
   readonly #nodes: ClusterNode[] = []
   readonly #codec = inMemoryCodec()
 
   constructor(options: ClusterOptions) {
     this.#options = options
+    this.replicaLog = new ReplicaLog(options.scheduler)
+  }
+
+  /** Includes nodes that have left. */
+  get names(): readonly string[] {
+    return this.#nodes.map(({ host }) => host.name)
   }
 
   /** The first one is the claimant, and never leaves. */
@@ -64,7 +80,8 @@ export class RiakCluster {
     await this.#addNode()
     for (let count = 1; count < size; count++) await this.stageJoin()
     await this.finishTransfers()
-    await ensureBucketTypes(this.#claimant().bucketTypes, blogTenant.bucketTypes)
+    const types = this.#options.allowMult ? blogTenant.bucketTypes : lastWriteWinsTypes
+    await ensureBucketTypes(this.#claimant().bucketTypes, types)
     await this.#options.scheduler.sleep(2_000)
   }
 
@@ -146,7 +163,8 @@ export class RiakCluster {
 
   async #addNode(): Promise<ClusterNode> {
     const host = this.#options.createHost(`n${this.#nodes.length}`)
-    const node = { host, disk: new MemoryDisk(() => Promise.resolve()), hasLeft: false }
+    const disk = new ObservedDisk((change) => this.replicaLog.record(host.name, change))
+    const node = { host, disk, hasLeft: false }
     this.#nodes.push(node)
     await this.start(node)
     return node

@@ -5,13 +5,28 @@ import { decodeObject } from '../../embedded/objects/object-codec.ts'
 import type { RiakObject } from '../../embedded/objects/riak-object.ts'
 import { descends } from '../../embedded/objects/vclock.ts'
 import { latin1 } from '../../kernel/bytes.ts'
-import type { Disk, AtomicFile } from '../../kernel/ports.ts'
+import type { Disk, DiskChange, AtomicFile } from '../../kernel/ports.ts'
+import { MemoryDisk } from '../../runtime/memory-disk.ts'
 import type { Process } from './host.ts'
 
 /** An object's key on disk starts with `o` and a two-byte partition number. */
 const objectPrefixBytes = 3
 
 const never = (): Promise<never> => new Promise(() => undefined)
+
+export class ObservedDisk extends MemoryDisk {
+  readonly #onChange: (change: DiskChange) => void
+
+  constructor(onChange: (change: DiskChange) => void) {
+    super(() => Promise.resolve())
+    this.#onChange = onChange
+  }
+
+  override write(changes: readonly DiskChange[]): Promise<void> {
+    changes.forEach(this.#onChange)
+    return super.write(changes)
+  }
+}
 
 export function mountDisk(disk: Disk, owner: Process): Disk {
   return {

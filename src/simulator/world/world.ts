@@ -4,36 +4,39 @@
  *     Hono app ─▶ Blog ─▶ Riak client ─▶ Protocol Buffers ─▶ node ◀─ peer frames ─▶ node ─▶ disk
  */
 
-import { assert } from '../../kernel/errors.ts'
 import type { Log, Random } from '../../kernel/ports.ts'
 import { BlogServer } from './blog-server.ts'
 import { ExternalServices } from './external-services.ts'
 import { Host } from './host.ts'
 import { Network } from './network.ts'
+import type { Quorums } from './quorums.ts'
 import { RiakCluster } from './riak-cluster.ts'
 import { Scheduler } from './scheduler.ts'
 import { seededRandom } from './seeded-random.ts'
+import { System } from './system.ts'
 
 export interface Topology {
   readonly seed: number
   readonly nodes: number
   readonly servers: number
   readonly ringSize: number
+  /** Sets `allow_mult=false`, so that Riak keeps only the newest of several concurrent values. */
+  readonly lastWriteWins?: boolean | undefined
+  readonly quorums?: Quorums | undefined
 }
 
-export class World {
+export class World extends System<BlogServer> {
+  readonly failureDetectionMs = 15_000
   readonly scheduler: Scheduler = new Scheduler()
   readonly services: ExternalServices = new ExternalServices()
   readonly network: Network
   readonly cluster: RiakCluster
-  readonly servers: BlogServer[] = []
-  /** When connectivity last changed: a partition, a crash, a lost message, or the recovery from one. */
-  disruptedAtMs: number = -Infinity
   readonly #topology: Topology
   readonly #random: Random
   readonly #createLog: (host: string) => Log
 
   constructor(topology: Topology, createLog: (host: string) => Log) {
+    super()
     this.#topology = topology
     this.#random = seededRandom(topology.seed)
     this.#createLog = createLog
@@ -42,6 +45,7 @@ export class World {
       scheduler: this.scheduler,
       network: this.network,
       ringSize: topology.ringSize,
+      allowMult: topology.lastWriteWins !== true,
       createHost: (name) => this.#createHost(name),
     })
   }
@@ -50,29 +54,28 @@ export class World {
     return [...this.cluster.members, ...this.servers].map(({ host }) => host)
   }
 
-  server(index: number): BlogServer {
-    const server = this.servers[index]
-    assert(server !== undefined, 'the plan names an existing server')
-    return server
-  }
-
   async start(): Promise<void> {
     const { network, services, cluster } = this
     await cluster.form(this.#topology.nodes)
     const nodes = cluster.members.map(({ host }) => host.name)
     for (let index = 0; index < this.#topology.servers; index++) {
       const host = this.#createHost(`s${index}`)
-      const server = new BlogServer({ index, host, network, nodes, services })
+      const server = new BlogServer({
+        index,
+        host,
+        network,
+        nodes,
+        services,
+        quorums: this.#topology.quorums,
+      })
       this.servers.push(server)
       await server.start()
     }
   }
 
-  noteDisruption(durationMs = 0): void {
-    this.disruptedAtMs = Math.max(this.disruptedAtMs, this.scheduler.nowMs + durationMs)
-  }
-
-  reachesNode(server: BlogServer): boolean {
+  mustBeAvailable(server: BlogServer): boolean {
+    // Fixed quorums opt out of the guarantee.
+    if (this.#topology.quorums !== undefined) return false
     return this.cluster.members.some(
       ({ host }) =>
         host.isRunning &&
@@ -81,7 +84,6 @@ export class World {
     )
   }
 
-  /** Ends every fault. */
   async recover(): Promise<void> {
     this.noteDisruption()
     this.network.heal()

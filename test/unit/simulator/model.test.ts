@@ -61,7 +61,7 @@ describe("the simulator's text check", () => {
   )
 })
 
-test('shrinking a plan leaves only the steps, repeats and workloads that the failure needs', async () => {
+test('shrinking a plan leaves only the steps and workloads that the failure needs', async () => {
   const repeat = { afterMs: 1, server: 0 }
   const steps = Array.from({ length: 50 }, (_, id) => {
     const operation = id % 2 === 0 ? 'posts.edit' : 'site.upload'
@@ -74,10 +74,11 @@ test('shrinking a plan leaves only the steps, repeats and workloads that the fai
     async (each) =>
       each.steps.some(({ id }) => id === 4) &&
       each.steps.some((step) => step.id === 38 && step.repeat),
+    100,
   )
-  expect(shrunk).toMatchObject({ workloads: ['posts'], runsUntilSettled: false })
-  expect(shrunk.steps.map((step) => [step.id, step.repeat])).toEqual([
-    [4, undefined],
-    [38, repeat],
-  ])
+  expect(shrunk).toEqual({ ...plan, workloads: ['posts'], steps: [steps[4], steps[38]] })
+
+  let runs = 0
+  expect(await shrink(plan, async () => ++runs < 0, 5)).toBe(plan)
+  expect(runs).toBe(5)
 })

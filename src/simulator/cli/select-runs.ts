@@ -1,0 +1,106 @@
+/** Turns the options of `ringpost simulate` into plans, each with the arguments that replay it. */
+
+import { randomInt } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import { z } from 'zod'
+
+import { CommandError } from '../../terminal/command-error.ts'
+import { generatePlan, optionalWorkloads, type PlanOptions } from '../generate-plan.ts'
+import { planSchema, selectSteps, type Plan } from '../model/plan.ts'
+import { faultGroups } from '../workloads/faults.ts'
+import { workloads } from '../workloads/registry.ts'
+
+export interface Selection extends PlanOptions {
+  readonly seed?: number
+  readonly seeds?: number
+  readonly from?: number
+  readonly plan?: readonly string[]
+  readonly steps?: readonly number[]
+}
+
+export interface Run {
+  readonly name: string
+  readonly plan: Plan
+  readonly args: readonly string[]
+}
+
+function requireKnown<T>(
+  option: string,
+  given: readonly T[] | undefined,
+  known: readonly T[],
+): void {
+  const unknown = given?.find((value) => !known.includes(value))
+  if (unknown === undefined) return
+  throw new CommandError(
+    `${option}: "${String(unknown)}" is unknown; choose from ${known.join(', ')}`,
+    2,
+  )
+}
+
+function readPlan(file: string): Plan {
+  let plan: Plan
+  try {
+    plan = planSchema.parse(JSON.parse(readFileSync(file, 'utf8').trim()))
+  } catch (error) {
+    const reason = error instanceof z.ZodError ? z.prettifyError(error) : String(error)
+    throw new CommandError(`${file} is not a plan written by --save-plan:\n${reason}`, 2)
+  }
+  const operations = plan.workloads.flatMap((name) =>
+    Object.keys(workloads.get(name)?.weights ?? {}).map((operation) => `${name}.${operation}`),
+  )
+  const servers = plan.steps.flatMap(({ server, repeat }) => [server, repeat?.server ?? server])
+  requireKnown(`${file}, workloads`, plan.workloads, [...workloads.keys()])
+  requireKnown(
+    `${file}, operation`,
+    plan.steps.map(({ operation }) => operation),
+    operations,
+  )
+  requireKnown(`${file}, server`, servers, [...Array(plan.servers).keys()])
+  return plan
+}
+
+function formatArguments(seed: number, options: PlanOptions): readonly string[] {
+  const { nodes, servers, workloads, faults, lastWriteWins } = options
+  const quorums = options.quorums && Object.entries(options.quorums).map((pair) => pair.join('='))
+  const args = Object.entries({ seed, nodes, servers, workloads, faults, quorums }).flatMap(
+    ([name, value]) => (value === undefined ? [] : [`--${name}`, String(value)]),
+  )
+  return lastWriteWins === true ? [...args, '--last-write-wins'] : args
+}
+
+export function restrictRun(run: Run, steps: readonly number[] | undefined): Run {
+  if (steps === undefined) return run
+  requireKnown(
+    '--steps',
+    steps,
+    run.plan.steps.map(({ id }) => id),
+  )
+  return {
+    name: run.name,
+    plan: selectSteps(run.plan, steps),
+    args: [...run.args, '--steps', steps.join()],
+  }
+}
+
+/** @returns a function for each run, so that a long search does not hold all its plans in memory. */
+export function selectRuns(selection: Selection): readonly (() => Run)[] {
+  const { seed, seeds, from, steps } = selection
+  requireKnown('--workloads', selection.workloads, optionalWorkloads)
+  requireKnown('--faults', selection.faults, Object.keys(faultGroups))
+  if (from !== undefined && seeds === undefined)
+    throw new CommandError('--from needs --seeds COUNT', 2)
+  if (selection.plan !== undefined) {
+    return selection.plan.map((name) => {
+      const run = restrictRun({ name, plan: readPlan(name), args: ['--plan', name] }, steps)
+      return () => run
+    })
+  }
+  const first = seeds === undefined ? (seed ?? randomInt(1_000_000)) : (from ?? 1)
+  return Array.from({ length: seeds ?? 1 }, (_, offset) => () => {
+    const plan = generatePlan(first + offset, selection)
+    return restrictRun(
+      { name: `seed ${plan.seed}`, plan, args: formatArguments(plan.seed, selection) },
+      steps,
+    )
+  })
+}

@@ -1,0 +1,44 @@
+/** The CLI's handle on one `worker.ts`. */
+
+import { fork } from 'node:child_process'
+import { extname } from 'node:path'
+
+import { CommandError } from '../../terminal/command-error.ts'
+import type { Plan } from '../model/plan.ts'
+import type { RunOptions } from '../simulation.ts'
+import type { WorkerResult } from '../worker.ts'
+
+export class WorkerProcess {
+  readonly #child = fork(new URL(`../worker${extname(import.meta.url)}`, import.meta.url), {
+    // A run allocates mostly short-lived objects, and leaves its whole world as garbage.
+    execArgv: [...process.execArgv, '--max-semi-space-size=32', '--heap-growing-percent=50'],
+    serialization: 'advanced',
+    stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+  })
+
+  /** Runs one plan at a time. */
+  run(plan: Plan, options: RunOptions = {}): Promise<WorkerResult> {
+    const child = this.#child
+    return new Promise((resolve, reject) => {
+      const fail = (): void => {
+        const cause = String(child.signalCode ?? child.exitCode)
+        reject(
+          new CommandError(
+            `the worker for seed ${plan.seed} exited (${cause}); if memory ran out, use fewer --workers`,
+          ),
+        )
+      }
+      child.once('exit', fail).once('message', (result: WorkerResult) => {
+        child.off('exit', fail)
+        resolve(result)
+      })
+      child.send([plan, options], (error) => {
+        if (error) fail()
+      })
+    })
+  }
+
+  stop(): void {
+    this.#child.kill()
+  }
+}

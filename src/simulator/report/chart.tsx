@@ -1,0 +1,156 @@
+/** The frame that all charts of a report share: named lanes above one time axis. */
+
+import type { Child, FC } from 'hono/jsx'
+
+import type { Outcome } from '../model/outcome.ts'
+import { formatSeconds } from './text-report.ts'
+
+const width = 1_120
+const labelWidth = 84
+const marginRight = 20
+const marginTop = 20
+const axisHeight = 22
+/** An upper estimate for the font of a band's label. */
+const characterWidth = 6.3
+
+export class TimeScale {
+  readonly startMs: number
+  readonly endMs: number
+  readonly recoveredAtMs: number
+
+  constructor({ recording: { startMs, recoveredAtMs }, summary }: Outcome) {
+    this.startMs = startMs
+    this.recoveredAtMs = Math.max(startMs, recoveredAtMs)
+    this.endMs = this.recoveredAtMs + Math.min(summary.convergedMs ?? 0, 60_000) + 8_000
+  }
+
+  x(atMs: number): number {
+    const share = Math.min(1, Math.max(0, (atMs - this.startMs) / (this.endMs - this.startMs)))
+    return Math.round(labelWidth + share * (width - labelWidth - marginRight))
+  }
+
+  format(atMs: number): string {
+    return formatSeconds(atMs - this.startMs)
+  }
+
+  ticks(): readonly number[] {
+    const spanMs = this.endMs - this.startMs
+    const stepMs = [2_000, 5_000, 10_000, 30_000, 60_000].find((ms) => spanMs / ms <= 15) ?? 300_000
+    return Array.from(
+      { length: Math.ceil(spanMs / stepMs) },
+      (_, index) => this.startMs + index * stepMs,
+    )
+  }
+}
+
+export interface Lane {
+  readonly name: string
+  readonly height: number
+  readonly content: Child
+}
+
+export const Chart: FC<{ label: string; scale: TimeScale; lanes: readonly Lane[] }> = ({
+  label,
+  scale,
+  lanes,
+}) => {
+  const top = (index: number): number =>
+    lanes.slice(0, index).reduce((sum, { height }) => sum + height + 4, marginTop)
+  const bottom = top(lanes.length)
+  const recoveryX = scale.x(scale.recoveredAtMs)
+  return (
+    <div class="scroll" tabindex={0} role="group" aria-label={label}>
+      <svg viewBox={`0 0 ${width} ${bottom + axisHeight}`} role="img" aria-label={label}>
+        {lanes.map(({ name, height, content }, index) => (
+          <g transform={`translate(0 ${top(index)})`}>
+            <text class="name" y={height / 2 + 4}>
+              {name}
+            </text>
+            <rect
+              class="lane"
+              x={labelWidth}
+              width={width - labelWidth - marginRight}
+              height={height}
+              rx="3"
+            />
+            {content}
+          </g>
+        ))}
+        {scale.ticks().map((atMs) => (
+          <text class="tick" x={scale.x(atMs)} y={bottom + 14}>
+            {scale.format(atMs)}
+          </text>
+        ))}
+        <path class="recovery" d={`M${recoveryX} ${marginTop - 4}V${bottom}`} />
+        <text class="tick" x={recoveryX} y="11">
+          faults end
+        </text>
+      </svg>
+    </div>
+  )
+}
+
+interface BandProps {
+  readonly scale: TimeScale
+  readonly period: { readonly startMs: number; readonly endMs: number }
+  readonly kind: string
+  readonly label: string
+  readonly y?: number
+  readonly height: number
+}
+
+/** A period in a lane. Its label is always a tooltip, and is also drawn if it fits. */
+export const Band: FC<BandProps> = ({ scale, period, kind, label, y = 0, height }) => {
+  const x = scale.x(period.startMs)
+  const length = Math.max(1, scale.x(period.endMs) - x - 1)
+  return (
+    <g class={kind}>
+      <title>{`${scale.format(Math.max(period.startMs, scale.startMs))}: ${label}`}</title>
+      <rect x={x} y={y} width={length} height={height} rx="2" />
+      {height >= 18 && label.length * characterWidth + 8 < length && (
+        <text x={x + 5} y={y + 13}>
+          {label}
+        </text>
+      )}
+    </g>
+  )
+}
+
+/** @param entries - descriptions by CSS class. */
+export const Legend: FC<{ entries: Readonly<Record<string, string>> }> = ({ entries }) => (
+  <ul class="legend">
+    {Object.entries(entries).map(([kind, text]) => (
+      <li class={kind}>{text}</li>
+    ))}
+  </ul>
+)
+
+export const DataTable: FC<{
+  title: string
+  head: readonly string[]
+  rows: readonly (readonly string[])[]
+}> = ({ title, head, rows }) => (
+  <details>
+    <summary>{title}</summary>
+    <div class="scroll" tabindex={0} role="group" aria-label={title}>
+      <table>
+        <thead>
+          <tr>
+            {head.map((cell) => (
+              <th scope="col">{cell}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row) => (
+            <tr>
+              {row.map((cell) => (
+                <td>{cell}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  </details>
+)

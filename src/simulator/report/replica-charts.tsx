@@ -1,0 +1,130 @@
+/** The vector clocks and siblings of the most contested objects, on each node over time. */
+
+import type { FC } from 'hono/jsx'
+
+import { classifyReplica, countPeakSiblings } from '../model/replicas.ts'
+import type { ObjectHistory, Replica } from '../world/replica-log.ts'
+import { Band, Chart, DataTable, Legend, type Lane, type TimeScale } from './chart.tsx'
+
+const objectsMax = 4
+const laneHeight = 19
+/** Shorter states are a write on its way to the other replicas. */
+const stateMsMin = 20
+
+/** A, B, … Z, AA, BB, … */
+const nameActor = (index: number): string =>
+  String.fromCharCode(65 + (index % 26)).repeat(1 + index / 26)
+
+function formatReplica({ clock, siblings }: Replica): string {
+  const counters = clock.flatMap((counter, actor) =>
+    counter > 0 ? `${nameActor(actor)}${counter}` : [],
+  )
+  return counters.join(' ') + (siblings > 1 ? ` ×${siblings}` : '')
+}
+
+/** A node can hold several replicas of an object. @returns the one that has seen the most writes. */
+function findNewest(replicas: readonly Replica[], node: string): Replica | undefined {
+  const countWrites = ({ clock }: Replica): number =>
+    clock.reduce((sum, counter) => sum + counter, 0)
+  return replicas
+    .filter((replica) => replica.node === node)
+    .sort((a, b) => countWrites(b) - countWrites(a))[0]
+}
+
+function listPeriods({ states }: ObjectHistory, scale: TimeScale) {
+  return states
+    .map(({ atMs, replicas }, index) => ({
+      replicas,
+      startMs: Math.max(atMs, scale.startMs),
+      endMs: Math.min(states[index + 1]?.atMs ?? Infinity, scale.endMs),
+    }))
+    .filter(({ startMs, endMs }) => endMs - startMs >= stateMsMin)
+}
+
+function buildLane(node: string, periods: ReturnType<typeof listPeriods>, scale: TimeScale): Lane {
+  const changes = periods
+    .map(({ startMs, replicas }) => {
+      const replica = findNewest(replicas, node)
+      return {
+        startMs,
+        kind: replica ? classifyReplica(replica, replicas) : '',
+        label: replica ? formatReplica(replica) : '',
+      }
+    })
+    .filter(
+      ({ kind, label }, index, all) =>
+        kind !== all[index - 1]?.kind || label !== all[index - 1]?.label,
+    )
+  const content = changes.map(
+    ({ startMs, kind, label }, index) =>
+      kind !== '' && (
+        <Band
+          scale={scale}
+          period={{ startMs, endMs: changes[index + 1]?.startMs ?? scale.endMs }}
+          kind={kind}
+          label={label}
+          height={laneHeight}
+        />
+      ),
+  )
+  return { name: `node ${node}`, height: laneHeight, content }
+}
+
+export const ReplicaCharts: FC<{
+  objects: readonly ObjectHistory[]
+  hosts: readonly string[]
+  scale: TimeScale
+}> = ({ objects, hosts, scale }) => {
+  const contested = objects
+    .map((object) => ({
+      name: object.name,
+      siblings: countPeakSiblings(object),
+      periods: listPeriods(object, scale),
+    }))
+    .filter(({ periods }) => periods.length > 1)
+    .sort((a, b) => b.siblings * b.periods.length - a.siblings * a.periods.length)
+    .slice(0, objectsMax)
+  if (contested.length === 0) return null
+  return (
+    <section>
+      <h2>Vector clocks and siblings</h2>
+      <p>
+        <code>A3 B1 ×2</code> is a replica with two siblings that has seen three writes coordinated
+        by vnode A and one by B.
+      </p>
+      <Legend
+        entries={{
+          current: 'current',
+          stale: 'stale',
+          diverged: 'diverged from another replica',
+          siblings: 'siblings, merged on read',
+        }}
+      />
+      {contested.map(({ name, periods }) => {
+        const nodes = hosts.filter((host) =>
+          periods.some(({ replicas }) => findNewest(replicas, host)),
+        )
+        const rows = periods.map(({ startMs, replicas }) => [
+          scale.format(startMs),
+          ...nodes.map((host) =>
+            replicas
+              .filter(({ node }) => node === host)
+              .map(formatReplica)
+              .join(', '),
+          ),
+        ])
+        return (
+          <>
+            <h3>{name}</h3>
+            <Chart
+              label={`Replicas of ${name}`}
+              scale={scale}
+              lanes={nodes.map((node) => buildLane(node, periods, scale))}
+            />
+            <DataTable title="All vector clocks" head={['Time', ...nodes]} rows={rows} />
+          </>
+        )
+      })}
+    </section>
+  )
+}

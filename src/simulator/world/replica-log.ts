@@ -1,0 +1,71 @@
+/** Records how the replicas of each object diverge and merge, by observing writes to the nodes' disks. */
+
+import { KeyReader } from '../../embedded/objects/disk-keys.ts'
+import { decodeObject } from '../../embedded/objects/object-codec.ts'
+import { latin1 } from '../../kernel/bytes.ts'
+import type { DiskChange } from '../../kernel/ports.ts'
+import type { Scheduler } from './scheduler.ts'
+
+/** The bucket types that users edit. Revisions and media are immutable, and the rest is derived. */
+const observedTypes = new Set(['posts', 'comments', 'drafts', 'authors', 'tokens', 'sites'])
+
+export interface Replica {
+  readonly node: string
+  /** One counter for each vnode that has coordinated a write, in order of their first write. */
+  readonly clock: readonly number[]
+  readonly siblings: number
+}
+
+export interface ObjectHistory {
+  /** Bucket type and key. */
+  readonly name: string
+  readonly states: { readonly atMs: number; readonly replicas: readonly Replica[] }[]
+}
+
+interface TrackedObject extends ObjectHistory {
+  readonly actors: Set<string>
+  /** By node and partition. */
+  readonly replicas: Map<string, Replica>
+}
+
+export class ReplicaLog {
+  readonly #scheduler: Scheduler
+  readonly #objects = new Map<string, TrackedObject>()
+
+  constructor(scheduler: Scheduler) {
+    this.#scheduler = scheduler
+  }
+
+  get objects(): readonly ObjectHistory[] {
+    return [...this.#objects.values()].map(({ name, states }) => ({ name, states }))
+  }
+
+  record(node: string, change: DiskChange): void {
+    if (latin1(change.key.subarray(0, 1)) !== 'o') return
+    const key = new KeyReader(change.key)
+    const [type, _bucket] = [latin1(key.part()), key.part()]
+    if (!observedTypes.has(type)) return
+    const { actors, replicas, states } = this.#track(`${type}/${latin1(key.rest())}`)
+    const vnode = `${node} ${latin1(change.key)}`
+    if (change.kind === 'del') replicas.delete(vnode)
+    else {
+      const { vclock, values } = decodeObject(change.value)
+      const counters = new Map(vclock.map(({ actor, counter }) => [latin1(actor), counter]))
+      for (const actor of counters.keys()) actors.add(actor)
+      const clock = [...actors].map((actor) => counters.get(actor) ?? 0)
+      replicas.set(vnode, { node, clock, siblings: values.length })
+    }
+    states.push({ atMs: this.#scheduler.nowMs, replicas: [...replicas.values()] })
+  }
+
+  #track(name: string): TrackedObject {
+    const object = this.#objects.get(name) ?? {
+      name,
+      states: [],
+      actors: new Set(),
+      replicas: new Map(),
+    }
+    this.#objects.set(name, object)
+    return object
+  }
+}
