@@ -259,7 +259,7 @@ async function peekArchive(path: string): Promise<Uint8Array> {
 const unsupportedFormats: readonly (readonly [beginning: RegExp, text: string])[] = [
   [
     /^(?:--|\/\*|SET |BEGIN|PRAGMA |DROP |CREATE |INSERT )[^]*(?:CREATE TABLE|INSERT INTO)|^SQLite format/i,
-    'only MySQL and MariaDB dumps are supported. Use the export function of your CMS (in WordPress: Tools → Export), or save its feed and import that',
+    'only MySQL and MariaDB database dumps are supported. Use the export function of your CMS (in WordPress: Tools → Export), or save its feed and import that',
   ],
   [
     /^\/\/\/DOTCLEAR\|[01]/,

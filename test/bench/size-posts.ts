@@ -47,7 +47,7 @@ export function* sizePosts(count: number): Generator<SourcePost> {
       body: `${text(20 + below(30))}\n\n${text(10 + below(30))}`,
       tags: tagsOf(below),
       slug: sizeSlug(n),
-      isSlugStated: true,
+      isSlugExplicit: true,
       status: 'published',
       kind: 'post',
       author: `Author ${n % 7}`,

@@ -28,7 +28,7 @@ describe('an import of comments', () => {
     for (const last of ['created 2, updated 0, unchanged 0', 'created 0, updated 0, unchanged 2']) {
       const { code, stdout, output } = await runToEnd(['import', file], env())
       expect([code, stdout], output).toEqual([1, `${last}, failed 1\n`])
-      expect(output).toContain('"Elsewhere" (http://old.example/elsewhere/): 1 comment left out')
+      expect(output).toContain('"Elsewhere" (http://old.example/elsewhere/): 1 comment skipped')
     }
     const server = remember(await serve(env()))
     const page = await (await fetch(`${server.url}/posts/hello`)).text()
@@ -41,6 +41,6 @@ describe('an import of comments', () => {
     writeFileSync(file, '<html><body>Please sign in</body></html>')
     const named = await runToEnd(['import', file, '--format', 'disqus'], env())
     expect(named.code).toBe(2)
-    expect(named.output).toContain('is no export of Disqus')
+    expect(named.output).toContain('is not a Disqus export')
   }, 60_000)
 })

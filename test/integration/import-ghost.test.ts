@@ -70,7 +70,7 @@ describe.each([4, 5, 6])('an export of Ghost %i', (version) => {
     writeFileSync(json, exportOf(version))
     const alone = await runToEnd(['import', json], env())
     expect(alone.stdout, alone.output).toBe('created 5, updated 0, unchanged 0, failed 0\n')
-    expect(alone.output).toContain('members-only posts, which are drafts now: 2')
+    expect(alone.output).toContain('members-only posts, imported as drafts: 2')
 
     const zip = new ZipFile()
     zip.addBuffer(Buffer.from(exportOf(version)), 'old.ghost.2024-05-01.json')

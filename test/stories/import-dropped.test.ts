@@ -34,7 +34,7 @@ describe('files that are dropped together', () => {
       })
     }
     const report = await send('/admin/import', files)
-    expect(report).not.toContain('no blog')
+    expect(report).not.toContain('not a blog export')
     expect(report).toContain('2 new posts')
     expect(await (await fetch(`${server.url}/posts/pears`)).text()).toContain('src="/media/dot-')
 

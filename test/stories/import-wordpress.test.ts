@@ -83,11 +83,11 @@ describe('an import of WordPress', () => {
     const cut = await runToEnd(['import', source()], env())
     expect([cut.code, cut.stdout]).toEqual([1, 'created 2, updated 0, unchanged 0, failed 1\n'])
     expect(cut.output).toContain('failed: "Post 2": the file ends in the middle of it')
-    expect(cut.output).toContain('the export is cut off')
+    expect(cut.output).toContain('the export is truncated')
     writeFileSync(source(), '<html><body>Are you sure you want to do this?</body></html>')
     const none = await runToEnd(['import', '--format', 'wxr', source()], env())
     expect([none.code, none.stdout]).toEqual([2, ''])
-    expect(none.output).toContain('is no export of WordPress')
+    expect(none.output).toContain('is not a WordPress or Blogger export')
   }, 60_000)
 
   test('that only tries writes nothing, and says the same', async () => {

@@ -6,7 +6,7 @@
  *
  * Supports both Google Takeout's `feed.atom` and Blogger's legacy `.xml` export.
  *
- * Source: schemas.google.com/blogger/2018 and 2008, as in exports that people have published; RFC 4287, RFC 4685.
+ * Source: schemas.google.com/blogger/2018 and 2008, as in publicly available exports; RFC 4287, RFC 4685.
  */
 
 import type { ImportSource } from '../source/import-source.ts'
@@ -18,7 +18,7 @@ import { asWordPressHtml, withWordPressBreaks } from '../old-blog/old-post.ts'
 import type { OldComment, OldPost, OldRecord, OldStatus } from '../old-blog/old-post.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
-const atom = { around: ['feed'], records: ['entry'] }
+const atom = { roots: ['feed'], records: ['entry'] }
 
 interface BloggerComment {
   readonly kind: 'comment'
@@ -59,7 +59,7 @@ const statuses: Readonly<Record<string, OldStatus>> = {
   LIVE: 'published',
   DRAFT: 'draft',
   SCHEDULED: 'scheduled',
-  SOFT_TRASHED: 'in the trash',
+  SOFT_TRASHED: 'trashed',
 }
 
 /** The legacy export contains only live comments and omits their status. */
@@ -82,7 +82,7 @@ function readUtcDate(entry: XmlElement, name: string = 'published'): string {
 /** @returns no records for templates and settings. */
 function convertEntry(entry: XmlElement): readonly (OldRecord | BloggerComment)[] {
   const { rel, href = '' } = entry.attribs
-  if (entry.name !== 'entry') return rel === 'alternate' ? [{ kind: 'site', address: href }] : []
+  if (entry.name !== 'entry') return rel === 'alternate' ? [{ kind: 'site', link: href }] : []
   const terms = childElements(entry, 'category').map(({ attribs }) => attribs)
   const kind = terms.find(({ scheme = '' }) => scheme.endsWith('#kind'))
   const legacyType = (kind?.['term'] ?? '').replace(/^.*#/, '').toUpperCase()
@@ -122,10 +122,10 @@ function toOldPost(entry: XmlElement, type: 'post' | 'page', tags: readonly stri
   return {
     guid: field('id'),
     number: parseNumericId(field('id')),
-    address: url,
+    link: url,
     slug: /([^/]+)\.html$/.exec(url)?.[1] ?? '',
     type,
-    status: isTrashed(entry) ? 'in the trash' : status,
+    status: isTrashed(entry) ? 'trashed' : status,
     title: field('title'),
     text: asWordPressHtml(field('content')),
     excerpt: field('blogger:metaDescription'),

@@ -32,7 +32,7 @@ const lettersOnly = (text: string): string =>
 
 /**
  * Most lines follow each other as in the source and most URLs are unchanged. Trying that first, and building the
- * indexes only when it fails, avoids indexing the words of most posts.
+ * indexes only when it fails, avoids indexing the text of most posts.
  */
 export class RenderedPost {
   readonly content: Content

@@ -5,7 +5,7 @@
  *     Name,Slug,Published On,Post Body             ---json
  *     To Porto,to-porto,2021-04-14,<p>…     ──▶    {"title": "To Porto", "slug": "to-porto", "published on": …}
  *
- * Source: exports that people have published.
+ * Source: publicly available exports.
  */
 
 import { stat } from 'node:fs/promises'
@@ -123,7 +123,7 @@ function frontMatterText(row: CsvRow): string {
  *
  * Invariant: the text of every node is kept, also within unknown nodes.
  *
- * Source: dev.wix.com/docs/ricos; exports that people have published.
+ * Source: dev.wix.com/docs/ricos; publicly available exports.
  */
 
 /** Bounds the recursion. */

@@ -31,7 +31,7 @@ const schema = {
 
 export const b2evolution: CmsAdapter = {
   name: 'b2evolution',
-  texts: ['items__item', 'post_ID'],
+  signature: ['items__item', 'post_ID'],
   schema,
   isNeeded: (table, row) => table !== 'coll_settings' || row.get('cset_name') === 'allow_access',
   records: (rows) => readRecords(new Tables(schema, rows)),
@@ -40,7 +40,7 @@ export const b2evolution: CmsAdapter = {
 const statuses: Readonly<Record<string, OldStatus>> = {
   published: 'published',
   draft: 'draft',
-  review: 'waiting for review',
+  review: 'pending',
 }
 
 function* readRecords(tables: Tables<typeof schema>): Iterable<OldRecord> {
@@ -73,7 +73,7 @@ function* readRecords(tables: Tables<typeof schema>): Iterable<OldRecord> {
     const post: OldPost = {
       guid: `b2evolution-${id}`,
       feedId: `${id}@{site}/`,
-      address: `/${item.post_urltitle}`,
+      link: `/${item.post_urltitle}`,
       slug: item.post_urltitle,
       type: types(item.post_ityp_ID).ityp_usage || typeByNumber(item.post_ityp_ID),
       status: status === 'published' && !isPublic ? 'private' : status,

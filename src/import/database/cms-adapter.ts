@@ -12,7 +12,7 @@ type Schema = Readonly<Record<string, string>>
 export interface CmsAdapter {
   readonly name: string
   /** The posts table, and a column in it that identifies this CMS. */
-  readonly texts: readonly [table: string, column: string]
+  readonly signature: readonly [table: string, column: string]
   readonly schema: Schema
   /** Filters out bulky rows such as revisions. It also receives rows of other CMSs that use the same table names. */
   readonly isNeeded?: (table: string, row: SqlRow) => boolean

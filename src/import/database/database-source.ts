@@ -39,8 +39,8 @@ const adapters: readonly CmsAdapter[] = [
 
 /** The columns that any adapter reads, keyed by table name without its prefix. */
 const requiredColumns = new Map<string, Set<string>>()
-for (const { schema, texts } of adapters) {
-  for (const [table, names] of [...Object.entries(schema), texts]) {
+for (const { schema, signature } of adapters) {
+  for (const [table, names] of [...Object.entries(schema), signature]) {
     const known = requiredColumns.get(table) ?? new Set()
     requiredColumns.set(table, known)
     for (const name of names.split(' ')) known.add(name)
@@ -52,9 +52,9 @@ const tableNamePattern = new RegExp(`^((?:.*?_)??)(${[...requiredColumns.keys()]
 interface Dump {
   /** Keyed by full table name, including the prefix. */
   readonly tables: ReadonlyMap<string, readonly SqlRow[]>
-  readonly isWhole: boolean
+  readonly isComplete: boolean
   /** Whether the dump has rows for a table whose column names are unknown. */
-  readonly isNameless: boolean
+  readonly hasUnnamedColumns: boolean
 }
 
 export async function openDatabase(path: string, options: FormatOptions): Promise<ImportSource> {
@@ -62,9 +62,9 @@ export async function openDatabase(path: string, options: FormatOptions): Promis
   let dump: Promise<Dump> | undefined
   const read: ReadRecords = async function* ({ nowMs }, listener) {
     dump ??= readDump(path, files, listener)
-    const { tables, isWhole, isNameless } = await dump
+    const { tables, isComplete, hasUnnamedColumns } = await dump
     const [found, ...others] = detectBlogs(tables)
-    if (found === undefined && isNameless) {
+    if (found === undefined && hasUnnamedColumns) {
       throw new SourceError(
         `${path} contains rows without column names: dump the database again, including the table structure`,
       )
@@ -73,19 +73,19 @@ export async function openDatabase(path: string, options: FormatOptions): Promis
       const supported =
         'WordPress, Joomla, Drupal 7 and later, Textpattern, Serendipity, Typecho and b2evolution'
       throw new SourceError(
-        `${path} contains no tables of a supported CMS (${supported}). Use the export function of your CMS, or save its feed and import that`,
+        `${path} is not a database of a supported CMS (${supported}). Use the export function of your CMS, or save its feed and import that`,
       )
     }
-    const { program, prefix } = found
-    const text = `detected a ${program.name} database with the table prefix "${prefix}"`
+    const { adapter, prefix } = found
+    const text = `detected a ${adapter.name} database with the table prefix "${prefix}"`
     listener?.noted(path, { kind: 'CMS detected', text })
     for (const other of others) {
-      const message = `${other.program.name} blog with the table prefix "${other.prefix}": dump and import these tables separately`
+      const message = `${other.adapter.name} blog with the table prefix "${other.prefix}": dump and import these tables separately`
       listener?.noted(path, { kind: 'skipped: other blogs in the same database', text: message })
     }
     const rows = (table: string): readonly SqlRow[] => tables.get(prefix + table) ?? []
-    for (const record of program.records(rows, nowMs)) yield withSchedule(record, nowMs)
-    if (!isWhole) yield { kind: 'fault', fault: 'truncated' }
+    for (const record of adapter.records(rows, nowMs)) yield withSchedule(record, nowMs)
+    if (!isComplete) yield { kind: 'fault', fault: 'truncated' }
   }
   return openOldBlog(path, read, options, await openBackupUploads(path))
 }
@@ -98,8 +98,8 @@ async function readDump(
   const tables = new Map<string, SqlRow[]>()
   const progress = trackProgress(files, listener)
   let chars = 0
-  let isWhole = true
-  let isNameless = false
+  let isComplete = true
+  let hasUnnamedColumns = false
   const storeRow = (table: string, row: SqlRow): void => {
     const [, , name = ''] = tableNamePattern.exec(table) ?? []
     if (adapters.some(({ isNeeded }) => isNeeded?.(name, row) === false)) return
@@ -127,7 +127,7 @@ async function readDump(
         isLatin1 ? new Map(Array.from(row, ([name, value]) => [name, decodeLatin1(value)])) : row,
       )
     }
-    for await (const chunk of file.chunks(() => (isWhole = false))) {
+    for await (const chunk of file.chunks(() => (isComplete = false))) {
       charset ??= { decoder: detectDumpDecoder(chunk) }
       const text =
         charset.decoder?.decode(chunk, { stream: true }) ?? Buffer.from(chunk).toString('latin1')
@@ -135,10 +135,10 @@ async function readDump(
       progress(chunk)
     }
     for (const item of rows.end()) decodeAndStore(item)
-    isWhole &&= rows.isWhole
-    isNameless ||= rows.isNameless
+    isComplete &&= rows.isComplete
+    hasUnnamedColumns ||= rows.hasUnnamedColumns
   }
-  return { tables, isWhole, isNameless }
+  return { tables, isComplete, hasUnnamedColumns }
 }
 
 /** Marks published posts with a future date as scheduled, because not every CMS has such a status. */
@@ -150,13 +150,13 @@ function withSchedule(record: OldRecord, nowMs: number): OldRecord {
 }
 
 /** The blog with the most posts comes first. */
-function detectBlogs(tables: Dump['tables']): readonly { program: CmsAdapter; prefix: string }[] {
+function detectBlogs(tables: Dump['tables']): readonly { adapter: CmsAdapter; prefix: string }[] {
   const found = [...tables].flatMap(([tableName, rows]) => {
     const [, prefix = '', table] = tableNamePattern.exec(tableName) ?? []
-    const program = adapters.find(
-      ({ texts: [name, column] }) => name === table && rows.some((row) => row.has(column)),
+    const adapter = adapters.find(
+      ({ signature: [name, column] }) => name === table && rows.some((row) => row.has(column)),
     )
-    return program === undefined ? [] : [{ program, prefix, count: rows.length }]
+    return adapter === undefined ? [] : [{ adapter, prefix, count: rows.length }]
   })
   return found.sort((a, b) => b.count - a.count)
 }
@@ -234,7 +234,7 @@ async function openBackupUploads(path: string): Promise<Uploads | undefined> {
   if ((await stat(path)).isDirectory()) return openUploads(join(path, 'wp-config.php'), undefined)
   if (!isZipName(path)) return undefined
   const zip = await openFolder(path)
-  const image = [...zip.pictures.values()].find((name) => name.includes(uploads)) ?? uploads
+  const image = [...zip.images.values()].find((name) => name.includes(uploads)) ?? uploads
   const root = image.slice(0, image.indexOf(uploads) + uploads.length)
   return { ...zip, find: (name) => zip.find(root + name) }
 }

@@ -57,10 +57,10 @@ async function* readRecords(path: string): AsyncGenerator<XmlPart<OldRecord>> {
     const post: OldPost = {
       guid: `dotclear-${row.post_id}`,
       feedId: blog === undefined ? '' : buildFeedId(blog.blog_uid + row.post_id),
-      address: `/${type === 'page' ? 'pages' : type}/${row.post_url}`,
+      link: `/${type === 'page' ? 'pages' : type}/${row.post_url}`,
       slug: row.post_url.split('/').at(-1) ?? '',
       type,
-      status: statuses[row.post_status] ?? 'waiting for review',
+      status: statuses[row.post_status] ?? 'pending',
       hasPassword: row.post_password !== '',
       title: row.post_title,
       text: html.filter((part) => part.trim() !== '').join('<!--more-->\n\n'),
@@ -73,17 +73,20 @@ async function* readRecords(path: string): AsyncGenerator<XmlPart<OldRecord>> {
     }
     yield { kind: 'post', post }
   }
-  if (!backup.isWhole) yield { kind: 'fault', fault: 'truncated' }
+  if (!backup.isComplete) yield { kind: 'fault', fault: 'truncated' }
 }
 
 const buildFeedId = (text: string): string =>
   `urn:md5:${createHash('md5').update(text).digest('hex')}`
 
-function parseTables(backup: string): { tables: ReadonlyMap<string, SqlRow[]>; isWhole: boolean } {
+function parseTables(backup: string): {
+  tables: ReadonlyMap<string, SqlRow[]>
+  isComplete: boolean
+} {
   const tables = new Map<string, SqlRow[]>()
   let columns: readonly string[] = []
   let rows: SqlRow[] = []
-  let isWhole = true
+  let isComplete = true
   for (const line of backup.split(/\r?\n/)) {
     const [, name, header = ''] = /^\[(\w+) (.*)\]$/.exec(line) ?? []
     if (name !== undefined) {
@@ -94,11 +97,11 @@ function parseTables(backup: string): { tables: ReadonlyMap<string, SqlRow[]>; i
       const values = Array.from(line.matchAll(/"([^"\\]*(?:\\.[^"\\]*)*)"/g), ([, value = '']) =>
         unescapeValue(value),
       )
-      if (values.length < columns.length) isWhole = false
+      if (values.length < columns.length) isComplete = false
       else rows.push(new Map(columns.map((column, at) => [column, values[at] ?? ''])))
     }
   }
-  return { tables, isWhole }
+  return { tables, isComplete }
 }
 
 const unescapeValue = (text: string): string =>

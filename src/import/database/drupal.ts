@@ -50,7 +50,7 @@ export const drupal: readonly CmsAdapter[] = [false, true].map((isDrupal8) => {
   const tableName = (table: string): string => (isDrupal8 ? (drupal8Names[table] ?? table) : table)
   return {
     name: 'Drupal',
-    texts: [tableName('node'), 'title'],
+    signature: [tableName('node'), 'title'],
     schema: Object.fromEntries(
       Object.entries(schema).map(([table, columns]) => [tableName(table), columns]),
     ),
@@ -99,8 +99,8 @@ function* readRecords(tables: Tables<typeof schema>, isDrupal8: boolean): Iterab
     const post: OldPost = {
       guid: `drupal-${id}-${created}${isTranslation ? `-${language}` : ''}`,
       feedId: isTranslation ? '' : `${id} at {site}`,
-      address: `/${(aliases.get(`node/${id}`) ?? `node/${id}`).replace(/^\//, '')}`,
-      otherAddress: isTranslation ? '' : `/node/${id}`,
+      link: `/${(aliases.get(`node/${id}`) ?? `node/${id}`).replace(/^\//, '')}`,
+      alternateUrl: isTranslation ? '' : `/node/${id}`,
       slug: (aliases.get(`node/${id}`) ?? '').split('/').at(-1) ?? '',
       type: node.type === 'page' ? 'page' : 'post',
       status: node.status !== '1' ? 'draft' : isPublic(id) ? 'published' : 'private',

@@ -25,14 +25,14 @@ type Article = Row<typeof schema.content>
 
 export const joomla: CmsAdapter = {
   name: 'Joomla',
-  texts: ['content', 'introtext'],
+  signature: ['content', 'introtext'],
   schema,
   records: (rows, nowMs) => readRecords(new Tables(schema, rows), nowMs),
 }
 
 const states: Readonly<Record<string, OldStatus>> = {
   '0': 'draft',
-  '-2': 'in the trash',
+  '-2': 'trashed',
   '2': 'other',
 }
 
@@ -52,7 +52,7 @@ function* readRecords(tables: Tables<typeof schema>, nowMs: number): Iterable<Ol
     const date = [article.publish_up, article.created].find((item) => item > '0001')
     const post: OldPost = {
       guid: `joomla-${article.id}`,
-      address: `/${category.path}/${article.alias}`,
+      link: `/${category.path}/${article.alias}`,
       slug: article.alias,
       status: resolveStatus(article, category, nowMs),
       title: escapeText(article.title),

@@ -24,7 +24,7 @@ const schema = {
 
 export const serendipity: CmsAdapter = {
   name: 'Serendipity',
-  texts: ['entries', 'isdraft'],
+  signature: ['entries', 'isdraft'],
   schema,
   isNeeded: (table, row) => table !== 'permalinks' || row.get('type') === 'entry',
   records: (rows) => readRecords(new Tables(schema, rows)),
@@ -53,7 +53,7 @@ function* readRecords(tables: Tables<typeof schema>): Iterable<OldRecord> {
     const post: OldPost = {
       guid: `serendipity-${id}-${entry.timestamp}`,
       feedId: buildFeedId(id, permalinks(id).permalink),
-      address: `/${permalinks(id).permalink}`,
+      link: `/${permalinks(id).permalink}`,
       status: isDraft ? 'draft' : isPublic ? 'published' : 'private',
       hasPassword: property('ep_entrypassword') !== '',
       title: escapeText(entry.title),

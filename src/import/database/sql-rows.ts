@@ -46,7 +46,7 @@ export class SqlRowParser {
   #retryLength = 0
   #currentInsert: Insertion | undefined
   /** Whether a row was seen for a table whose column names are unknown. */
-  isNameless = false
+  hasUnnamedColumns = false
 
   /**
    * @param wanted - returns the columns to read from a table, or undefined to skip its values.
@@ -77,7 +77,7 @@ export class SqlRowParser {
   }
 
   /** Whether the file ended cleanly. Valid after `end`. */
-  get isWhole(): boolean {
+  get isComplete(): boolean {
     return this.#currentInsert === undefined && this.#text.trim() === ''
   }
 
@@ -108,7 +108,7 @@ export class SqlRowParser {
     if (head !== undefined) {
       const columns =
         names?.split(',').map((name) => name.replace(/[`"\s]/g, '')) ?? this.#columns.get(table)
-      this.isNameless ||= columns === undefined
+      this.hasUnnamedColumns ||= columns === undefined
       this.#currentInsert = { table, columns: columns ?? [], wanted: this.#wanted(table) }
       return at + head.length
     }

@@ -24,7 +24,7 @@ type Article = Row<typeof schema.textpattern>
 
 export const textpattern: CmsAdapter = {
   name: 'Textpattern',
-  texts: ['textpattern', 'Body_html'],
+  signature: ['textpattern', 'Body_html'],
   schema,
   records: (rows, nowMs) => readRecords(new Tables(schema, rows), nowMs),
 }
@@ -32,7 +32,7 @@ export const textpattern: CmsAdapter = {
 const statuses: Readonly<Record<string, OldStatus>> = {
   '1': 'draft',
   '2': 'private',
-  '3': 'waiting for review',
+  '3': 'pending',
   '4': 'published',
   '5': 'published',
 }
@@ -40,7 +40,7 @@ const statuses: Readonly<Record<string, OldStatus>> = {
 function* readRecords(tables: Tables<typeof schema>, nowMs: number): Iterable<OldRecord> {
   const preferences = tables.groupBy('txp_prefs', 'name')
   const preference = (name: string): string => preferences(name)[0]?.val ?? ''
-  yield { kind: 'site', address: `http://${preference('siteurl')}` }
+  yield { kind: 'site', link: `http://${preference('siteurl')}` }
   const permalinkMode = preference('permlink_mode')
   const zoneName = preference('timezone_key')
   const zone = isZone(zoneName) ? zoneName : 'UTC'
@@ -57,9 +57,9 @@ function* readRecords(tables: Tables<typeof schema>, nowMs: number): Iterable<Ol
     const post: OldPost = {
       guid: `textpattern-${article.uid || id}`,
       feedId: buildFeedId(article, preference('siteurl'), preference('blog_uid')),
-      address: `/${articlePath(article, permalinkMode)}`,
+      link: `/${articlePath(article, permalinkMode)}`,
       slug: article.url_title,
-      status: isExpired ? 'expired' : (statuses[article.Status] ?? 'waiting for review'),
+      status: isExpired ? 'expired' : (statuses[article.Status] ?? 'pending'),
       title: article.Title,
       text: renderLeadImage(article, images) + plainHtml(article.Body_html),
       excerpt: plainHtml(article.Excerpt_html),

@@ -23,7 +23,7 @@ const schema = {
 
 export const typecho: CmsAdapter = {
   name: 'Typecho',
-  texts: ['contents', 'cid'],
+  signature: ['contents', 'cid'],
   schema,
   isNeeded: (table, row) =>
     table !== 'contents' || !/revision|attachment/.test(row.get('type') ?? ''),
@@ -40,7 +40,7 @@ const statuses: Readonly<Record<string, OldStatus>> = {
 function* readRecords(tables: Tables<typeof schema>): Iterable<OldRecord> {
   const options = tables.groupBy('options', 'name')
   const option = (name: string): string => options(name)[0]?.value ?? ''
-  yield { kind: 'site', address: option('siteUrl') }
+  yield { kind: 'site', link: option('siteUrl') }
   const hours = Number(option('timezone')) / 3_600
   const zone = Number.isInteger(hours) ? `Etc/GMT${hours > 0 ? '-' : '+'}${Math.abs(hours)}` : 'UTC'
   const routes = asObject(tryParseJson(option('routingTable')))
@@ -65,7 +65,7 @@ function* readRecords(tables: Tables<typeof schema>): Iterable<OldRecord> {
     const post: OldPost = {
       guid: `typecho-${id}`,
       feedId: `{site}${option('rewrite') === '1' ? '' : '/index.php'}${url}`,
-      address: url,
+      link: url,
       slug: content.slug,
       type,
       status: isDraft ? 'draft' : (statuses[content.status] ?? 'other'),

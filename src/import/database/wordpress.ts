@@ -30,7 +30,7 @@ const settings = /^(?:home|siteurl|permalink_structure|tablepress_tables|sticky_
 
 export const wordpress: CmsAdapter = {
   name: 'WordPress',
-  texts: ['posts', 'post_type'],
+  signature: ['posts', 'post_type'],
   schema,
   isNeeded: (table, row) =>
     (table !== 'posts' || !/^(?:revision|oembed_cache)$/.test(row.get('post_type') ?? '')) &&
@@ -45,7 +45,7 @@ function* readRecords(tables: Tables<typeof schema>): Iterable<OldRecord> {
   const options = tables.groupBy('options', 'option_name')
   const option = (name: string): string => options(name)[0]?.option_value ?? ''
   const home = option('home') || option('siteurl')
-  yield { kind: 'site', address: home }
+  yield { kind: 'site', link: home }
   const users = tables.indexBy('users', 'ID')
   for (const { user_login: login, display_name: name } of tables.rows('users')) {
     yield { kind: 'author', login: login.trim(), name: name.trim() }
@@ -80,7 +80,7 @@ function* readRecords(tables: Tables<typeof schema>): Iterable<OldRecord> {
     const path = buildPermalink(row, posts, option('permalink_structure'), { author, category })
     yield* convertWordPressPost({
       row,
-      address: `${home}/${path}`.trim(),
+      link: `${home}/${path}`.trim(),
       author: author.trim(),
       isSticky: sticky.includes(id),
       fileUrl: file === undefined ? '' : `${home}/wp-content/uploads/${file}`.trim(),

@@ -52,7 +52,7 @@ export interface DisqusComment extends OldComment {
 
 type DisqusRecord = DisqusThread | DisqusComment
 
-const disqus = { around: ['disqus'], records: ['post', 'thread'], charsMax: disqusRecordCharsMax }
+const disqus = { roots: ['disqus'], records: ['post', 'thread'], charsMax: disqusRecordCharsMax }
 
 /** Yields every record of an export in either format. */
 export async function* readDisqusRecords(
@@ -119,7 +119,7 @@ const resolveStatus = (approved: string): OldComment['status'] =>
 
 function* convertWxrItem({
   row,
-  address: link,
+  link,
   disqusId: identifier,
   comments,
 }: WxrItem): Generator<DisqusRecord> {
@@ -222,7 +222,7 @@ export interface ScannedThread extends ThreadPage {
   /** ISO 8601 UTC. */
   readonly date: string
   /** The thread was deleted at Disqus. */
-  readonly isGone: boolean
+  readonly isDeleted: boolean
   /** Number of comments to import. */
   comments: number
 }
@@ -264,7 +264,7 @@ export async function scanExport(
       const thread = threads.get(part.thread)
       if (thread === undefined)
         listener.failed(commentName(part), 'its thread is missing from the export')
-      else if (thread.isGone) listener.noted(commentName(part), inDeletedThread)
+      else if (thread.isDeleted) listener.noted(commentName(part), inDeletedThread)
       else {
         thread.comments += 1
         comments += 1
@@ -293,7 +293,7 @@ function summarizeThread(record: DisqusThread): ScannedThread {
     link: copyString(record.link),
     identifier: copyString(record.identifier),
     date: readDate(record.createdAt)?.iso ?? new Date(0).toISOString(),
-    isGone: record.isDeleted,
+    isDeleted: record.isDeleted,
     comments: 0,
   }
 }

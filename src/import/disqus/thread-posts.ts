@@ -60,7 +60,7 @@ async function disambiguateByDate(
     : { kind: 'post', id: post.id }
 }
 
-/** The date in an address: `2012`, `2012-01` or `2012-01-31`. */
+/** The date in a URL: `2012`, `2012-01` or `2012-01-31`. */
 function parsePathDate(path: string): string | undefined {
   const [, year, month, day] =
     /(?:^|\/)((?:19|20)\d{2})(?:\/(\d{1,2})(?:\/(\d{1,2}))?)?\//.exec(path) ?? []
@@ -84,9 +84,9 @@ function isWithin(publishedAt: string | null, days: string): boolean {
  */
 
 export interface ThreadPage {
-  /** The page's address; may be empty. */
+  /** The page's URL; may be empty. */
   readonly link: string
-  /** The site's own id (`disqus_identifier`): an address, a path, a number or a name. */
+  /** The site's own id (`disqus_identifier`): a URL, a path, a number or a name. */
   readonly identifier: string
 }
 

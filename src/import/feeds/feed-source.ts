@@ -34,13 +34,13 @@ export async function openFeed(path: string, options: FormatOptions): Promise<Im
     for await (const part of isJson
       ? readJsonEntries(await readExportText(path), path)
       : readXmlEntries(files, beginning, listener)) {
-      if (part.kind === 'site') site ??= parseUrl(part.address)
+      if (part.kind === 'site') site ??= parseUrl(part.link)
       if (part.kind === 'entry') {
         count += 1
         yield toOldPost(part, site)
       } else if (part.kind !== 'older') yield part
       else {
-        const text = `save ${part.address.slice(0, 200)} too, and import it after this file`
+        const text = `save ${part.link.slice(0, 200)} too, and import it after this file`
         listener?.noted(path, { kind: 'feeds that continue in another file', text })
       }
     }
@@ -77,7 +77,7 @@ const resolveRelativeUrls = (html: string, page: URL | undefined): string =>
 const filesMax = 50
 
 function toOldPost(entry: FeedEntry, site: URL | undefined): OldRecord {
-  const { address: url, summary, text } = entry
+  const { link: url, summary, text } = entry
   const enclosure = entry.files.find((file) => file.url !== '' && mediaType(file) !== undefined)
   const otherFiles = entry.files.filter((file) => file !== enclosure).map(({ url }) => url)
   // An episode is complete without show notes.
@@ -90,19 +90,19 @@ function toOldPost(entry: FeedEntry, site: URL | undefined): OldRecord {
     (isTruncated && url !== '' ? `<p>${linkHtml(url)}</p>` : '')
   const date = readDate(entry.date)
   // A date in UTC does not reveal the blog's time zone.
-  const isZoned = date !== undefined && !date.isLocal && !date.iso.startsWith(date.written)
+  const isZoned = date !== undefined && !date.isLocal && !date.iso.startsWith(date.localTime)
   const post: OldPost = {
     guid: entry.id,
     feedId: entry.id,
-    address: url,
+    link: url,
     title: entry.title,
     text: asWordPressHtml(html),
     excerpt: text === '' || isTruncated ? '' : cleanExcerpt(summary, url),
     author: entry.author,
     slug: slugFromUrl(url),
-    published: { utc: date?.iso.slice(0, 19) ?? '', local: isZoned ? date.written : '' },
+    published: { utc: date?.iso.slice(0, 19) ?? '', local: isZoned ? date.localTime : '' },
     changed: { utc: readDate(entry.changed)?.iso.slice(0, 19) ?? '' },
-    status: isTruncated ? 'cut off' : 'published',
+    status: isTruncated ? 'truncated' : 'published',
     enclosure,
     terms: entry.tags.map((name) => ({ name })),
   }
@@ -172,7 +172,7 @@ function slugFromUrl(url: string): string {
 export interface FeedEntry {
   readonly kind: 'entry'
   readonly id: string
-  readonly address: string
+  readonly link: string
   /** The base for relative URLs in the body, if it differs from the entry's URL. */
   readonly base?: string | undefined
   /** `title`, `text` and `summary` are HTML. */
@@ -192,13 +192,13 @@ export interface FeedEntry {
 /** Besides entries, a feed contains the URL of its site and of its next page. */
 type FeedPart =
   | FeedEntry
-  | { readonly kind: 'site'; readonly address: string }
-  | { readonly kind: 'older'; readonly address: string }
+  | { readonly kind: 'site'; readonly link: string }
+  | { readonly kind: 'older'; readonly link: string }
 
 const formats = {
-  rss: { around: ['rss', 'channel'], records: ['item'] },
-  'rdf:RDF': { around: ['rdf:RDF'], records: ['item'] },
-  feed: { around: ['feed'], records: ['entry'] },
+  rss: { roots: ['rss', 'channel'], records: ['item'] },
+  'rdf:RDF': { roots: ['rdf:RDF'], records: ['item'] },
+  feed: { roots: ['feed'], records: ['entry'] },
 } as const
 
 /** @param beginning - the start of the file. */
@@ -216,8 +216,8 @@ function readXmlEntries(
     else if (/^(?:atom:)?link$/.test(tree.name)) {
       const { rel = 'alternate', href } = tree.attribs
       const url = href ?? DomUtils.textContent(tree)
-      if (rel === 'alternate') yield { kind: 'site', address: url }
-      if (rel === 'next' || rel === 'prev-archive') yield { kind: 'older', address: url }
+      if (rel === 'alternate') yield { kind: 'site', link: url }
+      if (rel === 'next' || rel === 'prev-archive') yield { kind: 'older', link: url }
     }
   })
 }
@@ -237,7 +237,7 @@ function rssEntry(item: XmlElement): FeedEntry {
   return {
     kind: 'entry',
     id: guid || url,
-    address: url,
+    link: url,
     title: getField('title'),
     text: getField('content:encoded'),
     summary: getField('description') || getField('itunes:summary'),
@@ -265,7 +265,7 @@ function atomEntry(entry: XmlElement, author: string): FeedEntry {
   return {
     kind: 'entry',
     id: childText(entry, 'id') || url,
-    address: url,
+    link: url,
     base: childElements(entry, 'content')[0]?.attribs['xml:base'] ?? entry.attribs['xml:base'],
     title: readAtomText(entry, 'title'),
     text: readAtomText(entry, 'content'),
@@ -299,7 +299,7 @@ function readJsonEntries(json: string, path: string): readonly FeedPart[] {
     throw new SourceError(`${path} is not a JSON Feed: "items" is missing`)
   const readAuthor = (holder: typeof feed): string =>
     asString(asObject(asArray(holder['authors'])[0] ?? holder['author'])['name'])
-  const site: FeedPart = { kind: 'site', address: asString(feed['home_page_url']) }
+  const site: FeedPart = { kind: 'site', link: asString(feed['home_page_url']) }
   const older = asString(feed['next_url'])
   const entries = feed['items'].map((each): FeedEntry => {
     const item = asObject(each)
@@ -308,7 +308,7 @@ function readJsonEntries(json: string, path: string): readonly FeedPart[] {
     return {
       kind: 'entry',
       id: getField('id') || getField('url'),
-      address: getField('url'),
+      link: getField('url'),
       title: plain('title'),
       text: getField('content_html') || plain('content_text').replace(/\n/g, '<br />'),
       summary: plain('summary'),
@@ -328,5 +328,5 @@ function readJsonEntries(json: string, path: string): readonly FeedPart[] {
       ],
     }
   })
-  return [site, ...(older === '' ? [] : [{ kind: 'older', address: older } as const]), ...entries]
+  return [site, ...(older === '' ? [] : [{ kind: 'older', link: older } as const]), ...entries]
 }

@@ -6,9 +6,9 @@ import type { SourceField } from '../text/attachments.ts'
 import { stripInlineHtml } from '../html/html-tree.ts'
 
 /** Joins all authors into one byline. The field may be a string, a list, or tables with a name. */
-export function readByline(head: MetadataTable): string {
+export function readByline(metadata: MetadataTable): string {
   for (const key of ['author', 'authors', 'byline', 'creator']) {
-    const names = unique(readNames(head.get(key)).map(stripInlineHtml))
+    const names = unique(readNames(metadata.get(key)).map(stripInlineHtml))
     if (names.length > 0) return names.join(', ')
   }
   return ''
@@ -18,9 +18,9 @@ export function readByline(head: MetadataTable): string {
 const tagSeparator = /[,،、，|]|(?<!&#?\w{1,8});/
 
 /** Reads tags and categories, including Zola's `[taxonomies]`. A string is split at separators or between hashtags. */
-export function readTags(head: MetadataTable): readonly string[] {
-  const taxonomies = head.get('taxonomies')
-  const tables = isTable(taxonomies) ? [head, taxonomies] : [head]
+export function readTags(metadata: MetadataTable): readonly string[] {
+  const taxonomies = metadata.get('taxonomies')
+  const tables = isTable(taxonomies) ? [metadata, taxonomies] : [metadata]
   const keys = ['tags', 'tag', 'categories', 'category', 'topics', 'topic']
   const texts = tables.flatMap((table) => keys.flatMap((key) => readNames(table.get(key))))
   const split = texts.flatMap((text) =>
@@ -55,17 +55,17 @@ export function authorNames(table: MetadataTable | undefined): ReadonlyMap<strin
 
 /** Replaces author keys with display names. */
 export function withAuthorNames(
-  head: MetadataTable,
+  metadata: MetadataTable,
   names: ReadonlyMap<string, string>,
 ): MetadataTable {
-  if (names.size === 0) return head
+  if (names.size === 0) return metadata
   const named = ['author', 'authors'].flatMap((key) => {
-    const known = readNames(head.get(key)).map(
+    const known = readNames(metadata.get(key)).map(
       (name) => names.get(name.trim().toLowerCase()) ?? name,
     )
     return known.length === 0 ? [] : [[key, known] as const]
   })
-  return new Map([...head, ...named])
+  return new Map([...metadata, ...named])
 }
 
 /** Builds front matter from an object, omitting empty values. */
@@ -100,8 +100,8 @@ export function isTrue(value: MetadataValue | undefined): boolean {
 }
 
 /** Adds defaults for names that the front matter does not have. */
-export function withDefaults(head: MetadataTable, defaults: MetadataTable): MetadataTable {
-  return defaults.size === 0 ? head : new Map([...defaults, ...head])
+export function withDefaults(metadata: MetadataTable, defaults: MetadataTable): MetadataTable {
+  return defaults.size === 0 ? metadata : new Map([...defaults, ...metadata])
 }
 
 /** Every string in front matter, with the path of its field. */

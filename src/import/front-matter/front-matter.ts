@@ -49,10 +49,10 @@ export function readFrontMatter(text: string): FrontMatter {
   if (clojure !== undefined) {
     const reason = 'EDN (Clojure) front matter is not supported'
     const body = withoutBlankLines(rest.slice(clojure.length))
-    return { kind: 'broken', reason, source: clojure, body, isTooMuch: false }
+    return { kind: 'broken', reason, source: clojure, body, exceedsLimit: false }
   }
   const opened = opening.exec(rest)
-  if (opened === null) return readPlainHead(rest) ?? { kind: 'none', body: text }
+  if (opened === null) return readUndelimited(rest) ?? { kind: 'none', body: text }
   const [line, fence = '', languageName = ''] = opened
   const isCode = codeLanguages.test(languageName)
   const declared = languages[languageName.toLowerCase()]
@@ -64,7 +64,7 @@ export function readFrontMatter(text: string): FrontMatter {
   const body = withoutBlankLines(rest.slice(closed.end))
   if (isCode) {
     const reason = `the front matter is code (${languageName}), which is not executed`
-    return { kind: 'broken', reason, source, body, isTooMuch: false }
+    return { kind: 'broken', reason, source, body, exceedsLimit: false }
   }
   const isBare = language === 'JSON' && !/^\s*\{/.test(source)
   return (
@@ -127,10 +127,10 @@ function readObject(text: string): FrontMatter {
 
 /** An unclosed opening delimiter is a thematic break, unless key-value pairs follow it. */
 function handleUnclosed(text: string, source: string, language: MetadataLanguage): FrontMatter {
-  const looksLikeHead = /^\s*\{?\s*["']?[\w.-]+["']?[ \t]*[:=]/.test(source)
-  if (!looksLikeHead) return { kind: 'none', body: text }
+  const looksLikeMetadata = /^\s*\{?\s*["']?[\w.-]+["']?[ \t]*[:=]/.test(source)
+  if (!looksLikeMetadata) return { kind: 'none', body: text }
   const reason = `the ${language} front matter has no closing line`
-  return { kind: 'broken', reason, source, body: '', isTooMuch: false }
+  return { kind: 'broken', reason, source, body: '', exceedsLimit: false }
 }
 
 /*
@@ -154,15 +154,15 @@ const continuationLine = /^(?: {2,}|\t)[ \t]*([^\s-].*)$/
 const item = /^[ \t]*-[ \t]+(\S.*)$/
 
 /** @param text - has no leading blank lines. @returns undefined if there is no front matter. */
-function readPlainHead(text: string): FrontMatter | undefined {
+function readUndelimited(text: string): FrontMatter | undefined {
   const comment = /^<!--[ \t]*\n?([^]{0,20000}?)-->[ \t]*(?:\n|$)/.exec(text)
   const inner =
     comment === null ? text : (comment[1] ?? '').trimStart().replace(/^[ \t]+(?=\.\. )/gm, '')
   const { lines, end } = readMetadataLines(inner)
   const count = (names: RegExp): number => lines.filter(([name]) => names.test(name)).length
-  const isHead = count(decisiveKey) > 0 || count(commonKey) > 1
+  const isMetadata = count(decisiveKey) > 0 || count(commonKey) > 1
   // A text above a row of `=` is a heading.
-  if (!isHead || /^ {0,3}=+[ \t]*$/m.test(inner.slice(end, end + 80).split('\n', 1)[0] ?? '')) {
+  if (!isMetadata || /^ {0,3}=+[ \t]*$/m.test(inner.slice(end, end + 80).split('\n', 1)[0] ?? '')) {
     return undefined
   }
   const rest = comment === null ? text.slice(end) : text.slice(comment[0].length)
@@ -171,7 +171,7 @@ function readPlainHead(text: string): FrontMatter | undefined {
   const source = text.slice(0, end)
   const isYaml = closed !== null && comment === null
   const yaml = isYaml ? withBody(parseMetadata(source, 'YAML'), source, body) : undefined
-  return yaml ?? { kind: 'head', head: linesToTable(lines), body }
+  return yaml ?? { kind: 'metadata', metadata: linesToTable(lines), body }
 }
 
 const property = /^([^\s:][^:]{0,80}):(?:[ \t]+(.*))?$/
@@ -196,14 +196,14 @@ export function readNotionProperties(text: string): FrontMatter | undefined {
   )
   if (!isKnown || lines.length < below.split('\n').length) return undefined
   const body = `${title}\n${text.slice(found.length).trimStart()}`
-  return { kind: 'head', head: linesToTable(lines), body }
+  return { kind: 'metadata', metadata: linesToTable(lines), body }
 }
 
 type MetadataLine = readonly [name: string, value: string]
 
 const linesMax = 200
 
-/** @returns the lines, and the offset behind them. */
+/** @returns the lines, and the offset after them. */
 function readMetadataLines(text: string): { lines: readonly MetadataLine[]; end: number } {
   const lines: [string, string][] = []
   let end = 0

@@ -18,11 +18,11 @@ export type MetadataLanguage = 'YAML' | 'TOML' | 'JSON'
 /** A file split into front matter and body. */
 export type FrontMatter =
   | {
-      readonly kind: 'head'
-      readonly head: MetadataTable
+      readonly kind: 'metadata'
+      readonly metadata: MetadataTable
       readonly body: string
       /** Lines that are not valid YAML, and were read leniently. */
-      readonly odd?: readonly string[]
+      readonly invalidLines?: readonly string[]
     }
   | { readonly kind: 'none'; readonly body: string }
   | (BrokenHead & {
@@ -35,11 +35,11 @@ interface BrokenHead {
   readonly kind: 'broken'
   readonly reason: string
   /** Whether it exceeds a size or depth limit that hand-written front matter never reaches. */
-  readonly isTooMuch: boolean
+  readonly exceedsLimit: boolean
 }
 
 export type ParsedMetadata =
-  | Omit<Extract<FrontMatter, { kind: 'head' }>, 'body'>
+  | Omit<Extract<FrontMatter, { kind: 'metadata' }>, 'body'>
   | { readonly kind: 'prose' }
   | BrokenHead
 
@@ -48,18 +48,18 @@ export function isTable(value: MetadataValue | undefined): value is MetadataTabl
 }
 
 /** Larger than any real front matter. YAML of this size parses in milliseconds. */
-const headCharsMax = 262_144
+const metadataCharsMax = 262_144
 
 export function parseMetadata(source: string, language: MetadataLanguage): ParsedMetadata {
-  if (source.length > headCharsMax) {
+  if (source.length > metadataCharsMax) {
     return broken(`${language} front matter of ${source.length} characters is too long`, true)
   }
   const text = source.replace(/^\uFEFF/, '')
   try {
     if (language !== 'TOML') return language === 'JSON' ? parseJson(text) : parseYaml(text)
     return {
-      kind: 'head',
-      head: toMetadataTable(parseToml(text, { integersAsBigInt: 'asNeeded' })),
+      kind: 'metadata',
+      metadata: toMetadataTable(parseToml(text, { integersAsBigInt: 'asNeeded' })),
     }
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
@@ -76,7 +76,7 @@ export function parseMetadata(source: string, language: MetadataLanguage): Parse
 function parseJson(source: string): ParsedMetadata {
   const value: unknown = JSON.parse(source)
   if (typeof value === 'object' && value !== null)
-    return { kind: 'head', head: toMetadataTable(value) }
+    return { kind: 'metadata', metadata: toMetadataTable(value) }
   return broken('the JSON front matter is not an object', false)
 }
 
@@ -88,7 +88,7 @@ function parseYaml(source: string): ParsedMetadata {
   const value = parseStrictYaml(plain)
   if (Array.isArray(value)) return broken('the YAML front matter is a list, not a mapping', false)
   if (value === '' || typeof value === 'object')
-    return { kind: 'head', head: toMetadataTable(value || {}) }
+    return { kind: 'metadata', metadata: toMetadataTable(value || {}) }
   return parseLenientYaml(plain)
 }
 
@@ -97,14 +97,14 @@ export function toMetadataTable(value: object): MetadataTable {
   const table = new Map<string, MetadataValue>()
   for (const [name, raw] of Object.entries(value)) {
     const key = name.trim().toLowerCase()
-    const read = toHeadValue(raw)
+    const read = toMetadataValue(raw)
     if (read !== undefined && !table.has(key)) table.set(key, read)
   }
   return table
 }
 
-function broken(reason: string, isTooMuch: boolean): ParsedMetadata {
-  return { kind: 'broken', reason, isTooMuch }
+function broken(reason: string, exceedsLimit: boolean): ParsedMetadata {
+  return { kind: 'broken', reason, exceedsLimit }
 }
 
 const tooDeep = 'it is nested too deeply'
@@ -134,7 +134,7 @@ function parseStrictYaml(source: string): unknown {
   return value ?? null
 }
 
-function looksLikeHead(source: string): boolean {
+function looksLikeMetadata(source: string): boolean {
   return /^[ \t]*["']?[\w.-]+["']?[ \t]*:(?:[ \t]|$)|^(?:title|date|draft|published|tags):/im.test(
     source,
   )
@@ -151,7 +151,7 @@ const publicationName = /^(?:draft|published|private|status)$/
  * last value of a repeated key wins, as in Jekyll.
  */
 function parseLenientYaml(source: string): ParsedMetadata {
-  if (!looksLikeHead(source)) return { kind: 'prose' }
+  if (!looksLikeMetadata(source)) return { kind: 'prose' }
   const table = new Map<string, MetadataValue>()
   const invalidLines: string[] = []
   for (const { name, first, lines } of lenientEntries(source)) {
@@ -161,25 +161,25 @@ function parseLenientYaml(source: string): ParsedMetadata {
     else if (table.has(name)) invalidLines.push(`duplicate key ${name}`)
     if (invalidLines.length > invalidLinesMax)
       return broken('invalid YAML front matter: too many malformed lines', true)
-    const found = value === undefined ? toHeadValue(lenientValue(first, lines)) : read
+    const found = value === undefined ? toMetadataValue(lenientValue(first, lines)) : read
     const before = table.get(name)
     if (before !== undefined && publicationName.test(name)) {
       table.set(name, [before, found ?? []].flat())
     } else if (found === undefined) table.delete(name)
     else table.set(name, found)
   }
-  return { kind: 'head', head: table, odd: invalidLines }
+  return { kind: 'metadata', metadata: table, invalidLines }
 }
 
 /** @returns undefined for empty values: null, `""`, YAML's `~`. */
-function toHeadValue(raw: unknown): MetadataValue | undefined {
+function toMetadataValue(raw: unknown): MetadataValue | undefined {
   if (typeof raw === 'string') {
     const isNothing = raw.trim() === '' || raw === '~' || raw === 'null'
     return isNothing ? undefined : raw
   }
   // smol-toml's `toISOString` adds no time zone to a local date.
   if (raw instanceof Date) return raw.toISOString()
-  if (Array.isArray(raw)) return raw.map(toHeadValue).filter((item) => item !== undefined)
+  if (Array.isArray(raw)) return raw.map(toMetadataValue).filter((item) => item !== undefined)
   if (typeof raw === 'object' && raw !== null) return toMetadataTable(raw)
   const isScalar = typeof raw === 'number' || typeof raw === 'boolean' || typeof raw === 'bigint'
   return isScalar ? String(raw) : undefined
@@ -206,7 +206,7 @@ const nameLine =
  *     in the next line."                    a value over several lines
  *     draft = true                          a wrong or missing separator
  *
- * Linear in the length of the text.
+ * Runs in linear time.
  */
 function lenientEntries(source: string): readonly LenientEntry[] {
   const entries: { name: string; first: string; lines: string[]; isText: boolean }[] = []

@@ -47,18 +47,18 @@ export interface PostDate {
   readonly publishedAt: string | null
   readonly dateSource: DateSource
   /** The local time in ISO 8601 without a zone. Absent if only the file's time is known. */
-  readonly written?: string
+  readonly localTime?: string
 }
 
 type DateField = Readonly<Record<'name' | 'text', string>>
 
 /** Returns the first date field in the front matter, valid or not. */
-export function findDateField(head: MetadataTable): DateField | undefined {
-  return listDateFields(head, dateKeys)[0]
+export function findDateField(metadata: MetadataTable): DateField | undefined {
+  return listDateFields(metadata, dateKeys)[0]
 }
 
-function listDateFields(head: MetadataTable, names: readonly string[]): readonly DateField[] {
-  const plain = normalizeKeys(head)
+function listDateFields(metadata: MetadataTable, names: readonly string[]): readonly DateField[] {
+  const plain = normalizeKeys(metadata)
   return names.flatMap((name) => {
     const field = plain.get(name)
     // Material for MkDocs has `date: { created: …, updated: … }`.
@@ -71,23 +71,23 @@ function listDateFields(head: MetadataTable, names: readonly string[]): readonly
 
 /** Returns the modification date from the front matter, in ISO 8601 UTC. */
 export function readModifiedDate(
-  head: MetadataTable,
+  metadata: MetadataTable,
   conventions: DateConventions,
 ): string | undefined {
-  const dates = listDateFields(head, modifiedDateKeys).map((field) =>
+  const dates = listDateFields(metadata, modifiedDateKeys).map((field) =>
     parseDateField(field, conventions, []),
   )
   return dates.find((date) => date !== undefined)?.publishedAt ?? undefined
 }
 
 /** Returns the date in the file's path, or failing that, in its permalink. */
-export function dateFromLocation(head: MetadataTable, path: string): string | undefined {
-  return dateFromPath(path) ?? dateFromUrlFields(head, ['path', 'permalink', 'url', 'slug'])
+export function dateFromLocation(metadata: MetadataTable, path: string): string | undefined {
+  return dateFromPath(path) ?? dateFromUrlFields(metadata, ['path', 'permalink', 'url', 'slug'])
 }
 
-function dateFromUrlFields(head: MetadataTable, names: readonly string[]): string | undefined {
+function dateFromUrlFields(metadata: MetadataTable, names: readonly string[]): string | undefined {
   return names
-    .flatMap((name) => readNames(head.get(name)))
+    .flatMap((name) => readNames(metadata.get(name)))
     .filter((url) => /(?:^|\/)\d{4}[-/]\d{1,2}[-/]/.test(url))
     .map((url) => dateFromPath(`${url.replace(/\/+$/, '')}/`))
     .find((date) => date !== undefined)
@@ -95,24 +95,24 @@ function dateFromUrlFields(head: MetadataTable, names: readonly string[]): strin
 
 /** @param file - the file's timestamps and the blog's date conventions. */
 export function resolvePostDate(
-  head: MetadataTable,
+  metadata: MetadataTable,
   path: string,
   status: PostStatus,
   file: FileTimes & DateConventions & { readonly nowMs: number },
   notes: Note[],
 ): PostDate {
   const { nowMs } = file
-  for (const field of listDateFields(head, dateKeys)) {
+  for (const field of listDateFields(metadata, dateKeys)) {
     const date = resolveDateKeyword(field.text, file, nowMs) ?? parseDateField(field, file, notes)
-    if (date !== undefined) return applyPublishDate(date, head, nowMs, file, notes)
+    if (date !== undefined) return applyPublishDate(date, metadata, nowMs, file, notes)
   }
   const pathDate =
-    dateFromLocation(head, path) ?? dateFromUrlFields(head, ['aliases', 'redirect_from'])
+    dateFromLocation(metadata, path) ?? dateFromUrlFields(metadata, ['aliases', 'redirect_from'])
   if (pathDate !== undefined) {
-    const written = pathDate.slice(0, 19)
-    return { publishedAt: toUtc(written, file.zone) ?? pathDate, dateSource: 'path', written }
+    const localTime = pathDate.slice(0, 19)
+    return { publishedAt: toUtc(localTime, file.zone) ?? pathDate, dateSource: 'path', localTime }
   }
-  for (const changed of listDateFields(head, modifiedDateKeys)) {
+  for (const changed of listDateFields(metadata, modifiedDateKeys)) {
     const date = parseDateField(changed, file, notes)
     if (date === undefined) continue
     const kind = 'undated posts that use their modification date'
@@ -126,19 +126,19 @@ export function resolvePostDate(
 /** A future publication date overrides `date`. A post that is already public keeps its date. */
 function applyPublishDate(
   date: PostDate,
-  head: MetadataTable,
+  metadata: MetadataTable,
   nowMs: number,
   conventions: DateConventions,
   notes: Note[],
 ): PostDate {
   const isFuture = ({ publishedAt }: PostDate): boolean => Date.parse(publishedAt ?? '') > nowMs
-  const publishDates = listDateFields(head, publishDateKeys).flatMap(
+  const publishDates = listDateFields(metadata, publishDateKeys).flatMap(
     (field) => parseDateField(field, conventions, []) ?? [],
   )
   const effective =
     publishDates.find(isFuture) ?? (isFuture(date) ? (publishDates[0] ?? date) : date)
   if (isFuture(effective)) {
-    const text = `it will be published on ${effective.written?.slice(0, 10) ?? 'its scheduled date'}`
+    const text = `it will be published on ${effective.localTime?.slice(0, 10) ?? 'its scheduled date'}`
     notes.push({ kind: 'scheduled posts', text })
   }
   return effective
@@ -156,15 +156,15 @@ function parseDateField(
     return undefined
   }
   if (date.readAs !== undefined) {
-    const message = `the ${name} "${oneLine(text)}" was read as ${date.readAs}: ${date.written.slice(0, 10)}`
+    const message = `the ${name} "${oneLine(text)}" was read as ${date.readAs}: ${date.localTime.slice(0, 10)}`
     notes.push({ kind: `dates read as ${date.readAs}`, text: message })
   }
-  const zoned = date.isLocal ? toUtc(date.written, conventions.zone) : undefined
-  return { publishedAt: zoned ?? date.iso, dateSource: 'stated', written: date.written }
+  const zoned = date.isLocal ? toUtc(date.localTime, conventions.zone) : undefined
+  return { publishedAt: zoned ?? date.iso, dateSource: 'stated', localTime: date.localTime }
 }
 
-function toUtc(written: string, zone: string | undefined): string | undefined {
-  return zone === undefined ? undefined : localTimeToUtc(zone, written)
+function toUtc(localTime: string, zone: string | undefined): string | undefined {
+  return zone === undefined ? undefined : localTimeToUtc(zone, localTime)
 }
 
 /** Resolves Eleventy's date keywords: `Last Modified`, `Created` and `git Created`. */
@@ -175,7 +175,7 @@ function resolveDateKeyword(text: string, file: FileTimes, nowMs: number): PostD
   if (git !== undefined && file.commits !== undefined) {
     const { firstMs, lastMs } = file.commits
     const publishedAt = new Date(isFirst ? firstMs : lastMs).toISOString()
-    return { publishedAt, dateSource: 'stated', written: publishedAt.slice(0, 19) }
+    return { publishedAt, dateSource: 'stated', localTime: publishedAt.slice(0, 19) }
   }
   return dateFromMtime(isFirst ? (file.createdAtMs ?? file.changedAtMs) : file.changedAtMs, nowMs)
 }

@@ -23,18 +23,18 @@ export interface PostPaths {
   readonly aliases: readonly string[]
 }
 
-export function derivePostPaths(head: MetadataTable, path: string): PostPaths {
+export function derivePostPaths(metadata: MetadataTable, path: string): PostPaths {
   const aliases = new Set<string>()
   for (const name of ['aliases', 'alias', 'redirect_from', 'redirectfrom', 'redirects']) {
-    for (const text of readAliases(head.get(name))) addAlias(aliases, text)
+    for (const text of readAliases(metadata.get(name))) addAlias(aliases, text)
   }
-  const number = head.get('wordpress_id')
+  const number = metadata.get('wordpress_id')
   // Sites converted from WordPress: old links and Disqus threads use its post numbers.
   if (typeof number === 'string' && /^\d{1,12}$/.test(number)) aliases.add(`?p=${number}`)
   let explicitSlug = ''
   let hasPermalink = false
   for (const name of ['slug', 'permalink', 'url', 'path']) {
-    const value = head.get(name)
+    const value = metadata.get(name)
     // Skip patterns such as `/:year/:title/`, and `false`, which tells Eleventy not to generate a page.
     if (typeof value !== 'string' || /:[a-z_]+|[{}]|^false$/i.test(extractPath(value))) continue
     const parts = extractPath(value).split('/')
@@ -53,9 +53,9 @@ export function derivePostPaths(head: MetadataTable, path: string): PostPaths {
 }
 
 /** Returns the full URL set in the front matter, or an empty string. */
-export function readPermalink(head: MetadataTable): string {
+export function readPermalink(metadata: MetadataTable): string {
   for (const name of ['permalink', 'url', 'path']) {
-    const value = head.get(name)
+    const value = metadata.get(name)
     if (typeof value === 'string' && !/:[a-z_]+|[{}]/i.test(value)) return value
   }
   return ''

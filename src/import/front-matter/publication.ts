@@ -23,8 +23,11 @@ const no = /^(?:false|no|n|off|0|never|none)$/i
 const notPublicName = 'not public'
 
 /** @param reason - why the site did not publish the post, or undefined if it did. */
-export function markUnpublished(head: MetadataTable, reason: string | undefined): MetadataTable {
-  return reason === undefined ? head : new Map([...head, [notPublicName, reason]])
+export function markUnpublished(
+  metadata: MetadataTable,
+  reason: string | undefined,
+): MetadataTable {
+  return reason === undefined ? metadata : new Map([...metadata, [notPublicName, reason]])
 }
 
 /** Any value that is not false makes the post a draft. */
@@ -69,12 +72,12 @@ const draftPath = new RegExp(
 
 /** @param path - relative to the imported folder. @param notes - receives the reason if the post becomes a draft. */
 export function resolveStatus(
-  head: MetadataTable,
+  metadata: MetadataTable,
   path: string,
   nowMs: number,
   notes: Note[],
 ): PostStatus {
-  const normalized = normalizeKeys(head)
+  const normalized = normalizeKeys(metadata)
   if (isMarkedDraft(normalized) || draftPath.test(path.normalize('NFC'))) return 'draft'
   const reason = findDraftReason(normalized, nowMs)
   if (reason === undefined) {
@@ -90,8 +93,8 @@ export function resolveStatus(
 }
 
 /** Reads closed comments (Jekyll and Hugo themes), pinning (Hexo, Chirpy, Astro themes) and `unlisted` (Docusaurus). */
-export function readFlags(head: MetadataTable): Flags {
-  const normalized = normalizeKeys(head)
+export function readFlags(metadata: MetadataTable): Flags {
+  const normalized = normalizeKeys(metadata)
   const matches = (pattern: RegExp, ...names: readonly string[]): boolean =>
     listEntries(normalized, names).some(([, text]) => pattern.test(text))
   const [list = ''] = readNames(getTable(normalized, 'build')?.get('list'))
@@ -111,14 +114,17 @@ export function readFlags(head: MetadataTable): Flags {
 }
 
 /** Strips `-`, `_` and spaces from keys, so that `publish_date`, `publish-date` and `publishDate` are equivalent. */
-export function normalizeKeys(head: MetadataTable): MetadataTable {
-  return new Map([...head].map(([name, value]) => [name.replace(/[-_ ]/g, ''), value]))
+export function normalizeKeys(metadata: MetadataTable): MetadataTable {
+  return new Map([...metadata].map(([name, value]) => [name.replace(/[-_ ]/g, ''), value]))
 }
 
 /** Returns a key-value pair for each string under the given keys, including list items. */
-function listEntries(head: MetadataTable, names: readonly string[]): readonly [string, string][] {
+function listEntries(
+  metadata: MetadataTable,
+  names: readonly string[],
+): readonly [string, string][] {
   return names.flatMap((name) =>
-    getStrings(head, name).map((text) => [name, text.trim()] as [string, string]),
+    getStrings(metadata, name).map((text) => [name, text.trim()] as [string, string]),
   )
 }
 

@@ -16,7 +16,7 @@ import { unique } from '../../kernel/text.ts'
  * verbatim.
  */
 export interface BodyPart {
-  readonly kind: 'html' | 'markdown' | 'own html'
+  readonly kind: 'html' | 'markdown' | 'raw html'
   readonly text: string
 }
 
@@ -164,7 +164,7 @@ export function readCard(name: string, payload: unknown, notes: Note[]): readonl
   const field = stringFields(payload)
   if (verbatimCard.test(name)) {
     const text = field(name === 'html' ? 'html' : 'markdown')
-    return text.trim() === '' ? [] : [{ kind: name === 'html' ? 'own html' : 'markdown', text }]
+    return text.trim() === '' ? [] : [{ kind: name === 'html' ? 'raw html' : 'markdown', text }]
   }
   let html = cards.get(name)?.(field, asObject(payload))
   if (html === undefined) {

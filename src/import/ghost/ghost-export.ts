@@ -29,7 +29,7 @@ export interface GhostPost {
   readonly tags: readonly JsonObject[]
   readonly authors: readonly JsonObject[]
   /** Whether the entire site was password-protected. */
-  readonly isBehindPassword: boolean
+  readonly isPasswordProtected: boolean
 }
 
 /** @throws SourceError if the JSON is not a Ghost export. */
@@ -51,12 +51,18 @@ export function readGhostExport(
   const metaByPost = byId(data['posts_meta'], 'post_id')
   const setting = asArray(data['settings']).map(stringFields)
   const settings = new Map(setting.map((row) => [row('key'), row('value')]))
-  const isBehindPassword = /^(?:true|1)$/i.test(settings.get('is_private') ?? '')
+  const isPasswordProtected = /^(?:true|1)$/i.test(settings.get('is_private') ?? '')
   const posts = data['posts'].map(asObject).map((fields) => {
     const id = asString(fields['id'])
     const sole = users.get(asString(fields['author_id']))
     const authors = getAuthors(id).length > 0 || sole === undefined ? getAuthors(id) : [sole]
-    return { fields, meta: metaByPost.get(id) ?? {}, tags: getTags(id), authors, isBehindPassword }
+    return {
+      fields,
+      meta: metaByPost.get(id) ?? {},
+      tags: getTags(id),
+      authors,
+      isPasswordProtected,
+    }
   })
   return { posts, settings }
 }
@@ -105,16 +111,16 @@ function joinToPosts(
 const configBytesMax = 4_194_304
 
 export interface GhostFiles {
-  /** The export itself. @throws SourceError where it is missing or too large. */
+  /** The export itself. @throws SourceError if it is missing or too large. */
   readonly json: () => Promise<string>
   /** Reads a redirects or routes file next to the export. */
   readonly readConfig: (name: string) => Promise<string | undefined>
-  /** @param target - an address of the old site. */
+  /** @param target - a URL of the old site. */
   readonly find: (target: string) => Promise<ImportedFile | 'too large' | undefined>
   readonly close: () => Promise<void>
 }
 
-/** Addresses of uploaded files. */
+/** URLs of uploaded files. */
 const contentPath = /(?:^|\/)content\/((?:images|media|files)\/.+)$/
 
 /** @param media - the old site's `content` folder. By default it is looked for next to the export. */

@@ -130,9 +130,9 @@ async function* posts(
     isUpload: (target) => /\/content\/(?:images|media|files)\//.test(target),
     find: files.find,
     fetched: options.fetched,
-    address: options.oldSite ?? '',
+    link: options.oldSite ?? '',
   }
-  // Where two posts had one address, the older keeps it.
+  // Where two posts had one URL, the older keeps it.
   const paths = new Map<string, string>()
   for (const post of planned.toReversed()) {
     for (const alias of post.aliases) paths.set(alias, postPath(getContentType(post), post.slug))
@@ -276,7 +276,7 @@ function readGhostPost(post: PlannedPost, moved: MovedUrls, html: 'keep' | 'mark
   }
   noteUnsupportedFields(post, notes)
   const title = postTitle(text('title'), notes, () => htmlToLine(text('html')))
-  // Ghost writes a placeholder for the site's address.
+  // Ghost writes a placeholder for the site's URL.
   const body = joinBodyParts(readBodyParts(post, notes), html, notes).replace(
     siteUrlPlaceholder,
     '',
@@ -289,7 +289,7 @@ function readGhostPost(post: PlannedPost, moved: MovedUrls, html: 'keep' | 'mark
     ...readTags(post, notes),
     body: rewritePostLinks(body, moved, notes),
     slug,
-    isSlugStated: asString(fields['slug']) !== '',
+    isSlugExplicit: asString(fields['slug']) !== '',
     status,
     kind: getContentType(post),
     author: buildByline(post),
@@ -352,7 +352,7 @@ function renderFeatureImage(
 const siteUrlPlaceholder = /(?:__GHOST_URL__|\\_\\_GHOST\\_URL\\_\\_)(?=\/)/g
 
 function resolveStatus(
-  { fields, isBehindPassword }: GhostPost,
+  { fields, isPasswordProtected }: GhostPost,
   notes: Note[],
 ): 'draft' | 'published' {
   const status = asString(fields['status']) || 'published'
@@ -362,7 +362,7 @@ function resolveStatus(
   if (status === 'scheduled') return toDraft('scheduled posts (their date is kept)')
   if (status === 'sent') return toDraft('email-only posts')
   if (status !== 'published') return toDraft('posts with an unknown status')
-  if (isBehindPassword) return toDraft('posts of a password-protected site')
+  if (isPasswordProtected) return toDraft('posts of a password-protected site')
   return visibility === 'public' ? 'published' : toDraft('members-only posts')
 }
 
@@ -411,7 +411,7 @@ export function joinBodyParts(
   }
   const blocks = joined.map(({ kind, text }) => {
     if (kind === 'markdown') return convertDialect(text.trim(), dialect)
-    return convertPostHtml(text, kind === 'own html' ? 'keep' : html, notes).trim()
+    return convertPostHtml(text, kind === 'raw html' ? 'keep' : html, notes).trim()
   })
   const body = blocks.filter((block) => block !== '').join('\n\n')
   return body === '' ? '' : `${body}\n`

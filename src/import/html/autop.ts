@@ -1,8 +1,8 @@
 /**
- * Adds the paragraphs and line breaks of WordPress's classic editor, which stores them as blank lines and line feeds.
+ * Adds the paragraphs and line breaks of WordPress's classic editor, which stores them as blank lines and newlines.
  * Disqus does the same.
  *
- * Linear in the length of the text. Unlike in WordPress, line feeds within a written `<p>` are spaces, as in all HTML:
+ * Runs in linear time. Unlike in WordPress, newlines within a written `<p>` are spaces, as in all HTML:
  * such texts come from other editors.
  *
  * Implemented here because `@wordpress/autop` is under the GPL.

@@ -1,4 +1,4 @@
-/** Writes HTML: text, links, pictures and code. */
+/** Writes HTML: text, links, images and code. */
 
 import { replaceEnclosed } from '../text/fences.ts'
 

@@ -117,7 +117,7 @@ export function escapeLineStarts(block: string): string {
     .join('\n')
 }
 
-/** The destination of a link or picture, in angle brackets where it needs them. */
+/** The destination of a link or image, in angle brackets where it needs them. */
 export function formatDestination(url: string): string {
   const plain = url
     .trim()

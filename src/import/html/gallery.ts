@@ -1,12 +1,12 @@
 /**
- * Galleries of WordPress, its plugins and Ghost become one paragraph of pictures, each on its line.
+ * Galleries of WordPress, its plugins and Ghost become one paragraph of images, each on its line.
  *
  *     <figure class="wp-block-gallery">      ![A](a.jpg "One")
  *       <figure><img>…</figure> …       ──▶  ![B](b.jpg)
  *     </figure>
  *
  * A gallery that contains other text than captions is converted like any other element. Tables are read here as well,
- * as some are a picture with its caption.
+ * as some are an image with its caption.
  */
 
 import { formatDestination, escapeMarkdown, titlePart } from './escape-markdown.ts'
@@ -38,7 +38,7 @@ interface GalleryItem {
 }
 
 export interface Gallery {
-  readonly pictures: string
+  readonly images: string
   /** Caption of the whole gallery. */
   readonly caption: readonly HtmlNode[]
 }
@@ -53,10 +53,10 @@ export function parseGallery(node: HtmlElement): Gallery | undefined {
   const images = isPlain
     ? items.map(itemToMarkdown).join('\n')
     : `<div class="gallery">${items.map(itemToHtml).join('')}</div>`
-  return { pictures: images, caption }
+  return { images, caption }
 }
 
-/** @returns false where it finds anything but pictures and captions. */
+/** @returns false if it finds anything but images and captions. */
 function collect(nodes: readonly HtmlNode[], items: GalleryItem[], caption: HtmlNode[]): boolean {
   return nodes.every((node) => {
     if (isText(node)) return node.data.trim() === ''
@@ -72,7 +72,7 @@ function collect(nodes: readonly HtmlNode[], items: GalleryItem[], caption: Html
   })
 }
 
-/** A picture with the link or figure around it; classic galleries use `<dl>` as figure. */
+/** An image with the link or figure around it; classic galleries use `<dl>` as figure. */
 function parseItem(node: HtmlElement): GalleryItem | undefined {
   if (node.name === 'img') return { image: node, link: undefined, caption: [] }
   if (node.name === 'a') {

@@ -67,9 +67,9 @@ interface Context {
   readonly isLine: boolean
   readonly isInLink: boolean
   /** True if the paragraph contains only images, whose titles would be rendered as captions. */
-  readonly isOfPictures: boolean
+  readonly isImageOnly: boolean
   /** Shared by nested elements, because whitespace collapses across element boundaries. */
-  readonly written: { endsInBlank: boolean }
+  readonly whitespace: { endsInSpace: boolean }
 }
 
 /** @returns undefined for HTML that is nested too deeply. */
@@ -88,8 +88,8 @@ export function nodesToMarkdown(
   flavour: Flavour = 'post',
   targets: ReadonlySet<string> = new Set(),
 ): string {
-  const written = { endsInBlank: true }
-  const initial = { isLine: false, isInLink: false, isOfPictures: false, written }
+  const whitespace = { endsInSpace: true }
+  const initial = { isLine: false, isInLink: false, isImageOnly: false, whitespace }
   return renderBlocks(nodes, { flavour, targets, ...initial }).join('\n\n')
 }
 
@@ -131,9 +131,9 @@ function unwrap(node: HtmlNode, context: Context): readonly HtmlNode[] {
 }
 
 /** Two adjacent lists would become one: the second gets other markers. */
-function separateLists(made: readonly string[]): readonly string[] {
+function separateLists(parts: readonly string[]): readonly string[] {
   const output: string[] = []
-  for (const block of made) {
+  for (const block of parts) {
     const before = output.at(-1) ?? ''
     const isSame = [/^- /, /^\d+\. /].some((mark) => mark.test(before) && mark.test(block))
     output.push(isSame ? block.replace(/^- /gm, '* ').replace(/^(\d+)\. /gm, '$1) ') : block)
@@ -146,7 +146,7 @@ function renderBlock(node: HtmlElement, context: Context): readonly string[] {
   if (invisibleElements.has(node.name)) return []
   if (context.flavour === 'post' && preservedBlock.test(node.name)) return [writeHtml([node])]
   const gallery = context.flavour === 'post' ? parseGallery(node) : undefined
-  if (gallery !== undefined) return [gallery.pictures, ...renderBlocks(gallery.caption, context)]
+  if (gallery !== undefined) return [gallery.images, ...renderBlocks(gallery.caption, context)]
   if (/^h[1-6]$/.test(node.name)) return [renderHeading(node, context)]
   switch (node.name) {
     case 'hr':
@@ -181,8 +181,8 @@ function renderBlock(node: HtmlElement, context: Context): readonly string[] {
 }
 
 function renderParagraph(nodes: readonly HtmlNode[], context: Context): string {
-  const isOfPictures = rawText(nodes).trim() === ''
-  const lines = renderLine(nodes, { ...context, isOfPictures })
+  const isImageOnly = rawText(nodes).trim() === ''
+  const lines = renderLine(nodes, { ...context, isImageOnly })
     .trim()
     .split('\n')
     .map((line) => line.replace(/^[ \t]+|[ \t]+$/g, ''))
@@ -192,7 +192,7 @@ function renderParagraph(nodes: readonly HtmlNode[], context: Context): string {
 
 /** Renders a paragraph, heading or cell, and resolves its placeholders. */
 function renderLine(nodes: readonly HtmlNode[], context: Context): string {
-  const text = renderInline(nodes, { ...context, written: { endsInBlank: true } })
+  const text = renderInline(nodes, { ...context, whitespace: { endsInSpace: true } })
   const hasTags = context.flavour === 'post'
   return resolveMarks(resolvePlaceholders(text, hasTags), hasTags)
 }
@@ -210,9 +210,11 @@ function renderInline(nodes: readonly HtmlNode[], context: Context): string {
 }
 
 /** Collapses whitespace, including any at the end of the previous output. */
-function collapseWhitespace(content: string, { written }: Context): string {
-  const text = content.replace(/[ \t\n\r\f]+/g, ' ').replace(/^ /, written.endsInBlank ? '' : ' ')
-  if (text !== '') written.endsInBlank = text.endsWith(' ')
+function collapseWhitespace(content: string, { whitespace }: Context): string {
+  const text = content
+    .replace(/[ \t\n\r\f]+/g, ' ')
+    .replace(/^ /, whitespace.endsInSpace ? '' : ' ')
+  if (text !== '') whitespace.endsInSpace = text.endsWith(' ')
   return text
 }
 
@@ -230,7 +232,7 @@ function renderInlineElement(node: HtmlElement, context: Context): string {
   }
   switch (node.name) {
     case 'br':
-      context.written.endsInBlank = true
+      context.whitespace.endsInSpace = true
       return context.isLine ? ' ' : '\n'
     case 'code':
     case 'tt':
@@ -255,7 +257,7 @@ function renderInlineElement(node: HtmlElement, context: Context): string {
 /** Keeps MathML. Characters that are special in Markdown become character references. */
 function renderMath(node: HtmlElement, context: Context): string {
   if (context.flavour === 'comment') return renderInline(node.children, context)
-  context.written.endsInBlank = false
+  context.whitespace.endsInSpace = false
   return writeHtml([node]).replace(/[*_`~[\]\\$|!]/g, (char) => `&#${char.codePointAt(0) ?? 0};`)
 }
 
@@ -278,7 +280,7 @@ function renderInlineCode(code: string, context: Context): string {
   const [before, inner, after] = splitEdges(code)
   const leading = collapseWhitespace(before, context)
   if (inner === '') return leading
-  context.written.endsInBlank = false
+  context.whitespace.endsInSpace = false
   // Within a link renderers do not find the end of code that contains backticks.
   const isSpan = !context.isInLink || !inner.includes('`')
   const rendered = isSpan ? codeStart + codeSpan(inner) : codeTag(inner, context.flavour)
@@ -310,10 +312,10 @@ function renderLink(node: HtmlElement, context: Context): string {
 }
 
 function renderImage(node: HtmlElement, context: Context): string {
-  context.written.endsInBlank = false
+  context.whitespace.endsInSpace = false
   const src = attribute(node, 'src').trim()
-  const title = context.isOfPictures ? '' : attribute(node, 'title')
-  const content = attribute(node, 'alt') || (context.isOfPictures ? attribute(node, 'title') : '')
+  const title = context.isImageOnly ? '' : attribute(node, 'title')
+  const content = attribute(node, 'alt') || (context.isImageOnly ? attribute(node, 'title') : '')
   const alt = content.replace(/\s+/g, ' ').trim()
   if (src === '') return ''
   if (context.flavour === 'comment')

@@ -111,14 +111,14 @@ export function htmlToLine(html: string): string {
   return parts.join('').replace(/\s+/g, ' ').trim()
 }
 
-/** The text of a tree unchanged, with a line feed for `<br>`. */
+/** The text of a tree unchanged, with a newline for `<br>`. */
 export function rawText(nodes: readonly HtmlNode[]): string {
   const text = (node: HtmlNode): string =>
     isText(node) ? node.data : asElement(node, 'br') ? '\n' : rawText(getChildren(node))
   return nodes.map(text).join('')
 }
 
-/** The text of a node, with a blank between blocks, and without invisible elements. */
+/** The text of a node, with a space between blocks, and without invisible elements. */
 function spacedText(node: HtmlNode): string {
   if (isText(node)) return node.data
   if (!isElement(node) || invisibleElements.has(node.name)) return ''

@@ -46,7 +46,7 @@ function htmlBlock(html: string): string {
   return beginsBlock.test(block) ? `${block}\n` : `<div>\n${block}\n</div>\n`
 }
 
-/** @param isNested - the pictures are in a list within WordPress's gallery element. */
+/** @param isNested - the images are in a list within WordPress's gallery element. */
 function withGalleryClass(tag: string, isNested: boolean): string {
   const [, classes = ''] = /\sclass\s*=\s*["']([^"']*)/i.exec(tag) ?? []
   const isGallery =

@@ -1,6 +1,6 @@
 /**
  * Exports of LiveJournal and Dreamwidth, a file for each month. They have neither tags nor comments.
- * Source: livejournal.com/export.bml; exports that people have published.
+ * Source: livejournal.com/export.bml; publicly available exports.
  */
 
 import { escapeText, linkHtml } from '../html/escape-html.ts'
@@ -11,7 +11,7 @@ import { childText, type XmlElement } from '../source/xml-records.ts'
 import { escapeBrackets, type OldPost, type OldRecord } from '../old-blog/old-post.ts'
 import { openOldBlog } from '../old-blog/old-blog-source.ts'
 
-const xml = { around: ['livejournal'], records: ['entry'] }
+const xml = { roots: ['livejournal'], records: ['entry'] }
 
 export async function openLiveJournal(path: string, options: FormatOptions): Promise<ImportSource> {
   const files = await openXmlFiles(path)
@@ -35,7 +35,7 @@ function toOldPost(entry: XmlElement): OldRecord {
   const post: OldPost = {
     guid: `livejournal-${field('itemid')}`,
     feedId: `{site}/${field('itemid')}.html`,
-    address: `/${field('itemid')}.html`,
+    link: `/${field('itemid')}.html`,
     title: field('subject'),
     // Newlines are line breaks, as in WordPress.
     text: escapeBrackets(convertLjTags(field('event'))) + footer,

@@ -14,12 +14,12 @@ import { resolveInFolder } from './images.ts'
 import { isMarkdownName, mentionsMarkdown, stripExtension } from '../source/file-names.ts'
 import { codeRanges, replaceOutside, matchesOutsideCode } from '../text/fences.ts'
 
-/** New addresses of posts, by their files. */
+/** New URLs of posts, by their files. */
 export interface PostUrlIndex {
   readonly byPath: ReadonlyMap<string, string>
   /** Keyed by slug and by file name without folder or extension. Null if the name is ambiguous. */
   readonly byName: ReadonlyMap<string, string | null>
-  /** Titles by new address, for links without a text. */
+  /** Titles by new URL, for links without a text. */
   readonly titles: ReadonlyMap<string, string>
 }
 
@@ -156,7 +156,7 @@ function convertWikiLink([
   return `[${label}](<${target}${/\.\w{1,5}$/.test(target) ? '' : '.md'}${fragment}>)`
 }
 
-/** The size of a picture: `|300`, `|300x200`. */
+/** The size of an image: `|300`, `|300x200`. */
 const size = /(?:\|(?:\d*(?:x\d+)?|left|right|center))+$/
 const sizedImage = /(!\[[^[\]\n|]*)\|[\dx|]+(?=\]\()/g
 const obsidianUrl = /\]\(obsidian:\/\/open\?[^()\s]*?\bfile=([^()\s&]+)[^()\s]*\)/g

@@ -42,7 +42,7 @@ export async function findImage(
   if (contentType === undefined) return findExtensionless(folder, inside)
   const file = await locateFile(folder, path, target, inside ?? '', isVault)
   if (file === undefined) {
-    // A path from the root is usually an address of the old site, not a file.
+    // A path from the root is usually a URL of the old site, not a file.
     if (target.startsWith('/')) return undefined
     if (inside === undefined) {
       const text = `${target} is outside the folder`
@@ -52,7 +52,7 @@ export async function findImage(
   }
   if (file.byteLength > limits.mediaBytesMax) {
     const text = `${target} is larger than ${limits.mediaBytesMax} bytes`
-    notes.push({ kind: missingFiles.largePictures, text })
+    notes.push({ kind: missingFiles.largeImages, text })
     return undefined
   }
   return importedFile(file, contentType)
@@ -92,7 +92,7 @@ function staticPath(path: string, target: string): string | undefined {
   return /\/index\.\w+$/i.test(url) ? resolveInFolder(url, target) : assetFolderPath(url, target)
 }
 
-/** A picture without an ending (`![Map](map)`) is recognised by its bytes. */
+/** An image without an extension (`![Map](map)`) is recognised by its bytes. */
 async function findExtensionless(
   folder: SourceFolder,
   inside: string | undefined,
@@ -105,7 +105,7 @@ async function findExtensionless(
   return importedFile(file, contentType, `${file.name}.${extensionForType(contentType) ?? ''}`)
 }
 
-function byName({ pictures: images }: SourceFolder, target: string): string | undefined {
+function byName({ images }: SourceFolder, target: string): string | undefined {
   const name = resolveInFolder('', target) ?? ''
   const path = images.get(name.replace(/^.*\//, ''))
   return path?.endsWith(`/${name}`) === true ? path : undefined
@@ -133,7 +133,7 @@ export function resolveInFolder(path: string, target: string): string | undefine
 /** A cover image that is named only in the front matter. */
 export interface LeadImage {
   readonly target: string
-  readonly words: string
+  readonly alt: string
 }
 
 const coverKeys = [
@@ -143,9 +143,9 @@ const coverKeys = [
 const sourceNames = ['src', 'url', 'image', 'path', 'feature', 'overlay_image']
 
 /** @returns undefined if there is none, or if the body already contains it. */
-export function readLeadImage(head: MetadataTable, body: string): LeadImage | undefined {
+export function readLeadImage(metadata: MetadataTable, body: string): LeadImage | undefined {
   for (const name of [...coverKeys, 'image']) {
-    const value = head.get(name)
+    const value = metadata.get(name)
     const table = isTable(value) ? value : undefined
     // A plain `image` is usually a preview for social networks, not shown on the page.
     const isPreview = name === 'image' && table === undefined
@@ -154,28 +154,28 @@ export function readLeadImage(head: MetadataTable, body: string): LeadImage | un
     if (isPreview || typeof target !== 'string' || !mayBeImage(target)) continue
     const file = target.slice(target.lastIndexOf('/') + 1)
     if (findDestinations(body).some((link) => link.target.includes(file))) return undefined
-    const alt = table?.get('alt') ?? head.get(`${name}alt`) ?? head.get(`${name}_alt`)
-    return { target: target.trim(), words: typeof alt === 'string' ? alt.trim() : '' }
+    const alt = table?.get('alt') ?? metadata.get(`${name}alt`) ?? metadata.get(`${name}_alt`)
+    return { target: target.trim(), alt: typeof alt === 'string' ? alt.trim() : '' }
   }
   return undefined
 }
 
-/** Addresses of image services have no ending. */
+/** URLs of image services have no extension. */
 function mayBeImage(target: string): boolean {
   const path = target.replace(/[?#].*$/s, '')
   return /^https?:\/\/[^/\s]+\/(?:[^\s]*\/)?[^\s/.]+$/i.test(path) || isImagePath(path)
 }
 
-/** Puts the picture above the text, if it exists. Some themes resolve its path from the site's root even without a slash. */
+/** Puts the image above the text, if it exists. Some themes resolve its path from the site's root even without a slash. */
 export async function withLeadImage(
   folder: SourceFolder,
   path: string,
   body: string,
-  { target, words }: LeadImage,
+  { target, alt }: LeadImage,
 ): Promise<string> {
   for (const item of [target, `/${target}`]) {
     const exists = /^https?:/i.test(item) || (await findImage(folder, path, item, [])) !== undefined
-    if (exists) return `!${markdownLink(words.replace(/\s+/g, ' '), item)}\n\n${body}`
+    if (exists) return `!${markdownLink(alt.replace(/\s+/g, ' '), item)}\n\n${body}`
   }
   return body
 }

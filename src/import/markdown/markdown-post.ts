@@ -84,22 +84,22 @@ export interface MarkdownPost {
   readonly post: SourcePost
   readonly original: OriginalPost
   /** True if neither the front matter nor the file name provides a slug. */
-  readonly isSlugOfTitle: boolean
+  readonly isSlugFromTitle: boolean
   /** Inserted above the body if the image file exists. */
-  readonly picture: LeadImage | undefined
+  readonly image: LeadImage | undefined
   /** The URL on the old site. Undefined if it is unknown or already among the aliases. */
-  readonly oldAddress: string | undefined
-  /** Set where it is not the site's default language. */
+  readonly oldUrl: string | undefined
+  /** Set if it is not the site's default language. */
   readonly language: string | undefined
 }
 
 export type ReadPost =
   | MarkdownPost
-  | ({ readonly kind: 'odd'; readonly reason: string } & EncodingHint)
+  | ({ readonly kind: 'unreadable'; readonly reason: string } & EncodingHint)
   /** The file is not a post. `reason` is one of `skipReasons`. */
-  | { readonly kind: 'left out'; readonly reason: string }
+  | { readonly kind: 'skipped'; readonly reason: string }
 
-const noHead: MetadataTable = new Map()
+const noMetadata: MetadataTable = new Map()
 
 /** @param site - the recognised site that the file belongs to. */
 export function readMarkdownPost(source: SourceText, site?: Site): ReadPost {
@@ -108,22 +108,24 @@ export function readMarkdownPost(source: SourceText, site?: Site): ReadPost {
   const content = sanitizeText(source.text.replace(/^\uFEFF/, ''), notes)
   const isRestFile = isRest(path, content)
   const text = isRestFile ? restToMarkdown(content) : content
-  const read = site?.readHead?.(text, path) ?? readFrontMatter(text)
+  const read = site?.readMetadata?.(text, path) ?? readFrontMatter(text)
   if (read.kind === 'none' && !isMarkdownName(path))
-    return { kind: 'left out', reason: skipReasons.headless }
-  if (read.kind === 'broken' && read.isTooMuch) return { kind: 'odd', reason: read.reason }
-  const { head: ownMetadata, body } = headAndBody(read, notes)
-  if (isNavigationFile(path, body)) return { kind: 'left out', reason: skipReasons.contents }
-  if (isPluginData(ownMetadata ?? noHead)) return { kind: 'left out', reason: skipReasons.drawings }
-  const classified = site?.place({ path, head: ownMetadata, body }) ?? {
-    head: ownMetadata ?? noHead,
+    return { kind: 'skipped', reason: skipReasons.noFrontMatter }
+  if (read.kind === 'broken' && read.exceedsLimit)
+    return { kind: 'unreadable', reason: read.reason }
+  const { metadata: ownMetadata, body } = splitMetadata(read, notes)
+  if (isNavigationFile(path, body)) return { kind: 'skipped', reason: skipReasons.contents }
+  if (isPluginData(ownMetadata ?? noMetadata))
+    return { kind: 'skipped', reason: skipReasons.drawings }
+  const classified = site?.classify({ path, metadata: ownMetadata, body }) ?? {
+    metadata: ownMetadata ?? noMetadata,
     kind: 'post',
     path,
   }
-  if (typeof classified === 'string') return { kind: 'left out', reason: classified }
-  if (text.trim() === '') return { kind: 'odd', reason: 'the file is empty' }
-  const evaluated = evaluateSource(path, classified.head, body, notes, site)
-  const fields = flattenFields(ownMetadata ?? noHead)
+  if (typeof classified === 'string') return { kind: 'skipped', reason: classified }
+  if (text.trim() === '') return { kind: 'unreadable', reason: 'the file is empty' }
+  const evaluated = evaluateSource(path, classified.metadata, body, notes, site)
+  const fields = flattenFields(ownMetadata ?? noMetadata)
   const original: OriginalPost = isRestFile
     ? { text: content, syntax: 'rest', fields }
     : { text: evaluated, syntax: isHtmlName(path) ? 'html' : 'markdown', fields }
@@ -137,24 +139,30 @@ function buildPost(
   site: Site | undefined,
   notes: Note[],
 ): Omit<MarkdownPost, 'original'> {
-  const { head, path, language } = classified
-  const plain = convertBody({ path: source.path, head, body: text }, notes, site)
-  const titled = extractTitle(head, plain) ?? deriveTitle(path, plain, notes)
+  const { metadata, path, language } = classified
+  const plain = convertBody({ path: source.path, metadata, body: text }, notes, site)
+  const titled = extractTitle(metadata, plain) ?? deriveTitle(path, plain, notes)
   const title = titleLine(titled.title, notes)
-  const status = resolveStatus(head, source.path, source.nowMs, notes)
-  const urls = derivePostPaths(head, path)
+  const status = resolveStatus(metadata, source.path, source.nowMs, notes)
+  const urls = derivePostPaths(metadata, path)
   const id = idFromPath(source.path)
-  const { publishedAt, dateSource, written } = resolvePostDate(head, path, status, source, notes)
-  const kind = isPage(head) ? 'page' : classified.kind
-  const byline = readByline(head)
+  const { publishedAt, dateSource, localTime } = resolvePostDate(
+    metadata,
+    path,
+    status,
+    source,
+    notes,
+  )
+  const kind = isPage(metadata) ? 'page' : classified.kind
+  const byline = readByline(metadata)
   const siteAuthor = byline === '' && kind === 'post' ? stripInlineHtml(site?.author ?? '') : ''
-  const explicit = { title, slug: urls.isExplicit ? urls.slug : '', written }
-  const url = urls.hasPermalink ? readPermalink(head) : (classified.address?.(explicit) ?? '')
-  const day = (written ?? publishedAt ?? '').slice(0, 10)
+  const explicit = { title, slug: urls.isExplicit ? urls.slug : '', localTime }
+  const url = urls.hasPermalink ? readPermalink(metadata) : (classified.buildUrl?.(explicit) ?? '')
+  const day = (localTime ?? publishedAt ?? '').slice(0, 10)
   // Blog-to-Markdown converters record the post's feed id as `guid`.
-  const guid = head.get('guid') ?? (status === 'published' ? site?.feedIdAt?.(url, day) : '')
+  const guid = metadata.get('guid') ?? (status === 'published' ? site?.buildFeedId?.(url, day) : '')
   const feedId = typeof guid === 'string' && guid.length <= limits.urlCharsMax ? oneLine(guid) : ''
-  const fields = flattenFields(head)
+  const fields = flattenFields(metadata)
   const inlineTags = site?.isVault === true ? findInlineTags(text) : []
   return {
     kind: 'post',
@@ -163,45 +171,49 @@ function buildPost(
       origin: source.path,
       title,
       body: withExternalLink(withEnclosure(titled.body, findEnclosure(fields)), fields),
-      summary: readSummary(head, notes),
-      ...importTags([...readTags(head), ...inlineTags, language ?? ''], notes),
+      summary: readSummary(metadata, notes),
+      ...importTags([...readTags(metadata), ...inlineTags, language ?? ''], notes),
       slug: urls.slug || slugify(title) || id.toLowerCase(),
-      isSlugStated: urls.isExplicit,
+      isSlugExplicit: urls.isExplicit,
       status,
-      ...readFlags(head),
+      ...readFlags(metadata),
       kind,
       author: formatByline(byline || siteAuthor),
-      ...(siteAuthor === '' ? {} : { isAuthorOfSite: true }),
+      ...(siteAuthor === '' ? {} : { isDefaultAuthor: true }),
       publishedAt,
       dateSource,
-      ...feedIdentity(feedId, readModifiedDate(head, source)),
+      ...feedIdentity(feedId, readModifiedDate(metadata, source)),
       aliases: urls.aliases.slice(0, limits.aliasesMax),
       notes,
     },
-    isSlugOfTitle: urls.slug === '',
-    picture: readLeadImage(head, titled.body),
-    oldAddress: urls.hasPermalink ? undefined : url,
+    isSlugFromTitle: urls.slug === '',
+    image: readLeadImage(metadata, titled.body),
+    oldUrl: urls.hasPermalink ? undefined : url,
     language,
   }
 }
 
 /** Obsidian plugins such as Excalidraw and Kanban store their data in notes. */
-const isPluginData = (head: MetadataTable): boolean =>
-  [...head.keys()].some((name) => /^[\w-]+-plugin$|^tldraw-file$/.test(name))
+const isPluginData = (metadata: MetadataTable): boolean =>
+  [...metadata.keys()].some((name) => /^[\w-]+-plugin$|^tldraw-file$/.test(name))
 
 /** Unreadable front matter may have marked the post as private, so the post becomes a draft that starts with it. */
-function headAndBody(read: FrontMatter, notes: Note[]): { head?: MetadataTable; body: string } {
+function splitMetadata(
+  read: FrontMatter,
+  notes: Note[],
+): { metadata?: MetadataTable; body: string } {
   if (read.kind === 'none') return read
-  if (read.kind === 'head') {
+  if (read.kind === 'metadata') {
     const kind = 'invalid YAML lines in front matter, read literally'
-    for (const line of read.odd ?? []) notes.push({ kind, text: truncate(oneLine(line), 100) })
+    for (const line of read.invalidLines ?? [])
+      notes.push({ kind, text: truncate(oneLine(line), 100) })
     return read
   }
   notes.push({ kind: 'posts with unreadable front matter, imported as drafts', text: read.reason })
   const [, line = ''] = /\btitle["']?[ \t]*[:=][ \t]*([^\n]{1,1000})/i.exec(read.source) ?? []
   const title = line.replace(/[,;\s]+$/, '').replace(/^(["'`])(.*)\1$/, '$2')
   return {
-    head: createMetadata({ title, draft: 'true' }),
+    metadata: createMetadata({ title, draft: 'true' }),
     body: `${codeBlock(read.source.trim(), '')}\n\n${read.body}`,
   }
 }
@@ -212,19 +224,19 @@ const isPandocFile = (path: string, site: Site | undefined): boolean =>
 /** The part of a source that reached readers: without template comments and hidden code cells, and with Liquid evaluated. */
 function evaluateSource(
   path: string,
-  head: MetadataTable,
+  metadata: MetadataTable,
   body: string,
   notes: Note[],
   site: Site | undefined,
 ): string {
   const text = stripTemplateComments(body, site?.isVault === true)
-  if (isPandocFile(path, site) && !isHtmlName(path)) return convertCodeCells(text, head, notes)
+  if (isPandocFile(path, site) && !isHtmlName(path)) return convertCodeCells(text, metadata, notes)
   if (site?.isLiquid !== true || !/\{[{%]/.test(text)) return text
-  return new LiquidScope({ page: head, site: site.values ?? noHead }).render(text)
+  return new LiquidScope({ page: metadata, site: site.values ?? noMetadata }).render(text)
 }
 
 function convertBody(
-  { path, head, body }: { path: string; head: MetadataTable; body: string },
+  { path, metadata, body }: { path: string; metadata: MetadataTable; body: string },
   notes: Note[],
   site: Site | undefined,
 ): string {
@@ -234,7 +246,7 @@ function convertBody(
   const tags = {
     isLiquid,
     hasTags: isLiquid || site?.hasTags === true,
-    values: { page: head, site: site?.values ?? noHead },
+    values: { page: metadata, site: site?.values ?? noMetadata },
   }
   const visible = applyFallbacks(body, isHtmlName(path) ? [] : codeRanges(body))
   const isHtml = isHtmlName(path) || (!isMarkdownName(path) && isAllTags(visible))
@@ -250,7 +262,7 @@ function convertBody(
     isVault ? stripObsidianSyntax(plain) : plain,
     hasWikiLinks ? undefined : isImagePath,
   )
-  const tagless = convertTemplateTags(linked, notes, { ...tags, hasBoxes: true })
+  const tagless = convertTemplateTags(linked, notes, { ...tags, hasCallouts: true })
   return convertDialect(convertCallouts(withCodeTitles(withCodeLanguages(tagless))), site?.dialect)
 }
 
@@ -266,8 +278,8 @@ interface Titled {
   readonly body: string
 }
 
-function extractTitle(head: MetadataTable, body: string): Titled | undefined {
-  const explicit = head.get('title')
+function extractTitle(metadata: MetadataTable, body: string): Titled | undefined {
+  const explicit = metadata.get('title')
   const heading = firstHeading(body)
   const title = typeof explicit === 'string' ? stripInlineHtml(explicit) : ''
   if (title === '') return heading
@@ -289,7 +301,7 @@ function deriveTitle(path: string, body: string, notes: Note[]): Titled {
   return { title, body }
 }
 
-function readSummary(head: MetadataTable, notes: Note[]): string {
+function readSummary(metadata: MetadataTable, notes: Note[]): string {
   for (const name of [
     'summary',
     'description',
@@ -300,7 +312,7 @@ function readSummary(head: MetadataTable, notes: Note[]): string {
     'subtitle',
     'subhead',
   ]) {
-    const value = head.get(name)
+    const value = metadata.get(name)
     if (typeof value !== 'string') continue
     const text = stripInlineHtml(value)
     if (Array.from(text).length > limits.summaryCharsMax) {
@@ -311,9 +323,13 @@ function readSummary(head: MetadataTable, notes: Note[]): string {
   return ''
 }
 
-function isPage(head: MetadataTable): boolean {
+function isPage(metadata: MetadataTable): boolean {
   // Bear has `is_page: true`.
-  return head.get('kind') === 'page' || head.get('type') === 'page' || isTrue(head.get('is_page'))
+  return (
+    metadata.get('kind') === 'page' ||
+    metadata.get('type') === 'page' ||
+    isTrue(metadata.get('is_page'))
+  )
 }
 
 /** Hashes a path into a ULID, so that a repeated import finds the post. NFC and NFD paths give the same id. */
@@ -339,7 +355,7 @@ const obsidianComment: BlockTags = { opens: /%%/g, closes: /%%/g }
  *     {::comment} … {:/comment}            kramdown
  *     %% … %%                              Obsidian
  *
- * Linear in the length of the text. Within code they stay.
+ * Runs in linear time. Within code they stay.
  *
  * @param isVault - an Obsidian vault: only there `%%` marks a comment.
  */
@@ -383,7 +399,7 @@ function titleAt(found: RegExpExecArray, text: string): Titled | undefined {
   return { title, body: rest }
 }
 
-/** Removes Markdown and tags from a heading; links and pictures become their text. */
+/** Removes Markdown and tags from a heading; links and images become their text. */
 function withoutMarkup(markdown: string): string {
   return markdown
     .replace(/!?\[([^\]]*)\]\([^)]*\)/g, '$1')

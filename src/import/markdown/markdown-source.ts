@@ -1,4 +1,4 @@
-/** The import source for a folder of Markdown files: each file is a post, with pictures beside it. */
+/** The import source for a folder of Markdown files: each file is a post, with images beside it. */
 
 import { createHash } from 'node:crypto'
 import { limits } from '../../kernel/limits.ts'
@@ -58,10 +58,10 @@ interface PlannedPost extends Pick<SourcePost, 'kind' | 'title' | 'slug'> {
 
 interface FolderContext extends TargetBlog {
   readonly files: SourceFolder
-  /** Undefined: no site generator was recognised. */
+  /** Undefined if no site generator was recognised. */
   readonly site: Site | undefined
   readonly listener: SourceListener
-  readonly habits: DateConventions
+  readonly conventions: DateConventions
 }
 
 export function markdownSource(
@@ -75,20 +75,20 @@ export function markdownSource(
     plan: async (listener, { nowMs, timeZone, importedSlug }) => {
       const site = await openSite(files)
       if (site !== undefined) {
-        const { origin, text } = site.seen
+        const { origin, text } = site.detection
         listener.noted(origin, { kind: 'site generator detected', text })
       }
       const inferred = await inferDateConventions(files)
       const zone = parseTimeZone(site?.zone) ?? inferred.zone
       const conventions = { ...inferred, zone: zone ?? timeZone }
-      const folder = { files, site, listener, nowMs, habits: conventions, importedSlug }
-      const { planned, leftOut } = await planPosts(folder, cachedCharsMax)
+      const folder = { files, site, listener, nowMs, conventions, importedSlug }
+      const { planned, skipped } = await planPosts(folder, cachedCharsMax)
       reportUnsupportedFiles(folder)
-      if (planned.length === 0 && leftOut === files.files.length) {
-        const origin = site?.seen.origin ?? pluralise(leftOut, 'file')
+      if (planned.length === 0 && skipped === files.files.length) {
+        const origin = site?.detection.origin ?? pluralise(skipped, 'file')
         listener.noted(origin, { kind: 'nothing found', text: explainEmptyImport(files, site) })
       }
-      const total = files.files.length - leftOut
+      const total = files.files.length - skipped
       return { total, timeZone: zone, posts: () => readPlannedPosts(folder, planned) }
     },
   }
@@ -97,18 +97,18 @@ export function markdownSource(
 /** Reports posts in formats that cannot be imported. */
 function reportUnsupportedFiles(folder: FolderContext): void {
   const { files, site, listener } = folder
-  const head = new Map([['title', 'any']])
-  for (const [path, format] of files.foreign) {
+  const metadata = new Map([['title', 'any']])
+  for (const [path, format] of files.unsupported) {
     if (format === drawing) reportSkipped(folder, path, skipReasons.drawings)
     // Most database files in a site contain no posts.
     if (format === database || format === drawing) continue
-    if (typeof site?.place({ path, head, body: 'any' }) === 'string') continue
+    if (typeof site?.classify({ path, metadata, body: 'any' }) === 'string') continue
     const text = `it is ${format}: convert it to Markdown, for example with pandoc`
-    listener.noted(path, { kind: 'skipped: unsupported formats', text, isLeftOut: true })
+    listener.noted(path, { kind: 'skipped: unsupported formats', text, isSkipped: true })
   }
   // CSV files in a generator's subfolders are its own data.
   for (const path of [...files.dataFiles].filter(isCsvName)) {
-    if (site !== undefined && (path === site.seen.origin || path.includes('/'))) continue
+    if (site !== undefined && (path === site.detection.origin || path.includes('/'))) continue
     const text = 'if it lists posts or subscribers, import it separately'
     listener.noted(path, { kind: 'CSV files that were not read', text })
   }
@@ -145,8 +145,8 @@ async function inferDateConventions(folder: SourceFolder): Promise<DateConventio
   return { zone: inferTimeZone(times), isDayFirst: firsts.size === 1 ? isDayFirst : undefined }
 }
 
-function explainEmptyImport({ files, foreign }: SourceFolder, site: Site | undefined): string {
-  const formats = [...new Set(foreign.values())].filter((item) => item !== drawing).join(', ')
+function explainEmptyImport({ files, unsupported }: SourceFolder, site: Site | undefined): string {
+  const formats = [...new Set(unsupported.values())].filter((item) => item !== drawing).join(', ')
   if (formats === database) {
     return "the posts are in an unsupported database: import the site's feed instead"
   }
@@ -168,22 +168,22 @@ function explainEmptyImport({ files, foreign }: SourceFolder, site: Site | undef
 async function planPosts(
   folder: FolderContext,
   cachedCharsMax: number,
-): Promise<{ readonly planned: readonly PlannedPost[]; readonly leftOut: number }> {
+): Promise<{ readonly planned: readonly PlannedPost[]; readonly skipped: number }> {
   const { files } = folder.files
   const found: PlannedPost[] = []
   let cachedChars = 0
-  let leftOut = 0
+  let skipped = 0
   for (const [index, file] of files.entries()) {
     folder.listener.read(index, files.length)
     const read = await readPost(folder, file)
-    if (read.kind === 'odd') folder.listener.failed(file.path, read.reason, read)
-    if (read.kind === 'left out') {
+    if (read.kind === 'unreadable') folder.listener.failed(file.path, read.reason, read)
+    if (read.kind === 'skipped') {
       reportSkipped(folder, file.path, read.reason)
-      leftOut += 1
+      skipped += 1
     }
     if (read.kind !== 'post') continue
     const { post, language } = read
-    const titleSlug = read.isSlugOfTitle
+    const titleSlug = read.isSlugFromTitle
       ? await slugFromTitle(post.title, post.id, folder.importedSlug)
       : ''
     const chars = post.body.length + read.original.text.length
@@ -205,13 +205,16 @@ async function planPosts(
   const planned = ranked.map((item) => ({ ...item, slug: claimSlug(item.slug, item.language) }))
   return {
     planned: planned.sort((a, b) => compareText(a.date, b.date) || compareText(a.path, b.path)),
-    leftOut,
+    skipped,
   }
 }
 
-async function isDuplicate(folder: SourceFolder, { path, twinOf }: SourceFile): Promise<boolean> {
-  if (twinOf === undefined) return false
-  const [one, other] = await Promise.all([folder.readText(path), folder.readText(twinOf)])
+async function isDuplicate(
+  folder: SourceFolder,
+  { path, duplicateOf }: SourceFile,
+): Promise<boolean> {
+  if (duplicateOf === undefined) return false
+  const [one, other] = await Promise.all([folder.readText(path), folder.readText(duplicateOf)])
   return one.kind === 'text' && other.kind === 'text' && one.text === other.text
 }
 
@@ -227,12 +230,12 @@ async function* readPlannedPosts(
     if (read.kind !== 'post') {
       folder.listener.failed(
         path,
-        read.kind === 'odd' ? read.reason : 'the file changed while it was read',
+        read.kind === 'unreadable' ? read.reason : 'the file changed while it was read',
       )
       continue
     }
     const { files, site } = folder
-    const { post, original, picture: image, oldAddress: oldUrl, inline } = read
+    const { post, original, image, oldUrl, inline } = read
     const notes = [...post.notes]
     const body = rewriteFileLinks(post.body, path, urls, notes)
     yield {
@@ -270,29 +273,29 @@ function withOldUrl(
 }
 
 async function readPost(
-  { files, site, nowMs, habits: conventions }: FolderContext,
+  { files, site, nowMs, conventions }: FolderContext,
   file: SourceFile,
 ): Promise<ReadFile | Exclude<ReadPost, MarkdownPost>> {
   const { path, problem } = file
-  if (await isDuplicate(files, file)) return { kind: 'left out', reason: skipReasons.copies }
-  if (problem !== undefined) return { kind: 'odd', reason: problem }
-  if (await hasRenderedOutput(files, path)) return { kind: 'left out', reason: skipReasons.sources }
+  if (await isDuplicate(files, file)) return { kind: 'skipped', reason: skipReasons.copies }
+  if (problem !== undefined) return { kind: 'unreadable', reason: problem }
+  if (await hasRenderedOutput(files, path)) return { kind: 'skipped', reason: skipReasons.sources }
   const source = await files.readText(path)
-  if (source.kind === 'odd') return source
+  if (source.kind === 'unreadable') return source
   const expanded = isNotebook(path)
     ? notebookToMarkdown(source.text)
     : await expandIncludes(files, path, await useFrozenOutput(files, path, source.text))
-  if (expanded === undefined) return { kind: 'odd', reason: 'not a valid Jupyter notebook' }
+  if (expanded === undefined) return { kind: 'unreadable', reason: 'not a valid Jupyter notebook' }
   const importsAllFiles = site !== undefined || files.files.length === 1
   if (!importsAllFiles && isRepositoryFile(path, expanded))
-    return { kind: 'left out', reason: skipReasons.outside }
+    return { kind: 'skipped', reason: skipReasons.outside }
   const inline = new InlineFiles()
   const text = inline.extract(expanded)
-  if (inline.tooLong !== undefined) return { kind: 'odd', reason: inline.tooLong }
+  if (inline.tooLong !== undefined) return { kind: 'unreadable', reason: inline.tooLong }
   const read = readMarkdownPost({ path, nowMs, ...conventions, ...source, text }, site)
   if (read.kind !== 'post') return read
   // Files in a fresh clone all have today's modification time, so the first commit is a better date.
-  const commits = read.post.dateSource === 'mtime' ? await files.commitsOf?.(path) : undefined
+  const commits = read.post.dateSource === 'mtime' ? await files.getCommitTimes?.(path) : undefined
   if (commits === undefined || commits.firstMs > nowMs) return { ...read, inline }
   return {
     ...read,
@@ -302,7 +305,7 @@ async function readPost(
 }
 
 function reportSkipped({ listener }: FolderContext, path: string, reason: string): void {
-  listener.noted(path, { kind: `skipped: ${reason}`, text: 'not imported', isLeftOut: true })
+  listener.noted(path, { kind: `skipped: ${reason}`, text: 'not imported', isSkipped: true })
 }
 
 /** R Markdown writes its rendered output next to the source. The output is imported instead. */

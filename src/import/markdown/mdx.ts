@@ -1,14 +1,14 @@
 /**
- * Converts MDX, Markdown with JavaScript modules and components, to Markdown. No code is run: text, pictures and links
+ * Converts MDX, Markdown with JavaScript modules and components, to Markdown. No code is run: text, images and links
  * in components are kept.
  *
  *     import map from './map.png'                ──▶  (nothing)
  *     <Image src={map} alt="A map" />            ──▶  ![A map](./map.png)
- *     <YouTube id="x" />                         ──▶  a link to the film
+ *     <YouTube id="x" />                         ──▶  a link to the video
  *     <Aside title="Mind">**All** of it</Aside>  ──▶  **Mind**, and its content
  *     <Counter client:load />                    ──▶  (nothing, and a note)
  *
- * Linear in the length of the text. `remark-mdx` throws on an invalid expression or an
+ * Runs in linear time. `remark-mdx` throws on an invalid expression or an
  * unclosed tag; here the rest of the text is kept.
  *
  * Source: mdxjs.com/docs/what-is-mdx, docs.astro.build/en/guides/integrations-guide/mdx.
@@ -43,7 +43,7 @@ interface OpenComponent {
   readonly parts: string[]
   readonly close: string
   /** A block-level callout, which becomes a blockquote. */
-  readonly isBox: boolean
+  readonly isCallout: boolean
 }
 
 /** React sites also allow JSX in `.md` files: `<span style={{ color: 'red' }}>`. */
@@ -51,7 +51,7 @@ export function hasJsx(text: string): boolean {
   return matchesOutsideCode(text, /<[a-z][\w.]*(?:\s[^<>{}]{0,1000})?\s[\w:-]+=\{/gi).length > 0
 }
 
-/** @param notes - receives the components that were left out. */
+/** @param notes - receives the components that were skipped. */
 export function convertMdx(text: string, notes: Note[]): string {
   const files = new Map<string, string>()
   const plain = replaceOutside(text, fencedRanges(text), moduleLine, ([line]) => {
@@ -112,8 +112,8 @@ function withoutTags(text: string, files: ReadonlyMap<string, string>, notes: No
       if (replacement === '') noteSkipped(tag, notes)
       parts().push(replacement)
     } else if (open.length < openTagsMax) {
-      const isBox = calloutName.test(tag.name) && lineStart !== undefined
-      open.push({ name: tag.name, parts: [replacement], close, isBox })
+      const isCallout = calloutName.test(tag.name) && lineStart !== undefined
+      open.push({ name: tag.name, parts: [replacement], close, isCallout })
     }
   }
   parts().push(text.slice(at))
@@ -135,7 +135,7 @@ function closeUntil(name: string, open: OpenComponent[], output: string[]): void
   for (let last = open.pop(); last !== undefined; last = open.pop()) {
     const into = open.at(-1)?.parts ?? output
     const content = dedent(last.parts.join(''))
-    into.push(last.isBox ? asQuotation(content) : content, last.close)
+    into.push(last.isCallout ? asQuotation(content) : content, last.close)
     if (last.name === name) return
   }
 }
@@ -212,7 +212,7 @@ function noteSkipped({ name }: JsxTag, notes: Note[]): void {
 
 interface JsxTag {
   readonly name: string
-  /** Offset behind its `>`. */
+  /** Offset after its `>`. */
   readonly end: number
   readonly isClosing: boolean
   /** `<Name />` */
@@ -229,7 +229,7 @@ const charsMax = 10_000
 /**
  * Reads one JSX tag; expressions in braces are not parsed.
  *
- * @param at - offset of its `<`. @returns undefined where there is no tag.
+ * @param at - offset of its `<`. @returns undefined if there is no tag.
  */
 function readTag(text: string, at: number): JsxTag | undefined {
   const [opening, slash = '', name = ''] =

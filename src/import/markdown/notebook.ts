@@ -47,8 +47,8 @@ function parseCell(
 }
 
 /** @param notes - receives a note if cell output is missing, because the code is not executed. */
-export function convertCodeCells(text: string, head: MetadataTable, notes: Note[]): string {
-  const execute = head.get('execute')
+export function convertCodeCells(text: string, metadata: MetadataTable, notes: Note[]): string {
+  const execute = metadata.get('execute')
   const areHidden =
     (isTable(execute) && execute.get('echo') === 'false') ||
     /opts_chunk\$set\([^)]*\becho\s*=\s*F/.test(text)

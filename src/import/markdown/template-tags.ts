@@ -4,11 +4,11 @@
  *     {{< figure src="a.png" caption="A map" >}}   ──▶  ![A map](a.png)
  *     {% highlight ruby %} … {% endhighlight %}    ──▶  ```ruby … ```
  *     [b]({{< ref "b.md" >}})  [b]({% post_url b %}) ──▶  [b](b.md): `file-links.ts` finds the post
- *     {{ youtube(id="x") }}                        ──▶  a link to the film
+ *     {{ youtube(id="x") }}                        ──▶  a link to the video
  *     {% image "a.png", "A map" %}                 ──▶  ![A map](a.png)
  *     {{< chart 5 >}}                              ──▶  <!-- {{< chart 5 >}} -->, and a note
  *
- * Linear in the length of the text. Tags within code stay.
+ * Runs in linear time. Tags within code stay.
  *
  * Not here: what a single tag displays (`tag-content.ts`, `theme-tags.ts`), Liquid's logic (`liquid.ts`).
  *
@@ -68,7 +68,7 @@ export interface TemplateOptions {
   /** Whether the generator processes `{% … %}`. If not, such a tag may be literal text. */
   readonly hasTags?: boolean
   /** Whether to emit `:::` blocks for `callouts.ts`. If not, only a callout's text is kept. */
-  readonly hasBoxes?: boolean
+  readonly hasCallouts?: boolean
   /** The front matter and the site's configuration, for `{{ page.title }}` of Liquid and `{{< param title >}}` of Hugo. */
   readonly values?: LiquidValues
 }
@@ -216,10 +216,17 @@ function evaluateOutput(
 
 /** Returns the replacement for a tag, or undefined to leave it unchanged. */
 function convertTag(tag: Tag, conversion: Conversion): string | undefined {
-  const { text, notes, closed, isLiquid = false, hasTags = isLiquid, hasBoxes = false } = conversion
+  const {
+    text,
+    notes,
+    closed,
+    isLiquid = false,
+    hasTags = isLiquid,
+    hasCallouts = false,
+  } = conversion
   const { name, start } = tag
   if (name === '') return evaluateOutput(tag, conversion)
-  const box = hasBoxes ? convertCalloutTag(tag, conversion) : undefined
+  const box = hasCallouts ? convertCalloutTag(tag, conversion) : undefined
   if (box !== undefined) return box
   const replacement = knownTagText(name, tag.rest, tag.canBeBlock && closed.has(name))
   const isInUrl = /(?:\]\(|\b(?:src|href)=["'])$/.test(text.slice(Math.max(0, start - 7), start))

@@ -177,7 +177,7 @@ function foldTitle(args: string): string {
 /*
  * Converts Jekyll theme includes whose output can be inferred from their name and arguments.
  *
- *     {% include youtube.html id="x" %}                  ──▶  a link to the film
+ *     {% include youtube.html id="x" %}                  ──▶  a link to the video
  *     {% include video id="x" provider="vimeo" %}        ──▶  the same
  *     {% include tip.html content="Bring salt." %}       ──▶  Bring salt.
  */

@@ -36,7 +36,7 @@ function toMarkdownFile(
   folder = '',
 ): readonly [name: string, text: string] {
   const field = (name: string): string => asString(post[name])
-  const head = {
+  const metadata = {
     title: field('title'),
     slug: field('slug'),
     date: field('created'),
@@ -44,5 +44,8 @@ function toMarkdownFile(
     tags: asArray(post['tags']).map(asString),
     status,
   }
-  return [`${folder}${field('id')}.md`, `---json\n${JSON.stringify(head)}\n---\n${field('body')}`]
+  return [
+    `${folder}${field('id')}.md`,
+    `---json\n${JSON.stringify(metadata)}\n---\n${field('body')}`,
+  ]
 }

@@ -67,7 +67,7 @@ async function* readRecords(
   for await (const chunk of createReadStream(path, { highWaterMark: 262_144 })) {
     const part = chunk as Uint8Array
     const read = rest + decoder.decode(part, { stream: true })
-    // A carriage return at the end may belong to the next line feed.
+    // A carriage return at the end may belong to the next newline.
     const end = read.endsWith('\r') ? read.length - 1 : read.length
     const newLines = read.slice(0, end).split(/\r\n?|\n/)
     rest = (newLines.pop() ?? '') + read.slice(end)
@@ -111,7 +111,7 @@ function toOldPost(parts: readonly EntryPart[], zone: string): OldRecord {
   const post: OldPost = {
     guid: url || basename || `${field(head, 'TITLE')} ${localTime ?? ''}`.trim(),
     feedId: field(head, 'UNIQUE URL'),
-    address: url,
+    link: url,
     title: field(head, 'TITLE'),
     text: plain(partText('BODY')) + (more === '' ? '' : `<!--more-->\n\n${plain(more)}`),
     isMarkdown,

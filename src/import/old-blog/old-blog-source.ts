@@ -104,7 +104,7 @@ async function firstPass(
     if (part.kind === 'post') await planPost(part.post)
     else if (part.kind === 'shared') plan.addShared(part.key, part.html)
     else if (part.kind === 'author') plan.addAuthor(part)
-    else if (part.kind === 'site') plan.addSite(part.address, part.isExact)
+    else if (part.kind === 'site') plan.addSite(part.link, part.isExact)
     else if (part.kind === 'file') {
       plan.addFile(part.file)
       const text = `comments: ${part.file.commentsCount}`
@@ -153,7 +153,7 @@ async function* readPosts(
     isUpload: (target) => isUpload(target, plan),
     find: async (target) => (uploads === undefined ? undefined : await findUpload(uploads, target)),
     fetched: options.fetched,
-    address: plan.site,
+    link: plan.site,
   }
   let number = 0
   for await (const part of records) {
@@ -162,10 +162,10 @@ async function* readPosts(
     const inline = new InlineFiles()
     const text = inline.extract(part.post.text)
     const post = readPost({ ...part.post, text }, names, plan, options.html)
-    const { comments = [], commentsLeftOut = 0, customFields = [], isMarkdown = false } = part.post
-    if (commentsLeftOut > 0) {
+    const { comments = [], skippedComments = 0, customFields = [], isMarkdown = false } = part.post
+    if (skippedComments > 0) {
       const mib = limits.wxrCommentsCharsMax / 1_048_576
-      const text = `${commentsLeftOut} of its comments exceeded the limit of ${mib} MiB per post`
+      const text = `${skippedComments} of its comments exceeded the limit of ${mib} MiB per post`
       listener.noted(post.origin, { kind: 'skipped: comments beyond the per-post limit', text })
     }
     yield {
@@ -203,7 +203,7 @@ export async function openUploads(
   return undefined
 }
 
-/** @param target - the file's address on the old site. */
+/** @param target - the file's URL on the old site. */
 async function findUpload(
   uploads: Uploads,
   target: string,
@@ -217,6 +217,6 @@ async function findUpload(
   if (found.byteLength > limits.mediaBytesMax) return 'too large'
   return {
     ...(await importedFile(found, contentType)),
-    formerly: [stripThumbnailSuffix(extractPath(target))],
+    oldPaths: [stripThumbnailSuffix(extractPath(target))],
   }
 }

@@ -13,13 +13,13 @@ export type OldStatus =
   | 'draft'
   | 'scheduled'
   | 'private'
-  | 'waiting for review'
+  | 'pending'
   | 'expired'
   /** The source contains only an excerpt. */
-  | 'cut off'
-  | 'in the trash'
+  | 'truncated'
+  | 'trashed'
   /** Created by opening the editor, but never saved. */
-  | 'never written'
+  | 'auto-draft'
   | 'other'
 
 /** A timestamp in whichever forms the source provides. */
@@ -63,8 +63,8 @@ export interface OldPost {
   readonly feedId?: string
   /** The numeric id, as in `?p=42`. */
   readonly number?: string
-  readonly address?: string
-  readonly otherAddress?: string
+  readonly link?: string
+  readonly alternateUrl?: string
   readonly slug?: string
   /** `post` (the default), `page` or a custom post type. */
   readonly type?: string
@@ -88,12 +88,12 @@ export interface OldPost {
   readonly terms?: readonly OldTerm[]
   readonly comments?: readonly OldComment[]
   /** The number of comments dropped because of the size limit. */
-  readonly commentsLeftOut?: number
+  readonly skippedComments?: number
   /** Whether a person edited it. Plugins also store form submissions and orders as posts. */
   readonly isEdited?: boolean
   readonly formerSlugs?: readonly string[]
   /** The attachment id of the featured image. */
-  readonly pictureNumber?: string
+  readonly featuredImageId?: string
   /** The block editor's footnotes, as JSON. */
   readonly footnotes?: string
   readonly customFields?: readonly SourceField[]
@@ -110,7 +110,7 @@ export interface OldFile extends OldImage {
   /** The numeric id of the post it is attached to. */
   readonly post: string
   /** The URL of the attachment page. */
-  readonly address: string
+  readonly link: string
   readonly commentsCount: number
 }
 
@@ -127,7 +127,7 @@ export type OldRecord =
       readonly isGuest?: boolean
     }
   /** The old site's URL. Empty if the record was some other site-level field. */
-  | { readonly kind: 'site'; readonly address: string; readonly isExact?: boolean }
+  | { readonly kind: 'site'; readonly link: string; readonly isExact?: boolean }
 
 /**
  * Converts ordinary HTML to WordPress's convention: newlines become spaces, and a double `<br>` becomes a blank line.

@@ -6,7 +6,7 @@
  *     [et_pb_button button_text="Buy" button_url="/shop"]    ──▶  a link
  *     [su_button url="/shop"]Buy[/su_button]                 ──▶  the same
  *     [su_quote cite="Ada"]Words[/su_quote]                  ──▶  a quotation, with its author
- *     [vc_single_image image="42"]                           ──▶  the picture
+ *     [vc_single_image image="42"]                           ──▶  the image
  *     [contact-form-7 id="7" title="Write to us"]            ──▶  (nothing)
  *
  * `[sic]` and `[x = 5]` are ordinary text.
@@ -20,7 +20,7 @@ import { replaceEnclosed } from '../text/fences.ts'
 export interface PluginShortcodes {
   readonly html: string
   /** The names of the removed shortcodes. */
-  readonly gone: readonly string[]
+  readonly removedNames: readonly string[]
 }
 
 const tagSource = String.raw`(\[?)\[(\/?)([a-z][\w-]{1,40})((?:\s[^[\]]*)?)\/?\]`
@@ -87,7 +87,7 @@ export function convertPluginShortcodes(html: string, findImages: FindImages): P
     if (removed === 0) return run
     return removed > 1 || content.includes('<p>') ? `\n\n${content.trim()}\n\n` : content
   })
-  return { html: rendered, gone: [...removedNames] }
+  return { html: rendered, removedNames: [...removedNames] }
 }
 
 const tagWithAttributes = /\[([a-z][\w-]{1,40})(\s[^[\]]{1,4000})\]/gi

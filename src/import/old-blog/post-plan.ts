@@ -23,11 +23,11 @@ const captionCharsMax = 400
 
 /** Receives records in the order of the file, so that every run gives the same ids and slugs. */
 export class PostPlan {
-  /** The old site's address; empty where the export names none. */
+  /** The old site's URL; empty if the export names none. */
   site = ''
   /** Hosts of the old site, without `www.`. */
   readonly hosts: Set<string> = new Set()
-  /** Old addresses of posts → new paths. */
+  /** Old URLs of posts → new paths. */
   readonly paths: Map<string, string> = new Map()
   /** Attachment pages → their file. */
   readonly files: Map<string, string> = new Map()
@@ -36,7 +36,7 @@ export class PostPlan {
   /** Display names of authors without an account, keyed by term slug. */
   readonly guests: Map<string, string> = new Map()
   /** Keyed by attachment id. */
-  readonly pictures: Map<string, OldImage> = new Map()
+  readonly images: Map<string, OldImage> = new Map()
   /** Ids of attachments, by the post that they belong to. */
   readonly imagesByPost: Map<string, string[]> = new Map()
   /** Reusable blocks keyed by id, and tables keyed by `tableKey`. */
@@ -60,12 +60,12 @@ export class PostPlan {
     else if (name !== '') this.authors.set(login, name)
   }
 
-  addFile({ number, url, alt, caption, post, address }: OldFile): void {
+  addFile({ number, url, alt, caption, post, link: address }: OldFile): void {
     if (url === '') return
     const [altText, captionText] = [alt, caption].map((html) =>
       truncate(htmlToLine(html), captionCharsMax),
     )
-    this.pictures.set(number, { url, alt: altText ?? '', caption: captionText ?? '' })
+    this.images.set(number, { url, alt: altText ?? '', caption: captionText ?? '' })
     const siblings = this.imagesByPost.get(post)
     if (siblings === undefined) this.imagesByPost.set(post, [number])
     else siblings.push(number)
@@ -124,7 +124,7 @@ export function deriveIdAndSlug(post: OldPost): IdAndSlug {
   return { id, slug: explicitSlug(post) || slugify(htmlToLine(post.title)) || id.toLowerCase() }
 }
 
-const getSourceKey = ({ guid, address: url }: OldPost): string => guid || url || ''
+const getSourceKey = ({ guid, link: url }: OldPost): string => guid || url || ''
 const getFallbackKey = ({ number = '', title, published }: OldPost): readonly string[] => [
   number,
   title,
@@ -143,7 +143,7 @@ export function listAliases(post: OldPost): readonly string[] {
     aliases.add(`?p=${number}`)
     if (type === 'page') aliases.add(`?page_id=${number}`)
   }
-  for (const url of [post.address, post.otherAddress, post.guid]) {
+  for (const url of [post.link, post.alternateUrl, post.guid]) {
     if (url === undefined) continue
     const query = extractIdQuery(url)
     if (query !== undefined) aliases.add(query)

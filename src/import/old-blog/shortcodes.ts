@@ -1,7 +1,7 @@
 /**
  * Converts WordPress's shortcodes, `[name key="value"]…[/name]`, for captions, galleries, players and code to HTML.
  *
- * Linear in the length of the text (`replaceEnclosed`). Not here: those of plugins (`plugin-shortcodes.ts`).
+ * Runs in linear time (`replaceEnclosed`). Not here: those of plugins (`plugin-shortcodes.ts`).
  */
 
 import { limits } from '../../kernel/limits.ts'

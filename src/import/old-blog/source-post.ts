@@ -26,8 +26,8 @@ export function getSkipReason(post: OldPost): string | undefined {
   if (type !== 'post' && type !== 'page' && !isCustomContent(post)) {
     return `skipped: items that are not posts: ${truncate(type, 40)}`
   }
-  if (status === 'in the trash') return 'skipped: posts in the trash'
-  return status === 'never written' ? 'skipped: auto-drafts' : undefined
+  if (status === 'trashed') return 'skipped: posts in the trash'
+  return status === 'auto-draft' ? 'skipped: auto-drafts' : undefined
 }
 
 /**
@@ -35,10 +35,10 @@ export function getSkipReason(post: OldPost): string | undefined {
  * Form submissions, orders and settings lack one or the other.
  */
 function isCustomContent(post: OldPost): boolean {
-  const { type = '', status = 'other', address: url = '', terms = [], isEdited, text } = post
+  const { type = '', status = 'other', link: url = '', terms = [], isEdited, text } = post
   const hasName = !/^$|[?&;](?:post_type|p)=/.test(url)
   return (
-    (['draft', 'waiting for review', 'scheduled'].includes(status) ||
+    (['draft', 'pending', 'scheduled'].includes(status) ||
       (hasName && ['published', 'private'].includes(status))) &&
     !/^wp_|^nav_menu|template|layout|library|header|footer/.test(type) &&
     (terms.length > 0 || isEdited === true) &&
@@ -47,9 +47,9 @@ function isCustomContent(post: OldPost): boolean {
 }
 
 /** Returns a label that identifies the post in the report. */
-export function describePost(post: Pick<OldPost, 'title' | 'number' | 'address'>): string {
+export function describePost(post: Pick<OldPost, 'title' | 'number' | 'link'>): string {
   const title = truncate(oneLine(htmlToLine(post.title)), 60) || 'untitled'
-  const id = post.number || (title === 'untitled' ? (post.address ?? '') : '')
+  const id = post.number || (title === 'untitled' ? (post.link ?? '') : '')
   return id === '' ? `"${title}"` : `"${title}" (${id})`
 }
 
@@ -69,12 +69,12 @@ export function readPost(
     text,
     {
       html,
-      featured: plan.pictures.get(post.pictureNumber ?? ''),
+      featured: plan.images.get(post.featuredImageId ?? ''),
       footnotes: post.footnotes ?? '',
-      pictures: ({ ids, post: parentNumber = postNumber, without = [] }) =>
+      images: ({ ids, post: parentNumber = postNumber, without = [] }) =>
         (ids.length > 0 || parentNumber === '' ? ids : (plan.imagesByPost.get(parentNumber) ?? []))
           .filter((item) => !without.includes(item))
-          .flatMap((item) => plan.pictures.get(item) ?? [])
+          .flatMap((item) => plan.images.get(item) ?? [])
           .filter(({ url }) => isImagePath(extractPath(url))),
       shared: plan.shared,
       isMarkdown,
@@ -94,7 +94,7 @@ export function readPost(
     notes,
     plan.paths.get(aliases[0] ?? ''),
   )
-  const key = post.guid || post.address || ''
+  const key = post.guid || post.link || ''
   return {
     id,
     ...(!globalKey.test(key) && { localKey: key }),
@@ -104,7 +104,7 @@ export function readPost(
     summary: truncate(excerpt || teaser, limits.summaryCharsMax),
     ...readTags(post, notes),
     slug,
-    isSlugStated: (post.slug ?? '') !== '',
+    isSlugExplicit: (post.slug ?? '') !== '',
     status,
     kind: post.type === 'page' ? 'page' : 'post',
     author: formatByline(byline),
@@ -142,10 +142,10 @@ function joinCoAuthors(authors: readonly OldTerm[], plan: PostPlan): string {
 /** Report labels for the non-public statuses that become drafts. */
 const draftReasons: Readonly<Partial<Record<OldStatus, string>>> = {
   scheduled: 'scheduled posts (their date is kept)',
-  'cut off': 'posts truncated in the feed',
+  truncated: 'posts truncated in the feed',
   private: 'private posts',
   expired: 'expired posts',
-  'waiting for review': 'posts pending review',
+  pending: 'posts pending review',
 }
 
 function resolveStatus(post: OldPost, notes: Note[]): 'draft' | 'published' {
@@ -166,10 +166,7 @@ function resolveStatus(post: OldPost, notes: Note[]): 'draft' | 'published' {
 export const isTag = ({ taxonomy = '' }: OldTerm): boolean =>
   /^$|(?:^|[_-])(?:cats?|category|categories|tags?)$/.test(taxonomy)
 
-function readTags(
-  { type = 'post', address: url = '', terms = [] }: OldPost,
-  notes: Note[],
-): Tagged {
+function readTags({ type = 'post', link: url = '', terms = [] }: OldPost, notes: Note[]): Tagged {
   for (const term of terms) {
     if (isTag(term)) continue
     const kind = `skipped: terms of other taxonomies: ${truncate(term.taxonomy ?? '', 40)}`
@@ -225,7 +222,7 @@ function resolveDate(
   return { publishedAt: local ?? noDate, dateSource: 'stated' }
 }
 
-/** @param note - receives what was left out or changed. */
+/** @param note - receives what was skipped or changed. */
 export function* readComments(
   comments: readonly OldComment[],
   post: Pick<SourcePost, 'id' | 'publishedAt'>,

@@ -22,7 +22,7 @@ export interface BodyOptions {
   readonly featured: OldImage | undefined
   /** The block editor's footnotes as JSON, or an empty string. */
   readonly footnotes: string
-  readonly pictures: FindImages
+  readonly images: FindImages
   readonly shared: SharedBlocks
   /** Whether the body is already Markdown, as in some other CMSs. */
   readonly isMarkdown: boolean
@@ -52,13 +52,13 @@ export function convertWordPressBody(
 /** Plain HTML, without shortcodes and block comments, and with all paragraphs. */
 function toHtml(text: string, options: BodyOptions, notes: Note[]): string {
   const expanded = withTables(withFootnotes(convertCodeShortcodes(text)), options.shared)
-  const known = shortcodesToHtml(expanded, options.pictures)
-  const { html, gone } = convertPluginShortcodes(known, options.pictures)
-  if (gone.includes('gallery')) {
+  const known = shortcodesToHtml(expanded, options.images)
+  const { html, removedNames } = convertPluginShortcodes(known, options.images)
+  if (removedNames.includes('gallery')) {
     const text = 'in Tools → Export, choose "All content" instead of "Posts"'
     notes.push({ kind: 'galleries whose images are not in the export', text })
   }
-  const others = gone.filter((name) => name !== 'gallery')
+  const others = removedNames.filter((name) => name !== 'gallery')
   if (others.length > 0) {
     notes.push({
       kind: 'plugin shortcodes reduced to their text',
@@ -158,7 +158,7 @@ function findCodeRanges(html: string): readonly Range[] {
   return ranges
 }
 
-/** @param json - the block editor's footnotes; empty where there are none. */
+/** @param json - the block editor's footnotes; empty if there are none. */
 function footnotesHtml(json: string, notes: Note[]): string {
   if (json === '' || json === '[]') return ''
   const items = asArray(tryParseJson(json)).flatMap((item) => {
@@ -185,7 +185,7 @@ const listHtml = (items: readonly string[]): string => `\n<hr />\n<ol>${items.jo
  *     <!-- wp:paragraph --><p>…</p><!-- /wp:paragraph -->      removed
  *     <!-- wp:block {"ref":42} /-->                            the text of the pattern 42
  *     <!-- wp:social-link {"url":"https://…"} /-->             a link
- *     <!-- wp:latest-posts /-->                                left out, with a note
+ *     <!-- wp:latest-posts /-->                                skipped, with a note
  *
  * Source: wordpress-develop src/wp-includes/class-wp-block-parser.php.
  */

@@ -6,12 +6,12 @@ import { escapeText, linkHtml } from '../html/escape-html.ts'
 
 /** Definitions that inline markup can refer to. */
 export interface References {
-  /** Names in lower case → addresses. */
+  /** Names in lower case → URLs. */
   readonly links: ReadonlyMap<string, string>
   /** Anonymous link targets, in order. */
-  readonly nameless: string[]
+  readonly anonymous: string[]
   /** The HTML for each `|name|` substitution. */
-  readonly replaced: ReadonlyMap<string, string>
+  readonly substitutions: ReadonlyMap<string, string>
   /** The counter for auto-numbered footnotes. */
   readonly counter: { notes: number }
 }
@@ -70,14 +70,14 @@ function markHtml(
   }
   if (note !== undefined)
     return footnoteStart + footnoteLabel(note, references.counter) + footnoteEnd
-  if (name !== undefined) return references.replaced.get(name)
+  if (name !== undefined) return references.substitutions.get(name)
   if (strong !== undefined) return `<strong>${inner(strong)}</strong>`
   if (em !== undefined) return `<em>${inner(em)}</em>`
   if (url !== undefined) return linkHtml(url)
   if (word !== undefined) {
     const isAnonymous = tail === '__'
     const target = isAnonymous
-      ? references.nameless.shift()
+      ? references.anonymous.shift()
       : references.links.get(word.toLowerCase())
     return target === undefined ? undefined : linkHtml(target, word)
   }
@@ -100,7 +100,7 @@ function phraseLink(content: string, mark: string, references: References): stri
   if (target !== '' && !isName) return linkHtml(target.replace(/\s+/g, ''), named)
   const url =
     mark === '__' && !isName
-      ? references.nameless.shift()
+      ? references.anonymous.shift()
       : references.links.get((isName ? target.slice(0, -1) : named).toLowerCase())
   return linkHtml(url ?? '', named)
 }

@@ -68,23 +68,26 @@ function extractMetadata(text: string): { head: readonly string[]; title: string
 
 function collectReferences(text: string): References {
   const links = new Map<string, string>()
-  const nameless: string[] = []
+  const anonymous: string[] = []
   for (const [, name = '', value = ''] of text.matchAll(
     /^ *\.\. _(`[^`\n]+`|(?:[^:\n\\]|\\.|:(?! ))+):(?: +|\n +)(\S.*)$/gm,
   )) {
     const plain = name.replace(/[`\\]/g, '').toLowerCase()
     const url = value.trim().replace(/\\(.)/g, '$1')
-    if (plain === '_') nameless.push(url)
+    if (plain === '_') anonymous.push(url)
     else links.set(plain, url)
   }
-  for (const [, url = ''] of text.matchAll(/^ *__ (\S+)$/gm)) nameless.push(url)
+  for (const [, url = ''] of text.matchAll(/^ *__ (\S+)$/gm)) anonymous.push(url)
   const counter = { notes: 0 }
-  const replaced = new Map<string, string>()
-  const known = { links, nameless: [], replaced, counter }
+  const substitutions = new Map<string, string>()
+  const known = { links, anonymous: [], substitutions, counter }
   for (const [, name = '', kind, value = ''] of text.matchAll(
     /^ *\.\. \|([^|\n]+)\| (replace|image):: *(.*)$/gm,
   )) {
-    replaced.set(name, kind === 'image' ? imageHtml(value.trim(), name) : inlineHtml(value, known))
+    substitutions.set(
+      name,
+      kind === 'image' ? imageHtml(value.trim(), name) : inlineHtml(value, known),
+    )
   }
-  return { links, nameless, replaced, counter }
+  return { links, anonymous, substitutions, counter }
 }

@@ -55,7 +55,7 @@ export interface ImportReport extends ImportCounts {
   /** Published posts whose date was taken from the path, or from the file's time. */
   readonly datesFromPath: number
   readonly datesFromFile: number
-  /** Pictures and other files that were stored. */
+  /** Images and other files that were stored. */
   readonly files: number
   /** Saves that left a conflict with an edit made in the blog. */
   readonly conflicts: number
@@ -194,8 +194,8 @@ class Run {
     this.#clock = clock
     this.#render = render
     this.#tally = new ReportBuilder(listener)
-    const isOver = (): boolean => this.#stoppedBy !== undefined
-    this.#target = new ImportTarget(blog, clock, { name, folder, isDryRun, isOver })
+    const isStopped = (): boolean => this.#stoppedBy !== undefined
+    this.#target = new ImportTarget(blog, clock, { name, folder, isDryRun, isStopped })
   }
 
   async run(source: ImportSource): Promise<ImportReport> {
@@ -282,16 +282,16 @@ class Run {
     const fields = toStoredFields(post, resolved.body)
     const stored = await this.#target.saveFiles(resolved.files)
     this.#tally.counts.files += stored
-    const { id, namesake, outcome, isConflict } = await this.#target.savePost(post, fields)
+    const { id, collidingTitle, outcome, isConflict } = await this.#target.savePost(post, fields)
     const comments = item.comments?.(id)
     if (comments !== undefined) await this.#importComments({ ...post, id }, comments)
     // Counted after its comments: a post that fails there counts as failed only.
     this.#tally.counts[outcome] += 1
     for (const note of await this.#check(item, resolved)) this.#tally.noted(post.origin, note)
     if (outcome === 'unchanged') return
-    if (namesake !== undefined) {
+    if (collidingTitle !== undefined) {
       const kind = 'imported as separate posts, because a different post has the same path or id'
-      this.#tally.noted(post.origin, { kind, text: `"${namesake}" was not changed` })
+      this.#tally.noted(post.origin, { kind, text: `"${collidingTitle}" was not changed` })
     }
     if (post.dateSource === 'path') this.#tally.counts.datesFromPath += 1
     if (post.dateSource === 'mtime') this.#tally.counts.datesFromFile += 1

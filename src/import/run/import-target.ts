@@ -40,7 +40,7 @@ export interface SaveOutcome {
 export interface SavedPost extends SaveOutcome {
   readonly id: string
   /** The title of the unrelated post that already had this new post's key. */
-  readonly namesake?: string | undefined
+  readonly collidingTitle?: string | undefined
 }
 
 interface TargetOptions {
@@ -48,7 +48,7 @@ interface TargetOptions {
   readonly folder: string | undefined
   readonly isDryRun: boolean
   /** Once true, failed requests are not retried. */
-  readonly isOver: () => boolean
+  readonly isStopped: () => boolean
 }
 
 /** Every method may throw a StoreError, and may be repeated. */
@@ -68,11 +68,11 @@ export class ImportTarget {
   #interrupted: Promise<boolean> | undefined
   #begun: Promise<unknown> | undefined
 
-  constructor(blog: Blog, clock: Clock, { name, folder, isDryRun, isOver }: TargetOptions) {
+  constructor(blog: Blog, clock: Clock, { name, folder, isDryRun, isStopped }: TargetOptions) {
     this.#folder = folder
     this.#blog = blog
     this.#isDryRun = isDryRun
-    this.#withRetry = (operation) => retryWhileBusy(clock, operation, isOver)
+    this.#withRetry = (operation) => retryWhileBusy(clock, operation, isStopped)
     this.#entry = createLogEntry(blog, clock, name, folder)
   }
 
@@ -90,13 +90,13 @@ export class ImportTarget {
     return this.#serially(async () => {
       const before = this.#stored.size
       for (const file of files) {
-        const { hash, name, contentType, formerly = [] } = file
+        const { hash, name, contentType, oldPaths = [] } = file
         if (!this.#stored.has(hash) && !this.#isDryRun) {
           const bytes = await file.bytes()
           await this.write(({ media }) => media.put({ bytes, name, contentType, by }))
         }
         this.#stored.add(hash)
-        const fresh = formerly.filter((path) => !this.#redirected.has(`${hash} ${path}`))
+        const fresh = oldPaths.filter((path) => !this.#redirected.has(`${hash} ${path}`))
         if (fresh.length > 0) await this.write(({ media }) => media.lead(hash, fresh))
         for (const path of fresh) this.#redirected.add(`${hash} ${path}`)
       }
@@ -106,16 +106,17 @@ export class ImportTarget {
 
   /** @param wanted - the post's normalised fields. */
   async savePost(post: SourcePost, wanted: PostFields): Promise<SavedPost> {
-    let namesake: string | undefined
+    let collidingTitle: string | undefined
     for (let number = 0; number < collisionsMax; number++) {
       const id = numberedId(post.id, number)
       const existing = this.#isDryRun
         ? ((await this.storedPost(id)) ?? 'created')
         : await this.#create(id, wanted)
-      if (existing === 'created') return { id, namesake, outcome: 'created', isConflict: false }
+      if (existing === 'created')
+        return { id, collidingTitle, outcome: 'created', isConflict: false }
       const result = await this.#update(post, wanted, existing, number)
       if (result === 'unrelated') {
-        namesake ??= existing?.title
+        collidingTitle ??= existing?.title
         continue
       }
       if (this.#isDryRun) this.#known.add(id)
@@ -288,11 +289,11 @@ function isSame(a: PostFields, b: PostFields): boolean {
  */
 function keepGuesses(post: SourcePost, wanted: PostFields, existing: PostFields): PostFields {
   const base = (slug: string): string => slug.replace(/-\d+$/, '')
-  const keepsSlug = !post.isSlugStated && base(wanted.slug) === base(existing.slug)
+  const keepsSlug = !post.isSlugExplicit && base(wanted.slug) === base(existing.slug)
   return {
     ...wanted,
     body: reuseStoredMedia(existing.body, wanted.body),
-    ...(post.isAuthorOfSite === true && existing.author === '' ? { author: '' } : {}),
+    ...(post.isDefaultAuthor === true && existing.author === '' ? { author: '' } : {}),
     ...(post.dateSource === 'mtime' ? { publishedAt: existing.publishedAt } : {}),
     ...(keepsSlug ? { slug: existing.slug } : {}),
   }

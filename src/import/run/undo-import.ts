@@ -32,7 +32,7 @@ export interface UndoOptions {
   readonly isDryRun: boolean
   /** Called for each imported post that differs from its state before the import. */
   readonly onPost: (
-    fate: UndoOutcome,
+    outcome: UndoOutcome,
     post: { readonly id: string; readonly title: string },
   ) => void
   readonly onProgress?: (done: number, total: number) => void
@@ -81,7 +81,7 @@ export async function undoImport(
   await blog.settle()
   // While nodes are unreachable the index may miss posts, so the import stays in the log for a retry.
   if (!isDryRun && (await blog.health()).isSettled) await blog.importLog.remove(logged)
-  return { ...rest, comments: { ...rest.comments, kept: rest.comments.kept + others.answered } }
+  return { ...rest, comments: { ...rest.comments, kept: rest.comments.kept + others.replied } }
 }
 
 async function undoPost(logged: LoggedImport, change: Change, options: UndoOptions): Promise<void> {
@@ -91,16 +91,16 @@ async function undoPost(logged: LoggedImport, change: Change, options: UndoOptio
   // An interrupted undo may have left the post in the listings.
   if (plan === 'done' && !isDryRun) await blog.posts.complete(id)
   if (plan === 'done') return
-  let { fate } = plan
+  let { outcome } = plan
   if (plan.save !== undefined && !isDryRun) {
     const { input, ifMatch } = plan.save
-    const returnsTo = change.isCopy ? change.heads : undefined
+    const returnsTo = change.isRestored ? change.heads : undefined
     const saveOptions = { ifMatch, returnsTo, mode: 'change', by: systemActors.importer } as const
     const saved = await blog.posts.save(id, input, saveOptions)
-    if (fate === 'deleted' && saved !== undefined && saved.post.status !== 'deleted')
-      fate = 'changed'
+    if (outcome === 'deleted' && saved !== undefined && saved.post.status !== 'deleted')
+      outcome = 'changed'
   }
-  onPost(fate, { id, title })
+  onPost(outcome, { id, title })
 }
 
 /** What an import has done to a post. */
@@ -115,10 +115,10 @@ interface Change {
   readonly after: readonly string[]
   readonly isNew: boolean
   /** Whether the post was restored from a Ringpost export. */
-  readonly isCopy: boolean
+  readonly isRestored: boolean
 }
 
-/** @returns undefined where the import has not written the post. */
+/** @returns undefined if the import has not written the post. */
 async function findChange(
   blog: Blog,
   { sinceMs, untilMs }: LoggedImport,
@@ -142,12 +142,12 @@ async function findChange(
     throw new OperationError('BLOG_UNSETTLED', `an earlier revision of ${id} cannot be read now`)
   }
   const isNew = before === undefined || before.status === 'deleted'
-  const isCopy = step !== undefined
-  return { id, title: latest.title, latest, heads, before, after, isNew, isCopy }
+  const isRestored = step !== undefined
+  return { id, title: latest.title, latest, heads, before, after, isNew, isRestored }
 }
 
 interface Plan {
-  readonly fate: UndoOutcome
+  readonly outcome: UndoOutcome
   readonly save?: { readonly input: PostInput; readonly ifMatch: readonly string[] }
 }
 
@@ -156,7 +156,7 @@ async function planUndo(blog: Blog, logged: LoggedImport, change: Change): Promi
   const { id, latest, before, after, isNew } = change
   let ifMatch = after
   // Most posts have the one revision of their import, and need no further read.
-  if (change.isCopy || latest.id !== after[0] || before !== undefined) {
+  if (change.isRestored || latest.id !== after[0] || before !== undefined) {
     const post = await blog.posts.read(id)
     if (post === undefined) return 'done'
     // The store changes a slug that is already taken.
@@ -170,7 +170,7 @@ async function planUndo(blog: Blog, logged: LoggedImport, change: Change): Promi
     const isDeleted = post.status === 'deleted'
     if (isNew ? isDeleted : matchesCurrent(before, false)) return 'done'
     if (!matchesCurrent(await blog.copies.fieldsAt(id, after), isAutomaticSlug)) {
-      return isDeleted || matchesCurrent(before, isAutomaticSlug) ? 'done' : { fate: 'changed' }
+      return isDeleted || matchesCurrent(before, isAutomaticSlug) ? 'done' : { outcome: 'changed' }
     }
     ifMatch = post.revision.split('.')
   }
@@ -180,10 +180,10 @@ async function planUndo(blog: Blog, logged: LoggedImport, change: Change): Promi
       ...pickEditableFields(before),
       ...(revisedAt === undefined ? {} : { revisedAt }),
     }
-    return { fate: 'restored', save: { input, ifMatch } }
+    return { outcome: 'restored', save: { input, ifMatch } }
   }
-  if (await hasCommentSince(blog, id, logged.sinceMs)) return { fate: 'commented' }
-  return { fate: 'deleted', save: { input: { status: 'deleted' }, ifMatch } }
+  if (await hasCommentSince(blog, id, logged.sinceMs)) return { outcome: 'commented' }
+  return { outcome: 'deleted', save: { input: { status: 'deleted' }, ifMatch } }
 }
 
 /** Excludes comments on newly created posts, which follow their post, and comments that have received a reply since. */
@@ -192,13 +192,13 @@ async function excludeReplied(
   { sinceMs }: LoggedImport,
   all: readonly ImportStep[],
   newPosts: ReadonlySet<string>,
-): Promise<{ readonly steps: readonly ImportStep[]; readonly answered: number }> {
+): Promise<{ readonly steps: readonly ImportStep[]; readonly replied: number }> {
   const getPostId = (key: string): string => key.slice(0, key.indexOf('/'))
   const steps = all.filter((step) => step.kind !== 'comment' || !newPosts.has(getPostId(step.key)))
   const posts = new Set(
     steps.flatMap((step) => (step.kind === 'comment' ? getPostId(step.key) : [])),
   )
-  const answered = new Set<string>()
+  const replied = new Set<string>()
   await mapConcurrent([...posts], limits.storeConcurrency, async (postId) => {
     const parents = new Map<string, string | null>()
     const toKeep = new Set<string | null | undefined>()
@@ -211,12 +211,12 @@ async function excludeReplied(
       cursor = page.next
     }
     for (const id of toKeep) {
-      answered.add(`${postId}/${id}`)
+      replied.add(`${postId}/${id}`)
       toKeep.add(parents.get(id ?? ''))
     }
   })
-  const rest = steps.filter((step) => step.kind !== 'comment' || !answered.has(step.key))
-  return { steps: rest, answered: steps.length - rest.length }
+  const rest = steps.filter((step) => step.kind !== 'comment' || !replied.has(step.key))
+  return { steps: rest, replied: steps.length - rest.length }
 }
 
 /** Imported comments keep their original dates, so they do not count. */

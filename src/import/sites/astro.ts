@@ -27,8 +27,11 @@ export async function openAstro(folder: SiteFolder): Promise<Site | undefined> {
   const folders = [...new Set([...defaultFolders, ...findLoaderFolders(collections?.text ?? '')])]
   const hasContent = folder.files.some(({ path }) => findContentFolder(path, folders) !== undefined)
   return {
-    seen: { origin: found.path, text: `detected an Astro site${hasContent ? '' : fallbackNotice}` },
-    place: (text) => classifyFile(text, hasContent ? folders : ['']),
+    detection: {
+      origin: found.path,
+      text: `detected an Astro site${hasContent ? '' : fallbackNotice}`,
+    },
+    classify: (text) => classifyFile(text, hasContent ? folders : ['']),
   }
 }
 
@@ -51,23 +54,23 @@ function findContentFolder(path: string, folders: readonly string[]): string | u
 }
 
 function classifyFile(text: SiteFile, known: readonly string[]): ClassifiedFile | string {
-  const { path, head, body } = text
+  const { path, metadata, body } = text
   const folder = findContentFolder(path, known)
   // Outside the known folders, a file without front matter is probably a README.
-  if (folder === undefined || (folder === '' && head === undefined)) return skipReasons.outside
+  if (folder === undefined || (folder === '' && metadata === undefined)) return skipReasons.outside
   const inner = folder === '' ? path : path.slice(folder.length + 1)
   const isInPages = folder === 'src/pages'
   if (/^404\.\w+$/.test(inner)) return skipReasons.errors
   if (isInPages && body.trim() === '') return skipReasons.lists
-  const declared: MetadataTable = head ?? new Map()
+  const declared: MetadataTable = metadata ?? new Map()
   const parts = inner.split('/')
   const folders = parts.slice(0, -1)
   // Astro does not build pages whose path has a part with `_`.
   const isHidden = parts.some((part) => part.startsWith('_'))
   return {
-    head: isHidden ? new Map([...declared, ['draft', 'true']]) : declared,
+    metadata: isHidden ? new Map([...declared, ['draft', 'true']]) : declared,
     kind: isInPages ? inferContentType(folders, inner, declared) : 'post',
     path: parts.map((part) => part.replace(/^_+/, '')).join('/'),
-    address: ({ slug }) => [...folders, slug || slugFromFile(inner)].join('/'),
+    buildUrl: ({ slug }) => [...folders, slug || slugFromFile(inner)].join('/'),
   }
 }

@@ -60,12 +60,12 @@ export async function openEleventy(folder: SiteFolder): Promise<Site | undefined
     hasFolders: folder.files.some(({ path }) => path.slice(input.length + 1).includes('/')),
   }
   return {
-    seen: {
+    detection: {
       origin,
       text: `detected an Eleventy site with ${pluralise(data.size, 'data file')}; JavaScript is not evaluated`,
     },
     isLiquid: true,
-    place: (text) => classifyFile(eleventy, text),
+    classify: (text) => classifyFile(eleventy, text),
   }
 }
 
@@ -77,8 +77,8 @@ async function readDataFiles(folder: SiteFolder): Promise<ReadonlyMap<string, Me
     if (!folder.dataFiles.has(path)) continue
     const text = (await folder.readData(path)) ?? ''
     const read = path.endsWith('.json') ? parseMetadata(text, 'JSON') : undefined
-    if (read === undefined || read.kind === 'head')
-      data.set(path, read?.head ?? extractLiterals(text))
+    if (read === undefined || read.kind === 'metadata')
+      data.set(path, read?.metadata ?? extractLiterals(text))
   }
   return data
 }
@@ -110,22 +110,22 @@ function classifyFile(eleventy: Eleventy, text: SiteFile): ClassifiedFile | stri
     folders.some((folder) => templates.test(folder)) ||
     ignored.some((item) => item !== '' && (text.path === item || text.path.startsWith(`${item}/`)))
   // A top-level file without front matter is probably a README.
-  if (isOutside || (folders.length === 0 && text.head === undefined)) return skipReasons.outside
+  if (isOutside || (folders.length === 0 && text.metadata === undefined)) return skipReasons.outside
   if (/^404\.\w+$/.test(path)) return skipReasons.errors
-  const declared: MetadataTable = text.head ?? new Map()
+  const declared: MetadataTable = text.metadata ?? new Map()
   const cascade = [...listDataPaths(text.path).flatMap((item) => data.get(item) ?? []), declared]
   const all = cascade.reduce((base, override) => deepMerge(base, override))
   const tags = readNames(all.get('tags')).flatMap((tag) => tag.split(','))
-  const head = new Map([...all, ['tags', tags.filter((tag) => !collections.test(tag.trim()))]])
+  const metadata = new Map([...all, ['tags', tags.filter((tag) => !collections.test(tag.trim()))]])
   if (isTemplate(path, text.body)) return skipReasons.templates
   const isList = /\{%-?\s*for\s+\w+\s+in\s+(?:collections|pagination)\b/.test(text.body)
   if (isList || text.body.trim() === '') return skipReasons.lists
   const hasPostTag = tags.some((tag) => postTag.test(tag.trim()))
   return {
-    head,
-    kind: hasPostTag ? 'post' : inferContentType(folders, path, head, { hasFolders }),
+    metadata,
+    kind: hasPostTag ? 'post' : inferContentType(folders, path, metadata, { hasFolders }),
     path,
-    address: (permalinkValues) => buildOldUrl(path, head, permalinkValues),
+    buildUrl: (permalinkValues) => buildOldUrl(path, metadata, permalinkValues),
   }
 }
 
@@ -149,10 +149,10 @@ function deepMerge(base: MetadataTable, override: MetadataTable): MetadataTable 
 /** `permalink` is a template; only the usual expressions are evaluated. */
 function buildOldUrl(
   path: string,
-  head: MetadataTable,
+  metadata: MetadataTable,
   permalinkValues: PermalinkValues,
 ): string | undefined {
-  const permalink = getString(head, 'permalink')
+  const permalink = getString(metadata, 'permalink')
   const stem = path.replace(/\.\w+$/, '').replace(/(?:^|\/)index$/, '')
   const fileSlug = slugFromFile(path)
   if (permalink === undefined) return `${stem.split('/').slice(0, -1).join('/')}/${fileSlug}/`
@@ -167,8 +167,8 @@ function buildOldUrl(
   return replaceAllOrFail(permalink, /\{\{([^{}]{1,200})\}\}/g, ([, expression = '']) => {
     const [name = '', filter = ''] = expression.split('|').map((part) => part.trim())
     const [, format] = /^date\s*:?\s*\(?["']([^"']+)["']\)?$/.exec(filter) ?? []
-    if (format !== undefined) return strftime(format, permalinkValues.written)
-    const text = variables.get(name) ?? getString(head, name.toLowerCase())
+    if (format !== undefined) return strftime(format, permalinkValues.localTime)
+    const text = variables.get(name) ?? getString(metadata, name.toLowerCase())
     if (text === undefined || filter === '') return text
     return /^(?:slug|slugify|slugify\(\))$/.test(filter) ? slugFromImportedName(text) : undefined
   })

@@ -69,7 +69,7 @@ export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
   const mounted = contentMounts(await readSection('module'))
   const paths = folder.files.map(({ path }) => path)
   const ignored = ignoredFiles(paths, table, mounted)
-  const heads = await readSectionMetadata(folder, normalizeFolder(content))
+  const sectionMetadata = await readSectionMetadata(folder, normalizeFolder(content))
   const disabled = getList(table, 'disablelanguages')
     .flatMap(readNames)
     .map((name) => name.toLowerCase())
@@ -80,11 +80,11 @@ export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
         isTrue(getTable(languages, language ?? first)?.get('disabled'))
       const reason = ignored(file) ?? (isHidden ? 'its language is disabled' : undefined)
       // `cascade` supplies front matter from the configuration and from every parent section.
-      const cascades = [table, ...listAncestors(path).map((above) => heads.get(above))]
+      const cascades = [table, ...listAncestors(path).map((above) => sectionMetadata.get(above))]
       const entries = cascades.flatMap((item) => [...cascadeFor(path, item?.get('cascade'))])
       return markUnpublished(new Map(entries), reason)
     },
-    seen: {
+    detection: {
       origin: config.path,
       text: `detected a Hugo site; old URLs follow ${permalinks === undefined ? 'its folder structure' : 'its permalink settings'}${config.problem}`,
     },
@@ -98,7 +98,7 @@ export async function openHugo(folder: SiteFolder): Promise<Site | undefined> {
     ],
     languages: { known, first },
     postFolders: new Set(sections.map((name) => name.toLowerCase())),
-    address: (location, permalinkValues) => {
+    buildUrl: (location, permalinkValues) => {
       const path = buildPermalink(location, permalinkValues, permalinks)
       if (path === undefined) return undefined
       const isFile = isTrue(
@@ -149,7 +149,7 @@ function buildPermalink(
     if (token === 'sections') return applySlice(folders, slice).join('/')
     return (
       values.get(token.replace('contentbasename', 'filename')) ??
-      datePart(token, permalinkValues.written)?.toLowerCase()
+      datePart(token, permalinkValues.localTime)?.toLowerCase()
     )
   })
 }

@@ -1,6 +1,6 @@
 /**
  * Jekyll: `_posts`, `_drafts`, collections and pages, with the defaults of `_config.yml`. Hexo has the same folders in
- * `source/`, with other addresses.
+ * `source/`, with other URLs.
  * Source: jekyllrb.com/docs (permalinks, configuration/front-matter-defaults, collections, pages);
  * hexo.io/docs/permalinks.
  */
@@ -80,7 +80,7 @@ export async function openJekyll(
   const jekyll = { config, isKnown, authors, isHexo, source: inSource }
   const isKramdown = !isHexo && !/^(?:common|gfm)/i.test(getString(config, 'markdown') ?? '')
   return {
-    seen: {
+    detection: {
       origin: found?.path ?? '_posts',
       text:
         `detected a ${isHexo ? 'Hexo' : 'Jekyll'} site` +
@@ -92,14 +92,14 @@ export async function openJekyll(
     values: config,
     dialect: {
       hasHardBreaks: isHexo && getString(getTable(config, 'marked'), 'breaks') !== 'false',
-      hasWholeBlocks: isKramdown,
+      hasBalancedHtmlBlocks: isKramdown,
       isKramdown,
     },
     ...createFeedIds(
       (getString(config, 'url') ?? '') + (isHexo ? '' : (getString(config, 'baseurl') ?? '')),
       !isHexo,
     ),
-    place: (text) => classifyFile(jekyll, text),
+    classify: (text) => classifyFile(jekyll, text),
   }
 }
 
@@ -130,11 +130,14 @@ function classifyFile(jekyll: Jekyll, text: SiteFile): ClassifiedFile | string {
   if (location === undefined || isExcluded(path, config)) return skipReasons.outside
   const isPage = location.type === 'pages'
   // Jekyll copies files without front matter unchanged (a README). Plain text files such as robots.txt are not pages.
-  if (isPage && (text.head === undefined || /\.txt$/i.test(path))) return skipReasons.outside
+  if (isPage && (text.metadata === undefined || /\.txt$/i.test(path))) return skipReasons.outside
   if (isPage && /^404\.\w+$/.test(path)) return skipReasons.errors
   if (isPage && isList(text.body)) return skipReasons.lists
   if (isPage && isTemplate(path, text.body)) return skipReasons.templates
-  const defaulted = withDefaults(text.head ?? new Map(), defaultsFor(path, location.type, config))
+  const defaulted = withDefaults(
+    text.metadata ?? new Map(),
+    defaultsFor(path, location.type, config),
+  )
   const authored = withAuthorNames(defaulted, jekyll.authors)
   const named = withCategories(
     jekyll.isHexo ? authored : withSpacedTags(authored),
@@ -142,17 +145,17 @@ function classifyFile(jekyll: Jekyll, text: SiteFile): ClassifiedFile | string {
     jekyll,
   )
   const reason = getHiddenReason(location, jekyll)
-  const head = markUnpublished(named, reason)
+  const metadata = markUnpublished(named, reason)
   const isBlogPost = location.type === 'posts' || location.type === 'drafts'
   return {
-    head: location.type === 'drafts' ? new Map([...head, ['draft', 'true']]) : head,
+    metadata: location.type === 'drafts' ? new Map([...metadata, ['draft', 'true']]) : metadata,
     kind: isPage
       ? 'page'
       : isBlogPost
         ? 'post'
-        : inferContentType([location.type], location.inner, head),
+        : inferContentType([location.type], location.inner, metadata),
     path: location.inner,
-    address: (permalinkValues) => buildOldUrl(location, head, permalinkValues, jekyll),
+    buildUrl: (permalinkValues) => buildOldUrl(location, metadata, permalinkValues, jekyll),
   }
 }
 
@@ -173,13 +176,13 @@ function getHiddenReason(
 }
 
 /** Jekyll splits `tags` at whitespace. A value with commas was meant as a comma-separated list. */
-function withSpacedTags(head: MetadataTable): MetadataTable {
+function withSpacedTags(metadata: MetadataTable): MetadataTable {
   const split = ['tags', 'categories'].flatMap((name) => {
-    const text = head.get(name)
+    const text = metadata.get(name)
     if (typeof text !== 'string' || /[,#]/.test(text)) return []
     return [[name, text.split(/\s+/).filter((tag) => tag !== '')] as const]
   })
-  return split.length === 0 ? head : new Map([...head, ...split])
+  return split.length === 0 ? metadata : new Map([...metadata, ...split])
 }
 
 /** @returns undefined for templates, data and output. */
@@ -248,7 +251,7 @@ function compileScope(within: string): RegExp {
 
 /** Folders above `_posts` are categories, in addition to those of front matter. */
 function withCategories(
-  head: MetadataTable,
+  metadata: MetadataTable,
   { above: folders }: JekyllLocation,
   { isKnown }: Jekyll,
 ): MetadataTable {
@@ -256,15 +259,18 @@ function withCategories(
   const above = isKnown
     ? folders
     : folders.filter((name) => !/^(?:source|src|docs|site|blog|content)$/i.test(name))
-  if (above.length === 0) return head
-  const declared = [...readNames(head.get('categories')), ...readNames(head.get('category'))]
-  return new Map([...head, ['categories', [...above, ...declared]]])
+  if (above.length === 0) return metadata
+  const declared = [
+    ...readNames(metadata.get('categories')),
+    ...readNames(metadata.get('category')),
+  ]
+  return new Map([...metadata, ['categories', [...above, ...declared]]])
 }
 
 function buildOldUrl(
   { type, inner }: JekyllLocation,
-  head: MetadataTable,
-  { slug, written }: PermalinkValues,
+  metadata: MetadataTable,
+  { slug, localTime }: PermalinkValues,
   { config, isHexo }: Jekyll,
 ): string | undefined {
   if (type === 'drafts') return undefined
@@ -273,7 +279,7 @@ function buildOldUrl(
     getString(config, 'permalink') ?? (isHexo ? ':year/:month/:day/:title/' : 'date')
   const isPost = type === 'posts'
   const pattern =
-    getString(head, 'permalink') ?? collectionPattern ?? (isPost ? sitePattern : undefined)
+    getString(metadata, 'permalink') ?? collectionPattern ?? (isPost ? sitePattern : undefined)
   const isPretty = sitePattern === 'pretty' || sitePattern.endsWith('/')
   const path = stripExtension(inner)
   if (pattern === undefined) {
@@ -282,7 +288,7 @@ function buildOldUrl(
   }
   const name = path.slice(path.lastIndexOf('/') + 1)
   const undated = isPost && !isHexo ? name.replace(/^\d{4}-\d{1,2}-\d{1,2}-/, '') : name
-  const categories = readNames(head.get('categories')).flatMap((item) => item.split(/\s+/))
+  const categories = readNames(metadata.get('categories')).flatMap((item) => item.split(/\s+/))
   const values = new Map([
     ['title', isHexo ? path : slug || undated],
     ['slug', slug || slugFromFile(`${undated}.md`)],
@@ -295,7 +301,9 @@ function buildOldUrl(
     if (/^(?:category|(?:slugified_)?categories)$/.test(token))
       return [...new Set(categories)].join('/').toLowerCase()
     return (
-      values.get(token) ?? datePart(token, written) ?? (isHexo ? getString(head, token) : undefined)
+      values.get(token) ??
+      datePart(token, localTime) ??
+      (isHexo ? getString(metadata, token) : undefined)
     )
   })
 }

@@ -17,10 +17,11 @@ export async function openLogseq(folder: SiteFolder): Promise<Site | undefined> 
   const settings = await folder.readData(config)
   if (settings === undefined) return undefined
   const areAllPublic = /^[^;\n]*:publishing\/all-pages-public\?\s+true\b/m.test(settings)
-  const isPublic = (head: MetadataTable): boolean => areAllPublic || isTrue(head.get('public'))
+  const isPublic = (metadata: MetadataTable): boolean =>
+    areAllPublic || isTrue(metadata.get('public'))
   const blocks = await indexBlocks(folder, isPublic)
   return {
-    seen: {
+    detection: {
       origin: config,
       text: areAllPublic
         ? 'detected a Logseq graph in which all pages are public'
@@ -28,15 +29,15 @@ export async function openLogseq(folder: SiteFolder): Promise<Site | undefined> 
     },
     isVault: true,
     dialect: { hasHardBreaks: true, hasHighlights: true },
-    readHead: (text, path) => readPage(text, path, blocks),
-    place: ({ path, head = new Map(), body }) => {
+    readMetadata: (text, path) => readPage(text, path, blocks),
+    classify: ({ path, metadata = new Map(), body }) => {
       const [, section, name = ''] = /^(pages|journals)\/(.+)$/.exec(path) ?? []
       if (section === undefined) return skipReasons.outside
       if (!/[^\s-]/.test(body)) return skipReasons.lists
       return {
-        head: markUnpublished(
-          head,
-          isPublic(head) ? undefined : 'it is not marked "public:: true"',
+        metadata: markUnpublished(
+          metadata,
+          isPublic(metadata) ? undefined : 'it is not marked "public:: true"',
         ),
         kind: 'post',
         path: section === 'journals' ? name.replaceAll('_', '-') : name.replaceAll('___', ' '),
@@ -50,12 +51,12 @@ const blockWithId = /^[ \t]*- (.*)\n(?:[ \t]+[\w.-]+:: .*\n)*?[ \t]+id:: ([\da-f
 /** Collects the blocks that `((680fb9ee-…))` references can embed, excluding those on private pages. */
 async function indexBlocks(
   { files, readData }: SiteFolder,
-  isPublic: (head: MetadataTable) => boolean,
+  isPublic: (metadata: MetadataTable) => boolean,
 ): Promise<ReadonlyMap<string, string>> {
   const blocks = new Map<string, string>()
   for (const { path } of files) {
-    const { head, body } = splitProperties((await readData(path)) ?? '')
-    if (!isPublic(head)) continue
+    const { metadata, body } = splitProperties((await readData(path)) ?? '')
+    if (!isPublic(metadata)) continue
     for (const [, content = '', id = ''] of body.matchAll(blockWithId)) blocks.set(id, content)
   }
   return blocks
@@ -69,21 +70,26 @@ const property = /^(?:- )?([\w-]+):: ?(.*)\n?/
 const blockProperty =
   /^[ \t]*(?:- )?(?:id|collapsed|heading|background-color|created-at|updated-at|ls-type|(?:card|hl|query|logseq)[\w.-]*):: .*\n?/gm
 
-function splitProperties(text: string): { readonly head: MetadataTable; readonly body: string } {
-  const head = new Map<string, string>()
+function splitProperties(text: string): {
+  readonly metadata: MetadataTable
+  readonly body: string
+} {
+  const metadata = new Map<string, string>()
   let body = text
   for (;;) {
     const [line, name = '', value = ''] = property.exec(body) ?? []
-    if (line === undefined) return { head, body: body.trim() }
-    if (value.trim() !== '') head.set(name.toLowerCase(), value.replace(/\[\[|\]\]/g, '').trim())
+    if (line === undefined) return { metadata, body: body.trim() }
+    if (value.trim() !== '')
+      metadata.set(name.toLowerCase(), value.replace(/\[\[|\]\]/g, '').trim())
     body = body.slice(line.length)
   }
 }
 
 function readPage(text: string, path: string, blocks: ReadonlyMap<string, string>): FrontMatter {
-  const { head, body } = splitProperties(text)
+  const { metadata, body } = splitProperties(text)
   const [, day] = /^journals\/(\d{4}_\d\d_\d\d)\./.exec(path) ?? []
-  const titled = day === undefined ? head : new Map([['title', day.replaceAll('_', '-')], ...head])
+  const titled =
+    day === undefined ? metadata : new Map([['title', day.replaceAll('_', '-')], ...metadata])
   const rendered = body
     .replace(blockProperty, '')
     .replace(
@@ -91,5 +97,5 @@ function readPage(text: string, path: string, blocks: ReadonlyMap<string, string
       (fullMatch, embedded?: string, content?: string, id?: string) =>
         content ?? blocks.get(embedded ?? id ?? '') ?? fullMatch,
     )
-  return { kind: 'head', head: titled, body: rendered }
+  return { kind: 'metadata', metadata: titled, body: rendered }
 }

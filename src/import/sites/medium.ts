@@ -3,7 +3,7 @@
  *
  *     posts/2016-09-04_A-trip-to-Porto-c6f875e29db7.html      posts/draft_Not-yet-0a1b2c3d4e5f.html
  *
- * Source: microformats.org/wiki/h-entry; exports that people have published.
+ * Source: microformats.org/wiki/h-entry; publicly available exports.
  */
 
 import { markUnpublished } from '../front-matter/publication.ts'
@@ -31,15 +31,15 @@ export function openMedium({ files }: SiteFolder): Site | undefined {
       return path === undefined ? link : `${before}/${path.replace(/html$/, 'md')}`
     })
   return {
-    seen: { origin: found.path, text: 'detected a Medium export' },
-    readHead(html, path) {
+    detection: { origin: found.path, text: 'detected a Medium export' },
+    readMetadata(html, path) {
       const body = /<section data-field="body" class="e-content">([^]*)<\/section>\s*<footer>/.exec(
         html,
       )?.[1]
       if (body === undefined) return undefined
       const extract = (pattern: RegExp): string => htmlToLine(pattern.exec(html)?.[1] ?? '')
       const name = extract(/<h1 class="p-name">([^]*?)<\/h1>/)
-      const head = createMetadata({
+      const metadata = createMetadata({
         // Prefer the title in the body, because `p-name` may be shortened.
         title: extract(titleInText) || name,
         summary: extract(/class="p-summary">([^]*?)<\/section>/),
@@ -54,13 +54,13 @@ export function openMedium({ files }: SiteFolder): Site | undefined {
         ? 'it appears to be a response to another post'
         : undefined
       return {
-        kind: 'head',
-        head: markUnpublished(head, reason),
+        kind: 'metadata',
+        metadata: markUnpublished(metadata, reason),
         body: rewriteLinks(cleanBody(body)),
       }
     },
-    place: ({ path, head = new Map() }) => ({
-      head,
+    classify: ({ path, metadata = new Map() }) => ({
+      metadata,
       kind: 'post',
       path: path.replace(id, '').replace(/(^|\/)draft_/, '$1'),
     }),

@@ -49,24 +49,24 @@ function rowsByFile(csv: string): ReadonlyMap<string, TableRow> {
   )
 }
 
-function tableSite(detection: Site['seen'], rows: ReadonlyMap<string, TableRow>): Site {
+function tableSite(detection: Site['detection'], rows: ReadonlyMap<string, TableRow>): Site {
   return {
-    seen: detection,
-    readHead(text, path) {
+    detection,
+    readMetadata(text, path) {
       const read = readFrontMatter(text.replace(editorMarker, ''))
       const row = rows.get(baseName(path))
-      if (read.kind === 'broken' || (read.kind === 'head' && row === undefined)) return read
+      if (read.kind === 'broken' || (read.kind === 'metadata' && row === undefined)) return read
       const listed = row
-        ? rowToHead(row)
+        ? rowToMetadata(row)
         : markUnpublished(new Map(), 'no table lists it as published')
-      const head = read.kind === 'head' ? withDefaults(read.head, listed) : listed
-      return { kind: 'head', head, body: read.body }
+      const metadata = read.kind === 'metadata' ? withDefaults(read.metadata, listed) : listed
+      return { kind: 'metadata', metadata, body: read.body }
     },
-    place: ({ path, head = new Map() }) => ({ path, head, kind: 'post' }),
+    classify: ({ path, metadata = new Map() }) => ({ path, metadata, kind: 'post' }),
   }
 }
 
-function rowToHead(row: TableRow): MetadataTable {
+function rowToMetadata(row: TableRow): MetadataTable {
   const { subject = '', body: _body, path: _path, ...fields } = Object.fromEntries(row)
   return markUnpublished(createMetadata({ title: subject, ...fields }), whyUnpublished(row))
 }

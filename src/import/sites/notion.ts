@@ -3,7 +3,7 @@
  *
  *     Blog 0f1e….md      Blog 0f1e…/Summer in Porto 1a2b….md      Blog 0f1e…/Summer in Porto 1a2b…/Untitled.png
  *
- * Source: notion.com/help/export-your-content; exports that people have published.
+ * Source: notion.com/help/export-your-content; publicly available exports.
  */
 
 import { readNotionProperties, readFrontMatter } from '../front-matter/front-matter.ts'
@@ -25,8 +25,8 @@ export function openNotion({ files }: SiteFolder): Site | undefined {
   // A few Notion pages among other files do not make the folder a Notion export.
   if (found === undefined || pages.length < files.length / 2) return undefined
   return {
-    seen: { origin: found.path, text: 'detected a Notion export' },
-    readHead: (text, path) => {
+    detection: { origin: found.path, text: 'detected a Notion export' },
+    readMetadata: (text, path) => {
       if (path.endsWith('.html')) return readPage(text)
       const rendered = text
         .replace(
@@ -40,7 +40,11 @@ export function openNotion({ files }: SiteFolder): Site | undefined {
         })
       return readNotionProperties(rendered) ?? readFrontMatter(rendered)
     },
-    place: ({ path, head = new Map() }) => ({ head, kind: 'post', path: path.replace(id, '') }),
+    classify: ({ path, metadata = new Map() }) => ({
+      metadata,
+      kind: 'post',
+      path: path.replace(id, ''),
+    }),
   }
 }
 
@@ -71,7 +75,11 @@ function readPage(html: string): FrontMatter | undefined {
   })
   const [, cover = ''] =
     /class="page-cover-image" src="(?!https:\/\/www\.notion\.so\/)([^"]*)"/.exec(frame) ?? []
-  const head = new Map<string, MetadataValue>([['title', title], ['cover', cover], ...properties])
+  const metadata = new Map<string, MetadataValue>([
+    ['title', title],
+    ['cover', cover],
+    ...properties,
+  ])
   const body = text
     // Notion exports each list item as a separate list.
     .replace(/<\/(ul|ol)>\s*<\1\b[^>]*class="(?:bulleted|numbered|to-do)-list"[^>]*>/g, '')
@@ -79,5 +87,5 @@ function readPage(html: string): FrontMatter | undefined {
     .replace(/<a href="([^"]*)">(<img\b[^>]*\ssrc="\1"[^>]*>)<\/a>/g, '$2')
     // `file-links.ts` finds the post.
     .replace(/(?<=(?: |%20)[\da-f]{32}\.)html(?=["#])/g, 'md')
-  return { kind: 'head', head, body }
+  return { kind: 'metadata', metadata, body }
 }

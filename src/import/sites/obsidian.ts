@@ -38,7 +38,7 @@ async function createVaultSite(
   const isOptIn = await hasPublicNotes(folder)
   const templateFolders = await findTemplateFolders(folder)
   return {
-    seen: {
+    detection: {
       origin: found.path,
       text: isOptIn
         ? 'detected an Obsidian vault: notes without "publish: true" become drafts'
@@ -49,16 +49,16 @@ async function createVaultSite(
       hasHardBreaks: !/"strictLineBreaks"\s*:\s*true/.test(found.text),
       hasHighlights: true,
     },
-    place: ({ path, head = new Map() }) =>
-      templateFolders.some((item) => path.startsWith(`${item}/`)) || isNoteTemplate(head)
+    classify: ({ path, metadata = new Map() }) =>
+      templateFolders.some((item) => path.startsWith(`${item}/`)) || isNoteTemplate(metadata)
         ? skipReasons.forms
-        : { head: isOptIn ? requirePublishFlag(head) : head, kind: 'post', path },
+        : { metadata: isOptIn ? requirePublishFlag(metadata) : metadata, kind: 'post', path },
   }
 }
 
 /** Templates contain placeholders such as `{{date}}` or `<% tp.date.now() %>`. */
-const isNoteTemplate = (head: MetadataTable): boolean =>
-  [...head.values()].some(
+const isNoteTemplate = (metadata: MetadataTable): boolean =>
+  [...metadata.values()].some(
     (value) => typeof value === 'string' && /^(?:\{\{[^{}]*\}\}|<%.*%>)$/.test(value.trim()),
   )
 
@@ -87,19 +87,22 @@ async function findNoteWithWikiLinks({
 }
 
 /** Makes a note a draft unless it is marked as public. */
-export function requirePublishFlag(head: MetadataTable): MetadataTable {
-  return markUnpublished(head, isPublicNote(head) ? undefined : 'it is not marked "publish: true"')
+export function requirePublishFlag(metadata: MetadataTable): MetadataTable {
+  return markUnpublished(
+    metadata,
+    isPublicNote(metadata) ? undefined : 'it is not marked "publish: true"',
+  )
 }
 
-function isPublicNote(head: MetadataTable): boolean {
-  const plain = normalizeKeys(head)
+function isPublicNote(metadata: MetadataTable): boolean {
+  const plain = normalizeKeys(metadata)
   return ['publish', 'dgpublish', 'share'].some((name) => isTrue(plain.get(name)))
 }
 
 async function hasPublicNotes({ files, readData }: SiteFolder): Promise<boolean> {
   for (const { path } of files) {
     const read = readFrontMatter((await readData(path)) ?? '')
-    if (read.kind === 'head' && isPublicNote(read.head)) return true
+    if (read.kind === 'metadata' && isPublicNote(read.metadata)) return true
   }
   return false
 }

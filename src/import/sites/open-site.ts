@@ -65,18 +65,18 @@ async function openInSubfolders(folder: SiteFolder): Promise<Site | undefined> {
   }
   const [first] = sites
   if (first === undefined) return undefined
-  const [name, { seen, ...site }] = first
+  const [name, { detection, ...site }] = first
   return {
     ...site,
-    seen: { origin: `${name}/${seen.origin}`, text: seen.text },
-    place: (text) => {
+    detection: { origin: `${name}/${detection.origin}`, text: detection.text },
+    classify: (text) => {
       const [, top = '', path = ''] = /^([^/]+)\/(.+)$/.exec(text.path) ?? []
       const subsite = sites.get(top)
-      if (subsite !== undefined) return subsite.place({ ...text, path })
-      const { head } = text
+      if (subsite !== undefined) return subsite.classify({ ...text, path })
+      const { metadata } = text
       // A README beside the site's folder.
-      if (head === undefined && top === '') return skipReasons.outside
-      return { head: head ?? new Map(), kind: 'post', path: text.path }
+      if (metadata === undefined && top === '') return skipReasons.outside
+      return { metadata: metadata ?? new Map(), kind: 'post', path: text.path }
     },
   }
 }
@@ -99,7 +99,7 @@ function openContentFolder({ files }: SiteFolder): Site | undefined {
   const known = inferLanguages(paths)
   if (section === undefined && known.size === 0) return undefined
   return sectionSite(files, {
-    seen: {
+    detection: {
       origin: section ?? 'file names',
       text:
         section === undefined
@@ -110,6 +110,6 @@ function openContentFolder({ files }: SiteFolder): Site | undefined {
     languages: { known, first: '' },
     // The folder's own name, which would distinguish posts from pages, is unknown.
     areAllPosts: true,
-    address: () => undefined,
+    buildUrl: () => undefined,
   })
 }

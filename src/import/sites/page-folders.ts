@@ -38,20 +38,20 @@ export async function openGrav(folder: SiteFolder): Promise<Site | undefined> {
   const seen = folder.files.flatMap(({ path }) => /\.([a-z]{2})\.md$/.exec(path)?.[1] ?? [])
   const languages = configured.length === 0 ? seen : configured
   return {
-    seen: { origin: root, text: `detected a Grav site${config?.problem ?? ''}` },
-    readHead: (text) => {
+    detection: { origin: root, text: `detected a Grav site${config?.problem ?? ''}` },
+    readMetadata: (text) => {
       const read = readFrontMatter(text)
       // Remove the summary delimiter.
       return { ...read, body: read.body.replace(/\n\s*\n===[ \t]*\n(?=\s*\n)/, '\n') }
     },
-    place: createClassifier(root, toLanguages(languages), (head) => {
+    classify: createClassifier(root, toLanguages(languages), (metadata) => {
       // In Grav, `visible` only affects menus.
-      const rendered = [...head].filter(([name]) => name !== 'visible')
+      const rendered = [...metadata].filter(([name]) => name !== 'visible')
       // PHP reads 03-04-2017 as 3 April, and 03/04/2017 as 4 March.
-      const date = (getString(head, 'date') ?? '').replace(/(\d\d)-(\d\d)-(\d{4})/, '$1.$2.$3')
+      const date = (getString(metadata, 'date') ?? '').replace(/(\d\d)-(\d\d)-(\d{4})/, '$1.$2.$3')
       return new Map([
         ...rendered,
-        ...createMetadata({ taxonomies: head.get('taxonomy') ?? '', date }),
+        ...createMetadata({ taxonomies: metadata.get('taxonomy') ?? '', date }),
       ])
     }),
   }
@@ -71,15 +71,15 @@ export async function openKirby(folder: SiteFolder): Promise<Site | undefined> {
   const withNumbers = new Set(
     paths.flatMap((path) => /^(.+)\/\d+[-_][^/]+\/[^/]+$/.exec(path)?.[1] ?? []),
   )
-  const adaptMetadata = (head: MetadataTable, path: string): MetadataTable => {
+  const adaptMetadata = (metadata: MetadataTable, path: string): MetadataTable => {
     const [, above = '', name = ''] = /^(.+)\/([^/]+)\/[^/]+$/.exec(path) ?? []
     const isUnlisted = above !== 'content' && withNumbers.has(above) && !/^\d+[-_]/.test(name)
-    return markUnpublished(head, isUnlisted ? 'its folder has no number' : undefined)
+    return markUnpublished(metadata, isUnlisted ? 'its folder has no number' : undefined)
   }
   return {
-    seen: { origin, text: 'detected a Kirby site' },
-    readHead: readKirbyFields,
-    place: createClassifier('content', toLanguages([first ?? '', ...codes]), adaptMetadata),
+    detection: { origin, text: 'detected a Kirby site' },
+    readMetadata: readKirbyFields,
+    classify: createClassifier('content', toLanguages([first ?? '', ...codes]), adaptMetadata),
   }
 }
 
@@ -93,7 +93,7 @@ const numbered = /^(?:(\d{4})(\d\d)(\d\d)(?:\d{4})?_|\d+[-_.])(?=\D)/
 function createClassifier(
   root: string,
   languages: Languages,
-  adaptMetadata: (head: MetadataTable, path: string) => MetadataTable,
+  adaptMetadata: (metadata: MetadataTable, path: string) => MetadataTable,
 ): (text: SiteFile) => ClassifiedFile | string {
   return (text) => {
     if (!text.path.startsWith(`${root}/`)) return skipReasons.outside
@@ -111,12 +111,12 @@ function createClassifier(
     if (/^_(?!drafts$)/.test(name)) return skipReasons.parts
     if (name === 'error') return skipReasons.errors
     if (text.body.trim() === '') return skipReasons.lists
-    const head = adaptMetadata(text.head ?? new Map(), text.path)
+    const metadata = adaptMetadata(text.metadata ?? new Map(), text.path)
     const above = folders.filter((folder) => folder !== '_drafts')
     const isPost = above.length > 0 && /^(?:item|post|article|blog)/.test(template)
     const at = [...above, `${name}.md`].join('/')
-    const kind = isPost ? 'post' : inferContentType(above, at, head)
-    return { head, kind, path: at, language, address: () => [...above, name].join('/') }
+    const kind = isPost ? 'post' : inferContentType(above, at, metadata)
+    return { metadata, kind, path: at, language, buildUrl: () => [...above, name].join('/') }
   }
 }
 
@@ -134,11 +134,11 @@ const bodyFields: readonly string[] = ['text', 'body', 'content', 'article']
 function readKirbyFields(text: string): FrontMatter {
   const fields = parseFields(text, /\n----[ \t]*(?:\n|$)/)
   if (fields.length === 0) return { kind: 'none', body: text }
-  const head = new Map(fields)
-  const name = bodyFields.find((item) => head.has(item)) ?? ''
-  const body = head.get(name)?.replace(/^\\----/gm, '----') ?? ''
-  head.delete(name)
-  return { kind: 'head', head, body: convertKirbyTags(body) }
+  const metadata = new Map(fields)
+  const name = bodyFields.find((item) => metadata.has(item)) ?? ''
+  const body = metadata.get(name)?.replace(/^\\----/gm, '----') ?? ''
+  metadata.delete(name)
+  return { kind: 'metadata', metadata, body: convertKirbyTags(body) }
 }
 
 type Field = readonly [name: string, value: string]
@@ -196,18 +196,18 @@ export function openLektor(folder: SiteFolder): Site | undefined {
   const found = folder.files.find(({ path }) => textFile.test(path))
   if (found === undefined) return undefined
   return {
-    seen: { origin: found.path, text: 'detected a Lektor site' },
-    dialect: { hasWholeBlocks: true },
-    readHead: readLektorFields,
-    place: ({ path, head = new Map(), body }) => {
+    detection: { origin: found.path, text: 'detected a Lektor site' },
+    dialect: { hasBalancedHtmlBlocks: true },
+    readMetadata: readLektorFields,
+    classify: ({ path, metadata = new Map(), body }) => {
       const [, url, language] = textFile.exec(path) ?? []
       if (url === undefined) return skipReasons.outside
       if (/^(?:error|404)\b/.test(url)) return skipReasons.errors
       if (body.trim() === '') return skipReasons.lists
       const folders = url.split('/').slice(0, -1)
       const named = `${url}.md`
-      const kind = inferContentType(folders, named, head)
-      return { head, kind, path: named, language, address: () => url }
+      const kind = inferContentType(folders, named, metadata)
+      return { metadata, kind, path: named, language, buildUrl: () => url }
     },
   }
 }
@@ -215,22 +215,22 @@ export function openLektor(folder: SiteFolder): Site | undefined {
 /** Inside a value, a line of dashes is escaped with an extra dash. System fields start with `_`. */
 function readLektorFields(text: string): FrontMatter {
   const fields = parseFields(text, /\n---[ \t]*(?:\n|$)/)
-  const head = new Map(
+  const metadata = new Map(
     fields
       .filter((field) => !isBodyField(field))
       .map(([name, value]) => [name.replace(/^_/, ''), fieldValue(name, value)]),
   )
   const body = joinBodyFields(fields).replace(/^-(?=---+[ \t]*$)/gm, '')
-  return { kind: 'head', head, body }
+  return { kind: 'metadata', metadata, body }
 }
 
-const headName =
+const metadataField =
   /^(?:_.*|title|summary|description|excerpt|abstract|authors?|tags|categories|.*(?:image|img|xml|rss|feed).*)$/
 
 /** Field names are site-specific, so any long field also counts as body text. */
 function isBodyField([name, value]: Field): boolean {
   const isLong = value.length > 150 || value.includes('\n')
-  return bodyFields.includes(name) || (isLong && !headName.test(name))
+  return bodyFields.includes(name) || (isLong && !metadataField.test(name))
 }
 
 function joinBodyFields(fields: readonly Field[]): string {
@@ -279,15 +279,15 @@ export async function openBludit(folder: SiteFolder): Promise<Site | undefined> 
       ? path.slice(root.length + 'pages/'.length, -'/index.txt'.length)
       : ''
   return {
-    seen: { origin, text: 'detected a Bludit site' },
+    detection: { origin, text: 'detected a Bludit site' },
     zone: getString(site, 'timezone'),
-    readHead: (text, path) => {
+    readMetadata: (text, path) => {
       const page = getTable(pages, getPageKey(path).toLowerCase())
       if (page === undefined) return undefined
       const nickname = getString(getTable(users, getString(page, 'username') ?? ''), 'nickname')
       const category = getTable(categories, getString(page, 'category') ?? '')
       const tags = page.get('tags')
-      const head = createMetadata({
+      const metadata = createMetadata({
         title: getString(page, 'title') ?? '',
         date: getString(page, 'date') ?? '',
         description: getString(page, 'description') ?? '',
@@ -299,16 +299,16 @@ export async function openBludit(folder: SiteFolder): Promise<Site | undefined> 
       })
       // Bludit's editor writes absolute image URLs.
       const body = text.replace(/(["(])https?:\/\/[^\s"()]*(?=\/bl-content\/uploads\/)/g, '$1')
-      return { kind: 'head', head, body }
+      return { kind: 'metadata', metadata, body }
     },
-    place: ({ path, head = new Map(), body }) => {
+    classify: ({ path, metadata = new Map(), body }) => {
       const key = getPageKey(path)
-      const type = getString(head, 'status')
+      const type = getString(metadata, 'status')
       // An `autosave` page is a temporary copy of a page being edited.
       if (key === '' || type === undefined || type === 'autosave') return skipReasons.outside
       if (body.trim() === '') return skipReasons.lists
       const kind = type === 'static' ? 'page' : 'post'
-      return { head, kind, path: `${key}.md`, address: () => key }
+      return { metadata, kind, path: `${key}.md`, buildUrl: () => key }
     },
   }
 }

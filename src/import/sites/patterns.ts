@@ -9,7 +9,7 @@ import { parseUrl } from '../../kernel/text.ts'
 import type { Site } from './site.ts'
 import { toEdit, applyEdits } from '../text/fences.ts'
 
-/** @returns undefined where a part of the pattern has no value. */
+/** @returns undefined if a part of the pattern has no value. */
 export function fillPattern(
   pattern: string,
   fill: (token: string, slice: string | undefined) => string | undefined,
@@ -30,10 +30,10 @@ export function replaceAllOrFail(
   return edits.some(([, , value]) => value === undefined) ? undefined : applyEdits(text, edits)
 }
 
-/** A part of a date, by the names that Hugo and Jekyll use. @param written - local time: `2013-03-11T16:00:00`. */
-export function datePart(token: string, written: string | undefined): string | undefined {
+/** A part of a date, by the names that Hugo and Jekyll use. @param localTime - local time: `2013-03-11T16:00:00`. */
+export function datePart(token: string, localTime: string | undefined): string | undefined {
   const [, year = '', month = '', day = '', hour = '', minute = '', second = ''] =
-    /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)/.exec(written ?? '') ?? []
+    /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)/.exec(localTime ?? '') ?? []
   if (year === '') return undefined
   const date = new Date(`${year}-${month}-${day}`)
   const dayOfYear = (date.getTime() - Date.parse(`${year}-01-01`)) / 86_400_000 + 1
@@ -74,7 +74,7 @@ export function isFoundBySlug(url: string, slug: string): boolean {
 }
 
 /** Formats a date by `%Y`, `%m`, `%d` and `%b`. @returns undefined for other directives, and without a date. */
-export function strftime(format: string, written: string | undefined): string | undefined {
+export function strftime(format: string, localTime: string | undefined): string | undefined {
   const names: Readonly<Record<string, string>> = {
     Y: 'year',
     m: 'month',
@@ -82,7 +82,7 @@ export function strftime(format: string, written: string | undefined): string | 
     b: 'short_month',
   }
   return replaceAllOrFail(format, /%-?(.)/g, ([, char = '']) =>
-    datePart(names[char] ?? '', written),
+    datePart(names[char] ?? '', localTime),
   )
 }
 
@@ -95,13 +95,13 @@ export function strftime(format: string, written: string | undefined): string | 
 export function createFeedIds(
   base: string | undefined,
   isBare: boolean = false,
-): Pick<Site, 'feedIdAt'> {
+): Pick<Site, 'buildFeedId'> {
   const root = `${base?.replace(/\/+$/, '') ?? ''}/`
   // Ignore the example.com placeholder that themes ship with.
   if (!/^https?:\/\/[^/]+\.[^/]+\//i.test(root) || /\/\/(?:www\.)?example\.\w+\//.test(root))
     return {}
   return {
-    feedIdAt: (url) => {
+    buildFeedId: (url) => {
       const path = url.replace(/^\/+|\/+$/g, '')
       const feedPath = isBare ? path.replace(/\.html$/, '') : path.replace(/(?<!\.\w+)$/, '/')
       return path === '' ? undefined : parseUrl(feedPath, root)?.href

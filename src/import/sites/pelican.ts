@@ -26,21 +26,21 @@ export async function openPelican(folder: SiteFolder): Promise<Site | undefined>
   const roots = [named, 'content'].filter((item) => item !== '')
   const root = roots.find((item) => folder.files.some(({ path }) => path.startsWith(`${item}/`)))
   const site = readSetting((await folder.readData('publishconf.py')) ?? '', 'SITEURL')
-  const { feedIdAt } = createFeedIds(site || readSetting(config, 'SITEURL'))
+  const { buildFeedId } = createFeedIds(site || readSetting(config, 'SITEURL'))
   return {
-    seen: { origin, text: 'detected a Pelican site' },
-    feedIdAt: (address, day) => {
-      const url = parseUrl(feedIdAt?.(address, day) ?? '')
+    detection: { origin, text: 'detected a Pelican site' },
+    buildFeedId: (address, day) => {
+      const url = parseUrl(buildFeedId?.(address, day) ?? '')
       return url && `tag:${url.hostname},${day}:${url.pathname}`
     },
     zone: readSetting(config, 'TIMEZONE'),
     author: readSetting(config, 'AUTHOR'),
-    dialect: { hasWholeBlocks: true },
-    readHead: (text) => {
+    dialect: { hasBalancedHtmlBlocks: true },
+    readMetadata: (text) => {
       const read = readFrontMatter(text)
       return { ...read, body: resolveInternalLinks(read.body) }
     },
-    place: (text) => classifyFile(config, root ?? '', text),
+    classify: (text) => classifyFile(config, root ?? '', text),
   }
 }
 
@@ -65,7 +65,7 @@ function readSetting(config: string, name: string): string | undefined {
 
 function classifyFile(config: string, root: string, text: SiteFile): ClassifiedFile | string {
   const path = relativeTo(root, text.path)
-  if (path === undefined || (root === '' && text.head === undefined)) return skipReasons.outside
+  if (path === undefined || (root === '' && text.metadata === undefined)) return skipReasons.outside
   const folders = path.split('/').slice(0, -1)
   const isPage = folders[0]?.toLowerCase() === 'pages'
   const status = /["']status["']\s*:\s*["']([\w-]+)["']/.exec(config)?.[1]
@@ -73,19 +73,19 @@ function classifyFile(config: string, root: string, text: SiteFile): ClassifiedF
     ...(status === undefined ? [] : [['status', status] as const]),
     ...(isPage || folders.length === 0 ? [] : [['category', folders.at(-1) ?? ''] as const]),
   ])
-  const head = withDefaults(text.head ?? new Map(), defaults)
+  const metadata = withDefaults(text.metadata ?? new Map(), defaults)
   const isDated =
     isPage ||
-    findDateField(head) !== undefined ||
+    findDateField(metadata) !== undefined ||
     dateFromPath(path) !== undefined ||
     /^DEFAULT_DATE\s*=/m.test(config)
   const reason = 'Pelican ignores articles without a date'
   return {
-    head: markUnpublished(head, isDated ? undefined : reason),
+    metadata: markUnpublished(metadata, isDated ? undefined : reason),
     kind: isPage ? 'page' : 'post',
     path,
-    address: (permalinkValues) =>
-      buildOldUrl(config, isPage ? 'PAGE_URL' : 'ARTICLE_URL', head, permalinkValues),
+    buildUrl: (permalinkValues) =>
+      buildOldUrl(config, isPage ? 'PAGE_URL' : 'ARTICLE_URL', metadata, permalinkValues),
   }
 }
 
@@ -93,15 +93,15 @@ function classifyFile(config: string, root: string, text: SiteFile): ClassifiedF
 function buildOldUrl(
   config: string,
   name: string,
-  head: MetadataTable,
-  { slug, title, written }: PermalinkValues,
+  metadata: MetadataTable,
+  { slug, title, localTime }: PermalinkValues,
 ): string | undefined {
   const pattern =
     readSetting(config, name) ?? (name === 'PAGE_URL' ? 'pages/{slug}.html' : '{slug}.html')
-  const category = head.get('category')
+  const category = metadata.get('category')
   return replaceAllOrFail(pattern, /\{(\w+)(?::([^{}]*))?\}/g, ([, part = '', format]) => {
     if (part === 'slug') return slug || slugFromImportedName(title)
-    if (part === 'date' && format !== undefined) return strftime(format, written)
+    if (part === 'date' && format !== undefined) return strftime(format, localTime)
     return part === 'category' && typeof category === 'string'
       ? slugFromImportedName(category)
       : undefined
@@ -116,32 +116,32 @@ export async function openNikola(folder: SiteFolder): Promise<Site | undefined> 
   for (const { path } of folder.files) {
     const text = await folder.readData(`${stripExtension(path)}.meta`)
     const read = text === undefined ? undefined : readFrontMatter(text)
-    if (read?.kind === 'head') metaFiles.set(path, read.head)
+    if (read?.kind === 'metadata') metaFiles.set(path, read.metadata)
   }
   const extension = /^PRETTY_URLS\s*=\s*False/m.test(config) ? '.html' : ''
   return {
-    seen: { origin, text: 'detected a Nikola site' },
+    detection: { origin, text: 'detected a Nikola site' },
     ...createFeedIds(readSetting(config, 'SITE_URL')),
     zone: readSetting(config, 'TIMEZONE'),
-    dialect: { hasWholeBlocks: true },
-    readHead: (text, path) => {
+    dialect: { hasBalancedHtmlBlocks: true },
+    readMetadata: (text, path) => {
       const parsed = readFrontMatter(text)
       const body = resolveInternalLinks(parsed.body)
       const isBare = parsed.kind === 'none' && metaFiles.has(path)
-      return isBare ? { kind: 'head', head: new Map(), body } : { ...parsed, body }
+      return isBare ? { kind: 'metadata', metadata: new Map(), body } : { ...parsed, body }
     },
-    place: ({ path, head = new Map(), body }) => {
+    classify: ({ path, metadata = new Map(), body }) => {
       const folders = path.split('/').slice(0, -1)
       const isOutside = !/^(?:posts|pages|stories)$/.test(folders[0] ?? '')
       if (isOutside) return skipReasons.outside
-      const parsed = withDefaults(head, metaFiles.get(path) ?? new Map())
+      const parsed = withDefaults(metadata, metaFiles.get(path) ?? new Map())
       const isPost = folders[0] === 'posts'
       if (!isPost && body.trim() === '') return skipReasons.lists
       return {
-        head: parsed,
+        metadata: parsed,
         kind: isPost ? 'post' : 'page',
         path,
-        address: ({ slug }) => [...folders, slug || slugFromFile(path)].join('/') + extension,
+        buildUrl: ({ slug }) => [...folders, slug || slugFromFile(path)].join('/') + extension,
       }
     },
   }

@@ -41,13 +41,13 @@ export interface ContentRoot {
 /** `content/blog/2020/hello/index.md` is `hello` in the folders `blog`, `2020`. */
 export interface SectionLocation {
   readonly folders: readonly string[]
-  /** File name without its ending; for `index.md` that of the folder. */
+  /** File name without its extension; for `index.md` that of the folder. */
   readonly name: string
   readonly language: string | undefined
 }
 
 export interface SectionOptions {
-  readonly seen: SiteDetection
+  readonly detection: SiteDetection
   readonly zone?: string | undefined
   readonly author?: string | undefined
   readonly roots: readonly ContentRoot[]
@@ -60,8 +60,8 @@ export interface SectionOptions {
    * @param path - relative to the content folder. @param file - relative to the imported folder.
    */
   readonly inherited?: (path: string, language: string | undefined, file: string) => MetadataTable
-  /** The old address, without a slash at its beginning. */
-  readonly address: (
+  /** The old URL, without a slash at its beginning. */
+  readonly buildUrl: (
     location: SectionLocation,
     permalinkValues: PermalinkValues,
   ) => string | undefined
@@ -90,30 +90,30 @@ export function sectionSite(files: readonly SourceFile[], options: SectionOption
     if (isPart && !isIndex) return skipReasons.parts
     const name = isIndex ? (folders.pop() ?? 'home') : posix.basename(at.path).replace(/\.\w+$/, '')
     const { language } = at
-    const declared: MetadataTable = text.head ?? new Map()
-    const head = withDefaults(
+    const declared: MetadataTable = text.metadata ?? new Map()
+    const metadata = withDefaults(
       declared,
       options.inherited?.(at.path, language, text.path) ?? new Map(),
     )
     const defaultKind =
       options.areAllPosts === true
         ? 'post'
-        : inferContentType(folders, at.path, head, { ...options, hasFolders })
+        : inferContentType(folders, at.path, metadata, { ...options, hasFolders })
     const kind = isSection ? 'page' : defaultKind
     const hasTemplate = declared.has('layout') || declared.has('template')
     if (kind === 'page' && hasTemplate && text.body.trim() === '') return skipReasons.templates
     return {
-      head,
+      metadata,
       kind,
       path: isSection && folders.length === 0 ? 'home.md' : at.path,
       language,
-      address: (permalinkValues) =>
+      buildUrl: (permalinkValues) =>
         isSection
           ? folders.join('/')
-          : options.address({ folders, name, language }, permalinkValues),
+          : options.buildUrl({ folders, name, language }, permalinkValues),
     }
   }
-  return { seen: options.seen, zone: options.zone, author: options.author, place: classify }
+  return { detection: options.detection, zone: options.zone, author: options.author, classify }
 }
 
 /** The innermost of nested roots counts. */
@@ -136,17 +136,20 @@ export async function readSectionMetadata(
   { files, readData }: SiteFolder,
   root: string,
 ): Promise<ReadonlyMap<string, MetadataTable>> {
-  const heads = new Map<string, MetadataTable>()
+  const sectionMetadata = new Map<string, MetadataTable>()
   const start = root === '' ? '' : `${root}/`
   for (const { path } of files) {
     if (!path.startsWith(start) || !/^_index(?:\.[\w-]+)?\.\w+$/i.test(posix.basename(path)))
       continue
     const read = readFrontMatter((await readData(path)) ?? '')
     const folder = parentFolder(path.slice(start.length))
-    if (read.kind === 'head')
-      heads.set(folder, withDefaults(heads.get(folder) ?? new Map(), read.head))
+    if (read.kind === 'metadata')
+      sectionMetadata.set(
+        folder,
+        withDefaults(sectionMetadata.get(folder) ?? new Map(), read.metadata),
+      )
   }
-  return heads
+  return sectionMetadata
 }
 
 /** Lists a file's ancestor folders, starting with the root (`""`). */
@@ -227,11 +230,11 @@ export async function openZola(folder: SiteFolder): Promise<Site | undefined> {
   }
   const site = sectionSite(folder.files, {
     inherited: (path) => markUnpublished(new Map(), isHidden(path)),
-    seen: { origin: config.path, text: `detected a Zola site${config.problem}` },
+    detection: { origin: config.path, text: `detected a Zola site${config.problem}` },
     author: parseAuthorName(getString(config.table, 'author') ?? ''),
     roots: [{ folder: 'content', language: undefined }],
     languages: { known, first },
-    address: ({ folders, name, language }, { slug }) =>
+    buildUrl: ({ folders, name, language }, { slug }) =>
       [
         language ?? '',
         ...folders.map(slugFromImportedName),

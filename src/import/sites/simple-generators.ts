@@ -47,7 +47,7 @@ const generators: readonly SiteGenerator[] = [
     name: 'MkDocs',
     configs: ['mkdocs.yml', 'mkdocs.yaml'],
     folder: 'docs',
-    dialect: { hasWholeBlocks: true },
+    dialect: { hasBalancedHtmlBlocks: true },
   },
   { name: 'VitePress', configs: scriptNames('.vitepress/config') },
   { name: 'VuePress', configs: scriptNames('.vuepress/config') },
@@ -94,14 +94,17 @@ async function openGenerator(
   const hasBlog = folder.files.some(({ path }) => isInBlogFolder(relativeTo(root, path) ?? ''))
   return {
     ...generator,
-    seen: { origin: found.path, text: `detected a ${generator.name} site` },
-    place: (text) => {
+    detection: { origin: found.path, text: `detected a ${generator.name} site` },
+    classify: (text) => {
       const path = relativeTo(root, text.path)
       if (path === undefined || !isRendered(text.path, rendered)) return skipReasons.outside
       const classified = classifyFile({ ...text, path }, hasBlog, generator.name)
       return typeof classified === 'string'
         ? classified
-        : { ...classified, head: applyExclusions(path, withDefaults(classified.head, defaults)) }
+        : {
+            ...classified,
+            metadata: applyExclusions(path, withDefaults(classified.metadata, defaults)),
+          }
     },
   }
 }
@@ -125,46 +128,48 @@ function isRendered(path: string, patterns: readonly string[]): boolean {
 }
 
 function classifyFile(
-  { path, head: declared, body }: SiteFile,
+  { path, metadata: declared, body }: SiteFile,
   hasBlog: boolean,
   generator: string,
 ): ClassifiedFile | string {
   const folders = path.split('/').slice(0, -1)
   const name = stripExtension(path.slice(path.lastIndexOf('/') + 1)).toLowerCase()
-  const head = declared ?? new Map()
+  const metadata = declared ?? new Map()
   if (name.startsWith('_')) return skipReasons.parts
   const isTemplates = folders.some((item) =>
     /^_(?:layouts|components|partials|includes)$/.test(item),
   )
-  if (isTemplates || (body.trim() === '' && !head.has('title'))) return skipReasons.templates
+  if (isTemplates || (body.trim() === '' && !metadata.has('title'))) return skipReasons.templates
   if (name === '404') return skipReasons.errors
   const isAboutFolder = generator === customGenerator.name && !folders.some(isBlogFolder)
   if (declared === undefined && name === 'readme' && isAboutFolder) return skipReasons.outside
   if (folders.length === 0) {
     if (declared === undefined && repositoryFile.test(name)) return skipReasons.outside
-    const isList = ['home', 'layout', 'listing', 'template', 'hero'].some((item) => head.has(item))
+    const isList = ['home', 'layout', 'listing', 'template', 'hero'].some((item) =>
+      metadata.has(item),
+    )
     if (/^(?:index|readme)$/.test(name) && (isList || body.trim() === '')) return skipReasons.lists
   }
   // If the site has no blog folder, its notes become the posts.
   const isPost = folders.length > 0 && !hasBlog
   return {
-    head,
-    kind: isPost ? 'post' : inferContentType(folders, path, head),
+    metadata,
+    kind: isPost ? 'post' : inferContentType(folders, path, metadata),
     path,
-    address: (permalinkValues) =>
+    buildUrl: (permalinkValues) =>
       (generator === 'MkDocs' ? buildMkDocsUrl(path, permalinkValues) : undefined) ??
       stripExtension(path).replace(/(?:^|\/)(?:index|readme)$/i, ''),
   }
 }
 
-/** The addresses of the blog in Material for MkDocs: `blog/2024/01/31/hello`. */
+/** The URLs of the blog in Material for MkDocs: `blog/2024/01/31/hello`. */
 function buildMkDocsUrl(
   path: string,
-  { slug, title, written }: PermalinkValues,
+  { slug, title, localTime }: PermalinkValues,
 ): string | undefined {
   const [, blog] = /^((?:[^/]+\/)?)posts\//.exec(path) ?? []
-  if (blog === undefined || written === undefined) return undefined
-  return `${blog}${written.slice(0, 10).replaceAll('-', '/')}/${slug || slugify(title)}`
+  if (blog === undefined || localTime === undefined) return undefined
+  return `${blog}${localTime.slice(0, 10).replaceAll('-', '/')}/${slug || slugify(title)}`
 }
 
 const exclusionLists = /^[ \t]*(?:srcExclude|ignorePatterns)\s*:\s*\[([^\]]*)\]/gm
@@ -181,7 +186,7 @@ const exclusionLists = /^[ \t]*(?:srcExclude|ignorePatterns)\s*:\s*\[([^\]]*)\]/
 function createExclusionFilter(
   script: string,
   config: MetadataTable | undefined,
-): (path: string, head: MetadataTable) => MetadataTable {
+): (path: string, metadata: MetadataTable) => MetadataTable {
   const quoted = [...script.matchAll(exclusionLists)].flatMap(([, list = '']) =>
     [...list.matchAll(/["'`]([^"'`]+)["'`]/g)].map(([, pattern = '']) => pattern),
   )
@@ -192,14 +197,14 @@ function createExclusionFilter(
     .map((pattern) => pattern.trim().replace(/^\/+|\/+$/g, ''))
     .filter((pattern) => pattern !== '' && !/^[#!]/.test(pattern))
   const isOptIn = /^[^/\n]*\bExplicitPublish\(/m.test(script)
-  return (path, head) => {
+  return (path, metadata) => {
     const matched = patterns.find((pattern) =>
       [pattern, `**/${pattern}`, `${pattern}/**`, `**/${pattern}/**`].some((item) =>
         matchesGlob(item, path),
       ),
     )
-    if (matched !== undefined) return markUnpublished(head, `the site excludes ${matched}`)
-    return isOptIn ? requirePublishFlag(head) : head
+    if (matched !== undefined) return markUnpublished(metadata, `the site excludes ${matched}`)
+    return isOptIn ? requirePublishFlag(metadata) : metadata
   }
 }
 
@@ -221,8 +226,8 @@ export async function openDocusaurus(folder: SiteFolder): Promise<Site | undefin
   const files = ['yml', 'yaml', 'json'].map((extension) => `blog/authors.${extension}`)
   const authors = authorNames((await readConfig(folder, files))?.table)
   return {
-    seen: { origin: found.path, text: 'detected a Docusaurus site' },
-    place: ({ path, head }): ClassifiedFile | string => {
+    detection: { origin: found.path, text: 'detected a Docusaurus site' },
+    classify: ({ path, metadata }): ClassifiedFile | string => {
       const [, language, type, inner = ''] = translated.exec(path) ?? []
       const postPath = type === 'blog' ? inner : blogPath.exec(path)?.[1]
       const pagePath =
@@ -231,11 +236,11 @@ export async function openDocusaurus(folder: SiteFolder): Promise<Site | undefin
       if (contentPath === '') return skipReasons.outside
       if (contentPath.split('/').some((part) => part.startsWith('_'))) return skipReasons.parts
       return {
-        head: withAuthorNames(head ?? new Map(), authors),
+        metadata: withAuthorNames(metadata ?? new Map(), authors),
         kind: postPath === undefined ? 'page' : 'post',
         path: contentPath,
         language: language?.toLowerCase(),
-        address: ({ slug }) => {
+        buildUrl: ({ slug }) => {
           const day = dateFromPath(contentPath)?.slice(0, 10).replaceAll('-', '/')
           const name = slug || [day ?? [], slugFromFile(contentPath)].flat().join('/')
           return [language ?? [], postPath === undefined ? [] : 'blog', name].flat().join('/')

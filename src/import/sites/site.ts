@@ -24,20 +24,20 @@ export interface SiteFile {
   /** Relative to the imported folder. */
   readonly path: string
   /** Undefined if the file has no front matter. */
-  readonly head: MetadataTable | undefined
+  readonly metadata: MetadataTable | undefined
   readonly body: string
 }
 
 export interface ClassifiedFile {
   /** The front matter, merged with the site's defaults. */
-  readonly head: MetadataTable
+  readonly metadata: MetadataTable
   readonly kind: PostKind
   /** The path for reading name and date: without the generator's folders and a language suffix. */
   readonly path: string
-  /** Set where it is not the site's default language. */
+  /** Set if it is not the site's default language. */
   readonly language?: string | undefined
-  /** The old address; absent or undefined where it cannot be derived. */
-  address?(permalinkValues: PermalinkValues): string | undefined
+  /** The old URL; absent or undefined if it cannot be derived. */
+  buildUrl?(permalinkValues: PermalinkValues): string | undefined
 }
 
 /** The values that permalink patterns can use. */
@@ -46,7 +46,7 @@ export interface PermalinkValues {
   /** The slug that front matter gives; may be empty. */
   readonly slug: string
   /** The local time in ISO 8601 without a zone. Undefined if the post has no date. */
-  readonly written: string | undefined
+  readonly localTime: string | undefined
 }
 
 export interface SiteDetection {
@@ -57,7 +57,7 @@ export interface SiteDetection {
 
 export interface Site {
   /** Which generator was recognised, for the report. */
-  readonly seen: SiteDetection
+  readonly detection: SiteDetection
   /** Liquid tags are processed before Markdown, also within code. */
   readonly isLiquid?: boolean
   /** The configuration values available to templates, as in `{{ site.email }}`. */
@@ -73,15 +73,15 @@ export interface Site {
   /** An Obsidian vault: notes link to each other by name. */
   readonly isVault?: boolean
   /** Parses a custom front matter format. @returns undefined to use the standard parser. */
-  readonly readHead?: (text: string, path: string) => FrontMatter | undefined
+  readonly readMetadata?: (text: string, path: string) => FrontMatter | undefined
   /** IANA name of the zone for times without one. */
   readonly zone?: string | undefined
   /** The default author. */
   readonly author?: string | undefined
   /** Derives a post's id in the old feeds from its old URL. @param day - the local date, such as `2013-03-11`. */
-  readonly feedIdAt?: (url: string, day: string) => string | undefined
+  readonly buildFeedId?: (url: string, day: string) => string | undefined
   /** @returns a skip reason if the file is neither a post nor a page. */
-  place(text: SiteFile): ClassifiedFile | string
+  classify(text: SiteFile): ClassifiedFile | string
 }
 
 /** The subset of `SourceFolder` that site detection needs. */
@@ -106,13 +106,13 @@ export const isBlogFolder = (name: string): boolean => blogFolder.test(name)
 export function inferContentType(
   folders: readonly string[],
   path: string,
-  head: MetadataTable,
+  metadata: MetadataTable,
   site: { readonly hasFolders: boolean; readonly postFolders?: ReadonlySet<string> } = {
     hasFolders: true,
   },
 ): PostKind {
-  const hasDateInPath = dateFromLocation(head, path) !== undefined
-  const isDated = hasDateInPath || findDateField(head) !== undefined
+  const hasDateInPath = dateFromLocation(metadata, path) !== undefined
+  const isDated = hasDateInPath || findDateField(metadata) !== undefined
   if (folders.length === 0) return hasDateInPath || (isDated && !site.hasFolders) ? 'post' : 'page'
   const isInBlogFolder = folders.some(
     (folder) => blogFolder.test(folder) || site.postFolders?.has(folder.toLowerCase()) === true,
@@ -122,7 +122,7 @@ export function inferContentType(
 
 /** Reasons for not importing a file, as counted in the report. */
 export const skipReasons = {
-  headless: 'HTML or plain text files without front matter',
+  noFrontMatter: 'HTML or plain text files without front matter',
   copies: 'duplicates whose names differ only in Unicode normalisation',
   sources: 'source files whose rendered output is imported instead',
   outside: 'files outside the site content',
@@ -170,11 +170,11 @@ export async function readConfig(
   const { path, text } = found
   const language = /\.toml$/i.test(path) ? 'TOML' : /\.json$/i.test(path) ? 'JSON' : 'YAML'
   const read = parseMetadata(text, language)
-  if (read.kind === 'head') {
-    const [invalidLine] = read.odd ?? []
+  if (read.kind === 'metadata') {
+    const [invalidLine] = read.invalidLines ?? []
     const problem =
       invalidLine === undefined ? '' : `; some lines are not valid YAML (${invalidLine})`
-    return { path, table: read.head, problem }
+    return { path, table: read.metadata, problem }
   }
   const why = read.kind === 'prose' ? 'it contains no key-value pairs' : read.reason
   return {

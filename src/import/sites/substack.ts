@@ -3,7 +3,7 @@
  *
  *     posts.csv      posts/123456.a-trip-to-porto.html
  *
- * Source: exports that people have published.
+ * Source: publicly available exports.
  */
 
 import { tryParseJson } from '../../kernel/json.ts'
@@ -19,7 +19,7 @@ const postFile = /^posts\/(\d+)(?:\.([^/]+))?\.html$/
 export async function openSubstack(folder: SiteFolder): Promise<Site | undefined> {
   if (!folder.files.some(({ path }) => postFile.test(path))) return undefined
   const table = await folder.readText('posts.csv')
-  if (table.kind === 'odd') return undefined
+  if (table.kind === 'unreadable') return undefined
   const [names = [], ...rows] = parseCsv(table.text)
   const posts = new Map(
     rows.map((row) => {
@@ -28,13 +28,13 @@ export async function openSubstack(folder: SiteFolder): Promise<Site | undefined
     }),
   )
   return {
-    seen: { origin: 'posts.csv', text: 'detected a Substack export' },
-    readHead(html, path) {
+    detection: { origin: 'posts.csv', text: 'detected a Substack export' },
+    readMetadata(html, path) {
       const [, id, slug = ''] = postFile.exec(path) ?? []
       const post = posts.get(id)
       if (id === undefined || post === undefined) return undefined
       const field = (name: string): string => post.get(name) ?? ''
-      const head = createMetadata({
+      const metadata = createMetadata({
         title: field('title'),
         summary: field('subtitle'),
         date: field('post_date'),
@@ -46,10 +46,12 @@ export async function openSubstack(folder: SiteFolder): Promise<Site | undefined
       })
       const audio = escapeAttribute(field('podcast_url'))
       const body = (audio === '' ? '' : `<audio src="${audio}"></audio>\n`) + convertEmbeds(html)
-      return { kind: 'head', head, body }
+      return { kind: 'metadata', metadata, body }
     },
-    place: ({ path, head }) =>
-      head === undefined ? 'files that are not Substack posts' : { head, kind: 'post', path },
+    classify: ({ path, metadata }) =>
+      metadata === undefined
+        ? 'files that are not Substack posts'
+        : { metadata, kind: 'post', path },
   }
 }
 

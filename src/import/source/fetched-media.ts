@@ -99,7 +99,7 @@ export async function openFetchedMedia(downloads: Downloads): Promise<FetchedMed
     const hash = sha256(response)
     const path = join(folder, hash)
     await writeFile(path, response, { mode: 0o600 })
-    // The name in the address, with the ending that fits its real type.
+    // The name in the URL, with the extension that fits its real type.
     const name = sanitiseFileName(
       decodeUri(new URL(url).pathname.replace(/^.*\//, '')),
       contentType,

@@ -64,18 +64,18 @@ export interface SourceFile {
   /** Why the file cannot be read, for example because it is a folder, a pipe or a link out of the folder. */
   readonly problem?: string
   /** Path of another file whose name differs only in Unicode normalisation. */
-  readonly twinOf?: string
+  readonly duplicateOf?: string
 }
 
 export interface FolderListing {
   /** Sorted by path. */
   readonly files: readonly SourceFile[]
   /** Format names of unsupported files, keyed by path. */
-  readonly foreign: ReadonlyMap<string, string>
+  readonly unsupported: ReadonlyMap<string, string>
   /** Paths of data files: some generators read front matter from them. */
   readonly dataFiles: ReadonlySet<string>
   /** Image paths, keyed by file name. The path is empty if the name is ambiguous. */
-  readonly pictures: ReadonlyMap<string, string>
+  readonly images: ReadonlyMap<string, string>
 }
 
 /** @param name - a file's or folder's name, without its path. */
@@ -104,7 +104,7 @@ export function classifyFiles(
     }
   }
   files.sort((a, b) => compareText(a.path, b.path))
-  return { files: flagDuplicates(files), foreign: unsupported, dataFiles, pictures: images }
+  return { files: flagDuplicates(files), unsupported, dataFiles, images }
 }
 
 /** Two names that differ only in Unicode normalisation have the same post id. Git keeps both where a Mac wrote one. */
@@ -113,8 +113,8 @@ function flagDuplicates(files: readonly SourceFile[]): readonly SourceFile[] {
   const problem = "another file's name differs only in Unicode normalisation: rename one of them"
   return files.map((file) => {
     const name = file.path.normalize('NFC')
-    const twinOf = file.problem === undefined ? known.get(name) : undefined
-    if (twinOf === undefined) known.set(name, file.path)
-    return twinOf === undefined ? file : { path: file.path, problem, twinOf }
+    const duplicateOf = file.problem === undefined ? known.get(name) : undefined
+    if (duplicateOf === undefined) known.set(name, file.path)
+    return duplicateOf === undefined ? file : { path: file.path, problem, duplicateOf }
   })
 }

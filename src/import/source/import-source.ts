@@ -56,12 +56,12 @@ export interface SourcePost extends TextFields, Flags {
    * Whether the source sets the slug. If it was derived from a title or file name, an existing post keeps its numeric
    * suffix.
    */
-  readonly isSlugStated: boolean
+  readonly isSlugExplicit: boolean
   readonly status: PostStatus
   readonly kind: PostKind
   readonly author: string
   /** Set if `author` is the site-wide default. */
-  readonly isAuthorOfSite?: true
+  readonly isDefaultAuthor?: true
   /** ISO 8601 UTC. */
   readonly publishedAt: string | null
   readonly dateSource: DateSource
@@ -84,7 +84,7 @@ export interface ImportedFile {
   readonly name: string
   readonly contentType: string
   /** The file's paths on the old site, without leading or trailing slashes. */
-  readonly formerly?: readonly string[]
+  readonly oldPaths?: readonly string[]
   /** Reads the file lazily, so that only one is in memory. @throws SourceError if it is missing or has changed. */
   bytes(): Promise<Uint8Array>
 }
@@ -125,7 +125,7 @@ export const incompletePosts = 'posts with missing content or leftover template 
 export const missingFiles = {
   absent: 'missing images',
   outside: 'images outside the folder',
-  largePictures: 'images that are too large',
+  largeImages: 'images that are too large',
   largeFiles: 'files that are too large',
   notFetched: 'failed downloads (original links kept)',
 } as const
@@ -161,7 +161,7 @@ export interface TargetBlog {
   readonly nowMs: number
   /** The blog's time zone, for dates without one. Defaults to UTC. */
   readonly timeZone?: string
-  /** The slug that the last import gave a post; undefined where there was none. */
+  /** The slug that the last import gave a post; undefined if there was none. */
   readonly importedSlug: (id: string) => Promise<string | undefined>
 }
 

@@ -21,7 +21,7 @@ import { limits } from '../../kernel/limits.ts'
 /**
  * @param find - finds the file of a link other than a `data:` URI, and notes missing ones.
  * @param inline - the `data:` URIs that were taken out of the text.
- * @throws SourceError where the text is longer than a post may be.
+ * @throws SourceError if the text is longer than a post may be.
  */
 export async function resolveFiles(
   body: string,
@@ -36,11 +36,11 @@ export async function resolveFiles(
     const isInline = target.startsWith('data:')
     const file = isInline ? decodeDataUri(inline.resolve(target)) : await find(target, notes)
     if (file === undefined) continue
-    const { formerly = [] } = files.get(file.hash) ?? file
+    const { oldPaths = [] } = files.get(file.hash) ?? file
     const isAbsolute = /^(?:https?:\/)?\/\w/i.test(target)
     files.set(file.hash, {
       ...file,
-      formerly: isAbsolute ? [...formerly, extractPath(target)] : formerly,
+      oldPaths: isAbsolute ? [...oldPaths, extractPath(target)] : oldPaths,
     })
     replacements.set(target, mediaPath({ ...file, shortName: buildShortName(file) }))
   }
@@ -68,9 +68,9 @@ export interface FormatOptions {
   readonly media: string | undefined
   /** The encoding of files that are not UTF-8. */
   readonly encoding?: string | undefined
-  /** Undefined: nothing is downloaded. */
+  /** Undefined if nothing is downloaded. */
   readonly fetched?: FetchedMedia | undefined
-  /** The old site's address, for formats that do not name it. Users may leave out `https://`. */
+  /** The old site's URL, for formats that do not name it. Users may leave out `https://`. */
   readonly oldSite?: string | undefined
 }
 
@@ -78,14 +78,14 @@ const unknownSite =
   'files not downloaded because the old site is unknown: pass its URL with --old-site and import again'
 
 export interface OldSite {
-  /** Whether an address is that of an uploaded file. */
+  /** Whether a URL is that of an uploaded file. */
   readonly isUpload: (target: string) => boolean
   /** Searches the copy of the site's files. */
   readonly find: (target: string) => Promise<ImportedFile | 'too large' | undefined>
-  /** Undefined: nothing is downloaded. */
+  /** Undefined if nothing is downloaded. */
   readonly fetched: FetchedMedia | undefined
-  /** The site's address, for links without a host; may be empty. */
-  readonly address: string
+  /** The site's URL, for links without a host; may be empty. */
+  readonly link: string
 }
 
 /**
@@ -94,7 +94,7 @@ export interface OldSite {
  * @returns a function that finds the file for a link, and reports links that are left unchanged.
  */
 export function createUploadFinder(
-  { isUpload, find, fetched, address }: OldSite,
+  { isUpload, find, fetched, link: address }: OldSite,
   body: string,
   storedBody: string | undefined,
 ): (target: string, notes: Note[]) => Promise<ImportedFile | undefined> {

@@ -30,7 +30,7 @@ export interface SourceFolder extends FolderListing {
   /** Reads a configuration or data file. @returns undefined if it is missing or cannot be decoded. */
   readData(path: string): Promise<string | undefined>
   /** When a file was committed, where the folder is a repository. */
-  commitsOf?(path: string): Promise<CommitTimes | undefined>
+  getCommitTimes?(path: string): Promise<CommitTimes | undefined>
   /** Finds a media file. @returns undefined if it is not inside the folder. */
   find(path: string): Promise<FoundFile | undefined>
   /** Present only for a zip. */
@@ -39,14 +39,14 @@ export interface SourceFolder extends FolderListing {
 
 export type ReadText =
   | ({ readonly kind: 'text'; readonly text: string } & FileTimes)
-  | ({ readonly kind: 'odd'; readonly reason: string } & EncodingHint)
+  | ({ readonly kind: 'unreadable'; readonly reason: string } & EncodingHint)
 
 export interface FoundFile {
   readonly name: string
   readonly byteLength: number
-  /** SHA-256, hex; read as a stream. @throws SourceError where the file is gone. */
+  /** SHA-256, hex; read as a stream. @throws SourceError if the file is gone. */
   hash(): Promise<string>
-  /** @throws SourceError where the file is gone, or has changed since `hash` read it. */
+  /** @throws SourceError if the file is gone, or has changed since `hash` read it. */
   bytes(): Promise<Uint8Array>
 }
 
@@ -73,7 +73,7 @@ export function createMemoryFolder(
   }
 }
 
-/** Larger than any post with its pictures as `data:` URIs. */
+/** Larger than any post with its images as `data:` URIs. */
 export const textBytesMax = 8_388_608
 /** Eleventy's keywords for taking a date from Git. */
 const gitDateKeyword = /\bgit (?:last modified|created)\b/i
@@ -92,17 +92,17 @@ export async function openSourceFolder(path: string, codePage?: string): Promise
   }
   const names = stats.isDirectory() ? await walk(root) : classifyFiles([], [singleFile])
   let commits: Promise<ReadonlyMap<string, CommitTimes>> | undefined
-  const commitsOf = async (file: string): Promise<CommitTimes | undefined> =>
+  const getCommitTimes = async (file: string): Promise<CommitTimes | undefined> =>
     (await (commits ??= commitTimes(root))).get(file)
   return {
     ...names,
     ...(stats.isDirectory() && { root }),
     async readText(file) {
       const read = readText(root, file, codePage)
-      if (read.kind === 'odd' || !gitDateKeyword.test(read.text.slice(0, 4_096))) return read
-      return { ...read, commits: await commitsOf(file) }
+      if (read.kind === 'unreadable' || !gitDateKeyword.test(read.text.slice(0, 4_096))) return read
+      return { ...read, commits: await getCommitTimes(file) }
     },
-    commitsOf,
+    getCommitTimes,
     async readData(file) {
       const found = await locate(root, file)
       if (found === undefined || found.byteLength > textBytesMax) return undefined
@@ -171,10 +171,10 @@ function readText(root: string, path: string, codePage: string | undefined): Rea
     const file = openSync(join(root, path), constants.O_RDONLY | constants.O_NONBLOCK)
     try {
       const stats = fstatSync(file)
-      if (!stats.isFile()) return { kind: 'odd', reason: 'not a regular file' }
+      if (!stats.isFile()) return { kind: 'unreadable', reason: 'not a regular file' }
       if (stats.size > textBytesMax) return tooLarge(stats.size)
       const bytes = readAll(file, stats.size)
-      if (bytes === undefined) return { kind: 'odd', reason: 'it grew while it was read' }
+      if (bytes === undefined) return { kind: 'unreadable', reason: 'it grew while it was read' }
       const createdAtMs = stats.birthtimeMs > 0 ? stats.birthtimeMs : stats.mtimeMs
       return decodeFile(bytes, { changedAtMs: stats.mtimeMs, createdAtMs }, codePage)
     } finally {
@@ -186,7 +186,7 @@ function readText(root: string, path: string, codePage: string | undefined): Rea
     const reason = hasInvalidName
       ? 'its name is not UTF-8: rename it'
       : `cannot be read (${systemReason(error)})`
-    return { kind: 'odd', reason }
+    return { kind: 'unreadable', reason }
   }
 }
 
@@ -196,16 +196,19 @@ export function decodeFile(
   codePage: string | undefined,
 ): ReadText {
   const text = decodeText(bytes, codePage)
-  if (text === undefined) return { kind: 'odd', ...describeEncodingError(bytes) }
+  if (text === undefined) return { kind: 'unreadable', ...describeEncodingError(bytes) }
   // Tolerate a stray zero byte or two. They are removed and reported later.
   if (text.split('\0', 4).length > 3) {
-    return { kind: 'odd', reason: 'not a text file: it contains zero bytes' }
+    return { kind: 'unreadable', reason: 'not a text file: it contains zero bytes' }
   }
   return { kind: 'text', text, ...times }
 }
 
 export function tooLarge(bytes: number): ReadText {
-  return { kind: 'odd', reason: `${(bytes / 1_048_576).toFixed(1)} MiB is too large for a post` }
+  return {
+    kind: 'unreadable',
+    reason: `${(bytes / 1_048_576).toFixed(1)} MiB is too large for a post`,
+  }
 }
 
 /** @param size - the file's size, as far as is known. @returns undefined for more than `textBytesMax`. */
@@ -315,7 +318,7 @@ const safeGitEnv = {
 }
 const settings = ['core.fsmonitor=false', 'core.hooksPath=/dev/null', 'log.showSignature=false']
 
-/** @param root - absolute. @returns times by path in the folder; empty where git or a repository is missing. */
+/** @param root - absolute. @returns times by path in the folder; empty if git or a repository is missing. */
 async function commitTimes(root: string): Promise<ReadonlyMap<string, CommitTimes>> {
   const log = ['log', '--relative', '--name-only', '--no-renames', '--no-merges', '-z']
   const git = spawn(
@@ -329,7 +332,7 @@ async function commitTimes(root: string): Promise<ReadonlyMap<string, CommitTime
   let atMs = 0
   let rest = ''
   for await (const chunk of git.stdout.setEncoding('utf8')) {
-    // Each part ends with a zero byte, and may begin with a line feed.
+    // Each part ends with a zero byte, and may begin with a newline.
     const parts = (rest + String(chunk)).split('\0')
     rest = parts.pop() ?? ''
     for (const word of parts.map((part) => part.replace(/^\n/, ''))) {

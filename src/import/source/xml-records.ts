@@ -40,11 +40,11 @@ export const fileFaults: Readonly<Record<FileFault, Note>> = {
 
 export interface XmlFormat {
   /** Elements around all records, the outermost first. */
-  readonly around: readonly string[]
+  readonly roots: readonly string[]
   /** The names of record elements. The first cannot be nested, so inside a record it starts the next one. */
   readonly records: readonly string[]
   /** A child element that is emitted separately, before its record, and does not count towards the record's size. */
-  readonly apart?: string
+  readonly streamedChild?: string
   /** The longest record; default `wxrItemCharsMax`. */
   readonly charsMax?: number
 }
@@ -149,7 +149,7 @@ export class XmlReader {
     this.#parser = this.#newParser()
     this.#depth = 0
     this.#bufferedChars = 0
-    const rootTags = this.#hasBegun ? this.#format.around.map((name) => `<${name}>`).join('') : ''
+    const rootTags = this.#hasBegun ? this.#format.roots.map((name) => `<${name}>`).join('') : ''
     this.#writtenChars = rootTags.length
     this.#parser.write(rootTags)
   }
@@ -164,12 +164,12 @@ export class XmlReader {
   }
 
   #onOpen(name: string, attributes: Record<string, string>): void {
-    const { around, records, apart } = this.#format
+    const { roots, records, streamedChild } = this.#format
     const isInRecord = records.includes(this.#open[0]?.name ?? '')
     if (isInRecord ? name === records[0] : records.includes(name))
       this.#abortTree('its closing tag is missing')
-    if (name === apart) this.#recordChars ??= this.#bufferedChars
-    const isRoot = around.includes(name)
+    if (name === streamedChild) this.#recordChars ??= this.#bufferedChars
+    const isRoot = roots.includes(name)
     const begins = records.includes(name) || (this.#hasBegun && !isRoot)
     this.#hasBegun ||= isRoot
     if (this.#open.length === 0 && !begins) return
@@ -184,7 +184,7 @@ export class XmlReader {
     if (
       tree !== undefined &&
       record !== undefined &&
-      (tree === record || tree.name === this.#format.apart)
+      (tree === record || tree.name === this.#format.streamedChild)
     ) {
       // Also remove the preceding whitespace, which would accumulate.
       if (tree.prev?.nodeType === 3) DomUtils.removeElement(tree.prev)
@@ -214,7 +214,7 @@ export class XmlReader {
         onclosetag: (name) => {
           this.#onClose()
           this.#depth -= 1
-          this.#hasEnded ||= this.#format.around.includes(name)
+          this.#hasEnded ||= this.#format.roots.includes(name)
         },
         onprocessinginstruction: (name) => {
           if (name.toLowerCase() === '!entity')

@@ -50,12 +50,12 @@ async function openZipFolder(path: string, codePage?: string): Promise<SourceFol
     ),
     async readText(name) {
       const file = files.get(name)
-      if (file === undefined) return { kind: 'odd', reason: 'it is not in the zip' }
+      if (file === undefined) return { kind: 'unreadable', reason: 'it is not in the zip' }
       if (file.byteLength > textBytesMax) return tooLarge(file.byteLength)
       try {
         return decodeFile(await readEntry(file), { changedAtMs: file.changedAtMs }, codePage)
       } catch (error) {
-        return { kind: 'odd', reason: inWords(error).message }
+        return { kind: 'unreadable', reason: inWords(error).message }
       }
     },
     async readData(name) {

@@ -15,7 +15,7 @@ export interface ParsedDate {
   /** How an ambiguous date was interpreted, such as `month/day/year` for `03/04/2017`. */
   readonly readAs?: string
   /** The local time as written: ISO 8601 without a zone. */
-  readonly written: string
+  readonly localTime: string
   /** Whether the input has no time zone. `iso` then assumes UTC. */
   readonly isLocal: boolean
 }
@@ -84,7 +84,7 @@ function parseEpoch(text: string): ParsedDate | undefined {
   if (!/^\d{10}(?:\d{3})?$/.test(text)) return undefined
   const ms = text.length === 10 ? Number(text) * 1000 : Number(text)
   const iso = new Date(ms).toISOString()
-  return { iso, written: iso.slice(0, -1), isLocal: false }
+  return { iso, localTime: iso.slice(0, -1), isLocal: false }
 }
 
 /** Parses a spreadsheet serial date such as `45678.5`, which is exported if the column has no date format. */
@@ -92,7 +92,7 @@ function parseSerial(text: string): ParsedDate | undefined {
   const days = /^\d{5}(?:[.,]\d+)?$/.test(text) ? Number(text.replace(',', '.')) : 0
   if (days < firstSerial || days > lastSerial) return undefined
   const iso = new Date(Math.round((days - firstSerial) * 86_400) * 1_000).toISOString()
-  return { iso, readAs: 'days since 1900', written: iso.slice(0, -1), isLocal: true }
+  return { iso, readAs: 'days since 1900', localTime: iso.slice(0, -1), isLocal: true }
 }
 
 /** `2013-03-11`, `2013/3/11 16:00`, `20130311`, `2013-03-11T16:00:00.5+01:00`, `… -0500`, `… PST`. */
@@ -157,10 +157,10 @@ function buildDate(
   const localIso = toIso({ year, month, day, ...time, offset: 0 })
   if (iso === undefined || localIso === undefined) return undefined
   const isLocal = time.offset === undefined
-  return { iso, ...(readAs && { readAs }), written: localIso.slice(0, -1), isLocal }
+  return { iso, ...(readAs && { readAs }), localTime: localIso.slice(0, -1), isLocal }
 }
 
-/** The part behind the day: time, `am`/`pm`, zone as offset or name, a trailing `[Area/City]`. */
+/** The part after the day: time, `am`/`pm`, zone as offset or name, a trailing `[Area/City]`. */
 function readTime(rest: string): Partial<Moment> | undefined {
   const found =
     /^(\d{1,2}):?(\d{2})(?::?(\d{2}))?(?:[.,](\d{1,9}))?(?: ?([ap])\.?m\.?)?(?: ?([+-]\d{1,2}(?::?\d{2})?|[A-Za-z]{1,4}))?(?: ?([+-]\d{2}:?\d{2}))?(?: ?[[(].*[\])])?$/i.exec(
@@ -295,7 +295,7 @@ export interface OffsetTime {
 /**
  * The zone whose offsets fit the dates of a site: +01:00 in winter and +02:00 in summer is Europe/Berlin.
  *
- * @returns undefined where no zone fits 90 % of the dates, or all are in UTC, which reveals no zone.
+ * @returns undefined if no zone fits 90 % of the dates, or all are in UTC, which reveals no zone.
  */
 export function inferTimeZone(times: readonly OffsetTime[]): string | undefined {
   if (times.every(({ offsetMs }) => offsetMs === 0)) return undefined

@@ -30,7 +30,7 @@ export interface Dialect {
   /** `==words==` are highlighted. */
   readonly hasHighlights?: boolean
   /** As in kramdown and Python-Markdown, an HTML block runs to its closing tag, and `**` ignores the flanking rules. */
-  readonly hasWholeBlocks?: boolean
+  readonly hasBalancedHtmlBlocks?: boolean
   readonly isKramdown?: boolean
 }
 
@@ -55,11 +55,11 @@ export function convertDialect(text: string, dialect: Dialect = {}): string {
   const code = /<script/i.test(text) ? codeRanges(text) : []
   const plain = dialect.isKramdown === true ? fromKramdown(text) : text
   const noted = convertInlineFootnotes(convertGists(plain, code))
-  const blocks = convertHtmlBlocks(separateFromHtml(noted), dialect.hasWholeBlocks === true)
+  const blocks = convertHtmlBlocks(separateFromHtml(noted), dialect.hasBalancedHtmlBlocks === true)
   const headed = withHeadings(convertCards(blocks), dialect.hasShortHeadings === true)
   const linked = convertEmbeds(withLooseTargets(removeTocMarkers(withEmoji(headed))))
   const marked = dialect.hasHighlights === true ? withHighlights(linked) : linked
-  const bold = withBold(marked, dialect.hasWholeBlocks === true)
+  const bold = withBold(marked, dialect.hasBalancedHtmlBlocks === true)
   return dialect.hasHardBreaks === true ? withHardBreaks(bold) : bold
 }
 

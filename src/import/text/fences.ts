@@ -160,7 +160,7 @@ export interface BlockTags {
 }
 
 /**
- * Blocks without a closing tag stay. Linear in the length of the text.
+ * Blocks without a closing tag stay. Runs in linear time.
  *
  * @param code - ranges of code, sorted and not overlapping: tags that open in them are ignored.
  */

@@ -69,7 +69,7 @@ export function withMarkdownInHtml(text: string): string {
   )
 }
 
-/** A picture or a film alone on its line. */
+/** An image or a video alone on its line. */
 const mediaLine = /^[ \t]*(?:!\[[^\n]*\)|\[!\[[^\n]*\)|<https?:[^\s<>]+>)[ \t]*$/gm
 
 /** Inserts a blank line before code, images and videos that directly follow HTML, which would otherwise absorb them. */

@@ -1,5 +1,5 @@
 /**
- * Finds the destinations of links, pictures, definitions and HTML tags in a Markdown text, outside code, in linear
+ * Finds the destinations of links, images, definitions and HTML tags in a Markdown text, outside code, in linear
  * time. Long `data:` URIs have been taken out before (`InlineFiles`).
  */
 

@@ -1,13 +1,13 @@
 /** Notes about imported posts, counted by kind, so that the report on 100,000 posts stays short. */
 
-/** What a user should know about a post: something was guessed, changed or left out. */
+/** What a user should know about a post: something was guessed, changed or skipped. */
 export interface Note {
   /** Notes of one kind are counted together. In the plural: `titles shortened`. */
   readonly kind: string
   /** Details about this post. */
   readonly text: string
   /** Set if the item was skipped. The report lists more examples of these. */
-  readonly isLeftOut?: true
+  readonly isSkipped?: true
   /** A finding of the content check: the report names each such post. */
   readonly isIncomplete?: true
 }
@@ -26,7 +26,7 @@ export interface CountedKind {
 }
 
 const examplesMax = 3
-const leftOutMax = 200
+const skippedMax = 200
 const incompleteMax = 5_000
 /** Some kinds include text from the source, so their number must be bounded. */
 const kindsMax = 100
@@ -38,7 +38,7 @@ export class CountedNotes {
     { count: number; readonly examples: { origin: string; text: string }[] }
   >()
 
-  add(origin: string, { kind, text, isLeftOut, isIncomplete }: Note): void {
+  add(origin: string, { kind, text, isSkipped, isIncomplete }: Note): void {
     const name =
       isIncomplete === true || this.#kinds.has(kind) || this.#kinds.size < kindsMax
         ? kind
@@ -46,7 +46,7 @@ export class CountedNotes {
     const entry = this.#kinds.get(name) ?? { count: 0, examples: [] }
     entry.count += 1
     const limit =
-      isIncomplete === true ? incompleteMax : isLeftOut === true ? leftOutMax : examplesMax
+      isIncomplete === true ? incompleteMax : isSkipped === true ? skippedMax : examplesMax
     if (entry.examples.length < limit) entry.examples.push({ origin, text })
     this.#kinds.set(name, entry)
   }

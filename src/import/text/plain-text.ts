@@ -5,7 +5,7 @@ import { pluralise, isBlank, oneLine, withPlainLineEnds, tryDecodeUri } from '..
 import type { Note } from './notes.ts'
 import { normaliseTags, tagKey, firstCharacters, type Tagged } from '../../../buckets/names.ts'
 
-/** Control characters, which the store refuses; tab and line feed are allowed. */
+/** Control characters, which the store rejects; tab and newline are allowed. */
 const unprintable = /[\u0000-\u0008\u000c\u000e-\u001f\u007f]|\p{Surrogate}/gu
 
 /** Patterns that scan past whitespace take quadratic time on runs this long. */

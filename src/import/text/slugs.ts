@@ -55,7 +55,7 @@ function withSuffix(name: string, tail: string): string {
   return name.slice(0, limits.slugCharsMax - tail.length) + tail
 }
 
-/** The path of an address, decoded: no origin, query, fragment, leading or trailing slash. */
+/** The path of a URL, decoded: no origin, query, fragment, leading or trailing slash. */
 export function extractPath(url: string): string {
   const path = url
     .trim()
@@ -67,19 +67,19 @@ export function extractPath(url: string): string {
     .replace(/^\/+|\/+$/g, '')
 }
 
-/** The `?p=42` of a WordPress address; undefined where it has none. */
+/** The `?p=42` of a WordPress URL; undefined if it has none. */
 export function extractIdQuery(url: string): string | undefined {
   const query = /[?&](p|page_id|attachment_id)=(\d{1,12})(?:&|#|$)/.exec(url)
   return query === null ? undefined : `?${query[1] ?? 'p'}=${query[2] ?? ''}`
 }
 
-/** The old and new addresses of an export's posts. */
+/** The old and new URLs of an export's posts. */
 export interface MovedUrls {
   /** Hosts of the old site, without `www.`. */
   readonly hosts: ReadonlySet<string>
-  /** Old addresses → paths of this site. */
+  /** Old URLs → paths of this site. */
   readonly paths: ReadonlyMap<string, string>
-  /** Old addresses of pages that show only a file → the file's old address. */
+  /** Old URLs of pages that show only a file → the file's old URL. */
   readonly files?: ReadonlyMap<string, string>
 }
 
@@ -133,6 +133,6 @@ export function normalizeHost(host: string): string {
   return host.toLowerCase().replace(/^www\./, '')
 }
 
-/** The address of a post in this blog. */
+/** The URL of a post in this blog. */
 export const postPath = (kind: PostKind, slug: string): string =>
   `/${kind}s/${encodeURIComponent(slug)}`

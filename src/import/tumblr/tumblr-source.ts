@@ -4,7 +4,7 @@
  *     posts/posts.xml │ posts.xml │ posts.zip      all posts, including private ones
  *     media/107047312455_0.jpg                     a post's images in order; a single image has no suffix
  *
- * Source: tumblr.com/docs/en/api/v1; exports that people have published.
+ * Source: tumblr.com/docs/en/api/v1; publicly available exports.
  */
 
 import { existsSync } from 'node:fs'
@@ -24,7 +24,7 @@ import { contentTypeFromName } from '../../../buckets/media/file-types.ts'
 import { escapeAttribute, escapeText } from '../html/escape-html.ts'
 import { extractPath } from '../text/slugs.ts'
 
-const xml = { around: ['tumblr', 'posts'], records: ['post'] }
+const xml = { roots: ['tumblr', 'posts'], records: ['post'] }
 
 /** @param path - the export as a folder or zip, or its `posts.xml`. */
 export async function openTumblr(path: string, options: FormatOptions): Promise<ImportSource> {
@@ -74,7 +74,7 @@ function toXmlFile(found: FoundFile): XmlFile {
 
 async function* convertElement(post: XmlElement, folder: Uploads): AsyncGenerator<OldRecord> {
   if (post.name !== 'post') return
-  yield { kind: 'site', address: post.attribs['url'] ?? '' }
+  yield { kind: 'site', link: post.attribs['url'] ?? '' }
   yield toOldPost(post, await useExportedMedia(renderPost(post), post.attribs['id'] ?? '', folder))
 }
 
@@ -89,7 +89,7 @@ function toOldPost(element: XmlElement, html: string): OldRecord {
   const { attribs } = element
   const post: OldPost = {
     guid: attribs['url'] ?? '',
-    address: attribs['url-with-slug'] ?? '',
+    link: attribs['url-with-slug'] ?? '',
     title: titles.map((name) => childText(element, name)).find((title) => title !== '') ?? '',
     text: asWordPressHtml(html),
     slug: attribs['slug'] ?? '',
@@ -98,7 +98,7 @@ function toOldPost(element: XmlElement, html: string): OldRecord {
       local: (attribs['date'] ?? '').replace(/^\w+, /, ''),
     },
     // Any other state is an unpublished reader submission.
-    status: states[attribs['state'] ?? 'published'] ?? 'waiting for review',
+    status: states[attribs['state'] ?? 'published'] ?? 'pending',
     terms: childElements(element, 'tag').map((tag) => ({ name: DomUtils.textContent(tag).trim() })),
   }
   return { kind: 'post', post }

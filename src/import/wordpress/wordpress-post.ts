@@ -15,11 +15,11 @@ export type WordPressComment = Row<typeof commentColumns>
 
 export interface WordPressPost {
   readonly row: Row<typeof postColumns>
-  readonly address: string
+  readonly link: string
   /** The login of its author. */
   readonly author: string
   readonly isSticky: boolean
-  /** The address of an attachment's file. */
+  /** The URL of an attachment's file. */
   readonly fileUrl: string
   /** The date with its UTC offset. Only WXR exports have it. */
   readonly pubDate?: string
@@ -28,7 +28,7 @@ export interface WordPressPost {
   readonly meta: readonly (readonly [key: string, value: string])[]
   readonly comments: readonly WordPressComment[]
   /** The number of comments dropped because of the size limit. */
-  readonly commentsLeftOut?: number
+  readonly skippedComments?: number
 }
 
 /** The access control meta keys of Jetpack, Members, Groups and Restrict Content (Pro). */
@@ -69,10 +69,10 @@ const statuses: Readonly<Record<string, OldStatus>> = {
   draft: 'draft',
   future: 'scheduled',
   private: 'private',
-  pending: 'waiting for review',
+  pending: 'pending',
   expired: 'expired',
-  trash: 'in the trash',
-  'auto-draft': 'never written',
+  trash: 'trashed',
+  'auto-draft': 'auto-draft',
 }
 
 const getMeta = ({ meta }: WordPressPost, name: string): readonly string[] =>
@@ -88,7 +88,7 @@ export function* convertWordPressPost(post: WordPressPost): Generator<OldRecord>
       alt: first('_wp_attachment_image_alt') ?? '',
       caption: row.post_excerpt,
     }
-    const page = { number, title, address: post.address, commentsCount: post.comments.length }
+    const page = { number, title, link: post.link, commentsCount: post.comments.length }
     yield { kind: 'file', file: { ...image, ...page, post: row.post_parent } }
   } else if (type === 'tablepress_table') {
     // Its rows are JSON: `[["Day","Hours"],["Monday","9 to 12"]]`.
@@ -111,7 +111,7 @@ function toOldPost(post: WordPressPost): OldPost {
   return {
     guid: row.guid,
     number: row.ID,
-    address: post.address,
+    link: post.link,
     slug: row.post_name,
     type: row.post_type || 'post',
     status: statuses[row.post_status] ?? 'other',
@@ -130,11 +130,11 @@ function toOldPost(post: WordPressPost): OldPost {
     changed: { utc: row.post_modified_gmt, local: row.post_modified },
     terms: post.terms.filter((term) => !authors.includes(term)),
     comments: post.comments.map(toOldComment),
-    commentsLeftOut: post.commentsLeftOut ?? 0,
+    skippedComments: post.skippedComments ?? 0,
     isEdited:
       authors.length > 0 || post.meta.some(([key]) => /^_(?:edit_last|thumbnail_id)$/.test(key)),
     formerSlugs: getMeta(post, '_wp_old_slug'),
-    pictureNumber: getMeta(post, '_thumbnail_id')[0] ?? '',
+    featuredImageId: getMeta(post, '_thumbnail_id')[0] ?? '',
     customFields: post.meta.filter(([key]) => isCustomField(key)),
     footnotes: getMeta(post, 'footnotes')[0] ?? '',
   }

@@ -28,7 +28,7 @@ export interface WxrItem extends WordPressPost {
   readonly disqusId: string
 }
 
-const wxr = { around: ['rss', 'channel'], records: ['item'], apart: 'wp:comment' }
+const wxr = { roots: ['rss', 'channel'], records: ['item'], streamedChild: 'wp:comment' }
 /** Container elements, whose children must not be mistaken for fields of the item or channel. */
 const group = /^(?:wp:(?:author|comment|postmeta|commentmeta|category|tag|term|termmeta)|image)$/
 /** Every other column maps to `wp:` followed by its name. */
@@ -60,19 +60,19 @@ export function readWxr(
   listener?: SourceListener,
   commentsCharsMax: number = limits.wxrCommentsCharsMax,
 ): AsyncGenerator<XmlPart<WxrItem | OldRecord>> {
-  let open = { item: {}, comments: [] as WordPressComment[], chars: 0, leftOut: 0 }
+  let open = { item: {}, comments: [] as WordPressComment[], chars: 0, skipped: 0 }
   return streamXmlRecords(
     files,
     wxr,
     listener,
     (tree, record): readonly (WxrItem | OldRecord)[] => {
       if (record.name !== 'item') return convertChannelElement(tree)
-      if (open.item !== record) open = { item: record, comments: [], chars: 0, leftOut: 0 }
-      if (tree === record) return [parseItem(tree, open.comments, open.leftOut)]
+      if (open.item !== record) open = { item: record, comments: [], chars: 0, skipped: 0 }
+      if (tree === record) return [parseItem(tree, open.comments, open.skipped)]
       // These columns exclude the commenter's IP address and user agent.
       const comment = readRow(createFieldReader(tree), commentColumns)
       open.chars += Object.values(comment).reduce((sum, text) => sum + text.length, commentChars)
-      if (open.chars > commentsCharsMax) open.leftOut += 1
+      if (open.chars > commentsCharsMax) open.skipped += 1
       else open.comments.push(comment)
       return []
     },
@@ -87,17 +87,17 @@ function convertChannelElement(tree: XmlElement): readonly OldRecord[] {
       )
       return [{ kind: 'author', login, name }]
     }
-    // Not `wp:base_site_url`: on wordpress.com that is the address of the whole network.
+    // Not `wp:base_site_url`: on wordpress.com that is the URL of the whole network.
     const isExact = part.name === 'wp:base_blog_url'
     const url = isExact || part.name === 'link' ? DomUtils.textContent(part).trim() : ''
-    return group.test(part.name) ? [] : [{ kind: 'site', address: url, isExact }]
+    return group.test(part.name) ? [] : [{ kind: 'site', link: url, isExact }]
   })
 }
 
 function parseItem(
   item: XmlElement,
   comments: readonly WordPressComment[],
-  commentsLeftOut: number,
+  skippedComments: number,
 ): WxrItem {
   const field = createFieldReader(item)
   const parts = collectChildParts(item)
@@ -105,7 +105,7 @@ function parseItem(
   return {
     kind: 'item',
     row: readRow(field, postColumns),
-    address: field('link').trim(),
+    link: field('link').trim(),
     author: field('dc:creator').trim(),
     isSticky: field('wp:is_sticky').trim() === '1',
     fileUrl: field('wp:attachment_url').trim(),
@@ -121,7 +121,7 @@ function parseItem(
       .map((meta) => [meta('wp:meta_key').trim(), meta('wp:meta_value').trim()] as const)
       .filter(([key]) => isWantedMeta(key)),
     comments,
-    commentsLeftOut,
+    skippedComments,
   }
 }
 

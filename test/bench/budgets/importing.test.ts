@@ -45,7 +45,7 @@ test('converts long, repetitive posts from other Markdown dialects', () => {
 
 test('converts thousands of unclosed HTML blocks', () => {
   const startMs = cpuMs()
-  convertDialect('<div>\n\n    a\n'.repeat(50_000), { hasWholeBlocks: true })
+  convertDialect('<div>\n\n    a\n'.repeat(50_000), { hasBalancedHtmlBlocks: true })
   expect(cpuMs() - startMs).toBeLessThan(2_000)
 })
 

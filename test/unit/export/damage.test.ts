@@ -181,7 +181,7 @@ describe('an import', () => {
     truncateSync(file, readFileSync(file).length - 40)
     const { report } = await brought((await newBlog()).blog, place)
     expect(report.broken).toBe(1)
-    expect(report.damage[0]).toContain('not as it was written')
+    expect(report.damage[0]).toContain('checksum mismatch')
     expect(report.of.posts.created).toBe(2)
   })
 
@@ -216,7 +216,7 @@ describe('an import', () => {
     expect(report.of.posts.created).toBe(0)
     const damage = report.damage.join('\n')
     expect(damage).toContain('blog.ndjson is not a regular file')
-    expect(damage).toContain('names no file of an export')
+    expect(damage).toContain('not a valid checksum entry')
   })
 
   test('of a zip that was cut off says so', async () => {
@@ -230,7 +230,7 @@ describe('an import', () => {
     await exported(blog, place)
     writeFileSync(join(place, 'blog.ndjson'), 'x'.repeat(5_000_000))
     const { report } = await brought((await newBlog()).blog, place)
-    expect(report.damage.join('\n')).toContain('not as it was written')
+    expect(report.damage.join('\n')).toContain('checksum mismatch')
     expect(report.of.posts.created).toBe(0)
   })
 })

@@ -197,14 +197,14 @@ describe('records and lists that lie', () => {
     const records = textOf('blog.ndjson')
     const { report } = await bring(withRecords(records, (line) => line.repeat(1_000)))
     expect(report.of.posts).toMatchObject({ created: 2, unchanged: 0 })
-    expect(report.damage[0]).toBe('SHA256SUMS, line 2: it names blog.ndjson again')
+    expect(report.damage[0]).toBe('SHA256SUMS, line 2: duplicate entry for blog.ndjson')
     expect(report.damage.length).toBeLessThan(limits.corruptItemsListedMax + 2)
   })
 
   test('counts that promise more than is there are told, and what is there is brought', async () => {
     const manifest = textOf('manifest.json').replace('"posts": 2', '"posts": 9000')
     const { report } = await bring(but('manifest.json', { bytes: manifest }))
-    expect(report.damage).toEqual(['posts: 9000 written, 2 in its files'])
+    expect(report.damage).toEqual(['posts: expected 9000, found 2'])
     expect(report.of.posts.created).toBe(2)
   })
 

@@ -74,7 +74,7 @@ describe.each(Object.entries(formats))('large posts from %s', (_format, open) =>
       failed: (_origin, reason) => failed.push(reason),
     }
     const report = await importFrom(await open(), blog, { listener })
-    expect(failed).toEqual(['2.4 MiB of text are too large for a post'])
+    expect(failed).toEqual(['2.4 MiB of text is too large for a post'])
     expect(report).toMatchObject({ created: 3, failed: 1, files: 1 })
     const readBody = async (slug: string): Promise<string> => {
       const found = await blog.posts.bySlug(slug)

@@ -78,7 +78,7 @@ test('imports a CSV file with serial dates and alternative column names', async 
 test('rejects a CSV file without title and body columns, and names the expected ones', async () => {
   writeInto(root, { 'a.csv': 'Datum,Betrag\n1.2.2021,12\n' })
   await expect(importInto(blog, join(root, 'a.csv'))).rejects.toThrow(
-    /has the columns Datum, Betrag: call that of the titles "title"/,
+    /has the columns Datum, Betrag\. Name the title column "title"/,
   )
 })
 

@@ -252,7 +252,7 @@ test('Drupal: imports nodes that anonymous visitors could not read as drafts', a
   expect((await postAt(blog, 'open')).status).toBe('published')
   await expectDrafts('closed')
   expect(await runImport(...tables, visitors('access comments'))).toContain(
-    'private posts, which are drafts now',
+    'private posts, imported as drafts',
   )
 })
 

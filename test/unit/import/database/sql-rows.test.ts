@@ -6,7 +6,7 @@ import { SqlRowParser } from '../../../../src/import/database/sql-rows.ts'
 function parseDump(
   dump: string,
   step = dump.length,
-): { rows: readonly unknown[]; isWhole: boolean } {
+): { rows: readonly unknown[]; isComplete: boolean } {
   const wanted = new Set(['id', 'text', 'last'])
   const reader = new SqlRowParser((table) => (table === 'skipped' ? undefined : wanted), new Map())
   const rows: unknown[] = []
@@ -16,7 +16,7 @@ function parseDump(
       if (table !== 'skipped') add(row)
   }
   for (const { row } of reader.end()) add(row)
-  return { rows, isWhole: reader.isWhole }
+  return { rows, isComplete: reader.isComplete }
 }
 
 const dump = String.raw`-- Host: db; it's a comment
@@ -45,7 +45,7 @@ const expected = [
 
 describe('SqlRowParser', () => {
   test.each([1, 2, 7, 64, 100_000])('parses the same rows with a chunk size of %d', (step) => {
-    expect(parseDump(dump, step)).toEqual({ rows: expected, isWhole: true })
+    expect(parseDump(dump, step)).toEqual({ rows: expected, isComplete: true })
   })
 
   test.each([
@@ -62,7 +62,7 @@ describe('SqlRowParser', () => {
 
   test('yields the complete rows of a truncated dump', () => {
     const truncated = dump.slice(0, dump.indexOf('(3,'))
-    expect(parseDump(truncated, 50)).toEqual({ rows: expected.slice(0, 2), isWhole: false })
+    expect(parseDump(truncated, 50)).toEqual({ rows: expected.slice(0, 2), isComplete: false })
   })
 
   test('parses a long value that arrives in small chunks in linear time', () => {

@@ -95,7 +95,7 @@ describe('Disqus import', () => {
     expect(await runImport(disqus(gone + post(8)))).toBe(
       'created 0, updated 0, unchanged 0, failed 0',
     )
-    expect(notes.join()).toContain('threads that were deleted')
+    expect(notes.join()).toContain('threads deleted in Disqus')
   })
 
   test('imports author, date, parent and body, and changes nothing on a second run', async () => {
@@ -261,7 +261,7 @@ describe('matching a Disqus thread to a post', () => {
     expect(await runImport(source)).toBe('created 2, updated 0, unchanged 0, failed 1')
     expect([await bodies('news'), await bodies('news-2')]).toEqual([['Comment 2'], ['Comment 1']])
     expect(notes).toEqual([
-      '"Thread 3" (http://old.example/2014/news/): 1 comment left out: several posts have this name; add "/2014/news" to the aliases of the right one, and run this again',
+      '"Thread 3" (http://old.example/2014/news/): 1 comment skipped: several posts match this slug; add "/2014/news" to the aliases of the right one, and run the import again',
     ])
   })
 
@@ -278,9 +278,9 @@ describe('matching a Disqus thread to a post', () => {
     )
     expect(await runImport(source)).toBe('created 0, updated 0, unchanged 0, failed 4')
     expect(notes).toEqual([
-      '"Thread 1" (http://old.example/hello/): 2 comments left out: no post here stands or stood there; import it first, or add "/hello" to its aliases, and run this again',
-      '"Thread 2" (http://old.example/): 1 comment left out: it names no page of a post',
-      '"Thread 3" (http://old.example/tags/hello/): 1 comment left out: no post here stands or stood there; import it first, or add "/tags/hello" to its aliases, and run this again',
+      '"Thread 1" (http://old.example/hello/): 2 comments skipped: no post matches this URL; import the post or add "/hello" to its aliases, and run the import again',
+      '"Thread 2" (http://old.example/): 1 comment skipped: the thread has no post URL',
+      '"Thread 3" (http://old.example/tags/hello/): 1 comment skipped: no post matches this URL; import the post or add "/tags/hello" to its aliases, and run the import again',
     ])
     await importPosts(hello)
     expect(await runImport(source)).toBe('created 2, updated 0, unchanged 0, failed 2')
@@ -294,7 +294,7 @@ describe('matching a Disqus thread to a post', () => {
     expect(await runImport(disqus(thread(1, 'http://old.example/hello/') + post(1)))).toContain(
       'failed 1',
     )
-    expect(notes[0]).toContain('its post was deleted here')
+    expect(notes[0]).toContain('the post has been deleted')
   })
 })
 
@@ -385,7 +385,7 @@ describe('Disqus export parsing', () => {
     )
     expect(await runImport(source)).toBe('created 3, updated 0, unchanged 0, failed 2')
     expect(await bodies('hello')).toEqual(['Comment 1', 'Comment 4', 'Comment 5'])
-    expect(notes).toEqual(['comment 2: larger than 4 MiB', 'comment 3: it has no end'])
+    expect(notes).toEqual(['comment 2: larger than 4 MiB', 'comment 3: its closing tag is missing'])
   })
 
   test('does not expand entities, and survives very deep nesting', async () => {
@@ -402,7 +402,7 @@ describe('Disqus export parsing', () => {
 
   test('rejects a file that is not a Disqus export', async () => {
     await expect(runImport('<html><body>Not found</body></html>')).rejects.toThrow(
-      'is no export of Disqus',
+      'is not a Disqus export',
     )
   })
 

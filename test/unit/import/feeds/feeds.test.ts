@@ -115,7 +115,7 @@ test('selects images on the old site and its media host for download, but no oth
   const listener: ImportListener = {
     ...hears(),
     noted: (_origin, { kind, text }) => {
-      if (kind.includes('would be fetched')) fetched.push(text)
+      if (kind.includes('would be downloaded')) fetched.push(text)
     },
   }
   await opened.run({ blog, clock: realClock(), listener })

@@ -6,8 +6,8 @@ import { readByline, readTags } from '../../../../src/import/front-matter/access
 
 const parse = (yaml: string) => {
   const read = readFrontMatter(`---\n${yaml}\n---\n`)
-  if (read.kind !== 'head') throw new Error('no front matter found')
-  return read.head
+  if (read.kind !== 'metadata') throw new Error('no front matter found')
+  return read.metadata
 }
 
 describe('readByline', () => {

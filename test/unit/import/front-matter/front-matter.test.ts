@@ -16,14 +16,14 @@ const plain = (value: MetadataValue): unknown => {
 }
 const parse = (text: string): unknown => {
   const read = readFrontMatter(text)
-  return read.kind === 'head' ? plain(read.head) : read
+  return read.kind === 'metadata' ? plain(read.metadata) : read
 }
 
 describe('readFrontMatter', () => {
   test('parses YAML and leaves the body unchanged', () => {
     expect(readFrontMatter('---\ntitle: Hello\n---\n\n\n  indented\ntext\n')).toEqual({
-      kind: 'head',
-      head: new Map([['title', 'Hello']]),
+      kind: 'metadata',
+      metadata: new Map([['title', 'Hello']]),
       body: '  indented\ntext\n',
     })
   })
@@ -42,7 +42,7 @@ describe('readFrontMatter', () => {
   test('accepts non-breaking spaces as YAML whitespace, but keeps them inside values', () => {
     const text = '---\ntitle:\u00A0A\u00A0b\ntags:\n\u00A0\u00A0-\u00A0x\n  - y\n---\nText'
     const read = readFrontMatter(text)
-    expect(read.kind === 'head' && [...read.head]).toEqual([
+    expect(read.kind === 'metadata' && [...read.metadata]).toEqual([
       ['title', 'A\u00A0b'],
       ['tags', ['x', 'y']],
     ])
@@ -87,15 +87,15 @@ Text`
   test.each([
     ['a list', '---\n- a\n- b\n---\n', /is a list/],
     ['no closing line', '---\ntitle: A\n\nText', /no closing line/],
-    ['malformed TOML', '+++\ntitle = Hello\n+++\n', /^broken TOML.*line 2/],
+    ['malformed TOML', '+++\ntitle = Hello\n+++\n', /^invalid TOML.*line 2/],
     ['EDN', '{:title "A"\n :draft? true}\n\nText', /Clojure/],
-    ['malformed JSON', '{ "title": "A", }\nText', /^broken JSON/],
+    ['malformed JSON', '{ "title": "A", }\nText', /^invalid JSON/],
     ['unclosed TOML', '+++\ntitle = "A"\n', /no closing line/],
-    ['JavaScript', '---js\nconst title = "A"\n---\nText', /is a program \(js\), and is not run/],
+    ['JavaScript', '---js\nconst title = "A"\n---\nText', /is code \(js\), which is not executed/],
     [
       'an alias bomb',
       `---\na: &a [x,x,x,x,x,x,x,x,x]\nb: &b [*a,*a,*a,*a,*a,*a,*a,*a,*a]\nc: &c [*b,*b,*b,*b,*b,*b,*b,*b,*b]\nd: [*c,*c,*c,*c,*c,*c,*c,*c,*c]\n---\n`,
-      /^broken YAML/,
+      /^invalid YAML/,
     ],
   ])(
     'reports unreadable front matter instead of treating it as body (%s)',
@@ -123,13 +123,13 @@ Text`
     ['an unindented continuation line', 'title: "It goes\non here."', 'It goes on here.'],
   ])('reads an invalid YAML value with %s literally and reports it', (_what, line, title) => {
     const read = readFrontMatter(`---\n${line}\ndate: 2020-01-01\ntags:\n  - a\n  - b\n---\nText`)
-    expect(read).toMatchObject({ kind: 'head', body: 'Text' })
-    expect(read.kind === 'head' && [...read.head]).toEqual([
+    expect(read).toMatchObject({ kind: 'metadata', body: 'Text' })
+    expect(read.kind === 'metadata' && [...read.metadata]).toEqual([
       ['title', title],
       ['date', '2020-01-01'],
       ['tags', ['a', 'b']],
     ])
-    expect(read.kind === 'head' && read.odd).toEqual([line.split('\n')[0]])
+    expect(read.kind === 'metadata' && read.invalidLines).toEqual([line.split('\n')[0]])
   })
 
   test.each([
@@ -142,7 +142,7 @@ Text`
     ['title: "A\ndraft: true'],
   ])('finds the draft flag despite a typo: %j', (source) => {
     const read = readFrontMatter(`---\n${source}\n---\nText`)
-    const draft = read.kind === 'head' ? read.head.get('draft') : undefined
+    const draft = read.kind === 'metadata' ? read.metadata.get('draft') : undefined
     expect([draft].flat()).toContain('true')
   })
 
@@ -163,7 +163,7 @@ Text`
     ['indented keys in a comment', '<!--\n    .. title: A\n    .. slug:\n-->\n\nText'],
     ['reST comment prefixes', '.. title: A\n\nText'],
   ])('recognises front matter with %s', (_what, text) => {
-    expect(readFrontMatter(text)).toMatchObject({ kind: 'head', body: 'Text' })
+    expect(readFrontMatter(text)).toMatchObject({ kind: 'metadata', body: 'Text' })
     expect(parse(text)).toEqual({ title: 'A' })
   })
 

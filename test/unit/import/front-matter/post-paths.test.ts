@@ -8,7 +8,7 @@ import { idFromPath } from '../../../../src/import/markdown/markdown-post.ts'
 import { checkSlug } from '../../../../src/store/blog/post-input.ts'
 import { Issues } from '../../../../src/kernel/input-issues.ts'
 
-const head = (entries: Record<string, MetadataValue>): ReadonlyMap<string, MetadataValue> =>
+const metadata = (entries: Record<string, MetadataValue>): ReadonlyMap<string, MetadataValue> =>
   new Map(Object.entries(entries))
 
 describe('slugs', () => {
@@ -62,7 +62,7 @@ describe('slugs', () => {
     [{ wordpress_id: '42', guid: 'x' }, 'file', ['?p=42']],
     [{ aliases: ['../../etc/passwd', '/'] }, 'file', []],
   ])('%o gives the slug %s and the old paths %o', (entries, slug, aliases) => {
-    const read = derivePostPaths(head(entries), 'posts/file.md')
+    const read = derivePostPaths(metadata(entries), 'posts/file.md')
     expect(read.slug).toBe(slug)
     expect(read.aliases).toEqual(aliases)
   })

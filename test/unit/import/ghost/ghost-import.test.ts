@@ -172,9 +172,13 @@ describe('Ghost import', () => {
     [
       'in a legacy encoding',
       Buffer.from(site([row(1, { title: 'Café' })]), 'latin1'),
-      /old code page/,
+      /unknown legacy encoding/,
     ],
-    ['with a trailing comma', '{"db": [{"data": {"posts": [],}}]}', /is no JSON.*position \d+/],
+    [
+      'with a trailing comma',
+      '{"db": [{"data": {"posts": [],}}]}',
+      /is not valid JSON.*position \d+/,
+    ],
   ])('explains the error in a file %s', async (_name, content, message) => {
     await expect(runImport(write('a.ghost.json', content))).rejects.toThrow(message)
   })
@@ -226,9 +230,9 @@ describe('Ghost import', () => {
     expect([...noteKinds(report)].sort()).toEqual([
       'skipped: canonical URLs',
       'skipped: code injection',
-      'members-only posts, which are drafts now',
-      'email-only posts, which are drafts now',
-      'scheduled posts (their date is kept), which are drafts now',
+      'members-only posts, imported as drafts',
+      'email-only posts, imported as drafts',
+      'scheduled posts (their date is kept), imported as drafts',
     ])
   })
 
@@ -327,7 +331,7 @@ describe('Ghost import', () => {
   })
 
   test.each([
-    ['invalid JSON', '{"db": [', 'was the export copied to its end?'],
+    ['invalid JSON', '{"db": [', 'may be truncated'],
     ['unrelated JSON', '{"data": {"users": []}}', 'it has no list of posts'],
     ['a JSON array', '[1]', 'it has no list of posts'],
   ])('rejects %s with a reason', async (_what, text, why) => {

@@ -7,7 +7,7 @@ import type { Note } from '../../../../src/import/text/notes.ts'
 
 const convert = (text: string): string => {
   const notes: Note[] = []
-  const markdown = convertCallouts(convertTemplateTags(text, notes, { hasBoxes: true })).trim()
+  const markdown = convertCallouts(convertTemplateTags(text, notes, { hasCallouts: true })).trim()
   expect(notes).toEqual([])
   return markdown
 }

@@ -101,7 +101,7 @@ describe('file contents', () => {
     const report = await runImport()
     expect(report).toMatchObject({ created: 2, failed: 1, files: 0 })
     expect(notes).toEqual(['big.md: 1024.0 MiB is too large for a post'])
-    expect(report.noted.map(({ kind }) => kind)).toContain('pictures too large')
+    expect(report.noted.map(({ kind }) => kind)).toContain('images that are too large')
     expect(process.memoryUsage().rss - before).toBeLessThan(400_000_000)
   })
 })
@@ -136,7 +136,7 @@ describe('file names', () => {
       'One',
       'Two',
     ])
-    expect(notes[0]).toContain('another file has this name in other Unicode characters')
+    expect(notes[0]).toContain('name differs only in Unicode normalisation')
     expect(await runImport()).toMatchObject({ created: 0, updated: 0, unchanged: 4, failed: 1 })
   })
 
@@ -181,8 +181,8 @@ describe('special files', () => {
     rmSync(outside, { recursive: true })
     expect(report).toMatchObject({ created: 1, failed: 4, noted: [] })
     expect(notes.sort()).toEqual([
-      'a.md: a symbolic link to nothing (ELOOP)',
-      'b.md: a symbolic link to nothing (ELOOP)',
+      'a.md: a broken symbolic link (ELOOP)',
+      'b.md: a broken symbolic link (ELOOP)',
       'out: a symbolic link that leaves the folder',
       'secret.md: a symbolic link that leaves the folder',
     ])
@@ -202,15 +202,15 @@ describe('a folder that changes while it is read', () => {
 
   test('gives up on a file that keeps growing', async () => {
     write({ 'a.md': `# A\n\n${'x'.repeat(8_300_000)}` })
-    let isOver = false
+    let isStopped = false
     const grow = (): void => {
-      if (isOver) return
+      if (isStopped) return
       appendFileSync(join(root, 'a.md'), 'x'.repeat(1_000_000))
       setImmediate(grow)
     }
     grow()
     expect(await runImport()).toMatchObject({ created: 1, failed: 1 })
-    isOver = true
+    isStopped = true
     expect(notes[0]).toMatch(
       /^a\.md: (?:it grew while it was read|[\d.]+ MiB is too large for a post)$/,
     )

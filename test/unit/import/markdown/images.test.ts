@@ -128,13 +128,13 @@ describe('findImage', () => {
     ['an external URL', '![x](https://a.example/x.png)', []],
     ['a protocol-relative URL', '![x](//a.example/x.png)', []],
     ['a path on the old site', '![x](/static/x.png)', []],
-    ['a missing file', '![x](gone.png)', ['gone.png is not there']],
+    ['a missing file', '![x](gone.png)', ['gone.png is missing']],
     ['outside the folder', '![x](../../secret.png)', ['../../secret.png is outside the folder']],
-    ['a symbolic link out of the folder', '![x](link.png)', ['link.png is not there']],
+    ['a symbolic link out of the folder', '![x](link.png)', ['link.png is missing']],
     ['an unsupported file type', '[x](notes.txt)', []],
     ['another post', '[x](other.md#part)', []],
     ['a script', '![x](data:text/html;base64,aGk=)', []],
-    ['a stray percent sign', '![x](100%.png)', ['100%.png is not there']],
+    ['a stray percent sign', '![x](100%.png)', ['100%.png is missing']],
   ])(
     'leaves a link unchanged unless it is a media file in the folder (%s)',
     async (_what, text, notes) => {

@@ -6,13 +6,13 @@ import { readMarkdownPost } from '../../../../src/import/markdown/markdown-post.
 import type { Site } from '../../../../src/import/sites/site.ts'
 
 const jekyll: Site = {
-  seen: { origin: '_config.yml', text: 'Jekyll' },
+  detection: { origin: '_config.yml', text: 'Jekyll' },
   isLiquid: true,
   values: new Map([
     ['baseurl', '/log'],
     ['images', '/img'],
   ]),
-  place: ({ path, head = new Map() }) => ({ path, head, kind: 'post' }),
+  classify: ({ path, metadata = new Map() }) => ({ path, metadata, kind: 'post' }),
 }
 
 function convert(body: string, site?: Site): string {

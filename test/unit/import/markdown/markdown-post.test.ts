@@ -40,7 +40,7 @@ I am pleased.
       tags: ['release', 'stable', 'v0.10'],
       tagNames: ['Stable'],
       slug: 'node-v0-10-0',
-      isSlugStated: true,
+      isSlugExplicit: true,
       status: 'published',
       kind: 'post',
       author: 'Isaac Z. Schlueter',
@@ -95,8 +95,8 @@ I am pleased.
     ['\uFEFF \r\n\r\n', 'the file is empty'],
   ])('reports an empty file: %j', (text, reason) => {
     const result = read(text)
-    expect(result.kind).toBe('odd')
-    expect(result.kind === 'odd' && result.reason).toContain(reason)
+    expect(result.kind).toBe('unreadable')
+    expect(result.kind === 'unreadable' && result.reason).toContain(reason)
   })
 
   test.each([
@@ -192,7 +192,7 @@ Text`)
   ])('imports a non-public post as a draft and reports why: %s', (line) => {
     const post = convert(`---\ntitle: A\n${line}\n---\nText`)
     expect(post.status).toBe('draft')
-    expect(post.notes[0]?.kind).toMatch(/, which are drafts now$/)
+    expect(post.notes[0]?.kind).toMatch(/, imported as drafts$/)
   })
 
   test.each([
@@ -230,7 +230,7 @@ Text`)
   ])('respects the publication date in %j', (lines, day) => {
     const post = convert(`---\ntitle: A\n${lines}\n---\nText`)
     expect([post.status, post.publishedAt]).toEqual(['published', `${day}T00:00:00.000Z`])
-    expect(post.notes.some(({ kind }) => kind === 'scheduled texts')).toBe(day === '2099-01-01')
+    expect(post.notes.some(({ kind }) => kind === 'scheduled posts')).toBe(day === '2099-01-01')
   })
 
   test.each([
@@ -266,13 +266,13 @@ Text`)
   test('reports an invalid date and falls back to the next source', () => {
     const post = convert('---\ntitle: A\ndate: someday\n---\n', '2013-03-11-x.md')
     expect(post.publishedAt).toBe('2013-03-11T00:00:00.000Z')
-    expect(post.notes.map((note) => note.text)).toEqual(['the date "someday" was not understood'])
+    expect(post.notes.map((note) => note.text)).toEqual(['the date "someday" could not be parsed'])
   })
 
   test('removes and reports control characters', () => {
     const post = convert('---\ntitle: A\n---\na\u001b[0mb\u000cc\td')
     expect(post.body).toBe('a[0mbc\td')
-    expect(post.notes.map((note) => note.text)).toEqual(['2 control characters left out'])
+    expect(post.notes.map((note) => note.text)).toEqual(['2 control characters removed'])
   })
 
   test('falls back to the title, then the id, if the file name gives no slug', () => {

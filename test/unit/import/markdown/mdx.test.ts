@@ -58,7 +58,9 @@ describe('convertMdx', () => {
 
   test('removes a component without content and reports it once', () => {
     expect(convert('<Counter client:load />\n\nText <Counter /> here')).toBe('Text  here')
-    expect(notes.map(({ text }) => text)).toEqual(['<Counter> shows nothing without its program'])
+    expect(notes.map(({ text }) => text)).toEqual([
+      '<Counter> cannot be rendered without its JavaScript',
+    ])
   })
 
   test('never throws or duplicates text on random input', () => {

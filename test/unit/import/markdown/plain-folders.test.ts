@@ -56,7 +56,7 @@ test('suggests importing the feed when a site stores its posts in SQLite', async
   const opened = await openImport(root, options)
   const noted = (_origin: string, note: Note): number => notes.push(note.text)
   await opened.run({ blog, clock: realClock(), listener: { ...hears(), noted } })
-  expect(notes.join()).toContain('import the feed')
+  expect(notes.join()).toContain("import the site's feed")
 })
 
 test("skips a README in a site's source code", async () => {

@@ -90,7 +90,7 @@ describe('convertTemplateTags', () => {
     ['```\n{{/* film(id="x") */}}\n{%/* b() */%}\n```', '```\n{{ film(id="x") }}\n{% b() %}\n```'],
     ['```\n{{/* Words of Go */}}\n```', '```\n{{/* Words of Go */}}\n```'],
   ])('converts %j as its generator documents', (text, expected) => {
-    expect(convertTemplateTags(text, [], { hasBoxes: true })).toBe(expected)
+    expect(convertTemplateTags(text, [], { hasCallouts: true })).toBe(expected)
   })
 
   test.each([
@@ -113,7 +113,7 @@ describe('convertTemplateTags', () => {
       '\n**Rye**\n\nOne\n\n',
     ],
   ])('keeps the text of the Hexo theme tag %j', (text, expected) => {
-    expect(convertTemplateTags(text, [], { hasTags: true, hasBoxes: true })).toBe(expected)
+    expect(convertTemplateTags(text, [], { hasTags: true, hasCallouts: true })).toBe(expected)
   })
 
   test('unwraps unknown wrappers but leaves conditionals unchanged', () => {

@@ -210,7 +210,7 @@ describe('importAll', () => {
     })
     const report = await run()
     expect(report.files).toBe(1)
-    expect(notes).toEqual(['b.md: img/gone.png is not there'])
+    expect(notes).toEqual(['b.md: img/gone.png is missing'])
     const [file] = findMediaUrls((await post('a.md')).body)
     expect(await wholeFile(blog.media, file?.mark ?? '')).toEqual(Buffer.from([1, 2, 3]))
   })
@@ -239,19 +239,19 @@ describe('importAll', () => {
     const report = await run()
     expect(notes.sort()).toEqual([
       'binary.md: not a text file: it contains zero bytes',
-      expect.stringMatching(/^broken\.md: broken TOML front matter, line \d/),
-      expect.stringMatching(/^dangling\.md: a symbolic link to nothing/),
+      expect.stringMatching(/^broken\.md: invalid TOML front matter, line \d/),
+      expect.stringMatching(/^dangling\.md: a broken symbolic link/),
       'empty.md: the file is empty',
       'folder.md: a folder, not a file',
       'huge.md: 8.6 MiB is too large for a post',
-      'ignored.txt: it was left out',
+      'ignored.txt: not imported',
       expect.stringMatching(
         /^latin1\.md: the text is not UTF-8, line 2; it reads "title: Straße" in/,
       ),
       expect.stringMatching(/^long\.md: body: at most 921600 bytes/),
       'outside.md: a symbolic link that leaves the folder',
       'pipe.md: not a regular file',
-      'untitled.md: it is "Untitled" now',
+      'untitled.md: the title is now "Untitled"',
       'up: a symbolic link that leaves the folder',
     ])
     expect(counts(report)).toBe('created 5, updated 0, unchanged 0, failed 10')

@@ -44,7 +44,7 @@ async function read(files: Files, codePage?: string): Promise<ReadResult> {
   return { posts, said, zone: plan.timeZone }
 }
 
-const text = (head: string, body = 'Text\n'): string => `---\n${head}\n---\n${body}`
+const text = (metadata: string, body = 'Text\n'): string => `---\n${metadata}\n---\n${body}`
 const statusBySlug = ({ posts }: ReadResult): unknown =>
   Object.fromEntries(Object.entries(posts).map(([slug, { status }]) => [slug, status]))
 
@@ -75,8 +75,8 @@ describe('Jekyll', () => {
       'One **two**\n\n```html\n<p>{{ x }}</p>\n```\n\n[old](/posts/old)',
     )
     expect(said.slice(1)).toEqual([
-      'archive.html: left out: template-generated pages',
-      'plain.html: left out: HTML or plain text files without front matter',
+      'archive.html: skipped: template-generated pages',
+      'plain.html: skipped: HTML or plain text files without front matter',
       '_posts/2015-05-06-notes.textile: skipped: unsupported formats',
     ])
   })
@@ -241,8 +241,8 @@ target = "content/notes"
     })
     expect(found.posts['list']?.notes).toEqual([
       {
-        kind: 'posts not published on the old site, which are drafts now',
-        text: 'ignoreFiles names it',
+        kind: 'posts not published on the old site, imported as drafts',
+        text: 'it matches ignoreFiles',
       },
     ])
   })
@@ -327,7 +327,7 @@ test('Zola: skips and reports an empty page that a template fills', async () => 
     'content/blog/tea.md': '+++\ntitle = "Tea"\ndate = 2020-01-01\ntemplate = "a.html"\n+++\n',
   })
   expect(Object.keys(posts).sort()).toEqual(['about', 'tea'])
-  expect(said).toContain('content/search.md: left out: template-generated pages')
+  expect(said).toContain('content/search.md: skipped: template-generated pages')
 })
 
 test('Zola: reads a date from the path, and imports draft sections and ignored files as drafts', async () => {
@@ -478,7 +478,7 @@ describe('Obsidian', () => {
     })
     expect(Object.keys(posts)).toEqual(['oven'])
     for (const name of ['Plan', 'Wall.excalidraw', 'Mind', 'Forms/Day', 'templates/Week', 'Trip'])
-      expect(said.some((item) => item.startsWith(`${name}.md: left out: `))).toBe(true)
+      expect(said.some((item) => item.startsWith(`${name}.md: skipped: `))).toBe(true)
   })
 
   test('removes Obsidian syntax and imports inline tags', async () => {
@@ -548,7 +548,7 @@ test('Quarto and R Markdown: use the stored output if it is up to date', async (
   expect(posts['rye']?.body).toMatch(/```r\nplot\(1\)\n```\n\n!\[\]\(\/media\/a-\w+\.png\)/)
   expect(posts['oat']?.body).toBe('```r\nplot(1)\n```\n')
   expect(said).toContain(
-    'posts/bran.Rmd: left out: source files whose rendered output is imported instead',
+    'posts/bran.Rmd: skipped: source files whose rendered output is imported instead',
   )
 })
 
@@ -750,7 +750,7 @@ test('applies the rules of a site in a subfolder, including its image paths', as
   expect(posts['a']).toMatchObject({ tags: ['garden', 'home'], files: 1 })
   expect([zone, said[1]]).toEqual([
     'Etc/GMT-8',
-    'README.md: left out: files outside the site content',
+    'README.md: skipped: files outside the site content',
   ])
 })
 
@@ -792,7 +792,7 @@ describe('a file in a legacy encoding', () => {
     )
     expect(posts).toEqual({})
     expect(said).toEqual([
-      'failed: a.md: line 1 has a letter that is no UTF-8: write it again in "# Käse, Öl und Br\uFFFDt"',
+      'failed: a.md: line 1 contains invalid UTF-8: retype the character in "# Käse, Öl und Br\uFFFDt"',
       'failed: b.md: not a text file: it contains zero bytes',
     ])
   })

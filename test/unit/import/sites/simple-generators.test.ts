@@ -17,7 +17,7 @@ async function runImport(files: Readonly<Record<string, string>>): Promise<Impor
 }
 const listSkipped = (report: ImportReport): readonly string[] =>
   report.noted
-    .filter(({ kind }) => kind.startsWith('left out'))
+    .filter(({ kind }) => kind.startsWith('skipped'))
     .flatMap(({ examples }) => examples.map(({ origin }) => origin))
     .sort()
 

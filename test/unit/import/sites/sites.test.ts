@@ -63,7 +63,7 @@ async function getRedirects(...urls: readonly string[]): Promise<readonly (strin
   await app.close()
   return found
 }
-const text = (head: string, body = 'Text\n'): string => `---\n${head}\n---\n${body}`
+const text = (metadata: string, body = 'Text\n'): string => `---\n${metadata}\n---\n${body}`
 
 describe('Hugo', () => {
   const site = {
@@ -97,7 +97,7 @@ weight = 2
     const report = await runImport(site)
     expect(report).toMatchObject({ created: 7, failed: 0, files: 1 })
     expect(notes[0]).toBe(
-      'site generator detected: hugo.toml: it looks like a site of Hugo, with addresses as its permalinks say',
+      'site generator detected: hugo.toml: detected a Hugo site; old URLs follow its permalink settings',
     )
     expect((await post('first')).publishedAt).toBe('2013-03-11T15:00:00.000Z')
     expect(await post('about')).toMatchObject({ kind: 'page', title: 'About me' })
@@ -265,7 +265,7 @@ test('Zola: imports sections, pages, translations and old URLs', async () => {
       '+++\ntitle = "Moved"\ndate = 2019-01-01\npath = "elsewhere/it-is"\n+++\nText\n',
   })
   expect(report).toMatchObject({ created: 4, failed: 0 })
-  expect(notes[0]).toContain('it looks like a site of Zola')
+  expect(notes[0]).toContain('detected a Zola site')
   expect(await post('hello')).toMatchObject({
     publishedAt: '2018-10-10T00:00:00.000Z',
     tags: ['rust'],
@@ -422,7 +422,7 @@ This <HeaderLink href="/about">about **me**</HeaderLink>.
 \`<Counter />\` stays, and so does a < b.
 `)
   expect(notes.join('\n')).toContain(
-    'components that were left out: src/content/blog/using-mdx.mdx: <Counter>',
+    'skipped: MDX components: src/content/blog/using-mdx.mdx: <Counter>',
   )
 })
 

@@ -42,7 +42,7 @@ test('accepts one zero byte in a text file, but not four', () => {
   const times = { changedAtMs: 0 }
   const text = `C:\\Users\\0 ${'word '.repeat(50)}`
   expect(decodeFile(Buffer.from(text.replace('\\0', '\0')), times, undefined).kind).toBe('text')
-  expect(decodeFile(Buffer.from(`${text}\0\0\0\0`), times, undefined).kind).toBe('odd')
+  expect(decodeFile(Buffer.from(`${text}\0\0\0\0`), times, undefined).kind).toBe('unreadable')
 })
 
 test('decodes ISO-2022-JP, and does not mistake terminal escapes for it', () => {

@@ -110,12 +110,12 @@ describe('importing a zip of Markdown files', () => {
 
   test('does not extract a nested zip bomb', async () => {
     const zip = zipped({ 'Part-1.zip': Buffer.alloc(10_000_000) })
-    await expect(importInto(blog, zip)).rejects.toThrow('Part-1.zip is no zip')
+    await expect(importInto(blog, zip)).rejects.toThrow('Part-1.zip is not a valid zip')
   })
 
   test.each([
     ['Export-Part-1.zip', 'it is no whole zip file'],
-    ['photo.jpg', 'is nothing that is known here'],
+    ['photo.jpg', 'has an unknown format'],
   ])('explains the error if there is no Markdown (%s)', async (name, why) => {
     const zip = zipped({ [name]: 'x' })
     expect(await isRingpostExport(zip)).toBe(false)

@@ -66,7 +66,7 @@ test.each([
   ['Only**“ten”**.', 'Only<strong>“ten”</strong>.'],
   ['`**Note:**bring` 2 **3 `**/` *** a', '`**Note:**bring` 2 **3 `**/` *** a'],
 ])("keeps kramdown's bold text between punctuation and letters: %s", (text, expected) => {
-  expect(convertDialect(text, { hasWholeBlocks: true })).toBe(expected)
+  expect(convertDialect(text, { hasBalancedHtmlBlocks: true })).toBe(expected)
   expect(convertDialect(text)).toBe(text)
 })
 

@@ -4,7 +4,7 @@ import { convertDialect } from '../../../../src/import/text/dialects.ts'
 import { renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
 
 const render = (text: string): string =>
-  renderPostMarkdown(convertDialect(text, { hasWholeBlocks: true }))
+  renderPostMarkdown(convertDialect(text, { hasBalancedHtmlBlocks: true }))
 
 test('an HTML table with blank lines between its cells is not rendered as code', () => {
   const html = render(
@@ -38,14 +38,14 @@ test.each([
 ])('renders the line after %j as Markdown', (html) => {
   expect(render(`One\n\n${html}\n**Salt** [b](/c)`)).toContain('<strong>Salt</strong> <a')
   const fence = `\`\`\`\n${html}\nb\n\`\`\`\n`
-  expect(convertDialect(fence, { hasWholeBlocks: true })).toBe(fence)
+  expect(convertDialect(fence, { hasBalancedHtmlBlocks: true })).toBe(fence)
 })
 
 test('preserves the indentation of code inside HTML', () => {
   const pre = '<div>\n<pre>\n    a\n\n      b\n</pre>\n</div>'
-  expect(convertDialect(pre, { hasWholeBlocks: true })).toBe(pre)
+  expect(convertDialect(pre, { hasBalancedHtmlBlocks: true })).toBe(pre)
   const fence = '```html\n<table>\n\n    <td>\n</table>\n```\n'
-  expect(convertDialect(fence, { hasWholeBlocks: true })).toBe(fence)
+  expect(convertDialect(fence, { hasBalancedHtmlBlocks: true })).toBe(fence)
 })
 
 test('renders fenced code that directly follows HTML', () => {

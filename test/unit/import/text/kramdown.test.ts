@@ -3,7 +3,7 @@ import { convertDialect } from '../../../../src/import/text/dialects.ts'
 import { renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
 
 const render = (text: string): string =>
-  renderPostMarkdown(convertDialect(text, { isKramdown: true, hasWholeBlocks: true }))
+  renderPostMarkdown(convertDialect(text, { isKramdown: true, hasBalancedHtmlBlocks: true }))
 
 test('converts kramdown tables without a header or with extra separators', () => {
   const plain = render('Rye:\n\n| one | 1 |\n| two | 2 |\n')

@@ -7,7 +7,7 @@ test('postTitle falls back to the first words of the body', () => {
   const text = `https://a.example/b We went to Porto by train, ${'and back again '.repeat(9)}`
   const title = 'We went to Porto by train, and back again and back again…'
   expect(postTitle(' ', notes, () => text)).toBe(title)
-  expect(notes).toEqual([{ kind: 'posts without a title', text: `it is called "${title}"` }])
+  expect(notes).toEqual([{ kind: 'posts without a title', text: `the title is now "${title}"` }])
   expect(postTitle('', [], () => 'https://a.example/b')).toBe('Untitled')
   expect(postTitle('Porto', [], () => text)).toBe('Porto')
 })

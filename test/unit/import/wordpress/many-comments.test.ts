@@ -40,8 +40,8 @@ test('reads all 100,000 comments of a post, without user agents', async () => {
 test('keeps the post and counts the comments that exceed the size limit', async () => {
   const [pears] = await itemsWith(50, 10_000)
   expect(pears?.row.post_title).toBe('Pears')
-  expect((pears?.comments.length ?? 0) + (pears?.commentsLeftOut ?? 0)).toBe(50)
-  expect(pears?.commentsLeftOut).toBeGreaterThan(0)
+  expect((pears?.comments.length ?? 0) + (pears?.skippedComments ?? 0)).toBe(50)
+  expect(pears?.skippedComments).toBeGreaterThan(0)
 })
 
 test('reports comment progress before the post is finished', async () => {

@@ -72,10 +72,10 @@ test.each([
   'in [my_list] or list[my_index]',
   'thanks [and to <a href="https://a.example/">Ann</a>, too]',
 ])('keeps brackets that are not shortcodes: %s', (text) => {
-  expect(convertPluginShortcodes(text, images)).toEqual({ html: text, gone: [] })
+  expect(convertPluginShortcodes(text, images)).toEqual({ html: text, removedNames: [] })
 })
 
 test('reports each removed shortcode name once', () => {
   const text = '[a_b c="1"][a_b c="2"][d_e]f[/d_e] [[a_b c="3"]]'
-  expect(convertPluginShortcodes(text, images).gone).toEqual(['a_b', 'd_e'])
+  expect(convertPluginShortcodes(text, images).removedNames).toEqual(['a_b', 'd_e'])
 })

@@ -104,7 +104,7 @@ test('skips a menu item even if it has a description', async () => {
   const more =
     '<link>https://w.example/menu/</link><category domain="nav_menu" nicename="top">Top</category>'
   await importBody('A', item(8, 'nav_menu_item', 'Where we are', more))
-  expect(notes).toContain('left out, as they are no posts: nav_menu_item')
+  expect(notes).toContain('skipped: items that are not posts: nav_menu_item')
 })
 
 test('reports a gallery whose images are missing from the export', async () => {

@@ -46,7 +46,7 @@ describe('restricted WordPress posts', () => {
   ])('imports a post %s as a draft and reports it', async (_name, more) => {
     const notes = await runImport([item(more)])
     expect((await post('one')).status).toBe('draft')
-    expect([...notes.keys()].join()).toContain('which are drafts now')
+    expect([...notes.keys()].join()).toContain('imported as drafts')
   })
 
   test.each<[string, Partial<WordpressItem>]>([
@@ -112,7 +112,7 @@ describe('custom post types', () => {
     const notes = await runImport([soup])
     expect(await post('one')).toMatchObject({ kind: 'post', status: 'published' })
     expect((await post('one')).tags).toEqual(['recipes', 'winter'])
-    expect(notes.get('texts of a type of their own, which are posts now: recipe')).toBe(1)
+    expect(notes.get('custom post types imported as posts: recipe')).toBe(1)
     const { comments } = await blog.comments.ofPost((await post('one')).id, { limit: 10 })
     expect(comments.map(({ body }) => body)).toEqual(['Good'])
   })
@@ -125,7 +125,7 @@ describe('custom post types', () => {
     ['an empty slide', { content: ' ' }],
   ])('skips %s', async (_name, more) => {
     const notes = await runImport([{ ...soup, ...more }])
-    expect([...notes.keys()].join()).toMatch(/^left out, as they are no posts: \w+$/)
+    expect([...notes.keys()].join()).toMatch(/^skipped: items that are not posts: \w+$/)
   })
 
   test('imports a draft even though it has no permalink', async () => {
@@ -142,8 +142,8 @@ test('the report counts skipped items, terms and attachment comments by type', a
     { id: 3, type: 'recipe', title: 'Bread' },
     { id: 4, type: 'attachment', title: 'a.jpg', file: 'https://old.example/a.jpg', comments },
   ])
-  expect(notes.get('left out, as they are no posts: recipe')).toBe(2)
-  expect(notes.get('terms that are no tags, left out: genre')).toBe(1)
+  expect(notes.get('skipped: items that are not posts: recipe')).toBe(2)
+  expect(notes.get('skipped: terms of other taxonomies: genre')).toBe(1)
   expect(notes.get('skipped: comments on attachment pages')).toBe(1)
 })
 

@@ -163,7 +163,7 @@ describe('WXR import', () => {
     )
     expect(counts(report)).toBe('created 3, updated 0, unchanged 0, failed 0')
     expect((await blog.listings.page({ kind: 'all' }, { limit: 20 })).entries).toEqual([])
-    expect(notes).toContain('left out, as they are no posts: nav_menu_item')
+    expect(notes).toContain('skipped: items that are not posts: nav_menu_item')
   })
 
   test('imports uploads next to the export as media', async () => {

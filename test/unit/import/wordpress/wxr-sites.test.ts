@@ -124,16 +124,16 @@ describe.each(['1.0', '1.1', '1.2'] as const)('a site exported as WXR %s', (vers
     const listed = await blog.listings.page({ kind: 'all' }, { limit: 20 })
     expect(listed.entries.map(({ slug }) => slug).sort()).toEqual(['by-bob', 'hello', 'pen'])
     expect(countNotes(report)).toMatchObject({
-      'posts with a password, which are drafts now': 1,
-      'scheduled posts (their date is kept), which are drafts now': 1,
-      'private posts, which are drafts now': 1,
+      'password-protected posts, imported as drafts': 1,
+      'scheduled posts (their date is kept), imported as drafts': 1,
+      'private posts, imported as drafts': 1,
       'skipped: posts in the trash': 1,
       'skipped: comments in the trash': 1,
       'skipped: pingbacks and trackbacks': 1,
-      'left out, as they are no comments: order_note': 1,
-      'texts of a type of their own, which are posts now: product': 1,
-      'left out, as they are no posts: shop_order': 1,
-      'left out, as they are no posts: nav_menu_item': 1,
+      'skipped: unsupported comment types: order_note': 1,
+      'custom post types imported as posts: product': 1,
+      'skipped: items that are not posts: shop_order': 1,
+      'skipped: items that are not posts: nav_menu_item': 1,
     })
   })
 })
