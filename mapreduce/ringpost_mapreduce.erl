@@ -26,7 +26,7 @@
 %% The largest integer that a double represents exactly.
 -define(SAFE_MAX, 9007199254740991).
 %% The latest time whose sort key is exact in doubles.
--define(PLACE_MS_MAX, (?SAFE_MAX - ?TIME_MS_MAX)).
+-define(SORTABLE_MS_MAX, (?SAFE_MAX - ?TIME_MS_MAX)).
 %% The smallest integer that rounds to infinity as a double.
 -define(BEYOND_DOUBLES, ((1 bsl 1024) - (1 bsl 970))).
 %% Deeper values are left to the store: ours are 7 deep.
@@ -37,15 +37,15 @@
 %% object, so jobs pass the key as key data and `[Type, Bucket]' as the argument.
 
 map_posts(Found, KeyData, Arg) ->
-    map(Found, KeyData, Arg, fun(Json) -> place_rows(Json) ++ claim_rows(Json) end).
+    map(Found, KeyData, Arg, fun(Json) -> listing_rows(Json) ++ claim_rows(Json) end).
 
 map_tags(Found, KeyData, Arg) ->
     map(Found, KeyData, Arg,
-        fun(Json) -> [Row || [<<"tag/", _/binary>> | _] = Row <- place_rows(Json)] end).
+        fun(Json) -> [Row || [<<"tag/", _/binary>> | _] = Row <- listing_rows(Json)] end).
 
 map_months(Found, KeyData, Arg) ->
     map(Found, KeyData, Arg,
-        fun(Json) -> [Row || [Index | _] = Row <- place_rows(Json), is_month(Index)] end).
+        fun(Json) -> [Row || [Index | _] = Row <- listing_rows(Json), is_month(Index)] end).
 
 map_threads(Found, KeyData, Arg) ->
     map(Found, KeyData, Arg, fun comment_rows/1).
@@ -56,14 +56,14 @@ map_slugs(Found, KeyData, Arg) ->
 %% Returns [synced, type, all | one | backend, node], because the Protocol Buffers API does not expose `sync_on_write'.
 %% The key data is the bucket type.
 map_synced(_Found, Type, _Arg) when is_binary(Type) ->
-    OfType = case riak_core_bucket_type:get(Type) of
+    Config = case riak_core_bucket_type:get(Type) of
                  Props when is_list(Props) -> proplists:get_value(sync_on_write, Props, backend);
                  _ -> backend
              end,
-    Synced = case {backend_syncs(), OfType} of
+    Synced = case {backend_syncs(), Config} of
                  {true, _} -> <<"all">>;
-                 {false, Word} when is_atom(Word) -> atom_to_binary(Word, utf8);
-                 {false, Word} -> Word
+                 {false, Mode} when is_atom(Mode) -> atom_to_binary(Mode, utf8);
+                 {false, Mode} -> Mode
              end,
     [[<<"synced">>, Type, Synced, atom_to_binary(node(), utf8)]].
 
@@ -186,15 +186,15 @@ hashes(Values) -> [hash(Value) || Value <- list(Values)].
 
 list(Value) when is_list(Value) -> Value.
 
-time(Value) -> whole(Value, -?TIME_MS_MAX, ?TIME_MS_MAX).
+time(Value) -> int_in(Value, -?TIME_MS_MAX, ?TIME_MS_MAX).
 
-place_time(Value) -> whole(Value, -?TIME_MS_MAX, ?PLACE_MS_MAX).
+sortable_time(Value) -> int_in(Value, -?TIME_MS_MAX, ?SORTABLE_MS_MAX).
 
-clock(Value) -> whole(Value, 0, ?TIME_MS_MAX).
+clock(Value) -> int_in(Value, 0, ?TIME_MS_MAX).
 
 %% 1000, 1000.0 and 1.0e3 are one number in JSON.
-whole(Value, Min, Max) when is_integer(Value), Value >= Min, Value =< Max -> Value;
-whole(Value, Min, Max) when is_float(Value), trunc(Value) == Value -> whole(trunc(Value), Min, Max).
+int_in(Value, Min, Max) when is_integer(Value), Value >= Min, Value =< Max -> Value;
+int_in(Value, Min, Max) when is_float(Value), trunc(Value) == Value -> int_in(trunc(Value), Min, Max).
 
 one_of(Value, Values) ->
     true = lists:member(Value, Values),
@@ -230,18 +230,18 @@ digits(Text) ->
 %% Accepts only a post with a single inline head; any other needs the `revisions' bucket. Returns {Id, Head, Slugs,
 %% Memberships}.
 post(#{<<"schema">> := Schema, <<"id">> := Id, <<"heads">> := [Head],
-       <<"ancestors">> := Ancestors, <<"slugs">> := Slugs, <<"places">> := Places}) ->
-    1 = whole(Schema, 1, 1),
+       <<"ancestors">> := Ancestors, <<"slugs">> := Slugs, <<"places">> := Memberships}) ->
+    1 = int_in(Schema, 1, 1),
     lists:foreach(fun ancestor/1, list(Ancestors)),
     {id(Id), head(Head), [slug(Slug) || Slug <- list(Slugs)],
-     [place(Place) || Place <- list(Places)]}.
+     [membership(Membership) || Membership <- list(Memberships)]}.
 
 head(#{<<"isReference">> := _}) ->
     error(reference);
 head(#{<<"schema">> := Schema, <<"id">> := Id, <<"parents">> := Parents, <<"fields">> := Fields,
        <<"author">> := Author, <<"conflicts">> := Conflicts, <<"clock">> := Clock,
        <<"savedAtMs">> := SavedAtMs}) ->
-    1 = whole(Schema, 1, 1),
+    1 = int_in(Schema, 1, 1),
     hashes(Parents),
     text(Author),
     lists:foreach(fun conflict/1, list(Conflicts)),
@@ -272,10 +272,10 @@ current(_Status, _Kind, _Unlisted, _Time, _Others) ->
 
 %% Source: `buckets/names.ts'.
 author_keys(Byline) ->
-    Nobody = [<<>>, <<"jr">>, <<"sr">>, <<"phd">>, <<"ph-d">>, <<"md">>, <<"inc">>, <<"ltd">>],
+    Ignored = [<<>>, <<"jr">>, <<"sr">>, <<"phd">>, <<"ph-d">>, <<"md">>, <<"inc">>, <<"ltd">>],
     Names = re:split(Byline, "(?:,? (?:and|&) |, )(?![^()]*[)])", [{return, binary}]),
     Keys = [author_key(Name) || Name <- Names],
-    [Key || Key <- Keys, not lists:member(Key, Nobody)].
+    [Key || Key <- Keys, not lists:member(Key, Ignored)].
 
 author_key(Name) ->
     Dashed = << <<(key_byte(Byte))>> || <<Byte>> <= Name >>,
@@ -295,7 +295,7 @@ conflict(#{<<"id">> := Id, <<"field">> := Field, <<"base">> := Base, <<"hidden">
     maybe_member(<<"range">>, Conflict, fun range/1, none).
 
 range(#{<<"base">> := Base, <<"hidden">> := Hidden, <<"shown">> := Shown}) ->
-    [{whole(From, 0, ?SAFE_MAX), whole(To, 0, ?SAFE_MAX)}
+    [{int_in(From, 0, ?SAFE_MAX), int_in(To, 0, ?SAFE_MAX)}
      || [From, To] <- pairs([Base, Hidden, Shown])].
 
 pairs(Lists) ->
@@ -309,14 +309,14 @@ ancestor(#{<<"id">> := Id, <<"parents">> := Parents, <<"clock">> := Clock}) ->
 slug(#{<<"slug">> := Slug, <<"sinceMs">> := SinceMs} = Held) ->
     {text(Slug), time(SinceMs), maybe_member(<<"untilMs">>, Held, fun time/1, null)}.
 
-place(#{<<"index">> := Index, <<"atMs">> := AtMs}) ->
-    {text(Index), place_time(AtMs)}.
+membership(#{<<"index">> := Index, <<"atMs">> := AtMs}) ->
+    {text(Index), sortable_time(AtMs)}.
 
 %% One row for each listing that contains or once contained the post.
-place_rows(Json) ->
-    {Id, {Version, Clock, {Current, _Aliases}}, _Slugs, Places} = post(Json),
-    [[Index, sort_key(AtMs, Id), Id, Clock, Version, present(lists:member(Place, Current))]
-     || {Index, AtMs} = Place <- lists:usort(Places ++ Current)].
+listing_rows(Json) ->
+    {Id, {Version, Clock, {Current, _Aliases}}, _Slugs, Memberships} = post(Json),
+    [[Index, sort_key(AtMs, Id), Id, Clock, Version, present(lists:member(Membership, Current))]
+     || {Index, AtMs} = Membership <- lists:usort(Memberships ++ Current)].
 
 %% The latest period in which the post held each slug, and its aliases: claims that only redirect.
 claim_rows(Json) ->
@@ -336,7 +336,7 @@ later_claim({Slug, SinceMs, UntilMs}, Latest) ->
 %% ---- slugs
 
 stored_claim_rows(Key, #{<<"schema">> := Schema, <<"claims">> := Claims}) ->
-    1 = whole(Schema, 1, 1),
+    1 = int_in(Schema, 1, 1),
     [stored_claim_row(Key, Claim) || Claim <- list(Claims)].
 
 stored_claim_row(Key, #{<<"postId">> := PostId, <<"sinceMs">> := SinceMs} = Claim) ->
@@ -348,7 +348,7 @@ stored_claim_row(Key, #{<<"postId">> := PostId, <<"sinceMs">> := SinceMs} = Clai
 comment_rows(#{<<"schema">> := Schema, <<"id">> := Id, <<"postId">> := PostId,
                <<"parent">> := Parent, <<"createdAtMs">> := CreatedAtMs, <<"text">> := Text,
                <<"moderation">> := Moderation} = Comment) ->
-    1 = whole(Schema, 1, 1),
+    1 = int_in(Schema, 1, 1),
     maybe_member(<<"decisions">>, Comment, fun single_decision/1, none),
     null_or(fun text/1, Parent),
     {TextClock, TextHash, TextJson} = text_register(Text),
@@ -359,7 +359,7 @@ comment_rows(#{<<"schema">> := Schema, <<"id">> := Id, <<"postId">> := PostId,
     Content = sha256([$[, TextJson, $,, ModerationJson, $]]),
     Version = iolist_to_binary([padded(TextClock, 16), $., padded(ModerationClock, 16), $.,
                                 binary:part(Content, 0, 16)]),
-    Created = place_time(CreatedAtMs),
+    Created = sortable_time(CreatedAtMs),
     Row = fun(Listing, Present) ->
                   [Listing, sort_key(Created, id(Id)), Id, Clock, Version, Present]
           end,
@@ -450,7 +450,7 @@ row_json(Row) when is_list(Row) ->
 
 element_json(Element) when is_binary(Element) -> quote(Element);
 element_json(Element) when is_integer(Element) ->
-    integer_to_binary(whole(Element, -?SAFE_MAX, ?SAFE_MAX));
+    integer_to_binary(int_in(Element, -?SAFE_MAX, ?SAFE_MAX));
 element_json(Element) when Element =:= null; Element =:= true; Element =:= false ->
     atom_to_binary(Element, latin1).
 

@@ -10,7 +10,7 @@ export const pieces = [
   readComment,
   isDecision,
   checkSingleDecision,
-  sizeOf,
+  countKeys,
   commentRows,
   quote,
   sha256,
@@ -20,7 +20,7 @@ export const pieces = [
 
 function mapThreads(value, keyData, arg) {
   try {
-    return commentRows(readComment(onlyText(value)))
+    return commentRows(readComment(onlyValue(value)))
   } catch (failure) {
     return [unresolved(value, keyData, arg)]
   }
@@ -31,12 +31,12 @@ function readComment(text) {
   var comment = readObject(text)
   must(comment.schema === 1 && isId(comment.id) && isId(comment.postId))
   must(comment.parent === null || isText(comment.parent))
-  must(isPlaceTime(comment.createdAtMs))
+  must(isSortableTime(comment.createdAtMs))
   var words = comment.text
-  must(isObject(words) && sizeOf(words) === 5 && isText(words.author) && isText(words.email))
+  must(isObject(words) && countKeys(words) === 5 && isText(words.author) && isText(words.email))
   must(isText(words.url) && isText(words.body) && isClock(words.clock))
   var decision = comment.moderation
-  must(isObject(decision) && sizeOf(decision) === 4)
+  must(isObject(decision) && countKeys(decision) === 4)
   must(isDecision(decision) && isHash(decision.judged))
   if (comment.decisions !== undefined) checkSingleDecision(comment.decisions)
   return comment
@@ -51,11 +51,11 @@ function checkSingleDecision(register) {
   must(isObject(register) && isDecision(register) && register.returnsTo === undefined)
   must(register.judged === undefined || isHash(register.judged))
   var causal = register.causal
-  must(isObject(causal) && sizeOf(causal) === 3 && isText(causal.id))
+  must(isObject(causal) && countKeys(causal) === 3 && isText(causal.id))
   must(isListOf(causal.replaced, isText) && isClock(causal.floor))
 }
 
-function sizeOf(object) {
+function countKeys(object) {
   var size = 0
   for (var name in object) if (Object.prototype.hasOwnProperty.call(object, name)) size++
   return size
@@ -67,8 +67,8 @@ function commentRows(comment) {
   var before = '{"author":' + quote(text.author) + ',"body":' + quote(text.body)
   var after = ',"email":' + quote(text.email) + ',"url":' + quote(text.url) + '}'
   // A decision about an earlier version of the text does not apply.
-  var isJudged = moderation.judged === sha256(before + after)
-  var status = isJudged ? moderation.status : 'pending'
+  var isDecisionCurrent = moderation.judged === sha256(before + after)
+  var status = isDecisionCurrent ? moderation.status : 'pending'
   var content = sha256(
     '[' +
       before +

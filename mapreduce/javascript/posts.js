@@ -9,15 +9,15 @@ export const pieces = [
   readPost,
   isFields,
   isConflict,
-  isLines,
+  isLineRange,
   isLine,
   isAncestor,
   isSlug,
-  isPlace,
+  isMembership,
   isoMs,
-  placeRows,
+  listingRows,
   authorKey,
-  addPlace,
+  addListingRow,
   isWanted,
   claimRows
 ]
@@ -25,8 +25,8 @@ export const pieces = [
 /** @param wanted - 'tags' or 'months' to filter by listing, or '' for all rows. */
 function mapPosts(value, keyData, arg, wanted) {
   try {
-    var post = readPost(onlyText(value))
-    var rows = placeRows(post, wanted)
+    var post = readPost(onlyValue(value))
+    var rows = listingRows(post, wanted)
     return wanted === '' ? rows.concat(claimRows(post)) : rows
   } catch (failure) {
     return [unresolved(value, keyData, arg)]
@@ -43,7 +43,7 @@ function readPost(text) {
   must(isListOf(head.conflicts, isConflict) && isClock(head.clock) && isTime(head.savedAtMs))
   must(isFields(head.fields))
   must(isListOf(post.ancestors, isAncestor))
-  must(isListOf(post.slugs, isSlug) && isListOf(post.places, isPlace))
+  must(isListOf(post.slugs, isSlug) && isListOf(post.places, isMembership))
   return post
 }
 
@@ -75,19 +75,19 @@ function isConflict(conflict) {
     isHash(conflict.shown) &&
     (conflict.range === undefined ||
       (isObject(conflict.range) &&
-        isLines(conflict.range.base) &&
-        isLines(conflict.range.hidden) &&
-        isLines(conflict.range.shown)))
+        isLineRange(conflict.range.base) &&
+        isLineRange(conflict.range.hidden) &&
+        isLineRange(conflict.range.shown)))
   )
 }
 
 /** `[from, to]`, line numbers. */
-function isLines(value) {
+function isLineRange(value) {
   return isListOf(value, isLine) && value.length === 2
 }
 
 function isLine(value) {
-  return isWhole(value, 0, 9007199254740991)
+  return isIntegerIn(value, 0, 9007199254740991)
 }
 
 function isAncestor(value) {
@@ -105,8 +105,8 @@ function isSlug(value) {
   )
 }
 
-function isPlace(value) {
-  return isObject(value) && isText(value.index) && isPlaceTime(value.atMs)
+function isMembership(value) {
+  return isObject(value) && isText(value.index) && isSortableTime(value.atMs)
 }
 
 /**
@@ -134,26 +134,26 @@ function isoMs(text) {
 }
 
 /** One row for each listing that contains or once contained the post. */
-function placeRows(post, wanted) {
+function listingRows(post, wanted) {
   var rows = { list: [], byName: {}, atMs: null, sort: '' }
   for (var i = 0; i < post.places.length; i++) {
-    addPlace(rows, post, wanted, post.places[i].index, post.places[i].atMs, 0)
+    addListingRow(rows, post, wanted, post.places[i].index, post.places[i].atMs, 0)
   }
   var fields = post.heads[0].fields
   if (fields.unlisted === true) return rows.list
   if (fields.status === 'published' && fields.kind === 'post' && fields.publishedAt !== null) {
     var atMs = isoMs(fields.publishedAt)
-    addPlace(rows, post, wanted, 'all', atMs, 1)
-    addPlace(rows, post, wanted, 'month/' + fields.publishedAt.slice(0, 7), atMs, 1)
+    addListingRow(rows, post, wanted, 'all', atMs, 1)
+    addListingRow(rows, post, wanted, 'month/' + fields.publishedAt.slice(0, 7), atMs, 1)
     for (var tag = 0; tag < fields.tags.length; tag++) {
-      addPlace(rows, post, wanted, 'tag/' + fields.tags[tag], atMs, 1)
+      addListingRow(rows, post, wanted, 'tag/' + fields.tags[tag], atMs, 1)
     }
     var names = fields.author.split(/(?:,? (?:and|&) |, )(?![^()]*[)])/)
     for (var name = 0; name < names.length; name++) {
       var key = authorKey(names[name])
-      if (key !== '') addPlace(rows, post, wanted, 'author/' + key, atMs, 1)
+      if (key !== '') addListingRow(rows, post, wanted, 'author/' + key, atMs, 1)
     }
-    if (fields.pinned === true) addPlace(rows, post, wanted, 'pinned', atMs, 1)
+    if (fields.pinned === true) addListingRow(rows, post, wanted, 'pinned', atMs, 1)
   }
   return rows.list
 }
@@ -169,7 +169,7 @@ function authorKey(name) {
   return isOneOf(key, ['jr', 'sr', 'phd', 'ph-d', 'md', 'inc', 'ltd']) ? '' : key
 }
 
-function addPlace(rows, post, wanted, index, atMs, present) {
+function addListingRow(rows, post, wanted, index, atMs, present) {
   if (!isWanted(index, wanted)) return
   // Reuse the sort key: most entries of a post share one time, and formatting numbers is slow.
   if (atMs !== rows.atMs) {

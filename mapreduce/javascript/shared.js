@@ -13,7 +13,7 @@
 
 export const pieces = [
   unresolved,
-  onlyText,
+  onlyValue,
   must,
   readObject,
   isPlain,
@@ -23,9 +23,9 @@ export const pieces = [
   isText,
   isId,
   isHash,
-  isWhole,
+  isIntegerIn,
   isTime,
-  isPlaceTime,
+  isSortableTime,
   isClock,
   isListOf,
   isOneOf,
@@ -38,21 +38,21 @@ export const pieces = [
  */
 function unresolved(value, keyData, arg) {
   var at = value || {}
-  var given = isList(arg) ? arg : []
-  var type = at.bucket_type || given[0] || 'default'
-  return ['unresolved', type, at.bucket || given[1] || '', at.key || keyData || '']
+  var args = isList(arg) ? arg : []
+  var type = at.bucket_type || args[0] || 'default'
+  return ['unresolved', type, at.bucket || args[1] || '', at.key || keyData || '']
 }
 
 /** Rejects siblings and tombstones, which cannot be resolved from one replica. */
-function onlyText(value) {
+function onlyValue(value) {
   must(value.values.length === 1)
   var only = value.values[0]
   must(only.metadata['X-Riak-Deleted'] === undefined)
   return only.data
 }
 
-function must(isSo) {
-  if (!isSo) throw new Error('left to the store')
+function must(condition) {
+  if (!condition) throw new Error('left to the store')
 }
 
 /** Rejects escaped surrogates, which may be unpaired, and replacement characters, which may hide invalid UTF-8. */
@@ -105,22 +105,22 @@ function isHash(value) {
   return typeof value === 'string' && value.length === 64 && /^[0-9a-f]+$/.test(value)
 }
 
-function isWhole(value, min, max) {
+function isIntegerIn(value, min, max) {
   return typeof value === 'number' && value >= min && value <= max && value === Math.floor(value)
 }
 
 /** Times that a Date can hold, ms. */
 function isTime(value) {
-  return isWhole(value, -8640000000000000, 8640000000000000)
+  return isIntegerIn(value, -8640000000000000, 8640000000000000)
 }
 
 /** Times whose sort key is exact in doubles, ms. */
-function isPlaceTime(value) {
-  return isWhole(value, -8640000000000000, 367199254740991)
+function isSortableTime(value) {
+  return isIntegerIn(value, -8640000000000000, 367199254740991)
 }
 
 function isClock(value) {
-  return isWhole(value, 0, 8640000000000000)
+  return isIntegerIn(value, 0, 8640000000000000)
 }
 
 function isListOf(value, isElement) {

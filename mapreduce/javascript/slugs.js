@@ -8,7 +8,7 @@ export const pieces = [mapSlugs, isClaim]
 
 function mapSlugs(value, keyData, arg) {
   try {
-    var slug = readObject(onlyText(value))
+    var slug = readObject(onlyValue(value))
     must(slug.schema === 1 && isListOf(slug.claims, isClaim))
     var rows = []
     for (var i = 0; i < slug.claims.length; i++) {

@@ -48,7 +48,7 @@ export interface ClusterRequirements {
 
 interface PoolReport extends RingReport {
   readonly pool: NodePool
-  readonly company: MembershipCheck | undefined
+  readonly membershipCheck: MembershipCheck | undefined
 }
 
 interface ForeignNode {
@@ -135,15 +135,15 @@ export class RingGuard {
       if (this.#waiting.has(pool)) continue
       const reason = verdicts.get(pool)
       const report = reports[index]
-      const company = typeof report === 'object' ? report.company : undefined
+      const membershipCheck = typeof report === 'object' ? report.membershipCheck : undefined
       if (reason !== undefined) pool.reject(reason, true)
       else if (!candidates.has(pool)) {
-        if (areCompared && typeof report === 'object') pool.membershipCheck = company
+        if (areCompared && typeof report === 'object') pool.membershipCheck = membershipCheck
       } else if (report === 'timeout' && isAnyUp)
         pool.reject('its membership check timed out', false)
       else if (isUnverifiable)
         pool.reject('no other node responded to confirm its membership', false)
-      else pool.admit(company)
+      else pool.admit(membershipCheck)
     }
   }
 
@@ -197,8 +197,8 @@ export class RingGuard {
   }
 
   /** Whether the node recently lost all its peers. If it has left the cluster, it will stop soon. */
-  #hasJustLeft({ pool, company, owners }: PoolReport): boolean {
-    if (pool.membershipCheck === undefined || company !== undefined || owners.size === 0) {
+  #hasJustLeft({ pool, membershipCheck, owners }: PoolReport): boolean {
+    if (pool.membershipCheck === undefined || membershipCheck !== undefined || owners.size === 0) {
       this.#aloneSinceMs.delete(pool)
       return false
     }
@@ -242,9 +242,9 @@ export class RingGuard {
     pool: NodePool,
     self: string,
     keys: readonly string[],
-  ): Promise<Pick<PoolReport, 'owners' | 'company'> | undefined> {
+  ): Promise<Pick<PoolReport, 'owners' | 'membershipCheck'> | undefined> {
     const owners = new Map<number, string>()
-    let company: MembershipCheck | undefined
+    let membershipCheck: MembershipCheck | undefined
     for (const key of keys) {
       const at = { type: 'default', bucket: this.#requirements.bucket, key }
       const preflist = await sendRequest(pool, requests.preflist(at))
@@ -252,17 +252,17 @@ export class RingGuard {
       if (preflist.kind === 'refused') {
         // Riak 2.0 has no preflist API. A starting node also fails reads, which tells the two apart.
         const read = await sendRequest(pool, requests.get(at, {}, ringGuardMs))
-        return isLost(read) ? undefined : { owners, company }
+        return isLost(read) ? undefined : { owners, membershipCheck }
       }
       if (preflist.kind !== 'done') return undefined
       if (hasPeers(self, preflist.value)) {
-        company = { node: self, preflistRequest: requests.preflist(at) }
+        membershipCheck = { node: self, preflistRequest: requests.preflist(at) }
       }
       for (const { partition, node, isPrimary } of preflist.value) {
         if (isPrimary) owners.set(partition, node)
       }
     }
-    return { owners, company }
+    return { owners, membershipCheck }
   }
 
   async #findMissingTypes(
