@@ -113,7 +113,7 @@ test('a page without an endpoint, and an endpoint that fails, are told apart', a
 test('neither a page nor an endpoint at a private address is asked', async () => {
   const guarded = publicDownloads()
   const refusal = {
-    reason: '127.0.0.1 is not an address of the public internet',
+    reason: '127.0.0.1 is not a public IP address',
     isUnreachable: false,
   }
   expect(await tellOf({ html: link('/right') }, '/notes/page', guarded)).toEqual(refusal)

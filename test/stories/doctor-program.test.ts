@@ -46,7 +46,7 @@ describe('ringpost doctor', () => {
     expect(told.code).toBe(1)
     expect(told.stdout).toMatch(new RegExp(`^wrong {2}node ${closed} .*ECONNREFUSED`, 'm'))
     expect(told.stdout).toMatch(
-      new RegExp(`^wrong {2}node ${silent} does not answer: no answer`, 'm'),
+      new RegExp(`^wrong {2}node ${silent} does not answer: ping timed out`, 'm'),
     )
     expect(told.stdout).toMatch(/^wrong {2}node nowhere\.invalid:8087 .*(ENOTFOUND|EAI_AGAIN)/m)
     expect(told.output).toContain('ringpost: 3 findings need a hand')

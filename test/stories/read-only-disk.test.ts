@@ -30,7 +30,7 @@ describe.skipIf(!canMount())('a blog on a disk that takes no writes', () => {
       })
     const refused = await write()
     expect([refused.status, refused.headers.get('retry-after')]).toEqual([503, '5'])
-    const reason = `${data}/riak/dev1/leveldb takes no writes: its disk is read-only; see in dmesg why`
+    const reason = `${data}/riak/dev1/leveldb is not writable: its disk is read-only; check dmesg for the cause`
     expect(((await refused.json()) as { detail: string }).detail).toContain(reason)
     expect(await (await fetch(`${blog.url}/readyz`)).json()).toMatchObject({ status: 'read-only' })
     for (const asked of [['riak', 'admin', 'test'], ['doctor']]) {

@@ -54,7 +54,7 @@ describe('which node', () => {
     expect(kv.health()).toMatchObject({ up: 1, of: 2 })
     const [lost, found] = kv.health().nodes ?? []
     expect(lost).toMatchObject({ address: 'no-such-node.invalid:8087', isDown: true })
-    expect(lost?.reason).toMatch(/ENOTFOUND|EAI_AGAIN|no connection in time/)
+    expect(lost?.reason).toMatch(/ENOTFOUND|EAI_AGAIN|connection timed out/)
     expect(found).toMatchObject({ isDown: false, reason: '' })
     expect(await kv.get(at)).toBeUndefined()
   })
@@ -93,7 +93,7 @@ describe('a node that goes and comes back', () => {
     await expect.poll(() => kv.health().up, { timeout: 10_000 }).toBe(2)
     for (let i = 0; i < 10; i++) await kv.get(at)
     expect(back.received('RpbGetReq')).toBeGreaterThanOrEqual(4)
-    expect(lines.at(-1)).toMatchObject({ level: 'info', event: 'a Riak node answers' })
+    expect(lines.at(-1)).toMatchObject({ level: 'info', event: 'a Riak node is reachable' })
   })
 
   test('nodes that are cut off, or about to stop, know too few vnodes: an index query is asked of another one', async () => {

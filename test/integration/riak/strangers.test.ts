@@ -64,7 +64,7 @@ describe('a node whose ring is not that of the others', () => {
     expect(puts(two) + two.received('RpbGetReq')).toBe(0)
     expect(puts(one) + puts(three)).toBe(30)
     expect(riak.health()).toMatchObject({ up: 2, of: 3 })
-    const reason = expect.stringContaining('a cluster of its own') as string
+    const reason = expect.stringContaining('a single-node cluster') as string
     expect(riak.health().nodes).toContainEqual({
       address: two.address,
       isDown: true,
@@ -234,7 +234,7 @@ describe('a node that leaves, and is a cluster of its own until it stops', () =>
     await Promise.all(['a', 'b', 'c', 'd'].map(write))
     const kept = new Set([...keysOf(one), ...keysOf(two).slice(0, alone)])
     expect(taken.filter((key) => !kept.has(key))).toEqual([])
-    expect(riak.health().nodes?.[1]?.reason).toContain('a cluster of its own')
+    expect(riak.health().nodes?.[1]?.reason).toContain('a single-node cluster')
   })
 
   test('finds nothing: another node is asked', async () => {

@@ -137,7 +137,7 @@ describe('an erased post', () => {
       () => blog.drafts.save(id, by, { fields: { body: word }, basedOn: seen, replaces: [] }),
     ]
     for (const save of saves) await expect(save()).rejects.toThrow(ErasedPostError)
-    await expect(saves[0]?.()).rejects.toThrow(/put it into a new post/)
+    await expect(saves[0]?.()).rejects.toThrow(/create a new post/)
     expect(await blog.posts.read(id, { seen })).toBeUndefined()
     expect(await blog.posts.revision(id, seen[0] ?? '')).toBeUndefined()
     await blog.settle()
