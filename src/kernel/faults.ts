@@ -1,10 +1,10 @@
 /**
- * Why something that people type or send is refused.
+ * Validation errors that can be translated.
  *
- *     reason('tooLong', { count: 40 }) ─▶ message: English, for programs, logs and commands
- *                                      └▶ fault: code and values, of which pages make a phrase of `admin.faults`
+ *     reason('tooLong', { count: 40 }) ─▶ message: English, for the API, logs and the CLI
+ *                                      └▶ fault: code and values, translated with `admin.faults`
  *
- * What only programs get wrong needs no code: its message is enough.
+ * Errors that only API clients can cause need just a message.
  */
 
 /** English messages by code. `admin.faults` in `src/http/locales/en.json` has the same text for translators. */
@@ -90,7 +90,7 @@ export interface Fault {
 
 export interface Reason {
   readonly message: string
-  /** Absent: only programs get this. */
+  /** Absent for errors that only API clients can cause. */
   readonly fault?: Fault | undefined
 }
 
