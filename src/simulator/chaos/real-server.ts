@@ -1,5 +1,8 @@
 /** A `ringpost serve` process, and a direct connection to its nodes for the steps that an operator's command would perform. */
 
+import { once } from 'node:events'
+import { createServer, type AddressInfo } from 'node:net'
+
 import { readEnvironment } from '../../bootstrap/environment.ts'
 import { systemMachine } from '../../bootstrap/machine.ts'
 import { openStore, type OpenStore } from '../../commands/store/open-store.ts'
@@ -18,6 +21,15 @@ export interface RealServerOptions {
   readonly terminal: Terminal
   readonly signal: AbortSignal
   readonly nextRequestId: () => RequestId
+}
+
+/** A server with a public URL does not print the port that it picks for `PORT=0`. */
+async function findFreePort(): Promise<number> {
+  const probe = createServer().listen(0, '127.0.0.1')
+  await once(probe, 'listening')
+  const { port } = probe.address() as AddressInfo
+  await once(probe.close(), 'close')
+  return port
 }
 
 export class RealServer implements Server {
@@ -41,7 +53,12 @@ export class RealServer implements Server {
   async start(): Promise<void> {
     const { terminal, signal } = this.#options
     if (signal.aborted) return
-    const variables = { ...this.#options.variables, RIAK_NODES: this.nodes.join(), PORT: '0' }
+    const port = await findFreePort()
+    const variables = {
+      ...this.#options.variables,
+      RIAK_NODES: this.nodes.join(),
+      PORT: String(port),
+    }
     this.#store ??= await openStore({
       environment: readEnvironment(variables),
       machine: systemMachine('error'),
@@ -49,8 +66,8 @@ export class RealServer implements Server {
       terminal,
     })
     this.#process = spawnRingpost(['serve'], variables)
-    const origin = /http:\/\/127\.0\.0\.1:\d+/
-    this.#origin = origin.exec(await this.#process.waitForOutput(origin))?.[0]
+    await this.#process.waitForOutput(/^Pages /m)
+    this.#origin = `http://127.0.0.1:${port}`
   }
 
   async kill(): Promise<void> {
