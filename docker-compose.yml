@@ -124,7 +124,7 @@ services:
         ./bucket-types.sh < /data/bucket-types
         ./install-module.sh
 
-  blog:
+  blog: &blog
     image: ringpost
     # It was built for the service above.
     pull_policy: never
@@ -157,8 +157,20 @@ services:
     volumes: ['blog:/data']
     restart: unless-stopped
 
+  # A second blog server, on http://127.0.0.1:3001: docker compose --profile failover up -d
+  blog2:
+    <<: *blog
+    profiles: [failover]
+    command:
+      - |
+        export SESSION_SECRET="$${SESSION_SECRET:-$$(cat /first/session-secret)}"
+        exec node bin/ringpost.js serve
+    ports: ['127.0.0.1:3001:3000']
+    volumes: ['blog2:/data', 'blog:/first:ro']
+
 volumes:
   blog:
+  blog2:
   riak1:
   riak1-etc:
   riak2:
