@@ -30,6 +30,7 @@ import { riakPart } from './riak-part.ts'
 import { mailPart } from './mail-part.ts'
 import { peerPart } from './peer-part.ts'
 import { searchPart } from './search-part.ts'
+import { simulatorPart } from './simulator-part.ts'
 import { sizePart } from './size-part.ts'
 import { togetherPart } from './together-part.ts'
 import { wordpressPart } from './wordpress-part.ts'
@@ -47,6 +48,7 @@ const parts: readonly Part[] = [
   peerPart,
   mailPart,
   togetherPart,
+  simulatorPart,
 ]
 const names = parts.flatMap((part) => part.names)
 

@@ -1,9 +1,18 @@
 /** Results as a table for people and as JSON for programs. Pure. */
 
 /** Units in which more is better; in all others less is. */
-const rates = new Set<Unit>(['ops/s', 'requests/s', 'posts/s'])
+const rates = new Set<Unit>(['ops/s', 'requests/s', 'posts/s', 'seeds/min'])
 
-export type Unit = 'ops/s' | 'requests/s' | 'posts/s' | 'ms' | 's' | 'MiB' | '%' | 'MiB/min'
+export type Unit =
+  | 'ops/s'
+  | 'requests/s'
+  | 'posts/s'
+  | 'seeds/min'
+  | 'ms'
+  | 's'
+  | 'MiB'
+  | '%'
+  | 'MiB/min'
 
 /** One line of the report: what was measured, beside the same work without the program. */
 export interface Result {
