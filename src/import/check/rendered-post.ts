@@ -12,7 +12,7 @@ import { placeholder } from './source-content.ts'
 const searchedCharsMax = 200_000_000
 const lookaheadChars = 300
 const contextWordsMax = 8
-/** A line of so many words counts as missing if no two of them are adjacent in the post. */
+/** A line of at least this many words counts as missing if no two of them are adjacent in the post. */
 const phraseWordsMin = 4
 
 const normalizeUrl = (url: string): string =>

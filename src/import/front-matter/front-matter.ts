@@ -161,7 +161,7 @@ function readUndelimited(text: string): FrontMatter | undefined {
   const { lines, end } = readMetadataLines(inner)
   const count = (names: RegExp): number => lines.filter(([name]) => names.test(name)).length
   const isMetadata = count(decisiveKey) > 0 || count(commonKey) > 1
-  // A text above a row of `=` is a heading.
+  // A line above a row of `=` is a heading.
   if (!isMetadata || /^ {0,3}=+[ \t]*$/m.test(inner.slice(end, end + 80).split('\n', 1)[0] ?? '')) {
     return undefined
   }

@@ -1,5 +1,5 @@
 /**
- * Converts the cards of Ghost's editor, which Mobiledoc and Lexical share, to plain HTML. The texts of an unknown
+ * Converts the cards of Ghost's editor, which Mobiledoc and Lexical share, to plain HTML. The strings of an unknown
  * card are kept, with a note.
  * Source: TryGhost/Koenig packages/kg-default-nodes, kg-default-cards (the names of cards and their fields).
  */

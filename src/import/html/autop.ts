@@ -3,7 +3,7 @@
  * Disqus does the same.
  *
  * Runs in linear time. Unlike in WordPress, newlines within a written `<p>` are spaces, as in all HTML:
- * such texts come from other editors.
+ * such content comes from other editors.
  *
  * Implemented here because `@wordpress/autop` is under the GPL.
  *

@@ -19,7 +19,7 @@ export interface PostUrlIndex {
   readonly byPath: ReadonlyMap<string, string>
   /** Keyed by slug and by file name without folder or extension. Null if the name is ambiguous. */
   readonly byName: ReadonlyMap<string, string | null>
-  /** Titles by new URL, for links without a text. */
+  /** Titles by new URL, for links without a label. */
   readonly titles: ReadonlyMap<string, string>
 }
 
@@ -35,7 +35,7 @@ const contentFolders = [
 
 /** @param urls - each post's file path and new URL. */
 export function indexPostUrls(
-  urls: Iterable<readonly [path: string, address: string, title?: string]>,
+  urls: Iterable<readonly [path: string, url: string, title?: string]>,
 ): PostUrlIndex {
   const byPath = new Map<string, string>()
   const byName = new Map<string, string | null>()

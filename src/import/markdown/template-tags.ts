@@ -10,7 +10,7 @@
  *
  * Runs in linear time. Tags within code stay.
  *
- * Not here: what a single tag displays (`tag-content.ts`, `theme-tags.ts`), Liquid's logic (`liquid.ts`).
+ * `tag-content.ts` and `theme-tags.ts` convert individual tags, and `liquid.ts` evaluates Liquid logic.
  *
  * Source: gohugo.io/content-management/shortcodes, jekyllrb.com/docs/liquid/tags,
  * getzola.org/documentation/content/shortcodes.

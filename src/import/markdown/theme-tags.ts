@@ -71,7 +71,7 @@ export function convertHexoTag(name: string, rest: string): string | undefined {
       const rendered = others.filter(
         (word, at) => at < others.length - 1 || !/^(?:true|false)$/.test(word),
       )
-      // Without a text, `file-links.ts` inserts the post's title.
+      // Without a label, `file-links.ts` inserts the post's title.
       return first === ''
         ? undefined
         : `[${rendered.join(' ')}](${first.replaceAll(' ', '%20')}.md)`

@@ -133,15 +133,15 @@ function shortcodeHtml(
   if (images.length > 1) return `\n\n${galleryHtml(images)}\n\n`
   const parts = images.map((item) => imageTag(item))
   if (untitled.test(name)) return paragraphs(parts)
-  const address = findUrl(urlAttributes.map((item) => attributes.get(item) ?? ''))
+  const href = findUrl(urlAttributes.map((item) => attributes.get(item) ?? ''))
   for (const [key, value] of attributes) {
     // `title="true"` is a setting.
     if (!/[\p{L}\p{N}]/u.test(value) || /^(?:true|false|yes|no|on|off)$/i.test(value)) continue
     if (textAttributes.has(key)) parts.push(value)
     if (titleAttributes.has(key))
-      parts.push(address === undefined ? `<strong>${value}</strong>` : link(address, value))
+      parts.push(href === undefined ? `<strong>${value}</strong>` : link(href, value))
   }
-  if (parts.length === 0) parts.push(findEmbedUrl(name, attributes, address))
+  if (parts.length === 0) parts.push(findEmbedUrl(name, attributes, href))
   return paragraphs(parts)
 }
 

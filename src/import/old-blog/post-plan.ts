@@ -48,11 +48,11 @@ export class PostPlan {
   #sharedChars = 0
   readonly #usedTables = new Set<string>()
 
-  addSite(address: string, isExact = false): void {
-    const url = parseUrl(address)
-    if (url === undefined || !/^https?:/i.test(address)) return
+  addSite(link: string, isExact = false): void {
+    const url = parseUrl(link)
+    if (url === undefined || !/^https?:/i.test(link)) return
     this.hosts.add(normalizeHost(url.host))
-    if (this.site === '' || isExact) this.site = address
+    if (this.site === '' || isExact) this.site = link
   }
 
   addAuthor({ login, name, isGuest }: Extract<OldRecord, { readonly kind: 'author' }>): void {
@@ -60,7 +60,7 @@ export class PostPlan {
     else if (name !== '') this.authors.set(login, name)
   }
 
-  addFile({ number, url, alt, caption, post, link: address }: OldFile): void {
+  addFile({ number, url, alt, caption, post, link }: OldFile): void {
     if (url === '') return
     const [altText, captionText] = [alt, caption].map((html) =>
       truncate(htmlToLine(html), captionCharsMax),
@@ -69,7 +69,7 @@ export class PostPlan {
     const siblings = this.imagesByPost.get(post)
     if (siblings === undefined) this.imagesByPost.set(post, [number])
     else siblings.push(number)
-    const path = extractIdQuery(address) ?? extractPath(address)
+    const path = extractIdQuery(link) ?? extractPath(link)
     if (path !== '') this.files.set(path, url)
   }
 

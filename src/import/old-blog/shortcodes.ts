@@ -1,7 +1,7 @@
 /**
  * Converts WordPress's shortcodes, `[name key="value"]…[/name]`, for captions, galleries, players and code to HTML.
  *
- * Runs in linear time (`replaceEnclosed`). Not here: those of plugins (`plugin-shortcodes.ts`).
+ * Runs in linear time (`replaceEnclosed`). See `plugin-shortcodes.ts` for plugin shortcodes.
  */
 
 import { limits } from '../../kernel/limits.ts'

@@ -75,7 +75,7 @@ function toHtml(text: string, options: BodyOptions, notes: Note[]): string {
     .replace(/<span\b[^<>]*>[^<]{0,9}<\/span>/gi, (span) =>
       span.includes('wp-block-accordion-heading__toggle-icon') ? '' : span,
     )
-    // Older cover blocks have their picture as a background.
+    // Older cover blocks have their image as a background.
     .replace(/<div\b[^<>]{0,4000}>/gi, (tag) => tag + renderBackground(tag))
   // Block content needs this too, because a classic block has no paragraph tags.
   const paragraphs = autop(bare)

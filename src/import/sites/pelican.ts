@@ -29,8 +29,8 @@ export async function openPelican(folder: SiteFolder): Promise<Site | undefined>
   const { buildFeedId } = createFeedIds(site || readSetting(config, 'SITEURL'))
   return {
     detection: { origin, text: 'detected a Pelican site' },
-    buildFeedId: (address, day) => {
-      const url = parseUrl(buildFeedId?.(address, day) ?? '')
+    buildFeedId: (oldUrl, day) => {
+      const url = parseUrl(buildFeedId?.(oldUrl, day) ?? '')
       return url && `tag:${url.hostname},${day}:${url.pathname}`
     },
     zone: readSetting(config, 'TIMEZONE'),

@@ -55,7 +55,7 @@ export interface SectionOptions {
   readonly postFolders?: ReadonlySet<string>
   readonly areAllPosts?: boolean
   /**
-   * Front matter that a text inherits from its sections and the configuration.
+   * Front matter that a file inherits from its sections and the configuration.
    *
    * @param path - relative to the content folder. @param file - relative to the imported folder.
    */

@@ -2,7 +2,7 @@
  * The interface between a format and the import run: a plan, followed by a stream of posts.
  *
  *     a format ──plan()──▶ ImportPlan ──posts()──▶ SourceItem, SourceItem, … ──▶ import-run ──▶ store
- *       (first pass: ids, slugs,         (second pass: texts)
+ *       (first pass: ids, slugs,         (second pass: bodies)
  *        dates of all posts)
  *
  * A format never writes, and the run is format-agnostic. Ids are hashes of the source's own identifiers, so they are
@@ -74,7 +74,7 @@ export interface SourcePost extends TextFields, Flags {
   readonly notes: readonly Note[]
 }
 
-/** Its id and its parent's are hashes of the source's own ids. */
+/** The comment's id and parent id are hashes of the source's own ids. */
 export type SourceComment = CommentToImport
 
 /** An image or other file that a post links to. */
@@ -155,7 +155,7 @@ export interface ImportPlan {
   posts(): AsyncGenerator<SourceItem, void, undefined>
 }
 
-/** What a source has to know of the blog that it is imported into. */
+/** Information about the destination blog that sources need. */
 export interface TargetBlog {
   /** The current time in epoch ms, used to detect scheduled and expired posts. */
   readonly nowMs: number

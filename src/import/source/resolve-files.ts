@@ -94,7 +94,7 @@ export interface OldSite {
  * @returns a function that finds the file for a link, and reports links that are left unchanged.
  */
 export function createUploadFinder(
-  { isUpload, find, fetched, link: address }: OldSite,
+  { isUpload, find, fetched, link: siteUrl }: OldSite,
   body: string,
   storedBody: string | undefined,
 ): (target: string, notes: Note[]) => Promise<ImportedFile | undefined> {
@@ -108,7 +108,7 @@ export function createUploadFinder(
       return undefined
     }
     if (file !== undefined) return file
-    const url = parseUrl(target, parseUrl(address))
+    const url = parseUrl(target, parseUrl(siteUrl))
     const isFile = url !== undefined && contentTypeFromName(url.pathname) !== undefined
     if (downloader !== undefined && isFile) return downloader.fetch(url.href, notes)
     if (downloader !== undefined && url === undefined) {

@@ -72,7 +72,7 @@ export function trackProgress(
  * Sorted by name, as WordPress numbers them.
  *
  * @param extension - selects the files of a folder or zip.
- * @throws SourceError; the system's error where there is no file.
+ * @throws SourceError, or a system error if the path does not exist.
  */
 export async function openXmlFiles(
   path: string,

@@ -91,7 +91,7 @@ export function* convertWordPressPost(post: WordPressPost): Generator<OldRecord>
     const page = { number, title, link: post.link, commentsCount: post.comments.length }
     yield { kind: 'file', file: { ...image, ...page, post: row.post_parent } }
   } else if (type === 'tablepress_table') {
-    // Its rows are JSON: `[["Day","Hours"],["Monday","9 to 12"]]`.
+    // TablePress stores rows as JSON: `[["Day","Hours"],["Monday","9 to 12"]]`.
     const cells = asArray(tryParseJson(row.post_content)).map((item) => asArray(item).map(asString))
     const { table_head: head } = asObject(tryParseJson(first('_tablepress_table_options') ?? ''))
     const key = tableKey(first('_tablepress_export_table_id') ?? number)

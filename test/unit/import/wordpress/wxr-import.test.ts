@@ -96,7 +96,7 @@ describe('WXR import', () => {
     })
   })
 
-  test('theme-preview.xml: every post, comment and tag is there, and a second run changes nothing', async ({
+  test('imports every post, comment and tag of theme-preview.xml, and is idempotent', async ({
     skip,
   }) => {
     if (preview === undefined) return skip('TEST_CORPUS is not set')
@@ -446,7 +446,7 @@ describe('malformed or malicious WXR files', () => {
     expect((await post('post-3')).title).toBe('Post 3')
   })
 
-  test('elements are nested too deeply cost one item, and no time', async () => {
+  test('skips only the items that are nested too deeply', async () => {
     const deep = item(2, '<x>'.repeat(100_000) + '</x>'.repeat(100_000))
     const report = await importXml(channel(item(1) + deep + item(3) + deep + item(4)))
     expect(counts(report)).toBe('created 3, updated 0, unchanged 0, failed 2')
