@@ -228,11 +228,11 @@ describe('Ghost import', () => {
       expect(await blog.posts.bySlug(`post-${n}`)).toEqual({ kind: 'hidden' })
     expect((await post('post-6')).body).not.toContain('script')
     expect([...noteKinds(report)].sort()).toEqual([
+      'email-only posts, imported as drafts',
+      'members-only posts, imported as drafts',
+      'scheduled posts (their date is kept), imported as drafts',
       'skipped: canonical URLs',
       'skipped: code injection',
-      'members-only posts, imported as drafts',
-      'email-only posts, imported as drafts',
-      'scheduled posts (their date is kept), imported as drafts',
     ])
   })
 
