@@ -1,4 +1,4 @@
-/** Pages for a form that was not taken: they hold all that was typed, and one button sends it again. */
+/** Pages shown when a form could not be processed. They preserve its input and offer to resubmit it. */
 
 import type { Child } from 'hono/jsx'
 
@@ -17,7 +17,7 @@ import { linkTo } from './common/parts.tsx'
 // defence: passwords-in-forms
 const secretField = /^(?:password|token|old|again|current|confirm|credential)$/
 
-/** The words in a form. Values without a blank are ids and choices. */
+/** Extracts the prose from a form. Values without a space are assumed to be ids or options. */
 export function wordsTyped(form: URLSearchParams): string {
   const typed = [...form].filter(
     ([name, value]) => !secretField.test(name) && /\S\s+\S/.test(value),
@@ -41,7 +41,10 @@ function Again({ path, form }: { path: string; form: URLSearchParams }): Child {
   )
 }
 
-/** These pages need no session, and escaping 6 MB of quotation marks takes over a second. @throws WebError */
+/**
+ * Bounds the escaping work: these pages need no session, and escaping 6 MB of quotes takes over a second. @throws
+ * WebError
+ */
 function limitEscaping(form: URLSearchParams): void {
   const special = /[&<>"']/g
   let count = 0
@@ -56,7 +59,7 @@ function limitEscaping(form: URLSearchParams): void {
   }
 }
 
-/** The session ended while the form was filled in. */
+/** 401: the session expired while the user was filling in the form. */
 export function signedOutAgain(guest: Guest, form: URLSearchParams): Promise<Response> {
   limitEscaping(form)
   const { c, speech } = guest
@@ -78,7 +81,7 @@ export function signedOutAgain(guest: Guest, form: URLSearchParams): Promise<Res
   })
 }
 
-/** 503: the store does not answer. */
+/** 503: the store is unavailable. */
 export async function awayAgain(guest: Guest, form: URLSearchParams): Promise<Response> {
   limitEscaping(form)
   const { web, c, speech } = guest
@@ -97,7 +100,7 @@ export async function awayAgain(guest: Guest, form: URLSearchParams): Promise<Re
   })
 }
 
-/** Files have to be chosen again: a page cannot hold them. */
+/** Asks the user to select the files again, because a form cannot be prefilled with them. */
 export function filesAgain(guest: Guest, isSignedOut: boolean): Promise<Response> {
   const { c, speech } = guest
   const { path } = c.req
@@ -112,7 +115,7 @@ export function filesAgain(guest: Guest, isSignedOut: boolean): Promise<Response
   })
 }
 
-/** 403: signed in, but the page is for another role. @param typed - shown again, to be copied. */
+/** 403: the user's role is too low. @param typed - the submitted text, shown so that it can be copied. */
 export function forbidden(guest: Guest, error: WebError, typed: string): Promise<Response> {
   const { speech } = guest
   const words = speech.admin.again

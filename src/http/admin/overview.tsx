@@ -1,4 +1,4 @@
-/** `/admin`: the first page after signing in. */
+/** `/admin`: the dashboard. */
 
 import type { Child } from 'hono/jsx'
 
@@ -76,7 +76,7 @@ function figure(name: string, found: BoundedCount | undefined, path: string): re
   return found === undefined ? [] : [{ name, value: atLeast(found), path }]
 }
 
-/** Tells administrators what is wrong with the store and the newsletter, and that a backup is missing. */
+/** Alerts for administrators: store problems, a paused newsletter and an overdue backup. */
 async function siteNeeds({ web, speech }: AdminVisit): Promise<readonly Linked[]> {
   const { blog, clock } = web
   const words = speech.admin.overview
@@ -89,7 +89,7 @@ async function siteNeeds({ web, speech }: AdminVisit): Promise<readonly Linked[]
   ])
   const pause = newsletter && describePause(newsletter, speech)
   const path = '/admin/cluster'
-  // A blog without a backup is as old as its first account.
+  // If there has been no backup, measure from the creation of the first account.
   const begun = accounts?.map(({ createdAt }) => Date.parse(createdAt)) ?? []
   const isOld = clock.nowMs() - (backupMs ?? Math.min(...begun)) > limits.exportAgeNoteMs
   return [
@@ -120,7 +120,7 @@ function Attention({ needs }: { needs: readonly Linked[] }): Child {
 
 const may = { admin: undefined, editor: 'mayEdit', author: 'mayWrite' } as const
 
-/** The pages that the menu above does not name. */
+/** Links to the pages that are not in the main menu. */
 function Doors({ speech, menu }: AdminVisit): Child {
   const doors = menu.flatMap(({ path, name }) => {
     const entry = speech.admin.menu[name]

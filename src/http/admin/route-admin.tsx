@@ -1,12 +1,11 @@
 /**
- * Every request below `/admin` passes here.
+ * The middleware and access checks for every request under `/admin`.
  *
- *     request ─▶ sent by our own page? ─▶ a session? ─▶ its role? ─▶ the route
- *                  (every method but GET)    └▶ login     └▶ 403        │
- *     every answer: private, no-store ◀─────────────────────────────────┘
+ *     request ─▶ same-site check ─▶ session check ─▶ role check ─▶ handler ─▶ private, no-store
+ *                (except GET, HEAD)    └▶ login         └▶ 403
  *
- * Invariant: no page of `/admin` can be reached without these checks. A form that cannot be taken now is shown again with
- * all that was typed.
+ * Invariant: no admin page can be reached without these checks. A form that cannot be processed is shown again with all
+ * of its input.
  */
 
 import type { Hono } from 'hono'
@@ -98,11 +97,11 @@ type Handler<Visit> = (visit: Visit) => Promise<Response>
 type Reply = Response | Promise<Response>
 
 /**
- * Answers a browser. Whoever lacks the role is told so.
+ * Runs a handler and renders its errors as HTML pages.
  *
- * @param instead.signedOut - the answer to somebody who is not signed in, or no longer.
- * @param instead.away - the answer while the store is away; absent: the page of the error.
- * @param typed - words that the page of the error gives back.
+ * @param fallbacks.signedOut - the response if there is no valid session.
+ * @param fallbacks.away - the response if the store is unavailable. Defaults to the error page.
+ * @param form - the submitted form, whose text the error page preserves.
  */
 async function answerBrowser(
   guest: Guest,
@@ -132,7 +131,7 @@ async function answerBrowser(
   }
 }
 
-/** Our scripts keep what was typed themselves, and get errors as JSON. */
+/** Runs a handler and returns its errors as JSON. Our scripts preserve the user's input themselves. */
 async function answerScript(
   { web, c, speech }: Guest,
   work: () => Promise<Response>,
@@ -185,7 +184,7 @@ async function take(guest: Guest, route: AdminRoute, post: Handler<AdminForm>): 
   return answerBrowser(guest, () => carryOut(form), instead, form)
 }
 
-/** Refused files cannot be shown again in a form: they must be chosen, or sent by the script, once more. */
+/** Rejected files cannot be preserved in a form, so the user or the script has to send them again. */
 function receive(guest: Guest, route: AdminRoute, upload: Handler<AdminVisit>): Promise<Response> {
   const { c } = guest
   const work = async (): Promise<Response> => {

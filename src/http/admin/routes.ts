@@ -1,4 +1,4 @@
-/** All pages of `/admin` behind the login, with their roles, in the order of the menu: a new one is added here. */
+/** All authenticated admin routes and their required roles, in menu order. Add new pages here. */
 
 import { limits } from '../../kernel/limits.ts'
 import { appPaths } from '../urls/links.ts'
@@ -56,30 +56,30 @@ import * as subscribers from './subscribers/subscribers.tsx'
 
 /** The role is checked before `get`, `post` or `upload` is called. */
 export interface AdminRoute {
-  /** With `postIdPattern` where the page is about one post. */
+  /** Includes `postIdPattern` if the page concerns one post. */
   readonly path: string
-  /** The least role that may open it. */
+  /** The minimum role. */
   readonly role: Role
-  /** Its entry in the menu; absent: it is not there. */
+  /** The page's menu entry, if it has one. */
   readonly menu?: MenuEntry['name']
-  /** Path of another page: this one is a tab of it instead of an entry of the menu. */
+  /** The path of a parent page. If set, this page is one of its tabs instead of a menu entry. */
   readonly under?: string | undefined
-  /** The page is about the whole server: only its first site has it. */
+  /** Whether the page manages the whole server, and so exists only on the primary site. */
   readonly isFirstOnly?: boolean
-  /** Whether the menu has it now; absent: always. */
+  /** Whether to show the menu entry. By default it is always shown. */
   readonly isOffered?: (web: Web) => boolean
-  /** Must change nothing. */
+  /** Must have no side effects. */
   readonly get?: (visit: AdminVisit) => Promise<Response>
   readonly post?: (visit: AdminForm) => Promise<Response>
   /** A POST with files, which are read only after the role was checked. */
   readonly upload?: (visit: AdminVisit) => Promise<Response>
-  /** Bound of the form's body; default `limits.formBytesMax`. */
+  /** The maximum body size. Defaults to `limits.formBytesMax`. */
   readonly formBytesMax?: number
 }
 
 const admin = { role: 'admin' } as const
 const author = { role: 'author' } as const
-/** Their forms hold a whole post, or all settings. */
+/** Larger body limits, for forms that hold a whole post or all settings. */
 const writer = { ...author, formBytesMax: limits.postFormBytesMax }
 const designer = { ...admin, formBytesMax: limits.settingsFormBytesMax }
 /** A tab of the settings. */

@@ -36,7 +36,7 @@ export const path = '/admin/settings'
 type SettingName = Exclude<AnyName, 'look'>
 const settingNames = allNames.filter((name) => name !== 'look')
 
-/** Lines of the larger fields. */
+/** The heights of the multi-line fields. */
 const rows: Readonly<Partial<Record<SettingName, number>>> = {
   about: 6,
   stuff: 6,
@@ -57,14 +57,14 @@ interface SettingsState {
   readonly isSaved?: boolean
 }
 
-/** Languages to choose from, and the one that the blog has: `ringpost settings` and the API take any. */
+/** The common languages plus the current one, because the CLI and the API accept any language. */
 function languagesWith(tag: string): readonly (readonly [string, string])[] {
   const usual = commonLanguages()
   if (usual.some(([each]) => each === tag)) return usual
   return [[tag, languageTag(tag) === undefined ? tag : languageName(tag)], ...usual]
 }
 
-/** Time zones to choose from, and the one that the blog has, in the letters in which it is stored. */
+/** All time zones plus the current one, in its stored spelling. */
 function zonesWith(zone: string): readonly (readonly [string, string])[] {
   return [...new Set([zone, ...listTimeZones()])].map((each) => [each, each.replaceAll('_', ' ')])
 }
@@ -100,7 +100,7 @@ function page(visit: AdminVisit, state: SettingsState): Promise<Response> {
               <>
                 <input type="hidden" name={`was-${name}`} value={marks.get(name) ?? ''} />
                 {name === 'views' || name === 'webmentions' ? (
-                  // Browsers send nothing for a box without its tick: the hidden field stands for that.
+                  // Browsers omit unchecked checkboxes, so the hidden field supplies the value `off`.
                   <Tick {...field} value="on" isOn={field.value === 'on'}>
                     <input type="hidden" name={name} value="off" />
                   </Tick>

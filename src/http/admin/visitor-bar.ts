@@ -1,4 +1,4 @@
-/** The bar above public pages for somebody who is signed in: change this post, write, moderate; their name leads to the rest. */
+/** The admin bar that signed-in users see on public pages, with links to edit, write and moderate. */
 
 import { escapeHtml } from '../../kernel/text.ts'
 import type { PostView } from '../../store/blog/blog.ts'
@@ -14,10 +14,10 @@ interface PageSubject {
 }
 
 /**
- * It speaks the language of whoever is signed in, as the pages that it leads to.
+ * The bar uses the user's language, like the admin pages that it links to.
  *
- * @param around - language of the page around it.
- * @returns HTML for each page.
+ * @param pageLanguage - the language of the surrounding page.
+ * @returns a function that renders the bar for a page.
  */
 export async function visitorBar(
   signedIn: SignedIn,

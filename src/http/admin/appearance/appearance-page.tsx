@@ -1,4 +1,4 @@
-/** The form of `/admin/appearance`, and beside it the blog as it would look. */
+/** The form of `/admin/appearance`, with a live preview beside it. */
 
 import type { Child } from 'hono/jsx'
 
@@ -37,7 +37,7 @@ function Choice(
   )
 }
 
-/** Each theme with this blog's home page in it, so that no picture can be out of date. */
+/** Shows the blog's live home page in each theme, so there are no screenshots to keep up to date. */
 function Themes({ look }: { look: ThemeSettings }): Child {
   const words = useAdminWords().appearance
   const chosen = knownOrDefault(presetNames, look.preset)
@@ -68,7 +68,9 @@ function Themes({ look }: { look: ThemeSettings }): Child {
   )
 }
 
-/** @param props.place - from 1. Without scripts an arrow sends the form, which comes back in the new order. */
+/**
+ * @param props.place - 1-based position. Without JavaScript, an arrow submits the form, which is returned reordered.
+ */
 function Order(props: {
   readonly id: string
   readonly place: number
@@ -94,7 +96,7 @@ function Order(props: {
   )
 }
 
-/** What the preview shows. The fields belong to the form, and are no part of the theme. */
+/** Options for the preview. They are submitted with the form, but are not part of the theme. */
 function Views({ hasPost }: { hasPost: boolean }): Child {
   const words = useAdminWords().appearance
   return (
@@ -172,7 +174,7 @@ export function AppearanceForm(props: {
   return (
     <div class="appearance">
       <form method="post" action={appearancePath} id="look">
-        {/* The first button of the form, because Enter in a field presses it: it must change nothing. */}
+        {/* Enter in a field activates the first button, so that button must not save anything. */}
         <p class="buttons">
           <Button
             id="look-preview"

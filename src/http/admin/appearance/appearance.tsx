@@ -1,9 +1,9 @@
 /**
- * `/admin/appearance`: how the blog looks, for people who write no code.
+ * `/admin/appearance`: customises the theme without code.
  *
- *     form ─▶ preview   the front page or a post with the theme as it is typed; stores nothing
- *       └───▶ save      only what was changed here
- *     file ◀─▶ theme    to take along, or from another blog
+ *     form ─▶ preview   the home page or a post with the unsaved theme; stores nothing
+ *       └───▶ save      stores only the fields that the form changed
+ *     file ◀─▶ theme    export and import
  */
 
 import { canonicalJson } from '../../../../buckets/canonical-json.ts'
@@ -31,10 +31,10 @@ import { whyRefused } from '../common/field.tsx'
 import { Notice } from '../common/parts.tsx'
 import { AppearanceForm, appearancePath } from './appearance-page.tsx'
 
-/** What belongs to this blog, and is not part of a theme that others may use. */
+/** Fields that are specific to this blog, and excluded from shared theme files. */
 const ownFields = ['logo', 'icon', 'card', 'menu'] as const
 
-/** In the order of the form, after the move that an arrow asks for. @param idOf - the name of an entry in the form. */
+/** Sorts entries as in the form, applying any up or down move. @param idOf - returns an entry's field name prefix. */
 function byPlace<T>(
   form: URLSearchParams,
   entries: readonly T[],
@@ -72,7 +72,7 @@ const textField = <K extends string>(name: K, text: string | null): Partial<Reco
     ? {}
     : ({ [name]: text.trim().replace(/\r\n?/g, '\n') } as Record<K, string>)
 
-/** The theme with every choice that the form shows, also those that nobody made. */
+/** The theme as the form displays it, with defaults filled in. */
 function shownLook(settings: SiteSettings): ThemeSettings {
   const { look } = settings
   return {
@@ -87,7 +87,6 @@ function shownLook(settings: SiteSettings): ThemeSettings {
   }
 }
 
-/** The theme as it was typed, with every choice of the form. */
 function typedLook(form: URLSearchParams): ThemeSettings {
   const texts = ['preset', 'fonts', 'home', 'punctuation', 'logo', 'icon', 'card', 'css'] as const
   return {
@@ -99,9 +98,9 @@ function typedLook(form: URLSearchParams): ThemeSettings {
 }
 
 /**
- * Takes over only what was changed in the form, so that two people who change different things both keep their change.
+ * Applies only the fields that the form changed, so that concurrent edits of different fields both survive.
  *
- * @param shown - the theme as the form showed it (`shownLook`).
+ * @param shown - the theme as the form displayed it (`themeWithDefaults`).
  */
 function withChanges(
   now: ThemeSettings,
@@ -124,7 +123,7 @@ function themeFile(look: ThemeSettings): string {
   return `${JSON.stringify({ ringpost: 'theme', ...Object.fromEntries(shared) }, null, 2)}\n`
 }
 
-/** The theme of a file, with what belongs to this blog. The store checks its fields. @throws InvalidInputError */
+/** Applies a theme file, preserving site-specific fields. The store validates the result. @throws InvalidInputError */
 function withTheme(now: ThemeSettings, text: string): ThemeSettings {
   const read = parsed(text)
   if (typeof read !== 'object' || read === null || !('ringpost' in read)) {
@@ -141,7 +140,7 @@ function parsed(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch (error) {
-    const why = error instanceof Error ? error.message : 'no JSON'
+    const why = error instanceof Error ? error.message : 'invalid JSON'
     throw new InvalidInputError([{ field: 'look', ...reason('themeJson', { why }) }])
   }
 }
@@ -149,7 +148,7 @@ function parsed(text: string): unknown {
 interface FormOutcome {
   readonly notice?: string
   readonly isBad?: boolean
-  /** What was typed, where it is not saved. */
+  /** The submitted theme, if it was not saved. */
   readonly typed?: ThemeSettings
   readonly was?: string
 }
@@ -181,7 +180,7 @@ async function show(visit: AdminVisit, { notice, isBad, typed, was }: FormOutcom
   })
 }
 
-/** Nothing is changed where `change` finds fault with what was sent. */
+/** Saves the result of `change`, or shows the form again if validation fails. */
 async function changeLook(
   visit: AdminVisit,
   done: 'saved' | 'theme',
@@ -208,10 +207,10 @@ export function save(visit: AdminForm): Promise<Response> {
   return changeLook(visit, 'saved', (now) => withChanges(now, shown, typed), { typed, was })
 }
 
-/** Links in the frame of the preview lead nowhere. */
+/** Disables links and forms inside the preview frame. */
 const still = 'a,form{pointer-events:none;interactivity:inert}'
 
-/** The rules of a page, light or dark whatever the device prefers. */
+/** Returns a page's CSS, forced to the given colour scheme regardless of the device's preference. */
 function inScheme({ element }: LookStyle, scheme: string | null): string {
   const rules = element.slice('<style>'.length, -'</style>'.length)
   if (scheme !== 'light' && scheme !== 'dark') return rules
@@ -221,7 +220,7 @@ function inScheme({ element }: LookStyle, scheme: string | null): string {
   return `${chosen}:root{color-scheme:${scheme}}`
 }
 
-/** @param view - with `post`, the newest post in place of the front page; `scheme`: light or dark. */
+/** @param view - `post` previews the newest post instead of the home page; `scheme` is light or dark. */
 async function preview(
   { web, c }: AdminVisit,
   typed: ThemeSettings,
@@ -254,7 +253,7 @@ async function preview(
   return web.pages.once(c, { ...page, body, headers, isKept: false })
 }
 
-/** The front page in a theme as it comes, with what belongs to this blog. */
+/** Previews the home page in a preset, without the blog's custom accent, fonts and CSS. */
 export async function showTheme(visit: AdminVisit): Promise<Response> {
   const {
     accent: _accent,

@@ -1,4 +1,4 @@
-/** `/admin/apps`: asks whether an app may act for whoever is signed in; lists the apps that were let in, and makes tokens for those that cannot sign in. */
+/** `/admin/apps`: the OAuth consent page, the user's authorised apps, and manual tokens for apps without IndieAuth. */
 
 import { limits } from '../../../kernel/limits.ts'
 import { oneLine } from '../../../kernel/text.ts'
@@ -64,7 +64,7 @@ export function get(visit: AdminVisit): Promise<Response> {
   return searchParams.has('client_id') ? askConsent(visit, searchParams) : show(visit)
 }
 
-/** Browsers hold `form-action` against every redirect after a form, also those of the app's own server. */
+/** Browsers apply `form-action` to every redirect that follows a submission, including those by the app's server. */
 const policy = contentSecurityPolicy({ scripts: [] }).replace("form-action 'self'; ", '')
 
 const requestFields = [
@@ -75,7 +75,7 @@ const requestFields = [
   'code_challenge_method',
 ]
 
-/** Nobody is sent on to an address of a request that is wrong. */
+/** Shows an error instead of redirecting, because the redirect URI of an invalid request cannot be trusted. */
 function refuse(visit: AdminVisit, parameter: string): Promise<Response> {
   const { menu, apps } = visit.speech.admin
   const children = <Notice isBad>{fill(apps.wrong, { parameter })}</Notice>
@@ -86,7 +86,7 @@ function askConsent(visit: AdminVisit, fields: URLSearchParams): Promise<Respons
   const request = readRequest(fields)
   if (typeof request === 'string') return refuse(visit, request)
   const words = visit.speech.admin.apps
-  // As `URL` writes them: letters of other scripts cannot pass for those of a known host.
+  // `URL` converts hosts to Punycode, which prevents homograph spoofing.
   const [client, redirect] = [new URL(request.client), new URL(request.redirect)]
   const name = <strong>{visit.signedIn.name}</strong>
   return adminPage(visit, {

@@ -1,5 +1,5 @@
 /**
- * What an app asks for when it signs in, and the code that it gets for it. The code is signed, and stored by no server.
+ * Authorization requests and authorization codes. Codes are signed instead of stored.
  *
  * Source: IndieAuth, living standard of 11 July 2024, §3.3, §5.2; RFC 7636.
  */
@@ -13,7 +13,7 @@ import { openSealed, seal } from '../common/sealed.ts'
 export const allGrants = ['create', 'draft', 'update', 'delete', 'media', 'read'] as const
 export type Grant = (typeof allGrants)[number]
 
-/** Other names that apps ask by. */
+/** Alternative scope names that some apps use. */
 const synonyms: ReadonlyMap<string, Grant> = new Map([
   ['post', 'create'],
   ['undelete', 'delete'],
@@ -26,12 +26,12 @@ export interface AuthorizationRequest {
   readonly client: string
   readonly redirect: string
   readonly state: string | null
-  /** Empty: an app that is older than PKCE. */
+  /** The PKCE challenge, or empty for an app that predates PKCE. */
   readonly challenge: string
   readonly grants: readonly Grant[]
 }
 
-/** Scopes that are not known here are left out. */
+/** Ignores unknown scopes. */
 export function grantsIn(scopes: readonly string[]): readonly Grant[] {
   const names = scopes.flatMap((scope) => scope.split(' ')).map((one) => synonyms.get(one) ?? one)
   return allGrants.filter((grant) => names.includes(grant))
@@ -43,10 +43,10 @@ function isAddress(text: string, schemes: RegExp): boolean {
   return schemes.test(url.protocol) && url.username === '' && url.password === ''
 }
 
-/** Apps on a device have schemes of their own; these would run or show something in the browser. */
+/** Native apps use custom schemes, so only schemes that the browser would execute or display are excluded. */
 const redirectSchemes = /^(?!(?:javascript|vbscript|data|blob|file|filesystem|about|view-source):)/
 
-/** @returns the name of the first parameter that is wrong, where one is. */
+/** @returns the request, or the name of its first invalid parameter. */
 export function readRequest(fields: URLSearchParams): AuthorizationRequest | string {
   const client = fields.get('client_id') ?? ''
   const redirect = fields.get('redirect_uri') ?? ''
@@ -62,7 +62,7 @@ export function readRequest(fields: URLSearchParams): AuthorizationRequest | str
   return { client, redirect, state: fields.get('state'), challenge, grants }
 }
 
-/** What was allowed, and by which account in which generation of its sessions. */
+/** The payload of an authorization code: the grants, the account and its session generation. */
 export interface Code
   extends
     AppGrant,
@@ -78,19 +78,19 @@ export function codeFor(
 ): string {
   const untilMs = clock.nowMs() + codeMs
   const code = { client, redirect, challenge, grants, name, account, generation, untilMs }
-  // No two codes are the same, even of one moment.
+  // The id makes codes unique even within one millisecond.
   return seal(purpose, { ...code, id: blog.posts.freshId() }, config.secret)
 }
 
-/** @returns undefined for a code that is not ours, or too old. */
+/** @returns undefined if the code is forged or expired. */
 export function openCode({ clock, config }: Web, text: string): Code | undefined {
-  // Each code has one spelling, because its token is derived from it.
+  // A code must have a single valid encoding, because its token is derived from it.
   if (text.split('.').length !== 2) return undefined
   const code = openSealed(purpose, text, config.secret) as Code | undefined
   return code !== undefined && clock.nowMs() < code.untilMs ? code : undefined
 }
 
-/** Who answers a request for a code (RFC 9207). */
+/** The issuer identifier (RFC 9207). */
 export function issuerOf({ links }: Web): string {
   return links.absolute('/')
 }

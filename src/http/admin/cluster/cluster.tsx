@@ -41,7 +41,7 @@ function point(radius: number, turn: number): string {
   return `${at(Math.cos(angle))} ${at(Math.sin(angle))}`
 }
 
-/** One field of the ring. @param from, @param to - parts of a full turn, 0 to 1. */
+/** The SVG path of one ring segment. `from` and `to` are fractions of a full turn. */
 function field(from: number, to: number): string {
   const end = Math.min(to, from + 0.999_9)
   const isLong = end - from > 0.5 ? 1 : 0
@@ -92,14 +92,14 @@ export async function show(visit: AdminVisit): Promise<Response> {
   ])
   const when = (ms: number | undefined): string =>
     ms === undefined ? words.never : speech.dates.exactDate(new Date(ms).toISOString())
-  // What this server does for the stored data by itself, and the backup that somebody has to make.
+  // Statistics on automatic maintenance and manual backups.
   const upkeep = [
     { name: words.lastBackup, value: when(backupMs) },
     { name: words.listsChecked, value: when(verifiedMs) },
     { name: words.siblingsMerged, value: speech.number(web.blog.siblings().merges) },
     { name: words.healed, value: speech.number(web.blog.sweeper.healed()) },
   ]
-  // Commands are for the server's first site unless they name another.
+  // Commands apply to the primary site unless `--site` is given.
   const command = (
     <code>ringpost export FILE.zip{web.isFurtherSite ? ` --site ${web.blog.site}` : ''}</code>
   )
@@ -123,7 +123,7 @@ export async function show(visit: AdminVisit): Promise<Response> {
 
 const isSilent = ({ name }: ReportedNode): boolean => name === undefined
 
-/** Whether the store's "not found" can be believed. */
+/** Explains whether a "not found" from the store is currently reliable. */
 function absenceWords(speech: Speech, state: RingState, report: ClusterReport | undefined): string {
   const words = speech.admin.cluster
   const { isSettled, troubleAgeMs } = state
@@ -216,7 +216,7 @@ function timesWords(times: AnswerTimes | undefined, { tooFew }: Words): string {
   return times === undefined ? tooFew : `${formatMs(times.median)}, ${formatMs(times.slow)}`
 }
 
-/** In components only. */
+/** Uses hooks, so it must be called during rendering. */
 function countWords({ name, numbers }: ReportedNode, words: Words): string {
   if (name === undefined) return ''
   if (numbers === undefined) return words.notTold

@@ -1,7 +1,7 @@
 /**
- * The two names of a new account: what readers see, in any script, and what its owner signs in with.
+ * The display name and username of a new account.
  *
- * Most people type one name for both. Who is called Лена or 山田 is asked for a second one.
+ * Most users enter one name for both. A name that is not a valid username, such as Лена or 山田, needs a second field.
  */
 
 import type { Child } from 'hono/jsx'
@@ -13,7 +13,7 @@ import { faultsOf, Field, fieldsIn, type FieldErrors } from './field.tsx'
 
 export interface TypedNames {
   readonly name: string
-  /** The name to sign in with, where `name` cannot be used. */
+  /** The username, if `name` is not a valid one. */
   readonly account: string
 }
 
@@ -22,12 +22,12 @@ function isOnlyShown(name: string): boolean {
   return account !== '' && (!isAccountName(account) || isReservedName(account))
 }
 
-/** As the store takes them. */
+/** Converts the form's names to the store's input. */
 export function newAccount({ name, account }: TypedNames): { name: string; displayName?: string } {
   return isOnlyShown(name) ? { name: account, displayName: name } : { name }
 }
 
-/** The store's objections, each at the field where it can be mended. @throws any other error. */
+/** Maps validation errors to the fields in which the user can fix them. @throws any other error. */
 export function nameFaults(error: unknown, typed: TypedNames, speech: Speech): FieldErrors {
   const { name, account } = typed
   const faults = [...faultsOf(error, speech)].map(([field, words]): [string, string] => {
@@ -38,15 +38,17 @@ export function nameFaults(error: unknown, typed: TypedNames, speech: Speech): F
   return new Map(faults)
 }
 
-/** The field for the second name. @param isKept - it is in the page in any case, for a script to show. */
+/**
+ * The username field. @param isAlwaysRendered - render it hidden when it is not needed, so that a script can reveal it.
+ */
 export function AccountField(props: {
   readonly typed: TypedNames
   readonly errors: FieldErrors
-  readonly isKept?: boolean
+  readonly isAlwaysRendered?: boolean
 }): Child {
-  const { typed, errors, isKept = false } = props
+  const { typed, errors, isAlwaysRendered = false } = props
   const isAsked = isOnlyShown(typed.name)
-  if (!isAsked && !isKept) return null
+  if (!isAsked && !isAlwaysRendered) return null
   const words = useAdminWords().names
   const state: Readonly<Record<string, string>> = isAsked ? {} : { hidden: 'hidden' }
 

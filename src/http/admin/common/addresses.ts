@@ -1,4 +1,4 @@
-/** Addresses of `/admin`, and the page to open after signing in: always one of this site. */
+/** Paths under `/admin`, and validation of the redirect target after sign-in. */
 
 import { parseUrl } from '../../../kernel/text.ts'
 
@@ -7,7 +7,7 @@ export const postIdPattern = ':id{[0-7][0-9A-HJKMNP-TV-Z]{25}}'
 
 export const postsPath = '/admin/posts'
 export const newPostPath = '/admin/posts/new'
-/** The page to which setting up leads. */
+/** The redirect target after setup. */
 export const firstPostPath = '/admin/posts/new?first'
 export const accountPath = '/admin/account'
 export const importPath = '/admin/import'
@@ -27,12 +27,12 @@ export function editorPath(postId: string): string {
 /** Posts of the server's other sites. */
 export const postLibraryPath = '/admin/library'
 
-/** A post of another site that this one shows. */
+/** The admin page of a post that is crossposted from another site. */
 export const crosspostPath = (postId: string): string => `${postLibraryPath}/${postId}`
 
 export const erasingPath = '/admin/erasing'
 
-/** Shows at once what an erasure would remove. */
+/** Opens the preview of an erasure directly. */
 export function erasePath(kind: 'post' | 'comment', id: string): string {
   return `${erasingPath}?${kind}=${id}`
 }
@@ -43,12 +43,12 @@ export const historyPath = (postId: string): string => `${editorPath(postId)}/hi
 export const aroundPath = (postId: string): string => `${editorPath(postId)}/around`
 export const conflictsPath = (postId: string): string => `${editorPath(postId)}/conflicts`
 
-/** @param a - revision before, @param b - after: ids, or `now`. @param view - `two`: side by side. */
+/** `a` and `b` are the revisions before and after, as ids or `now`. @param view - `two` shows them side by side. */
 export function comparePath(postId: string, a: string, b: string, view?: 'two'): string {
   return withQuery(`${editorPath(postId)}/compare`, { a, b, view })
 }
 
-/** Without parameters that are undefined. */
+/** Appends a query string, omitting undefined parameters. */
 export function withQuery(
   path: string,
   asked: Readonly<Record<string, string | undefined>>,
@@ -62,10 +62,10 @@ export function withQuery(
 
 const charsMax = 1_000
 const overview = '/admin'
-/** Any base will do: an address that resolves to another origin is refused. */
+/** An arbitrary base for parsing. A URL that resolves to another origin is rejected. */
 const base = 'http://this.site'
 
-/** @param text - `?next=` as it came. @returns path and query of this site; for anything else the overview. */
+/** Prevents open redirects. @param text - the raw `?next=`. @returns a local path and query, or else the overview. */
 export function safeNext(text: string | null | undefined): string {
   if (text == null || text.length > charsMax) return overview
   // Two slashes begin a host, browsers read a backslash as a slash, and proxies may decode either.
@@ -75,11 +75,11 @@ export function safeNext(text: string | null | undefined): string {
   const { origin, pathname, search } = url
   // defence: next-path
   if (origin !== base || pathname.startsWith('//')) return overview
-  // Never back to signing in or out.
+  // Never redirect back to an authentication page.
   return /^\/admin\/(?:login|logout|setup|join)\b/.test(pathname) ? overview : pathname + search
 }
 
-/** The login page that comes back here. */
+/** The URL of the login page, which redirects to `next` afterwards. */
 export function loginPath(next: string): string {
   const safe = safeNext(next)
   return safe === overview ? '/admin/login' : `/admin/login?next=${encodeURIComponent(safe)}`

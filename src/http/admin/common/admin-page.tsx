@@ -1,4 +1,4 @@
-/** What a page of `/admin` is given, and its layout with the menu. These pages are never cached. */
+/** The request contexts and the layout of admin pages. These pages are never cached. */
 
 import type { Context } from 'hono'
 
@@ -19,32 +19,32 @@ import { accountPath, openConflictsPath } from './addresses.ts'
 import { Tabs, atLeast } from './parts.tsx'
 import { waitAtMost } from '../../../kernel/async.ts'
 
-/** A request by anybody. */
+/** The context of a request that need not be authenticated. */
 export interface Guest {
   readonly web: Web
   readonly c: Context<Env>
-  /** The phrases in the language that the browser asks for. */
+  /** The locale negotiated from `Accept-Language`. */
   readonly speech: AdminSpeech
-  /** Limits how often a password may be tried. */
+  /** The rate limiter for password attempts. */
   readonly logins: LoginLimit
 }
 
-/** A request by somebody whose role allows the page. */
+/** The context of a request by a user whose role permits the route. */
 export interface AdminVisit extends Guest {
   readonly signedIn: SignedIn
-  /** What the menu shows this person. */
+  /** The menu entries that this user may open. */
   readonly menu: readonly MenuEntry[]
 }
 
-/** A form that was sent from a page of this site. */
+/** The context of an authorised, same-site form submission. */
 export interface AdminForm extends AdminVisit {
-  /** All of its fields; a name may come more than once. */
+  /** All submitted fields. A name may occur more than once. */
   readonly form: URLSearchParams
-  /** The first field of a name, without blanks around it; empty if there is none. */
+  /** Returns the trimmed first value of a field, or an empty string. */
   readonly field: (name: string) => string
 }
 
-/** Whether one of our scripts sent the request: it wants JSON. */
+/** Whether the request comes from one of our scripts, which expect JSON. */
 export function isAskedByScript(c: Context<Env>): boolean {
   return c.req.header('accept') === 'application/json'
 }
@@ -59,20 +59,20 @@ export interface AdminPage {
   readonly title: string
   readonly children: Child
   readonly status?: number
-  /** Lower-case names. */
+  /** Additional response headers, with lower-case names. */
   readonly headers?: Readonly<Record<string, string>> | undefined
   /** Path of the page's script, a module. */
   readonly script?: string | undefined
-  /** Names of the phrases that the script says: `uploading` gives it `words.uploading`. */
+  /** The message groups that are passed to the script, such as `uploading`. */
   readonly scriptWords?: readonly (keyof AdminWords)[]
-  /** The editor: as wide as the window, with a heading for screen readers only. */
+  /** Uses the full window width and hides the heading visually, as the editor does. */
   readonly isDesk?: boolean
 }
 
 /**
- * For who sent the request. A page about a visit has it as `visit.speech`.
+ * Negotiates the locale of a request. Route handlers already have it as `context.locale`.
  *
- * @param zone - in which times are shown; default: that of the blog.
+ * @param zone - the time zone for formatting. Defaults to the blog's.
  */
 export function speechOf(
   { frames }: Web,
@@ -82,7 +82,7 @@ export function speechOf(
   return speechTo(likedLanguages(c.req.header('accept-language')), zone)
 }
 
-/** `lang` of the blog's own texts; undefined: it is that of the page around them. */
+/** The `lang` attribute for the blog's content, or undefined if it matches the language of the admin page. */
 export function ownLanguage({
   web,
   speech,
@@ -92,7 +92,7 @@ export function ownLanguage({
   return isSame ? undefined : language
 }
 
-/** A page for somebody who is signed in, with the menu. */
+/** Renders a page with the menu, for a signed-in user. */
 export async function adminPage(visit: AdminVisit, page: AdminPage): Promise<Response> {
   const { signedIn, menu, c, speech } = visit
   const [waiting, conflicts] = await Promise.all([waitingComments(visit), openConflicts(visit)])
@@ -105,7 +105,7 @@ export async function adminPage(visit: AdminVisit, page: AdminPage): Promise<Res
       <nav aria-label={words.menu}>
         <ul>
           {menu
-            // The own account is behind the name at the end.
+            // The account page is linked from the user's name instead.
             .filter(({ path, under }) => under === undefined && path !== accountPath)
             .map(({ path, name }) => (
               <li>
@@ -156,14 +156,14 @@ export async function adminPage(visit: AdminVisit, page: AdminPage): Promise<Res
   return barePage(visit, page, top, below)
 }
 
-/** `aria-current` of an entry of the menu: `page` for this page, `true` for the one above it. */
+/** `aria-current` for a menu entry: `page` for the current page, `true` for its parent. */
 function currentness(entry: string, here: string, above: string): 'page' | 'true' | undefined {
   if (entry === here) return 'page'
   if (entry === above) return 'true'
   return entry !== '/admin' && here.startsWith(`${entry}/`) ? 'true' : undefined
 }
 
-/** A page without the menu, unless `adminPage` passes that and its tabs. */
+/** Renders a page without navigation, unless `menu` and `tabs` are given. */
 export function barePage(
   { web, c, speech }: Omit<Guest, 'logins'>,
   page: AdminPage,
@@ -185,12 +185,12 @@ export function barePage(
   return web.pages.once(c, { status, headers: { ...headers, ...own }, body, dependsOn: [] })
 }
 
-/** A page that is English for everybody. */
+/** Renders a page that is not translated. */
 export async function englishPage(web: Web, c: Context<Env>, page: AdminPage): Promise<Response> {
   return barePage({ web, c, speech: await speechTo([], 'UTC') }, page)
 }
 
-/** Phrases for `src/browser/shared/messages.ts`, which has the English ones of readers' pages. */
+/** Messages for `src/browser/shared/messages.ts`, which has the English messages of public pages built in. */
 function wordsOfScript(
   { script, scriptWords = [] }: AdminPage,
   { isEnglish, words, admin }: AdminSpeech,
@@ -236,22 +236,24 @@ function documentOf(web: Web, page: AdminPage, speech: AdminSpeech, [menu, tabs]
   return `<!DOCTYPE html>${renderToText(document, speech)}`
 }
 
-/** After this a page of /admin is shown without the numbers in its menu. */
+/** The timeout after which a page is rendered without the counts in its menu. */
 const menuCountMsMax = 1_000
 
-/** @returns e.g. `3` or `50+`; undefined for none, for people who may not moderate, and where it cannot be read. */
+/**
+ * @returns a label such as `3` or `50+`; undefined if the count is zero or unavailable, or the user may not moderate.
+ */
 export async function waitingComments({ web, menu }: AdminVisit): Promise<string | undefined> {
   if (!menu.some(({ path }) => path === '/admin/comments')) return undefined
   return soon(web, web.blog.comments.queueCount('pending'))
 }
 
-/** Texts with a conflict that this person may settle. @returns as `waitingComments`. */
+/** Counts the posts with conflicts that this user may resolve. @returns a label, like `countPendingComments`. */
 export async function openConflicts({ web, signedIn }: AdminVisit): Promise<string | undefined> {
   const own = reaches(signedIn.role, 'editor') ? undefined : signedIn.name
   return soon(web, web.blog.desk.count('conflict', own))
 }
 
-/** No page waits long for a number in its menu: while a Riak node is silent, some lists cannot be counted. */
+/** Applies a timeout, because some counts hang while a Riak node is unresponsive. */
 async function soon(
   { clock }: AdminVisit['web'],
   counting: Promise<BoundedCount>,

@@ -15,13 +15,13 @@ export interface FieldProps {
   readonly type?: 'text' | 'password' | 'email' | 'url' | 'datetime-local'
   /** Id of the list with suggestions. */
   readonly list?: string
-  /** It is shown only. */
+  /** Makes the field read-only. */
   readonly isFixed?: boolean
   readonly hint?: string | undefined
   readonly error?: string | undefined
-  /** Default: nothing is suggested. */
+  /** Defaults to `off`. */
   readonly autocomplete?: string
-  /** Which capitals the keyboard of a phone begins with. Default: those of a sentence, and none in a name to sign in with. */
+  /** The `autocapitalize` attribute. Defaults to sentences, or to none for usernames. */
   readonly capitals?: 'words'
   readonly isRequired?: boolean
   readonly isFirst?: boolean
@@ -71,7 +71,7 @@ export function Field(props: FieldProps): Child {
       <input
         id={name}
         name={name}
-        // In a `url` field browsers refuse addresses without `https://`; the store accepts them.
+        // Browsers reject a `url` input without `https://`, although the store accepts it.
         type={type === 'url' ? 'text' : type}
         inputmode={type === 'url' ? 'url' : undefined}
         value={value}
@@ -88,7 +88,6 @@ export function Field(props: FieldProps): Child {
   )
 }
 
-/** A field for several lines. */
 export function Area(props: Words & { readonly value: string; readonly rows?: number }): Child {
   const { name, value, rows } = props
   return (
@@ -119,7 +118,6 @@ export function Select({ of, chosen, ...words }: Words & Choices): Child {
   )
 }
 
-/** What can be chosen in a `<select>`. */
 export function Options(props: Choices): Child {
   return (
     <>
@@ -134,7 +132,7 @@ export function Options(props: Choices): Child {
 
 type ButtonProps = JSX.IntrinsicElements['button'] & { label: Child }
 
-/** A button that sends its form. */
+/** A submit button. */
 export function Button({ label, ...rest }: ButtonProps): Child {
   return (
     <button type="submit" {...rest}>
@@ -143,7 +141,7 @@ export function Button({ label, ...rest }: ButtonProps): Child {
   )
 }
 
-/** A form that is one button. @param fields - hidden ones, which say what the button is about. */
+/** A form with a single button. @param fields - hidden fields that identify the target of the action. */
 export function ButtonForm(props: ButtonProps & { action: string; fields: HiddenFields }): Child {
   const { action, fields, ...button } = props
   return (
@@ -164,7 +162,7 @@ export function Hidden(fields: HiddenFields): Child {
   return <>{inputs}</>
 }
 
-/** A box to tick, with its hint below it. @param props.children - stand before it. */
+/** A checkbox with its hint below. @param props.children - rendered before the checkbox. */
 export function Tick(
   props: Words & { value: string; isOn: boolean; class?: string; children?: Child },
 ): Child {
@@ -183,12 +181,11 @@ export function Tick(
   )
 }
 
-/** The password that somebody has now. */
 export function OwnPassword(props: FieldProps): Child {
   return <Field type="password" autocomplete="current-password" isRequired {...props} />
 }
 
-/** The button that sends a form. @param does - what is asked for, where there are several buttons. */
+/** The primary submit button. @param does - the value of the `do` field, for routes with several actions. */
 export function Submit({ label, does }: { label: string; does?: string }): Child {
   return (
     <p>
@@ -197,7 +194,7 @@ export function Submit({ label, does }: { label: string; does?: string }): Child
   )
 }
 
-/** A new password, twice. @param label - of the first; the second asks to repeat it. */
+/** Fields for a new password and its confirmation. @param label - the label of the first field. */
 export function NewPassword({ label, errors }: { label: string; errors: FieldErrors }): Child {
   const fieldOf = fieldsIn<'password' | 'again'>({}, errors)
   const speech = useSpeech()
@@ -223,7 +220,10 @@ export function NewPassword({ label, errors }: { label: string; errors: FieldErr
   )
 }
 
-/** Name, content and error of each field; the first with an error has the focus. @param texts - typed, or stored. */
+/**
+ * Returns a function that builds each field's props. The first invalid field gets the focus. @param texts - values by
+ * name.
+ */
 export function fieldsIn<K extends string>(
   texts: Readonly<Partial<Record<K, string>>>,
   errors: FieldErrors = new Map(),
@@ -239,12 +239,12 @@ export function fieldsIn<K extends string>(
   })
 }
 
-/** Sentences by the name of their field. */
+/** Error messages by field name. */
 export type FieldErrors = ReadonlyMap<string, string>
 
-/** What a page says of a form that was refused. */
+/** The errors to display for a rejected form. */
 export interface Objections {
-  /** Why, where no field is to blame. */
+  /** An error that does not belong to a particular field. */
   readonly refusal?: string
   readonly errors?: FieldErrors
   readonly notice?: string | undefined
@@ -256,13 +256,13 @@ function sentence(text: string): string {
   return upperFirst(text) + (/[.!?。।؟]$/.test(text) ? '' : '.')
 }
 
-/** The store's objections by field, as sentences. @throws any other error. */
+/** Converts a validation error to one sentence per field. @throws any other error. */
 export function faultsOf(error: unknown, speech: Speech): ReadonlyMap<string, string> {
   if (!(error instanceof InvalidInputError)) throw error
   return new Map(error.issues.map((issue) => [issue.field, sentence(reasonWords(speech, issue))]))
 }
 
-/** The same in one sentence. */
+/** Converts a validation error to a single sentence. @throws any other error. */
 export function whyRefused(error: unknown, speech: Speech): string {
   if (!(error instanceof InvalidInputError)) throw error
   const why = error.issues.map((issue) => reasonWords(speech, issue).replace(/[.。।]$/, ''))

@@ -1,16 +1,15 @@
 /**
- * How often a password may be guessed.
+ * Rate limits for password attempts.
  *
- *     a browser that signed in before     its own count, with growing waits; nobody else's guesses count
- *     any other   address and name        a few tries, then waits that double: 15 s … 15 min
- *                 address                 a bucket that fills again: a school's other people wait seconds
- *                 name                    a wide bucket: guesses from many addresses are slowed together
+ *     known device                   its own counter with exponential backoff, unaffected by other clients
+ *     other   IP address and name    a few attempts, then exponential backoff from 15 s to 15 min
+ *             IP address             a token bucket, so users who share an address wait only seconds
+ *             name                   a larger token bucket, which slows distributed guessing
  *
- * So guesses from one address do not lock out people elsewhere, and guesses from thousands of addresses do not lock out
- * browsers that signed in before.
+ * Guesses from one IP address therefore do not lock out users elsewhere, and distributed guessing does not lock out
+ * known devices.
  *
- * Invariant: memory is bounded. An attempt is counted before its password is checked, so that attempts at the same time
- * count, too.
+ * Invariant: memory is bounded. An attempt is counted before its password is checked, so concurrent attempts count too.
  *
  * Source: OWASP, "Slow Down Online Guessing Attacks with Device Cookies".
  */
@@ -20,34 +19,34 @@ import type { Clock } from '../../../kernel/ports.ts'
 import { createRateLimit } from '../../request/sender.ts'
 import { createLruCache } from '../../../kernel/promise-cache.ts'
 
-/** Wrong passwords for a name from one address before it has to wait; the wait doubles from the first to the second. */
+/** Failed attempts for one name and IP address before the backoff starts. */
 export const loginTries = 5
 const loginWaitMs = 15_000
 const loginWaitMsMax = 900_000
-/** Wrong passwords are forgotten this long after the last one. */
+/** The failure count expires this long after the last failure. */
 export const loginForgetMs = 3_600_000
-/** From one address for all names: so many at once, then one every 10 s. */
+/** The token bucket per IP address, across all names. */
 export const loginAddressBurst = 30
 export const loginAddressRefillMs = 10_000
-/** For one name from all addresses: 14,400 a day are too few to guess a good password. */
+/** The token bucket per name, across all IP addresses. 14,400 attempts a day are too few to guess a good password. */
 export const loginNameBurst = 100
 export const loginNameRefillMs = 6_000
 
 export interface LoginAttempt {
   /** See `sender.ts`. */
   readonly addressGroup: string
-  /** Normalised; '' where no account can have this name. */
+  /** The normalised username, or '' if it is invalid. */
   readonly name: string
-  /** The device that a valid cookie names for this account. */
+  /** The device id, if the request has a valid device cookie for this account. */
   readonly device: string | undefined
 }
 
 export interface LoginLimit {
-  /** @returns 0 where the attempt may go on (and was counted), else seconds until one may. */
+  /** Counts an attempt. @returns 0 if it may proceed, otherwise the seconds to wait. */
   take(attempt: LoginAttempt): number
-  /** The password was right. */
+  /** Resets the failure count after a correct password. */
   passed(attempt: LoginAttempt): void
-  /** The password could not be checked: the attempt is not counted. */
+  /** Refunds an attempt whose password could not be checked. */
   giveBack(attempt: LoginAttempt): void
 }
 

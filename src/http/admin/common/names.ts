@@ -1,4 +1,4 @@
-/** Names people as readers know them. */
+/** Resolves usernames and system actors to display names. */
 
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { isReservedName, systemActors } from '../../../kernel/reserved-names.ts'
@@ -13,10 +13,10 @@ const own: Readonly<Record<string, keyof AdminWords['people']>> = {
   '': 'somebody',
 }
 
-/** Display name of whoever made a save or a decision. */
+/** Returns the display name for the author of a revision or moderation decision. */
 export type Names = (by: string) => string
 
-/** Reads the display names for some of them. An account that cannot be read is shown by its account name. */
+/** Loads the display names for the given revisions. Falls back to the username if an account cannot be read. */
 export async function namesOf(
   { web: { blog }, speech }: Pick<Guest, 'web' | 'speech'>,
   saves: readonly { readonly by: string; readonly with?: readonly string[] }[],

@@ -1,4 +1,4 @@
-/** Reads the post that an address of `/admin` names, and checks that this person may change it. */
+/** Reads the post identified by an admin URL, and checks that the user may edit it. */
 
 import { setCookie } from 'hono/cookie'
 
@@ -14,7 +14,7 @@ export function postIdOf({ c }: Pick<AdminVisit, 'c'>): string {
   return existing(c.req.param('id'))
 }
 
-/** @returns undefined: nothing was saved under this id yet. @throws WebError BLOG_ROLE_TOO_LOW */
+/** @returns undefined if the post has not been saved yet. @throws WebError BLOG_ROLE_TOO_LOW */
 export async function readOwnPost(visit: AdminVisit): Promise<PostView | undefined> {
   const id = postIdOf(visit)
   const seen = seenOf(visit.c.req.raw.headers, id)
@@ -23,7 +23,7 @@ export async function readOwnPost(visit: AdminVisit): Promise<PostView | undefin
   return post
 }
 
-/** As `readOwnPost`, but a new id need not be proven to be free while a part of the store is away. */
+/** Like `readEditablePost`, but does not fail for a new id when an outage prevents proving that it is unused. */
 export function readOwnOrNew(visit: AdminVisit, isNew: boolean): Promise<PostView | undefined> {
   const read = readOwnPost(visit)
   return isNew ? read.catch(ignoreUnsettled) : read
@@ -34,7 +34,9 @@ export async function demandOwnPost(visit: AdminVisit): Promise<PostView> {
   return existing(await readOwnPost(visit))
 }
 
-/** Nothing is saved under the name of somebody who signed in since it was typed. @throws WebError BLOG_OTHER_WRITER */
+/**
+ * Rejects a form that was filled in by a different user than the one now signed in. @throws WebError BLOG_OTHER_WRITER
+ */
 export function demandWriter({ form, signedIn }: AdminForm): void {
   const writer = form.get('writer') ?? ''
   if (writer === '' || writer === signedIn.name) return
@@ -42,17 +44,17 @@ export function demandWriter({ form, signedIn }: AdminForm): void {
 }
 
 /*
- * A cookie with the revisions that a browser saved last: so whoever saved a text sees it, even where the store answers
- * from a replica that does not have it yet.
+ * A cookie with the revisions that this browser saved last. It provides read-your-writes consistency when a stale
+ * replica serves the read.
  *
  *     ringpost_seen=<post id>.<revision>[.<revision>]~<another post>…     newest first, five posts
  *
- * It gives no rights: these are checked for the post as usual.
+ * It grants no access: permissions are checked as usual.
  */
 
 const seenCookie = 'ringpost_seen'
 const postsMax = 5
-/** Every node that is up has the save long before. */
+/** Replication to all running nodes takes far less than this. */
 const seenSeconds = 3_600
 
 /** Anything else in the cookie is ignored. */
@@ -74,10 +76,10 @@ export function seenOf(headers: Headers, postId: string): readonly string[] {
   )
 }
 
-/** Call it after a save: it adds the cookie to the answer. */
+/** Adds the saved revision to the response's cookie. Call it after every save. */
 export function noteSeen({ c, web }: AdminVisit, post: Pick<PostView, 'id' | 'revision'>): void {
   const others = entriesOf(c.req.raw.headers).filter(([id]) => id !== post.id)
-  // Several heads are merged soon: two of them are enough.
+  // Multiple heads are soon merged, so recording two is enough.
   const revisions = post.revision.split('.').slice(0, 2)
   const entries = [[post.id, ...revisions], ...others].slice(0, postsMax)
   const value = entries.map((entry) => entry.join('.')).join('~')

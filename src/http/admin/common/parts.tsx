@@ -1,4 +1,4 @@
-/** Small parts that several pages of `/admin` show. */
+/** Small components shared by admin pages. */
 
 import type { Child } from 'hono/jsx'
 
@@ -7,13 +7,13 @@ import type { BoundedCount } from '../../../store/blog/blog.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { type Forms, fillWith } from '../../words/words.ts'
 
-/** A line above a page or a form, green for what has succeeded. */
+/** A banner above a page or form. It is styled as a success by default. */
 export function Notice(props: {
-  /** undefined: nothing is shown. */
+  /** If undefined, nothing is rendered. */
   readonly children?: Child
-  /** Something went wrong. */
+  /** Styles the notice as an error. */
   readonly isBad?: boolean
-  /** It says how things are: neither a success nor a failure. */
+  /** Styles the notice as information. */
   readonly isNeutral?: boolean
 }): Child {
   const { children, isBad = false, isNeutral = false } = props
@@ -26,12 +26,12 @@ export function Notice(props: {
   )
 }
 
-/** The time of a save, exactly. @param at - ISO 8601. */
+/** An exact date and time. @param at - ISO 8601. */
 export function SavedAt({ at }: { at: string }): Child {
   return <time datetime={isoSeconds(at)}>{useDates().exactDate(at)}</time>
 }
 
-/** Words that the program has in English only, such as what a command said. Other pages say so, for screen readers. */
+/** Marks untranslated text, such as command output, as English for screen readers. */
 export function InEnglish({ children }: { children: Child }): Child {
   if (useSpeech().isEnglish) return <>{children}</>
   return (
@@ -63,7 +63,7 @@ export interface Figure {
   readonly path?: string
 }
 
-/** Figures side by side, each with its name, and with a link to what it counts. */
+/** A row of labelled statistics, each optionally linked to the list that it counts. */
 export function Figures({ figures }: { figures: readonly Figure[] }): Child {
   return (
     <dl class="numbers">
@@ -78,9 +78,9 @@ export function Figures({ figures }: { figures: readonly Figure[] }): Child {
 }
 
 /**
- * `<svg>` without the context that Hono puts around what is in it: that starts an AsyncLocalStorage (`renderToText` says
- * why not), and hides the page's language. Within, attributes are written as in SVG (`stroke-width`), and there is no
- * `<title>`, which Hono would take for that of the page.
+ * Renders `<svg>` without Hono's namespace context, which would start an AsyncLocalStorage (see `renderToText`) and
+ * hide the page's locale. Children must use SVG attribute names (`stroke-width`) and avoid `<title>`, which Hono would
+ * treat as the page title.
  */
 export function Svg(attributes: Readonly<Record<string, Child>>): Child {
   return Object.assign(<g {...attributes} />, { tag: 'svg' })
@@ -90,7 +90,7 @@ export interface Tab {
   readonly path: string
   readonly words: string
   readonly isHere: boolean
-  /** How much is there; undefined: not said. */
+  /** The number of items, if it should be displayed. */
   readonly count?: string | undefined
 }
 
@@ -110,9 +110,8 @@ export function Tabs({ label, tabs }: { label: string; tabs: readonly Tab[] }): 
   )
 }
 
-/** Where a link leads, and its words. */
 type Way = readonly [path: string, words: string]
-/** What `cursor && way` gives where there is no cursor. */
+/** The result of `cursor && link` when there is no cursor. */
 type None = '' | null | undefined
 
 export function Pages({ first, next }: { first?: Way | None; next: Way | None }): Child {
@@ -151,9 +150,9 @@ export async function countAll<T>(
 }
 
 /**
- * The lists to choose from: those that hold something, and the one that is shown.
+ * Selects the lists that get a tab: the current one and all that are not empty.
  *
- * @param found.isSettled - false: the store cannot prove that a list is empty, and all of them are there.
+ * @param found.isSettled - if false, the store cannot prove that a list is empty, so all lists are returned.
  */
 export function listsWithin<T>(
   lists: readonly T[],
@@ -164,15 +163,15 @@ export function listsWithin<T>(
   return lists.filter((list) => list === shown || !isSettled || counts.get(list)?.count !== 0)
 }
 
-/** Up to so many entries are seen at a glance: a list of them needs no search. */
+/** Lists of up to this many entries have no search form. */
 export const glance = 8
 
-/** `12`, or `50+` where there are more. */
+/** Formats a count as `12`, or as `50+` if it reached its limit. */
 export function atLeast({ count, isMore }: BoundedCount): string {
   return isMore ? `${count}+` : String(count)
 }
 
-/** A notice that is one paragraph. @param children - undefined: nothing is shown. */
+/** A single-paragraph notice. Renders nothing without children. */
 export function NoticeLine({
   children,
   isBad = false,
@@ -188,12 +187,14 @@ export function NoticeLine({
   )
 }
 
-/** For a gap of a phrase whose words are a link. */
+/** Returns a renderer that turns a message placeholder into a link. */
 export function linkTo(path: string): (words: string) => Child {
   return (words) => <a href={path}>{words}</a>
 }
 
-/** Names the first few objects of a list that could not be read. @param gap - for their ids, in the phrase. */
+/**
+ * Lists the first few objects that could not be read. @param gap - the name of the message's placeholder for their ids.
+ */
 export function Unread({
   ids,
   phrase,

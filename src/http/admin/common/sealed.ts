@@ -1,14 +1,14 @@
-/** Signed values in addresses: the result of a form, for the next page. No server keeps it, nobody can forge it. */
+/** Signed values for URLs. They pass the result of a form to the next page without server-side state. */
 
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib'
 import { isSignedBy, signatureOf } from '../../request/security.ts'
 
-/** Longer texts are compressed: nginx takes 4 KB of headers from a server, and the next address is one of them. */
+/** Longer values are compressed, because nginx accepts only 4 KB of response headers, including `Location`. */
 const plainCharsMax = 1_000
-/** Stands before a compressed text; base64url has no such character. */
+/** Marks a compressed value. This character does not occur in base64url. */
 const packedMark = '~'
 
-/** @param purpose - with a number that changes when the value's shape does. */
+/** @param purpose - a label with a version number, which must change whenever the value's shape does. */
 export function seal(purpose: string, value: unknown, secret: string): string {
   const json = JSON.stringify(value)
   const text =
@@ -18,7 +18,7 @@ export function seal(purpose: string, value: unknown, secret: string): string {
   return `${text}.${signatureOf(purpose, text, secret)}`
 }
 
-/** @returns undefined where the signature is wrong. */
+/** @returns undefined if the signature is invalid. */
 export function openSealed(purpose: string, sealed: string, secret: string): unknown {
   const [text = '', signature = ''] = sealed.split('.')
   if (!isSignedBy(signature, purpose, text, secret)) return undefined

@@ -1,4 +1,4 @@
-/** Who is signed in: the cookie of a session, which holds only its token; the role; the posts that it may change. */
+/** Authentication and authorisation: the session cookie, which holds only a token, roles and post ownership. */
 
 import type { Context } from 'hono'
 import { getCookie, setCookie } from 'hono/cookie'
@@ -27,7 +27,7 @@ export function reaches(role: Role, needed: Role): boolean {
   return rank[role] >= rank[needed]
 }
 
-/** @returns undefined where nobody is signed in. @throws StoreError where the session cannot be read. */
+/** @returns undefined without a valid session. @throws StoreError if the session cannot be read. */
 export async function readSession(
   web: Pick<Web, 'blog'>,
   headers: Headers,
@@ -42,10 +42,7 @@ export async function readSession(
   return { name, displayName, role, sessionId, account }
 }
 
-/**
- * @throws WebError BLOG_SIGNED_OUT, whose `location` is the login page that comes back here;
- *   BLOG_ROLE_TOO_LOW for somebody who is signed in, but may not.
- */
+/** @throws WebError BLOG_SIGNED_OUT, with a `location` that returns here after login; BLOG_ROLE_TOO_LOW. */
 export async function demandRole(
   web: Pick<Web, 'blog'>,
   c: Context<Env>,
@@ -64,17 +61,17 @@ export async function demandRole(
   return signedIn
 }
 
-/** The page cache knows by `ringpost_` in a cookie's name that a visitor needs pages of their own. */
+/** The page cache is bypassed for requests with `ringpost_` in a cookie name. */
 const plainName = 'ringpost_session'
-/** With this prefix browsers accept it only from this host by https, not from another one of the same domain. */
+/** Browsers accept a `__Host-` cookie only over HTTPS and from this exact host, not from sibling subdomains. */
 const hostName = `__Host-${plainName}`
 
-/** @returns the token of the session, under either name; undefined: none was sent. */
+/** Reads the session token from either cookie. */
 export function sessionToken(headers: Headers): string | undefined {
   return readCookie(headers.get('cookie'), hostName) ?? readCookie(headers.get('cookie'), plainName)
 }
 
-/** @param token - of a new session; empty: the cookie is deleted. */
+/** @param token - the new session's token, or empty to delete the cookie. */
 export function setSessionCookie(c: Context<Env>, token: string, isHttps: boolean): void {
   const seconds = token === '' ? 0 : Math.floor(limits.sessionMs / 1_000)
   setCookie(
@@ -83,7 +80,7 @@ export function setSessionCookie(c: Context<Env>, token: string, isHttps: boolea
     token,
     cookieOptions({ path: '/', seconds, isHttps }),
   )
-  // A cookie under the plain name goes, once the new one has the other.
+  // Delete the unprefixed cookie, which the prefixed one replaces.
   if (isHttps && getCookie(c, plainName) !== undefined) {
     setCookie(c, plainName, '', cookieOptions({ path: '/', seconds: 0, isHttps }))
   }
@@ -92,8 +89,8 @@ export function setSessionCookie(c: Context<Env>, token: string, isHttps: boolea
 type Owned = Pick<PostView, 'author' | 'startedBy'>
 
 /**
- * Editors may change every post; authors those that they began, or whose byline is the name of their account. Names of
- * accounts are unique; display names are not.
+ * Editors may edit every post. Authors may edit posts that they created or whose byline is their username. Display
+ * names do not count, because they are not unique.
  */
 export function mayWrite(
   { role, name }: Pick<SignedIn, 'role' | 'name'>,

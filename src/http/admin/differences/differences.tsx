@@ -1,4 +1,4 @@
-/** Shows what differs between two texts, or between the other fields of two versions of a post, with `<del>` and `<ins>`; and names the fields. */
+/** Renders diffs of post bodies and other fields with `<del>` and `<ins>`, and provides the fields' labels. */
 
 import type { Child } from 'hono/jsx'
 
@@ -28,10 +28,10 @@ import { type AdminWords, fill } from '../../words/words.ts'
 
 /** Lines shown before and after a change. */
 const contextLines = 3
-/** Changed places that are shown at most. */
+/** The maximum number of changed blocks to display. */
 const placesMax = 400
 
-/** Shows a mark for changes that consist of blanks or line ends only. */
+/** Adds a visible marker to whitespace-only changes. */
 function visible(text: string): Child {
   if (/[^\s]/.test(text)) return text
   const marks = text.replace(/[^\n]/g, '').length
@@ -45,7 +45,7 @@ function visible(text: string): Child {
   )
 }
 
-/** @param side - one of the two texts; undefined: both, with deleted words before new ones. */
+/** @param side - renders only that version. By default both are shown inline, deletions first. */
 export function Pieces(props: {
   readonly pieces: readonly DiffPiece[]
   readonly side?: 'before' | 'after'
@@ -70,13 +70,13 @@ function Changed({ before, after }: { before: string; after: string }): Child {
 
 interface Part {
   readonly stretch: DiffBlock
-  /** The first and last lines of an unchanged stretch, and how many between them are left out. */
+  /** The first and last lines of an unchanged block, and the number of lines omitted between them. */
   readonly head: string
   readonly skipped: number
   readonly tail: string
 }
 
-/** Long unchanged stretches are cut to the lines next to a change. */
+/** Collapses long unchanged blocks to the context lines around each change. */
 function parts(stretches: readonly DiffBlock[]): readonly Part[] {
   return stretches.map((stretch, at) => {
     if (stretch.isChanged) return { stretch, head: '', skipped: 0, tail: '' }
@@ -84,7 +84,7 @@ function parts(stretches: readonly DiffBlock[]): readonly Part[] {
     const head = at === 0 ? 0 : contextLines
     const tail = at === stretches.length - 1 ? 0 : contextLines
     const skipped = lines.length - head - tail
-    // The words "2 lines alike" would take as much space as the lines.
+    // A note about two omitted lines would take as much space as the lines.
     if (skipped < 3) return { stretch, head: lines.join(''), skipped: 0, tail: '' }
     return {
       stretch,
@@ -110,7 +110,7 @@ function Alike({ head, skipped, tail }: Part): Child {
 interface TextDifferencesProps {
   readonly before: string
   readonly after: string
-  /** `one`: both texts in one; `two`: side by side. */
+  /** `one` is an inline diff; `two` is side by side. */
   readonly view: 'one' | 'two'
   readonly names: readonly [before: string, after: string]
 }
@@ -177,7 +177,7 @@ export function TextDifferences({ before, after, view, names }: TextDifferencesP
   )
 }
 
-/** Notice above a post while replicas disagree, or a part of the store is away. */
+/** The notice shown while a post's replicas disagree or some are unreachable. */
 export function Pending({ post }: { post: Pick<PostView, 'isPending' | 'isSpreading'> }): Child {
   const { spreading, pending } = useAdminWords().differences
   if (post.isSpreading !== true && !post.isPending) return null
@@ -188,7 +188,7 @@ export function Pending({ post }: { post: Pick<PostView, 'isPending' | 'isSpread
   )
 }
 
-/** Lists are compared by their elements, and the text by itself. */
+/** Fields that are diffed inline. Lists are compared by element, and the body has its own view. */
 const short = postFieldNames.filter((name) => !['body', 'tags', 'aliases'].includes(name))
 const sets: readonly (readonly [ChangedName, (fields: PostFields) => readonly string[]])[] = [
   ['tags', tagDisplayNames],
@@ -254,12 +254,12 @@ export function FieldDifferences({ before, after }: Record<'before' | 'after', P
   )
 }
 
-/** Fields that may differ, also those that not every post has. */
+/** All comparable fields, including optional ones. */
 type ChangedName = PostFieldName | 'relations' | 'data'
-/** A field that is missing here lacks its phrases in `locales/en.json`. */
+/** Causes a type error if a field has no label in `locales/en.json`. */
 type Names = Readonly<Record<Exclude<ChangedName, TextFieldName>, string>>
 
-/** A field that has no phrase yet is called as where it is declared. */
+/** Returns a text field's label and hint, falling back to those in its declaration. */
 export function textFieldWords(
   name: TextFieldName,
   admin: AdminWords,
@@ -273,12 +273,12 @@ function named(names: Names, name: ChangedName): string {
   return (names as Readonly<Record<string, string>>)[name] ?? textFields[name].label
 }
 
-/** Above what is in the field. */
+/** The field's name as a heading. */
 function fieldTitle(name: ChangedName, { differences }: AdminWords): string {
   return named(differences.titles, name)
 }
 
-/** "the title". @param kind - of the post, where the blog has it. */
+/** The field's name for use in a sentence, such as "the title". @param kind - the post's content type, if defined. */
 export function conflictName(
   { field, part }: ConflictField,
   kind: ContentType | undefined,
@@ -289,7 +289,7 @@ export function conflictName(
   return fill(differences.field, { name: kind?.schema.properties[name]?.title ?? name })
 }
 
-/** "the title and the text". */
+/** Joins field names for use in a sentence, such as "the title and the tags". */
 export function fieldsListed(
   { list, admin }: Pick<AdminSpeech, 'list' | 'admin'>,
   fields: readonly ChangedName[],

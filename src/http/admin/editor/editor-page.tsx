@@ -1,4 +1,4 @@
-/** The editor: a form that works without scripts; those in `assets/editor` add saving while typing, preview and more. */
+/** The editor form. It works without JavaScript; the scripts in `assets/editor` add autosave, live preview and more. */
 
 import type { Child } from 'hono/jsx'
 import { raw } from 'hono/html'
@@ -121,20 +121,20 @@ export function KnownTags({ tags }: { tags: readonly TagCount[] }): Child {
 }
 
 export interface EditorState {
-  /** undefined: the post was never saved. */
+  /** Undefined if the post has never been saved. */
   readonly post: PostView | undefined
-  /** Content of the fields. */
+  /** The values of the form's fields. */
   readonly typed: Typed
-  /** Revision ids that `typed` is based on, joined by dots; empty: a new text. */
+  /** The dot-separated revision ids that `typed` is based on. Empty for a new post. */
   readonly was: string
-  /** Ids of the unsaved version that the form shows, joined by dots. */
+  /** The dot-separated ids of the autosaves that the form shows. */
   readonly held?: string
-  /** As `readMark` gives it. */
+  /** The collaboration snapshot; see `readSnapshot`. */
   readonly mark?: string
   readonly errors?: FieldErrors
-  /** Notices above the form: about the last save, and about unsaved texts. */
+  /** Notices above the form, about the last save and about autosaves. */
   readonly notices?: Child
-  /** Who else has the post open. */
+  /** The notice about other users who have the post open. */
   readonly others?: Child
   readonly unsaved?: Child
 }
@@ -143,7 +143,7 @@ interface FormProps {
   readonly typed: Typed
   readonly errors: FieldErrors
   readonly settings: SiteSettings
-  /** `lang` of what is typed. */
+  /** The `lang` attribute of the content. */
   readonly lang: string | undefined
 }
 
@@ -153,7 +153,7 @@ function Title({ typed, errors, lang }: FormProps): Child {
   return (
     <div class="title-line">
       <Labelled {...words}>
-        {/* A text area, so that long titles can be seen whole; line breaks become blanks. */}
+        {/* A text area lets long titles wrap. Line breaks are saved as spaces. */}
         <textarea
           id="title"
           name="title"
@@ -188,7 +188,7 @@ function Text({ typed, errors, settings, lang: own }: FormProps): Child {
   )
 }
 
-/** Kinds with fields of their own have these below their names. */
+/** The content type selector. Each custom type is followed by its fields. */
 function ContentType(form: FormProps): Child {
   const { typed } = form
   const { kinds } = form.settings
@@ -216,9 +216,9 @@ function ContentType(form: FormProps): Child {
   )
 }
 
-/** Most posts have none: folded away until one has. */
+/** Rarely used fields, which are collapsed while they are empty. */
 const rare = ['relations', 'aliases'] as const
-/** Fields that stand above, hidden, or folded away. */
+/** Fields that are rendered outside the post settings grid. */
 type Elsewhere = 'title' | 'body' | 'exact' | 'zone' | (typeof rare)[number]
 
 export function EditorPage({ visit, ...shown }: EditorState & { visit: AdminVisit }): Child {
@@ -231,7 +231,7 @@ export function EditorPage({ visit, ...shown }: EditorState & { visit: AdminVisi
   const fieldOf = fieldsIn<TypedName>(typed, errors)
   const admin = useAdminWords()
   const words = admin.editor
-  /** In this order. */
+  /** The post settings, in display order. */
   const about: Readonly<Record<Exclude<TypedName, Elsewhere>, Child>> = {
     tags: <Field {...fieldOf('tags')} label={words.tags} hint={words.tagsHint} list="known-tags" />,
     slug: <Field {...fieldOf('slug')} label={words.address} hint={words.addressHint} />,

@@ -1,12 +1,12 @@
 /**
- * `/admin/posts/ID`: writing.
+ * `/admin/posts/ID`: the post editor.
  *
- *     /admin/posts/new ─303─▶ /admin/posts/ID     an id of its own; nothing is stored yet
- *     GET                                         the form
- *     POST             ─303─▶ the same place      saved, with what came of it
+ *     /admin/posts/new ─303─▶ /admin/posts/ID     allocates an id; nothing is stored yet
+ *     GET                                         shows the form
+ *     POST             ─303─▶ the same URL        saves, and shows the outcome
  *
- * Invariant: a save names the revisions its text was based on, and is merged with what others have saved since. What
- * cannot be saved is shown again with all that was typed.
+ * Invariant: a save states its base revisions and is merged with concurrent saves. A form that cannot be saved is shown
+ * again with all of its input.
  */
 
 import type { Child } from 'hono/jsx'
@@ -95,7 +95,7 @@ function Conflicts({ post }: { post: PostView }): Child {
   )
 }
 
-/** Greets whoever writes the first text of a new blog. */
+/** The welcome notice for the first post of a new blog. */
 function greeting({ web, c, signedIn, speech }: AdminVisit): Child {
   if (c.req.query('new') !== 'first') return null
   const { firstWords, firstWordsImport } = speech.admin.editor
@@ -104,14 +104,14 @@ function greeting({ web, c, signedIn, speech }: AdminVisit): Child {
   return <Notice>{fillWith(phrase, { site, import: linkTo(importPath) })}</Notice>
 }
 
-/** Tells above the text what came of the last save, else of open conflicts. */
+/** Shows the outcome of the last save, or else any open conflicts. */
 function postNotices({ web, c }: AdminVisit, post: PostView): Child {
   const outcome = openSave(c.req.query('done') ?? '', web.config.secret)
   const saved = outcome && <SaveNotice outcome={outcome} post={post} nowMs={web.clock.nowMs()} />
   return [saved ?? <Conflicts post={post} />, <Pending post={post} />]
 }
 
-/** The unsaved text for `?draft=`: an id, `older` for the last one that was put away, or `saved` for none. */
+/** Selects the autosave for `?draft=`: an id, `older` for the most recently archived one, or `saved` for none. */
 function askedText(
   asked: string,
   texts: readonly DraftVersion[],
@@ -120,7 +120,7 @@ function askedText(
   return asked === 'older' ? older[0] : [...texts, ...older].find(({ id }) => id === asked)
 }
 
-/** Lists unfinished posts above a new one, and above others their unsaved texts. */
+/** Lists unfinished posts above a new post, and autosaves above an existing one. */
 async function aboutUnsaved(
   visit: AdminVisit,
   props: Omit<UnsavedProps, 'postId'>,
@@ -132,7 +132,7 @@ async function aboutUnsaved(
   return <Unsaved {...props} postId={postIdOf(visit)} />
 }
 
-/** What a new text takes over from the post `?like=`: all but what only one post can have. Nothing is stored yet. */
+/** Copies the fields of the post `?like=`, except those that must be unique to it. Stores nothing. */
 async function copied({ web, c, signedIn }: AdminVisit): Promise<PostInput> {
   const id = c.req.query('like')
   if (id === undefined) return {}
@@ -144,7 +144,7 @@ async function copied({ web, c, signedIn }: AdminVisit): Promise<PostInput> {
 export async function show(visit: AdminVisit): Promise<Response> {
   const { web, c, signedIn } = visit
   const post = await readOwnOrNew(visit, c.req.query('new') !== undefined)
-  // The text of a post from another site is written there.
+  // A crosspost's body is edited on its original site.
   if (post?.carries !== undefined) return c.redirect(crosspostPath(post.id), 303)
   recordAccess(visit, post)
   const [versions, older, others] = await Promise.all([
@@ -176,7 +176,7 @@ export async function show(visit: AdminVisit): Promise<Response> {
   return c.newResponse(response.body, response)
 }
 
-/** The fields to be saved, as far as this person may change them. @throws InvalidInputError */
+/** Builds the fields to save, limited to those that this user may change. @throws InvalidInputError */
 async function inputFrom(
   { web, form, signedIn }: AdminForm,
   post: PostView | undefined,
@@ -190,7 +190,7 @@ async function inputFrom(
   return { ...input, ...data, ...(isChosen ? { author } : {}), ...after }
 }
 
-/** Creates the post or saves it. A first save that was sent twice finds the post of the first time. */
+/** Creates or updates the post. If the first save is submitted twice, the second updates the same post. */
 async function store(visit: AdminForm): Promise<SaveResult> {
   const { web, form, signedIn } = visit
   const id = postIdOf(visit)
@@ -205,7 +205,7 @@ async function store(visit: AdminForm): Promise<SaveResult> {
     } catch (error) {
       const isThere = error instanceof OperationError && error.code === 'BLOG_KEY_REUSED'
       if (!isThere) throw error
-      // Checks the rights before anything is written.
+      // Check permissions before writing.
       await readOwnPost(visit)
     }
   }
@@ -216,7 +216,7 @@ async function store(visit: AdminForm): Promise<SaveResult> {
 
 const writersMsMax = 1_000
 
-/** A save does not wait long for names, and is not refused for want of them. */
+/** Looks up the co-authors of a collaborative save. The save proceeds without them after a timeout or an error. */
 async function writtenTogether(visit: AdminForm, was: readonly string[]) {
   const { web, c, form } = visit
   const mark = readMark(form)
@@ -226,11 +226,11 @@ async function writtenTogether(visit: AdminForm, was: readonly string[]) {
     logFailure(web, c, error),
   )
   const { writers, resolves } = read.kind === 'done' ? read.value : { writers: [], resolves: [] }
-  // A window that has left the shared text may show one side of a conflict only.
+  // A tab that has left the collaboration may be showing only one side of a conflict.
   return { together: { mark, writers }, resolves: form.has('shared') ? resolves : [] }
 }
 
-/** Removes the unsaved versions. Where that fails, the next visit recognises them by their text. */
+/** Removes the autosaves. If this fails, later requests ignore them because they equal the saved post. */
 async function settleDrafts({ web, form, signedIn, c }: AdminForm, id: string): Promise<void> {
   try {
     await web.blog.drafts.settle(id, signedIn.name, readVersions(form, 'held'))
@@ -263,7 +263,7 @@ export async function save(visit: AdminForm): Promise<Response> {
   }
 }
 
-/** The page again, with all that was typed, and why it was not saved. */
+/** Shows the form again with its input and the reason why it was not saved. */
 async function giveBack(visit: AdminForm, error: unknown): Promise<Response> {
   const { form, speech } = visit
   const words = speech.admin.editor
@@ -285,7 +285,7 @@ async function giveBack(visit: AdminForm, error: unknown): Promise<Response> {
   return page(visit, shown, isRefused ? 422 : 409)
 }
 
-/** Loads another text into the form, or puts one away. What was in the form is kept in the history. */
+/** Loads another version into the form, or archives an autosave. The form's current content stays in the history. */
 async function choose(visit: AdminForm): Promise<Response> {
   const { web, c, form, signedIn } = visit
   const id = postIdOf(visit)
@@ -294,7 +294,7 @@ async function choose(visit: AdminForm): Promise<Response> {
   const typed = await keepTyped(visit, post, versions)
   const taken = form.get('take')
   const dropped = form.get('drop')
-  // A post that was never saved has no saved text to go back to.
+  // A post that was never saved has no saved version to revert to.
   const isAll = taken === 'saved' || (post === undefined && dropped !== null)
   const away = [
     ...(isAll ? versions.map((version) => version.id) : []),

@@ -1,8 +1,8 @@
 /**
- * The filter of the list of posts, from and to its address, and the posts that it asks for.
+ * Parses and serialises the post list's filter, and finds the matching posts.
  *
- * Published posts may be very many, so the search index or a listing names them where the filter allows it. All others are
- * found on the desk. Every post is read and held against the whole filter: an index may be a moment behind.
+ * There may be very many published posts, so they come from the search index or a listing when the filter allows. Other
+ * posts come from the admin post index. Every post is checked against the full filter, because indexes can lag.
  */
 
 import { mapConcurrent } from '../../../kernel/async.ts'
@@ -28,7 +28,7 @@ import { postsPath, withQuery } from '../common/addresses.ts'
 
 const limit = limits.adminPagePosts
 
-/** Neither the search index nor a listing has posts that only their link opens: these are looked for by themselves. */
+/** Unlisted posts are in neither the search index nor the listings, so they need a separate query. */
 function shelvesOf({ shelf, find, tag, month }: ListView): readonly PostStatusFilter[] {
   const isIndexed = find !== '' || tag !== undefined || month !== undefined
   const published: readonly PostStatusFilter[] = isIndexed
@@ -38,7 +38,7 @@ function shelvesOf({ shelf, find, tag, month }: ListView): readonly PostStatusFi
   return shelf === 'published' ? published : [shelf]
 }
 
-/** The account to whose posts the list keeps; undefined: it has everybody's. */
+/** The account whose posts the list is restricted to, or undefined for all posts. */
 export function ownerOf({ signedIn }: AdminVisit, { isOwn }: ListView): string | undefined {
   return reaches(signedIn.role, 'editor') && !isOwn ? undefined : signedIn.name
 }
@@ -49,7 +49,9 @@ const entryOf = (post: PostView): AdminPostEntry => ({
   conflicts: post.conflicts.length,
 })
 
-/** @returns undefined where the index cannot tell, or knows no post with all words: the desk finds parts of words, too. */
+/**
+ * @returns undefined if the index is unavailable or has no full match. The fallback scan also matches partial words.
+ */
 async function fromSearch({ search }: Web, { find, cursor = '0' }: ListView) {
   if (search === undefined || !/^\d+$/.test(cursor)) return undefined
   const offset = Number(cursor)
@@ -75,7 +77,7 @@ async function fromListing({ blog }: Web, name: ListingName, cursor: string | un
   }
 }
 
-/** One page of one shelf, with posts that the filter may still leave out. */
+/** Reads one page for one status, before the full filter is applied. */
 async function candidates(
   visit: AdminVisit,
   view: ListView,
@@ -119,7 +121,7 @@ function isWanted(
   )
 }
 
-/** Where there are several, a cursor begins with the shelf on which it goes on. */
+/** If the list spans several statuses, the cursor starts with the status at which to resume. */
 function shelvesLeft(view: ListView): {
   left: readonly PostStatusFilter[]
   at: string | undefined
@@ -129,11 +131,11 @@ function shelvesLeft(view: ListView): {
   if (all.length === 1) return { left: all, at: cursor }
   const [first = all[0], ...rest] = cursor?.split(':') ?? []
   const from = all.findIndex((each) => each === first)
-  if (from === -1) throw new WebError('BLOG_BAD_PARAMETER', 'cursor is none of this list.')
+  if (from === -1) throw new WebError('BLOG_BAD_PARAMETER', 'cursor does not belong to this list.')
   return { left: all.slice(from), at: rest.join(':') || undefined }
 }
 
-/** Fewer than twice `deskPagePosts`; a search that takes long returns what it has. Titles with the words come first. */
+/** Returns fewer than twice `adminPagePosts` posts, title matches first. A slow search returns partial results. */
 export async function findPosts(visit: AdminVisit, view: ListView): Promise<AdminPostPage> {
   const { clock } = visit.web
   const untilMs = clock.monotonicMs() + limits.queueSearchMs
@@ -168,21 +170,21 @@ export interface ListView {
   readonly kind: PostKind | undefined
   /** The key of the tag. */
   readonly tag: string | undefined
-  /** A byline, or the name of the account that began the post. */
+  /** A byline, or the username of the post's creator. */
   readonly author: string | undefined
   /** `yyyy-mm`. */
   readonly month: string | undefined
-  /** Only posts that this person began, or whose byline they are. */
+  /** Restricts the list to posts that this user created or has the byline of. */
   readonly isOwn: boolean
   readonly cursor: string | undefined
 }
 
-/** @param get - a parameter of the address. */
+/** @param get - reads a query parameter. */
 export function readListView(get: (name: string) => string | undefined): ListView {
   const asked = get('shelf') ?? 'all'
   const shelf = [...shelves, 'all' as const].find((each) => each === asked)
   if (shelf === undefined) {
-    throw new WebError('BLOG_BAD_PARAMETER', `shelf is all, or one of ${shelves.join(', ')}.`)
+    throw new WebError('BLOG_BAD_PARAMETER', `shelf must be all or one of ${shelves.join(', ')}.`)
   }
   const text = (name: string): string => (get(name) ?? '').trim().slice(0, limits.queueFindCharsMax)
   const kind = get('kind')
@@ -198,11 +200,11 @@ export function readListView(get: (name: string) => string | undefined): ListVie
   }
 }
 
-/** Whether more than words of the text are asked for. */
+/** Whether any filter other than the search terms is set. */
 export const isNarrowed = ({ kind, tag, author, month, isOwn }: ListView): boolean =>
   isOwn || [kind, tag, author, month].some((each) => each !== undefined)
 
-/** @param done - what a form has just done, sealed. */
+/** @param done - the signed outcome of the preceding action. */
 export function listPath({ find, isOwn, ...view }: ListView, done?: string): string {
   const asked = { ...view, find: find || undefined, own: isOwn ? '1' : undefined, done }
   return withQuery(postsPath, asked)

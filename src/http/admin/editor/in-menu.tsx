@@ -1,7 +1,7 @@
 /**
- * "Show in menu", on pages: `POST /admin/posts/ID/menu` adds the page to the blog's menu, or takes it out.
+ * `POST /admin/posts/ID/menu`: the "Show in menu" switch of a page.
  *
- * The menu keeps its address; while the page is not published, readers do not see the entry (`page-data/layout-data.ts`).
+ * The menu stores the page's URL. The entry is hidden while the page is unpublished (`page-data/layout-data.ts`).
  */
 
 import type { Child } from 'hono/jsx'
@@ -20,7 +20,7 @@ import { keepTyped } from './typed-kept.ts'
 import { readUnsaved } from './unsaved.tsx'
 import { Button } from '../common/field.tsx'
 
-/** undefined: this person may not change the menu, or the text is no page. */
+/** @returns undefined if the user may not change the menu, or the post is not a page. */
 export function isInMenu(
   { web, signedIn }: Pick<AdminVisit, 'web' | 'signedIn'>,
   post: PostView | undefined,
@@ -29,7 +29,7 @@ export function isInMenu(
   const { menu, settings } = web.frames.known()
   const path = postPath(post)
   if ([...menu, ...settings.menu].some(({ url }) => url === path)) return true
-  // “About” leads to this page by itself, and the theme decides whether it is shown.
+  // The built-in “About” entry already links to this page, and the theme controls its visibility.
   return path === '/pages/about' ? undefined : false
 }
 
@@ -48,7 +48,7 @@ export function MenuSwitch({ postId, isOn }: { postId: string; isOn: boolean }):
   )
 }
 
-/** Whether an address is the post's, or was once. */
+/** Whether the URL is a current or former URL of the post. */
 async function leadsTo({ blog }: Web, post: PostView, url: string): Promise<boolean> {
   const slug = pageSlug(url)
   return slug !== undefined && (await blog.posts.holder({ slug })) === post.id
@@ -71,7 +71,7 @@ export async function change(visit: AdminForm): Promise<Response> {
       button: renderToText(<MenuSwitch postId={post.id} isOn={isOn} />, visit.speech),
     })
   }
-  // Without scripts the whole form was sent: what was typed must not be lost.
+  // Without JavaScript the whole editor form is submitted, so autosave its content.
   await keepTyped(visit, post, await readUnsaved(visit, post))
   return c.redirect(editorPath(post.id), 303)
 }

@@ -1,7 +1,7 @@
 /**
- * `POST /admin/posts`: publishes, unpublishes, deletes or tags the ticked posts, renames a tag, or undoes either.
+ * `POST /admin/posts`: bulk actions (publish, unpublish, delete, tag), tag renaming, and undo for both.
  *
- * Each post gets an ordinary save of the changed fields alone, so that it merges with whatever others write meanwhile.
+ * Each post gets an ordinary save of only the changed fields, which merges with concurrent edits.
  */
 
 import type { Child } from 'hono/jsx'
@@ -21,11 +21,11 @@ import { openSealed, seal } from '../common/sealed.ts'
 import { findPosts, listPath, readListView, type ListView } from './find-posts.ts'
 import { tagsTyped, tagsWritten } from './post-form.ts'
 
-/** What a page of the list holds at most. */
+/** The maximum number of posts on a page of the list. */
 const tickedMax = 2 * limits.adminPagePosts
-/** Proxies wait a minute for an answer. What is left then is renamed by the next click. */
+/** Proxies time out after a minute. Remaining posts are renamed when the user submits again. */
 const renameMsMax = 20_000
-/** The latest saves of a post among which that of a new name is looked for. */
+/** The number of recent revisions that are searched for the tag rename. */
 const savesLookedAt = 5
 
 /** A change of one post. `tag` and `untag` are comma-separated lists, as in the editor; other tags stay as they are. */
@@ -41,11 +41,11 @@ interface Outcome {
   readonly status?: Change['status'] | undefined
   /** Posts that were to be published, and wait for a future date. */
   readonly scheduled?: number
-  /** The way back, by post. */
+  /** The inverse change for each post. */
   readonly undo: readonly (readonly [id: string, change: Change])[]
-  /** Not all posts have the new name of their tag yet, or the old one again. */
+  /** Whether the rename, or its undo, has posts left to process. */
   readonly isMore?: boolean
-  /** The way back of a new name: its posts may be thousands, so their histories are asked which had the old one. */
+  /** Undo data for a rename. It may affect thousands of posts, so they are identified from their histories. */
   readonly renamed?: Renamed
 }
 
@@ -53,10 +53,10 @@ interface Renamed {
   /** Keys of the tags. */
   readonly from: string
   readonly to: string
-  /** When it was saved, epoch ms. */
+  /** The period in which the rename ran, in epoch ms. */
   readonly sinceMs: number
   readonly untilMs: number
-  /** Where an undo that took too long goes on. */
+  /** The position at which an unfinished undo resumes. */
   readonly cursor?: string | undefined
 }
 
@@ -65,7 +65,7 @@ const purpose = 'many posts 1'
 const outcomeIn = ({ web }: AdminVisit, sealed = ''): Outcome | undefined =>
   openSealed(purpose, sealed, web.config.secret) as Outcome | undefined
 
-/** @returns what is to be saved, and the change that takes it back; undefined: the post is so already. */
+/** @returns the fields to save and the inverse change, or undefined if nothing would change. */
 function plan(post: PostView, change: Change): { input: PostInput; back: Change } | undefined {
   const { tag = '', untag = '', ...publication } = change
   if (publication.status !== undefined) {
@@ -97,7 +97,7 @@ async function changeEach(visit: AdminVisit, changes: Outcome['undo']): Promise<
   let scheduled = 0
   await mapConcurrent(changes, limits.storeConcurrency, async ([id, change]) => {
     const post = await web.blog.posts.read(id).catch(ignoreStoreError)
-    // A post of another site has a page of its own: deleting it cannot be undone.
+    // Crossposts are managed on their own page, because deleting one cannot be undone.
     if (post === undefined || post.carries !== undefined || !mayWrite(signedIn, post))
       return failed++
     if (change.status === 'published' && !isPublic({ ...post, ...change }, web.clock.nowMs()))
@@ -114,7 +114,7 @@ async function changeEach(visit: AdminVisit, changes: Outcome['undo']): Promise<
   return { changed: undo.length, failed, scheduled, undo }
 }
 
-/** Changes the posts of a tag, for a time. @returns `cursor`: where it would go on. */
+/** Changes the posts with a tag until the time limit. @returns the outcome, and a cursor if posts remain. */
 async function changeTagged(
   visit: AdminVisit,
   { tag, cursor }: Pick<ListView, 'tag' | 'cursor'>,
@@ -139,12 +139,12 @@ async function changeTagged(
   return { cursor, outcome: { changed, failed, undo: [], isMore: cursor !== undefined } }
 }
 
-/** A name that another tag has already merges the two. The old address leads to the new one. */
+/** Renames a tag and redirects its old URL. Renaming to an existing tag merges the two. */
 async function rename(visit: AdminForm, from: string, name: string): Promise<Outcome> {
   const { blog, clock } = visit.web
   await demandRole(visit.web, visit.c, 'editor')
   const to = tagKey(name)
-  // One that took several clicks is undone as a whole.
+  // A rename that took several requests is undone as a whole.
   const begun = outcomeIn(visit, visit.form.get('begun') ?? '')?.renamed
   const sinceMs = begun?.from === from && begun.to === to ? begun.sinceMs : clock.nowMs()
   const { outcome } = await changeTagged(visit, { tag: from, cursor: undefined }, () =>
@@ -225,7 +225,7 @@ export async function changeMany(visit: AdminForm): Promise<Response> {
   return c.redirect(listPath(view, seal(purpose, outcome, web.config.secret)), 303)
 }
 
-/** Says what the form has done, with the way back. */
+/** Reports the outcome of a bulk action, with an Undo button. */
 export function Done({ visit, view }: { visit: AdminVisit; view: ListView }): Child {
   const sealed = visit.c.req.query('done')
   const outcome = outcomeIn(visit, sealed)
@@ -256,7 +256,7 @@ export function Done({ visit, view }: { visit: AdminVisit; view: ListView }): Ch
   )
 }
 
-/** Buttons for the ticked posts, or for all of the page. @param props.ids - of those that can be ticked. */
+/** The bulk action buttons. @param props.ids - the ids of all selectable posts on the page. */
 export function ManyBar({ view, ids }: { view: ListView; ids: readonly string[] }): Child {
   const speech = useSpeech()
   const { posts: words, bar, moderation } = useAdminWords()

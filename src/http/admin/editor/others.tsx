@@ -1,8 +1,8 @@
 /**
- * Who else has a post open: named above the text, and locked out of nothing.
+ * Shows who else has a post open. Nothing is locked.
  *
- * The editor's script asks every half minute (`assets/editor/others.js`), which also tells this server that its writer is
- * there. Of writers at other servers only those are known who have typed something: unsaved texts are in the store.
+ * The editor polls every 30 seconds (`assets/editor/others.js`), which also serves as its heartbeat. Users on other
+ * servers are detected only through their autosaves, which are in the store.
  */
 
 import type { Child } from 'hono/jsx'
@@ -19,13 +19,13 @@ import { namesOf } from '../common/names.ts'
 
 /** An author who typed, or had the post open, within this time is shown as writing. */
 const writingNowMs = 120_000
-/** Posts of which a server remembers who has them open. */
+/** The maximum number of posts for which a server tracks presence. */
 const openPostsMax = 1_000
 
 interface Writers {
   /** Display names of those who have it open now. */
   readonly now: readonly string[]
-  /** Display names of those who typed here earlier and have not saved it. */
+  /** Display names of users who have older unsaved changes. */
   readonly before: readonly string[]
 }
 
@@ -41,7 +41,7 @@ function presenceIn(web: Web, postId: string): Map<string, number> {
   return there
 }
 
-/** Writers with unsaved changes are left out where they cannot be read. */
+/** Omits users with autosaves if those cannot be read. */
 export async function readOthers(visit: AdminVisit, id: string): Promise<Writers> {
   const { web, signedIn } = visit
   const drafts = (await web.blog.drafts.others(id, signedIn.name).catch(ignoreStoreError)) ?? []

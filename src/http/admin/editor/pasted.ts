@@ -1,6 +1,6 @@
 /**
- * What was copied from a web page or a document, sent by the editor's script: `POST /admin/pasted` gives its Markdown, and
- * `/admin/pasted/picture` takes one of its pictures into the blog, as documents on the web keep theirs for some hours only.
+ * Handles rich text pasted into the editor. `POST /admin/pasted` converts it to Markdown. `/admin/pasted/picture`
+ * copies an image to the media library, because image URLs from online documents expire within hours.
  */
 
 import { fileNameFromUrl } from '../../../../buckets/media/urls.ts'

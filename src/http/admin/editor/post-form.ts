@@ -1,10 +1,9 @@
 /**
  * Converts between a post and the fields of the editor's form.
  *
- *     post ──typedOf──▶ fields of the form ──(a browser)──▶ readTyped ──inputOf──▶ what is saved
+ *     post ──toFormValues──▶ form ──(browser)──▶ readFormValues ──toPostInput──▶ store
  *
- * Invariant: a form that is sent as it was shown changes nothing. The store checks the fields
- * (`src/store/blog/post-input.ts`).
+ * Invariant: submitting an unmodified form changes nothing. The store validates the fields.
  */
 
 import {
@@ -31,7 +30,7 @@ import { WebError } from '../../request/problem.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { trimmedParts } from '../../../kernel/text.ts'
 
-/** The longest mark of a shared text in a form. */
+/** The maximum length of a collaboration snapshot in a form. */
 const sharedMarkCharsMax = 48_000
 
 const ownNames = [
@@ -44,7 +43,7 @@ const ownNames = [
   'aliases',
   /** `closed`, or empty. */
   'comments',
-  /** One on a line (`relationLine`). */
+  /** One relation per line (`formatRelation`). */
   'relations',
   /** Publication date to the minute, in the time zone `zone`, for an `<input type=datetime-local>`; may be empty. */
   'at',
@@ -54,7 +53,10 @@ const ownNames = [
   'zone',
 ] as const
 
-/** Each yes or no is a tick, `yes` or empty; but comments may be closed by the settings, too. */
+/**
+ * Flags are checkboxes with the value `yes` or empty. Comments are the exception, because site settings also close
+ * them.
+ */
 export type TickName = Exclude<FlagName, 'commentsClosed'>
 const tickNames = flagNames.filter((name) => name !== 'commentsClosed')
 
@@ -66,21 +68,21 @@ export function eachTick<T>(make: (name: TickName) => T): Record<TickName, T> {
 export type TypedName = TextFieldName | TickName | (typeof ownNames)[number]
 export const typedNames: readonly TypedName[] = [...ownNames, ...textFieldNames, ...tickNames]
 
-/** `data.recipe.cookTime`: a field of a kind. One that is empty is absent. */
+/** The name of a custom field, such as `data.recipe.cookTime`. Empty fields are omitted. */
 type DataName = `data.${string}`
 
 export type Typed = Readonly<Record<TypedName, string>> & { readonly [name: DataName]: string }
 
 export const dataName = (kind: string, field: string): DataName => `data.${kind}.${field}`
 
-/** The fields in which two forms may differ. */
+/** The union of the forms' field names. */
 export function namesIn(...forms: readonly Typed[]): readonly (keyof Typed)[] {
   return [...new Set([...typedNames, ...forms.flatMap(Object.keys)])] as (keyof Typed)[]
 }
 
 type Written = Omit<PostFields, 'status'>
 
-/** @param zone - for the date. */
+/** @param zone - the time zone in which dates are displayed. */
 export function typedOf(post: Written, zone: string = 'UTC'): Typed {
   return {
     title: post.title,
@@ -116,7 +118,7 @@ function minuteOf(time: string | null, zone: string): string {
   return Number.isNaN(ms) ? '' : new Date(wallMs(ms, zone)).toISOString().slice(0, 16)
 }
 
-/** The date of the form as ISO 8601 UTC; null: none. An invalid date is passed on, and the store refuses it. */
+/** The form's date in ISO 8601 UTC, or null if it is empty. An invalid date is passed on for the store to reject. */
 export function momentTyped({ at, zone }: Pick<Typed, 'at' | 'zone'>): string | null {
   return at === '' ? null : (localTimeToUtc(zone, at) ?? `${at}Z`)
 }
@@ -141,7 +143,7 @@ export function readTyped(form: URLSearchParams): Typed {
   return { ...typed, zone: zoneName(typed.zone) ?? 'UTC' }
 }
 
-/** Puts a name into quotes where it has a comma of any script. */
+/** Quotes a tag name that contains a Latin, Arabic or CJK comma. */
 function withQuotes(name: string): string {
   return /^"|[,،、，]/.test(name) ? `"${name.replaceAll('"', '""')}"` : name
 }
@@ -150,7 +152,7 @@ export function tagsWritten(names: readonly string[]): string {
   return names.map(withQuotes).join(', ')
 }
 
-/** Names with commas between them, also those of Arabic, Chinese and Japanese, or in quotes. */
+/** Splits tag names at Latin, Arabic and CJK commas. Names may be quoted. */
 export function tagsTyped(text: string): readonly string[] {
   const names = text.matchAll(/[ \t]*(?:"((?:[^"\n]|"")+)"[ \t]*(?=[,،、，\n]|$)|([^,،、，\n]+))/g)
   return [...names].flatMap(([, quoted, plain = '']) => {
@@ -159,7 +161,7 @@ export function tagsTyped(text: string): readonly string[] {
   })
 }
 
-/** The kind that was chosen, and its fields. */
+/** Reads the selected content type and its custom fields. */
 function kindOf(
   typed: Typed,
   kinds: readonly ContentType[],
@@ -168,14 +170,14 @@ function kindOf(
   if (typed.kind === 'page' || typed.kind === 'post')
     return { kind: typed.kind, type: '', data: {} }
   const kind = kinds.find(({ name }) => name === typed.kind)
-  // Somebody has removed it: the form has no fields for it, and what the post holds stays.
+  // The content type was removed, so the form has no inputs for it. Leave the post's data unchanged.
   if (kind === undefined) return { kind: 'post', type: typed.kind }
   const { properties } = kind.schema
   const data = Object.entries(properties).flatMap(([field, about]) => {
     const value = parseFieldValue(about, typed[dataName(kind.name, field)] ?? '', typed.zone)
     return value === undefined ? [] : [[field, value] as const]
   })
-  // The form has no input for a field that the kind has lost.
+  // Preserve the values of fields that were removed from the content type.
   const others = Object.entries(before.type === kind.name ? (before.data ?? {}) : {}).filter(
     ([field]) => !(field in properties),
   )
@@ -186,9 +188,10 @@ function kindOf(
 type Composed = 'status' | 'publishedAt' | 'kind' | 'type' | 'data'
 
 /**
- * The fields to be saved. The store checks them.
+ * Converts form values to the fields to save. The store validates them.
  *
- * @param kinds - of the blog. @param before - the post; absent: a new one.
+ * @param kinds - the blog's content types.
+ * @param before - the stored post, unless it is new.
  */
 export function inputOf(
   typed: Typed,
@@ -204,7 +207,7 @@ export function inputOf(
     slug,
     author,
     tags,
-    // All names, so that a tag whose spelling became its key is changed, too.
+    // Send all names, so that respelling a tag to equal its key also takes effect.
     tagNames: tags,
     aliases: trimmedParts(typed.aliases, /\n/),
     relations: trimmedParts(typed.relations, /\n/).map(parseRelation),
@@ -214,13 +217,13 @@ export function inputOf(
   return { ...fields, ...kindOf(typed, kinds, before), ...publicationOf(typed) }
 }
 
-/** Absent where the date was not changed: the store dates a first publication. */
+/** Omits an unchanged date, so that the store can set it on first publication. */
 function publicationOf(typed: Typed): Pick<PostInput, 'publishedAt'> {
   if (typed.at === minuteOf(typed.exact, typed.zone)) return {}
   return { publishedAt: momentTyped(typed) }
 }
 
-/** What a button of the form asks for. */
+/** The actions of the form's submit buttons. */
 export const deeds = ['keep', 'publish', 'draft', 'delete', 'withdraw', 'restore'] as const
 export type Deed = (typeof deeds)[number]
 
@@ -228,7 +231,8 @@ export type Deed = (typeof deeds)[number]
 export function readDeed(form: URLSearchParams): Deed {
   const asked = form.get('do') ?? 'keep'
   const deed = deeds.find((each) => each === asked)
-  if (deed === undefined) throw new WebError('BLOG_BAD_PARAMETER', `do is one of ${deeds.join()}.`)
+  if (deed === undefined)
+    throw new WebError('BLOG_BAD_PARAMETER', `do must be one of ${deeds.join()}.`)
   return deed
 }
 
@@ -246,20 +250,20 @@ export function statusAfter(deed: Deed, nowMs: number): Pick<PostInput, 'status'
 }
 
 /**
- * The state of a shared text that the body was typed on: `<shared text>.<snapshot>`; empty: none. Of one that is too long
- * only the text is kept, which then waits for it.
+ * Reads the collaboration state that the body is based on, as `<document id>.<snapshot>`, or an empty string. An
+ * oversized snapshot is dropped, leaving only the document id.
  */
 export function readMark(form: URLSearchParams): string {
   const [mark = '', text = ''] = /^([0-9a-f]{64}\.)[\w+/=]*$/.exec(form.get('together') ?? '') ?? []
   return mark.length > sharedMarkCharsMax ? text : mark
 }
 
-/** Revisions that the text in the form was based on; empty: the post is new. */
+/** Reads the revisions that the form is based on. A new post has none. */
 export function readBasis(form: URLSearchParams): readonly string[] {
   return (form.get('was') ?? '').split('.').filter((id) => id !== '')
 }
 
-/** The status of a post for people: "scheduled" is published with a date in the future. */
+/** The status shown to users. A scheduled post is a published one with a future date. */
 export type Shelf = 'new' | 'draft' | 'scheduled' | 'published' | 'deleted'
 
 export function shelfOf(post: Publication | undefined, nowMs: number): Shelf {

@@ -1,4 +1,4 @@
-/** `/admin/posts`: all posts, with a search and filters, buttons for the ticked ones, and the button for a new one. */
+/** `/admin/posts`: the post list, with search, filters and bulk actions. */
 
 import type { Child } from 'hono/jsx'
 
@@ -49,7 +49,7 @@ import { Done, ManyBar, RenameTag } from './many-posts.tsx'
 import { eachTick, shelfOf } from './post-form.ts'
 import { draftName } from './unsaved.tsx'
 
-/** Unsaved texts above the list of posts. */
+/** The number of autosaves listed above the posts. */
 const unsavedListed = 20
 
 type Shelf = (typeof shelves)[number]
@@ -58,17 +58,17 @@ interface PostListProps {
   readonly visit: AdminVisit
   readonly view: ListView
   readonly page: AdminPostPage
-  /** Without those that could not be counted. */
+  /** Post counts by status. Failed counts are omitted. */
   readonly counts: ReadonlyMap<Shelf, BoundedCount>
   readonly unsaved: { readonly drafts: readonly DraftView[]; readonly next: string | null }
-  /** False: nodes are away or have just returned, and an index may not name all that is stored. */
+  /** False while nodes are down or recovering, when indexes may be incomplete. */
   readonly isSettled: boolean
   readonly whose: Names
-  /** In which something was published. */
+  /** The months that have published posts. */
   readonly months: readonly string[]
 }
 
-/** The script `listing.js` adds texts that only this browser has kept. */
+/** `listing.js` adds autosaves that exist only in this browser. */
 function Unsaved({ visit, view, unsaved: { drafts, next } }: PostListProps): Child {
   const { admin } = visit.speech
   const words = admin.posts
@@ -108,7 +108,7 @@ function Unsaved({ visit, view, unsaved: { drafts, next } }: PostListProps): Chi
   )
 }
 
-/** Says that a text was thrown away that had never been saved, with the way back. */
+/** Confirms that a never-saved post was discarded, with an Undo link. */
 function Thrown({ visit }: PostListProps): Child {
   const thrown = visit.c.req.query('thrown')
   if (thrown === undefined || !isId(thrown)) return null
@@ -161,7 +161,7 @@ function Filter({ visit, view, months }: PostListProps): Child {
 
 type EntryProps = PostListProps & { readonly post: AdminPostEntry }
 
-/** The date that matters in this list, and who else saved the text. */
+/** Shows the date relevant to the post's status, and who saved it last if that was another user. */
 function When({ post, ...props }: EntryProps): Child {
   const shelf = shelfOf(post, props.visit.web.clock.nowMs())
   const words = useAdminWords().posts
@@ -242,7 +242,7 @@ function Entry(props: EntryProps): Child {
   )
 }
 
-/** Notes about texts that could not be read, and about a search that is not finished. */
+/** Notices about unreadable posts and an incomplete search. */
 function Notes({ page, isSettled }: PostListProps): Child {
   const { posts, next, searched, unread } = page
   const speech = useSpeech()
@@ -258,7 +258,7 @@ function Notes({ page, isSettled }: PostListProps): Child {
   )
 }
 
-/** Whether it shows all that the list has. */
+/** Whether this is the first page, without search terms or filters. */
 const isWhole = (view: ListView): boolean =>
   view.find === '' && !isNarrowed(view) && view.cursor === undefined
 
@@ -296,8 +296,8 @@ function PostList(props: PostListProps): Child {
           const found = shelf === 'all' ? undefined : counts.get(shelf)
           return {
             path: listPath({ ...view, shelf, cursor: undefined }),
-            words: words[shelf],
-            isHere: shelf === view.shelf,
+            label: words[shelf],
+            isCurrent: shelf === view.shelf,
             count: found === undefined || found.count === 0 ? undefined : atLeast(found),
           }
         })}

@@ -1,8 +1,8 @@
 /**
  * `/admin/preview/ID`: a post as readers will see it.
  *
- *     GET   what was saved last
- *     POST  what is in the form just now: a page; for the script the text alone
+ *     GET   the saved post
+ *     POST  the form's current content, as a full page or, for scripts, as a fragment
  */
 
 import type { Child } from 'hono/jsx'
@@ -16,7 +16,7 @@ import { isAskedByScript, type AdminForm, type AdminVisit } from '../common/admi
 import { demandOwnPost, postIdOf } from '../common/own-post.ts'
 import { inputOf, momentTyped, readTyped } from './post-form.ts'
 
-/** The page around it is in the language of the blog. */
+/** Marks the notice with the user's language, because the surrounding page uses the blog's. */
 function noticeOf({ web, speech }: AdminVisit, what: 'previewSaved' | 'previewTyped'): Child {
   const phrase = speech.admin.editor[what]
   const { lang, dir = 'ltr' } = documentLanguage(speech.language)
@@ -35,7 +35,7 @@ export async function showSaved(visit: AdminVisit): Promise<Response> {
   return web.pages.once(c, await previewPage(web, post, await web.rendered.render(post), notice))
 }
 
-/** Reads nothing, so that it works while the store is away. */
+/** Reads nothing from the store, so that it works during an outage. */
 export async function showTyped(visit: AdminForm): Promise<Response> {
   const { web, c, form } = visit
   const typed = readTyped(form)

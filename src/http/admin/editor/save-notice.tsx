@@ -1,4 +1,6 @@
-/** What came of a save: what readers see now, and what others have saved meanwhile; as a notice, and for the editor's script. */
+/**
+ * Reports the outcome of a save, including merged concurrent changes, as a notice or as JSON for the editor's script.
+ */
 
 import type { Child } from 'hono/jsx'
 
@@ -21,20 +23,20 @@ import { barProps, barParts } from './writing-bar.tsx'
 export interface SaveOutcome {
   readonly deed: Deed
   readonly merge: MergeOutcome
-  /** Others' saves that were merged in, newest first, a few of them. */
+  /** The most recent concurrent saves that were merged, newest first. */
   readonly cameIn: readonly NamedSave[]
-  /** The slug that was wanted, where another post has it. */
+  /** The requested slug, if another post already uses it. */
   readonly lostSlug?: string
 }
 
-/** A save elsewhere: display name, time, and what it changed in words, if known. */
+/** A concurrent save: the author's display name, the time, and a description of the changed fields if known. */
 export interface NamedSave {
   readonly who: string
   readonly savedAt: string
   readonly what: string
 }
 
-/** Few, because the address of the next page holds them. */
+/** Kept small, because the list is passed in the redirect URL. */
 const cameInMax = 5
 
 type Save = Pick<IncomingSave, 'by' | 'savedAt' | 'fields'>
@@ -47,7 +49,7 @@ export async function namedSaves(
   const some = saves.slice(0, cameInMax)
   const whose = await namesOf(visit, some)
   return some.map(({ by, savedAt, fields }) => ({
-    // Whoever writes on a phone, too.
+    // The user may also be editing on another device.
     who: by === signedIn.name ? speech.admin.saves.you : whose(by),
     savedAt,
     what: fieldsListed(speech, fields),
@@ -128,7 +130,7 @@ function Merged({ outcome, post }: NoticeProps): Child {
   )
 }
 
-/** The notice about others' saves while a text is being written. @param isMerged - false: there is a conflict. */
+/** The notice about saves that arrive while the user is editing. @param isMerged - false if they conflict. */
 export function CameInNow(props: {
   cameIn: readonly NamedSave[]
   isMerged: boolean
@@ -161,9 +163,9 @@ export interface SaveAnswer {
   /** Revision ids of the text as it was sent, before others' changes were merged in. */
   readonly own: string
   readonly typed: Typed
-  /** Turn the body that was sent into the one in `typed`. */
+  /** Patches that turn the submitted body into the one in `typed`. */
   readonly patches: readonly Patch[]
-  /** HTML by the id of the element that it goes into. */
+  /** HTML fragments, keyed by the id of the element to fill. */
   readonly parts: Readonly<Record<string, string>>
 }
 

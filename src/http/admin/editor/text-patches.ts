@@ -1,4 +1,4 @@
-/** Patches that make the merged text of the one that was sent: the editor's caret stays in place. */
+/** Computes patches from the submitted text to the merged one, so that the editor can preserve the caret position. */
 
 import { diffTokens, stepsMax, splitLines } from '../../../../buckets/text/hunks.ts'
 
@@ -22,7 +22,7 @@ export function patchesOf(before: string, after: string): readonly Patch[] {
   )
 }
 
-/** Without equal text at both ends, where the caret may be. Surrogate pairs are not split. */
+/** Removes the common prefix and suffix, which may contain the caret. Never splits a surrogate pair. */
 function trimmed(before: string, [from, to, text]: Patch): Patch {
   const most = Math.min(to - from, text.length)
   let head = 0

@@ -1,9 +1,9 @@
 /**
- * `POST /admin/posts/ID/together`: an open editor tells what was typed and where its caret is, and hears the same of the
- * others (`assets/editor/together.js`).
+ * `POST /admin/posts/ID/together`: an open editor sends its edits and caret position, and receives those of the other
+ * editors (`assets/editor/together.js`).
  *
- * Short requests, not a stream: each checks the session and the role, no proxy holds one back, and none keeps a server
- * from stopping or takes one of a browser's six connections.
+ * It polls instead of streaming: every request rechecks the session and role, proxies do not buffer it, and it neither
+ * delays shutdown nor occupies one of the browser's six connections.
  */
 
 import { loadCollaborationScript } from '../../files/assets.ts'
@@ -23,7 +23,7 @@ export async function meet(visit: AdminForm): Promise<Response> {
   const { post, offer, shared, others } = existing(
     await web.blog.together.meet(postIdOf(visit), report, (open) => demandPost(signedIn, open)),
   )
-  // The window remembers names.
+  // The client caches display names, so send only new ones.
   const named = (form.get('named') ?? '').split(' ')
   const unnamed = others.flatMap(({ account: by }) => (named.includes(by) ? [] : [{ by }]))
   const whose = await namesOf(visit, unnamed)

@@ -1,4 +1,4 @@
-/** Stores what is in the editor's form as an unsaved text of its writer. */
+/** Stores the content of the editor form as an autosave for its user. */
 
 import { normaliseText } from '../../../../buckets/post-fields.ts'
 import type { DraftVersion, PostView } from '../../../store/blog/blog.ts'
@@ -18,8 +18,8 @@ import {
 import { isHash } from '../../../kernel/ids.ts'
 
 /**
- * Form fields with ids of unsaved versions. `held`: those that this text replaces; `keeps`: those of them that stay in the
- * history; `version`: this text; `here`: what the window shows that asks.
+ * Form fields that hold autosave ids. `held`: the autosaves to replace; `keeps`: those of them to archive in the
+ * history; `version`: the new autosave; `here`: those that the requesting tab shows.
  */
 type VersionsField = 'held' | 'keeps' | 'version' | 'here'
 
@@ -27,7 +27,7 @@ export function readVersions(form: URLSearchParams, name: VersionsField): readon
   return (form.get(name) ?? '').split('.').filter(isHash)
 }
 
-/** Whether two forms have the same content, without the seconds of a date. */
+/** Whether two forms have the same content, ignoring the seconds of the date. */
 export function isSameText(a: Typed, b: Typed): boolean {
   const spaced = (text: string): string => normaliseText(text).trim()
   return namesIn(a, b).every(
@@ -36,15 +36,15 @@ export function isSameText(a: Typed, b: Typed): boolean {
   )
 }
 
-/** Whether the form has the stored content, or is empty where there is no post. */
+/** Whether the form matches the stored post or, for a new post, is empty. */
 export function isAsStored(typed: Typed, post: PostView | undefined): boolean {
   if (post !== undefined) return isSameText(typed, typedOf(post, typed.zone))
   return isSameText({ ...typed, author: '' }, emptyTyped)
 }
 
 /**
- * @param versions - the unsaved versions: a text that is among them is not stored again.
- * @returns the id of the unsaved version; undefined where there is nothing to store.
+ * @param versions - the existing autosaves. Content that equals one of them is not stored again.
+ * @returns the autosave's id, or undefined if there is nothing to store.
  */
 export async function keepTyped(
   visit: AdminForm,
@@ -63,7 +63,7 @@ export async function keepTyped(
   if (known !== undefined) return known.id
   const [id] = readVersions(form, 'version')
   const draft = await web.blog.drafts.save(postIdOf(visit), signedIn.name, {
-    // An unsaved version holds all fields, also an unchanged date.
+    // An autosave holds every field, including an unchanged date.
     fields: { ...inputOf(typed, kinds, post), publishedAt: momentTyped(typed) },
     basedOn: readBasis(form),
     replaces,

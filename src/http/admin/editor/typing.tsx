@@ -1,6 +1,6 @@
 /**
- * `POST /admin/posts/ID/typing`: sent by the editor's script while somebody writes. The text is stored as unsaved; the
- * answer holds what others have saved meanwhile, merged with it.
+ * `POST /admin/posts/ID/typing`: the autosave endpoint. The response contains any concurrent saves, merged with the
+ * submitted content.
  */
 
 import {
@@ -26,7 +26,7 @@ import { barProps, barParts } from './writing-bar.tsx'
 /** Saves that are searched for the names of authors whose changes were merged. */
 const savesNamed = 10
 
-/** The fields that a form would save over those it was based on. */
+/** Applies the form's values to their base revision. */
 function fieldsFrom(typed: Typed, base: PostFields, kinds: readonly ContentType[]): PostFields {
   const { publishedAt, ...input } = inputOf(typed, kinds, base)
   const date = publishedAt === undefined ? {} : { publishedAt: timeOr(publishedAt, base) }
@@ -46,9 +46,10 @@ const sideOf = (id: string, fields: PostFields): Side => ({
 })
 
 /**
- * @param typed - in the form now. @param base - what it was based on. @param stored - what is stored now.
- * @returns the new content of the form; fields that nobody else changed stay exactly as they were typed. Undefined where
- *   both changed the same: then the save will make a conflict.
+ * Three-way merge of the form's values and the stored post.
+ *
+ * @returns the new form values, or undefined on a conflict, which the next save will record. Fields that nobody else
+ *   changed stay exactly as entered.
  */
 function bringIn(
   typed: Typed,
@@ -68,9 +69,9 @@ function bringIn(
   return Object.fromEntries(texts) as Typed
 }
 
-/** The answer has what a save answers (`save-notice.tsx`) where others have saved; else only `parts`. */
+/** Has the fields of a save response if there were concurrent saves; otherwise only `parts`. */
 interface TypingAnswer extends Partial<SaveAnswer> {
-  /** The stored text. */
+  /** The stored post as form values. */
   readonly saved?: Typed
   readonly parts: SaveAnswer['parts']
 }
@@ -91,7 +92,7 @@ async function savesSince(
 
 async function newsFor(visit: AdminForm, post: PostView): Promise<TypingAnswer> {
   const [was, ...others] = readBasis(visit.form)
-  // Only a text based on one revision is merged here; else the next save does it.
+  // Merge here only if there is a single base revision. Otherwise the next save merges.
   if (was === undefined || others.length > 0 || was === post.revision) return { parts: {} }
   const base = await visit.web.blog.posts.revision(post.id, was).catch(ignoreUnsettled)
   if (base === undefined || post.isPending) return { parts: {} }
@@ -125,15 +126,15 @@ export async function keep(visit: AdminForm): Promise<Response> {
   demandWriter(visit)
   const post =
     readBasis(form).length === 0 ? await readOwnOrNew(visit, true) : (await readForSave(visit)).post
-  // The text of a closed window may be stored already.
+  // Content recovered from a closed tab may already be stored.
   const isLeft = form.has('left')
   const before = isLeft ? await readUnsaved(visit, post) : []
   await keepTyped(visit, post, before)
-  // A shared text brings in saves by itself.
+  // During collaboration, the shared document merges saves itself.
   const hasNoNews = post === undefined || form.has('shared')
   if (!isLeft) return c.json(hasNoNews ? { parts: {} } : await newsFor(visit, post))
   const [versions, older] = await Promise.all([readUnsaved(visit, post), readOlder(visit)])
-  // Without the text that the window shows itself.
+  // Exclude the version that the tab already shows.
   const here = readVersions(form, 'here')
   const props = {
     postId: postIdOf(visit),

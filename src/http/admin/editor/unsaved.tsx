@@ -1,6 +1,6 @@
 /**
- * Notices about unsaved texts of this post. The one typed last is in the form, with a button back to the saved text; where
- * the post was saved after it, it is offered instead. Older ones are in the history.
+ * Notices about a post's autosaves. The newest is loaded into the form, with a button to discard it. If the post was
+ * saved later, the autosave is only offered. Older autosaves are in the history.
  */
 
 import type { Child } from 'hono/jsx'
@@ -20,7 +20,7 @@ import { isAsStored } from './typed-kept.ts'
 import { Button } from '../common/field.tsx'
 import { oneLine } from '../../../kernel/text.ts'
 
-/** Newest first; without texts that are the same as the saved one. */
+/** Reads the autosaves that differ from the saved post, newest first. */
 export async function readUnsaved(
   visit: AdminVisit,
   post: PostView | undefined,
@@ -30,13 +30,12 @@ export async function readUnsaved(
   return (draft?.versions ?? []).filter(({ fields }) => !isAsStored(typedOf(fields), post))
 }
 
-/** Older unsaved texts, which were put away. */
 export async function readOlder(visit: AdminVisit): Promise<readonly DraftVersion[]> {
   const { drafts } = visit.web.blog
   return (await drafts.older(postIdOf(visit), visit.signedIn.name).catch(ignoreStoreError)) ?? []
 }
 
-/** The text for the form; undefined: the saved one, which is newer. */
+/** @returns the autosave to load into the form, or undefined if the saved post is newer. */
 export function newestText(
   [newest]: readonly DraftVersion[],
   post: PostView | undefined,
@@ -46,7 +45,7 @@ export function newestText(
   return isOfNow || newest.savedAt > post.savedAt ? newest : undefined
 }
 
-/** The fields as a save would leave them: without the status, which buttons change, and the seconds of a date. */
+/** The fields as a save would store them, ignoring the status, which buttons set, and the seconds of the date. */
 function asSaved(fields: PostFields, post: PostView): PostFields {
   const minute = (time: string | null): string | undefined => time?.slice(0, 16)
   const isSameDate = minute(fields.publishedAt) === minute(post.publishedAt)
@@ -54,7 +53,7 @@ function asSaved(fields: PostFields, post: PostView): PostFields {
   return { ...fields, status: post.status, publishedAt }
 }
 
-/** What a save of the unsaved text would change. */
+/** Shows how an autosave differs from the saved post. */
 export function WhatIsDifferent(props: {
   readonly version: DraftVersion
   readonly post: PostView | undefined
@@ -140,7 +139,7 @@ function Offered({ version, post }: { version: DraftVersion; post: PostView | un
   )
 }
 
-/** It stands in the editor's form, so that its buttons also send what was typed. */
+/** Rendered inside the editor form, so that its buttons also submit the current content. */
 export function Unsaved({ postId, versions, post, chosen, hasOlder }: UnsavedProps): Child {
   const [newest] = versions
   const shown = chosen ?? newest
@@ -164,10 +163,10 @@ export function Unsaved({ postId, versions, post, chosen, hasOlder }: UnsavedPro
   )
 }
 
-/** Unfinished texts that are offered when a new one is begun. */
+/** The number of unfinished posts listed above a new post. */
 const unfinishedOffered = 3
 
-/** What this person has begun and not published: it is listed above a new post. */
+/** A post that this user has started but not published. */
 export interface Unfinished {
   readonly postId: string
   readonly title: string
@@ -175,7 +174,7 @@ export interface Unfinished {
   readonly at: string
 }
 
-/** What an unsaved text is called: by its title, or by its first words. */
+/** Labels an autosave with its title or its first words. */
 export function draftName(
   { title, body }: Pick<PostFields, 'title' | 'body'>,
   { unsaved }: AdminWords,
@@ -184,7 +183,7 @@ export function draftName(
   return oneLine(title) || Array.from(words).slice(0, 60).join('') || unsaved.untitled
 }
 
-/** Unsaved texts and drafts, the last changed first. Left out where they cannot be read. */
+/** Reads autosaves and drafts, most recently changed first. Unreadable ones are omitted. */
 export async function readUnfinished({ web, signedIn, speech }: AdminVisit): Promise<Unfinished[]> {
   const { drafts, desk } = web.blog
   const limit = unfinishedOffered

@@ -1,4 +1,4 @@
-/** Reads what an open editor reports: that of `/admin`, and those of the Lab. */
+/** Parses the sync request of a collaborative editor, in `/admin` or in the Lab. */
 
 import { z } from 'zod'
 
@@ -30,7 +30,7 @@ export function readReport(form: URLSearchParams, account: string): EditorSyncRe
   const parsed = reportSchema.safeParse(Object.fromEntries(form))
   if (!parsed.success) {
     const field = parsed.error.issues[0]?.path.join('.') ?? ''
-    throw new WebError('BLOG_BAD_PARAMETER', `${field} is not as the editor sends it.`)
+    throw new WebError('BLOG_BAD_PARAMETER', `${field} is missing or invalid.`)
   }
   const { window, count, text, update, since, client, body, ...seen } = parsed.data
   const typed = update === undefined ? undefined : { update, since, client }

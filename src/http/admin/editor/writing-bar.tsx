@@ -1,4 +1,4 @@
-/** The bar above the text: the post's status, and buttons to save, publish or delete it. */
+/** The editor's toolbar: the post's status, and buttons to save, publish or delete it. */
 
 import type { Child } from 'hono/jsx'
 
@@ -42,7 +42,7 @@ function shownStatus(post: PostView | undefined, nowMs: number): Shelf | 'unknow
   return isPlaceholder && post.status === 'draft' ? 'unknown' : shelfOf(post, nowMs)
 }
 
-/** Buttons by status; `far`: those in the menu "More". */
+/** The buttons for each status. `overflow` buttons are in the "More" menu. */
 const acts: Readonly<
   Record<Shelf | 'unknown', { readonly near: readonly Act[]; readonly far: readonly Act[] }>
 > = {
@@ -64,7 +64,7 @@ function ActButton({ deed, name, look }: Act): Child {
 }
 
 export interface BarProps {
-  /** undefined: the post was never saved. */
+  /** Undefined if the post has never been saved. */
   readonly post: PostView | undefined
   readonly nowMs: number
   /** Preview link for people without an account; undefined where the post is published or deleted. */
@@ -72,7 +72,7 @@ export interface BarProps {
   readonly mayErase: boolean
   /** Other sites may show the post. */
   readonly isShared: boolean
-  /** undefined: it cannot be changed here. */
+  /** Undefined if the menu switch is not offered. */
   readonly isInMenu: boolean | undefined
 }
 
@@ -156,7 +156,7 @@ function Acts({ post, nowMs, link, mayErase, isShared }: BarProps): Child {
   )
 }
 
-/** The main button once more, for whoever has come to the last field. The script replaces it after a save. */
+/** Repeats the primary button below the last field. The script replaces it after a save. */
 export function LastAct({ post, nowMs }: BarProps): Child {
   const { deed, name } = acts[shownStatus(post, nowMs)].near.at(-1) ?? publish
   return <Button name="do" value={deed} id="do-last" label={useAdminWords().bar.acts[name]} />

@@ -1,9 +1,9 @@
 /**
- * `/admin/erasing`: removes a post, a comment or the data of a person for good.
+ * `/admin/erasing`: permanently removes a post, a comment or a person's data.
  *
- *     find ──▶ what would go, in numbers ──"erase" typed──▶ erased, and a line in the list
+ *     search ──▶ preview with counts ──type "erase"──▶ erased and logged
  *
- * The email address is only in the bodies of requests, so that it gets into no log and no history.
+ * Email addresses are sent only in request bodies, to keep them out of logs and browser history.
  */
 
 import type { Child } from 'hono/jsx'
@@ -36,7 +36,7 @@ const id = '([0-7][0-9A-HJKMNP-TV-Z]{25})'
 const commentLink = new RegExp(`(?:comment-|/comments/)${id}`, 'i')
 const postLink = new RegExp(`(?:^|/posts/|/preview/)${id}(?:$|[/?#])`, 'i')
 
-/** @param typed - a link, an id, an email address or a name. @returns undefined for the link of a post that is not there. */
+/** @param typed - a URL, id, email address or username. @returns undefined for the URL of an unknown post. */
 async function soughtBy(
   { posts }: Pick<Blog, 'posts'>,
   typed: string,
@@ -56,14 +56,14 @@ async function soughtBy(
 interface FormOutcome {
   readonly notice?: string
   readonly refusal?: string
-  /** What was typed to find something. */
+  /** The submitted search text. */
   readonly typed?: string
   readonly found?: ErasurePreview
-  /** The confirmation was not typed, or not right. */
+  /** Whether the confirmation word was missing or wrong. */
   readonly isUnconfirmed?: boolean
 }
 
-/** Whether the word was typed without which nothing is erased: that of the page, or the English one. */
+/** Accepts the confirmation word in the page's language or in English. */
 function isConfirmed(typed: string, { admin, language }: AdminSpeech): boolean {
   const asked = [admin.erasing.word, english.admin.erasing.word]
   return asked.includes(typed.toLocaleLowerCase(language))
@@ -127,7 +127,7 @@ function Confirm({
         })}
       </p>
       {postsLeft === 0 ? null : (
-        // A form of its own: Enter in the field below must not press this button.
+        // A separate form, so that Enter in the field below does not activate this button.
         <form method="post" action={erasingPath}>
           {target}
           <p>
@@ -215,7 +215,7 @@ async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promise<Respo
   )
   const title = speech.admin.menu.erasing.label
   const answer = await adminPage(visit, { title, status: isRefused ? refusedAs : 200, children })
-  // Whoever waits for the end sees how far it is.
+  // Refresh the page to show progress while the erasure runs.
   const isAwaited = running.some(({ id, hasFailed }) => id === c.req.query('done') && !hasFailed)
   if (isAwaited) answer.headers.set('refresh', '2')
   return answer
@@ -224,7 +224,7 @@ async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promise<Respo
 const isKind = (text: string): text is ErasureTarget['kind'] =>
   ['post', 'comment', 'person'].includes(text)
 
-/** The editor and the moderators' queue lead here with an id. */
+/** The editor and the moderation queue link here with an id. */
 export function open(visit: AdminVisit): Promise<Response> {
   for (const kind of ['post', 'comment'] as const) {
     const id = visit.c.req.query(kind)

@@ -1,6 +1,5 @@
 /**
- * `/admin/import`: takes the export of another blog, and shows how far its import is and what it said; `/admin/export` gives
- * the whole blog as a file.
+ * `/admin/import` accepts another blog's export and shows progress and the report. `/admin/export` downloads this blog.
  */
 
 import { ReadableStream } from 'node:stream/web'
@@ -25,7 +24,7 @@ import { openSentFile } from './sent-file.ts'
 import { Confirm, EarlierImports, Undone } from './undoing.tsx'
 import type { Reason } from '../../../kernel/faults.ts'
 
-/** Programs, and where each gives out its file. */
+/** The platforms for which the page explains how to export. */
 const sources = {
   wordpress: 'WordPress',
   blogger: 'Blogger',
@@ -56,7 +55,7 @@ function Form({ encodings }: { readonly encodings: readonly string[] }): Child {
       <p class="hint" id="file-hint">
         {words.what}
       </p>
-      {/* Before the file: the server reads them while the file is still on its way. */}
+      {/* These fields precede the file, because the server needs them while the upload is still streaming. */}
       <label class="tick">
         <input type="checkbox" name="fetch" value="yes" checked /> {words.pictures}
       </label>
@@ -93,7 +92,7 @@ function Form({ encodings }: { readonly encodings: readonly string[] }): Child {
   )
 }
 
-/** An export of Ringpost also brings settings and subscribers, which only the report counts. */
+/** A Ringpost export also contains settings and subscribers, which only the report counts. */
 const isMoreThanPosts = (results: readonly ImportResult[]): boolean =>
   results.length === 0 || results.some(({ brings }) => brings === 'blog')
 
@@ -126,7 +125,7 @@ function State({ last }: { last: ImportState }): Child {
   )
 }
 
-/** `120 of 500 posts`. In components only. */
+/** Formats progress as `120 of 500 posts`. Must be called during rendering. */
 function amountWords({ done, total, what }: NonNullable<ImportState['progress']>): string {
   const speech = useSpeech()
   const { amounts, amountsOf } = useAdminWords().importing
@@ -256,7 +255,7 @@ export async function show(visit: AdminVisit, refused?: Reason, status = 200): P
   })
 }
 
-/** A later import of the same file changes only what differs: sent twice, nothing is there twice. */
+/** Idempotent: importing the same file again changes only what differs. */
 export async function take(visit: AdminVisit): Promise<Response> {
   const { web, c } = visit
   try {

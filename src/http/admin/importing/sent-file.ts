@@ -11,7 +11,7 @@ import {
 import { WebError } from '../../request/problem.ts'
 
 export interface ArrivingFile {
-  /** Empty: no file was chosen. */
+  /** Empty if no file was selected. */
   readonly name: string
   readonly bytes: AsyncIterable<Uint8Array>
 }
@@ -19,7 +19,7 @@ export interface ArrivingFile {
 export interface ArrivingForm extends ArrivingFile {
   /** The fields before the first file. */
   readonly fields: ReadonlyMap<string, string>
-  /** The files behind the first, each once the one before it has been read. */
+  /** The remaining files. Each becomes available after the previous one has been read. */
   readonly others: AsyncIterable<ArrivingFile>
 }
 

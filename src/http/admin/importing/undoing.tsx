@@ -1,4 +1,4 @@
-/** Taking an import back: the earlier imports, what it would do to their posts, and what it has done. */
+/** Components for undoing an import: the list of earlier imports, the preview and the result. */
 
 import type { Child } from 'hono/jsx'
 
@@ -10,7 +10,7 @@ import { editorPath, importPath } from '../common/addresses.ts'
 import { Button } from '../common/field.tsx'
 import { SavedAt } from '../common/parts.tsx'
 
-/** `undo`: the id of an import, to see what taking it back would do. `confirm`: the dry run that is to be done now. */
+/** Accepts `undo` with an import id to preview undoing it, or `confirm` with the id of a dry run to execute it. */
 export const nextStepPath: string = `${importPath}/next`
 
 export function EarlierImports({ imports }: { imports: readonly LoggedImport[] }): Child {
@@ -36,7 +36,7 @@ export function EarlierImports({ imports }: { imports: readonly LoggedImport[] }
   )
 }
 
-/** Below a dry run. */
+/** The button that executes a dry run. */
 export function Confirm({ last, label }: { last: ImportState; label: string }): Child {
   return (
     <form method="post" action={nextStepPath}>

@@ -1,4 +1,4 @@
-/** `/admin/kinds`: kinds of posts with fields of their own, such as recipes. */
+/** `/admin/kinds`: manages content types, which are post types with custom fields, such as recipes. */
 
 import type { Child } from 'hono/jsx'
 
@@ -23,10 +23,10 @@ import { isDeepStrictEqual } from 'node:util'
 import { upperFirst } from '../../../kernel/text.ts'
 
 export const path = '/admin/kinds'
-/** Empty rows below the fields that there are. */
+/** The number of empty rows for new fields. */
 const rowsToAdd = 3
 
-/** @param was - the kind as it was shown before `typed`, as JSON. */
+/** @param was - the content type as the form first showed it, as JSON. */
 export async function show(
   visit: AdminVisit,
   refusal?: string,
@@ -193,7 +193,7 @@ function FieldRow({ row, index }: { row: Row; index: number }): Child {
   )
 }
 
-/** What posts name the kind by; empty for a title without Latin letters. */
+/** Derives the content type's identifier. It is empty for a title without Latin letters. */
 function nameFromTitle(title: string): string {
   const letters = slugify(title).replace(/[^a-z0-9-]/g, '')
   return letters.replace(/^[^a-z]+/, '').slice(0, 40)
@@ -205,7 +205,7 @@ function numberedName(kinds: readonly ContentType[]): string {
   return `kind-${number}`
 }
 
-/** What a button asks for; undefined: there is no such kind any more. */
+/** @returns the requested change, or undefined if the content type no longer exists. */
 function changeOf(
   { form, speech }: AdminForm,
   kinds: readonly ContentType[],
@@ -241,12 +241,12 @@ export async function act(visit: AdminForm): Promise<Response> {
   return c.redirect(`${path}?kind=${encodeURIComponent(name)}&done=saved`, 303)
 }
 
-/* Turns a kind into the rows of its form, and back: `title-0`, `use-0`, `field-0`, then `title-1`, and so on. */
+/* Conversion between a content type and its form rows: `title-0`, `use-0`, `field-0`, then `title-1`, and so on. */
 
-/** What people choose from. A choice of words is made in its JSON Schema, by the API. */
+/** The input types that the form offers. Enumerations can be defined only in JSON Schema, through the API. */
 const uses = ['line', 'lines', 'number', 'tick', 'date', 'time', 'address'] as const
 
-/** @param perLine - what the editor says below a list. */
+/** @param perLine - the hint that the editor shows for list fields. */
 const schemasOf = (perLine: string): Readonly<Record<(typeof uses)[number], ContentTypeField>> => ({
   line: { type: 'string' },
   lines: { type: 'array', description: perLine },
@@ -258,7 +258,7 @@ const schemasOf = (perLine: string): Readonly<Record<(typeof uses)[number], Cont
 })
 
 interface Row {
-  /** Its name in the store; empty: it is new. */
+  /** The stored field name, or empty for a new field. */
   readonly name: string
   readonly title: string
   readonly use: FieldInputType
@@ -272,13 +272,13 @@ function rowsOf({ schema }: ContentType): readonly Row[] {
   }))
 }
 
-/** The kind with what was changed in the form: what others have changed since it was shown stays. */
+/** Applies only the form's changes, preserving concurrent changes by others. */
 function kindTyped(
   form: URLSearchParams,
   now: ContentTypeSchema,
   words: Pick<AdminWords['starters'], 'perLine'>,
 ): ContentTypeSchema {
-  // `was` holds the kind as the form was shown with it.
+  // `was` holds the schema that the form was rendered from.
   const shown = contentTypeSchema.safeParse(tryParseJson(form.get('was') ?? '')).data ?? now
   const typed = allTyped(form, shown, words)
   const chosen = <T,>(ofNow: T, ofShown: T, ofTyped: T): T =>
@@ -298,7 +298,7 @@ function kindTyped(
   }
 }
 
-/** @param before - what the form does not ask for stays. */
+/** @param before - supplies the properties that the form has no inputs for. */
 function allTyped(
   form: URLSearchParams,
   before: ContentTypeSchema,

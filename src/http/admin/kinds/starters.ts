@@ -1,6 +1,6 @@
 /**
- * Kinds to begin with. The fields have their names at schema.org, so that search engines know them. Their titles are in the
- * language of whoever takes a kind, and stay so.
+ * Built-in content types. Fields use schema.org names, which search engines recognise. Labels are stored in the
+ * language of the user who adds the type.
  */
 
 import type { ContentType, ContentTypeField } from '../../../../buckets/sites/content-types.ts'
@@ -17,7 +17,7 @@ const lines = (title: string, perLine: string): ContentTypeField => ({
   description: perLine,
   items: { type: 'string' },
 })
-/** @param choices - what schema.org calls each → its words. */
+/** @param choices - labels keyed by schema.org value. */
 const choice = (title: string, choices: Readonly<Record<string, string>>): ContentTypeField => ({
   type: 'string',
   title,

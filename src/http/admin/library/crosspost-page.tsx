@@ -1,4 +1,4 @@
-/** `/admin/library/ID`: a post of another site that this one shows, with a title, summary and tags of its own. */
+/** `/admin/library/ID`: edits the local title, summary and tags of a post crossposted from another site. */
 
 import type { Child } from 'hono/jsx'
 

@@ -1,8 +1,8 @@
 /**
- * `/admin/library`: finds posts of the server's other sites, and shows them here.
+ * `/admin/library`: finds posts on the server's other sites and crossposts them.
  *
- *     GET             the newest ones; ?site=NAME of one site; ?find=… with these words, or at this address
- *     POST ─303─▶ the same place, with what was taken
+ *     GET    the newest posts; ?site=NAME filters by site, ?find=… searches by text or URL
+ *     POST   creates a crosspost ─303─▶ the same page, with a notice
  */
 
 import type { Child } from 'hono/jsx'
@@ -32,15 +32,15 @@ import {
   otherSites,
 } from './other-sites.ts'
 
-/** The library shows the newest posts of so many sites, unless one is chosen. */
+/** The maximum number of sites whose posts are listed when no site is selected. */
 const librarySites = 50
 
-/** Follows from the home of the post: whoever takes it on the other side of a broken network writes the same post. */
+/** Derived from the original post, so that both sides of a partition create the same crosspost. */
 function crosspostId(here: Pick<Blog, 'site'>, home: Pick<Crosspost, 'site' | 'post'>): string {
   return derivedId(here.site, 'carries', home.site, home.post)
 }
 
-/** @throws WebError BLOG_NOT_FOUND: it is not published there, or this person has no role there. */
+/** @throws WebError BLOG_NOT_FOUND if the original is not published, or the user has no role on its site. */
 async function takePost(
   visit: AdminVisit,
   home: Pick<Crosspost, 'site' | 'post'>,
@@ -52,7 +52,7 @@ async function takePost(
   const { posts } = web.blog
   const id = crosspostId(web.blog, home)
   const by = signedIn.name
-  // Where nodes are away, the new post is merged with one that they may have.
+  // If unreachable nodes already hold this crosspost, the two are merged later.
   const before = await posts.read(id).catch(ignoreUnsettled)
   if (before === undefined) {
     try {
@@ -67,7 +67,7 @@ async function takePost(
   return id
 }
 
-/** The same on both sides of a broken network, so that the two are merged without a conflict. */
+/** Deterministic, so that crossposts created on both sides of a partition merge without a conflict. */
 function inputFor(site: string, home: PostView): PostInput {
   const { id, title, slug, tags, tagNames = [], author, publishedAt } = home
   const carries = { site, post: id, title }
@@ -76,13 +76,13 @@ function inputFor(site: string, home: PostView): PostInput {
 }
 
 interface ListedOffer extends Offer {
-  /** Id of the post by which this site shows it; undefined: it does not. */
+  /** The id of the local crosspost, if there is one. */
   readonly shownAs: string | undefined
 }
 
 const hostOf = ({ url }: OtherSite): string => new URL(url).host
 
-/** @param props.site - name of the only one that is looked at. */
+/** @param props.site - the name of the selected site. */
 function Find(props: {
   sites: readonly OtherSite[]
   site: string | undefined
@@ -164,7 +164,7 @@ function Offers({
   )
 }
 
-/** @returns a sentence where nothing can be looked for. */
+/** @returns the results, or an error message. */
 async function search(
   visit: AdminVisit,
   sites: readonly OtherSite[],
@@ -225,14 +225,14 @@ export async function show(visit: AdminVisit): Promise<Response> {
   })
 }
 
-/** Adds to each offer the post with which this site shows it already. */
+/** Adds the id of the existing crosspost to each result. */
 function withCrossposts(
   { web }: AdminVisit,
   offers: readonly Offer[],
 ): Promise<readonly ListedOffer[]> {
   return mapConcurrent(offers, limits.storeConcurrency, async (offer) => {
     const id = crosspostId(web.blog, { site: offer.site.name, post: offer.post.id })
-    // Taking it twice is no harm.
+    // A failed read is harmless, because crossposting is idempotent.
     const crosspost = await web.blog.posts.read(id).catch(() => undefined)
     return { ...offer, shownAs: crosspost?.status === 'published' ? id : undefined }
   })

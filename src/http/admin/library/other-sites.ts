@@ -1,4 +1,4 @@
-/** What somebody may take from the server's other sites: published posts, where their account has a role, too. */
+/** Finds the posts that a user may crosspost: published posts on other sites where that user also has a role. */
 
 import { z } from 'zod'
 
@@ -12,13 +12,13 @@ import { answerAt } from '../../page-data/related-posts.ts'
 import { fill } from '../../words/words.ts'
 import type { AdminVisit } from '../common/admin-page.tsx'
 
-/** A post at its home. */
+/** A post on its original site. */
 export interface Offer {
   readonly site: OtherSite
   readonly post: Pick<PostEntry, 'id' | 'slug' | 'kind' | 'title' | 'summary' | 'publishedAt'>
 }
 
-/** The others of the server, by name; none where there is one site. */
+/** The server's other sites, sorted by name. */
 export function otherSites({ web }: Pick<AdminVisit, 'web'>): readonly OtherSite[] {
   const all = web.library?.sites() ?? []
   return all.filter(({ name }) => name !== web.blog.site)
@@ -45,7 +45,7 @@ export async function allowedSites({ web, signedIn }: AdminVisit): Promise<reado
   return sites.filter(({ name }) => name !== web.blog.site)
 }
 
-/** The newest posts of these sites that are at home there. @param before - ISO 8601. */
+/** Lists the newest original posts of these sites. @param before - ISO 8601. */
 export async function newestOf(
   { web: { library } }: AdminVisit,
   sites: readonly OtherSite[],
@@ -64,7 +64,7 @@ export async function newestOf(
 
 const foundSchema = z.object({ posts: z.array(z.object({ id: z.string() })) })
 
-/** The posts with these words, the best of each site first. @returns a sentence where a site cannot say. */
+/** Searches the sites and interleaves their results by rank. @returns an error message if a site cannot be searched. */
 export async function findWords(
   { web: { library, clock }, speech }: AdminVisit,
   sites: readonly OtherSite[],
@@ -93,7 +93,7 @@ export async function findWords(
   return places.flatMap((place) => found.flatMap((posts) => posts[place] ?? []))
 }
 
-/** The post at an address, as somebody copied it from their browser. @returns a sentence where there is none to take. */
+/** Finds the post at a pasted URL. @returns an error message if there is no post to crosspost. */
 export async function findByAddress(visit: AdminVisit, address: string): Promise<Offer | string> {
   const phrases = visit.speech.admin.library
   const url = parseUrl(address.includes('://') ? address : `https://${address}`)
@@ -108,7 +108,7 @@ export async function findByAddress(visit: AdminVisit, address: string): Promise
   return post.carries === undefined ? offerOf(site, post) : findHome(visit, post.carries)
 }
 
-/** A site that crossposts does not give it away: its home does. */
+/** Follows a crosspost to its original, because only originals can be crossposted. */
 async function findHome(
   visit: AdminVisit,
   { site: name, post: id }: Crosspost,

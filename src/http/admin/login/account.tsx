@@ -1,4 +1,4 @@
-/** `/admin/account`: one's own profile, password, passkeys and sessions. */
+/** `/admin/account`: the user's profile, password, passkeys and sessions. */
 
 import type { Child } from 'hono/jsx'
 
@@ -32,7 +32,7 @@ interface RefusedForm extends Objections {
   readonly typed?: Readonly<Record<'displayName' | 'email' | 'url', string>>
 }
 
-/** What a form before has done, by `?done=`. */
+/** The success message selected by `?done=`. */
 function doneWords({ c, speech }: AdminVisit): string | undefined {
   const {
     profileDone: profile,
@@ -48,7 +48,7 @@ export async function show(visit: AdminVisit, refused: RefusedForm = {}): Promis
   const { web, signedIn, speech } = visit
   const { account } = signedIn
   const { errors = new Map<string, string>(), typed, status = 200 } = refused
-  // Without them the rest of the page is still useful.
+  // The rest of the page is still useful if these reads fail.
   const [sessions, passkeys] = await Promise.all([
     web.blog.sessions.list(account).catch(() => undefined),
     web.blog.passkeys.of(account.name).catch(() => undefined),
@@ -167,7 +167,7 @@ export async function saveProfile(visit: AdminForm): Promise<Response> {
   const typed = { displayName: field('displayName'), email: field('email'), url: field('url') }
   const { email, ...others } = typed
   const isNewEmail = email !== signedIn.account.email
-  // Whoever has the address can set the password.
+  // Changing the email address requires the password, because the address can be used to reset it.
   const objections = isNewEmail ? await objectToPassword(visit, 'current') : undefined
   // defence: password-before-an-email
   if (objections !== undefined) return show(visit, { ...objections, typed })
@@ -192,7 +192,7 @@ export async function changePassword(visit: AdminForm): Promise<Response> {
   try {
     const account = await authors.setPassword(signedIn.name, password, signedIn.name)
     if (account === undefined) return await show(visit, objection('old', words.gone))
-    // All sessions have ended with the old password: this browser goes on with a new one.
+    // Changing the password revokes all sessions, so start a new one for this browser.
     return await enter(visit, account, { next: `${accountPath}?done=password` })
   } catch (error) {
     return show(visit, { errors: faultsOf(error, visit.speech), status: 422 })
@@ -211,7 +211,7 @@ export async function endSessions({ web, c, signedIn, form }: AdminForm): Promis
 
 export const passkeysPath = '/admin/account/passkeys'
 
-/** @param props.isOffered - browsers can make one at the blog's address. */
+/** @param props.isOffered - whether browsers support passkeys at the blog's URL. */
 function PasskeyList(props: {
   passkeys: readonly Passkey[]
   isOffered: boolean
@@ -264,7 +264,10 @@ function PasskeyRow({ id, agent, addedAtMs, usedAtMs }: Passkey): Child {
   )
 }
 
-/** Adding takes two requests: the password is answered by a challenge, and the browser's answer to that is stored. */
+/**
+ * Adding a passkey takes two requests: the first exchanges the password for a challenge, the second stores the
+ * credential.
+ */
 export async function changePasskeys(visit: AdminForm): Promise<Response> {
   const { web, c, signedIn, form, speech } = visit
   const { passkeys } = web.blog
@@ -303,12 +306,12 @@ function objection(field: string, why: string, status = 422): Objections {
   return { errors: new Map([[field, why]]), status }
 }
 
-/** The password is typed again before a way into the account is changed. @returns undefined where `field` has the right one. */
+/** Reauthenticates the user before credentials change. @returns undefined if `field` holds the correct password. */
 async function objectToPassword(visit: AdminForm, field: string): Promise<Objections | undefined> {
   const { web, signedIn, form, speech, logins } = visit
   const words = speech.admin.account
 
-  // Limited as at the login page: somebody else may sit at this computer.
+  // Rate-limited like the login page, because someone else may be using this computer.
   const attempt = { addressGroup: '', name: signedIn.name, device: `session ${signedIn.sessionId}` }
   const wait = logins.take(attempt)
   // defence: tries-of-an-old-password

@@ -1,4 +1,4 @@
-/** What a session or a passkey is called in a list. */
+/** Derives a label for a session or passkey from its user agent. */
 
 import { english, fill, type AdminWords } from '../../words/words.ts'
 
@@ -21,7 +21,7 @@ const systems: readonly (readonly [RegExp, string])[] = [
   [/\bLinux\b/, 'Linux'],
 ]
 
-/** Names a browser: `Firefox on Linux`. @param agent - of the header `User-Agent`. */
+/** @param agent - the `User-Agent` header. @returns a label such as `Firefox on Linux`. */
 export function browserName(
   agent: string,
   words: AdminWords['account'] = english.admin.account,

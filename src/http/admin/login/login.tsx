@@ -1,4 +1,6 @@
-/** Signing in and out. Nobody learns which accounts exist: a wrong name and a wrong password get the same answer. */
+/**
+ * Sign-in and sign-out. An unknown username and a wrong password get the same response, to prevent account enumeration.
+ */
 
 import type { Context } from 'hono'
 import type { Child } from 'hono/jsx'
@@ -29,7 +31,7 @@ import { hasPasskeys, requestOptions, verifyAssertion } from '../passkeys/webaut
 
 export const forgottenPath = '/admin/forgotten'
 
-/** A browser that signed in is known again for this long. */
+/** The lifetime of the device cookie. */
 const knownDeviceMs = 31_536_000_000
 
 /**
@@ -41,7 +43,7 @@ const knownDeviceMs = 31_536_000_000
 const deviceCookieName = 'ringpost_known'
 const devicePurpose = 'device of'
 
-/** @returns the device, where `account` has signed in on it. */
+/** @returns the device id if `account` has signed in from this browser before. */
 function knownDevice(headers: Headers, account: string, secret: string): string | undefined {
   const value = readCookie(headers.get('cookie'), deviceCookieName) ?? ''
   const [, device = '', signature = ''] = /^([\w-]{22})\.([\w-]{27})$/.exec(value) ?? []
@@ -124,7 +126,7 @@ function loginPage(guest: Guest, form: LoginForm): Promise<Response> {
   })
 }
 
-/** Who sets a new password where no letter comes. */
+/** Explains how to reset a password without email. */
 export function WithoutMail({ web }: { web: Web }): Child {
   const site = web.isFurtherSite ? ' --site SITE' : ''
   const command = <code>ringpost author password NAME{site}</code>
@@ -136,7 +138,7 @@ export async function showLogin(guest: Guest): Promise<Response> {
   const next = safeNext(c.req.query('next'))
   const notices: Readonly<Record<string, string>> = speech.admin.login.notices
   const notice = notices[c.req.query('signed') ?? '']
-  // While the store is away the form is shown: signing in will say what is wrong.
+  // Show the form even if the store is unavailable. Submitting it will report the error.
   const signedIn = await readSession(web, c.req.raw.headers).catch(() => undefined)
   if (signedIn !== undefined && notice === undefined) return c.redirect(next, 303)
   return loginPage(guest, { next, notice })
@@ -175,8 +177,8 @@ export async function signIn(guest: Guest): Promise<Response> {
   try {
     const account = await web.blog.authors.verify(typed, form.get('password') ?? '')
     if (account === undefined) {
-      web.log.write('info', 'a login was refused', { address: attempt.addressGroup })
-      // No account can be called so, whichever there are.
+      web.log.write('info', 'login failed', { address: attempt.addressGroup })
+      // Saying that a username is syntactically invalid reveals nothing about existing accounts.
       const isImpossible = attempt.name === '' && typed.trim() !== ''
       const error = isImpossible ? words.noName : words.wrong
       return await loginPage(guest, { ...again, error, status: 401 })
@@ -190,7 +192,7 @@ export async function signIn(guest: Guest): Promise<Response> {
   }
 }
 
-/** A signature cannot be guessed, so nobody's guesses at a password keep it out. */
+/** Signatures cannot be guessed, so the password rate limit does not apply. */
 async function signInByPasskey(
   guest: Guest,
   credential: string,
@@ -218,7 +220,7 @@ function awayPage(guest: Guest, again: LoginForm, cause: unknown): Promise<Respo
   return loginPage(guest, { ...again, error, status: 503 })
 }
 
-/** The origin of the page, where it is a plain http address of another machine; else undefined. */
+/** Returns the request's origin if it is plain HTTP and not a loopback host. */
 function openLine(c: Context<Env>): string | undefined {
   const origin = c.req.header('origin') ?? ''
   const url = parseUrl(origin)
@@ -228,7 +230,7 @@ function openLine(c: Context<Env>): string | undefined {
   return protocol === 'http:' && !isOwn ? origin : undefined
 }
 
-/** For a plain http address: browsers keep no `Secure` cookie there, so signing in cannot work. */
+/** Explains that sign-in cannot work over plain HTTP, where browsers discard `Secure` cookies. */
 function elsewherePage(guest: Guest, here: string): Promise<Response> {
   const { web, speech } = guest
   const there = web.links.absolute('/admin/login')
@@ -246,9 +248,9 @@ function elsewherePage(guest: Guest, here: string): Promise<Response> {
 }
 
 /**
- * Starts a new session and ends the one whose cookie came along: it may have been planted by somebody else.
+ * Starts a new session and revokes the request's existing one, to prevent session fixation.
  *
- * @returns a redirect to `next` with the cookies; or a page that says at which address signing in works.
+ * @returns a redirect to `next` that sets the cookies, or a page with the HTTPS URL at which to sign in.
  */
 export async function enter(
   guest: Guest,
@@ -264,10 +266,10 @@ export async function enter(
   // defence: end-of-old-session
   if (before !== undefined) {
     await web.blog.sessions.end(before.name, before.sessionId).catch((error: unknown) => {
-      web.log.write('warn', 'a replaced session could not be ended', { error: String(error) })
+      web.log.write('warn', 'failed to revoke the replaced session', { error: String(error) })
     })
   }
-  web.log.write('info', 'somebody signed in', { name: account.name })
+  web.log.write('info', 'user signed in', { name: account.name })
   // defence: new-session
   setSessionCookie(c, token, web.links.isHttps)
   rememberDevice(guest, account.name, to.device ?? hashTag(`device ${token}`))

@@ -1,4 +1,4 @@
-/** `/admin/setup?token=`: the first account of a fresh blog, and its title. */
+/** `/admin/setup?token=`: creates the first account of a new blog and sets its title. */
 
 import type { Context } from 'hono'
 
@@ -55,7 +55,7 @@ interface Typed extends TypedNames {
   readonly zone: string
 }
 
-/** The link also ends when the first account is made at the terminal. */
+/** The link also becomes invalid when the first account is created with the CLI. */
 async function stateNow(web: Web, token: string): Promise<Closed | 'open'> {
   const { setup } = web.config
   if (setup === undefined) return 'none'
@@ -98,7 +98,7 @@ export async function showSetup(guest: Guest): Promise<Response> {
   })
 }
 
-/** The usual language that the browser likes best: `ar-EG,ar;q=0.9` → `ar`. */
+/** Picks the browser's most preferred common language: `ar-EG,ar;q=0.9` → `ar`. */
 function languageOf(c: Context<Env>): string {
   const liked = likedLanguages(c.req.header('accept-language'))
   const tags = liked.flatMap((tag) => [tag, tag.replace(/-.*/, '')])
@@ -143,7 +143,7 @@ function setupPage(guest: Guest, typed: Typed, wrong: Objections = {}): Promise<
           capitals="words"
           isRequired
         />
-        <AccountField typed={typed} errors={errors} isKept />
+        <AccountField typed={typed} errors={errors} isAlwaysRendered />
         <NewPassword label={words.password} errors={errors} />
         <Submit label={words.start} />
       </form>
@@ -182,7 +182,9 @@ export async function takeSetup(guest: Guest): Promise<Response> {
   }
 }
 
-/** All faults at once, because passwords must be typed again each time. @throws InvalidInputError */
+/**
+ * Reports all errors together, because the passwords must be re-entered after each attempt. @throws InvalidInputError
+ */
 function checkAll(typed: Typed, password: string, again: string): void {
   const issues = new Issues()
   if (typed.title === '') issues.add('title', reason('empty'))
@@ -192,10 +194,10 @@ function checkAll(typed: Typed, password: string, again: string): void {
   issues.throwIfAny()
 }
 
-/** The title first: after a failure the form can be sent again, but an account can be made only once. */
+/** Saves the settings first: that step can be retried, whereas the account can be created only once. */
 async function makeFirst(web: Web, typed: Typed, password: string): Promise<AuthorView> {
   const { title, language } = typed
-  // Ours says nothing about their blog.
+  // Clear the default tagline, which does not describe the user's blog.
   const isOurs = (await web.blog.settings()).tagline === defaultTagline
   await web.blog.changeSettings(
     { title, ...(language === '' ? {} : { language }), ...(isOurs ? { tagline: '' } : {}) },
@@ -208,7 +210,7 @@ async function makeFirst(web: Web, typed: Typed, password: string): Promise<Auth
   return web.blog.authors.add({ ...newAccount(typed), password, role: 'admin' }, systemActors.setUp)
 }
 
-/** Where no session can be started now, the account can sign in later. */
+/** Signs the user in, or redirects to the login page if the session cannot be stored. */
 async function welcome(guest: Guest, account: AuthorView): Promise<Response> {
   const { web, c } = guest
   try {

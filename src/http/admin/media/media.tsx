@@ -1,4 +1,4 @@
-/** The route of the media library, which takes files from its form, or one by one from our scripts. */
+/** `/admin/media`: the media library. It accepts uploads from its form, or one file at a time from our scripts. */
 
 import type { Child } from 'hono/jsx'
 
@@ -18,7 +18,7 @@ import { type Names, namesOf } from '../common/names.ts'
 
 /** Files on a page of the media library. */
 export const mediaPageFiles = 24
-/** Files that are named after an upload of many. */
+/** The maximum number of files listed in the notice after an upload. */
 const mediaAddedShown = 20
 
 export const path = '/admin/media'
@@ -33,7 +33,7 @@ interface Refused {
 }
 
 interface FormOutcome {
-  /** Hashes of files that were taken just now. */
+  /** Hashes of the files that were just uploaded. */
   readonly added?: readonly string[]
   readonly refused?: readonly Refused[]
   readonly status?: number
@@ -205,14 +205,14 @@ function FileCard({ file, names }: { file: MediaFile; names: Names }): Child {
   )
 }
 
-/** Where it cannot be made smaller, the address leads to the whole picture. */
+/** Falls back to the original image if it cannot be scaled down. */
 function thumbnailPath(file: MediaFile): string {
   const address = mediaPath(file)
   const isLarge = file.byteLength >= limits.scaledBytesMin
   return isLarge && isPhoto(file.contentType) ? smallerPath(address, 480) : address
 }
 
-/** A picture with a place for its description, a film or a sound with its player; any other file as a link. */
+/** Builds the markup that embeds a file: an image with placeholder alt text, a video or audio player, or a link. */
 function markdownOf(file: MediaFile, description: string): string {
   const address = mediaPath(file)
   const [kind] = file.contentType.split('/')

@@ -1,11 +1,11 @@
 /**
- * `/admin/posts/ID/conflicts`: where two people changed the same words, somebody decides.
+ * `/admin/posts/ID/conflicts`: lets a user resolve edit conflicts.
  *
- *     GET   every open conflict with its texts
- *     POST  one save that makes the text so and ends what was decided ─303─▶ what is left
+ *     GET   every open conflict, with both versions
+ *     POST  applies the choices in one save ─303─▶ the remaining conflicts
  *
- * Invariant: a choice changes the current text, and only where its lines are still as the page showed them. What could not
- * be saved is shown again with all that was typed.
+ * Invariant: a choice changes the current body only if its lines are still as the page showed them. Input that could
+ * not be saved is shown again.
  */
 
 import type { Child } from 'hono/jsx'
@@ -67,7 +67,14 @@ export async function show(
   const settled = Number.isInteger(count) && count > 0 ? count : 0
   const { kinds } = await visit.web.frames.settings()
   const kind = kinds.find(({ name }) => name === post.type)
-  const props = { post, conflicts, choices, settled, kind, whose: await namesOf(visit, saves) }
+  const props = {
+    post,
+    conflicts,
+    choices,
+    settled,
+    kind,
+    displayNameOf: await namesOf(visit, saves),
+  }
   const { speech } = visit
   const words = speech.admin.conflicts
   return adminPage(visit, {
@@ -125,7 +132,7 @@ export async function decide(visit: AdminForm): Promise<Response> {
   return show(visit, left)
 }
 
-/** `/admin/conflicts` is a short address for a filter of the list of posts. */
+/** `/admin/conflicts` is a shortcut to the post list, filtered by conflicts. */
 export function listAll({ c }: AdminVisit): Promise<Response> {
   return Promise.resolve(c.redirect(`${postsPath}?shelf=conflict`, 303))
 }
@@ -133,16 +140,16 @@ export function listAll({ c }: AdminVisit): Promise<Response> {
 interface ConflictPageProps {
   readonly post: PostView
   readonly conflicts: readonly ConflictView[]
-  /** What was chosen, where the form is shown again. */
+  /** The submitted choices, when the form is shown again. */
   readonly choices: ReadonlyMap<string, Choice>
-  /** How many were just settled. */
+  /** The number of conflicts that were just resolved. */
   readonly settled: number
-  readonly whose: Names
-  /** The kind of the post; undefined where the blog has none of that name. */
+  readonly displayNameOf: Names
+  /** The post's content type, if the blog defines it. */
   readonly kind: ContentType | undefined
 }
 
-/** Conflicts on one page: the others follow once these are settled. */
+/** The maximum number of conflicts on a page. The rest appear once these are resolved. */
 const conflictsMax = 50
 
 /** Lines that are shown around a conflict. */
@@ -152,11 +159,15 @@ function isDeletion({ field, hidden }: ConflictView): boolean {
   return field === 'status' && hidden.text === 'deleted'
 }
 
-function headingOf(conflict: ConflictView, whose: Names, kind: ContentType | undefined): string {
+function headingOf(
+  conflict: ConflictView,
+  displayNameOf: Names,
+  kind: ContentType | undefined,
+): string {
   const { field, hidden, shown } = conflict
   const admin = useAdminWords()
   const { deletedBy, changedBy, changedTwice, sameWords } = admin.conflicts
-  const people = { name: whose(hidden.by), other: whose(shown.by) }
+  const people = { name: displayNameOf(hidden.by), other: displayNameOf(shown.by) }
   if (isDeletion(conflict)) return fill(deletedBy, people)
   return fill(hidden.by === shown.by ? changedTwice : changedBy, {
     ...people,
@@ -171,7 +182,7 @@ function sideText({ field }: ConflictView, { text }: ConflictSide): string {
   return text
 }
 
-/** Marks what the side changed, where the text before is known. */
+/** Highlights one side's changes if the base text is available. */
 function SideText({ conflict, side }: { conflict: ConflictView; side: ConflictSide }): Child {
   const { base } = conflict
   const words = useAdminWords().conflicts
@@ -200,17 +211,17 @@ function around({ body }: PostView, { at }: ConflictView): readonly [string, str
   ]
 }
 
-/** The possible answers with their labels. */
+/** The available resolutions and their labels. */
 function answersTo(
   conflict: ConflictView,
-  whose: Names,
+  displayNameOf: Names,
 ): readonly (readonly [Resolution, string])[] {
   const { hidden, shown } = conflict
   const words = useAdminWords().conflicts
   const later = ['later', words.later] as const
   if (!isInPlace(conflict)) return [later, ['shown', words.rightNow]]
-  const theirs = { name: whose(hidden.by) }
-  const ours = { name: whose(shown.by) }
+  const theirs = { name: displayNameOf(hidden.by) }
+  const ours = { name: displayNameOf(shown.by) }
   if (isDeletion(conflict)) {
     return [later, ['shown', words.keepIt], ['hidden', fill(words.deleteIt, theirs)]]
   }
@@ -246,13 +257,13 @@ function Own({ conflict, choice, kind }: ConflictProps): Child {
   )
 }
 
-interface ConflictProps extends Pick<ConflictPageProps, 'post' | 'whose' | 'kind'> {
+interface ConflictProps extends Pick<ConflictPageProps, 'post' | 'displayNameOf' | 'kind'> {
   readonly conflict: ConflictView
   readonly choice: Choice | undefined
 }
 
 /** Both texts, with the lines around them. */
-function Sides({ post, conflict, whose }: ConflictProps): Child {
+function Sides({ post, conflict, displayNameOf }: ConflictProps): Child {
   const { base, hidden, shown } = conflict
   const [before, after] = around(post, conflict)
   const words = useAdminWords().conflicts
@@ -262,7 +273,7 @@ function Sides({ post, conflict, whose }: ConflictProps): Child {
       <p class="when">
         {text.savedAt === '' ? null : (
           <>
-            {whose(text.by)}, <SavedAt at={text.savedAt} />
+            {displayNameOf(text.by)}, <SavedAt at={text.savedAt} />
           </>
         )}
       </p>
@@ -285,21 +296,21 @@ function Sides({ post, conflict, whose }: ConflictProps): Child {
 }
 
 function Conflict(props: ConflictProps): Child {
-  const { post, conflict, choice, whose, kind } = props
+  const { post, conflict, choice, displayNameOf, kind } = props
   const { id, hidden, shown } = conflict
   const chosen = choice?.answer ?? 'later'
   const words = useAdminWords().conflicts
   return (
     <article class="conflict">
-      <h2>{headingOf(conflict, whose, kind)}</h2>
+      <h2>{headingOf(conflict, displayNameOf, kind)}</h2>
       {isInPlace(conflict) ? null : (
         <p>{fillWith(words.edited, { text: linkTo(editorPath(post.id)) })}</p>
       )}
       {isDeletion(conflict) ? (
         <p>
           {fillWith(words.deleted, {
-            name: whose(hidden.by),
-            other: whose(shown.by),
+            name: displayNameOf(hidden.by),
+            other: displayNameOf(shown.by),
             time: <SavedAt at={hidden.savedAt} />,
           })}
         </p>
@@ -308,7 +319,7 @@ function Conflict(props: ConflictProps): Child {
       )}
       <fieldset class="answers">
         <legend>{words.which}</legend>
-        {answersTo(conflict, whose).map(([answer, label]) => (
+        {answersTo(conflict, displayNameOf).map(([answer, label]) => (
           <p>
             <input
               type="radio"
@@ -325,14 +336,14 @@ function Conflict(props: ConflictProps): Child {
       <p class="links">
         <a href={comparePath(post.id, hidden.revision, shown.revision)}>
           {words.compare}
-          <span class="unseen">: {headingOf(conflict, whose, kind)}</span>
+          <span class="unseen">: {headingOf(conflict, displayNameOf, kind)}</span>
         </a>
       </p>
     </article>
   )
 }
 
-/** Notices: what the last form settled, and what is still open. */
+/** Reports how many conflicts were resolved, and whether any choices could not be applied. */
 function Standing({ post, conflicts, settled, choices }: ConflictPageProps): Child {
   const isLeft = conflicts.some(({ id }) => choices.has(id) && choices.get(id)?.answer !== 'later')
   const speech = useSpeech()
@@ -351,7 +362,7 @@ function Standing({ post, conflicts, settled, choices }: ConflictPageProps): Chi
   )
 }
 
-/** Shows texts that were written for a conflict which somebody else has settled or edited meanwhile. */
+/** Shows custom text entered for a conflict that someone else has since resolved or edited. */
 function Written({ conflicts, choices, post }: ConflictPageProps): Child {
   const open = new Set(conflicts.filter(isInPlace).map(({ id }) => id))
   const words = useAdminWords().conflicts

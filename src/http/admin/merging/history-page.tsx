@@ -1,4 +1,4 @@
-/** The page with a post's revisions: who saved what and when, and on which text. */
+/** The revision history page: who changed what, when, and based on which revision. */
 
 import type { Child } from 'hono/jsx'
 
@@ -18,45 +18,44 @@ import type { Names } from '../common/names.ts'
 import { Pending, fieldsListed } from '../differences/differences.tsx'
 
 /*
- * Computes how the history of a post is drawn: newest first, one revision a row, with a line from each down to those it was
- * based on.
+ * Lays out the revision graph: one revision per row, newest first, with an edge down to each parent.
  *
  *     ●        merge           rail 0
  *     ├─╮
  *     ● │      Ana             rail 0
  *     │ ●      Ben             rail 1
  *     ├─╯
- *     ●        what both began with
+ *     ●        common ancestor
  *
  * Pure. Invariant: a line changes its column (rail) only between two rows, so that a row may have any height.
  */
 
-/** Further lines share the last one: forty saves on one old text do not need forty rails. */
+/** Additional edges share the last rail, so that many concurrent saves do not widen the graph. */
 const railsMax = 8
 
 export interface GraphRow {
   readonly rail: number
   /** Lines from the row above down to the dot's height: [rail above, rail here]. */
   readonly above: readonly (readonly [number, number])[]
-  /** Rails on which lines go on below the dot. */
+  /** The rails that continue below the dot. */
   readonly below: readonly number[]
 }
 
 export interface Graph {
   readonly rows: readonly GraphRow[]
-  /** How many rails it takes. */
+  /** The number of rails in use. */
   readonly rails: number
 }
 
 /**
- * @param revisions - newest first; none comes before one that was based on it.
- * @param isContinued - for a later page: its first revisions have lines from the page before.
+ * @param revisions - in topological order, newest first.
+ * @param isContinued - whether edges enter from a previous page.
  */
 export function layOut(
   revisions: readonly { readonly id: string; readonly parents: readonly string[] }[],
   isContinued: boolean,
 ): Graph {
-  /** Lines that go on downwards: the revision that each leads to, and its rail. */
+  /** The open edges, each with its target revision and rail. */
   let lines: readonly { readonly to: string; readonly rail: number }[] = []
   const railOf = new Map<string, number>()
   const freeRail = (): number => {
@@ -76,7 +75,7 @@ export function layOut(
       const known = railOf.get(parent)
       const isFree = ![...railOf.values()].includes(rail)
       if (known === undefined) railOf.set(parent, isFree ? rail : freeRail())
-      // Where lines meet, the left one of the free rails is taken.
+      // Edges that join use the leftmost free rail.
       else if (isFree && rail < known) railOf.set(parent, rail)
     }
     lines = [...here.filter(({ to }) => to !== id), ...parents.map((to) => ({ to, rail }))]
@@ -98,7 +97,7 @@ const railPx = 16
 /** Distance of the dot from the top of its row. */
 const dotPx = 22
 
-/** Taller than any row, which cuts it off. */
+/** Taller than any row; the row clips the line. */
 const endPx = 20_000
 
 const xOf = (rail: number): number => rail * railPx + railPx / 2
@@ -139,23 +138,24 @@ export interface HistoryPageProps {
   readonly next: string | null
   /** Whether this is not the first page. */
   readonly isContinued: boolean
-  /** Whether an old text was just restored. */
+  /** Whether a revision was just restored. */
   readonly isBroughtBack: boolean
-  readonly whose: Names
+  readonly displayNameOf: Names
 }
 
 const anchorOf = (revision: string): string => `r-${revision.slice(0, 12)}`
 
-/** "Ana’s of 14:05". */
-function short({ by, savedAt }: RevisionSummary, whose: Names): string {
+/** A short label such as "Ana’s revision from 14:05". */
+function short({ by, savedAt }: RevisionSummary, displayNameOf: Names): string {
   const { save, mergeOf } = useAdminWords().history
   const time = useDates().timeOfDay(Date.parse(savedAt))
-  return by === systemActors.merge ? fill(mergeOf, { time }) : fill(save, { name: whose(by), time })
+  return by === systemActors.merge
+    ? fill(mergeOf, { time })
+    : fill(save, { name: displayNameOf(by), time })
 }
 
 const isMerge = ({ parents }: RevisionSummary): boolean => parents.length > 1
 
-/** Says what this save did. */
 function Deed({ revision, known }: Pick<RowProps, 'revision' | 'known'>): Child {
   const { by, parents, changed, opened, settled, slug } = revision
   const speech = useSpeech()
@@ -189,14 +189,14 @@ const sentences = (...texts: readonly string[]): string =>
 
 interface RowProps extends HistoryPageProps {
   readonly revision: RevisionSummary
-  /** Its place among `revisions`. */
+  /** The index in `revisions`. */
   readonly at: number
   readonly graph: Graph
   readonly known: ReadonlyMap<string, RevisionSummary>
 }
 
-/** Names the revisions that this one was based on. Where that is the row below, only screen readers need it. */
-function BasedOn({ revision, revisions, at, known, whose }: RowProps): Child {
+/** Links to the parent revisions. Visually hidden if the only parent is the next row. */
+function BasedOn({ revision, revisions, at, known, displayNameOf }: RowProps): Child {
   const { parents } = revision
   if (parents.length === 0) return null
   const isPlain = parents.length === 1 && parents[0] === revisions[at + 1]?.id
@@ -207,7 +207,7 @@ function BasedOn({ revision, revisions, at, known, whose }: RowProps): Child {
     if (parent === undefined) return words.olderOne
     return (
       <a href={`#${anchorOf(id)}`} tabindex={isPlain ? -1 : undefined}>
-        {short(parent, whose)}
+        {short(parent, displayNameOf)}
       </a>
     )
   })
@@ -218,8 +218,8 @@ function BasedOn({ revision, revisions, at, known, whose }: RowProps): Child {
   )
 }
 
-/** The row's radio buttons for the two revisions to compare; at first these are the newest two. */
-function Choices({ revision, whose, at }: RowProps): Child {
+/** Radio buttons that select two revisions to compare. The newest two are preselected. */
+function Choices({ revision, displayNameOf, at }: RowProps): Child {
   const { from, to } = useAdminWords().history
   const radio = (name: string, phrase: string, checked: boolean): Child => (
     <input
@@ -228,17 +228,17 @@ function Choices({ revision, whose, at }: RowProps): Child {
       name={name}
       value={revision.id}
       checked={checked}
-      aria-label={fill(phrase, { save: short(revision, whose) })}
+      aria-label={fill(phrase, { save: short(revision, displayNameOf) })}
     />
   )
   return <>{[radio('a', from, at === 1), radio('b', to, at === 0)]}</>
 }
 
 function Row(props: RowProps): Child {
-  const { post, revision, revisions, graph, whose } = props
+  const { post, revision, revisions, graph, displayNameOf } = props
   const isHead = post.revision.split('.').includes(revision.id)
   const row = graph.rows[props.at]
-  const save = short(revision, whose)
+  const save = short(revision, displayNameOf)
   const { id, by, savedAt, parents } = revision
   const [parent] = parents
   const words = useAdminWords().history
@@ -250,7 +250,7 @@ function Row(props: RowProps): Child {
         <h2>
           {by === systemActors.merge
             ? words.merge
-            : useSpeech().list([by, ...(revision.with ?? [])].map(whose))}
+            : useSpeech().list([by, ...(revision.with ?? [])].map(displayNameOf))}
           {isHead ? (
             <>
               {' '}

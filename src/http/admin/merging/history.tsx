@@ -1,12 +1,12 @@
 /**
- * `/admin/posts/ID/history` and `/compare`: all revisions of a post, and how to restore one.
+ * `/admin/posts/ID/history` and `/compare`: lists, compares and restores revisions.
  *
- *     GET   history   the revisions, newest first, drawn
- *     GET   compare   two of them, or one and the text of now
- *     POST  history   an old text is saved again, or one that was only typed is thrown away ─303─▶ history
+ *     GET   history   the revision graph, newest first
+ *     GET   compare   two revisions, or one and the current post
+ *     POST  history   restores a revision or deletes an autosave ─303─▶ history
  *
- * Invariant: no revision is deleted. An old text is restored as a new revision, based on the text that the page showed, and
- * merged with what others have saved since.
+ * Invariant: no revision is deleted. Restoring creates a new revision, based on the one that the page showed and merged
+ * with later saves.
  */
 
 import type { Child } from 'hono/jsx'
@@ -34,7 +34,7 @@ import { Button, Hidden } from '../common/field.tsx'
 /** Revisions on a page of a post's history. */
 const historyPageRevisions = 50
 
-/** @param texts - what this person typed here and has not saved, newest first. */
+/** @param texts - this user's autosaves of the post, newest first. */
 function TypedTexts({ postId, post, texts }: Awaited<ReturnType<typeof typedTexts>>): Child {
   if (texts.length === 0) return null
   const words = useAdminWords().history
@@ -66,7 +66,7 @@ function TypedTexts({ postId, post, texts }: Awaited<ReturnType<typeof typedText
 interface Text {
   /** A revision's id, or `now`. */
   readonly id: string
-  /** Display name of who saved it. */
+  /** The author's display name. */
   readonly who: string
   /** ISO 8601 UTC. */
   readonly savedAt: string
@@ -109,7 +109,7 @@ async function typedTexts(visit: AdminVisit, post: PostView | undefined) {
   return { postId: postIdOf(visit), post, texts: [...unsaved, ...older] }
 }
 
-/** The page for a post that was never saved: it exists for its writer only. */
+/** The history of a post that has only autosaves, which are private to their author. */
 async function typedAlone(visit: AdminVisit): Promise<Response> {
   const typed = await typedTexts(visit, undefined)
   const { speech } = visit
@@ -148,7 +148,7 @@ export async function history(visit: AdminVisit): Promise<Response> {
           {...page}
           isContinued={cursor !== undefined}
           isBroughtBack={c.req.query('back') !== undefined}
-          whose={await namesOf(visit, page.revisions)}
+          displayNameOf={await namesOf(visit, page.revisions)}
         />
         {cursor === undefined ? <TypedTexts {...await typedTexts(visit, post)} /> : null}
       </>
@@ -157,9 +157,9 @@ export async function history(visit: AdminVisit): Promise<Response> {
 }
 
 const revisionOf = async ({ blog }: Web, post: PostView, id: string): Promise<RevisionView> =>
-  existing(await blog.posts.revisionAt(post.id, id), 'This text has no such revision.')
+  existing(await blog.posts.revisionAt(post.id, id), 'This post has no such revision.')
 
-/** @param asked - a revision's id, or `now`. */
+/** @param requested - a revision id, or `now`. */
 async function readText(visit: AdminVisit, post: PostView, asked: string): Promise<Text> {
   if (asked === 'now' || asked === post.revision) {
     return { id: 'now', who: '', savedAt: post.savedAt, fields: post }
@@ -234,7 +234,7 @@ export async function bringBack(visit: AdminForm): Promise<Response> {
   }
   const post = await demandOwnPost(visit)
   const old = await revisionOf(web, post, form.get('restore') ?? '')
-  // Where a post is found, since when, and who signs it: an old text brings none of these back.
+  // Restoring leaves the post's URLs, date, byline and visibility unchanged.
   const {
     slug: _slug,
     aliases: _aliases,

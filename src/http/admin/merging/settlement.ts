@@ -1,10 +1,10 @@
 /**
- * Makes one save of what somebody chose for a post's open conflicts.
+ * Turns a user's choices for a post's open conflicts into one save.
  *
- *     conflicts ──page──▶ a choice each ──readChoices──▶ settle(post now) ──▶ fields, ids that are settled
+ *     form ──readChoices──▶ applyResolutions(current post) ──▶ changed fields, resolved ids
  *
- * Pure. Invariants: conflicts without a choice stay open; only the lines in question change; where these were edited after
- * the page was made they are not overwritten, and the conflict stays open.
+ * Pure. Invariants: conflicts without a choice stay open, and only the conflicting lines change. Lines that were edited
+ * after the page was rendered are not overwritten, and their conflict stays open.
  */
 
 import { isTextField, normaliseText, type PostData } from '../../../../buckets/post-fields.ts'
@@ -19,20 +19,20 @@ export type Resolution = (typeof answers)[number]
 
 export interface Choice {
   readonly answer: Resolution
-  /** What was typed for `own`. */
+  /** The custom text for the resolution `own`. */
   readonly own: string
 }
 
 export const answerName = (conflictId: string): string => `answer-${conflictId}`
 export const ownName = (conflictId: string): string => `own-${conflictId}`
 
-/** Whether both texts can be taken, one after the other. */
+/** Whether both versions can be kept by concatenating them. */
 export function canTakeBoth({ field, hidden, shown }: ConflictView): boolean {
   const isText = field === 'body' || isTextField(field)
   return isText && hidden.text.trim() !== '' && shown.text.trim() !== ''
 }
 
-/** Whether another text may be typed. */
+/** Whether the field accepts custom replacement text. */
 export function canWriteOwn({ field }: ConflictView): boolean {
   return isTextField(field) || ['title', 'body', 'slug'].includes(field)
 }
@@ -42,7 +42,7 @@ export function isInPlace({ field, at }: ConflictView): boolean {
   return field !== 'body' || at !== undefined
 }
 
-/** Reads what was chosen for each conflict that the form names, by its id. */
+/** Reads the form's choices, keyed by conflict id. */
 export function readChoices(form: URLSearchParams): ReadonlyMap<string, Choice> {
   const choices = new Map<string, Choice>()
   for (const [name, value] of form) {
@@ -56,7 +56,7 @@ export function readChoices(form: URLSearchParams): ReadonlyMap<string, Choice> 
 
 export interface Settlement {
   readonly input: PostInput
-  /** Ids of conflicts that end with this save. */
+  /** The ids of the conflicts that this save resolves. */
   readonly resolves: readonly string[]
 }
 
@@ -99,12 +99,14 @@ export function settle(
   return { input, resolves }
 }
 
-/** Whether the lines are in this text: the post may have been read a moment before its conflicts. */
+/**
+ * Whether the body has the conflict's lines at the expected position. The post may have been read before its conflicts.
+ */
 function isAt(body: string, { at, shown }: ConflictView): boolean {
   return at !== undefined && sliceLines(body, at) === shown.text
 }
 
-/** @returns undefined where that text cannot be read now. */
+/** @returns undefined if the chosen version is unavailable. */
 function chosenText({ hidden, shown }: ConflictView, { answer, own }: Choice): string | undefined {
   if (answer === 'own') return withBorders(own, shown.text)
   if (hidden.isUnreadable) return undefined

@@ -1,10 +1,10 @@
 /**
- * Reads what a moderator chose in the form around the list, and keeps what came of it:
+ * Parses the moderation form and encodes its outcome.
  *
- *     one=approved ID.SEEN.POST       a button beside a comment
- *     all=spam  pick[]=ID.SEEN.POST … a button of the bar, for the ticked ones
- *     all=spam  every-above  shown=…  the same for all that the page showed
- *     undo=SEALED                     takes the last decision back
+ *     one=approved ID.SEEN.POST       the button beside one comment
+ *     all=spam  pick[]=ID.SEEN.POST … a bulk action on the selected comments
+ *     all=spam  every-above  shown=…  a bulk action on the whole page
+ *     undo=SEALED                     undoes the last decision
  */
 
 import { limits } from '../../../kernel/limits.ts'
@@ -19,7 +19,7 @@ import { withQuery } from '../common/addresses.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 import type { AdminWords } from '../../words/words.ts'
 
-/** Comments in one decision of a moderator. */
+/** The maximum number of comments in one bulk action. */
 export const queuePicksMax = 100
 
 /** The part of the queue that is shown, and to which the browser returns after a decision. */
@@ -31,17 +31,17 @@ export interface QueueView {
 
 export interface Decision {
   readonly to: CommentStatus
-  /** Empty: nothing was ticked. */
+  /** The selected comments, possibly none. */
   readonly picks: readonly CommentSelection[]
 }
 
 export const queuePath = '/admin/comments'
 
-/** @param get - a field of the form, or of the address. */
+/** @param get - reads a form field or query parameter. */
 export function readView(get: (name: string) => string | null | undefined): QueueView {
   const status = get('status') ?? 'pending'
   if (!isStatus(status)) {
-    throw new WebError('BLOG_BAD_PARAMETER', 'status is pending, spam, approved or deleted.')
+    throw new WebError('BLOG_BAD_PARAMETER', 'status must be pending, spam, approved or deleted.')
   }
   const find = (get('find') ?? '').trim().slice(0, limits.queueFindCharsMax)
   const cursor = get('cursor') ?? ''
@@ -82,26 +82,29 @@ function statusOf(text: string): CommentStatus {
 function readPicks(texts: readonly string[], { status }: QueueView): readonly CommentSelection[] {
   const picks = new Map<string, CommentSelection>()
   for (const text of texts) {
-    // A page that was open before an upgrade names no post.
+    // A page that was opened before an upgrade sends no post id.
     const [id = '', seen = '', postId] = text.split('.')
     if (id === '' || seen === '') {
-      throw new WebError('BLOG_BAD_PARAMETER', 'A comment is named by its id and its text.')
+      throw new WebError(
+        'BLOG_BAD_PARAMETER',
+        'Each selected comment needs an id and a content hash.',
+      )
     }
     picks.set(id, { id, seen, was: status, ...(postId === undefined ? {} : { postId }) })
   }
   if (picks.size > queuePicksMax) {
-    throw new WebError('BLOG_BAD_PARAMETER', `At most ${queuePicksMax} comments at once.`)
+    throw new WebError('BLOG_BAD_PARAMETER', `Select at most ${queuePicksMax} comments.`)
   }
   return [...picks.values()]
 }
 
-/** The result of a decision, signed in the address of the next page (`sealed.ts`), whose "Undo" uses it. */
+/** The result of a decision. It is signed and passed in the redirect URL (`sealed.ts`), where "Undo" uses it. */
 export interface ModerationOutcome {
   readonly from: CommentStatus
   readonly to: CommentStatus
   /** Comments that have the new status, each with its post and the hash of its text. */
   readonly done: readonly CommentSelection[]
-  /** Ids of comments that were edited, or decided by somebody else, in between. */
+  /** Ids of comments that someone else edited or moderated in the meantime. */
   readonly changed: readonly string[]
   readonly gone: readonly string[]
   /** Ids of comments that could not be stored. */
@@ -110,7 +113,7 @@ export interface ModerationOutcome {
   readonly isUndo: boolean
 }
 
-/** Its number changes with the shape of the value. */
+/** Increment the version when the shape of the outcome changes. */
 const purpose = 'comments moderated 2'
 
 export function outcomeOf(
@@ -139,7 +142,7 @@ export function sealOutcome(outcome: ModerationOutcome, secret: string): string 
   return seal(purpose, outcome, secret)
 }
 
-/** @returns undefined for anything that this site did not write. */
+/** @returns undefined if the signature is invalid. */
 export function openOutcome(sealed: string, secret: string): ModerationOutcome | undefined {
   return openSealed(purpose, sealed, secret) as ModerationOutcome | undefined
 }
@@ -152,7 +155,7 @@ export function isStatus(text: string): text is CommentStatus {
 
 export interface Action {
   readonly to: CommentStatus
-  /** Its label, among the phrases `moderation.actions`. */
+  /** The key of its label in `moderation.actions`. */
   readonly act: keyof AdminWords['moderation']['actions']
   readonly look?: 'strong' | 'danger'
 }

@@ -1,11 +1,11 @@
 /**
  * `/admin/comments`: the moderation queue.
  *
- *     GET   one list, newest first, with tabs, search and pages
- *     POST  decides ─303─▶ the same place, with what came of it and a way back
+ *     GET   the comments of one status, newest first, with search and pagination
+ *     POST  applies a decision ─303─▶ the same view, with the outcome and an Undo button
  *
- * Invariant: a decision names the text and the status that the page showed. Where either has changed, nothing is decided,
- * and the page says so. All of it works without a script.
+ * Invariant: a decision states the content and status that the page showed. If either has changed, the comment is
+ * skipped and the page reports it. Everything works without JavaScript.
  */
 
 import type {
@@ -51,10 +51,10 @@ import { Button, Hidden } from '../common/field.tsx'
 import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
 
-/** Comments on a page of the queue: the result of a decision about all of them must fit into an address. */
+/** The page size. The outcome of a bulk action on a full page must fit into a URL. */
 export const queuePageComments = 50
 
-/** Where a comment that was approved alone is answered. */
+/** Returns the reply URL if exactly one comment was approved. */
 async function replyTo(
   { web }: AdminVisit,
   outcome: ModerationOutcome | undefined,
@@ -75,7 +75,7 @@ export async function show(visit: AdminVisit): Promise<Response> {
   return showQueue(visit, view, outcome).catch((error: unknown) =>
     showActionResult(visit, error, {
       title: speech.admin.menu.comments.label,
-      result: <Outcome {...{ visit, view, outcome }} reply={undefined} />,
+      result: <Outcome {...{ context: visit, view, outcome }} reply={undefined} />,
     }),
   )
 }
@@ -96,7 +96,7 @@ async function showQueue(
     title: speech.admin.menu.comments.label,
     children: (
       <ModerationPage
-        {...{ visit, view, page, counts, isSettled, outcome }}
+        {...{ context: visit, view, page, counts, isSettled, outcome }}
         names={await namesOf(visit, decisions)}
         reply={await replyTo(visit, outcome)}
       />
@@ -120,7 +120,7 @@ export async function decide(visit: AdminForm): Promise<Response> {
   return moderate(visit, view, picks, { from: view.status, to, isUndo: false, next })
 }
 
-/** The comment that stood below the one that was decided. @param shown - all of the page. */
+/** The id of the comment after the moderated one. @param shown - all comments on the page. */
 function idAfter(shown: string, [decided]: readonly CommentSelection[]): string | undefined {
   const ids = trimmedParts(shown, /\s/).map((pick) => pick.replace(/\..*/, ''))
   return ids[ids.indexOf(decided?.id ?? '') + 1]
@@ -130,7 +130,7 @@ async function moderate(
   { web, c, signedIn }: AdminForm,
   view: QueueView,
   picks: readonly CommentSelection[],
-  /** `next`: the page goes on above this comment; undefined: from its top. */
+  /** `next` is the comment above which the outcome is shown; by default it is at the top. */
   about: Pick<ModerationOutcome, 'from' | 'to' | 'isUndo'> & { readonly next: string | undefined },
 ): Promise<Response> {
   const decided = await web.blog.comments.moderateMany(picks, about.to, signedIn.name)
@@ -146,15 +146,15 @@ interface ModerationPageProps {
   readonly visit: AdminVisit
   readonly view: QueueView
   readonly page: QueuePage
-  /** Names of the accounts that decided. */
+  /** The display names of the moderators. */
   readonly names: Names
-  /** Without lists that could not be counted. */
+  /** Comment counts by status. Failed counts are omitted. */
   readonly counts: ReadonlyMap<CommentStatus, BoundedCount>
-  /** False: nodes are away or have just returned, and an index may not name all that is stored. */
+  /** False while nodes are down or recovering, when indexes may be incomplete. */
   readonly isSettled: boolean
 
   readonly outcome: ModerationOutcome | undefined
-  /** Address where the comment that was just approved is answered. */
+  /** The URL for replying to the comment that was just approved. */
   readonly reply: string | undefined
 }
 
@@ -162,11 +162,11 @@ function ModerationPage(props: ModerationPageProps): Child {
   const { visit, view, page, names, counts, outcome, isSettled } = props
   const refusal = visit.web.spam.refusal()
   const failed = new Set(outcome?.failed)
-  // A single comment needs no tick, unless it failed and is to be sent again.
+  // A single comment needs no checkbox, unless its update failed and should be retried.
   const isAlone = page.comments.length === 1 && failed.size === 0
   const isWhole = view.find === '' && view.cursor === undefined && page.next === null
   const isShort = isWhole && page.comments.length <= glance
-  // What came of a decision is said above the comment that stood below it, where the moderator goes on.
+  // Show the outcome above the next comment, so that the moderator keeps their position.
   const next = visit.c.req.query('next')
   const isWithin = page.comments.some(({ id }) => id === next)
   const { moderation: words, lists } = useAdminWords()
@@ -248,7 +248,7 @@ function outcomeWords(outcome: ModerationOutcome): readonly string[] {
   ]
 }
 
-/** @param isWithin - it stands in the form of the list. */
+/** @param isWithin - whether the notice is rendered inside the list's form. */
 function Outcome(
   props: Pick<ModerationPageProps, 'visit' | 'view' | 'outcome' | 'reply'> & {
     readonly isWithin?: boolean
@@ -355,7 +355,6 @@ function nothingWords({ status, find, cursor }: QueueView, isSettled: boolean): 
   return isSettled ? words.empty[status] : words.nothingNow
 }
 
-/** Buttons for the ticked comments, or for all of the page. */
 function Bar({ view, page, place }: ModerationPageProps & { place: 'above' | 'below' }): Child {
   const every = `every-${place}`
   const speech = useSpeech()

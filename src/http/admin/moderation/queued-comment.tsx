@@ -1,4 +1,4 @@
-/** A comment in the moderation queue, with all that helps to decide about it. */
+/** Renders a comment in the moderation queue, with its sender and spam check details. */
 
 import type { Child } from 'hono/jsx'
 
@@ -25,7 +25,7 @@ import { Prose } from '../../pages/entry.tsx'
 import { systemActors } from '../../../kernel/reserved-names.ts'
 import { Button } from '../common/field.tsx'
 
-/** A text with more characters or lines is folded: only its beginning is open. */
+/** Comments that exceed either limit are collapsed to an excerpt. */
 const queueTextChars = 2_000
 const queueTextLines = 30
 const queueBeginningChars = 300
@@ -33,13 +33,13 @@ const queueBeginningChars = 300
 interface EntryProps {
   readonly visit: AdminVisit
   readonly comment: QueuedComment
-  /** Names of the accounts that decided. */
+  /** The display names of the moderators. */
   readonly names: Names
-  /** The list it stands in. */
+  /** The status of the list being shown. */
   readonly status: CommentStatus
-  /** `none`: without a tick box, because it is the only comment; `set`: ticked. */
+  /** The checkbox state: `none` (omitted for a single comment), `open` (unchecked) or `set` (checked). */
   readonly tick: 'none' | 'open' | 'set'
-  /** Address of the list with other words to find. */
+  /** Builds the URL of a search within this list. */
   readonly findPath: (find: string) => string
 }
 
@@ -90,7 +90,7 @@ export function QueueEntry(props: EntryProps): Child {
             />
           ))}
           <InPlace comment={comment} status={status} />
-          {/* Rare, and never the first decision about a comment. */}
+          {/* Erasing is rare, so it is not offered for pending comments. */}
           {status !== 'pending' && reaches(visit.signedIn.role, 'admin') ? (
             <a
               href={erasePath('comment', comment.id)}
@@ -119,7 +119,7 @@ function PostLink({ post }: { post: QueuedPost | undefined }): Child {
   )
 }
 
-/** Links to the comment on its post's page, and to the one that it answers. */
+/** Links to the comment and its parent on the public page. */
 function InPlace({ comment, status }: { comment: QueuedComment; status: CommentStatus }): Child {
   const { post, parent } = comment
   if (post?.status !== 'published') return null
@@ -138,7 +138,7 @@ function InPlace({ comment, status }: { comment: QueuedComment; status: CommentS
   )
 }
 
-/** A long text is folded after its beginning. */
+/** Collapses a long comment to an excerpt. */
 function Text({ comment }: { comment: QueuedComment }): Child {
   const { body } = comment
   const speech = useSpeech()
@@ -178,7 +178,7 @@ function beginningOf(body: string): string {
   return `${words.replace(/[\uD800-\uDBFF]$/, '')} …`
 }
 
-/** No links to the stranger's addresses, but searches for other comments with the same. */
+/** The sender's details are untrusted, so they link to searches instead of their targets. */
 function Sender({ comment, findPath }: Pick<EntryProps, 'comment' | 'findPath'>): Child {
   const words = useAdminWords().moderation
   const facts = [
@@ -228,7 +228,7 @@ function byWhom(by: string, names: Names, words: Words): string {
   return by === systemActors.author ? words.byAuthor : names(by)
 }
 
-/** The last decision of somebody; undefined where nobody has decided. In components only, as all below. */
+/** Describes the last decision, if any. Like the functions below, it must be called during rendering. */
 function decisionWords({ decision }: QueuedComment, names: Names): string | undefined {
   const words = useAdminWords().moderation
   const { status, by, at, isOfThisText } = decision
@@ -237,7 +237,7 @@ function decisionWords({ decision }: QueuedComment, names: Names): string | unde
   return fill(phrases[status], { who: byWhom(by, names, words), time: useDates().exactDate(at) })
 }
 
-/** Results of the spam check. @param hasSpamCheck - where there is none, no comment says so. */
+/** Describes the spam check's results. @param hasSpamCheck - if false, unchecked comments are not flagged. */
 function checkWords({ check }: QueuedComment, hasSpamCheck: boolean): readonly string[] {
   const words = useAdminWords().moderation
   if (check === undefined) return hasSpamCheck ? [words.unchecked] : []

@@ -1,8 +1,8 @@
 /**
- * What a browser is asked to sign, and whether its answer holds. The library is loaded with the first answer.
+ * Creates WebAuthn challenges and verifies the responses. The library is loaded on first use.
  *
- * No challenge is stored: it is a signed time, so every server can judge it. A sign-in counts once, because the passkey
- * records the time of its last challenge (`src/store/accounts/passkeys.ts`).
+ * A challenge is a signed timestamp, so any server can verify it without storage. Replay is prevented because each
+ * passkey records the time of its last challenge (`src/store/accounts/passkeys.ts`).
  *
  * Source: W3C Web Authentication Level 3, §7.1 and §7.2.
  */
@@ -21,22 +21,22 @@ import type { Web } from '../../context/app-context.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 import type { SignedIn } from '../common/signed-in.ts'
 
-/** A page may lie open this long before its challenge is signed. */
+/** The lifetime of a challenge. */
 const challengeMs = 3_600_000
 /** ES256, EdDSA, RS256. */
 const algorithms = [-7, -8, -257]
 
 const signingIn = 'passkey 1 signs in'
-/** Only the session that has typed the password gets it. */
+/** Binds a registration challenge to the session that confirmed the password. */
 const adding = ({ sessionId }: SignedIn): string => `passkey 1 is added by ${sessionId}`
 
 const encoded = (bytes: string | Uint8Array): string => Buffer.from(bytes).toString('base64url')
 const decoded = (text: string): string => Buffer.from(text, 'base64url').toString()
 
-/** Passkeys belong to the host of the public address, never to one that a request names. */
+/** The relying party id comes from the configured public URL, never from the request. */
 const hostname = ({ links }: Web): string => new URL(links.origin).hostname
 
-/** Browsers have passkeys only for a host with a name, by https or on the same machine. */
+/** Browsers support passkeys only on localhost, or over HTTPS with a domain name. */
 export function hasPasskeys(web: Web): boolean {
   const host = hostname(web)
   if (/(?:^|\.)localhost$/.test(host)) return true
@@ -47,7 +47,7 @@ function newChallenge({ clock, config }: Web, purpose: string): string {
   return encoded(seal(purpose, clock.nowMs(), config.secret))
 }
 
-/** @returns when it was made; undefined where it is not ours, or too old. */
+/** @returns the challenge's creation time, or undefined if it is forged or expired. */
 function challengeTime(
   { clock, config }: Web,
   purpose: string,
@@ -65,7 +65,7 @@ export function requestOptions(web: Web): PublicKeyCredentialRequestOptionsJSON 
   }
 }
 
-/** The authenticator keeps the account's name, and tells it when it signs in. */
+/** Requests a discoverable credential: the authenticator stores the username and returns it at sign-in. */
 export function creationOptions(
   web: Web,
   signedIn: SignedIn,
@@ -99,7 +99,7 @@ const assertion = credentialSchema({
   userHandle: bytes,
 })
 
-/** What the library is told about both kinds of answers. It demands a fingerprint, a face or a PIN by itself. */
+/** Options common to registration and authentication. The library requires user verification by default. */
 function expectations<Credential extends { readonly id: string }>(
   web: Web,
   credential: Credential,
@@ -116,7 +116,7 @@ function expectations<Credential extends { readonly id: string }>(
   }
 }
 
-/** @returns the new passkey; undefined where the answer does not hold. */
+/** @returns the new passkey, or undefined if verification fails. */
 export async function verifyCreation(
   web: Web,
   signedIn: SignedIn,
@@ -133,7 +133,7 @@ export async function verifyCreation(
     const hasCertificates =
       !['none', 'packed'].includes(attestation.get('fmt')) ||
       attestation.get('attStmt').get('x5c') !== undefined
-    // None were asked for, and the library would fetch the revocation lists that they name.
+    // No attestation certificates were requested, and the library would fetch their revocation lists.
     if (hasCertificates) return undefined
     const { registrationInfo } = await verifyRegistrationResponse({
       ...expectations(web, credential),
@@ -146,12 +146,12 @@ export async function verifyCreation(
     const { id, publicKey, counter } = registrationInfo.credential
     return { id, publicKey: encoded(publicKey), counter }
   } catch (error) {
-    web.log.write('info', 'a new passkey was refused', { error: String(error) })
+    web.log.write('info', 'passkey registration failed', { error: String(error) })
     return undefined
   }
 }
 
-/** @returns the account that the answer signs in to; undefined where it does not hold. @throws StoreError */
+/** @returns the authenticated account, or undefined if verification fails. @throws StoreError */
 export async function verifyAssertion(web: Web, sent: string): Promise<AuthorView | undefined> {
   const credential = assertion.safeParse(tryParseJson(sent)).data
   if (credential === undefined) return undefined
@@ -169,7 +169,7 @@ export async function verifyAssertion(web: Web, sent: string): Promise<AuthorVie
     },
     credential: { id, counter, publicKey: new Uint8Array(Buffer.from(publicKey, 'base64url')) },
   }).catch((error: unknown) => {
-    web.log.write('info', 'a passkey was refused', { error: String(error) })
+    web.log.write('info', 'passkey verification failed', { error: String(error) })
   })
   if (result === undefined) return undefined
   // defence: passkey-signatures

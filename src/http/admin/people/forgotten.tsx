@@ -1,7 +1,8 @@
 /**
- * `/admin/forgotten`: mails a link that sets a new password.
+ * `/admin/forgotten`: emails a password reset link.
  *
- * Invariant: neither the answer nor its time tells whether an account exists. It is looked for after the answer.
+ * Invariant: neither the response nor its timing reveals whether an account exists, because the lookup runs in the
+ * background.
  */
 
 import { limitConcurrency } from '../../../kernel/async.ts'
@@ -20,13 +21,13 @@ import { Notice } from '../common/parts.tsx'
 import { forgottenPath, waitWords, WithoutMail } from '../login/login.tsx'
 import { resetLinkFor } from './invitation.ts'
 
-/** One address may ask five times, then every five minutes; one account gets three letters, then one in twenty minutes. */
+/** Per IP address: five requests, then one every 5 minutes. Per account: three emails, then one every 20 minutes. */
 const ofAddress = { burst: 5, refillMs: 300_000 }
 const ofAccount = { burst: 3, refillMs: 1_200_000 }
-/** Requests that wait to be looked up; more are dropped. */
+/** The maximum number of queued lookups. Further requests are dropped. */
 const waitingMax = 100
 
-/** @returns what takes the form; it remembers who has asked. */
+/** Creates the form handler, which owns the rate limiters. */
 export function resetRequests(web: Web): (guest: Guest) => Promise<Response> {
   const { clock, log } = web
   const addressesMax = limits.rateAddressesMax
@@ -34,7 +35,7 @@ export function resetRequests(web: Web): (guest: Guest) => Promise<Response> {
   const letters = createRateLimit({ clock, addressesMax, ...ofAccount })
   const inTurn = limitConcurrency(1, waitingMax)
   const warn = (error: unknown): void => {
-    log.write('warn', 'a link for a new password was not sent', { error: String(error) })
+    log.write('warn', 'failed to send a password reset link', { error: String(error) })
   }
 
   return async (guest) => {
@@ -52,7 +53,7 @@ export function resetRequests(web: Web): (guest: Guest) => Promise<Response> {
   }
 }
 
-/** Accounts that somebody can sign in to, and that have an address. @param typed - a name, or a mail address. */
+/** Finds active accounts that have an email address. @param typed - a username or email address. */
 async function accountsCalled({ blog }: Web, typed: string): Promise<readonly AuthorView[]> {
   const accounts = typed.includes('@')
     ? (await blog.authors.list()).filter(
@@ -80,7 +81,7 @@ async function mailLink(
   await web.sendLetter?.(letter, account.email)
 }
 
-/** @param wait - seconds until this address may ask again. */
+/** @param wait - seconds until this IP address may retry. */
 export function forgottenPage(guest: Guest, wait = 0): Promise<Response> {
   const { web, c, speech } = guest
   const words = speech.admin.forgotten

@@ -1,10 +1,10 @@
 /**
- * The link by which somebody sets a password, for a new account or instead of an old one. An administrator hands it on;
- * or it is mailed to whoever has forgotten theirs, and then holds only briefly, and while the account has that address.
+ * Links for setting a password. An administrator passes an invitation on by hand. A reset link is emailed, expires
+ * sooner, and is valid only while the account has the same email address.
  *
- * Nothing is stored for it: it is signed, and holds the account's generation (`src/store/accounts/sessions.ts`). A new
- * password or role, ending all sessions, and closing the account change that, and the link is invalid on every server. So
- * it works once, and not after later decisions about the account.
+ * Links are signed instead of stored, and include the account's session generation (`src/store/accounts/sessions.ts`).
+ * Changing the password or role, revoking all sessions or closing the account changes the generation. A link therefore
+ * works only once, and any such change invalidates it on every server.
  */
 
 import type { AuthorView } from '../../../store/blog/blog.ts'
@@ -12,17 +12,17 @@ import type { Web } from '../../context/app-context.ts'
 import { hashTag } from '../../../kernel/ids.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 
-/** A link by which somebody chooses a password. */
+/** The lifetime of an invitation. */
 export const invitationMs = 604_800_000
 
 export const joinPath = '/admin/join'
 export const resetPath = '/admin/reset'
 export type LinkPath = typeof joinPath | typeof resetPath
 
-/** A link of one kind is none of the other. */
+/** Separate signing purposes prevent using one type of link as the other. */
 const purposes = { [joinPath]: 'invitation 1', [resetPath]: 'reset 1' }
 
-/** A mailed link holds this long. */
+/** The lifetime of a password reset link. */
 const resetMs = 1_800_000
 
 interface Invitation {
@@ -38,7 +38,7 @@ function linkTo(web: Web, path: LinkPath, invitation: Invitation): string {
   return web.links.absolute(`${path}?key=${seal(purposes[path], invitation, web.config.secret)}`)
 }
 
-/** @returns the whole address. */
+/** @returns an absolute URL. */
 export function invitationFor(web: Web, { name, generation }: AuthorView): string {
   const untilMs = web.clock.nowMs() + invitationMs
   return linkTo(web, joinPath, { name, generation, untilMs })
@@ -49,7 +49,7 @@ export function resetLinkFor(web: Web, { name, generation, email }: AuthorView):
   return linkTo(web, resetPath, { name, generation, untilMs, mailedTo: hashTag(email) })
 }
 
-/** The account that the link is for; `dead`: it was used, is too old, or the account was changed. @throws StoreError */
+/** @returns the link's account, or `dead` if the link is used, expired or invalidated. @throws StoreError */
 export async function invited(web: Web, path: LinkPath, key: string): Promise<AuthorView | 'dead'> {
   const invitation = openSealed(purposes[path], key, web.config.secret) as Invitation | undefined
   if (invitation === undefined || web.clock.nowMs() > invitation.untilMs) return 'dead'

@@ -1,4 +1,6 @@
-/** `/admin/join?key=`, `/admin/reset?key=`: somebody who was invited, or has forgotten theirs, chooses a password and is signed in. */
+/**
+ * `/admin/join?key=` and `/admin/reset?key=`: sets a password from an invitation or reset link, and signs the user in.
+ */
 
 import { InvalidInputError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
@@ -94,11 +96,11 @@ export async function join(guest: Guest, path: LinkPath): Promise<Response> {
   }
   try {
     const { authors } = web.blog
-    // The password last: it makes the link invalid.
+    // Set the password last, because doing so invalidates the link.
     if (path === joinPath) await authors.change(account.name, { displayName }, account.name)
     const ready = await authors.setPassword(account.name, field('password'), account.name)
     if (ready === undefined) return await deadPage(guest, path)
-    // There the owner sees passkeys that somebody else may have added.
+    // After a reset, the account page lets the owner spot passkeys that someone else added.
     const next = path === resetPath ? `${accountPath}?done=password` : '/admin'
     return await enter(guest, ready, { next })
   } catch (error) {

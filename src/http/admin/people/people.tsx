@@ -1,5 +1,5 @@
 /**
- * `/admin/people`: who may sign in, and with which role.
+ * `/admin/people`: manages accounts and roles.
  *
  * Administrators cannot change or close their own account here, so that one always remains.
  */
@@ -30,11 +30,11 @@ import { invitationFor } from './invitation.ts'
 export const path = '/admin/people'
 
 interface FormOutcome extends Objections {
-  /** A link for somebody; it is shown only once. */
+  /** An invitation link, which is shown only once. */
   readonly link?: {
     readonly to: AuthorView
     readonly address: string
-    /** Origin of this page, where the link has another one. */
+    /** The request's origin, if it differs from the link's. */
     readonly here?: string
   }
   readonly typed?: TypedNames & { readonly role: string }
@@ -42,13 +42,13 @@ interface FormOutcome extends Objections {
 
 const roles: readonly Role[] = ['author', 'editor', 'admin']
 
-/** For a list to choose from. In components only. */
+/** The options of the role selector. Must be called during rendering. */
 const rolesToChoose = (): readonly (readonly [Role, string])[] => {
   const words = useAdminWords().accounts.roles
   return roles.map((role) => [role, words[role]])
 }
 
-/** @param done - what the address of the page says was done; it may be anything. */
+/** @param done - the unvalidated `?done=` parameter. */
 function doneWords(
   { accounts, roles: names }: AdminWords,
   done: string,
@@ -230,7 +230,7 @@ export async function act(visit: AdminForm): Promise<Response> {
   return visit.c.redirect(withQuery(path, { done: what, name: account.name }), 303)
 }
 
-/** Makes a new account, or opens a closed one again, and shows the link by which its owner sets a password. */
+/** Creates or reopens an account, and shows its invitation link. */
 async function invite(
   visit: AdminForm,
   typed: TypedNames & { readonly role: string },

@@ -51,7 +51,7 @@ export function TokenToCopy({ name, token }: { name: string; token: string }): C
   return <ToCopy id="made" value={token} label={fill(useAdminWords().tokens.made, { name })} />
 }
 
-/** @param action - the page that revokes them. */
+/** @param action - the URL that the revoke buttons submit to. */
 export function TokenList({
   tokens,
   action,
@@ -101,7 +101,7 @@ function NewToken({ errors = new Map(), typed, secret }: FormOutcome & { secret:
   return (
     <form method="post" action={path} class="narrow">
       <h2>{words.create}</h2>
-      {/* The new token is derived from it, so that the form sent twice makes only one. */}
+      {/* The token is derived from this value, so submitting the form twice creates only one. */}
       <input type="hidden" name="secret" value={secret} />
       <Field
         name="name"
@@ -131,7 +131,7 @@ function NewToken({ errors = new Map(), typed, secret }: FormOutcome & { secret:
   )
 }
 
-/** Unique for each form, and not to be guessed without the server's secret. */
+/** Unique per form, and unpredictable without the server's secret. */
 function freshSecret({ web, signedIn }: AdminVisit): string {
   const moment = `${web.clock.nowMs()} ${web.clock.monotonicMs()}`
   const of = `token to be ${signedIn.sessionId} ${moment}`
@@ -151,7 +151,7 @@ export async function act(visit: AdminForm): Promise<Response> {
   try {
     const made = await web.blog.tokens.create({
       name: field('name'),
-      // The store checks it.
+      // The store validates the scope.
       scope: field('scope') as Scope,
       expiresAt: days === 0 ? null : endOf(web.clock.nowMs(), days),
       ...(/^[\w-]{43}$/.test(secret) ? { secret } : {}),
@@ -167,7 +167,7 @@ export async function act(visit: AdminForm): Promise<Response> {
   }
 }
 
-/** The end is at midnight, so that a form sent twice within a day asks for the same token. */
+/** Rounds the expiry up to midnight, so that resubmitting on the same day requests an identical token. */
 function endOf(nowMs: number, days: number): string {
   return new Date((Math.floor(nowMs / dayMs) + 1 + days) * dayMs).toISOString()
 }

@@ -1,4 +1,4 @@
-/** `/admin/posts/ID/around`: what a post is related to, each a link to the next such page. */
+/** `/admin/posts/ID/around`: a diagram of a post's relations. Each related post links to its own diagram. */
 
 import type { Child } from 'hono/jsx'
 
@@ -15,10 +15,10 @@ import { postIdOf } from '../common/own-post.ts'
 import { demandPost, mayWrite } from '../common/signed-in.ts'
 import { Svg } from '../common/parts.tsx'
 
-/** Posts in the picture of what is around one. */
+/** The maximum number of nodes in the diagram. */
 const aroundMax = 60
 
-/** The height of a row. The picture is not scaled, so that its words stay as large as others. */
+/** The row height. The diagram is not scaled, so its text matches the rest of the page. */
 const rowPx = 46
 const middlePx = 52
 const spinePx = 14
@@ -30,7 +30,7 @@ interface Row {
   readonly how: string
 }
 
-/** In components only. @param end - which end of the relations is the neighbour. */
+/** Must be called during rendering. @param end - the end of each relation at which the neighbour is. */
 function rowsOf(graph: Graph, centre: string, end: 'from' | 'to'): readonly Row[] {
   const { types: names, notWritten } = useAdminWords().relations
   const words: Readonly<Record<string, string>> = names
@@ -73,7 +73,7 @@ function Neighbour({ node, how, y }: Row & { readonly y: number }): Child {
   return link === undefined ? <g>{words}</g> : <a href={link}>{words}</a>
 }
 
-/** From the line at the side to a neighbour. @param bend - where the line comes from: 1 below, -1 above. */
+/** The curve from the vertical spine to a neighbour. @param bend - 1 if it comes from below, -1 from above. */
 const branch = (y: number, bend: 1 | -1): string =>
   `M${spinePx} ${y + 12 * bend}Q${spinePx} ${y} ${spinePx + 13} ${y}`
 
@@ -129,7 +129,7 @@ export async function around(visit: AdminVisit): Promise<Response> {
   const words = speech.admin.relations
   const post = existing(await web.blog.posts.read(postIdOf(visit)))
   const isOut = isPublic(post, web.clock.nowMs())
-  // Everybody may walk along what readers see.
+  // Every user may explore the relations of a public post.
   if (!isOut) demandPost(signedIn, post)
   const from = `post:${post.id}`
   const asked = { from, follow: [], direction: 'both', depth: 1, limit: aroundMax } as const

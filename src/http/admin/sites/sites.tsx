@@ -1,4 +1,4 @@
-/** `/admin/sites`, on the first site of a server: the others are added and removed here. */
+/** `/admin/sites`: adds and removes additional sites. Available only on the primary site. */
 
 import type { Child } from 'hono/jsx'
 
@@ -13,7 +13,7 @@ import { Notice, ToCopy } from '../common/parts.tsx'
 export const path = '/admin/sites'
 
 interface FormOutcome extends Objections {
-  /** It was added; with the link for its first account, where it had none. */
+  /** The site that was just added, with an invitation link if it has no account yet. */
   readonly added?: { readonly site: OtherSite; readonly invitation: string | undefined }
   readonly typed?: OtherSite
 }
@@ -112,7 +112,7 @@ export async function act(visit: AdminForm): Promise<Response> {
   }
 }
 
-/** People leave out `https://`. @param first - address of the first site, which begins in the same way. */
+/** Adds a missing scheme. @param first - the primary site's URL, whose scheme is used. */
 function webAddressOf(typed: string, first: string): string {
   return typed === '' || typed.includes('://') ? typed : `${new URL(first).protocol}//${typed}`
 }

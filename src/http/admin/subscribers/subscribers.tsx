@@ -21,7 +21,7 @@ export const filePath = '/admin/subscribers/csv'
 const states = ['each', 'weekly', 'unconfirmed', 'left', 'dropped'] as const
 const pageLength = 50
 
-/** The subscribers of one state, or the one with the address that was typed. */
+/** Lists the subscribers in one state, or looks up the email address in the search field. */
 async function listed({ web, c }: AdminVisit, state: SubscriberState, skip: number) {
   const { subscribers } = web.blog
   const find = c.req.query('find') ?? ''
@@ -219,7 +219,9 @@ export async function takeFiles(visit: AdminVisit): Promise<Response> {
   return show(visit, { imported: await importSubscribers(visit) })
 }
 
-/** With `?all`, also those who get no mail: Ghost and Ringpost read that, others would write to them. */
+/**
+ * `?all` includes inactive subscribers. Ghost and Ringpost honour their status, but other services would email them.
+ */
 export async function exportSubscribers({ web, c }: AdminVisit): Promise<Response> {
   const others = c.req.query('all') === undefined ? [] : (['left', 'dropped'] as const)
 

@@ -1,4 +1,4 @@
-/** The views on the overview: a bar for each day, the most read posts, and the sites from which readers came. */
+/** Page view statistics on the dashboard: a daily chart, top posts and top referrers. */
 
 import type { Child } from 'hono/jsx'
 import type { JSX } from 'hono/jsx/jsx-runtime'
@@ -14,12 +14,12 @@ import { Svg, Tabs } from '../common/parts.tsx'
 import { mayWrite } from '../common/signed-in.ts'
 import { groupReferrers } from './referrers.ts'
 
-/** Days that can be shown. */
+/** The selectable periods, in days. */
 const periods = [7, 30, 365]
 const usualPeriod = 30
 /** Rows of each list. */
 const rowsMax = 8
-/** The overview waits no longer for them. */
+/** The timeout after which the dashboard is rendered without the statistics. */
 const reportMsMax = 2_000
 
 interface Row {
@@ -37,7 +37,7 @@ interface Readership {
 async function readReadership({ web, signedIn }: AdminVisit, period: number): Promise<Readership> {
   const { blog, frames, clock } = web
   const report = await blog.views.report(frames.known().settings.timeZone, period)
-  // Some more than are shown: deleted and erased posts are left out.
+  // Read extra posts, because deleted and erased ones are filtered out.
   const mostRead = report.posts.slice(0, 2 * rowsMax)
   const posts = await mapConcurrent(mostRead, limits.storeConcurrency, async ([id, views]) => {
     const post = await blog.posts.read(id).catch(() => undefined)
@@ -48,24 +48,24 @@ async function readReadership({ web, signedIn }: AdminVisit, period: number): Pr
   return {
     days: report.days,
     posts: posts.flat().slice(0, rowsMax),
-    // Without links: anybody can make up a referrer.
+    // Referrers are not linked, because they can be forged.
     referrers: groupReferrers(report.referrers).slice(0, rowsMax),
   }
 }
 
-/** @returns null where counting is off. */
+/** @returns null if view counting is disabled. */
 export async function viewsSection(visit: AdminVisit): Promise<JSX.Element | null> {
   const { web, c, speech } = visit
   if (web.frames.known().settings.views === 'off') return null
   const words = speech.admin.views
   const period = periods.find((days) => String(days) === c.req.query('days')) ?? usualPeriod
   const read = await waitAtMost(web.clock, reportMsMax, readReadership(visit, period), (error) => {
-    web.log.write('warn', 'the views could not be read', { error: String(error) })
+    web.log.write('warn', 'failed to read view statistics', { error: String(error) })
   })
   const tabs = periods.map((days) => ({
     path: `/admin?days=${days}#views`,
-    words: counted(speech, words.days, days),
-    isHere: days === period,
+    label: counted(speech, words.days, days),
+    isCurrent: days === period,
   }))
   return (
     <section class="readership" aria-labelledby="views">
@@ -100,7 +100,7 @@ function Report({ days, posts, referrers }: Readership): Child {
   )
 }
 
-/** The least even number of one or two round digits that is no less: the top of the scale. */
+/** Rounds the maximum up to an even number with at most two significant digits, for the top of the axis. */
 function scaleTop(most: number): number {
   const unit = 10 ** Math.floor(Math.log10(most))
   const steps = unit === 1 ? [2, 4, 6, 8, 10] : [1, 1.2, 1.6, 2, 3, 4, 5, 6, 8, 10]
