@@ -8,7 +8,7 @@ import { NotSaved } from '../pages/error-pages.tsx'
 import { WebError } from '../request/problem.ts'
 import { reasonWords, useAdminWords } from '../words/speech.ts'
 import { fill, fillWith } from '../words/words.ts'
-import { barePage, type Guest } from './common/admin-page.tsx'
+import { barePage, type GuestContext } from './common/admin-page.tsx'
 import { loginPath, accountPath } from './common/addresses.ts'
 import { Submit } from './common/field.tsx'
 import { linkTo } from './common/parts.tsx'
@@ -60,10 +60,10 @@ function limitEscaping(form: URLSearchParams): void {
 }
 
 /** 401: the session expired while the user was filling in the form. */
-export function signedOutAgain(guest: Guest, form: URLSearchParams): Promise<Response> {
+export function signedOutAgain(guest: GuestContext, form: URLSearchParams): Promise<Response> {
   limitEscaping(form)
-  const { c, speech } = guest
-  const words = speech.admin.again
+  const { c, locale } = guest
+  const words = locale.admin.again
   const signIn = (text: string): Child => (
     <a href={loginPath('/admin')} target="_blank" rel="noopener">
       {text}
@@ -82,10 +82,10 @@ export function signedOutAgain(guest: Guest, form: URLSearchParams): Promise<Res
 }
 
 /** 503: the store is unavailable. */
-export async function awayAgain(guest: Guest, form: URLSearchParams): Promise<Response> {
+export async function awayAgain(guest: GuestContext, form: URLSearchParams): Promise<Response> {
   limitEscaping(form)
-  const { web, c, speech } = guest
-  const words = speech.admin.again
+  const { web, c, locale } = guest
+  const words = locale.admin.again
   const { refusal } = await web.blog.health()
   return barePage(guest, {
     title: words.away,
@@ -101,10 +101,10 @@ export async function awayAgain(guest: Guest, form: URLSearchParams): Promise<Re
 }
 
 /** Asks the user to select the files again, because a form cannot be prefilled with them. */
-export function filesAgain(guest: Guest, isSignedOut: boolean): Promise<Response> {
-  const { c, speech } = guest
+export function filesAgain(guest: GuestContext, isSignedOut: boolean): Promise<Response> {
+  const { c, locale } = guest
   const { path } = c.req
-  const words = speech.admin.again
+  const words = locale.admin.again
 
   const links = { signIn: linkTo(loginPath(path)), back: linkTo(path) }
   return barePage(guest, {
@@ -116,15 +116,15 @@ export function filesAgain(guest: Guest, isSignedOut: boolean): Promise<Response
 }
 
 /** 403: the user's role is too low. @param typed - the submitted text, shown so that it can be copied. */
-export function forbidden(guest: Guest, error: WebError, typed: string): Promise<Response> {
-  const { speech } = guest
-  const words = speech.admin.again
+export function forbidden(guest: GuestContext, error: WebError, typed: string): Promise<Response> {
+  const { locale } = guest
+  const words = locale.admin.again
   return barePage(guest, {
     title: words.forbidden,
     status: 403,
     children: (
       <>
-        <p>{fill(words.forbiddenWhat, { why: reasonWords(speech, error) })}</p>
+        <p>{fill(words.forbiddenWhat, { why: reasonWords(locale, error) })}</p>
         <NotSaved typed={typed} />
         <p>
           <a href="/admin">{words.overview}</a>

@@ -8,7 +8,12 @@ import type { BoundedCount, CommentStatus, PostStatusFilter } from '../../store/
 import { useAdminWords } from '../words/speech.ts'
 import { fill } from '../words/words.ts'
 import { editorPath, newPostPath, openConflictsPath, postsPath } from './common/addresses.ts'
-import { adminPage, type AdminVisit, openConflicts, waitingComments } from './common/admin-page.tsx'
+import {
+  adminPage,
+  type AdminContext,
+  openConflicts,
+  waitingComments,
+} from './common/admin-page.tsx'
 import { type Figure, Figures, atLeast } from './common/parts.tsx'
 import { reaches } from './common/signed-in.ts'
 import { draftName } from './editor/unsaved.tsx'
@@ -23,9 +28,9 @@ interface Linked {
   readonly path: string
 }
 
-async function readDashboard(visit: AdminVisit) {
-  const { web, signedIn, speech } = visit
-  const words = speech.admin.overview
+async function readDashboard(visit: AdminContext) {
+  const { web, signedIn, locale } = visit
+  const words = locale.admin.overview
   const { blog } = web
   const isAdmin = reaches(signedIn.role, 'admin')
   const by = reaches(signedIn.role, 'editor') ? undefined : signedIn.name
@@ -48,7 +53,7 @@ async function readDashboard(visit: AdminVisit) {
       isAdmin ? siteNeeds(visit) : [],
     ])
   const unsavedNeeds = (unsaved?.drafts ?? []).map(({ postId, versions: [newest] }) => {
-    const title = newest === undefined ? '' : draftName(newest.fields, speech.admin)
+    const title = newest === undefined ? '' : draftName(newest.fields, locale.admin)
     return { words: fill(words.unsaved, { title }), path: editorPath(postId) }
   })
   return {
@@ -77,9 +82,9 @@ function figure(name: string, found: BoundedCount | undefined, path: string): re
 }
 
 /** Alerts for administrators: store problems, a paused newsletter and an overdue backup. */
-async function siteNeeds({ web, speech }: AdminVisit): Promise<readonly Linked[]> {
+async function siteNeeds({ web, locale }: AdminContext): Promise<readonly Linked[]> {
   const { blog, clock } = web
-  const words = speech.admin.overview
+  const words = locale.admin.overview
   const [backupMs, health, posts, accounts, newsletter] = await Promise.all([
     blog.copies.exportedAtMs().catch(ignoreStoreError),
     blog.health(),
@@ -87,7 +92,7 @@ async function siteNeeds({ web, speech }: AdminVisit): Promise<readonly Linked[]
     blog.authors.list().catch(ignoreStoreError),
     blog.newsletter.read().catch(ignoreStoreError),
   ])
-  const pause = newsletter && describePause(newsletter, speech)
+  const pause = newsletter && describePause(newsletter, locale)
   const path = '/admin/cluster'
   // If there has been no backup, measure from the creation of the first account.
   const begun = accounts?.map(({ createdAt }) => Date.parse(createdAt)) ?? []
@@ -96,7 +101,7 @@ async function siteNeeds({ web, speech }: AdminVisit): Promise<readonly Linked[]
     ...(health.isSettled ? [] : [{ words: words.storeAway, path }]),
     ...(pause === undefined
       ? []
-      : [{ words: speech.admin.menu.subscribers.label, detail: pause, path: subscribersPath }]),
+      : [{ words: locale.admin.menu.subscribers.label, detail: pause, path: subscribersPath }]),
     // An empty blog has nothing to lose.
     ...(isOld && posts?.count !== 0 ? [{ words: words.noBackup, path }] : []),
   ]
@@ -121,9 +126,9 @@ function Attention({ needs }: { needs: readonly Linked[] }): Child {
 const may = { admin: undefined, editor: 'mayEdit', author: 'mayWrite' } as const
 
 /** Links to the pages that are not in the main menu. */
-function Doors({ speech, menu }: AdminVisit): Child {
+function Doors({ locale, menu }: AdminContext): Child {
   const doors = menu.flatMap(({ path, name }) => {
-    const entry = speech.admin.menu[name]
+    const entry = locale.admin.menu[name]
     return 'about' in entry ? [{ path, ...entry }] : []
   })
   if (doors.length === 0) return null
@@ -140,9 +145,9 @@ function Doors({ speech, menu }: AdminVisit): Child {
   )
 }
 
-export async function overview(visit: AdminVisit): Promise<Response> {
-  const { signedIn, speech } = visit
-  const words = speech.admin.overview
+export async function overview(visit: AdminContext): Promise<Response> {
+  const { signedIn, locale } = visit
+  const words = locale.admin.overview
   const [{ needs, figures }, views] = await Promise.all([readDashboard(visit), viewsSection(visit)])
   const rights = may[signedIn.role]
   return adminPage(visit, {

@@ -29,9 +29,9 @@ import { awayAgain, filesAgain, forbidden, signedOutAgain, wordsTyped } from './
 import {
   speechOf,
   isAskedByScript,
-  type AdminVisit,
-  type Guest,
-  type AdminForm,
+  type AdminContext,
+  type GuestContext,
+  type AdminFormContext,
 } from './common/admin-page.tsx'
 import { createLoginLimit } from './common/login-limit.ts'
 import { loginPath } from './common/addresses.ts'
@@ -57,8 +57,12 @@ export function routeAdmin(app: Hono<Env>, web: Web): void {
     c.res.headers.set('cache-control', 'private, no-store')
   })
   const logins = createLoginLimit(web)
-  const route = (method: 'get' | 'post', path: string, handle: (guest: Guest) => Reply): void => {
-    app[method](path, async (c) => handle({ web, c, logins, speech: await speechOf(web, c) }))
+  const route = (
+    method: 'get' | 'post',
+    path: string,
+    handle: (guest: GuestContext) => Reply,
+  ): void => {
+    app[method](path, async (c) => handle({ web, c, logins, locale: await speechOf(web, c) }))
   }
   route('get', '/admin/login', showLogin)
   route('post', '/admin/login', signIn)
@@ -82,7 +86,7 @@ export function routeAdmin(app: Hono<Env>, web: Web): void {
 const routesOf = ({ isFurtherSite }: Web): readonly AdminRoute[] =>
   adminRoutes.filter(({ isFirstOnly = false }) => !(isFirstOnly && isFurtherSite))
 
-async function visitOf(guest: Guest, route: AdminRoute): Promise<AdminVisit> {
+async function visitOf(guest: GuestContext, route: AdminRoute): Promise<AdminContext> {
   const { web, c } = guest
   const signedIn = await demandRole(web, c, route.role)
   const menu = routesOf(web).flatMap(({ path, menu: name, role, under, isOffered }) =>
@@ -104,7 +108,7 @@ type Reply = Response | Promise<Response>
  * @param form - the submitted form, whose text the error page preserves.
  */
 async function answerBrowser(
-  guest: Guest,
+  guest: GuestContext,
   work: () => Promise<Response>,
   instead: { readonly signedOut: (error: WebError) => Reply; readonly away?: () => Reply },
   form = new URLSearchParams(),
@@ -133,7 +137,7 @@ async function answerBrowser(
 
 /** Runs a handler and returns its errors as JSON. Our scripts preserve the user's input themselves. */
 async function answerScript(
-  { web, c, speech }: Guest,
+  { web, c, locale: speech }: GuestContext,
   work: () => Promise<Response>,
 ): Promise<Response> {
   try {
@@ -163,13 +167,17 @@ function problemWords(speech: AdminSpeech, error: unknown): Parameters<typeof pr
   }
 }
 
-function show(guest: Guest, work: () => Promise<Response>): Promise<Response> {
+function show(guest: GuestContext, work: () => Promise<Response>): Promise<Response> {
   return answerBrowser(guest, work, {
     signedOut: ({ headers }) => guest.c.redirect(headers['location'] ?? loginPath('/admin'), 303),
   })
 }
 
-async function take(guest: Guest, route: AdminRoute, post: Handler<AdminForm>): Promise<Response> {
+async function take(
+  guest: GuestContext,
+  route: AdminRoute,
+  post: Handler<AdminFormContext>,
+): Promise<Response> {
   const { c } = guest
   const read = (): Promise<URLSearchParams> =>
     readFields(c, route.formBytesMax ?? limits.formBytesMax)
@@ -185,7 +193,11 @@ async function take(guest: Guest, route: AdminRoute, post: Handler<AdminForm>): 
 }
 
 /** Rejected files cannot be preserved in a form, so the user or the script has to send them again. */
-function receive(guest: Guest, route: AdminRoute, upload: Handler<AdminVisit>): Promise<Response> {
+function receive(
+  guest: GuestContext,
+  route: AdminRoute,
+  upload: Handler<AdminContext>,
+): Promise<Response> {
   const { c } = guest
   const work = async (): Promise<Response> => {
     // defence: rights-before-files

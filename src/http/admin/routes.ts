@@ -19,7 +19,7 @@ import {
   erasingPath,
 } from './common/addresses.ts'
 import type { Role } from '../../store/blog/blog.ts'
-import type { MenuEntry, AdminVisit, AdminForm } from './common/admin-page.tsx'
+import type { MenuEntry, AdminContext, AdminFormContext } from './common/admin-page.tsx'
 import type { Web } from '../context/app-context.ts'
 import { overview } from './overview.tsx'
 import { changeMany } from './editor/many-posts.tsx'
@@ -69,10 +69,10 @@ export interface AdminRoute {
   /** Whether to show the menu entry. By default it is always shown. */
   readonly isOffered?: (web: Web) => boolean
   /** Must have no side effects. */
-  readonly get?: (visit: AdminVisit) => Promise<Response>
-  readonly post?: (visit: AdminForm) => Promise<Response>
+  readonly get?: (visit: AdminContext) => Promise<Response>
+  readonly post?: (visit: AdminFormContext) => Promise<Response>
   /** A POST with files, which are read only after the role was checked. */
-  readonly upload?: (visit: AdminVisit) => Promise<Response>
+  readonly upload?: (visit: AdminContext) => Promise<Response>
   /** The maximum body size. Defaults to `limits.formBytesMax`. */
   readonly formBytesMax?: number
 }

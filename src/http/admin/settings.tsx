@@ -17,7 +17,7 @@ import {
 import { inItsWords } from '../page-data/layout-data.ts'
 import { hashTag } from '../../kernel/ids.ts'
 import { fillWith } from '../words/words.ts'
-import { adminPage, type AdminForm, type AdminVisit } from './common/admin-page.tsx'
+import { adminPage, type AdminFormContext, type AdminContext } from './common/admin-page.tsx'
 import {
   Area,
   faultsOf,
@@ -69,10 +69,10 @@ function zonesWith(zone: string): readonly (readonly [string, string])[] {
   return [...new Set([zone, ...listTimeZones()])].map((each) => [each, each.replaceAll('_', ' ')])
 }
 
-function page(visit: AdminVisit, state: SettingsState): Promise<Response> {
+function page(visit: AdminContext, state: SettingsState): Promise<Response> {
   const { values, marks, errors, isSaved } = state
   const hasErrors = errors !== undefined
-  const { menu, settings, settingsPage: words } = visit.speech.admin
+  const { menu, settings, settingsPage: words } = visit.locale.admin
   const fieldOf = fieldsIn<string>(Object.fromEntries(values), errors)
   const choicesFor: Partial<Record<SettingName, typeof zonesWith>> = {
     language: languagesWith,
@@ -86,7 +86,7 @@ function page(visit: AdminVisit, state: SettingsState): Promise<Response> {
   return adminPage(visit, {
     title: menu.settings.label,
     script: visit.web.assets.pictureScript.path,
-    scriptWords: ['uploading', 'choosing'],
+    scriptMessages: ['uploading', 'choosing'],
     status: hasErrors ? 422 : 200,
     children: (
       <>
@@ -121,7 +121,7 @@ function page(visit: AdminVisit, state: SettingsState): Promise<Response> {
   })
 }
 
-export async function show(visit: AdminVisit): Promise<Response> {
+export async function show(visit: AdminContext): Promise<Response> {
   const { blog, frames } = visit.web
   const { speech } = await frames.load()
   const settings = inItsWords(await blog.settings(), speech)
@@ -130,7 +130,7 @@ export async function show(visit: AdminVisit): Promise<Response> {
   return page(visit, { values, marks, isSaved: visit.c.req.query('done') === 'saved' })
 }
 
-export async function save(visit: AdminForm): Promise<Response> {
+export async function save(visit: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = visit
   const typed = settingNames.flatMap((name) => {
     const text = form.getAll(name).at(-1)
@@ -146,6 +146,6 @@ export async function save(visit: AdminForm): Promise<Response> {
     await web.blog.changeSettings(change, signedIn.name)
     return c.redirect(`${path}?done=saved`, 303)
   } catch (error) {
-    return page(visit, { values: new Map(typed), marks, errors: faultsOf(error, visit.speech) })
+    return page(visit, { values: new Map(typed), marks, errors: faultsOf(error, visit.locale) })
   }
 }

@@ -26,7 +26,7 @@ import { navigationOf } from '../../pages/layout.tsx'
 import { postPage } from '../../pages/post.tsx'
 import { blocksInOrder } from '../../pages/sidebar.tsx'
 import { contentHash, contentSecurityPolicy } from '../../request/security.ts'
-import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { whyRefused } from '../common/field.tsx'
 import { Notice } from '../common/parts.tsx'
 import { AppearanceForm, appearancePath } from './appearance-page.tsx'
@@ -153,9 +153,9 @@ interface FormOutcome {
   readonly was?: string
 }
 
-async function show(visit: AdminVisit, { notice, isBad, typed, was }: FormOutcome = {}) {
-  const { web, c, speech } = visit
-  const { menu, appearance: words } = speech.admin
+async function show(visit: AdminContext, { notice, isBad, typed, was }: FormOutcome = {}) {
+  const { web, c, locale } = visit
+  const { menu, appearance: words } = locale.admin
   const done: Readonly<Record<string, string>> = { saved: words.saved, theme: words.themeTaken }
   const [settings, { newest }] = await Promise.all([web.blog.settings(), web.frames.load()])
   const look = typed ?? shownLook(settings)
@@ -164,9 +164,9 @@ async function show(visit: AdminVisit, { notice, isBad, typed, was }: FormOutcom
     title: menu.appearance.label,
     status: isBad === true ? 422 : 200,
     script: web.assets.appearanceScript.path,
-    scriptWords: ['uploading', 'choosing'],
+    scriptMessages: ['uploading', 'choosing'],
     headers: { 'content-security-policy': `${policy}; frame-src 'self'` },
-    isDesk: true,
+    isFullWidth: true,
     children: (
       <>
         <Notice isBad={isBad === true}>{notice ?? done[c.req.query('done') ?? '']}</Notice>
@@ -182,7 +182,7 @@ async function show(visit: AdminVisit, { notice, isBad, typed, was }: FormOutcom
 
 /** Saves the result of `change`, or shows the form again if validation fails. */
 async function changeLook(
-  visit: AdminVisit,
+  visit: AdminContext,
   done: 'saved' | 'theme',
   change: (now: ThemeSettings) => ThemeSettings,
   sent: Pick<FormOutcome, 'typed' | 'was'> = {},
@@ -193,15 +193,15 @@ async function changeLook(
     await web.blog.changeSettings({ look: change(look) }, signedIn.name)
     return c.redirect(`${appearancePath}?done=${done}`, 303)
   } catch (error) {
-    return show(visit, { notice: whyRefused(error, visit.speech), isBad: true, ...sent })
+    return show(visit, { notice: whyRefused(error, visit.locale), isBad: true, ...sent })
   }
 }
 
-export function save(visit: AdminForm): Promise<Response> {
+export function save(visit: AdminFormContext): Promise<Response> {
   const typed = typedLook(visit.form)
   const was = visit.form.get('was') ?? ''
   if (visit.form.has('up') || visit.form.has('down')) {
-    return show(visit, { notice: visit.speech.admin.appearance.moved, typed, was })
+    return show(visit, { notice: visit.locale.admin.appearance.moved, typed, was })
   }
   const shown = parseThemeJson(was) ?? {}
   return changeLook(visit, 'saved', (now) => withChanges(now, shown, typed), { typed, was })
@@ -222,7 +222,7 @@ function inScheme({ element }: LookStyle, scheme: string | null): string {
 
 /** @param view - `post` previews the newest post instead of the home page; `scheme` is light or dark. */
 async function preview(
-  { web, c }: AdminVisit,
+  { web, c }: AdminContext,
   typed: ThemeSettings,
   view = new URLSearchParams(),
 ): Promise<Response> {
@@ -254,7 +254,7 @@ async function preview(
 }
 
 /** Previews the home page in a preset, without the blog's custom accent, fonts and CSS. */
-export async function showTheme(visit: AdminVisit): Promise<Response> {
+export async function showTheme(visit: AdminContext): Promise<Response> {
   const {
     accent: _accent,
     fonts: _fonts,
@@ -268,7 +268,7 @@ export async function showTheme(visit: AdminVisit): Promise<Response> {
 }
 
 /** The stylesheet of the editor's preview. */
-export async function sendStyle({ web }: AdminVisit): Promise<Response> {
+export async function sendStyle({ web }: AdminContext): Promise<Response> {
   const { settings } = await web.frames.load()
   const style = styleOf({ ...web.assets, fontDisplay: 'block' }, settings.look)
   return new Response(inScheme(style, null), {
@@ -276,7 +276,7 @@ export async function sendStyle({ web }: AdminVisit): Promise<Response> {
   })
 }
 
-async function sendTheme({ web }: AdminVisit): Promise<Response> {
+async function sendTheme({ web }: AdminContext): Promise<Response> {
   const { look } = await web.blog.settings()
   return new Response(themeFile(look), {
     headers: {
@@ -287,17 +287,17 @@ async function sendTheme({ web }: AdminVisit): Promise<Response> {
   })
 }
 
-export function takeTheme(visit: AdminVisit): Promise<Response> {
+export function takeTheme(visit: AdminContext): Promise<Response> {
   return visit.web.uploads.receive(visit.c.req.raw, async ([file]) => {
     const text = Buffer.from(file?.bytes ?? []).toString()
     return changeLook(visit, 'theme', (now) => withTheme(now, text))
   })
 }
 
-export function get(visit: AdminVisit): Promise<Response> {
+export function get(visit: AdminContext): Promise<Response> {
   return visit.c.req.query('file') === 'theme' ? sendTheme(visit) : show(visit)
 }
 
-export function showTyped(visit: AdminForm): Promise<Response> {
+export function showTyped(visit: AdminFormContext): Promise<Response> {
   return preview(visit, typedLook(visit.form), visit.form)
 }

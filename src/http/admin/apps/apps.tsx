@@ -5,7 +5,7 @@ import { oneLine } from '../../../kernel/text.ts'
 import type { TokenView } from '../../../store/blog/blog.ts'
 import { appPaths } from '../../urls/links.ts'
 import { fillWith, fill } from '../../words/words.ts'
-import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Field, Submit, Button, Hidden } from '../common/field.tsx'
 import { Notice } from '../common/parts.tsx'
 import { TokenList, TokenToCopy } from '../people/tokens.tsx'
@@ -14,17 +14,17 @@ import { contentSecurityPolicy } from '../../request/security.ts'
 
 const path = appPaths.consent
 
-async function ownTokens({ web, signedIn }: AdminVisit): Promise<readonly TokenView[]> {
+async function ownTokens({ web, signedIn }: AdminContext): Promise<readonly TokenView[]> {
   const tokens = await web.blog.tokens.list()
   return tokens.filter(({ app, name }) => app !== undefined && name === signedIn.name)
 }
 
 async function show(
-  visit: AdminVisit,
+  visit: AdminContext,
   created?: { readonly name: string; readonly token: string },
 ): Promise<Response> {
-  const { web, c, speech } = visit
-  const { apps, menu, tokens: words } = speech.admin
+  const { web, c, locale } = visit
+  const { apps, menu, tokens: words } = locale.admin
   const tokens = await ownTokens(visit)
   return adminPage(visit, {
     title: menu.apps.label,
@@ -45,7 +45,7 @@ async function show(
   })
 }
 
-export async function act(visit: AdminForm): Promise<Response> {
+export async function act(visit: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = visit
   if (form.has('client_id')) return answerApp(visit)
   if (form.get('do') === 'end') {
@@ -59,7 +59,7 @@ export async function act(visit: AdminForm): Promise<Response> {
   return show(visit, granted && { name: client, token: granted.token })
 }
 
-export function get(visit: AdminVisit): Promise<Response> {
+export function get(visit: AdminContext): Promise<Response> {
   const { searchParams } = new URL(visit.c.req.url)
   return searchParams.has('client_id') ? askConsent(visit, searchParams) : show(visit)
 }
@@ -76,16 +76,16 @@ const requestFields = [
 ]
 
 /** Shows an error instead of redirecting, because the redirect URI of an invalid request cannot be trusted. */
-function refuse(visit: AdminVisit, parameter: string): Promise<Response> {
-  const { menu, apps } = visit.speech.admin
+function refuse(visit: AdminContext, parameter: string): Promise<Response> {
+  const { menu, apps } = visit.locale.admin
   const children = <Notice isBad>{fill(apps.wrong, { parameter })}</Notice>
   return adminPage(visit, { title: menu.apps.label, status: 400, children })
 }
 
-function askConsent(visit: AdminVisit, fields: URLSearchParams): Promise<Response> {
+function askConsent(visit: AdminContext, fields: URLSearchParams): Promise<Response> {
   const request = readRequest(fields)
   if (typeof request === 'string') return refuse(visit, request)
-  const words = visit.speech.admin.apps
+  const words = visit.locale.admin.apps
   // `URL` converts hosts to Punycode, which prevents homograph spoofing.
   const [client, redirect] = [new URL(request.client), new URL(request.redirect)]
   const name = <strong>{visit.signedIn.name}</strong>
@@ -127,7 +127,7 @@ function askConsent(visit: AdminVisit, fields: URLSearchParams): Promise<Respons
   })
 }
 
-async function answerApp(visit: AdminForm): Promise<Response> {
+async function answerApp(visit: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = visit
   const request = readRequest(form)
   if (typeof request === 'string') return refuse(visit, request)

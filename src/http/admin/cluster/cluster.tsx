@@ -8,7 +8,7 @@ import type { RingState } from '../../../store/blog/blog.ts'
 import type { AnswerTimes, ClusterReport, ReportedNode } from '../../context/app-context.ts'
 import { useAdminWords, counted, useSpeech, type Speech } from '../../words/speech.ts'
 import { type AdminWords, fill, fillWith } from '../../words/words.ts'
-import { adminPage, type AdminVisit } from '../common/admin-page.tsx'
+import { adminPage, type AdminContext } from '../common/admin-page.tsx'
 import { Figures, InEnglish, Svg } from '../common/parts.tsx'
 import { groupBy } from '../../../kernel/group-by.ts'
 
@@ -80,8 +80,8 @@ function RingPicture({ owners, shares }: { owners: Owners; shares: readonly Ring
 
 type Words = AdminWords['cluster']
 
-export async function show(visit: AdminVisit): Promise<Response> {
-  const { web, speech } = visit
+export async function show(visit: AdminContext): Promise<Response> {
+  const { web, locale: speech } = visit
   const { menu, cluster: words } = speech.admin
   const state = web.blog.ring.state()
   const { answers } = await web.blog.health()

@@ -3,7 +3,7 @@
 import type { Child } from 'hono/jsx'
 
 import { isStoreAway } from '../../request/problem.ts'
-import { adminPage, type AdminVisit } from './admin-page.tsx'
+import { adminPage, type AdminContext } from './admin-page.tsx'
 import { Notice } from './parts.tsx'
 
 /**
@@ -12,7 +12,7 @@ import { Notice } from './parts.tsx'
  * @throws `error`, unless the store is unavailable and the request follows an action (`?done=`).
  */
 export function showActionResult(
-  visit: AdminVisit,
+  visit: AdminContext,
   error: unknown,
   page: { readonly title: string; readonly result: Child },
 ): Promise<Response> {
@@ -22,7 +22,7 @@ export function showActionResult(
     children: (
       <>
         {page.result}
-        <Notice isNeutral>{visit.speech.admin.lists.unavailable}</Notice>
+        <Notice isNeutral>{visit.locale.admin.lists.unavailable}</Notice>
       </>
     ),
   })

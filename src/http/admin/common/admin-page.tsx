@@ -20,24 +20,24 @@ import { Tabs, atLeast } from './parts.tsx'
 import { waitAtMost } from '../../../kernel/async.ts'
 
 /** The context of a request that need not be authenticated. */
-export interface Guest {
+export interface GuestContext {
   readonly web: Web
   readonly c: Context<Env>
   /** The locale negotiated from `Accept-Language`. */
-  readonly speech: AdminSpeech
+  readonly locale: AdminSpeech
   /** The rate limiter for password attempts. */
   readonly logins: LoginLimit
 }
 
 /** The context of a request by a user whose role permits the route. */
-export interface AdminVisit extends Guest {
+export interface AdminContext extends GuestContext {
   readonly signedIn: SignedIn
   /** The menu entries that this user may open. */
   readonly menu: readonly MenuEntry[]
 }
 
 /** The context of an authorised, same-site form submission. */
-export interface AdminForm extends AdminVisit {
+export interface AdminFormContext extends AdminContext {
   /** All submitted fields. A name may occur more than once. */
   readonly form: URLSearchParams
   /** Returns the trimmed first value of a field, or an empty string. */
@@ -64,9 +64,9 @@ export interface AdminPage {
   /** Path of the page's script, a module. */
   readonly script?: string | undefined
   /** The message groups that are passed to the script, such as `uploading`. */
-  readonly scriptWords?: readonly (keyof AdminWords)[]
+  readonly scriptMessages?: readonly (keyof AdminWords)[]
   /** Uses the full window width and hides the heading visually, as the editor does. */
-  readonly isDesk?: boolean
+  readonly isFullWidth?: boolean
 }
 
 /**
@@ -85,16 +85,16 @@ export function speechOf(
 /** The `lang` attribute for the blog's content, or undefined if it matches the language of the admin page. */
 export function ownLanguage({
   web,
-  speech,
-}: Pick<AdminVisit, 'web' | 'speech'>): string | undefined {
+  locale: speech,
+}: Pick<AdminContext, 'web' | 'speech'>): string | undefined {
   const { language } = web.frames.known().settings
   const isSame = language === speech.language || language.startsWith(`${speech.language}-`)
   return isSame ? undefined : language
 }
 
 /** Renders a page with the menu, for a signed-in user. */
-export async function adminPage(visit: AdminVisit, page: AdminPage): Promise<Response> {
-  const { signedIn, menu, c, speech } = visit
+export async function adminPage(visit: AdminContext, page: AdminPage): Promise<Response> {
+  const { signedIn, menu, c, locale: speech } = visit
   const [waiting, conflicts] = await Promise.all([waitingComments(visit), openConflicts(visit)])
   const { admin } = speech
   const words = admin.frame
@@ -165,7 +165,7 @@ function currentness(entry: string, here: string, above: string): 'page' | 'true
 
 /** Renders a page without navigation, unless `menu` and `tabs` are given. */
 export function barePage(
-  { web, c, speech }: Omit<Guest, 'logins'>,
+  { web, c, locale: speech }: Omit<GuestContext, 'logins'>,
   page: AdminPage,
   menu?: Child,
   tabs?: Child,
@@ -187,21 +187,21 @@ export function barePage(
 
 /** Renders a page that is not translated. */
 export async function englishPage(web: Web, c: Context<Env>, page: AdminPage): Promise<Response> {
-  return barePage({ web, c, speech: await speechTo([], 'UTC') }, page)
+  return barePage({ web, c, locale: await speechTo([], 'UTC') }, page)
 }
 
 /** Messages for `src/browser/shared/messages.ts`, which has the English messages of public pages built in. */
 function wordsOfScript(
-  { script, scriptWords = [] }: AdminPage,
+  { script, scriptMessages = [] }: AdminPage,
   { isEnglish, words, admin }: AdminSpeech,
 ): string | undefined {
-  if (script === undefined || (isEnglish && scriptWords.length === 0)) return undefined
-  const own = Object.fromEntries(scriptWords.map((name) => [name, admin[name]]))
+  if (script === undefined || (isEnglish && scriptMessages.length === 0)) return undefined
+  const own = Object.fromEntries(scriptMessages.map((name) => [name, admin[name]]))
   return JSON.stringify({ ...(isEnglish ? {} : words.scripts), ...own })
 }
 
 function documentOf(web: Web, page: AdminPage, speech: AdminSpeech, [menu, tabs]: Child[]): string {
-  const { title, children, script, isDesk = false } = page
+  const { title, children, script, isFullWidth = false } = page
   const { adminStylesheet, icon } = web.assets
   const site = web.frames.known().settings.title
   const head =
@@ -215,7 +215,7 @@ function documentOf(web: Web, page: AdminPage, speech: AdminSpeech, [menu, tabs]
   const document = (
     <html {...documentLanguage(speech.language)}>
       {raw(head)}
-      <body class={isDesk ? 'desk' : undefined} data-words={wordsOfScript(page, speech)}>
+      <body class={isFullWidth ? 'desk' : undefined} data-words={wordsOfScript(page, speech)}>
         <a class="skip" href="#main">
           {speech.admin.frame.skip}
         </a>
@@ -227,7 +227,7 @@ function documentOf(web: Web, page: AdminPage, speech: AdminSpeech, [menu, tabs]
         </header>
         {tabs}
         <main id="main" tabindex={-1}>
-          <h1 class={isDesk ? 'unseen' : undefined}>{title}</h1>
+          <h1 class={isFullWidth ? 'unseen' : undefined}>{title}</h1>
           {children}
         </main>
       </body>
@@ -242,20 +242,20 @@ const menuCountMsMax = 1_000
 /**
  * @returns a label such as `3` or `50+`; undefined if the count is zero or unavailable, or the user may not moderate.
  */
-export async function waitingComments({ web, menu }: AdminVisit): Promise<string | undefined> {
+export async function waitingComments({ web, menu }: AdminContext): Promise<string | undefined> {
   if (!menu.some(({ path }) => path === '/admin/comments')) return undefined
   return soon(web, web.blog.comments.queueCount('pending'))
 }
 
 /** Counts the posts with conflicts that this user may resolve. @returns a label, like `countPendingComments`. */
-export async function openConflicts({ web, signedIn }: AdminVisit): Promise<string | undefined> {
+export async function openConflicts({ web, signedIn }: AdminContext): Promise<string | undefined> {
   const own = reaches(signedIn.role, 'editor') ? undefined : signedIn.name
   return soon(web, web.blog.desk.count('conflict', own))
 }
 
 /** Applies a timeout, because some counts hang while a Riak node is unresponsive. */
 async function soon(
-  { clock }: AdminVisit['web'],
+  { clock }: AdminContext['web'],
   counting: Promise<BoundedCount>,
 ): Promise<string | undefined> {
   const found = await waitAtMost(clock, menuCountMsMax, counting, () => undefined)

@@ -3,7 +3,7 @@
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { isReservedName, systemActors } from '../../../kernel/reserved-names.ts'
 import type { AdminWords } from '../../words/words.ts'
-import type { Guest } from './admin-page.tsx'
+import type { GuestContext } from './admin-page.tsx'
 
 const own: Readonly<Record<string, keyof AdminWords['people']>> = {
   [systemActors.merge]: 'server',
@@ -18,7 +18,7 @@ export type Names = (by: string) => string
 
 /** Loads the display names for the given revisions. Falls back to the username if an account cannot be read. */
 export async function namesOf(
-  { web: { blog }, speech }: Pick<Guest, 'web' | 'speech'>,
+  { web: { blog }, locale }: Pick<GuestContext, 'web' | 'speech'>,
   saves: readonly { readonly by: string; readonly with?: readonly string[] }[],
 ): Promise<Names> {
   const accounts = new Set(
@@ -35,6 +35,6 @@ export async function namesOf(
   const known = new Map(read)
   return (by) => {
     const name = own[by]
-    return name === undefined ? (known.get(by) ?? by) : speech.admin.people[name]
+    return name === undefined ? (known.get(by) ?? by) : locale.admin.people[name]
   }
 }

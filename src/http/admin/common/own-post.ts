@@ -5,17 +5,17 @@ import { setCookie } from 'hono/cookie'
 import type { PostView } from '../../../store/blog/blog.ts'
 import { cookieOptions, readCookie } from '../../request/cookies.ts'
 import { existing, WebError } from '../../request/problem.ts'
-import type { AdminForm, AdminVisit } from './admin-page.tsx'
+import type { AdminFormContext, AdminContext } from './admin-page.tsx'
 import { demandPost } from './signed-in.ts'
 import { ignoreUnsettled } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
 
-export function postIdOf({ c }: Pick<AdminVisit, 'c'>): string {
+export function postIdOf({ c }: Pick<AdminContext, 'c'>): string {
   return existing(c.req.param('id'))
 }
 
 /** @returns undefined if the post has not been saved yet. @throws WebError BLOG_ROLE_TOO_LOW */
-export async function readOwnPost(visit: AdminVisit): Promise<PostView | undefined> {
+export async function readOwnPost(visit: AdminContext): Promise<PostView | undefined> {
   const id = postIdOf(visit)
   const seen = seenOf(visit.c.req.raw.headers, id)
   const post = await visit.web.blog.posts.read(id, { seen })
@@ -24,20 +24,20 @@ export async function readOwnPost(visit: AdminVisit): Promise<PostView | undefin
 }
 
 /** Like `readEditablePost`, but does not fail for a new id when an outage prevents proving that it is unused. */
-export function readOwnOrNew(visit: AdminVisit, isNew: boolean): Promise<PostView | undefined> {
+export function readOwnOrNew(visit: AdminContext, isNew: boolean): Promise<PostView | undefined> {
   const read = readOwnPost(visit)
   return isNew ? read.catch(ignoreUnsettled) : read
 }
 
 /** @throws WebError BLOG_NOT_FOUND, BLOG_ROLE_TOO_LOW */
-export async function demandOwnPost(visit: AdminVisit): Promise<PostView> {
+export async function demandOwnPost(visit: AdminContext): Promise<PostView> {
   return existing(await readOwnPost(visit))
 }
 
 /**
  * Rejects a form that was filled in by a different user than the one now signed in. @throws WebError BLOG_OTHER_WRITER
  */
-export function demandWriter({ form, signedIn }: AdminForm): void {
+export function demandWriter({ form, signedIn }: AdminFormContext): void {
   const writer = form.get('writer') ?? ''
   if (writer === '' || writer === signedIn.name) return
   throw new WebError('BLOG_OTHER_WRITER', reason('otherWriter', { name: signedIn.name, writer }))
@@ -77,7 +77,7 @@ export function seenOf(headers: Headers, postId: string): readonly string[] {
 }
 
 /** Adds the saved revision to the response's cookie. Call it after every save. */
-export function noteSeen({ c, web }: AdminVisit, post: Pick<PostView, 'id' | 'revision'>): void {
+export function noteSeen({ c, web }: AdminContext, post: Pick<PostView, 'id' | 'revision'>): void {
   const others = entriesOf(c.req.raw.headers).filter(([id]) => id !== post.id)
   // Multiple heads are soon merged, so recording two is enough.
   const revisions = post.revision.split('.').slice(0, 2)

@@ -9,7 +9,7 @@ import { ignoreUnsettled } from '../../../kernel/errors.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
 import { cookieOptions } from '../../request/cookies.ts'
 import { isSignedBy, signatureOf } from '../../request/security.ts'
-import type { AdminVisit } from '../common/admin-page.tsx'
+import type { AdminContext } from '../common/admin-page.tsx'
 import { postIdOf, seenOf } from '../common/own-post.ts'
 import { demandPost, mayWrite, reaches } from '../common/signed-in.ts'
 
@@ -18,9 +18,9 @@ const purpose = 'editable post 1'
 const postsMax = 10
 const cookieSeconds = 7 * 86_400
 
-const describeAccess = (visit: AdminVisit): string => `${postIdOf(visit)} ${visit.signedIn.name}`
+const describeAccess = (visit: AdminContext): string => `${postIdOf(visit)} ${visit.signedIn.name}`
 
-function readSignatures({ c }: AdminVisit): readonly string[] {
+function readSignatures({ c }: AdminContext): readonly string[] {
   return (
     getCookie(c, cookieName)
       ?.match(/[\w-]+/g)
@@ -29,7 +29,7 @@ function readSignatures({ c }: AdminVisit): readonly string[] {
 }
 
 /** Adds the cookie to the response, if the post is this author's. */
-export function recordAccess(visit: AdminVisit, post: PostView | undefined): void {
+export function recordAccess(visit: AdminContext, post: PostView | undefined): void {
   const { c, web, signedIn } = visit
   if (reaches(signedIn.role, 'editor') || post?.isPending !== false || !mayWrite(signedIn, post))
     return
@@ -47,7 +47,7 @@ export function recordAccess(visit: AdminVisit, post: PostView | undefined): voi
   )
 }
 
-function hasAccess(visit: AdminVisit): boolean {
+function hasAccess(visit: AdminContext): boolean {
   const isValid = (signature: string): boolean =>
     isSignedBy(signature, purpose, describeAccess(visit), visit.web.config.secret)
   return reaches(visit.signedIn.role, 'editor') || readSignatures(visit).some(isValid)
@@ -58,7 +58,7 @@ function hasAccess(visit: AdminVisit): boolean {
  * @throws WebError BLOG_ROLE_TOO_LOW; OperationError BLOG_UNSETTLED where the permission cannot be checked.
  */
 export async function readForSave(
-  visit: AdminVisit,
+  visit: AdminContext,
 ): Promise<{ readonly post: PostView | undefined; readonly isAbsent: boolean }> {
   const { c, web, signedIn } = visit
   const id = postIdOf(visit)

@@ -12,7 +12,7 @@ import { documentLanguage } from '../../pages/layout.tsx'
 import { useAdminWords } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { editorPath, lookStylePath, ownPreviewPath } from '../common/addresses.ts'
-import { ownLanguage, type AdminVisit } from '../common/admin-page.tsx'
+import { ownLanguage, type AdminContext } from '../common/admin-page.tsx'
 import {
   Area,
   describedBy,
@@ -221,7 +221,7 @@ const rare = ['relations', 'aliases'] as const
 /** Fields that are rendered outside the post settings grid. */
 type Elsewhere = 'title' | 'body' | 'exact' | 'zone' | (typeof rare)[number]
 
-export function EditorPage({ visit, ...shown }: EditorState & { visit: AdminVisit }): Child {
+export function EditorPage({ visit, ...shown }: EditorState & { visit: AdminContext }): Child {
   const { post, typed, was, held = '', errors = new Map<string, string>() } = shown
   const { name: writer, role } = visit.signedIn
   const { settings, tags } = visit.web.frames.known()

@@ -29,8 +29,8 @@ import { fill, fillWith } from '../../words/words.ts'
 import {
   adminPage,
   isAskedByScript,
-  type AdminForm,
-  type AdminVisit,
+  type AdminFormContext,
+  type AdminContext,
 } from '../common/admin-page.tsx'
 import { faultsOf } from '../common/field.tsx'
 import { noteSeen, demandWriter, postIdOf, readOwnPost, readOwnOrNew } from '../common/own-post.ts'
@@ -68,16 +68,16 @@ import {
 } from './unsaved.tsx'
 import { Notice, linkTo } from '../common/parts.tsx'
 
-function page(visit: AdminVisit, shown: EditorState, status = 200): Promise<Response> {
+function page(visit: AdminContext, shown: EditorState, status = 200): Promise<Response> {
   const { post } = shown
-  const { speech } = visit
+  const { locale: speech } = visit
   const words = speech.admin.editor
   return adminPage(visit, {
     title: post === undefined ? words.write : fill(words.edit, { title: post.title }),
     status,
-    isDesk: true,
+    isFullWidth: true,
     script: visit.web.assets.editorScript.path,
-    scriptWords: ['uploading', 'writing'],
+    scriptMessages: ['uploading', 'writing'],
     children: <EditorPage {...shown} visit={visit} />,
   })
 }
@@ -96,7 +96,7 @@ function Conflicts({ post }: { post: PostView }): Child {
 }
 
 /** The welcome notice for the first post of a new blog. */
-function greeting({ web, c, signedIn, speech }: AdminVisit): Child {
+function greeting({ web, c, signedIn, locale: speech }: AdminContext): Child {
   if (c.req.query('new') !== 'first') return null
   const { firstWords, firstWordsImport } = speech.admin.editor
   const site = <strong>{web.frames.known().settings.title}</strong>
@@ -105,7 +105,7 @@ function greeting({ web, c, signedIn, speech }: AdminVisit): Child {
 }
 
 /** Shows the outcome of the last save, or else any open conflicts. */
-function postNotices({ web, c }: AdminVisit, post: PostView): Child {
+function postNotices({ web, c }: AdminContext, post: PostView): Child {
   const outcome = openSave(c.req.query('done') ?? '', web.config.secret)
   const saved = outcome && <SaveNotice outcome={outcome} post={post} nowMs={web.clock.nowMs()} />
   return [saved ?? <Conflicts post={post} />, <Pending post={post} />]
@@ -122,7 +122,7 @@ function askedText(
 
 /** Lists unfinished posts above a new post, and autosaves above an existing one. */
 async function aboutUnsaved(
-  visit: AdminVisit,
+  visit: AdminContext,
   props: Omit<UnsavedProps, 'postId'>,
 ): Promise<Child> {
   const isNew = visit.c.req.query('new') !== undefined && props.post === undefined
@@ -133,7 +133,7 @@ async function aboutUnsaved(
 }
 
 /** Copies the fields of the post `?like=`, except those that must be unique to it. Stores nothing. */
-async function copied({ web, c, signedIn }: AdminVisit): Promise<PostInput> {
+async function copied({ web, c, signedIn }: AdminContext): Promise<PostInput> {
   const id = c.req.query('like')
   if (id === undefined) return {}
   const post = existing(await web.blog.posts.read(id))
@@ -141,7 +141,7 @@ async function copied({ web, c, signedIn }: AdminVisit): Promise<PostInput> {
   return { ...post, slug: '', aliases: [], publishedAt: null, relations: [], pinned: false }
 }
 
-export async function show(visit: AdminVisit): Promise<Response> {
+export async function show(visit: AdminContext): Promise<Response> {
   const { web, c, signedIn } = visit
   const post = await readOwnOrNew(visit, c.req.query('new') !== undefined)
   // A crosspost's body is edited on its original site.
@@ -178,7 +178,7 @@ export async function show(visit: AdminVisit): Promise<Response> {
 
 /** Builds the fields to save, limited to those that this user may change. @throws InvalidInputError */
 async function inputFrom(
-  { web, form, signedIn }: AdminForm,
+  { web, form, signedIn }: AdminFormContext,
   post: PostView | undefined,
 ): Promise<PostInput> {
   const { kinds } = (await web.frames.load()).settings
@@ -191,7 +191,7 @@ async function inputFrom(
 }
 
 /** Creates or updates the post. If the first save is submitted twice, the second updates the same post. */
-async function store(visit: AdminForm): Promise<SaveResult> {
+async function store(visit: AdminFormContext): Promise<SaveResult> {
   const { web, form, signedIn } = visit
   const id = postIdOf(visit)
   const by = signedIn.name
@@ -217,7 +217,7 @@ async function store(visit: AdminForm): Promise<SaveResult> {
 const writersMsMax = 1_000
 
 /** Looks up the co-authors of a collaborative save. The save proceeds without them after a timeout or an error. */
-async function writtenTogether(visit: AdminForm, was: readonly string[]) {
+async function writtenTogether(visit: AdminFormContext, was: readonly string[]) {
   const { web, c, form } = visit
   const mark = readMark(form)
   if (mark === '') return undefined
@@ -231,7 +231,10 @@ async function writtenTogether(visit: AdminForm, was: readonly string[]) {
 }
 
 /** Removes the autosaves. If this fails, later requests ignore them because they equal the saved post. */
-async function settleDrafts({ web, form, signedIn, c }: AdminForm, id: string): Promise<void> {
+async function settleDrafts(
+  { web, form, signedIn, c }: AdminFormContext,
+  id: string,
+): Promise<void> {
   try {
     await web.blog.drafts.settle(id, signedIn.name, readVersions(form, 'held'))
   } catch (error) {
@@ -240,7 +243,7 @@ async function settleDrafts({ web, form, signedIn, c }: AdminForm, id: string): 
   }
 }
 
-export async function save(visit: AdminForm): Promise<Response> {
+export async function save(visit: AdminFormContext): Promise<Response> {
   const { web, c, form } = visit
   const id = postIdOf(visit)
   try {
@@ -264,8 +267,8 @@ export async function save(visit: AdminForm): Promise<Response> {
 }
 
 /** Shows the form again with its input and the reason why it was not saved. */
-async function giveBack(visit: AdminForm, error: unknown): Promise<Response> {
-  const { form, speech } = visit
+async function giveBack(visit: AdminFormContext, error: unknown): Promise<Response> {
+  const { form, locale: speech } = visit
   const words = speech.admin.editor
   const isOthers = error instanceof WebError && error.code === 'BLOG_OTHER_WRITER'
   const isRefused = error instanceof InvalidInputError && !(error instanceof ErasedPostError)
@@ -286,7 +289,7 @@ async function giveBack(visit: AdminForm, error: unknown): Promise<Response> {
 }
 
 /** Loads another version into the form, or archives an autosave. The form's current content stays in the history. */
-async function choose(visit: AdminForm): Promise<Response> {
+async function choose(visit: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = visit
   const id = postIdOf(visit)
   const post = readBasis(form).length === 0 ? undefined : await readOwnPost(visit)
@@ -309,7 +312,7 @@ async function choose(visit: AdminForm): Promise<Response> {
   return isAskedByScript(c) ? c.json({ next }) : c.redirect(next, 303)
 }
 
-export function begin({ web, c }: AdminVisit): Promise<Response> {
+export function begin({ web, c }: AdminContext): Promise<Response> {
   const { first, like = '' } = c.req.query()
   const asked = (first === undefined ? 'new' : 'new=first') + (isId(like) ? `&like=${like}` : '')
   return Promise.resolve(c.redirect(`${editorPath(web.blog.posts.freshId())}?${asked}`, 303))

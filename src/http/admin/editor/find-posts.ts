@@ -19,7 +19,7 @@ import type {
 } from '../../../store/blog/blog.ts'
 import type { Web } from '../../context/app-context.ts'
 import { WebError } from '../../request/problem.ts'
-import type { AdminVisit } from '../common/admin-page.tsx'
+import type { AdminContext } from '../common/admin-page.tsx'
 import { mayWrite, reaches } from '../common/signed-in.ts'
 import { shelfOf } from './post-form.ts'
 import type { PostKind } from '../../../../buckets/posts/schema.ts'
@@ -39,7 +39,7 @@ function shelvesOf({ shelf, find, tag, month }: ListView): readonly PostStatusFi
 }
 
 /** The account whose posts the list is restricted to, or undefined for all posts. */
-export function ownerOf({ signedIn }: AdminVisit, { isOwn }: ListView): string | undefined {
+export function ownerOf({ signedIn }: AdminContext, { isOwn }: ListView): string | undefined {
   return reaches(signedIn.role, 'editor') && !isOwn ? undefined : signedIn.name
 }
 
@@ -79,7 +79,7 @@ async function fromListing({ blog }: Web, name: ListingName, cursor: string | un
 
 /** Reads one page for one status, before the full filter is applied. */
 async function candidates(
-  visit: AdminVisit,
+  visit: AdminContext,
   view: ListView,
   shelf: PostStatusFilter,
 ): Promise<AdminPostPage> {
@@ -98,7 +98,7 @@ async function candidates(
 }
 
 function isWanted(
-  visit: AdminVisit,
+  visit: AdminContext,
   view: ListView,
   shelf: PostStatusFilter,
   post: AdminPostEntry,
@@ -136,7 +136,7 @@ function shelvesLeft(view: ListView): {
 }
 
 /** Returns fewer than twice `adminPagePosts` posts, title matches first. A slow search returns partial results. */
-export async function findPosts(visit: AdminVisit, view: ListView): Promise<AdminPostPage> {
+export async function findPosts(visit: AdminContext, view: ListView): Promise<AdminPostPage> {
   const { clock } = visit.web
   const untilMs = clock.monotonicMs() + limits.queueSearchMs
   const posts = new Map<string, AdminPostEntry>()

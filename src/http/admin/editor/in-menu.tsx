@@ -13,7 +13,7 @@ import type { Web } from '../../context/app-context.ts'
 import { renderToText } from '../../pages/layout.tsx'
 import { useAdminWords } from '../../words/speech.ts'
 import { editorPath } from '../common/addresses.ts'
-import { isAskedByScript, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { isAskedByScript, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { demandOwnPost } from '../common/own-post.ts'
 import { reaches } from '../common/signed-in.ts'
 import { keepTyped } from './typed-kept.ts'
@@ -22,7 +22,7 @@ import { Button } from '../common/field.tsx'
 
 /** @returns undefined if the user may not change the menu, or the post is not a page. */
 export function isInMenu(
-  { web, signedIn }: Pick<AdminVisit, 'web' | 'signedIn'>,
+  { web, signedIn }: Pick<AdminContext, 'web' | 'signedIn'>,
   post: PostView | undefined,
 ): boolean | undefined {
   if (post?.kind !== 'page' || !reaches(signedIn.role, 'admin')) return undefined
@@ -54,7 +54,7 @@ async function leadsTo({ blog }: Web, post: PostView, url: string): Promise<bool
   return slug !== undefined && (await blog.posts.holder({ slug })) === post.id
 }
 
-export async function change(visit: AdminForm): Promise<Response> {
+export async function change(visit: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = visit
   const post = await demandOwnPost(visit)
   const { menu } = await web.blog.settings()
@@ -68,7 +68,7 @@ export async function change(visit: AdminForm): Promise<Response> {
   }
   if (isAskedByScript(c)) {
     return c.json({
-      button: renderToText(<MenuSwitch postId={post.id} isOn={isOn} />, visit.speech),
+      button: renderToText(<MenuSwitch postId={post.id} isOn={isOn} />, visit.locale),
     })
   }
   // Without JavaScript the whole editor form is submitted, so autosave its content.

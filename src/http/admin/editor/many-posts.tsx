@@ -14,7 +14,7 @@ import { limits } from '../../../kernel/limits.ts'
 import { isId } from '../../../kernel/ids.ts'
 import type { PostInput, PostView } from '../../../store/blog/blog.ts'
 import { counted, useAdminWords, useSpeech } from '../../words/speech.ts'
-import type { AdminForm, AdminVisit } from '../common/admin-page.tsx'
+import type { AdminFormContext, AdminContext } from '../common/admin-page.tsx'
 import { Button } from '../common/field.tsx'
 import { demandRole, mayWrite } from '../common/signed-in.ts'
 import { openSealed, seal } from '../common/sealed.ts'
@@ -62,7 +62,7 @@ interface Renamed {
 
 const purpose = 'many posts 1'
 
-const outcomeIn = ({ web }: AdminVisit, sealed = ''): Outcome | undefined =>
+const outcomeIn = ({ web }: AdminContext, sealed = ''): Outcome | undefined =>
   openSealed(purpose, sealed, web.config.secret) as Outcome | undefined
 
 /** @returns the fields to save and the inverse change, or undefined if nothing would change. */
@@ -90,7 +90,7 @@ function plan(post: PostView, change: Change): { input: PostInput; back: Change 
   return { input: { tags, tagNames: tags, revisedAt: post.updatedAt }, back }
 }
 
-async function changeEach(visit: AdminVisit, changes: Outcome['undo']): Promise<Outcome> {
+async function changeEach(visit: AdminContext, changes: Outcome['undo']): Promise<Outcome> {
   const { web, signedIn } = visit
   const undo: (readonly [string, Change])[] = []
   let failed = 0
@@ -116,7 +116,7 @@ async function changeEach(visit: AdminVisit, changes: Outcome['undo']): Promise<
 
 /** Changes the posts with a tag until the time limit. @returns the outcome, and a cursor if posts remain. */
 async function changeTagged(
-  visit: AdminVisit,
+  visit: AdminContext,
   { tag, cursor }: Pick<ListView, 'tag' | 'cursor'>,
   changeOf: (id: string) => Promise<Change | undefined>,
 ) {
@@ -140,7 +140,7 @@ async function changeTagged(
 }
 
 /** Renames a tag and redirects its old URL. Renaming to an existing tag merges the two. */
-async function rename(visit: AdminForm, from: string, name: string): Promise<Outcome> {
+async function rename(visit: AdminFormContext, from: string, name: string): Promise<Outcome> {
   const { blog, clock } = visit.web
   await demandRole(visit.web, visit.c, 'editor')
   const to = tagKey(name)
@@ -155,7 +155,7 @@ async function rename(visit: AdminForm, from: string, name: string): Promise<Out
   return { ...outcome, renamed: { from, to, sinceMs, untilMs: clock.nowMs() } }
 }
 
-async function unrename(visit: AdminVisit, renamed: Renamed): Promise<Outcome> {
+async function unrename(visit: AdminContext, renamed: Renamed): Promise<Outcome> {
   await demandRole(visit.web, visit.c, 'editor')
   const { posts } = visit.web.blog
   const { from, to, sinceMs, untilMs } = renamed
@@ -185,7 +185,7 @@ async function unrename(visit: AdminVisit, renamed: Renamed): Promise<Outcome> {
 }
 
 /** A redirect to itself cancels the old one. The other tag redirects only if no post has it any more. */
-async function reverseRedirect(visit: AdminVisit, { from, to }: Renamed): Promise<void> {
+async function reverseRedirect(visit: AdminContext, { from, to }: Renamed): Promise<void> {
   const { posts } = await findPosts(visit, { ...readListView(() => undefined), tag: to })
   const redirects = new Map([[from, from]])
   if (posts.length === 0) redirects.set(to, from)
@@ -199,7 +199,7 @@ function changeAsked(form: URLSearchParams): Change {
   return asked === 'untag' ? { untag: tag } : { tag }
 }
 
-export async function changeMany(visit: AdminForm): Promise<Response> {
+export async function changeMany(visit: AdminFormContext): Promise<Response> {
   const { web, c, form } = visit
   let view = readListView((name) => c.req.query(name))
   const name = (form.get('rename') ?? '').trim()
@@ -226,12 +226,12 @@ export async function changeMany(visit: AdminForm): Promise<Response> {
 }
 
 /** Reports the outcome of a bulk action, with an Undo button. */
-export function Done({ visit, view }: { visit: AdminVisit; view: ListView }): Child {
+export function Done({ visit, view }: { visit: AdminContext; view: ListView }): Child {
   const sealed = visit.c.req.query('done')
   const outcome = outcomeIn(visit, sealed)
   if (outcome === undefined) return null
   const { changed, failed, undo, renamed, scheduled = 0, isMore = false } = outcome
-  const { speech } = visit
+  const { locale: speech } = visit
   const { posts: words, moderation } = speech.admin
   // Scheduled posts are not public yet, so the notice must not call them published.
   const summary =
@@ -296,7 +296,7 @@ export function ManyBar({ view, ids }: { view: ListView; ids: readonly string[] 
   )
 }
 
-export function RenameTag(props: { visit: AdminVisit; view: ListView; name: string }): Child {
+export function RenameTag(props: { visit: AdminContext; view: ListView; name: string }): Child {
   const { visit, view, name } = props
   const words = useAdminWords().posts
   return (

@@ -13,7 +13,7 @@ import type { Web } from '../../context/app-context.ts'
 import { renderToText } from '../../pages/layout.tsx'
 import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
 import type { Forms } from '../../words/words.ts'
-import type { AdminVisit } from '../common/admin-page.tsx'
+import type { AdminContext } from '../common/admin-page.tsx'
 import { postIdOf, readOwnPost } from '../common/own-post.ts'
 import { namesOf } from '../common/names.ts'
 
@@ -42,7 +42,7 @@ function presenceIn(web: Web, postId: string): Map<string, number> {
 }
 
 /** Omits users with autosaves if those cannot be read. */
-export async function readOthers(visit: AdminVisit, id: string): Promise<Writers> {
+export async function readOthers(visit: AdminContext, id: string): Promise<Writers> {
   const { web, signedIn } = visit
   const drafts = (await web.blog.drafts.others(id, signedIn.name).catch(ignoreStoreError)) ?? []
   const sinceMs = web.clock.nowMs() - writingNowMs
@@ -73,11 +73,11 @@ export function Others({ writers: { now, before } }: { writers: Writers }): Chil
   )
 }
 
-export async function show(visit: AdminVisit): Promise<Response> {
+export async function show(visit: AdminContext): Promise<Response> {
   const { web, c, signedIn } = visit
   await readOwnPost(visit)
   const id = postIdOf(visit)
   presenceIn(web, id).set(signedIn.name, web.clock.nowMs())
-  const others = renderToText(<Others writers={await readOthers(visit, id)} />, visit.speech)
+  const others = renderToText(<Others writers={await readOthers(visit, id)} />, visit.locale)
   return c.json({ parts: { others } })
 }

@@ -7,14 +7,14 @@ import { fileNameFromUrl } from '../../../../buckets/media/urls.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { fileShape, takeFile } from '../../files/uploads.ts'
 import { WebError } from '../../request/problem.ts'
-import type { AdminForm } from '../common/admin-page.tsx'
+import type { AdminFormContext } from '../common/admin-page.tsx'
 
-export async function convert({ web, c, form }: AdminForm): Promise<Response> {
+export async function convert({ web, c, form }: AdminFormContext): Promise<Response> {
   const markdown = await web.rendered.convert(form.get('html') ?? '', 'pastedToMarkdown')
   return c.json(markdown === '' ? {} : { markdown })
 }
 
-export function copyPicture({ web, c, form, signedIn }: AdminForm): Promise<Response> {
+export function copyPicture({ web, c, form, signedIn }: AdminFormContext): Promise<Response> {
   const address = form.get('address') ?? ''
   return web.uploads.hold(limits.mediaBytesMax, async () => {
     const bytes = await web.downloads?.get(address, limits.mediaBytesMax)

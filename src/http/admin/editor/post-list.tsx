@@ -18,7 +18,7 @@ import { postPath } from '../../urls/links.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { editorPath, newPostPath, ownPreviewPath, postsPath } from '../common/addresses.ts'
 import { showActionResult } from '../common/action-result.tsx'
-import { adminPage, ownLanguage, type AdminVisit } from '../common/admin-page.tsx'
+import { adminPage, ownLanguage, type AdminContext } from '../common/admin-page.tsx'
 import { Field, Select } from '../common/field.tsx'
 import {
   Pages,
@@ -55,7 +55,7 @@ const unsavedListed = 20
 type Shelf = (typeof shelves)[number]
 
 interface PostListProps {
-  readonly visit: AdminVisit
+  readonly visit: AdminContext
   readonly view: ListView
   readonly page: AdminPostPage
   /** Post counts by status. Failed counts are omitted. */
@@ -70,7 +70,7 @@ interface PostListProps {
 
 /** `listing.js` adds autosaves that exist only in this browser. */
 function Unsaved({ visit, view, unsaved: { drafts, next } }: PostListProps): Child {
-  const { admin } = visit.speech
+  const { admin } = visit.locale
   const words = admin.posts
   return (
     <div id="unsaved" data-writer={visit.signedIn.name}>
@@ -98,7 +98,7 @@ function Unsaved({ visit, view, unsaved: { drafts, next } }: PostListProps): Chi
           {next === null ? null : (
             <p>
               <a href={`${postsPath}?unsaved=${encodeURIComponent(next)}`}>
-                {words.olderTexts} {visit.speech.isRightToLeft ? '←' : '→'}
+                {words.olderTexts} {visit.locale.isRightToLeft ? '←' : '→'}
               </a>
             </p>
           )}
@@ -113,11 +113,11 @@ function Thrown({ visit }: PostListProps): Child {
   const thrown = visit.c.req.query('thrown')
   if (thrown === undefined || !isId(thrown)) return null
   const back = linkTo(`${editorPath(thrown)}?draft=older`)
-  return <NoticeLine>{fillWith(visit.speech.admin.posts.discarded, { back })}</NoticeLine>
+  return <NoticeLine>{fillWith(visit.locale.admin.posts.discarded, { back })}</NoticeLine>
 }
 
 function Filter({ visit, view, months }: PostListProps): Child {
-  const { posts: words, editor } = visit.speech.admin
+  const { posts: words, editor } = visit.locale.admin
   const dates = useDates()
   const kinds = [
     ['', words.both],
@@ -335,16 +335,16 @@ function PostList(props: PostListProps): Child {
   )
 }
 
-export async function show(visit: AdminVisit): Promise<Response> {
+export async function show(visit: AdminContext): Promise<Response> {
   const view = readListView((name) => visit.c.req.query(name))
-  const { title } = visit.speech.admin.posts
+  const { title } = visit.locale.admin.posts
   return showList(visit, view).catch((error: unknown) =>
     showActionResult(visit, error, { title, result: <Done visit={visit} view={view} /> }),
   )
 }
 
-async function showList(visit: AdminVisit, view: ListView): Promise<Response> {
-  const { web, c, signedIn, speech } = visit
+async function showList(visit: AdminContext, view: ListView): Promise<Response> {
+  const { web, c, signedIn, locale: speech } = visit
   const cursor = c.req.query('unsaved')
   const [page, counts, unsaved, { isSettled }, months = []] = await Promise.all([
     web.frames.load().then(() => findPosts(visit, view)),

@@ -12,12 +12,15 @@ import { withPunctuation } from '../../markdown/punctuation.ts'
 import { documentLanguage, renderToText } from '../../pages/layout.tsx'
 import { PostText } from '../../pages/post.tsx'
 import { previewPage } from '../../pages/preview.tsx'
-import { isAskedByScript, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { isAskedByScript, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { demandOwnPost, postIdOf } from '../common/own-post.ts'
 import { inputOf, momentTyped, readTyped } from './post-form.ts'
 
 /** Marks the notice with the user's language, because the surrounding page uses the blog's. */
-function noticeOf({ web, speech }: AdminVisit, what: 'previewSaved' | 'previewTyped'): Child {
+function noticeOf(
+  { web, locale: speech }: AdminContext,
+  what: 'previewSaved' | 'previewTyped',
+): Child {
   const phrase = speech.admin.editor[what]
   const { lang, dir = 'ltr' } = documentLanguage(speech.language)
   if (web.frames.known().settings.language === lang) return phrase
@@ -28,7 +31,7 @@ function noticeOf({ web, speech }: AdminVisit, what: 'previewSaved' | 'previewTy
   )
 }
 
-export async function showSaved(visit: AdminVisit): Promise<Response> {
+export async function showSaved(visit: AdminContext): Promise<Response> {
   const { web, c } = visit
   const post = await demandOwnPost(visit)
   const notice = noticeOf(visit, 'previewSaved')
@@ -36,7 +39,7 @@ export async function showSaved(visit: AdminVisit): Promise<Response> {
 }
 
 /** Reads nothing from the store, so that it works during an outage. */
-export async function showTyped(visit: AdminForm): Promise<Response> {
+export async function showTyped(visit: AdminFormContext): Promise<Response> {
   const { web, c, form } = visit
   const typed = readTyped(form)
   const { settings, speech } = web.frames.known()

@@ -10,7 +10,7 @@ import { useDates, useAdminWords, listedWith, useSpeech } from '../../words/spee
 import { postPath } from '../../urls/links.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { conflictsPath } from '../common/addresses.ts'
-import { type AdminVisit, speechOf } from '../common/admin-page.tsx'
+import { type AdminContext, speechOf } from '../common/admin-page.tsx'
 import { namesOf } from '../common/names.ts'
 import { fieldsListed } from '../differences/differences.tsx'
 import { openSealed, seal } from '../common/sealed.ts'
@@ -42,10 +42,10 @@ const cameInMax = 5
 type Save = Pick<IncomingSave, 'by' | 'savedAt' | 'fields'>
 
 export async function namedSaves(
-  visit: AdminVisit,
+  visit: AdminContext,
   saves: readonly Save[],
 ): Promise<readonly NamedSave[]> {
-  const { signedIn, speech } = visit
+  const { signedIn, locale: speech } = visit
   const some = saves.slice(0, cameInMax)
   const whose = await namesOf(visit, some)
   return some.map(({ by, savedAt, fields }) => ({
@@ -57,7 +57,7 @@ export async function namedSaves(
 }
 
 export async function outcomeOf(
-  visit: AdminVisit,
+  visit: AdminContext,
   saved: SaveResult,
   sent: Pick<Typed, 'slug' | 'title'>,
   deed: Deed,
@@ -170,7 +170,7 @@ export interface SaveAnswer {
 }
 
 export async function saveAnswer(
-  visit: AdminVisit,
+  visit: AdminContext,
   saved: SaveResult,
   sent: Typed,
   deed: Deed,

@@ -8,7 +8,7 @@
 
 import { loadCollaborationScript } from '../../files/assets.ts'
 import { existing } from '../../request/problem.ts'
-import { speechOf, type AdminForm } from '../common/admin-page.tsx'
+import { speechOf, type AdminFormContext } from '../common/admin-page.tsx'
 import { namesOf } from '../common/names.ts'
 import { demandWriter, postIdOf } from '../common/own-post.ts'
 import { demandPost } from '../common/signed-in.ts'
@@ -16,7 +16,7 @@ import { readTyped, typedOf } from './post-form.ts'
 import { readReport } from './window-report.ts'
 import { barProps, barParts } from './writing-bar.tsx'
 
-export async function meet(visit: AdminForm): Promise<Response> {
+export async function meet(visit: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = visit
   demandWriter(visit)
   const report = readReport(form, signedIn.name)

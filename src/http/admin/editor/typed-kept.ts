@@ -2,7 +2,7 @@
 
 import { normaliseText } from '../../../../buckets/post-fields.ts'
 import type { DraftVersion, PostView } from '../../../store/blog/blog.ts'
-import type { AdminForm } from '../common/admin-page.tsx'
+import type { AdminFormContext } from '../common/admin-page.tsx'
 import { postIdOf } from '../common/own-post.ts'
 import {
   emptyTyped,
@@ -47,7 +47,7 @@ export function isAsStored(typed: Typed, post: PostView | undefined): boolean {
  * @returns the autosave's id, or undefined if there is nothing to store.
  */
 export async function keepTyped(
-  visit: AdminForm,
+  visit: AdminFormContext,
   post: PostView | undefined,
   versions: readonly DraftVersion[],
 ): Promise<string | undefined> {

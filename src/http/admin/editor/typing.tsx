@@ -12,7 +12,7 @@ import { mergeSides, type Side } from '../../../../buckets/posts/merge-fields.ts
 import type { ContentType } from '../../../../buckets/sites/content-types.ts'
 import type { PostView, RevisionSummary } from '../../../store/blog/blog.ts'
 import { renderToText } from '../../pages/layout.tsx'
-import { speechOf, type AdminForm } from '../common/admin-page.tsx'
+import { speechOf, type AdminFormContext } from '../common/admin-page.tsx'
 import { demandWriter, postIdOf, readOwnOrNew } from '../common/own-post.ts'
 import { readForSave } from './edit-access.ts'
 import { ignoreUnsettled } from '../../../kernel/errors.ts'
@@ -78,7 +78,7 @@ interface TypingAnswer extends Partial<SaveAnswer> {
 
 /** The latest saves since `was`, newest first. */
 async function savesSince(
-  { web }: AdminForm,
+  { web }: AdminFormContext,
   post: PostView,
   was: string,
 ): Promise<readonly RevisionSummary[]> {
@@ -90,7 +90,7 @@ async function savesSince(
   return (at === -1 ? all : all.slice(0, at)).filter(({ parents }) => parents.length < 2)
 }
 
-async function newsFor(visit: AdminForm, post: PostView): Promise<TypingAnswer> {
+async function newsFor(visit: AdminFormContext, post: PostView): Promise<TypingAnswer> {
   const [was, ...others] = readBasis(visit.form)
   // Merge here only if there is a single base revision. Otherwise the next save merges.
   if (was === undefined || others.length > 0 || was === post.revision) return { parts: {} }
@@ -121,7 +121,7 @@ async function newsFor(visit: AdminForm, post: PostView): Promise<TypingAnswer> 
   }
 }
 
-export async function keep(visit: AdminForm): Promise<Response> {
+export async function keep(visit: AdminFormContext): Promise<Response> {
   const { c, form } = visit
   demandWriter(visit)
   const post =
@@ -143,5 +143,5 @@ export async function keep(visit: AdminForm): Promise<Response> {
     chosen: undefined,
     hasOlder: older.length > 0,
   }
-  return c.json({ parts: { unsaved: renderToText(<Unsaved {...props} />, visit.speech) } })
+  return c.json({ parts: { unsaved: renderToText(<Unsaved {...props} />, visit.locale) } })
 }

@@ -10,7 +10,7 @@ import type { DraftVersion, PostView } from '../../../store/blog/blog.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { useAdminWords } from '../../words/speech.ts'
 import { fillWith, type AdminWords } from '../../words/words.ts'
-import type { AdminVisit } from '../common/admin-page.tsx'
+import type { AdminContext } from '../common/admin-page.tsx'
 import { historyPath, editorPath, postsPath } from '../common/addresses.ts'
 import { TextDifferences, FieldDifferences } from '../differences/differences.tsx'
 import { SavedAt, linkTo } from '../common/parts.tsx'
@@ -22,7 +22,7 @@ import { oneLine } from '../../../kernel/text.ts'
 
 /** Reads the autosaves that differ from the saved post, newest first. */
 export async function readUnsaved(
-  visit: AdminVisit,
+  visit: AdminContext,
   post: PostView | undefined,
 ): Promise<readonly DraftVersion[]> {
   const { web, signedIn } = visit
@@ -30,7 +30,7 @@ export async function readUnsaved(
   return (draft?.versions ?? []).filter(({ fields }) => !isAsStored(typedOf(fields), post))
 }
 
-export async function readOlder(visit: AdminVisit): Promise<readonly DraftVersion[]> {
+export async function readOlder(visit: AdminContext): Promise<readonly DraftVersion[]> {
   const { drafts } = visit.web.blog
   return (await drafts.older(postIdOf(visit), visit.signedIn.name).catch(ignoreStoreError)) ?? []
 }
@@ -184,7 +184,11 @@ export function draftName(
 }
 
 /** Reads autosaves and drafts, most recently changed first. Unreadable ones are omitted. */
-export async function readUnfinished({ web, signedIn, speech }: AdminVisit): Promise<Unfinished[]> {
+export async function readUnfinished({
+  web,
+  signedIn,
+  locale,
+}: AdminContext): Promise<Unfinished[]> {
   const { drafts, desk } = web.blog
   const limit = unfinishedOffered
   const [typed, saved] = await Promise.all([
@@ -198,7 +202,7 @@ export async function readUnfinished({ web, signedIn, speech }: AdminVisit): Pro
   for (const { postId, versions } of typed?.drafts ?? []) {
     const [newest] = versions
     if (newest === undefined) continue
-    const title = draftName(newest.fields, speech.admin)
+    const title = draftName(newest.fields, locale.admin)
     found.set(postId, { postId, title, at: newest.savedAt })
   }
   return [...found.values()].sort((a, b) => (a.at < b.at ? 1 : -1)).slice(0, limit)

@@ -9,7 +9,7 @@ import { postPath } from '../../urls/links.ts'
 import { previewLink, type PreviewLink } from '../../pages/preview-link.ts'
 import { type AdminWords, fill, fillWith } from '../../words/words.ts'
 import { aroundPath, erasePath, historyPath, newPostPath, postsPath } from '../common/addresses.ts'
-import type { AdminVisit } from '../common/admin-page.tsx'
+import type { AdminContext } from '../common/admin-page.tsx'
 import { Button } from '../common/field.tsx'
 import { reaches } from '../common/signed-in.ts'
 import { type Deed, shelfOf, type Shelf } from './post-form.ts'
@@ -77,7 +77,7 @@ export interface BarProps {
 }
 
 export function barProps(
-  visit: Pick<AdminVisit, 'web' | 'signedIn'>,
+  visit: Pick<AdminContext, 'web' | 'signedIn'>,
   post: PostView | undefined,
 ): BarProps {
   const { clock, config } = visit.web

@@ -28,7 +28,7 @@ import {
 } from '../../words/speech.ts'
 import { english, fill, fillWith } from '../../words/words.ts'
 import { erasingPath } from '../common/addresses.ts'
-import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Button, Field, Submit, Hidden } from '../common/field.tsx'
 import { Notice } from '../common/parts.tsx'
 
@@ -180,8 +180,8 @@ function Records({ records }: { records: readonly ErasureRecord[] }): Child {
   )
 }
 
-async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promise<Response> {
-  const { web, c, speech } = visit
+async function show(visit: AdminContext, outcome: FormOutcome = {}): Promise<Response> {
+  const { web, c, locale: speech } = visit
   const words = speech.admin.erasing
   const [records, { isSettled }] = await Promise.all([web.blog.erasures.list(), web.blog.health()])
   const done =
@@ -225,7 +225,7 @@ const isKind = (text: string): text is ErasureTarget['kind'] =>
   ['post', 'comment', 'person'].includes(text)
 
 /** The editor and the moderation queue link here with an id. */
-export function open(visit: AdminVisit): Promise<Response> {
+export function open(visit: AdminContext): Promise<Response> {
   for (const kind of ['post', 'comment'] as const) {
     const id = visit.c.req.query(kind)
     if (id !== undefined) return find(visit, { kind, id }, '')
@@ -233,8 +233,8 @@ export function open(visit: AdminVisit): Promise<Response> {
   return show(visit)
 }
 
-export async function act(visit: AdminForm): Promise<Response> {
-  const { web, c, field, signedIn, speech } = visit
+export async function act(visit: AdminFormContext): Promise<Response> {
+  const { web, c, field, signedIn, locale: speech } = visit
   const words = speech.admin.erasing
 
   const what = field('do')
@@ -258,12 +258,12 @@ export async function act(visit: AdminForm): Promise<Response> {
 }
 
 async function find(
-  visit: AdminVisit,
+  visit: AdminContext,
   target: ErasureTarget | undefined,
   typed: string,
   isUnconfirmed = false,
 ): Promise<Response> {
-  const words = visit.speech.admin.erasing
+  const words = visit.locale.admin.erasing
   const found = target && (await visit.web.blog.erasures.look(target))
   if (found === undefined) return show(visit, { refusal: words.notFound, typed })
   if (found.accounts.includes(visit.signedIn.name)) return show(visit, { refusal: words.own })

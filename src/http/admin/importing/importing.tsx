@@ -14,8 +14,8 @@ import { fill, fillWith, type Forms } from '../../words/words.ts'
 import { exportPath, importPath, postsPath } from '../common/addresses.ts'
 import {
   adminPage,
-  type AdminForm,
-  type AdminVisit,
+  type AdminFormContext,
+  type AdminContext,
   isAskedByScript,
 } from '../common/admin-page.tsx'
 import { Field, Select, Button } from '../common/field.tsx'
@@ -211,8 +211,8 @@ function Counts({ results }: { results: readonly ImportResult[] }): Child {
   return parts.join(speech.comma) + speech.stop
 }
 
-export async function show(visit: AdminVisit, refused?: Reason, status = 200): Promise<Response> {
-  const { web, speech } = visit
+export async function show(visit: AdminContext, refused?: Reason, status = 200): Promise<Response> {
+  const { web, locale: speech } = visit
   const { imports } = web
   const words = speech.admin.importing
   const last = imports?.last()
@@ -221,7 +221,7 @@ export async function show(visit: AdminVisit, refused?: Reason, status = 200): P
     title: speech.admin.menu.import.label,
     status,
     script: web.assets.importScript.path,
-    scriptWords: ['uploading', 'importScript'],
+    scriptMessages: ['uploading', 'importScript'],
     children: (
       <>
         <Notice isBad>{refused && reasonWords(speech, refused)}</Notice>
@@ -256,12 +256,12 @@ export async function show(visit: AdminVisit, refused?: Reason, status = 200): P
 }
 
 /** Idempotent: importing the same file again changes only what differs. */
-export async function take(visit: AdminVisit): Promise<Response> {
+export async function take(visit: AdminContext): Promise<Response> {
   const { web, c } = visit
   try {
     if (web.imports === undefined) throw new WebError('BLOG_NOT_FOUND')
     const { name, fields, bytes, others } = await openSentFile(c.req.raw)
-    if (name === '') throw new WebError('BLOG_BAD_FORM', visit.speech.admin.importing.chooseFirst)
+    if (name === '') throw new WebError('BLOG_BAD_FORM', visit.locale.admin.importing.chooseFirst)
     const how = {
       isFetching: fields.has('fetch'),
       oldSite: fields.get('old-site')?.trim() || undefined,
@@ -277,7 +277,7 @@ export async function take(visit: AdminVisit): Promise<Response> {
   }
 }
 
-export async function goOn(visit: AdminForm): Promise<Response> {
+export async function goOn(visit: AdminFormContext): Promise<Response> {
   const { web, c, form } = visit
   const logged = (await web.blog.importLog.list()).find(({ id }) => id === form.get('undo'))
   try {
@@ -290,7 +290,7 @@ export async function goOn(visit: AdminForm): Promise<Response> {
   return c.redirect(importPath, 303)
 }
 
-export async function give(visit: AdminVisit): Promise<Response> {
+export async function give(visit: AdminContext): Promise<Response> {
   const { web, c } = visit
   const packed = await web.imports?.pack?.(c.req.raw.signal).catch((error: unknown) => {
     if (error instanceof OperationError) return error

@@ -12,7 +12,7 @@ import {
 import { slugify } from '../../../../buckets/names.ts'
 import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith, type AdminWords } from '../../words/words.ts'
-import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Button, Area, Field, Options, whyRefused, ButtonForm, Hidden } from '../common/field.tsx'
 import { Notice } from '../common/parts.tsx'
 import { startersIn } from './starters.ts'
@@ -28,12 +28,12 @@ const rowsToAdd = 3
 
 /** @param was - the content type as the form first showed it, as JSON. */
 export async function show(
-  visit: AdminVisit,
+  visit: AdminContext,
   refusal?: string,
   typed?: ContentType,
   was?: string,
 ): Promise<Response> {
-  const { web, c, speech } = visit
+  const { web, c, locale: speech } = visit
   const { menu, kinds: words } = speech.admin
   const done: Readonly<Record<string, string>> = { saved: words.saved, removed: words.removed }
   const { kinds } = await web.blog.settings()
@@ -207,7 +207,7 @@ function numberedName(kinds: readonly ContentType[]): string {
 
 /** @returns the requested change, or undefined if the content type no longer exists. */
 function changeOf(
-  { form, speech }: AdminForm,
+  { form, locale: speech }: AdminFormContext,
   kinds: readonly ContentType[],
 ): ContentTypeChange | undefined {
   const { starters } = speech.admin
@@ -225,17 +225,17 @@ function changeOf(
   return { name, schema: deed === 'remove' ? null : kindTyped(form, before.schema, starters) }
 }
 
-export async function act(visit: AdminForm): Promise<Response> {
+export async function act(visit: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = visit
   const change = changeOf(visit, (await web.blog.settings()).kinds)
-  if (change === undefined) return show(visit, visit.speech.admin.kinds.gone)
+  if (change === undefined) return show(visit, visit.locale.admin.kinds.gone)
   const { name, schema } = change
   try {
     await web.blog.changeSettings({ kinds: [change] }, signedIn.name)
   } catch (error) {
     const isForm = form.get('do') === 'save' && schema !== null
     const typed = isForm ? { name, schema } : undefined
-    return show(visit, whyRefused(error, visit.speech), typed, form.get('was') ?? undefined)
+    return show(visit, whyRefused(error, visit.locale), typed, form.get('was') ?? undefined)
   }
   if (schema === null) return c.redirect(`${path}?done=removed`, 303)
   return c.redirect(`${path}?kind=${encodeURIComponent(name)}&done=saved`, 303)

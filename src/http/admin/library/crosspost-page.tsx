@@ -8,7 +8,7 @@ import { postPath } from '../../urls/links.ts'
 import { existing } from '../../request/problem.ts'
 import { useAdminWords } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
-import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { crosspostPath, editorPath, postLibraryPath } from '../common/addresses.ts'
 import { Button, Area, faultsOf, Field, fieldsIn, type FieldErrors } from '../common/field.tsx'
 import { Notice, linkTo } from '../common/parts.tsx'
@@ -24,9 +24,9 @@ interface FormOutcome {
   readonly errors?: FieldErrors
 }
 
-export async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promise<Response> {
-  const { c, web, speech } = visit
-  const words = speech.admin.crosspost
+export async function show(visit: AdminContext, outcome: FormOutcome = {}): Promise<Response> {
+  const { c, web, locale } = visit
+  const words = locale.admin.crosspost
   const post = await demandOwnPost(visit)
   if (post.carries === undefined) return c.redirect(editorPath(post.id), 303)
   const seen = await web.crossposts.post(post)
@@ -100,7 +100,7 @@ const statuses: Readonly<Record<string, PostInput>> = {
   show: { status: 'published' },
 }
 
-export async function save(visit: AdminForm): Promise<Response> {
+export async function save(visit: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = visit
   const post = await demandOwnPost(visit)
   const field = (name: string): string => form.get(name) ?? ''
@@ -118,6 +118,6 @@ export async function save(visit: AdminForm): Promise<Response> {
     existing(await web.blog.posts.save(post.id, input, options))
     return c.redirect(`${crosspostPath(post.id)}?done`, 303)
   } catch (error) {
-    return show(visit, { typed, was: field('was'), errors: faultsOf(error, visit.speech) })
+    return show(visit, { typed, was: field('was'), errors: faultsOf(error, visit.locale) })
   }
 }

@@ -19,7 +19,7 @@ import { excerpt } from '../../markdown/html-cuts.ts'
 import { WebError } from '../../request/problem.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { crosspostPath, postLibraryPath, withQuery } from '../common/addresses.ts'
-import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Options, ButtonForm } from '../common/field.tsx'
 import { Pages, Notice, linkTo } from '../common/parts.tsx'
 import {
@@ -42,7 +42,7 @@ function crosspostId(here: Pick<Blog, 'site'>, home: Pick<Crosspost, 'site' | 'p
 
 /** @throws WebError BLOG_NOT_FOUND if the original is not published, or the user has no role on its site. */
 async function takePost(
-  visit: AdminVisit,
+  visit: AdminContext,
   home: Pick<Crosspost, 'site' | 'post'>,
 ): Promise<string> {
   const { web, signedIn } = visit
@@ -166,7 +166,7 @@ function Offers({
 
 /** @returns the results, or an error message. */
 async function search(
-  visit: AdminVisit,
+  visit: AdminContext,
   sites: readonly OtherSite[],
   words: string,
 ): Promise<readonly Offer[] | string> {
@@ -175,8 +175,8 @@ async function search(
   return typeof found === 'string' ? found : [found]
 }
 
-export async function show(visit: AdminVisit): Promise<Response> {
-  const { c, speech } = visit
+export async function show(visit: AdminContext): Promise<Response> {
+  const { c, locale: speech } = visit
   const asked = (name: string): string | undefined => c.req.query(name)?.trim() || undefined
   const only = asked('site')
   const before = asked('before')
@@ -227,7 +227,7 @@ export async function show(visit: AdminVisit): Promise<Response> {
 
 /** Adds the id of the existing crosspost to each result. */
 function withCrossposts(
-  { web }: AdminVisit,
+  { web }: AdminContext,
   offers: readonly Offer[],
 ): Promise<readonly ListedOffer[]> {
   return mapConcurrent(offers, limits.storeConcurrency, async (offer) => {
@@ -238,7 +238,7 @@ function withCrossposts(
   })
 }
 
-export async function take(visit: AdminForm): Promise<Response> {
+export async function take(visit: AdminFormContext): Promise<Response> {
   const { c, field } = visit
   const taken = await takePost(visit, { site: field('site'), post: field('post') })
   return c.redirect(withQuery(postLibraryPath, { site: field('only') || undefined, taken }), 303)

@@ -10,7 +10,7 @@ import { decodeUri, parseUrl } from '../../../kernel/text.ts'
 import type { Blog, OtherSite, PostEntry, PostView } from '../../../store/blog/blog.ts'
 import { answerAt } from '../../page-data/related-posts.ts'
 import { fill } from '../../words/words.ts'
-import type { AdminVisit } from '../common/admin-page.tsx'
+import type { AdminContext } from '../common/admin-page.tsx'
 
 /** A post on its original site. */
 export interface Offer {
@@ -19,14 +19,14 @@ export interface Offer {
 }
 
 /** The server's other sites, sorted by name. */
-export function otherSites({ web }: Pick<AdminVisit, 'web'>): readonly OtherSite[] {
+export function otherSites({ web }: Pick<AdminContext, 'web'>): readonly OtherSite[] {
   const all = web.library?.sites() ?? []
   return all.filter(({ name }) => name !== web.blog.site)
 }
 
 /** The blog of a site, if this person has a role there. */
 export async function openIfAllowed(
-  { web, signedIn }: AdminVisit,
+  { web, signedIn }: AdminContext,
   site: string,
 ): Promise<Blog | undefined> {
   const { library } = web
@@ -40,14 +40,14 @@ export async function openIfAllowed(
 }
 
 /** Other sites where this person has a role. */
-export async function allowedSites({ web, signedIn }: AdminVisit): Promise<readonly OtherSite[]> {
+export async function allowedSites({ web, signedIn }: AdminContext): Promise<readonly OtherSite[]> {
   const sites = (await web.library?.sitesOf(signedIn.name)) ?? []
   return sites.filter(({ name }) => name !== web.blog.site)
 }
 
 /** Lists the newest original posts of these sites. @param before - ISO 8601. */
 export async function newestOf(
-  { web: { library } }: AdminVisit,
+  { web: { library } }: AdminContext,
   sites: readonly OtherSite[],
   before: string | undefined,
 ): Promise<readonly Offer[]> {
@@ -66,11 +66,11 @@ const foundSchema = z.object({ posts: z.array(z.object({ id: z.string() })) })
 
 /** Searches the sites and interleaves their results by rank. @returns an error message if a site cannot be searched. */
 export async function findWords(
-  { web: { library, clock }, speech }: AdminVisit,
+  { web: { library, clock }, locale }: AdminContext,
   sites: readonly OtherSite[],
   words: string,
 ): Promise<readonly Offer[] | string> {
-  const phrases = speech.admin.library
+  const phrases = locale.admin.library
   if (sites.length > limits.sitesSearchingMax) return phrases.chooseSite
   const query = new URLSearchParams({ q: words, limit: String(limits.libraryPosts) })
   const found: Offer[][] = []
@@ -94,8 +94,8 @@ export async function findWords(
 }
 
 /** Finds the post at a pasted URL. @returns an error message if there is no post to crosspost. */
-export async function findByAddress(visit: AdminVisit, address: string): Promise<Offer | string> {
-  const phrases = visit.speech.admin.library
+export async function findByAddress(visit: AdminContext, address: string): Promise<Offer | string> {
+  const phrases = visit.locale.admin.library
   const url = parseUrl(address.includes('://') ? address : `https://${address}`)
   const site = otherSites(visit).find((each) => parseHostName(each.url) === url?.hostname)
   const [, slug] = /^\/posts\/([^/]+)\/?$/.exec(url?.pathname ?? '') ?? []
@@ -110,10 +110,10 @@ export async function findByAddress(visit: AdminVisit, address: string): Promise
 
 /** Follows a crosspost to its original, because only originals can be crossposted. */
 async function findHome(
-  visit: AdminVisit,
+  visit: AdminContext,
   { site: name, post: id }: Crosspost,
 ): Promise<Offer | string> {
-  const phrases = visit.speech.admin.library
+  const phrases = visit.locale.admin.library
   const site = otherSites(visit).find((each) => each.name === name)
   if (site === undefined) return phrases.atHomeHere
   const blog = await openIfAllowed(visit, name)
@@ -133,6 +133,6 @@ function offerOf(site: OtherSite, post: PostView): Offer {
   return { site, post: { ...post, publishedAt: post.publishedAt ?? post.updatedAt } }
 }
 
-function noAccount({ signedIn, speech }: AdminVisit, { url }: OtherSite): string {
-  return fill(speech.admin.library.noAccount, { name: signedIn.name, url })
+function noAccount({ signedIn, locale }: AdminContext, { url }: OtherSite): string {
+  return fill(locale.admin.library.noAccount, { name: signedIn.name, url })
 }

@@ -5,7 +5,7 @@ import type { Child } from 'hono/jsx'
 import type { SessionView, Passkey } from '../../../store/blog/blog.ts'
 import { useDates, useAdminWords, counted } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
-import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { reaches } from '../common/signed-in.ts'
 import {
   faultsOf,
@@ -33,19 +33,19 @@ interface RefusedForm extends Objections {
 }
 
 /** The success message selected by `?done=`. */
-function doneWords({ c, speech }: AdminVisit): string | undefined {
+function doneWords({ c, locale }: AdminContext): string | undefined {
   const {
     profileDone: profile,
     passwordDone: password,
     sessionDone: session,
-  } = speech.admin.account
-  const { added, removed } = speech.admin.passkeys
+  } = locale.admin.account
+  const { added, removed } = locale.admin.passkeys
   const notices = new Map(Object.entries({ added, removed, profile, password, session }))
   return c.req.method === 'POST' ? undefined : notices.get(c.req.query('done') ?? '')
 }
 
-export async function show(visit: AdminVisit, refused: RefusedForm = {}): Promise<Response> {
-  const { web, signedIn, speech } = visit
+export async function show(visit: AdminContext, refused: RefusedForm = {}): Promise<Response> {
+  const { web, signedIn, locale } = visit
   const { account } = signedIn
   const { errors = new Map<string, string>(), typed, status = 200 } = refused
   // The rest of the page is still useful if these reads fail.
@@ -53,7 +53,7 @@ export async function show(visit: AdminVisit, refused: RefusedForm = {}): Promis
     web.blog.sessions.list(account).catch(() => undefined),
     web.blog.passkeys.of(account.name).catch(() => undefined),
   ])
-  const { account: words, roles } = speech.admin
+  const { account: words, roles } = locale.admin
   const { displayName, email, url } = account
   const fieldOf = fieldsIn({ displayName, email, url, ...typed, current: '', old: '' }, errors)
   const getsCommentMail = web.config.sendsMail === true && reaches(signedIn.role, 'editor')
@@ -162,7 +162,7 @@ function SessionList({
   )
 }
 
-export async function saveProfile(visit: AdminForm): Promise<Response> {
+export async function saveProfile(visit: AdminFormContext): Promise<Response> {
   const { web, c, signedIn, field } = visit
   const typed = { displayName: field('displayName'), email: field('email'), url: field('url') }
   const { email, ...others } = typed
@@ -175,18 +175,18 @@ export async function saveProfile(visit: AdminForm): Promise<Response> {
     await web.blog.authors.change(signedIn.name, isNewEmail ? typed : others, signedIn.name)
     return c.redirect(`${accountPath}?done=profile`, 303)
   } catch (error) {
-    return show(visit, { errors: faultsOf(error, visit.speech), typed, status: 422 })
+    return show(visit, { errors: faultsOf(error, visit.locale), typed, status: 422 })
   }
 }
 
-export async function changePassword(visit: AdminForm): Promise<Response> {
+export async function changePassword(visit: AdminFormContext): Promise<Response> {
   const { web, signedIn, form } = visit
   const { authors } = web.blog
-  const words = visit.speech.admin.account
+  const words = visit.locale.admin.account
 
   const password = form.get('password') ?? ''
   if (password !== (form.get('again') ?? ''))
-    return show(visit, objection('again', visit.speech.admin.faults.passwordsDiffer))
+    return show(visit, objection('again', visit.locale.admin.faults.passwordsDiffer))
   const objections = await objectToPassword(visit, 'old')
   if (objections !== undefined) return show(visit, objections)
   try {
@@ -195,11 +195,11 @@ export async function changePassword(visit: AdminForm): Promise<Response> {
     // Changing the password revokes all sessions, so start a new one for this browser.
     return await enter(visit, account, { next: `${accountPath}?done=password` })
   } catch (error) {
-    return show(visit, { errors: faultsOf(error, visit.speech), status: 422 })
+    return show(visit, { errors: faultsOf(error, visit.locale), status: 422 })
   }
 }
 
-export async function endSessions({ web, c, signedIn, form }: AdminForm): Promise<Response> {
+export async function endSessions({ web, c, signedIn, form }: AdminFormContext): Promise<Response> {
   const which = form.get('end') ?? ''
   if (which !== 'all') {
     await web.blog.sessions.end(signedIn.name, which)
@@ -268,10 +268,10 @@ function PasskeyRow({ id, agent, addedAtMs, usedAtMs }: Passkey): Child {
  * Adding a passkey takes two requests: the first exchanges the password for a challenge, the second stores the
  * credential.
  */
-export async function changePasskeys(visit: AdminForm): Promise<Response> {
-  const { web, c, signedIn, form, speech } = visit
+export async function changePasskeys(visit: AdminFormContext): Promise<Response> {
+  const { web, c, signedIn, form, locale } = visit
   const { passkeys } = web.blog
-  const words = speech.admin.passkeys
+  const words = locale.admin.passkeys
   const removed = form.get('remove')
   if (removed !== null) {
     await passkeys.remove(signedIn.name, removed)
@@ -307,15 +307,18 @@ function objection(field: string, why: string, status = 422): Objections {
 }
 
 /** Reauthenticates the user before credentials change. @returns undefined if `field` holds the correct password. */
-async function objectToPassword(visit: AdminForm, field: string): Promise<Objections | undefined> {
-  const { web, signedIn, form, speech, logins } = visit
-  const words = speech.admin.account
+async function objectToPassword(
+  visit: AdminFormContext,
+  field: string,
+): Promise<Objections | undefined> {
+  const { web, signedIn, form, locale, logins } = visit
+  const words = locale.admin.account
 
   // Rate-limited like the login page, because someone else may be using this computer.
   const attempt = { addressGroup: '', name: signedIn.name, device: `session ${signedIn.sessionId}` }
   const wait = logins.take(attempt)
   // defence: tries-of-an-old-password
-  if (wait > 0) return objection(field, counted(speech, words.wait, wait), 429)
+  if (wait > 0) return objection(field, counted(locale, words.wait, wait), 429)
   const verified = await web.blog.authors.verify(signedIn.name, form.get(field) ?? '')
   if (verified === undefined) return objection(field, words.notYours)
   logins.passed(attempt)

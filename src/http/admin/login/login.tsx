@@ -20,7 +20,7 @@ import { isSignedBy, signatureOf } from '../../request/security.ts'
 import { senderOf } from '../../request/sender.ts'
 import { type AdminSpeech, counted, useAdminWords } from '../../words/speech.ts'
 import { fillWith } from '../../words/words.ts'
-import { barePage, type Guest } from '../common/admin-page.tsx'
+import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import { Field, Submit, Hidden, OwnPassword } from '../common/field.tsx'
 import type { LoginAttempt } from '../common/login-limit.ts'
 import { safeNext } from '../common/addresses.ts'
@@ -52,7 +52,7 @@ function knownDevice(headers: Headers, account: string, secret: string): string 
 }
 
 /** @param device - the browser's id, from its cookie or new. */
-function rememberDevice({ web, c }: Guest, account: string, device: string): void {
+function rememberDevice({ web, c }: GuestContext, account: string, device: string): void {
   const signed = `${device}.${signatureOf(devicePurpose, `${account} ${device}`, web.config.secret)}`
   const seconds = Math.floor(knownDeviceMs / 1_000)
   setCookie(
@@ -76,8 +76,8 @@ interface LoginForm {
   readonly headers?: Readonly<Record<string, string>>
 }
 
-function loginPage(guest: Guest, form: LoginForm): Promise<Response> {
-  const { web, speech } = guest
+function loginPage(guest: GuestContext, form: LoginForm): Promise<Response> {
+  const { web, locale: speech } = guest
   const { name = '', next, notice, error, status = 200, headers = {} } = form
   const words = speech.admin.login
   const nextField = <Hidden next={next === '/admin' ? undefined : next} />
@@ -133,8 +133,8 @@ export function WithoutMail({ web }: { web: Web }): Child {
   return <>{fillWith(useAdminWords().login.forgotten, { command })}</>
 }
 
-export async function showLogin(guest: Guest): Promise<Response> {
-  const { web, c, speech } = guest
+export async function showLogin(guest: GuestContext): Promise<Response> {
+  const { web, c, locale: speech } = guest
   const next = safeNext(c.req.query('next'))
   const notices: Readonly<Record<string, string>> = speech.admin.login.notices
   const notice = notices[c.req.query('signed') ?? '']
@@ -144,7 +144,7 @@ export async function showLogin(guest: Guest): Promise<Response> {
   return loginPage(guest, { next, notice })
 }
 
-function attemptOf({ web, c }: Guest, typed: string): LoginAttempt {
+function attemptOf({ web, c }: GuestContext, typed: string): LoginAttempt {
   const known = accountName(typed)
   const name = isAccountName(known) ? known : ''
   const { addressGroup } = senderOf(c, web.config.trustProxy)
@@ -159,8 +159,8 @@ export function waitWords(speech: AdminSpeech, seconds: number): string {
     : counted(speech, waitMinutes, Math.ceil(seconds / 60))
 }
 
-export async function signIn(guest: Guest): Promise<Response> {
-  const { web, c, speech, logins } = guest
+export async function signIn(guest: GuestContext): Promise<Response> {
+  const { web, c, locale: speech, logins } = guest
   const form = await readForm(c, limits.loginFormBytesMax)
   const typed = (form.get('name') ?? '').slice(0, limits.authorCharsMax)
   const words = speech.admin.login
@@ -194,11 +194,11 @@ export async function signIn(guest: Guest): Promise<Response> {
 
 /** Signatures cannot be guessed, so the password rate limit does not apply. */
 async function signInByPasskey(
-  guest: Guest,
+  guest: GuestContext,
   credential: string,
   again: LoginForm,
 ): Promise<Response> {
-  const { web, speech } = guest
+  const { web, locale: speech } = guest
   try {
     const account = await verifyAssertion(web, credential)
     if (account === undefined) {
@@ -213,8 +213,8 @@ async function signInByPasskey(
   }
 }
 
-function awayPage(guest: Guest, again: LoginForm, cause: unknown): Promise<Response> {
-  const { web, c, speech } = guest
+function awayPage(guest: GuestContext, again: LoginForm, cause: unknown): Promise<Response> {
+  const { web, c, locale: speech } = guest
   logFailure(web, c, cause)
   const error = speech.admin.login.away
   return loginPage(guest, { ...again, error, status: 503 })
@@ -231,8 +231,8 @@ function openLine(c: Context<Env>): string | undefined {
 }
 
 /** Explains that sign-in cannot work over plain HTTP, where browsers discard `Secure` cookies. */
-function elsewherePage(guest: Guest, here: string): Promise<Response> {
-  const { web, speech } = guest
+function elsewherePage(guest: GuestContext, here: string): Promise<Response> {
+  const { web, locale: speech } = guest
   const there = web.links.absolute('/admin/login')
   const { title, why, mend } = speech.admin.login.elsewhere
   return barePage(guest, {
@@ -253,7 +253,7 @@ function elsewherePage(guest: Guest, here: string): Promise<Response> {
  * @returns a redirect to `next` that sets the cookies, or a page with the HTTPS URL at which to sign in.
  */
 export async function enter(
-  guest: Guest,
+  guest: GuestContext,
   account: AuthorView,
   to: { readonly next: string; readonly device?: string | undefined },
 ): Promise<Response> {
@@ -276,7 +276,7 @@ export async function enter(
   return c.redirect(to.next, 303)
 }
 
-export async function signOut({ web, c }: Guest): Promise<Response> {
+export async function signOut({ web, c }: GuestContext): Promise<Response> {
   let signed = 'out'
   try {
     const signedIn = await readSession(web, c.req.raw.headers)

@@ -25,7 +25,7 @@ import type { Env } from '../../request/env.ts'
 import { firstPostPath } from '../common/addresses.ts'
 import { AccountField, nameFaults, newAccount, type TypedNames } from '../common/account-names.tsx'
 import { fillWith } from '../../words/words.ts'
-import { barePage, type Guest } from '../common/admin-page.tsx'
+import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import {
   Field,
   fieldsIn,
@@ -65,8 +65,8 @@ async function stateNow(web: Web, token: string): Promise<Closed | 'open'> {
   return (await web.blog.authors.list()).length > 0 ? 'used' : 'open'
 }
 
-function closedPage(guest: Guest, state: Closed): Promise<Response> {
-  const words = guest.speech.admin.setup
+function closedPage(guest: GuestContext, state: Closed): Promise<Response> {
+  const words = guest.locale.admin.setup
   return barePage(guest, {
     title: words.closed,
     status: statuses[state],
@@ -82,7 +82,7 @@ function closedPage(guest: Guest, state: Closed): Promise<Response> {
   })
 }
 
-export async function showSetup(guest: Guest): Promise<Response> {
+export async function showSetup(guest: GuestContext): Promise<Response> {
   const { web, c } = guest
   const token = c.req.query('token') ?? ''
   const state = await stateNow(web, token)
@@ -107,11 +107,11 @@ function languageOf(c: Context<Env>): string {
   )
 }
 
-function setupPage(guest: Guest, typed: Typed, wrong: Objections = {}): Promise<Response> {
-  const { web, speech } = guest
+function setupPage(guest: GuestContext, typed: Typed, wrong: Objections = {}): Promise<Response> {
+  const { web, locale } = guest
   const { errors = new Map<string, string>(), notice, status = 200 } = wrong
   const fieldOf = fieldsIn({ ...typed }, errors)
-  const words = speech.admin.setup
+  const words = locale.admin.setup
   return barePage(guest, {
     title: words.title,
     script: web.assets.setupScript.path,
@@ -151,8 +151,8 @@ function setupPage(guest: Guest, typed: Typed, wrong: Objections = {}): Promise<
   })
 }
 
-export async function takeSetup(guest: Guest): Promise<Response> {
-  const { web, c, speech } = guest
+export async function takeSetup(guest: GuestContext): Promise<Response> {
+  const { web, c, locale } = guest
   const form = await readForm(c, limits.loginFormBytesMax)
   const field = (name: string): string => form.get(name) ?? ''
   const typed = {
@@ -173,11 +173,11 @@ export async function takeSetup(guest: Guest): Promise<Response> {
     return await welcome(guest, account)
   } catch (error) {
     if (error instanceof InvalidInputError) {
-      return setupPage(guest, typed, { errors: nameFaults(error, typed, speech), status: 422 })
+      return setupPage(guest, typed, { errors: nameFaults(error, typed, locale), status: 422 })
     }
     if (!isStoreAway(error)) throw error
     logFailure(web, c, error)
-    const notice = speech.admin.setup.away
+    const notice = locale.admin.setup.away
     return setupPage(guest, typed, { notice, status: 503 })
   }
 }
@@ -211,7 +211,7 @@ async function makeFirst(web: Web, typed: Typed, password: string): Promise<Auth
 }
 
 /** Signs the user in, or redirects to the login page if the session cannot be stored. */
-async function welcome(guest: Guest, account: AuthorView): Promise<Response> {
+async function welcome(guest: GuestContext, account: AuthorView): Promise<Response> {
   const { web, c } = guest
   try {
     return await enter(guest, account, { next: firstPostPath })

@@ -12,7 +12,7 @@ import { describeError, isStoreAway, WebError } from '../../request/problem.ts'
 import { useAdminWords, counted, type Speech, useSpeech, reasonWords } from '../../words/speech.ts'
 import { type AdminWords, fill } from '../../words/words.ts'
 import { withQuery } from '../common/addresses.ts'
-import { adminPage, type AdminVisit, isAskedByScript } from '../common/admin-page.tsx'
+import { adminPage, type AdminContext, isAskedByScript } from '../common/admin-page.tsx'
 import { Pages, Notice } from '../common/parts.tsx'
 import { type Names, namesOf } from '../common/names.ts'
 
@@ -39,8 +39,8 @@ interface FormOutcome {
   readonly status?: number
 }
 
-export async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promise<Response> {
-  const { web, c, speech } = visit
+export async function show(visit: AdminContext, outcome: FormOutcome = {}): Promise<Response> {
+  const { web, c, locale: speech } = visit
   const { menu, lists, media: words } = speech.admin
   const { media } = web.blog
   const asked = c.req.method === 'GET' ? new URL(c.req.url).searchParams : new URLSearchParams()
@@ -62,7 +62,7 @@ export async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promis
     title: menu.media.label,
     status: outcome.status ?? 200,
     script: web.assets.mediaScript.path,
-    scriptWords: ['uploading', 'mediaScript'],
+    scriptMessages: ['uploading', 'mediaScript'],
     children: (
       <>
         {added.length === 0 ? null : <Added files={added} />}
@@ -236,7 +236,7 @@ function sizeWords(bytes: number, speech: Speech): string {
     : fill(size.mb, { size: speech.number(Number((kib / 1_024).toFixed(1))) })
 }
 
-export async function takeFiles(visit: AdminVisit): Promise<Response> {
+export async function takeFiles(visit: AdminContext): Promise<Response> {
   const { web, c } = visit
   if (isAskedByScript(c)) return web.uploads.receive(c.req.raw, (files) => takeOne(visit, files))
   try {
@@ -245,7 +245,7 @@ export async function takeFiles(visit: AdminVisit): Promise<Response> {
     if (!(error instanceof WebError)) throw error
     const { problem } = describeError(error)
     return show(visit, {
-      refused: [{ words: reasonWords(visit.speech, error) }],
+      refused: [{ words: reasonWords(visit.locale, error) }],
       status: problem.status,
     })
   }
@@ -253,7 +253,7 @@ export async function takeFiles(visit: AdminVisit): Promise<Response> {
 
 /** @returns the file as JSON. */
 async function takeOne(
-  { web, c, signedIn }: AdminVisit,
+  { web, c, signedIn }: AdminContext,
   [sent]: readonly SentFile[],
 ): Promise<Response> {
   if (sent === undefined) throw new InvalidInputError([{ field: 'file', message: 'is missing' }])
@@ -262,8 +262,8 @@ async function takeOne(
   return c.json(fileShape(file), isNew ? 201 : 200, headers)
 }
 
-async function takeAll(visit: AdminVisit, files: readonly SentFile[]): Promise<Response> {
-  const { web, c, signedIn, speech } = visit
+async function takeAll(visit: AdminContext, files: readonly SentFile[]): Promise<Response> {
+  const { web, c, signedIn, locale: speech } = visit
   if (files.length === 0) {
     return show(visit, { refused: [{ words: speech.admin.media.chooseFirst }], status: 422 })
   }

@@ -13,7 +13,7 @@ import type { Child } from 'hono/jsx'
 import type { ConflictView, PostView, ConflictSide } from '../../../store/blog/blog.ts'
 import { existing } from '../../request/problem.ts'
 import { fill, fillWith } from '../../words/words.ts'
-import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import {
   postsPath,
   conflictsPath,
@@ -46,7 +46,7 @@ import { Submit } from '../common/field.tsx'
 
 /** Reads the open conflicts, in the order of the text. */
 async function readConflicts(
-  { web, c }: AdminVisit,
+  { web, c }: AdminContext,
   { id }: PostView,
 ): Promise<readonly ConflictView[]> {
   const seen = seenOf(c.req.raw.headers, id)
@@ -57,7 +57,7 @@ async function readConflicts(
 }
 
 export async function show(
-  visit: AdminVisit,
+  visit: AdminContext,
   choices: ConflictPageProps['choices'] = new Map(),
 ): Promise<Response> {
   const post = await demandOwnPost(visit)
@@ -75,7 +75,7 @@ export async function show(
     kind,
     displayNameOf: await namesOf(visit, saves),
   }
-  const { speech } = visit
+  const { locale: speech } = visit
   const words = speech.admin.conflicts
   return adminPage(visit, {
     title: post.title === '' ? words.title : fill(words.titleIn, { post: post.title }),
@@ -110,7 +110,7 @@ export async function show(
   })
 }
 
-export async function decide(visit: AdminForm): Promise<Response> {
+export async function decide(visit: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = visit
   const post = await demandOwnPost(visit)
   const conflicts = await readConflicts(visit, post)
@@ -133,7 +133,7 @@ export async function decide(visit: AdminForm): Promise<Response> {
 }
 
 /** `/admin/conflicts` is a shortcut to the post list, filtered by conflicts. */
-export function listAll({ c }: AdminVisit): Promise<Response> {
+export function listAll({ c }: AdminContext): Promise<Response> {
   return Promise.resolve(c.redirect(`${postsPath}?shelf=conflict`, 303))
 }
 

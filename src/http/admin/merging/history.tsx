@@ -21,7 +21,7 @@ import { existing, WebError } from '../../request/problem.ts'
 import { useAdminWords } from '../../words/speech.ts'
 import { type AdminWords, fill, fillWith } from '../../words/words.ts'
 import { comparePath, editorPath, historyPath } from '../common/addresses.ts'
-import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { noteSeen, seenOf, demandOwnPost, postIdOf, readOwnPost } from '../common/own-post.ts'
 import { Tabs, SavedAt } from '../common/parts.tsx'
 import { namesOf } from '../common/names.ts'
@@ -104,16 +104,16 @@ function named({ title }: PostView, { history: words }: AdminWords): string {
   return title === '' ? words.untitled : fill(words.quoted, { title })
 }
 
-async function typedTexts(visit: AdminVisit, post: PostView | undefined) {
+async function typedTexts(visit: AdminContext, post: PostView | undefined) {
   const [unsaved, older] = await Promise.all([readUnsaved(visit, post), readOlder(visit)])
   return { postId: postIdOf(visit), post, texts: [...unsaved, ...older] }
 }
 
 /** The history of a post that has only autosaves, which are private to their author. */
-async function typedAlone(visit: AdminVisit): Promise<Response> {
+async function typedAlone(visit: AdminContext): Promise<Response> {
   const typed = await typedTexts(visit, undefined)
-  const { speech } = visit
-  const words = speech.admin.history
+  const { locale } = visit
+  const words = locale.admin.history
   if (typed.texts.length === 0) throw new WebError('BLOG_NOT_FOUND')
   return adminPage(visit, {
     title: words.newTitle,
@@ -128,8 +128,8 @@ async function typedAlone(visit: AdminVisit): Promise<Response> {
   })
 }
 
-export async function history(visit: AdminVisit): Promise<Response> {
-  const { web, c, speech } = visit
+export async function history(visit: AdminContext): Promise<Response> {
+  const { web, c, locale } = visit
   const post = await readOwnPost(visit)
   if (post === undefined) return typedAlone(visit)
   const cursor = c.req.query('cursor')
@@ -140,7 +140,7 @@ export async function history(visit: AdminVisit): Promise<Response> {
   })
   const page = existing(found)
   return adminPage(visit, {
-    title: fill(speech.admin.history.title, { post: named(post, speech.admin) }),
+    title: fill(locale.admin.history.title, { post: named(post, locale.admin) }),
     children: (
       <>
         <HistoryPage
@@ -160,7 +160,7 @@ const revisionOf = async ({ blog }: Web, post: PostView, id: string): Promise<Re
   existing(await blog.posts.revisionAt(post.id, id), 'This post has no such revision.')
 
 /** @param requested - a revision id, or `now`. */
-async function readText(visit: AdminVisit, post: PostView, asked: string): Promise<Text> {
+async function readText(visit: AdminContext, post: PostView, asked: string): Promise<Text> {
   if (asked === 'now' || asked === post.revision) {
     return { id: 'now', who: '', savedAt: post.savedAt, fields: post }
   }
@@ -168,8 +168,8 @@ async function readText(visit: AdminVisit, post: PostView, asked: string): Promi
   return { ...found, who: (await namesOf(visit, [found]))(found.by) }
 }
 
-export async function compare(visit: AdminVisit): Promise<Response> {
-  const { c, speech } = visit
+export async function compare(visit: AdminContext): Promise<Response> {
+  const { c, locale } = visit
   const post = await demandOwnPost(visit)
   const [before, after] = await Promise.all([
     readText(visit, post, c.req.query('a') ?? 'now'),
@@ -180,9 +180,9 @@ export async function compare(visit: AdminVisit): Promise<Response> {
     comparePath(post.id, before.id, after.id, how === 'two' ? how : undefined)
   const isTextSame = before.fields.body === after.fields.body
   const isSame = isDeepStrictEqual(before.fields, after.fields)
-  const words = speech.admin.compare
+  const words = locale.admin.compare
   return adminPage(visit, {
-    title: fill(words.title, { post: named(post, speech.admin) }),
+    title: fill(words.title, { post: named(post, locale.admin) }),
     children: (
       <>
         <p>
@@ -224,7 +224,7 @@ export async function compare(visit: AdminVisit): Promise<Response> {
   })
 }
 
-export async function bringBack(visit: AdminForm): Promise<Response> {
+export async function bringBack(visit: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = visit
   const dropped = form.get('drop')
   if (dropped !== null) {

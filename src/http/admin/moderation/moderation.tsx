@@ -18,7 +18,7 @@ import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { trimmedParts } from '../../../kernel/text.ts'
 import { postPath, replyPath } from '../../urls/links.ts'
 import { showActionResult } from '../common/action-result.tsx'
-import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { namesOf, type Names } from '../common/names.ts'
 import {
   queuePath,
@@ -56,7 +56,7 @@ export const queuePageComments = 50
 
 /** Returns the reply URL if exactly one comment was approved. */
 async function replyTo(
-  { web }: AdminVisit,
+  { web }: AdminContext,
   outcome: ModerationOutcome | undefined,
 ): Promise<string | undefined> {
   if (outcome?.to !== 'approved' || outcome.isUndo) return undefined
@@ -67,8 +67,8 @@ async function replyTo(
   return post?.status === 'published' ? replyPath(postPath(post), only.id) : undefined
 }
 
-export async function show(visit: AdminVisit): Promise<Response> {
-  const { web, c, speech } = visit
+export async function show(visit: AdminContext): Promise<Response> {
+  const { web, c, locale: speech } = visit
   const view = readView((name) => c.req.query(name))
   const sealed = c.req.query('done')
   const outcome = sealed === undefined ? undefined : openOutcome(sealed, web.config.secret)
@@ -81,11 +81,11 @@ export async function show(visit: AdminVisit): Promise<Response> {
 }
 
 async function showQueue(
-  visit: AdminVisit,
+  visit: AdminContext,
   view: QueueView,
   outcome: ModerationOutcome | undefined,
 ): Promise<Response> {
-  const { web, speech } = visit
+  const { web, locale: speech } = visit
   const [page, counts, { isSettled }] = await Promise.all([
     web.blog.comments.queue({ ...view, limit: queuePageComments }),
     countAll(statuses, (status) => web.blog.comments.queueCount(status)),
@@ -104,7 +104,7 @@ async function showQueue(
   })
 }
 
-export async function decide(visit: AdminForm): Promise<Response> {
+export async function decide(visit: AdminFormContext): Promise<Response> {
   const { web, c, form } = visit
   const view = readView((name) => form.get(name))
   const undone = openOutcome(form.get('undo') ?? '', web.config.secret)
@@ -127,7 +127,7 @@ function idAfter(shown: string, [decided]: readonly CommentSelection[]): string 
 }
 
 async function moderate(
-  { web, c, signedIn }: AdminForm,
+  { web, c, signedIn }: AdminFormContext,
   view: QueueView,
   picks: readonly CommentSelection[],
   /** `next` is the comment above which the outcome is shown; by default it is at the top. */
@@ -143,7 +143,7 @@ async function moderate(
 const noticeId = 'outcome'
 
 interface ModerationPageProps {
-  readonly visit: AdminVisit
+  readonly visit: AdminContext
   readonly view: QueueView
   readonly page: QueuePage
   /** The display names of the moderators. */

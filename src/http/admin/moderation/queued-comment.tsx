@@ -16,7 +16,7 @@ import { escapeHtml } from '../../../kernel/text.ts'
 import { renderCommentMarkdown } from '../../markdown/markdown.ts'
 import { commenterName } from '../../comments/comment-list.tsx'
 import { erasePath } from '../common/addresses.ts'
-import type { AdminVisit } from '../common/admin-page.tsx'
+import type { AdminContext } from '../common/admin-page.tsx'
 import { reaches } from '../common/signed-in.ts'
 import type { Names } from '../common/names.ts'
 import { pickText, actions } from './moderation-form.ts'
@@ -31,7 +31,7 @@ const queueTextLines = 30
 const queueBeginningChars = 300
 
 interface EntryProps {
-  readonly visit: AdminVisit
+  readonly visit: AdminContext
   readonly comment: QueuedComment
   /** The display names of the moderators. */
   readonly names: Names

@@ -15,7 +15,7 @@ import { readForm } from '../../request/read-body.ts'
 import { createRateLimit, senderOf, type RateLimit } from '../../request/sender.ts'
 import type { AdminSpeech } from '../../words/speech.ts'
 import { fill } from '../../words/words.ts'
-import { barePage, type Guest } from '../common/admin-page.tsx'
+import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import { Field, Submit } from '../common/field.tsx'
 import { Notice } from '../common/parts.tsx'
 import { forgottenPath, waitWords, WithoutMail } from '../login/login.tsx'
@@ -28,7 +28,7 @@ const ofAccount = { burst: 3, refillMs: 1_200_000 }
 const waitingMax = 100
 
 /** Creates the form handler, which owns the rate limiters. */
-export function resetRequests(web: Web): (guest: Guest) => Promise<Response> {
+export function resetRequests(web: Web): (guest: GuestContext) => Promise<Response> {
   const { clock, log } = web
   const addressesMax = limits.rateAddressesMax
   const addresses = createRateLimit({ clock, addressesMax, ...ofAddress })
@@ -39,7 +39,7 @@ export function resetRequests(web: Web): (guest: Guest) => Promise<Response> {
   }
 
   return async (guest) => {
-    const { c, speech } = guest
+    const { c, locale: speech } = guest
     const form = await readForm(c, limits.loginFormBytesMax)
     const typed = (form.get('name') ?? '').trim()
     if (web.sendLetter === undefined) return forgottenPage(guest)
@@ -82,8 +82,8 @@ async function mailLink(
 }
 
 /** @param wait - seconds until this IP address may retry. */
-export function forgottenPage(guest: Guest, wait = 0): Promise<Response> {
-  const { web, c, speech } = guest
+export function forgottenPage(guest: GuestContext, wait = 0): Promise<Response> {
+  const { web, c, locale: speech } = guest
   const words = speech.admin.forgotten
   const isSent = c.req.query('done') === 'sent'
   return barePage(guest, {

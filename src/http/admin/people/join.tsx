@@ -10,29 +10,29 @@ import { readForm } from '../../request/read-body.ts'
 import { secretAddress } from '../../request/security.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { accountPath } from '../common/addresses.ts'
-import { barePage, type Guest } from '../common/admin-page.tsx'
+import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import { faultsOf, Field, NewPassword, Submit, type Objections } from '../common/field.tsx'
 import { Notice, linkTo } from '../common/parts.tsx'
 import { enter, forgottenPath } from '../login/login.tsx'
 import { invited, joinPath, resetPath, type LinkPath } from './invitation.ts'
 
-export async function showJoin(guest: Guest, path: LinkPath): Promise<Response> {
+export async function showJoin(guest: GuestContext, path: LinkPath): Promise<Response> {
   const { web, c } = guest
   const key = c.req.query('key') ?? ''
   const account = await invited(web, path, key)
   return account === 'dead' ? deadPage(guest, path) : joinPage(guest, { path, key, account })
 }
 
-function deadPage(guest: Guest, path: LinkPath): Promise<Response> {
-  const { speech } = guest
-  const { title, why, mend } = speech.admin.join.dead
+function deadPage(guest: GuestContext, path: LinkPath): Promise<Response> {
+  const { locale } = guest
+  const { title, why, mend } = locale.admin.join.dead
   return barePage(guest, {
     title,
     status: 410,
     headers: secretAddress,
     children:
       path === resetPath ? (
-        <p>{fillWith(speech.admin.forgotten.dead, { again: linkTo(forgottenPath) })}</p>
+        <p>{fillWith(locale.admin.forgotten.dead, { again: linkTo(forgottenPath) })}</p>
       ) : (
         <>
           <p>{fillWith(why, { signIn: linkTo('/admin/login') })}</p>
@@ -49,9 +49,9 @@ interface JoinForm extends Objections {
   readonly displayName?: string
 }
 
-function joinPage(guest: Guest, form: JoinForm): Promise<Response> {
+function joinPage(guest: GuestContext, form: JoinForm): Promise<Response> {
   const { path, key, account, errors = new Map<string, string>(), notice, status = 200 } = form
-  const { join: words, account: ofAccount, login, forgotten } = guest.speech.admin
+  const { join: words, account: ofAccount, login, forgotten } = guest.locale.admin
   return barePage(guest, {
     title: path === resetPath ? forgotten.title : fill(words.title, { name: account.displayName }),
     status,
@@ -80,8 +80,8 @@ function joinPage(guest: Guest, form: JoinForm): Promise<Response> {
   })
 }
 
-export async function join(guest: Guest, path: LinkPath): Promise<Response> {
-  const { web, c, speech } = guest
+export async function join(guest: GuestContext, path: LinkPath): Promise<Response> {
+  const { web, c, locale } = guest
   const form = await readForm(c, limits.loginFormBytesMax)
   const field = (name: string): string => form.get(name) ?? ''
   const key = field('key')
@@ -90,7 +90,7 @@ export async function join(guest: Guest, path: LinkPath): Promise<Response> {
   if (account === 'dead') return deadPage(guest, path)
   const again = { path, key, account, displayName }
   if (field('password') !== field('again')) {
-    const { passwordsDiffer } = speech.admin.faults
+    const { passwordsDiffer } = locale.admin.faults
     const errors = new Map([['again', passwordsDiffer]])
     return joinPage(guest, { ...again, errors, status: 422 })
   }
@@ -105,11 +105,11 @@ export async function join(guest: Guest, path: LinkPath): Promise<Response> {
     return await enter(guest, ready, { next })
   } catch (error) {
     if (error instanceof InvalidInputError) {
-      return joinPage(guest, { ...again, errors: faultsOf(error, speech), status: 422 })
+      return joinPage(guest, { ...again, errors: faultsOf(error, locale), status: 422 })
     }
     if (!isStoreAway(error)) throw error
     logFailure(web, c, error)
-    const notice = speech.admin.join.away
+    const notice = locale.admin.join.away
     return joinPage(guest, { ...again, notice, status: 503 })
   }
 }

@@ -13,7 +13,7 @@ import { secretAddress } from '../../request/security.ts'
 import { fill, fillWith, type AdminWords } from '../../words/words.ts'
 import { AccountField, nameFaults, newAccount, type TypedNames } from '../common/account-names.tsx'
 import { withQuery } from '../common/addresses.ts'
-import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import {
   Button,
   Field,
@@ -170,23 +170,23 @@ function Invite({ errors = new Map(), typed }: FormOutcome): Child {
   )
 }
 
-export async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promise<Response> {
-  const { web, c, signedIn, speech } = visit
+export async function show(visit: AdminContext, outcome: FormOutcome = {}): Promise<Response> {
+  const { web, c, signedIn, locale } = visit
   const [accounts, { isSettled }] = await Promise.all([web.blog.authors.list(), web.blog.health()])
   const done = c.req.method === 'GET' ? (c.req.query('done') ?? '') : ''
   // Only the name of an existing account is shown.
   const changed = accounts.find(({ name }) => name === c.req.query('name'))
   return adminPage(visit, {
-    title: speech.admin.menu.people.label,
+    title: locale.admin.menu.people.label,
     status: outcome.errors === undefined && outcome.refusal === undefined ? 200 : 422,
     headers: outcome.link && secretAddress,
     script: outcome.link && web.assets.copyScript.path,
     children: (
       <>
-        <Notice>{changed && doneWords(speech.admin, done, changed)}</Notice>
+        <Notice>{changed && doneWords(locale.admin, done, changed)}</Notice>
         <Notice isBad>{outcome.refusal}</Notice>
         {outcome.link === undefined ? null : <Link {...outcome.link} />}
-        {isSettled ? null : <p class="hint">{speech.admin.accounts.unsettled}</p>}
+        {isSettled ? null : <p class="hint">{locale.admin.accounts.unsettled}</p>}
         <ul class="people">
           {accounts.map((account) => (
             <Person account={account} isOwn={account.name === signedIn.name} />
@@ -198,7 +198,7 @@ export async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promis
   })
 }
 
-function linkFor({ web, c }: AdminVisit, to: AuthorView): NonNullable<FormOutcome['link']> {
+function linkFor({ web, c }: AdminContext, to: AuthorView): NonNullable<FormOutcome['link']> {
   const here = c.req.header('origin') ?? ''
   const isElsewhere = parseUrl(here) !== undefined && here !== web.links.origin
   return { to, address: invitationFor(web, to), ...(isElsewhere ? { here } : {}) }
@@ -206,10 +206,10 @@ function linkFor({ web, c }: AdminVisit, to: AuthorView): NonNullable<FormOutcom
 
 const isRole = (text: string): text is Role => roles.some((role) => role === text)
 
-export async function act(visit: AdminForm): Promise<Response> {
-  const { web, signedIn, field, speech } = visit
+export async function act(visit: AdminFormContext): Promise<Response> {
+  const { web, signedIn, field, locale } = visit
   const { authors, sessions } = web.blog
-  const words = speech.admin.accounts
+  const words = locale.admin.accounts
 
   const what = field('do')
   const name = field('name')
@@ -232,19 +232,19 @@ export async function act(visit: AdminForm): Promise<Response> {
 
 /** Creates or reopens an account, and shows its invitation link. */
 async function invite(
-  visit: AdminForm,
+  visit: AdminFormContext,
   typed: TypedNames & { readonly role: string },
 ): Promise<Response> {
-  const { web, signedIn, speech } = visit
+  const { web, signedIn, locale } = visit
   const { role } = typed
   if (!isRole(role)) {
-    return show(visit, { typed, errors: new Map([['role', speech.admin.accounts.chooseRole]]) })
+    return show(visit, { typed, errors: new Map([['role', locale.admin.accounts.chooseRole]]) })
   }
   let account: AuthorView
   try {
     account = await web.blog.authors.add({ ...newAccount(typed), role }, signedIn.name)
   } catch (error) {
-    return show(visit, { typed, errors: nameFaults(error, typed, speech) })
+    return show(visit, { typed, errors: nameFaults(error, typed, locale) })
   }
   return show(visit, { link: linkFor(visit, account) })
 }

@@ -7,7 +7,7 @@ import { InvalidInputError, OperationError } from '../../../kernel/errors.ts'
 import type { Scope, TokenView } from '../../../store/blog/blog.ts'
 import { useAdminWords, useSpeech } from '../../words/speech.ts'
 import { fill } from '../../words/words.ts'
-import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { faultsOf, Field, Select, Submit, ButtonForm, type Objections } from '../common/field.tsx'
 import { ToCopy, Notice } from '../common/parts.tsx'
 import { dayMs } from '../../../kernel/time-zone.ts'
@@ -23,14 +23,14 @@ interface FormOutcome extends Objections {
   readonly typed?: URLSearchParams
 }
 
-export async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promise<Response> {
-  const { web, c, speech } = visit
-  const words = speech.admin.tokens
+export async function show(visit: AdminContext, outcome: FormOutcome = {}): Promise<Response> {
+  const { web, c, locale } = visit
+  const words = locale.admin.tokens
   const [tokens, { isSettled }] = await Promise.all([web.blog.tokens.list(), web.blog.health()])
   const isRevoked = c.req.method === 'GET' && c.req.query('done') === 'end'
   const isRefused = outcome.errors !== undefined || outcome.refusal !== undefined
   return adminPage(visit, {
-    title: speech.admin.menu.tokens.label,
+    title: locale.admin.menu.tokens.label,
     status: isRefused ? 422 : 200,
     script: outcome.made && web.assets.copyScript.path,
     children: (
@@ -132,15 +132,15 @@ function NewToken({ errors = new Map(), typed, secret }: FormOutcome & { secret:
 }
 
 /** Unique per form, and unpredictable without the server's secret. */
-function freshSecret({ web, signedIn }: AdminVisit): string {
+function freshSecret({ web, signedIn }: AdminContext): string {
   const moment = `${web.clock.nowMs()} ${web.clock.monotonicMs()}`
   const of = `token to be ${signedIn.sessionId} ${moment}`
   return createHmac('sha256', web.config.secret).update(of).digest('base64url')
 }
 
-export async function act(visit: AdminForm): Promise<Response> {
-  const { web, c, form, field, speech } = visit
-  const words = speech.admin.tokens
+export async function act(visit: AdminFormContext): Promise<Response> {
+  const { web, c, form, field, locale } = visit
+  const words = locale.admin.tokens
 
   if (field('do') === 'end') {
     const isEnded = await web.blog.tokens.end(field('id'))
@@ -159,7 +159,7 @@ export async function act(visit: AdminForm): Promise<Response> {
     return await show(visit, { made })
   } catch (error) {
     if (error instanceof InvalidInputError) {
-      return show(visit, { errors: faultsOf(error, visit.speech), typed: form })
+      return show(visit, { errors: faultsOf(error, visit.locale), typed: form })
     }
     const isOld = error instanceof OperationError && error.code === 'BLOG_KEY_REUSED'
     if (!isOld) throw error

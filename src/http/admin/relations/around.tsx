@@ -10,7 +10,7 @@ import { existing } from '../../request/problem.ts'
 import { useAdminWords } from '../../words/speech.ts'
 import { fill } from '../../words/words.ts'
 import { aroundPath, editorPath } from '../common/addresses.ts'
-import { adminPage, type AdminVisit } from '../common/admin-page.tsx'
+import { adminPage, type AdminContext } from '../common/admin-page.tsx'
 import { postIdOf } from '../common/own-post.ts'
 import { demandPost, mayWrite } from '../common/signed-in.ts'
 import { Svg } from '../common/parts.tsx'
@@ -124,9 +124,9 @@ function Neighbourhood({ graph, centre }: { graph: Graph; centre: GraphNode }): 
   )
 }
 
-export async function around(visit: AdminVisit): Promise<Response> {
-  const { web, signedIn, speech } = visit
-  const words = speech.admin.relations
+export async function around(visit: AdminContext): Promise<Response> {
+  const { web, signedIn, locale } = visit
+  const words = locale.admin.relations
   const post = existing(await web.blog.posts.read(postIdOf(visit)))
   const isOut = isPublic(post, web.clock.nowMs())
   // Every user may explore the relations of a public post.

@@ -6,7 +6,7 @@ import type { OtherSite } from '../../../store/blog/blog.ts'
 import { secretAddress } from '../../request/security.ts'
 import { useAdminWords } from '../../words/speech.ts'
 import { fill } from '../../words/words.ts'
-import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { faultsOf, Field, fieldsIn, Submit, ButtonForm, type Objections } from '../common/field.tsx'
 import { Notice, ToCopy } from '../common/parts.tsx'
 
@@ -18,9 +18,9 @@ interface FormOutcome extends Objections {
   readonly typed?: OtherSite
 }
 
-export async function show(visit: AdminVisit, outcome: FormOutcome = {}): Promise<Response> {
-  const { web, c, speech } = visit
-  const { menu, sites: words } = speech.admin
+export async function show(visit: AdminContext, outcome: FormOutcome = {}): Promise<Response> {
+  const { web, c, locale } = visit
+  const { menu, sites: words } = locale.admin
   const others = await web.blog.others.list()
   const isDone = c.req.method === 'GET' && c.req.query('done') === 'remove'
   const fieldOf = fieldsIn(outcome.typed ?? { name: '', url: '' }, outcome.errors)
@@ -90,13 +90,13 @@ function List({ others }: { others: readonly OtherSite[] }): Child {
   )
 }
 
-export async function act(visit: AdminForm): Promise<Response> {
-  const { web, c, field, signedIn, speech } = visit
+export async function act(visit: AdminFormContext): Promise<Response> {
+  const { web, c, field, signedIn, locale } = visit
   const { others } = web.blog
   const by = signedIn.name
   if (field('do') === 'remove') {
     if (!(await others.remove(field('name'), by))) {
-      return show(visit, { refusal: speech.admin.sites.gone })
+      return show(visit, { refusal: locale.admin.sites.gone })
     }
     await web.sites?.refresh()
     return c.redirect(`${path}?done=remove`, 303)
@@ -108,7 +108,7 @@ export async function act(visit: AdminForm): Promise<Response> {
     const invitation = await web.sites?.invite(site, by, by)
     return await show(visit, { added: { site, invitation } })
   } catch (error) {
-    return show(visit, { typed, errors: faultsOf(error, visit.speech) })
+    return show(visit, { typed, errors: faultsOf(error, visit.locale) })
   }
 }
 

@@ -1,7 +1,7 @@
 /** Work on a whole mailing list, which can outlast its request. */
 
 import { waitAtMost } from '../../../kernel/async.ts'
-import type { AdminVisit } from '../common/admin-page.tsx'
+import type { AdminContext } from '../common/admin-page.tsx'
 
 /** Proxies commonly wait a minute for a response. */
 const responseMsMax = 20_000
@@ -11,7 +11,7 @@ const responseMsMax = 20_000
  * @returns undefined if the work continues in the background.
  */
 export async function awaitOrDetach<T>(
-  { clock, log }: AdminVisit['web'],
+  { clock, log }: AdminContext['web'],
   work: Promise<T>,
   failure: string,
 ): Promise<T | undefined> {

@@ -6,7 +6,7 @@ import { isEmailHash } from '../../../../buckets/subscribers/reader.ts'
 import type { Announcement, BoundedCount, NewsletterState } from '../../../store/blog/blog.ts'
 import { counted, useSpeech, type Speech } from '../../words/speech.ts'
 import { fill } from '../../words/words.ts'
-import type { AdminForm, AdminVisit } from '../common/admin-page.tsx'
+import type { AdminFormContext, AdminContext } from '../common/admin-page.tsx'
 import { ButtonForm } from '../common/field.tsx'
 import { atLeast } from '../common/parts.tsx'
 import { awaitOrDetach } from './background.ts'
@@ -33,7 +33,7 @@ export function describePause(
 }
 
 export async function readDeliveries(
-  { web: { blog } }: AdminVisit,
+  { web: { blog } }: AdminContext,
   { isOn, posts }: NewsletterState,
 ): Promise<readonly PostDelivery[]> {
   if (!isOn) return []
@@ -91,8 +91,8 @@ export function Deliveries({
 export async function restoreOrResend({
   web,
   form,
-  speech: locale,
-}: AdminForm): Promise<string | undefined> {
+  locale,
+}: AdminFormContext): Promise<string | undefined> {
   const { subscribers, newsletter } = web.blog
   const messages = locale.admin.subscribers
   const [restore, resend] = [form.get('restore') ?? '', form.get('resend') ?? '']

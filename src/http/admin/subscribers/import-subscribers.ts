@@ -11,7 +11,7 @@ import { limits } from '../../../kernel/limits.ts'
 import type { SubscriberRow } from '../../../store/blog/blog.ts'
 import { boundaryOf, parseMultipart } from '../../files/multipart.ts'
 import { readBody } from '../../request/read-body.ts'
-import type { AdminVisit } from '../common/admin-page.tsx'
+import type { AdminContext } from '../common/admin-page.tsx'
 import { awaitOrDetach } from './background.ts'
 import { RecipientTally } from './recipient-tally.ts'
 
@@ -72,7 +72,7 @@ async function* selectRows(files: readonly SubscriberFile[], getsEmail: boolean)
   }
 }
 
-export async function importSubscribers({ web, c }: AdminVisit): Promise<SubscriberImport> {
+export async function importSubscribers({ web, c }: AdminContext): Promise<SubscriberImport> {
   const { blog, clock } = web
   const boundary = boundaryOf(c.req.raw.headers.get('content-type')) ?? ''
   const files: SubscriberFile[] = []

@@ -7,7 +7,7 @@ import { isFrequency } from '../../../../buckets/subscribers/subscriber.ts'
 import type { Subscriber, SubscriberState } from '../../../store/blog/blog.ts'
 import { useAdminWords, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
-import { adminPage, type AdminForm, type AdminVisit } from '../common/admin-page.tsx'
+import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Button, Labelled } from '../common/field.tsx'
 import { InEnglish, Notice, Pages, Tabs, linkTo } from '../common/parts.tsx'
 import { subscriberColumns, subscriberLine } from '../../../import/csv/subscriber-csv.ts'
@@ -22,7 +22,7 @@ const states = ['each', 'weekly', 'unconfirmed', 'left', 'dropped'] as const
 const pageLength = 50
 
 /** Lists the subscribers in one state, or looks up the email address in the search field. */
-async function listed({ web, c }: AdminVisit, state: SubscriberState, skip: number) {
+async function listed({ web, c }: AdminContext, state: SubscriberState, skip: number) {
   const { subscribers } = web.blog
   const find = c.req.query('find') ?? ''
   if (find !== '')
@@ -33,12 +33,12 @@ async function listed({ web, c }: AdminVisit, state: SubscriberState, skip: numb
 }
 
 export async function show(
-  visit: AdminVisit,
+  visit: AdminContext,
   { imported, notice }: { imported?: SubscriberImport; notice?: string } = {},
 ): Promise<Response> {
-  const { web, c, speech } = visit
+  const { web, c, locale } = visit
   const { blog } = web
-  const { subscribers: words, lists, menu } = speech.admin
+  const { subscribers: words, lists, menu } = locale.admin
   const state = states.find((each) => each === c.req.query('state')) ?? 'each'
   const skip = Number(/^\d{1,9}$/.exec(c.req.query('skip') ?? '')?.[0] ?? 0)
   const find = c.req.query('find') ?? ''
@@ -57,7 +57,7 @@ export async function show(
       <>
         {imported === undefined ? null : <ImportSummary result={imported} />}
         <Notice>{notice}</Notice>
-        <Notice isNeutral>{describePause(newsletter, speech)}</Notice>
+        <Notice isNeutral>{describePause(newsletter, locale)}</Notice>
         {web.config.sendsMail === true ? (
           <Switch isOn={newsletter.isOn} />
         ) : (
@@ -65,7 +65,7 @@ export async function show(
         )}
         <Deliveries posts={deliveries} action={path} />
         <form class="find" method="get" action={path} role="search">
-          <label for="find">{speech.words.newsletter.address}</label>
+          <label for="find">{locale.words.newsletter.address}</label>
           <input id="find" name="find" type="search" value={find} autocomplete="off" />
           <button type="submit">{lists.find}</button>
         </form>
@@ -75,7 +75,7 @@ export async function show(
             path: `${path}?state=${each}`,
             words: words.states[each],
             isHere: each === state && find === '',
-            count: speech.number(counts[at] ?? 0),
+            count: locale.number(counts[at] ?? 0),
           }))}
         />
         {state === 'dropped' && people.length > 0 ? <RestoreAll /> : null}
@@ -202,7 +202,7 @@ function Files(): Child {
   )
 }
 
-export async function act(request: AdminForm): Promise<Response> {
+export async function act(request: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = request
   const notice = await restoreOrResend(request)
   if (notice !== undefined) return show(request, { notice })
@@ -215,14 +215,14 @@ export async function act(request: AdminForm): Promise<Response> {
   return c.redirect(path, 303)
 }
 
-export async function takeFiles(visit: AdminVisit): Promise<Response> {
+export async function takeFiles(visit: AdminContext): Promise<Response> {
   return show(visit, { imported: await importSubscribers(visit) })
 }
 
 /**
  * `?all` includes inactive subscribers. Ghost and Ringpost honour their status, but other services would email them.
  */
-export async function exportSubscribers({ web, c }: AdminVisit): Promise<Response> {
+export async function exportSubscribers({ web, c }: AdminContext): Promise<Response> {
   const others = c.req.query('all') === undefined ? [] : (['left', 'dropped'] as const)
 
   const lines = [subscriberColumns]

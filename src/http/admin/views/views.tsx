@@ -9,7 +9,7 @@ import { limits } from '../../../kernel/limits.ts'
 import type { ViewReport } from '../../../store/blog/blog.ts'
 import { postPath } from '../../urls/links.ts'
 import { counted, useAdminWords, useSpeech } from '../../words/speech.ts'
-import type { AdminVisit } from '../common/admin-page.tsx'
+import type { AdminContext } from '../common/admin-page.tsx'
 import { Svg, Tabs } from '../common/parts.tsx'
 import { mayWrite } from '../common/signed-in.ts'
 import { groupReferrers } from './referrers.ts'
@@ -34,7 +34,10 @@ interface Readership {
   readonly referrers: readonly Row[]
 }
 
-async function readReadership({ web, signedIn }: AdminVisit, period: number): Promise<Readership> {
+async function readReadership(
+  { web, signedIn }: AdminContext,
+  period: number,
+): Promise<Readership> {
   const { blog, frames, clock } = web
   const report = await blog.views.report(frames.known().settings.timeZone, period)
   // Read extra posts, because deleted and erased ones are filtered out.
@@ -54,8 +57,8 @@ async function readReadership({ web, signedIn }: AdminVisit, period: number): Pr
 }
 
 /** @returns null if view counting is disabled. */
-export async function viewsSection(visit: AdminVisit): Promise<JSX.Element | null> {
-  const { web, c, speech } = visit
+export async function viewsSection(visit: AdminContext): Promise<JSX.Element | null> {
+  const { web, c, locale: speech } = visit
   if (web.frames.known().settings.views === 'off') return null
   const words = speech.admin.views
   const period = periods.find((days) => String(days) === c.req.query('days')) ?? usualPeriod
