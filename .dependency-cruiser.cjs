@@ -247,10 +247,10 @@ const doors = {
   'src/embedded': ['index'],
   'src/http': [
     'app',
-    'admin/merging/settlement',
+    'admin/merging/resolution',
     'markdown/(markdown|render-worker-pool)\\.ts',
     'comments/answer-letters',
-    'admin/editor/window-report',
+    'admin/editor/sync-request',
     'files/assets',
     'locales/en\\.json',
   ],

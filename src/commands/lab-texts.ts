@@ -10,14 +10,14 @@ import {
   type LabTexts,
   type LabTogether,
 } from '../embedded/index.ts'
-import { canTakeBoth, isInPlace, settle } from '../http/admin/merging/settlement.ts'
+import { canKeepBoth, isInPlace, applyResolutions } from '../http/admin/merging/resolution.ts'
 import { limitConcurrency } from '../kernel/async.ts'
 import { ignoreUnsettled } from '../kernel/errors.ts'
 import type { Blog, ConflictView, SaveResult } from '../store/blog/blog.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import type { Opened } from './program-options.ts'
 import { connectTo, openBlogOn } from './store/open-store.ts'
-import { readReport } from '../http/admin/editor/window-report.ts'
+import { readSyncRequest } from '../http/admin/editor/sync-request.ts'
 import { loadCollaborationScript } from '../http/files/assets.ts'
 
 const textId = '01J0000000000000000000TEXT'
@@ -105,7 +105,7 @@ export function openLabTexts({ environment, machine }: Opened): LabTexts {
       const { posts } = await blogAt(name)
       const post = demandText(await posts.read(textId))
       const choices = new Map([[clash, { answer, own: '' }]])
-      const { input, resolves } = settle(post, await conflictsOf(posts, post), choices)
+      const { input, resolves } = applyResolutions(post, await conflictsOf(posts, post), choices)
       if (resolves.length === 0) return labText(posts, post, 'none')
       const ifMatch = post.revision.split('.')
       const how = { ifMatch, mode: 'change', by: 'lab', resolves } as const
@@ -156,7 +156,7 @@ function clashOf(conflict: ConflictView): LabClash {
     choices: [
       'shown',
       ...(isHere ? (['hidden'] as const) : []),
-      ...(isHere && canTakeBoth(conflict) ? (['both'] as const) : []),
+      ...(isHere && canKeepBoth(conflict) ? (['both'] as const) : []),
     ],
   }
 }
@@ -172,7 +172,7 @@ function openLabTogether(blogAt: (node: string) => Promise<Blog>): LabTogether {
   return {
     async meet(node, by, fields) {
       const { together, posts } = await blogAt(node)
-      const report = readReport(new URLSearchParams(fields), by)
+      const report = readSyncRequest(new URLSearchParams(fields), by)
       const meet = () => together.meet(togetherId, report, () => undefined)
       // Its first revision is the same through every node.
       const meeting =

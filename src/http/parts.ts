@@ -5,7 +5,7 @@ import { createSpamJudge } from '../spam/judge.ts'
 import { unsetCheck, type SpamCheck } from '../spam/spam-check.ts'
 import type { StoreChange } from '../store/blog/blog.ts'
 import { readSession } from './admin/common/signed-in.ts'
-import { visitorBar } from './admin/visitor-bar.ts'
+import { createAdminBar } from './admin/admin-bar.ts'
 import { createPageCache, type CacheCounts, type PageCache } from './cache/page-cache.ts'
 import { createPageServer } from './cache/serve-page.ts'
 import { openCrossposts, withCrossposts } from './page-data/crossposts.ts'
@@ -149,7 +149,7 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
       async visitorBar(headers) {
         const signedIn = await writer(headers)
         if (signedIn === undefined) return () => ''
-        return visitorBar(signedIn, headers, frames.known().settings.language)
+        return createAdminBar(signedIn, headers, frames.known().settings.language)
       },
       onDocument: viewCounter(deps.blog.views, frames, links.origin),
       awayNotice: (fromMs) => awayNotice(fromMs, frames.known().speech),

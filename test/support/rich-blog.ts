@@ -1,6 +1,6 @@
 /** A blog with one of everything that can happen to one, by the store's own verbs. */
 
-import { startersIn } from '../../src/http/admin/kinds/starters.ts'
+import { buildStarterTypes } from '../../src/http/admin/kinds/starters.ts'
 import { english } from '../../src/http/words/words.ts'
 import type { Blog, PostInput, SaveResult } from '../../src/store/blog/blog.ts'
 
@@ -76,7 +76,7 @@ export async function fillRichBlog(blog: Blog): Promise<void> {
   }
   await blog.changeSettings(
     {
-      kinds: startersIn(english.admin.starters),
+      kinds: buildStarterTypes(english.admin.starters),
       title: 'A rich blog',
       about: 'Of *everything* one.',
       spamSince: 2009,

@@ -25,20 +25,26 @@ import {
 import { readFields } from '../request/read-body.ts'
 import { checkSameSite } from '../request/security.ts'
 import { reasonWords, type AdminSpeech } from '../words/speech.ts'
-import { awayAgain, filesAgain, forbidden, signedOutAgain, wordsTyped } from './again.tsx'
 import {
-  speechOf,
-  isAskedByScript,
+  storeUnavailablePage,
+  reselectFilesPage,
+  forbiddenPage,
+  signedOutPage,
+  extractSubmittedText,
+} from './resubmit.tsx'
+import {
+  negotiateLocale,
+  wantsJson,
   type AdminContext,
   type GuestContext,
   type AdminFormContext,
 } from './common/admin-page.tsx'
 import { createLoginLimit } from './common/login-limit.ts'
-import { loginPath } from './common/addresses.ts'
-import { sessionToken, demandRole, reaches } from './common/signed-in.ts'
+import { loginPath } from './common/paths.ts'
+import { sessionToken, requireRole, hasRole } from './common/signed-in.ts'
 import { showLogin, signIn, signOut, forgottenPath } from './login/login.tsx'
-import { showSetup, takeSetup } from './login/setup.tsx'
-import { forgottenPage, resetRequests } from './people/forgotten.tsx'
+import { showSetup, submitSetup } from './login/setup.tsx'
+import { forgottenPage, createResetHandler } from './people/password-reset.tsx'
 import { showJoin, join } from './people/join.tsx'
 import { type AdminRoute, adminRoutes } from './routes.ts'
 import { joinPath, resetPath } from './people/invitation.ts'
@@ -60,44 +66,49 @@ export function routeAdmin(app: Hono<Env>, web: Web): void {
   const route = (
     method: 'get' | 'post',
     path: string,
-    handle: (guest: GuestContext) => Reply,
+    handle: (context: GuestContext) => Reply,
   ): void => {
-    app[method](path, async (c) => handle({ web, c, logins, locale: await speechOf(web, c) }))
+    app[method](path, async (c) =>
+      handle({ web, c, logins, locale: await negotiateLocale(web, c) }),
+    )
   }
   route('get', '/admin/login', showLogin)
   route('post', '/admin/login', signIn)
   route('post', '/admin/logout', signOut)
   route('get', '/admin/setup', showSetup)
-  route('post', '/admin/setup', takeSetup)
+  route('post', '/admin/setup', submitSetup)
   for (const path of [joinPath, resetPath] as const) {
-    route('get', path, (guest) => showJoin(guest, path))
-    route('post', path, (guest) => join(guest, path))
+    route('get', path, (context) => showJoin(context, path))
+    route('post', path, (context) => join(context, path))
   }
   route('get', forgottenPath, forgottenPage)
-  route('post', forgottenPath, resetRequests(web))
-  for (const page of routesOf(web)) {
+  route('post', forgottenPath, createResetHandler(web))
+  for (const page of routesForSite(web)) {
     const { path, get, post, upload } = page
-    if (get) route('get', path, (guest) => show(guest, async () => get(await visitOf(guest, page))))
-    if (post) route('post', path, (guest) => take(guest, page, post))
-    if (upload) route('post', path, (guest) => receive(guest, page, upload))
+    if (get)
+      route('get', path, (context) =>
+        handleGet(context, async () => get(await authorize(context, page))),
+      )
+    if (post) route('post', path, (context) => handleForm(context, page, post))
+    if (upload) route('post', path, (context) => handleUpload(context, page, upload))
   }
 }
 
-const routesOf = ({ isFurtherSite }: Web): readonly AdminRoute[] =>
+const routesForSite = ({ isFurtherSite }: Web): readonly AdminRoute[] =>
   adminRoutes.filter(({ isFirstOnly = false }) => !(isFirstOnly && isFurtherSite))
 
-async function visitOf(guest: GuestContext, route: AdminRoute): Promise<AdminContext> {
-  const { web, c } = guest
-  const signedIn = await demandRole(web, c, route.role)
-  const menu = routesOf(web).flatMap(({ path, menu: name, role, under, isOffered }) =>
-    name !== undefined && reaches(signedIn.role, role) && isOffered?.(web) !== false
+async function authorize(context: GuestContext, route: AdminRoute): Promise<AdminContext> {
+  const { web, c } = context
+  const signedIn = await requireRole(web, c, route.role)
+  const menu = routesForSite(web).flatMap(({ path, menu: name, role, under, isOffered }) =>
+    name !== undefined && hasRole(signedIn.role, role) && isOffered?.(web) !== false
       ? [{ path, name, under }]
       : [],
   )
-  return { ...guest, signedIn, menu }
+  return { ...context, signedIn, menu }
 }
 
-type Handler<Visit> = (visit: Visit) => Promise<Response>
+type Handler<RequestContext> = (context: RequestContext) => Promise<Response>
 type Reply = Response | Promise<Response>
 
 /**
@@ -107,28 +118,28 @@ type Reply = Response | Promise<Response>
  * @param fallbacks.away - the response if the store is unavailable. Defaults to the error page.
  * @param form - the submitted form, whose text the error page preserves.
  */
-async function answerBrowser(
-  guest: GuestContext,
+async function withHtmlErrors(
+  context: GuestContext,
   work: () => Promise<Response>,
-  instead: { readonly signedOut: (error: WebError) => Reply; readonly away?: () => Reply },
+  fallbacks: { readonly signedOut: (error: WebError) => Reply; readonly away?: () => Reply },
   form = new URLSearchParams(),
 ): Promise<Response> {
-  const { web, c } = guest
+  const { web, c } = context
   try {
     return await work()
   } catch (error) {
     if (error instanceof WebError && error.code === 'BLOG_ROLE_TOO_LOW') {
-      return forbidden(guest, error, wordsTyped(form))
+      return forbiddenPage(context, error, extractSubmittedText(form))
     }
     if (error instanceof WebError && error.code === 'BLOG_SIGNED_OUT') {
-      return instead.signedOut(error)
+      return fallbacks.signedOut(error)
     }
-    if (instead.away !== undefined && isStoreAway(error)) {
+    if (fallbacks.away !== undefined && isStoreAway(error)) {
       logFailure(web, c, error)
-      return instead.away()
+      return fallbacks.away()
     }
     const isTooLarge = error instanceof WebError && error.code === 'BLOG_BODY_TOO_LARGE'
-    const typed = isTooLarge ? '' : wordsTyped(form)
+    const typed = isTooLarge ? '' : extractSubmittedText(form)
     if (typed === '') throw error
     logFailure(web, c, error)
     return web.pages.once(c, errorPage(web, error, <NotSaved typed={typed} />))
@@ -136,76 +147,83 @@ async function answerBrowser(
 }
 
 /** Runs a handler and returns its errors as JSON. Our scripts preserve the user's input themselves. */
-async function answerScript(
-  { web, c, locale: speech }: GuestContext,
+async function withJsonErrors(
+  { web, c, locale }: GuestContext,
   work: () => Promise<Response>,
 ): Promise<Response> {
   try {
     return await work()
   } catch (error) {
     logFailure(web, c, error)
-    return problemResponse(error, problemWords(speech, error))
+    return problemResponse(error, localizeProblem(locale, error))
   }
 }
 
-function problemWords(speech: AdminSpeech, error: unknown): Parameters<typeof problemResponse>[1] {
-  if (speech.isEnglish) return {}
+function localizeProblem(
+  locale: AdminSpeech,
+  error: unknown,
+): Parameters<typeof problemResponse>[1] {
+  if (locale.isEnglish) return {}
   const { code, title } = describeError(error).problem
-  const titles: Readonly<Record<string, string>> = speech.admin.problems
+  const titles: Readonly<Record<string, string>> = locale.admin.problems
   const isCoded = error instanceof WebError || error instanceof OperationError
   return {
     title: titles[code] ?? title,
-    ...(isCoded && error.fault !== undefined ? { detail: reasonWords(speech, error) } : {}),
+    ...(isCoded && error.fault !== undefined ? { detail: reasonWords(locale, error) } : {}),
     ...(error instanceof InvalidInputError
       ? {
           errors: error.issues.map((issue) => ({
             field: issue.field,
-            message: reasonWords(speech, issue),
+            message: reasonWords(locale, issue),
           })),
         }
       : {}),
   }
 }
 
-function show(guest: GuestContext, work: () => Promise<Response>): Promise<Response> {
-  return answerBrowser(guest, work, {
-    signedOut: ({ headers }) => guest.c.redirect(headers['location'] ?? loginPath('/admin'), 303),
+function handleGet(context: GuestContext, work: () => Promise<Response>): Promise<Response> {
+  return withHtmlErrors(context, work, {
+    signedOut: ({ headers }) => context.c.redirect(headers['location'] ?? loginPath('/admin'), 303),
   })
 }
 
-async function take(
-  guest: GuestContext,
+async function handleForm(
+  context: GuestContext,
   route: AdminRoute,
   post: Handler<AdminFormContext>,
 ): Promise<Response> {
-  const { c } = guest
+  const { c } = context
   const read = (): Promise<URLSearchParams> =>
     readFields(c, route.formBytesMax ?? limits.formBytesMax)
-  const carryOut = async (form: URLSearchParams): Promise<Response> =>
-    post({ ...(await visitOf(guest, route)), form, field: (name) => form.get(name)?.trim() ?? '' })
-  if (isAskedByScript(c)) return answerScript(guest, async () => carryOut(await read()))
+  const submit = async (form: URLSearchParams): Promise<Response> =>
+    post({
+      ...(await authorize(context, route)),
+      form,
+      field: (name) => form.get(name)?.trim() ?? '',
+    })
+  if (wantsJson(c)) return withJsonErrors(context, async () => submit(await read()))
   const form = await read()
-  const instead = {
-    signedOut: () => signedOutAgain(guest, form),
-    away: () => awayAgain(guest, form),
+  const fallbacks = {
+    signedOut: () => signedOutPage(context, form),
+    away: () => storeUnavailablePage(context, form),
   }
-  return answerBrowser(guest, () => carryOut(form), instead, form)
+  return withHtmlErrors(context, () => submit(form), fallbacks, form)
 }
 
 /** Rejected files cannot be preserved in a form, so the user or the script has to send them again. */
-function receive(
-  guest: GuestContext,
+function handleUpload(
+  context: GuestContext,
   route: AdminRoute,
   upload: Handler<AdminContext>,
 ): Promise<Response> {
-  const { c } = guest
+  const { c } = context
   const work = async (): Promise<Response> => {
     // defence: rights-before-files
-    return upload(await visitOf(guest, route))
+    return upload(await authorize(context, route))
   }
-  if (isAskedByScript(c)) return answerScript(guest, work)
-  return answerBrowser(guest, work, {
-    signedOut: () => filesAgain(guest, true),
-    away: () => filesAgain(guest, false),
+  if (wantsJson(c)) return withJsonErrors(context, work)
+  return withHtmlErrors(context, work, {
+    signedOut: () => reselectFilesPage(context, true),
+    away: () => reselectFilesPage(context, false),
   })
 }

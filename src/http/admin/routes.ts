@@ -7,41 +7,41 @@ import {
   accountPath,
   editorPath,
   postIdPattern,
-  ownPreviewPath,
+  adminPreviewPath,
   crosspostPath,
   postsPath,
   newPostPath,
   openConflictsPath,
   postLibraryPath,
-  lookStylePath,
+  themeStylePath,
   importPath,
   exportPath,
   erasingPath,
-} from './common/addresses.ts'
+} from './common/paths.ts'
 import type { Role } from '../../store/blog/blog.ts'
 import type { MenuEntry, AdminContext, AdminFormContext } from './common/admin-page.tsx'
 import type { Web } from '../context/app-context.ts'
-import { overview } from './overview.tsx'
-import { changeMany } from './editor/many-posts.tsx'
-import { keep } from './editor/typing.tsx'
-import { meet } from './editor/together.tsx'
-import { history, bringBack, compare } from './merging/history.tsx'
-import { around } from './relations/around.tsx'
+import { showDashboard } from './dashboard.tsx'
+import { applyBulkAction } from './editor/bulk-actions.tsx'
+import { autosave } from './editor/autosave.tsx'
+import { syncEditor } from './editor/collaboration.tsx'
+import { showHistory, restoreRevision, compare } from './merging/history.tsx'
+import { showRelatedPosts } from './relations/related-posts.tsx'
 import { queuePath } from './moderation/moderation-form.ts'
-import { appearancePath, lookPreviewPath, themePath } from './appearance/appearance-page.tsx'
+import { appearancePath, themePreviewPath, themePath } from './appearance/appearance-page.tsx'
 import { nextStepPath } from './importing/undoing.tsx'
 import * as appearance from './appearance/appearance.tsx'
 import * as apps from './apps/apps.tsx'
 import * as cluster from './cluster/cluster.tsx'
 import * as editor from './editor/editor.tsx'
 import * as inMenu from './editor/in-menu.tsx'
-import * as others from './editor/others.tsx'
+import * as others from './editor/presence.tsx'
 import * as pasted from './editor/pasted.ts'
 import * as postList from './editor/post-list.tsx'
 import * as preview from './editor/preview.tsx'
 import * as erasing from './erasing/erasing.tsx'
 import * as importing from './importing/importing.tsx'
-import * as kinds from './kinds/kinds.tsx'
+import * as kinds from './kinds/content-types.tsx'
 import * as crosspost from './library/crosspost-page.tsx'
 import * as library from './library/library.tsx'
 import * as account from './login/account.tsx'
@@ -69,10 +69,10 @@ export interface AdminRoute {
   /** Whether to show the menu entry. By default it is always shown. */
   readonly isOffered?: (web: Web) => boolean
   /** Must have no side effects. */
-  readonly get?: (visit: AdminContext) => Promise<Response>
-  readonly post?: (visit: AdminFormContext) => Promise<Response>
+  readonly get?: (context: AdminContext) => Promise<Response>
+  readonly post?: (context: AdminFormContext) => Promise<Response>
   /** A POST with files, which are read only after the role was checked. */
-  readonly upload?: (visit: AdminContext) => Promise<Response>
+  readonly upload?: (context: AdminContext) => Promise<Response>
   /** The maximum body size. Defaults to `limits.formBytesMax`. */
   readonly formBytesMax?: number
 }
@@ -85,42 +85,42 @@ const designer = { ...admin, formBytesMax: limits.settingsFormBytesMax }
 /** A tab of the settings. */
 const tab = (menu: MenuEntry['name']) => ({ ...admin, menu, under: settings.path })
 const postPage = editorPath(postIdPattern)
-const previewPage = ownPreviewPath(postIdPattern)
+const previewPage = adminPreviewPath(postIdPattern)
 const crosspostPage = crosspostPath(postIdPattern)
 
 export const adminRoutes: readonly AdminRoute[] = [
-  { path: '/admin', ...author, menu: 'overview', get: overview },
-  { path: postsPath, ...author, menu: 'posts', get: postList.show, post: changeMany },
-  { path: newPostPath, ...author, get: editor.begin },
+  { path: '/admin', ...author, menu: 'overview', get: showDashboard },
+  { path: postsPath, ...author, menu: 'posts', get: postList.show, post: applyBulkAction },
+  { path: newPostPath, ...author, get: editor.newPost },
   { path: postPage, ...writer, get: editor.show, post: editor.save },
-  { path: `${postPage}/typing`, ...writer, post: keep },
-  { path: `${postPage}/together`, ...writer, post: meet },
+  { path: `${postPage}/typing`, ...writer, post: autosave },
+  { path: `${postPage}/together`, ...writer, post: syncEditor },
   { path: '/admin/pasted', ...writer, post: pasted.convert },
-  { path: '/admin/pasted/picture', ...author, post: pasted.copyPicture },
+  { path: '/admin/pasted/picture', ...author, post: pasted.copyImage },
   { path: `${postPage}/others`, ...author, get: others.show },
   { path: `${postPage}/menu`, ...writer, ...admin, post: inMenu.change },
-  { path: previewPage, ...writer, get: preview.showSaved, post: preview.showTyped },
-  { path: `${postPage}/history`, ...author, get: history, post: bringBack },
+  { path: previewPage, ...writer, get: preview.showSaved, post: preview.showForm },
+  { path: `${postPage}/history`, ...author, get: showHistory, post: restoreRevision },
   { path: `${postPage}/compare`, ...author, get: compare },
   { path: openConflictsPath, ...author, get: conflicts.listAll },
-  { path: `${postPage}/conflicts`, ...writer, get: conflicts.show, post: conflicts.decide },
-  { path: `${postPage}/around`, ...author, get: around },
+  { path: `${postPage}/conflicts`, ...writer, get: conflicts.show, post: conflicts.submit },
+  { path: `${postPage}/around`, ...author, get: showRelatedPosts },
   {
     path: postLibraryPath,
     ...author,
     menu: 'library',
     isOffered: (web) => hasOtherSites(web.library),
     get: library.show,
-    post: library.take,
+    post: library.submit,
   },
   { path: crosspostPage, ...author, get: crosspost.show, post: crosspost.save },
-  { path: media.path, ...author, menu: 'media', get: media.show, upload: media.takeFiles },
+  { path: media.path, ...author, menu: 'media', get: media.show, upload: media.uploadFiles },
   {
     path: queuePath,
     role: 'editor',
     menu: 'comments',
     get: moderation.show,
-    post: moderation.decide,
+    post: moderation.submit,
   },
   { path: settings.path, ...designer, menu: 'settings', get: settings.show, post: settings.save },
   {
@@ -130,35 +130,45 @@ export const adminRoutes: readonly AdminRoute[] = [
     get: appearance.get,
     post: appearance.save,
   },
-  { path: lookPreviewPath, ...designer, get: appearance.showTheme, post: appearance.showTyped },
-  { path: themePath, ...admin, upload: appearance.takeTheme },
-  { path: lookStylePath, ...author, get: appearance.sendStyle },
-  { path: kinds.path, ...tab('kinds'), get: kinds.show, post: kinds.act },
-  { path: importPath, ...tab('import'), get: importing.show, upload: importing.take },
-  { path: nextStepPath, ...admin, post: importing.goOn },
-  { path: exportPath, ...admin, post: importing.give },
-  { path: people.path, ...tab('people'), get: people.show, post: people.act },
-  { path: subscribers.path, ...tab('subscribers'), get: subscribers.show, post: subscribers.act },
+  {
+    path: themePreviewPath,
+    ...designer,
+    get: appearance.previewPreset,
+    post: appearance.previewForm,
+  },
+  { path: themePath, ...admin, upload: appearance.importTheme },
+  { path: themeStylePath, ...author, get: appearance.sendStyle },
+  { path: kinds.path, ...tab('kinds'), get: kinds.show, post: kinds.submit },
+  { path: importPath, ...tab('import'), get: importing.show, upload: importing.startImport },
+  { path: nextStepPath, ...admin, post: importing.confirmOrUndo },
+  { path: exportPath, ...admin, post: importing.downloadExport },
+  { path: people.path, ...tab('people'), get: people.show, post: people.submit },
+  {
+    path: subscribers.path,
+    ...tab('subscribers'),
+    get: subscribers.show,
+    post: subscribers.submit,
+  },
   {
     path: subscribers.filePath,
     ...admin,
     get: subscribers.exportSubscribers,
-    upload: subscribers.takeFiles,
+    upload: subscribers.uploadFiles,
   },
-  { path: tokens.path, ...tab('tokens'), get: tokens.show, post: tokens.act },
-  { path: erasingPath, ...tab('erasing'), get: erasing.open, post: erasing.act },
-  { path: sites.path, ...tab('sites'), isFirstOnly: true, get: sites.show, post: sites.act },
+  { path: tokens.path, ...tab('tokens'), get: tokens.show, post: tokens.submit },
+  { path: erasingPath, ...tab('erasing'), get: erasing.open, post: erasing.submit },
+  { path: sites.path, ...tab('sites'), isFirstOnly: true, get: sites.show, post: sites.submit },
   { path: '/admin/cluster', ...tab('cluster'), get: cluster.show },
   { path: accountPath, ...author, menu: 'account', get: account.show, post: account.saveProfile },
   { path: account.passwordPath, ...author, post: account.changePassword },
   { path: account.passkeysPath, ...author, post: account.changePasskeys },
-  { path: account.sessionsPath, ...author, post: account.endSessions },
+  { path: account.sessionsPath, ...author, post: account.revokeSessions },
   {
     path: appPaths.consent,
     ...author,
     menu: 'apps',
     under: accountPath,
     get: apps.get,
-    post: apps.act,
+    post: apps.submit,
   },
 ]

@@ -19,16 +19,16 @@ import { hashTag } from '../../kernel/ids.ts'
 import { fillWith } from '../words/words.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from './common/admin-page.tsx'
 import {
-  Area,
-  faultsOf,
+  TextArea,
+  toFieldErrors,
   Field,
-  fieldsIn,
+  createFieldProps,
   Select,
   Submit,
   type FieldErrors,
-  Tick,
+  Checkbox,
 } from './common/field.tsx'
-import { Notice, linkTo } from './common/parts.tsx'
+import { Notice, linkTo } from './common/components.tsx'
 
 export const path = '/admin/settings'
 
@@ -45,99 +45,105 @@ const rows: Readonly<Partial<Record<SettingName, number>>> = {
 }
 
 /** Hash of a field's text. Browsers send CR LF at line ends. */
-function markOf(text: string): string {
+function hashField(text: string): string {
   return hashTag(text.replace(/\r\n?/g, '\n')).slice(0, 16)
 }
 
 interface SettingsState {
   readonly values: ReadonlyMap<SettingName, string>
   /** Hashes of the fields as they were first shown. */
-  readonly marks: ReadonlyMap<SettingName, string>
+  readonly hashes: ReadonlyMap<SettingName, string>
   readonly errors?: FieldErrors
   readonly isSaved?: boolean
 }
 
 /** The common languages plus the current one, because the CLI and the API accept any language. */
-function languagesWith(tag: string): readonly (readonly [string, string])[] {
-  const usual = commonLanguages()
-  if (usual.some(([each]) => each === tag)) return usual
-  return [[tag, languageTag(tag) === undefined ? tag : languageName(tag)], ...usual]
+function languageOptions(tag: string): readonly (readonly [string, string])[] {
+  const common = commonLanguages()
+  if (common.some(([each]) => each === tag)) return common
+  return [[tag, languageTag(tag) === undefined ? tag : languageName(tag)], ...common]
 }
 
 /** All time zones plus the current one, in its stored spelling. */
-function zonesWith(zone: string): readonly (readonly [string, string])[] {
+function timeZoneOptions(zone: string): readonly (readonly [string, string])[] {
   return [...new Set([zone, ...listTimeZones()])].map((each) => [each, each.replaceAll('_', ' ')])
 }
 
-function page(visit: AdminContext, state: SettingsState): Promise<Response> {
-  const { values, marks, errors, isSaved } = state
+function renderSettings(context: AdminContext, state: SettingsState): Promise<Response> {
+  const { values, hashes, errors, isSaved } = state
   const hasErrors = errors !== undefined
-  const { menu, settings, settingsPage: words } = visit.locale.admin
-  const fieldOf = fieldsIn<string>(Object.fromEntries(values), errors)
-  const choicesFor: Partial<Record<SettingName, typeof zonesWith>> = {
-    language: languagesWith,
-    timeZone: zonesWith,
+  const { menu, settings, settingsPage: messages } = context.locale.admin
+  const fieldProps = createFieldProps<string>(Object.fromEntries(values), errors)
+  const choicesFor: Partial<Record<SettingName, typeof timeZoneOptions>> = {
+    language: languageOptions,
+    timeZone: timeZoneOptions,
     comments: () => [
-      ['open', words.open],
-      ['closed', words.closed],
+      ['open', messages.open],
+      ['closed', messages.closed],
     ],
   }
 
-  return adminPage(visit, {
+  return adminPage(context, {
     title: menu.settings.label,
-    script: visit.web.assets.pictureScript.path,
+    script: context.web.assets.pictureScript.path,
     scriptMessages: ['uploading', 'choosing'],
     status: hasErrors ? 422 : 200,
     children: (
       <>
-        {isSaved === true ? <Notice>{fillWith(words.saved, { blog: linkTo('/') })}</Notice> : null}
-        {hasErrors ? <Notice isBad>{words.refused}</Notice> : null}
+        {isSaved === true ? (
+          <Notice>{fillWith(messages.saved, { blog: linkTo('/') })}</Notice>
+        ) : null}
+        {hasErrors ? <Notice isBad>{messages.refused}</Notice> : null}
         <form method="post" action={path}>
           {settingNames.map((name) => {
-            const field = { ...settings[name], ...fieldOf(name) }
+            const field = { ...settings[name], ...fieldProps(name) }
             const choices = choicesFor[name]?.(field.value)
             return (
               <>
-                <input type="hidden" name={`was-${name}`} value={marks.get(name) ?? ''} />
+                <input type="hidden" name={`was-${name}`} value={hashes.get(name) ?? ''} />
                 {name === 'views' || name === 'webmentions' ? (
                   // Browsers omit unchecked checkboxes, so the hidden field supplies the value `off`.
-                  <Tick {...field} value="on" isOn={field.value === 'on'}>
+                  <Checkbox {...field} value="on" isOn={field.value === 'on'}>
                     <input type="hidden" name={name} value="off" />
-                  </Tick>
+                  </Checkbox>
                 ) : choices !== undefined ? (
                   <Select {...field} of={choices} chosen={field.value} />
                 ) : rows[name] === undefined ? (
                   <Field {...field} isRequired={name === 'title'} />
                 ) : (
-                  <Area {...field} rows={rows[name]} />
+                  <TextArea {...field} rows={rows[name]} />
                 )}
               </>
             )
           })}
-          <Submit label={words.save} />
+          <Submit label={messages.save} />
         </form>
       </>
     ),
   })
 }
 
-export async function show(visit: AdminContext): Promise<Response> {
-  const { blog, frames } = visit.web
+export async function show(context: AdminContext): Promise<Response> {
+  const { blog, frames } = context.web
   const { speech } = await frames.load()
   const settings = inItsWords(await blog.settings(), speech)
   const values = new Map(settingNames.map((name) => [name, formatSetting(settings, name)]))
-  const marks = new Map([...values].map(([name, text]) => [name, markOf(text)]))
-  return page(visit, { values, marks, isSaved: visit.c.req.query('done') === 'saved' })
+  const hashes = new Map([...values].map(([name, text]) => [name, hashField(text)]))
+  return renderSettings(context, {
+    values,
+    hashes,
+    isSaved: context.c.req.query('done') === 'saved',
+  })
 }
 
-export async function save(visit: AdminFormContext): Promise<Response> {
-  const { web, c, form, signedIn } = visit
-  const typed = settingNames.flatMap((name) => {
+export async function save(context: AdminFormContext): Promise<Response> {
+  const { web, c, form, signedIn } = context
+  const submitted = settingNames.flatMap((name) => {
     const text = form.getAll(name).at(-1)
     return text === undefined ? [] : [[name, text] as const]
   })
-  const marks = new Map(settingNames.map((name) => [name, form.get(`was-${name}`) ?? '']))
-  const changed = typed.filter(([name, text]) => markOf(text) !== marks.get(name))
+  const hashes = new Map(settingNames.map((name) => [name, form.get(`was-${name}`) ?? '']))
+  const changed = submitted.filter(([name, text]) => hashField(text) !== hashes.get(name))
   const change = changed.reduce<Partial<SiteSettings>>(
     (all, [name, text]) => ({ ...all, ...parseSetting(name, text) }),
     {},
@@ -146,6 +152,10 @@ export async function save(visit: AdminFormContext): Promise<Response> {
     await web.blog.changeSettings(change, signedIn.name)
     return c.redirect(`${path}?done=saved`, 303)
   } catch (error) {
-    return page(visit, { values: new Map(typed), marks, errors: faultsOf(error, visit.locale) })
+    return renderSettings(context, {
+      values: new Map(submitted),
+      hashes,
+      errors: toFieldErrors(error, context.locale),
+    })
   }
 }

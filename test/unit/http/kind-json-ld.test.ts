@@ -3,7 +3,7 @@
 import { beforeEach, expect, test } from 'vitest'
 
 import type { PostData } from '../../../buckets/post-fields.ts'
-import { startersIn } from '../../../src/http/admin/kinds/starters.ts'
+import { buildStarterTypes } from '../../../src/http/admin/kinds/starters.ts'
 import { english } from '../../../src/http/words/words.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'
 
@@ -12,7 +12,7 @@ let app: TestApp
 beforeEach(async () => {
   app = openTestApp()
   await app.blog.changeSettings(
-    { title: 'Crumbs', kinds: startersIn(english.admin.starters) },
+    { title: 'Crumbs', kinds: buildStarterTypes(english.admin.starters) },
     'a test',
   )
 })

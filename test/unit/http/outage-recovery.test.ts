@@ -2,7 +2,7 @@
 
 import { beforeEach, expect, test } from 'vitest'
 
-import { pickText } from '../../../src/http/admin/moderation/moderation-form.ts'
+import { encodeSelection } from '../../../src/http/admin/moderation/moderation-form.ts'
 import { pageRetryMs, pageStaleMs } from '../../../src/http/cache/page-cache.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'
@@ -64,7 +64,7 @@ test('moderation offers Undo although the queue cannot be loaded', async () => {
   const comment = (await app.blog.comments.queue({ status: 'pending', limit: 1 })).comments[0]!
   await submitAndUndo(
     '/admin/comments',
-    { 'pick[]': pickText(comment), all: 'spam' },
+    { 'pick[]': encodeSelection(comment), all: 'spam' },
     'comments.queue',
   )
   expect((await app.blog.comments.read(comment.id))?.status).toBe('pending')

@@ -17,10 +17,10 @@ import { blocksInOrder } from '../../pages/sidebar.tsx'
 import { useAdminWords, useWords } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { Button, Field } from '../common/field.tsx'
-import { linkTo } from '../common/parts.tsx'
+import { linkTo } from '../common/components.tsx'
 
 export const appearancePath = '/admin/appearance'
-export const lookPreviewPath = '/admin/appearance/preview'
+export const themePreviewPath = '/admin/appearance/preview'
 export const themePath = '/admin/appearance/theme'
 
 function Choice(
@@ -39,17 +39,17 @@ function Choice(
 
 /** Shows the blog's live home page in each theme, so there are no screenshots to keep up to date. */
 function Themes({ look }: { look: ThemeSettings }): Child {
-  const words = useAdminWords().appearance
+  const messages = useAdminWords().appearance
   const chosen = knownOrDefault(presetNames, look.preset)
   return (
     <fieldset class="themes">
-      <legend>{words.theme}</legend>
+      <legend>{messages.theme}</legend>
       {presetNames.map((preset) => (
         <div>
           <div class="small" inert>
             <iframe
-              src={`${lookPreviewPath}?preset=${preset}`}
-              title={words.themes[preset].label}
+              src={`${themePreviewPath}?preset=${preset}`}
+              title={messages.themes[preset].label}
             />
           </div>
           <label class="choice">
@@ -60,7 +60,7 @@ function Themes({ look }: { look: ThemeSettings }): Child {
               checked={preset === chosen}
               data-accent={paletteOf({ preset }, 'light').link}
             />
-            {words.themes[preset].label}
+            {messages.themes[preset].label}
           </label>
         </div>
       ))}
@@ -71,7 +71,7 @@ function Themes({ look }: { look: ThemeSettings }): Child {
 /**
  * @param props.place - 1-based position. Without JavaScript, an arrow submits the form, which is returned reordered.
  */
-function Order(props: {
+function SortableItem(props: {
   readonly id: string
   readonly place: number
   readonly name: string
@@ -79,13 +79,13 @@ function Order(props: {
   readonly children?: Child
 }): Child {
   const { id, place, name, isShown, children } = props
-  const words = useAdminWords().appearance
+  const messages = useAdminWords().appearance
   return (
     <li>
       <input type="hidden" name={`${id}-place`} value={String(place)} />
       <span class="arrows">
-        <Button name="up" value={id} label="↑" aria-label={fill(words.up, { name })} />
-        <Button name="down" value={id} label="↓" aria-label={fill(words.down, { name })} />
+        <Button name="up" value={id} label="↑" aria-label={fill(messages.up, { name })} />
+        <Button name="down" value={id} label="↓" aria-label={fill(messages.down, { name })} />
       </span>
       <label class="choice">
         <input type="checkbox" name={`${id}-shown`} value="1" checked={isShown} />
@@ -97,18 +97,18 @@ function Order(props: {
 }
 
 /** Options for the preview. They are submitted with the form, but are not part of the theme. */
-function Views({ hasPost }: { hasPost: boolean }): Child {
-  const words = useAdminWords().appearance
+function PreviewOptions({ hasPost }: { hasPost: boolean }): Child {
+  const messages = useAdminWords().appearance
   return (
     <p class="preview-choices">
       {hasPost ? (
         <label class="choice">
-          <input type="checkbox" form="look" name="post" value="1" /> {words.showPost}
+          <input type="checkbox" form="look" name="post" value="1" /> {messages.showPost}
         </label>
       ) : null}
       {(['light', 'dark'] as const).map((scheme) => (
         <label class="choice">
-          <input type="radio" form="look" name="scheme" value={scheme} /> {words[scheme]}
+          <input type="radio" form="look" name="scheme" value={scheme} /> {messages[scheme]}
         </label>
       ))}
     </p>
@@ -116,23 +116,28 @@ function Views({ hasPost }: { hasPost: boolean }): Child {
 }
 
 function Blocks({ settings }: { settings: SiteSettings }): Child {
-  const words = useAdminWords().appearance
+  const messages = useAdminWords().appearance
   const titles = useWords().sidebar
   return (
     <fieldset>
-      <legend>{words.sidebar}</legend>
-      <p class="hint">{words.sidebarHint}</p>
+      <legend>{messages.sidebar}</legend>
+      <p class="hint">{messages.sidebarHint}</p>
       <ol class="order">
         {blocksInOrder(settings).map(({ id, title = '', isHidden }, at) => (
-          <Order id={`block-${id}`} place={at + 1} name={titles[id]} isShown={isHidden !== true}>
+          <SortableItem
+            id={`block-${id}`}
+            place={at + 1}
+            name={titles[id]}
+            isShown={isHidden !== true}
+          >
             <input
               type="text"
               name={`block-${id}-title`}
               value={title}
               placeholder={titles[id]}
-              aria-label={fill(words.ownTitle, { name: titles[id] })}
+              aria-label={fill(messages.ownTitle, { name: titles[id] })}
             />
-          </Order>
+          </SortableItem>
         ))}
       </ol>
     </fieldset>
@@ -140,16 +145,16 @@ function Blocks({ settings }: { settings: SiteSettings }): Child {
 }
 
 function Menu({ settings }: { settings: SiteSettings }): Child {
-  const words = useAdminWords().appearance
+  const messages = useAdminWords().appearance
   return (
     <fieldset>
-      <legend>{words.menu}</legend>
-      <p class="hint">{fillWith(words.menuHint, { settings: linkTo('/admin/settings') })}</p>
+      <legend>{messages.menu}</legend>
+      <p class="hint">{fillWith(messages.menuHint, { settings: linkTo('/admin/settings') })}</p>
       <ol class="order">
         {navigationOf(settings, useWords()).map(({ url, name, isHidden }, at) => (
-          <Order id={`menu-${at}`} place={at + 1} name={name} isShown={!isHidden}>
+          <SortableItem id={`menu-${at}`} place={at + 1} name={name} isShown={!isHidden}>
             <input type="hidden" name={`menu-${at}-url`} value={url} />
-          </Order>
+          </SortableItem>
         ))}
       </ol>
     </fieldset>
@@ -163,11 +168,11 @@ export function AppearanceForm(props: {
 }): Child {
   const { settings, was, hasPost } = props
   const { look } = settings
-  const words = useAdminWords().appearance
+  const messages = useAdminWords().appearance
   const fontChoices = [
-    ['', words.fontsOfTheme] as const,
-    ...fontNames.map((name) => [name, words.fontPairs[name]] as const),
-    [deviceFonts, words.fontsOfDevice] as const,
+    ['', messages.fontsOfTheme] as const,
+    ...fontNames.map((name) => [name, messages.fontPairs[name]] as const),
+    [deviceFonts, messages.fontsOfDevice] as const,
   ]
   const fonts = fontChoices.some(([name]) => name === look.fonts) ? look.fonts : ''
   const home = knownOrDefault(homeNames, look.home)
@@ -178,16 +183,16 @@ export function AppearanceForm(props: {
         <p class="buttons">
           <Button
             id="look-preview"
-            formaction={lookPreviewPath}
+            formaction={themePreviewPath}
             formtarget="look"
-            label={words.preview}
+            label={messages.preview}
           />
-          <Button class="strong" label={words.save} />
+          <Button class="strong" label={messages.save} />
         </p>
         <input type="hidden" name="was" value={was} />
         <Themes look={look} />
         <fieldset>
-          <legend>{words.accent}</legend>
+          <legend>{messages.accent}</legend>
           <label class="choice">
             <input
               type="checkbox"
@@ -197,7 +202,7 @@ export function AppearanceForm(props: {
               id="has-accent"
             />
             <span>
-              {words.ownColour} <span class="hint">{words.ownColourHint}</span>
+              {messages.ownColour} <span class="hint">{messages.ownColourHint}</span>
             </span>
           </label>
           <input
@@ -205,11 +210,11 @@ export function AppearanceForm(props: {
             name="accent"
             id="accent"
             value={look.accent ?? paletteOf(look, 'light').link}
-            aria-label={words.colour}
+            aria-label={messages.colour}
           />
         </fieldset>
         <fieldset>
-          <legend>{words.fonts}</legend>
+          <legend>{messages.fonts}</legend>
           {fontChoices.map(([value, about]) => (
             <Choice name="fonts" value={value} {...about} isChosen={value === fonts} />
           ))}
@@ -221,28 +226,28 @@ export function AppearanceForm(props: {
               checked={look.punctuation === 'typed'}
             />
             <span>
-              {words.asTyped} <span class="hint">{words.asTypedHint}</span>
+              {messages.asTyped} <span class="hint">{messages.asTypedHint}</span>
             </span>
           </label>
         </fieldset>
         <fieldset>
-          <legend>{words.home}</legend>
+          <legend>{messages.home}</legend>
           {homeNames.map((name) => (
-            <Choice name="home" value={name} {...words.homes[name]} isChosen={name === home} />
+            <Choice name="home" value={name} {...messages.homes[name]} isChosen={name === home} />
           ))}
         </fieldset>
         <Menu settings={settings} />
         <Blocks settings={settings} />
         <fieldset>
-          <legend>{words.pictures}</legend>
-          <p class="hint">{fillWith(words.picturesHint, { media: linkTo('/admin/media') })}</p>
-          <Field name="logo" {...words.logo} value={look.logo ?? ''} />
-          <Field name="icon" {...words.icon} value={look.icon ?? ''} />
-          <Field name="card" {...words.card} value={look.card ?? ''} />
+          <legend>{messages.pictures}</legend>
+          <p class="hint">{fillWith(messages.picturesHint, { media: linkTo('/admin/media') })}</p>
+          <Field name="logo" {...messages.logo} value={look.logo ?? ''} />
+          <Field name="icon" {...messages.icon} value={look.icon ?? ''} />
+          <Field name="card" {...messages.card} value={look.card ?? ''} />
         </fieldset>
         <details>
-          <summary>{words.css}</summary>
-          <label for="css">{words.cssLabel}</label>
+          <summary>{messages.css}</summary>
+          <label for="css">{messages.cssLabel}</label>
           <textarea id="css" name="css" rows={12} spellcheck={false}>
             {`\n${look.css ?? ''}`}
           </textarea>
@@ -250,17 +255,17 @@ export function AppearanceForm(props: {
       </form>
       <div class="look-shown">
         <noscript>
-          <p class="hint">{words.previewHint}</p>
+          <p class="hint">{messages.previewHint}</p>
         </noscript>
-        <Views hasPost={hasPost} />
+        <PreviewOptions hasPost={hasPost} />
         <div class="frame">
-          <iframe name="look" title={words.preview}></iframe>
+          <iframe name="look" title={messages.preview}></iframe>
         </div>
       </div>
       <form class="theme" method="post" action={themePath} enctype="multipart/form-data">
-        <h2>{words.file}</h2>
+        <h2>{messages.file}</h2>
         <p>
-          {fillWith(words.saveFile, {
+          {fillWith(messages.saveFile, {
             save: (text) => (
               <a href={`${appearancePath}?file=theme`} download="theme.json">
                 {text}
@@ -268,9 +273,9 @@ export function AppearanceForm(props: {
             ),
           })}
         </p>
-        <label for="file">{words.takeFile}</label>
+        <label for="file">{messages.takeFile}</label>
         <input id="file" name="file" type="file" accept="application/json,.json" required={true} />
-        <button type="submit">{words.useIt}</button>
+        <button type="submit">{messages.useIt}</button>
       </form>
     </div>
   )

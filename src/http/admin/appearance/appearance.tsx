@@ -27,15 +27,15 @@ import { postPage } from '../../pages/post.tsx'
 import { blocksInOrder } from '../../pages/sidebar.tsx'
 import { contentHash, contentSecurityPolicy } from '../../request/security.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
-import { whyRefused } from '../common/field.tsx'
-import { Notice } from '../common/parts.tsx'
+import { formatValidationError } from '../common/field.tsx'
+import { Notice } from '../common/components.tsx'
 import { AppearanceForm, appearancePath } from './appearance-page.tsx'
 
 /** Fields that are specific to this blog, and excluded from shared theme files. */
-const ownFields = ['logo', 'icon', 'card', 'menu'] as const
+const siteFields = ['logo', 'icon', 'card', 'menu'] as const
 
 /** Sorts entries as in the form, applying any up or down move. @param idOf - returns an entry's field name prefix. */
-function byPlace<T>(
+function sortByPosition<T>(
   form: URLSearchParams,
   entries: readonly T[],
   idOf: (each: T, at: number) => string,
@@ -49,8 +49,8 @@ function byPlace<T>(
   return placed.sort((a, b) => a.place - b.place).map(({ entry }) => entry)
 }
 
-function blocksOf(form: URLSearchParams): readonly ThemeBlock[] {
-  const sorted = byPlace(form, blockNames, (id) => `block-${id}`)
+function readBlocks(form: URLSearchParams): readonly ThemeBlock[] {
+  const sorted = sortByPosition(form, blockNames, (id) => `block-${id}`)
   return sorted.map((id) => ({
     id,
     ...textField('title', form.get(`block-${id}-title`)),
@@ -58,13 +58,13 @@ function blocksOf(form: URLSearchParams): readonly ThemeBlock[] {
   }))
 }
 
-function menuOf(form: URLSearchParams): readonly ThemeMenuItem[] {
+function readMenu(form: URLSearchParams): readonly ThemeMenuItem[] {
   const entries: ThemeMenuItem[] = []
   for (let at = 0; form.has(`menu-${at}-url`); at++) {
     const url = form.get(`menu-${at}-url`) ?? ''
     entries.push({ url, ...(form.has(`menu-${at}-shown`) ? {} : { isHidden: true }) })
   }
-  return byPlace(form, entries, (_entry, at) => `menu-${at}`)
+  return sortByPosition(form, entries, (_entry, at) => `menu-${at}`)
 }
 
 const textField = <K extends string>(name: K, text: string | null): Partial<Record<K, string>> =>
@@ -73,7 +73,7 @@ const textField = <K extends string>(name: K, text: string | null): Partial<Reco
     : ({ [name]: text.trim().replace(/\r\n?/g, '\n') } as Record<K, string>)
 
 /** The theme as the form displays it, with defaults filled in. */
-function shownLook(settings: SiteSettings): ThemeSettings {
+function themeWithDefaults(settings: SiteSettings): ThemeSettings {
   const { look } = settings
   return {
     ...look,
@@ -87,13 +87,13 @@ function shownLook(settings: SiteSettings): ThemeSettings {
   }
 }
 
-function typedLook(form: URLSearchParams): ThemeSettings {
+function readThemeForm(form: URLSearchParams): ThemeSettings {
   const texts = ['preset', 'fonts', 'home', 'punctuation', 'logo', 'icon', 'card', 'css'] as const
   return {
     ...Object.fromEntries(texts.flatMap((name) => Object.entries(textField(name, form.get(name))))),
     ...(form.has('hasAccent') ? textField('accent', form.get('accent')) : {}),
-    blocks: blocksOf(form),
-    menu: menuOf(form),
+    blocks: readBlocks(form),
+    menu: readMenu(form),
   }
 }
 
@@ -103,7 +103,7 @@ function typedLook(form: URLSearchParams): ThemeSettings {
  * @param shown - the theme as the form displayed it (`themeWithDefaults`).
  */
 function withChanges(
-  now: ThemeSettings,
+  current: ThemeSettings,
   shown: ThemeSettings,
   typed: ThemeSettings,
 ): ThemeSettings {
@@ -111,32 +111,34 @@ function withChanges(
   const changed = [...names].filter(
     (name) => canonicalJson(shown[name] ?? null) !== canonicalJson(typed[name] ?? null),
   )
-  const kept = Object.entries(now).filter(
+  const unchanged = Object.entries(current).filter(
     ([name]) => !changed.includes(name as keyof ThemeSettings),
   )
-  const taken = changed.flatMap((name) => (name in typed ? [[name, typed[name]] as const] : []))
-  return Object.fromEntries([...kept, ...taken])
+  const updates = changed.flatMap((name) => (name in typed ? [[name, typed[name]] as const] : []))
+  return Object.fromEntries([...unchanged, ...updates])
 }
 
 function themeFile(look: ThemeSettings): string {
-  const shared = Object.entries(look).filter(([name]) => !ownFields.some((own) => own === name))
+  const shared = Object.entries(look).filter(([name]) => !siteFields.some((own) => own === name))
   return `${JSON.stringify({ ringpost: 'theme', ...Object.fromEntries(shared) }, null, 2)}\n`
 }
 
 /** Applies a theme file, preserving site-specific fields. The store validates the result. @throws InvalidInputError */
-function withTheme(now: ThemeSettings, text: string): ThemeSettings {
-  const read = parsed(text)
+function withTheme(current: ThemeSettings, text: string): ThemeSettings {
+  const read = parseThemeFile(text)
   if (typeof read !== 'object' || read === null || !('ringpost' in read)) {
     throw new InvalidInputError([{ field: 'look', ...reason('notTheme') }])
   }
-  const foreign = Object.entries(read).filter(
-    ([name]) => name !== 'ringpost' && !ownFields.some((own) => own === name),
+  const imported = Object.entries(read).filter(
+    ([name]) => name !== 'ringpost' && !siteFields.some((own) => own === name),
   )
-  const own = ownFields.flatMap((name) => (name in now ? [[name, now[name]] as const] : []))
-  return Object.fromEntries([...foreign, ...own])
+  const own = siteFields.flatMap((name) =>
+    name in current ? [[name, current[name]] as const] : [],
+  )
+  return Object.fromEntries([...imported, ...own])
 }
 
-function parsed(text: string): unknown {
+function parseThemeFile(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch (error) {
@@ -145,7 +147,7 @@ function parsed(text: string): unknown {
   }
 }
 
-interface FormOutcome {
+interface FormState {
   readonly notice?: string
   readonly isBad?: boolean
   /** The submitted theme, if it was not saved. */
@@ -153,14 +155,17 @@ interface FormOutcome {
   readonly was?: string
 }
 
-async function show(visit: AdminContext, { notice, isBad, typed, was }: FormOutcome = {}) {
-  const { web, c, locale } = visit
-  const { menu, appearance: words } = locale.admin
-  const done: Readonly<Record<string, string>> = { saved: words.saved, theme: words.themeTaken }
+async function show(context: AdminContext, { notice, isBad, typed, was }: FormState = {}) {
+  const { web, c, locale } = context
+  const { menu, appearance: messages } = locale.admin
+  const done: Readonly<Record<string, string>> = {
+    saved: messages.saved,
+    theme: messages.themeTaken,
+  }
   const [settings, { newest }] = await Promise.all([web.blog.settings(), web.frames.load()])
-  const look = typed ?? shownLook(settings)
+  const look = typed ?? themeWithDefaults(settings)
   const policy = contentSecurityPolicy({ scripts: [], hasOwnScript: true })
-  return adminPage(visit, {
+  return adminPage(context, {
     title: menu.appearance.label,
     status: isBad === true ? 422 : 200,
     script: web.assets.appearanceScript.path,
@@ -181,41 +186,48 @@ async function show(visit: AdminContext, { notice, isBad, typed, was }: FormOutc
 }
 
 /** Saves the result of `change`, or shows the form again if validation fails. */
-async function changeLook(
-  visit: AdminContext,
+async function changeTheme(
+  context: AdminContext,
   done: 'saved' | 'theme',
-  change: (now: ThemeSettings) => ThemeSettings,
-  sent: Pick<FormOutcome, 'typed' | 'was'> = {},
+  change: (current: ThemeSettings) => ThemeSettings,
+  sent: Pick<FormState, 'typed' | 'was'> = {},
 ): Promise<Response> {
-  const { web, c, signedIn } = visit
+  const { web, c, signedIn } = context
   const { look } = await web.blog.settings()
   try {
     await web.blog.changeSettings({ look: change(look) }, signedIn.name)
     return c.redirect(`${appearancePath}?done=${done}`, 303)
   } catch (error) {
-    return show(visit, { notice: whyRefused(error, visit.locale), isBad: true, ...sent })
+    return show(context, {
+      notice: formatValidationError(error, context.locale),
+      isBad: true,
+      ...sent,
+    })
   }
 }
 
-export function save(visit: AdminFormContext): Promise<Response> {
-  const typed = typedLook(visit.form)
-  const was = visit.form.get('was') ?? ''
-  if (visit.form.has('up') || visit.form.has('down')) {
-    return show(visit, { notice: visit.locale.admin.appearance.moved, typed, was })
+export function save(context: AdminFormContext): Promise<Response> {
+  const typed = readThemeForm(context.form)
+  const was = context.form.get('was') ?? ''
+  if (context.form.has('up') || context.form.has('down')) {
+    return show(context, { notice: context.locale.admin.appearance.moved, typed, was })
   }
   const shown = parseThemeJson(was) ?? {}
-  return changeLook(visit, 'saved', (now) => withChanges(now, shown, typed), { typed, was })
+  return changeTheme(context, 'saved', (current) => withChanges(current, shown, typed), {
+    typed,
+    was,
+  })
 }
 
 /** Disables links and forms inside the preview frame. */
-const still = 'a,form{pointer-events:none;interactivity:inert}'
+const inertCss = 'a,form{pointer-events:none;interactivity:inert}'
 
 /** Returns a page's CSS, forced to the given colour scheme regardless of the device's preference. */
-function inScheme({ element }: LookStyle, scheme: string | null): string {
+function forceColorScheme({ element }: LookStyle, scheme: string | null): string {
   const rules = element.slice('<style>'.length, -'</style>'.length)
   if (scheme !== 'light' && scheme !== 'dark') return rules
-  const chosen = rules.replace(/\(prefers-color-scheme: ?(\w+)\)/g, (_all, asked) =>
-    asked === scheme ? '(min-width:0)' : '(max-width:0)',
+  const chosen = rules.replace(/\(prefers-color-scheme: ?(\w+)\)/g, (_all, requested) =>
+    requested === scheme ? '(min-width:0)' : '(max-width:0)',
   )
   return `${chosen}:root{color-scheme:${scheme}}`
 }
@@ -226,7 +238,7 @@ async function preview(
   typed: ThemeSettings,
   view = new URLSearchParams(),
 ): Promise<Response> {
-  const look = { ...typed, css: `${typed.css ?? ''}${still}` }
+  const look = { ...typed, css: `${typed.css ?? ''}${inertCss}` }
   const known = await web.frames.load()
   const frame = { ...known, settings: { ...known.settings, look } }
   const assets = { ...web.assets, fontDisplay: 'block' } as const
@@ -237,7 +249,7 @@ async function preview(
     ? postPage(themed, found.post, {})
     : homePage(themed, 1))
   const style = styleOf(assets, look)
-  const rules = inScheme(style, view.get('scheme'))
+  const rules = forceColorScheme(style, view.get('scheme'))
   const body = (typeof page.body === 'string' ? page.body : await page.body.text()).replace(
     style.element,
     () => `<meta name="robots" content="noindex"><style>${rules}</style>`,
@@ -254,16 +266,16 @@ async function preview(
 }
 
 /** Previews the home page in a preset, without the blog's custom accent, fonts and CSS. */
-export async function showTheme(visit: AdminContext): Promise<Response> {
+export async function previewPreset(context: AdminContext): Promise<Response> {
   const {
     accent: _accent,
     fonts: _fonts,
     css: _css,
     ...look
-  } = (await visit.web.frames.load()).settings.look
-  return preview(visit, {
+  } = (await context.web.frames.load()).settings.look
+  return preview(context, {
     ...look,
-    preset: knownOrDefault(presetNames, visit.c.req.query('preset')),
+    preset: knownOrDefault(presetNames, context.c.req.query('preset')),
   })
 }
 
@@ -271,12 +283,12 @@ export async function showTheme(visit: AdminContext): Promise<Response> {
 export async function sendStyle({ web }: AdminContext): Promise<Response> {
   const { settings } = await web.frames.load()
   const style = styleOf({ ...web.assets, fontDisplay: 'block' }, settings.look)
-  return new Response(inScheme(style, null), {
+  return new Response(forceColorScheme(style, null), {
     headers: { 'content-type': 'text/css; charset=utf-8', 'cache-control': 'private, no-store' },
   })
 }
 
-async function sendTheme({ web }: AdminContext): Promise<Response> {
+async function exportTheme({ web }: AdminContext): Promise<Response> {
   const { look } = await web.blog.settings()
   return new Response(themeFile(look), {
     headers: {
@@ -287,17 +299,17 @@ async function sendTheme({ web }: AdminContext): Promise<Response> {
   })
 }
 
-export function takeTheme(visit: AdminContext): Promise<Response> {
-  return visit.web.uploads.receive(visit.c.req.raw, async ([file]) => {
+export function importTheme(context: AdminContext): Promise<Response> {
+  return context.web.uploads.receive(context.c.req.raw, async ([file]) => {
     const text = Buffer.from(file?.bytes ?? []).toString()
-    return changeLook(visit, 'theme', (now) => withTheme(now, text))
+    return changeTheme(context, 'theme', (current) => withTheme(current, text))
   })
 }
 
-export function get(visit: AdminContext): Promise<Response> {
-  return visit.c.req.query('file') === 'theme' ? sendTheme(visit) : show(visit)
+export function get(context: AdminContext): Promise<Response> {
+  return context.c.req.query('file') === 'theme' ? exportTheme(context) : show(context)
 }
 
-export function showTyped(visit: AdminFormContext): Promise<Response> {
-  return preview(visit, typedLook(visit.form), visit.form)
+export function previewForm(context: AdminFormContext): Promise<Response> {
+  return preview(context, readThemeForm(context.form), context.form)
 }

@@ -7,9 +7,9 @@ import { appPaths } from '../../urls/links.ts'
 import { fillWith, fill } from '../../words/words.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Field, Submit, Button, Hidden } from '../common/field.tsx'
-import { Notice } from '../common/parts.tsx'
+import { Notice } from '../common/components.tsx'
 import { TokenList, TokenToCopy } from '../people/tokens.tsx'
-import { allGrants, codeFor, issuerOf, readRequest } from './authorization.ts'
+import { allGrants, createCode, getIssuer, readRequest } from './authorization.ts'
 import { contentSecurityPolicy } from '../../request/security.ts'
 
 const path = appPaths.consent
@@ -20,48 +20,48 @@ async function ownTokens({ web, signedIn }: AdminContext): Promise<readonly Toke
 }
 
 async function show(
-  visit: AdminContext,
+  context: AdminContext,
   created?: { readonly name: string; readonly token: string },
 ): Promise<Response> {
-  const { web, c, locale } = visit
-  const { apps, menu, tokens: words } = locale.admin
-  const tokens = await ownTokens(visit)
-  return adminPage(visit, {
+  const { web, c, locale } = context
+  const { apps, menu, tokens: messages } = locale.admin
+  const tokens = await ownTokens(context)
+  return adminPage(context, {
     title: menu.apps.label,
     script: created && web.assets.copyScript.path,
     children: (
       <>
-        {c.req.query('done') === 'end' ? <Notice>{words.revoked}</Notice> : null}
+        {c.req.query('done') === 'end' ? <Notice>{messages.revoked}</Notice> : null}
         {created && <TokenToCopy {...created} />}
         <p>{fillWith(apps.what, { address: <code>{web.links.absolute('/')}</code> })}</p>
         <TokenList tokens={tokens} action={path} />
         <form method="post" action={path} class="narrow">
-          <h2>{words.create}</h2>
-          <Field name="name" label={words.name} hint={apps.tokenHint} isRequired />
-          <Submit label={words.createIt} does="create" />
+          <h2>{messages.create}</h2>
+          <Field name="name" label={messages.name} hint={apps.tokenHint} isRequired />
+          <Submit label={messages.createIt} does="create" />
         </form>
       </>
     ),
   })
 }
 
-export async function act(visit: AdminFormContext): Promise<Response> {
-  const { web, c, form, signedIn } = visit
-  if (form.has('client_id')) return answerApp(visit)
+export async function submit(context: AdminFormContext): Promise<Response> {
+  const { web, c, form, signedIn } = context
+  if (form.has('client_id')) return redirectToApp(context)
   if (form.get('do') === 'end') {
-    const token = (await ownTokens(visit)).find(({ id }) => id === form.get('id'))
+    const token = (await ownTokens(context)).find(({ id }) => id === form.get('id'))
     if (token !== undefined) await web.blog.tokens.end(token.id)
     return c.redirect(token === undefined ? path : `${path}?done=end`, 303)
   }
   const client = oneLine((form.get('name') ?? '').slice(0, limits.authorCharsMax))
   if (client === '') return c.redirect(path, 303)
   const granted = await web.blog.apps.grant(signedIn.account, { client, grants: allGrants })
-  return show(visit, granted && { name: client, token: granted.token })
+  return show(context, granted && { name: client, token: granted.token })
 }
 
-export function get(visit: AdminContext): Promise<Response> {
-  const { searchParams } = new URL(visit.c.req.url)
-  return searchParams.has('client_id') ? askConsent(visit, searchParams) : show(visit)
+export function get(context: AdminContext): Promise<Response> {
+  const { searchParams } = new URL(context.c.req.url)
+  return searchParams.has('client_id') ? showConsent(context, searchParams) : show(context)
 }
 
 /** Browsers apply `form-action` to every redirect that follows a submission, including those by the app's server. */
@@ -76,21 +76,21 @@ const requestFields = [
 ]
 
 /** Shows an error instead of redirecting, because the redirect URI of an invalid request cannot be trusted. */
-function refuse(visit: AdminContext, parameter: string): Promise<Response> {
-  const { menu, apps } = visit.locale.admin
+function rejectRequest(context: AdminContext, parameter: string): Promise<Response> {
+  const { menu, apps } = context.locale.admin
   const children = <Notice isBad>{fill(apps.wrong, { parameter })}</Notice>
-  return adminPage(visit, { title: menu.apps.label, status: 400, children })
+  return adminPage(context, { title: menu.apps.label, status: 400, children })
 }
 
-function askConsent(visit: AdminContext, fields: URLSearchParams): Promise<Response> {
+function showConsent(context: AdminContext, fields: URLSearchParams): Promise<Response> {
   const request = readRequest(fields)
-  if (typeof request === 'string') return refuse(visit, request)
-  const words = visit.locale.admin.apps
+  if (typeof request === 'string') return rejectRequest(context, request)
+  const messages = context.locale.admin.apps
   // `URL` converts hosts to Punycode, which prevents homograph spoofing.
   const [client, redirect] = [new URL(request.client), new URL(request.redirect)]
-  const name = <strong>{visit.signedIn.name}</strong>
-  return adminPage(visit, {
-    title: fill(words.question, { app: client.host }),
+  const name = <strong>{context.signedIn.name}</strong>
+  return adminPage(context, {
+    title: fill(messages.question, { app: client.host }),
     headers: { 'content-security-policy': policy },
     children: (
       <form method="post" action={appPaths.consent} class="narrow">
@@ -99,46 +99,46 @@ function askConsent(visit: AdminContext, fields: URLSearchParams): Promise<Respo
             requestFields.map((name) => [name, fields.get(name) ?? undefined]),
           )}
         />
-        <p>{fillWith(words.asks, { app: <code>{client.href}</code>, name })}</p>
+        <p>{fillWith(messages.asks, { app: <code>{client.href}</code>, name })}</p>
         {redirect.origin === client.origin ? null : (
           <Notice isBad>
-            {fillWith(words.elsewhere, { address: <code>{redirect.href}</code> })}
+            {fillWith(messages.elsewhere, { address: <code>{redirect.href}</code> })}
           </Notice>
         )}
         {request.grants.length === 0 ? null : (
           <fieldset>
-            <legend>{words.may}</legend>
+            <legend>{messages.may}</legend>
             {request.grants.map((grant) => (
               <p>
                 <label>
                   <input type="checkbox" name="scope[]" value={grant} checked />{' '}
-                  {words.grants[grant]}
+                  {messages.grants[grant]}
                 </label>
               </p>
             ))}
           </fieldset>
         )}
         <p>
-          <Button class="strong" name="do" value="allow" label={words.allow} />{' '}
-          <Button name="do" value="deny" label={words.deny} />
+          <Button class="strong" name="do" value="allow" label={messages.allow} />{' '}
+          <Button name="do" value="deny" label={messages.deny} />
         </p>
       </form>
     ),
   })
 }
 
-async function answerApp(visit: AdminFormContext): Promise<Response> {
-  const { web, c, form, signedIn } = visit
+async function redirectToApp(context: AdminFormContext): Promise<Response> {
+  const { web, c, form, signedIn } = context
   const request = readRequest(form)
-  if (typeof request === 'string') return refuse(visit, request)
-  const answer = new URLSearchParams({
+  if (typeof request === 'string') return rejectRequest(context, request)
+  const params = new URLSearchParams({
     ...(form.get('do') === 'allow'
-      ? { code: codeFor(web, request, signedIn.account) }
+      ? { code: createCode(web, request, signedIn.account) }
       : { error: 'access_denied' }),
     ...(request.state === null ? {} : { state: request.state }),
-    iss: issuerOf(web),
+    iss: getIssuer(web),
   })
-  const back = new URL(request.redirect)
-  back.search = [back.search.slice(1), answer.toString()].filter(Boolean).join('&')
-  return c.redirect(back.href, 303)
+  const redirectUrl = new URL(request.redirect)
+  redirectUrl.search = [redirectUrl.search.slice(1), params.toString()].filter(Boolean).join('&')
+  return c.redirect(redirectUrl.href, 303)
 }

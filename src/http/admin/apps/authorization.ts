@@ -19,7 +19,7 @@ const synonyms: ReadonlyMap<string, Grant> = new Map([
   ['undelete', 'delete'],
 ])
 
-const codeMs = 600_000
+const codeTtlMs = 600_000
 const purpose = 'app code 1'
 
 export interface AuthorizationRequest {
@@ -32,12 +32,12 @@ export interface AuthorizationRequest {
 }
 
 /** Ignores unknown scopes. */
-export function grantsIn(scopes: readonly string[]): readonly Grant[] {
+export function parseGrants(scopes: readonly string[]): readonly Grant[] {
   const names = scopes.flatMap((scope) => scope.split(' ')).map((one) => synonyms.get(one) ?? one)
   return allGrants.filter((grant) => names.includes(grant))
 }
 
-function isAddress(text: string, schemes: RegExp): boolean {
+function isAllowedUrl(text: string, schemes: RegExp): boolean {
   const url = parseUrl(text)
   if (url === undefined || text.length > limits.urlCharsMax || /[\s#]/.test(text)) return false
   return schemes.test(url.protocol) && url.username === '' && url.password === ''
@@ -51,14 +51,14 @@ export function readRequest(fields: URLSearchParams): AuthorizationRequest | str
   const client = fields.get('client_id') ?? ''
   const redirect = fields.get('redirect_uri') ?? ''
   const challenge = fields.get('code_challenge') ?? ''
-  if (!isAddress(client, /^https?:$/)) return 'client_id'
-  if (!isAddress(redirect, redirectSchemes)) return 'redirect_uri'
+  if (!isAllowedUrl(client, /^https?:$/)) return 'client_id'
+  if (!isAllowedUrl(redirect, redirectSchemes)) return 'redirect_uri'
   if (!['code', 'id'].includes(fields.get('response_type') ?? 'code')) return 'response_type'
   if (challenge !== '') {
     if (fields.get('code_challenge_method') !== 'S256') return 'code_challenge_method'
     if (!/^[\w-]{43}$/.test(challenge)) return 'code_challenge'
   }
-  const grants = grantsIn([...fields.getAll('scope'), ...fields.getAll('scope[]')])
+  const grants = parseGrants([...fields.getAll('scope'), ...fields.getAll('scope[]')])
   return { client, redirect, state: fields.get('state'), challenge, grants }
 }
 
@@ -71,19 +71,19 @@ export interface Code
   readonly untilMs: number
 }
 
-export function codeFor(
+export function createCode(
   { blog, clock, config }: Web,
   { client, redirect, challenge, grants }: AuthorizationRequest,
   { name, account, generation }: AuthorView,
 ): string {
-  const untilMs = clock.nowMs() + codeMs
+  const untilMs = clock.nowMs() + codeTtlMs
   const code = { client, redirect, challenge, grants, name, account, generation, untilMs }
   // The id makes codes unique even within one millisecond.
   return seal(purpose, { ...code, id: blog.posts.freshId() }, config.secret)
 }
 
 /** @returns undefined if the code is forged or expired. */
-export function openCode({ clock, config }: Web, text: string): Code | undefined {
+export function verifyCode({ clock, config }: Web, text: string): Code | undefined {
   // A code must have a single valid encoding, because its token is derived from it.
   if (text.split('.').length !== 2) return undefined
   const code = openSealed(purpose, text, config.secret) as Code | undefined
@@ -91,6 +91,6 @@ export function openCode({ clock, config }: Web, text: string): Code | undefined
 }
 
 /** The issuer identifier (RFC 9207). */
-export function issuerOf({ links }: Web): string {
+export function getIssuer({ links }: Web): string {
   return links.absolute('/')
 }

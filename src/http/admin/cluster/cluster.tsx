@@ -9,7 +9,7 @@ import type { AnswerTimes, ClusterReport, ReportedNode } from '../../context/app
 import { useAdminWords, counted, useSpeech, type Speech } from '../../words/speech.ts'
 import { type AdminWords, fill, fillWith } from '../../words/words.ts'
 import { adminPage, type AdminContext } from '../common/admin-page.tsx'
-import { Figures, InEnglish, Svg } from '../common/parts.tsx'
+import { Stats, InEnglish, Svg } from '../common/components.tsx'
 import { groupBy } from '../../../kernel/group-by.ts'
 
 interface RingShare {
@@ -24,7 +24,7 @@ type Owners = ClusterReport['owners']
 const hues = 8
 
 /** Sorted by name, so that nodes keep their colours. */
-function sharesOf(owners: Owners): readonly RingShare[] {
+function computeShares(owners: Owners): readonly RingShare[] {
   const known = owners.filter((owner) => owner !== undefined)
   return [...groupBy(known, (owner) => owner)]
     .sort(([a], [b]) => compareText(a, b))
@@ -42,7 +42,7 @@ function point(radius: number, turn: number): string {
 }
 
 /** The SVG path of one ring segment. `from` and `to` are fractions of a full turn. */
-function field(from: number, to: number): string {
+function segmentPath(from: number, to: number): string {
   const end = Math.min(to, from + 0.999_9)
   const isLong = end - from > 0.5 ? 1 : 0
   return (
@@ -51,38 +51,38 @@ function field(from: number, to: number): string {
   )
 }
 
-function RingPicture({ owners, shares }: { owners: Owners; shares: readonly RingShare[] }): Child {
+function RingDiagram({ owners, shares }: { owners: Owners; shares: readonly RingShare[] }): Child {
   const hueOf = new Map(shares.map(({ node, hue }) => [node, hue]))
-  const each = 1 / owners.length
-  const speech = useSpeech()
-  const words = useAdminWords().cluster
+  const segmentSize = 1 / owners.length
+  const locale = useSpeech()
+  const messages = useAdminWords().cluster
   return (
     <Svg
       class="ring"
       viewBox="0 0 200 200"
       role="img"
-      aria-label={counted(speech, words.ring, owners.length)}
+      aria-label={counted(locale, messages.ring, owners.length)}
     >
       {owners.map((owner, partition) => {
         const hue = owner === undefined ? undefined : hueOf.get(owner)
-        const d = field(partition * each, (partition + 1) * each)
+        const d = segmentPath(partition * segmentSize, (partition + 1) * segmentSize)
         return <path fill={hue ?? 'var(--line)'} d={d} />
       })}
       <text x="100" y="98">
-        {speech.number(owners.length)}
+        {locale.number(owners.length)}
       </text>
       <text x="100" y="116" class="small">
-        {words.partitions}
+        {messages.partitions}
       </text>
     </Svg>
   )
 }
 
-type Words = AdminWords['cluster']
+type Messages = AdminWords['cluster']
 
-export async function show(visit: AdminContext): Promise<Response> {
-  const { web, locale: speech } = visit
-  const { menu, cluster: words } = speech.admin
+export async function show(context: AdminContext): Promise<Response> {
+  const { web, locale } = context
+  const { menu, cluster: messages } = locale.admin
   const state = web.blog.ring.state()
   const { answers } = await web.blog.health()
   const report = await web.cluster?.()
@@ -90,66 +90,70 @@ export async function show(visit: AdminContext): Promise<Response> {
     web.blog.copies.exportedAtMs().catch(ignoreStoreError),
     web.blog.keeper.verifiedAtMs().catch(ignoreStoreError),
   ])
-  const when = (ms: number | undefined): string =>
-    ms === undefined ? words.never : speech.dates.exactDate(new Date(ms).toISOString())
+  const formatTime = (ms: number | undefined): string =>
+    ms === undefined ? messages.never : locale.dates.exactDate(new Date(ms).toISOString())
   // Statistics on automatic maintenance and manual backups.
-  const upkeep = [
-    { name: words.lastBackup, value: when(backupMs) },
-    { name: words.listsChecked, value: when(verifiedMs) },
-    { name: words.siblingsMerged, value: speech.number(web.blog.siblings().merges) },
-    { name: words.healed, value: speech.number(web.blog.sweeper.healed()) },
+  const maintenanceStats = [
+    { name: messages.lastBackup, value: formatTime(backupMs) },
+    { name: messages.listsChecked, value: formatTime(verifiedMs) },
+    { name: messages.siblingsMerged, value: locale.number(web.blog.siblings().merges) },
+    { name: messages.healed, value: locale.number(web.blog.sweeper.healed()) },
   ]
   // Commands apply to the primary site unless `--site` is given.
   const command = (
     <code>ringpost export FILE.zip{web.isFurtherSite ? ` --site ${web.blog.site}` : ''}</code>
   )
-  const isFine = answers && state.isSettled && report?.nodes.some(isSilent) !== true
-  return adminPage(visit, {
+  const isHealthy = answers && state.isSettled && report?.nodes.some(isUnreachable) !== true
+  return adminPage(context, {
     title: menu.cluster.label,
     children: (
       <>
-        <div class={isFine ? 'notice' : 'notice bad'} role={isFine ? 'status' : 'alert'}>
-          <p>{answers ? words.answers : words.silent}</p>
-          <p>{absenceWords(speech, state, report)}</p>
+        <div class={isHealthy ? 'notice' : 'notice bad'} role={isHealthy ? 'status' : 'alert'}>
+          <p>{answers ? messages.answers : messages.silent}</p>
+          <p>{describeRingState(locale, state, report)}</p>
         </div>
-        {report === undefined ? <p>{words.noReport}</p> : <Report report={report} />}
-        <h2>{words.backup}</h2>
-        <Figures figures={upkeep} />
-        <p class="hint">{fillWith(words.upkeep, { command })}</p>
+        {report === undefined ? <p>{messages.noReport}</p> : <Report report={report} />}
+        <h2>{messages.backup}</h2>
+        <Stats figures={maintenanceStats} />
+        <p class="hint">{fillWith(messages.upkeep, { command })}</p>
       </>
     ),
   })
 }
 
-const isSilent = ({ name }: ReportedNode): boolean => name === undefined
+const isUnreachable = ({ name }: ReportedNode): boolean => name === undefined
 
 /** Explains whether a "not found" from the store is currently reliable. */
-function absenceWords(speech: Speech, state: RingState, report: ClusterReport | undefined): string {
-  const words = speech.admin.cluster
+function describeRingState(
+  locale: Speech,
+  state: RingState,
+  report: ClusterReport | undefined,
+): string {
+  const messages = locale.admin.cluster
   const { isSettled, troubleAgeMs } = state
-  if (isSettled) return report?.isEmbedded === true ? words.settledAlone : words.settled
+  if (isSettled) return report?.isEmbedded === true ? messages.settledAlone : messages.settled
   const why =
     troubleAgeMs === undefined
-      ? words.notWhole
+      ? messages.notWhole
       : troubleAgeMs < 60_000
-        ? words.away
-        : counted(speech, words.wasAway, Math.round(troubleAgeMs / 60_000))
-  return fill(words.unsettled, { why })
+        ? messages.away
+        : counted(locale, messages.wasAway, Math.round(troubleAgeMs / 60_000))
+  return fill(messages.unsettled, { why })
 }
 
 function Report({ report }: { report: ClusterReport }): Child {
   const { nodes, findings, admin, isEmbedded } = report
-  const words = useAdminWords().cluster
+  const messages = useAdminWords().cluster
   return (
     <>
       {findings.length === 0 ? null : (
         <section aria-labelledby="findings">
-          <h2 id="findings">{words.findings}</h2>
+          <h2 id="findings">{messages.findings}</h2>
           <ul class="findings">
             {findings.map(({ isWrong, what, advice }) => (
               <li class={isWrong ? 'wrong' : undefined}>
                 <p>
-                  {isWrong ? <strong>{words.needsHand} </strong> : null}
+                  {isWrong ? <strong>{messages.needsHand} </strong> : null}
                   <InEnglish>{what}.</InEnglish>
                 </p>
                 {advice === undefined ? null : (
@@ -162,29 +166,31 @@ function Report({ report }: { report: ClusterReport }): Child {
           </ul>
         </section>
       )}
-      <h2>{words.nodes}</h2>
+      <h2>{messages.nodes}</h2>
       <Nodes nodes={nodes} />
-      <p class="hint">{words.times}</p>
-      <h2>{words.owners}</h2>
+      <p class="hint">{messages.times}</p>
+      <h2>{messages.owners}</h2>
       <Ownership {...report} />
       <p class="hint">
-        {isEmbedded ? words.onOneDisk : words.onTheRing}{' '}
-        {isEmbedded ? null : fillWith(words.transfers, { command: <code>{admin} transfers</code> })}
+        {isEmbedded ? messages.onOneDisk : messages.onTheRing}{' '}
+        {isEmbedded
+          ? null
+          : fillWith(messages.transfers, { command: <code>{admin} transfers</code> })}
       </p>
     </>
   )
 }
 
 function Nodes({ nodes }: { nodes: readonly ReportedNode[] }): Child {
-  const words = useAdminWords().cluster
+  const messages = useAdminWords().cluster
 
   return (
-    <section class="wide" tabindex={0} aria-label={words.nodes}>
+    <section class="wide" tabindex={0} aria-label={messages.nodes}>
       <table class="figures">
         <thead>
           <tr>
             {(['node', 'riak', 'ping', 'reads', 'writes', 'lately'] as const).map((column) => (
-              <th scope="col">{words.columns[column]}</th>
+              <th scope="col">{messages.columns[column]}</th>
             ))}
           </tr>
         </thead>
@@ -193,17 +199,19 @@ function Nodes({ nodes }: { nodes: readonly ReportedNode[] }): Child {
             <tr>
               <th scope="row">
                 {node.name ?? node.address}
-                {node.name === undefined ? <strong class="error"> {words.noAnswer}</strong> : null}
+                {node.name === undefined ? (
+                  <strong class="error"> {messages.noAnswer}</strong>
+                ) : null}
                 {node.isStranger === true ? (
-                  <strong class="error"> {words.noRequests}</strong>
+                  <strong class="error"> {messages.noRequests}</strong>
                 ) : null}{' '}
                 {node.name === undefined ? null : <small>{node.address}</small>}
               </th>
               <td>{node.version}</td>
               <td>{node.name === undefined ? '' : formatMs(node.roundTripMs)}</td>
-              <td>{timesWords(node.reads, words)}</td>
-              <td>{timesWords(node.writes, words)}</td>
-              <td>{countWords(node, words)}</td>
+              <td>{formatLatencies(node.reads, messages)}</td>
+              <td>{formatLatencies(node.writes, messages)}</td>
+              <td>{formatCounters(node, messages)}</td>
             </tr>
           ))}
         </tbody>
@@ -212,17 +220,17 @@ function Nodes({ nodes }: { nodes: readonly ReportedNode[] }): Child {
   )
 }
 
-function timesWords(times: AnswerTimes | undefined, { tooFew }: Words): string {
+function formatLatencies(times: AnswerTimes | undefined, { tooFew }: Messages): string {
   return times === undefined ? tooFew : `${formatMs(times.median)}, ${formatMs(times.slow)}`
 }
 
 /** Uses hooks, so it must be called during rendering. */
-function countWords({ name, numbers }: ReportedNode, words: Words): string {
+function formatCounters({ name, numbers }: ReportedNode, messages: Messages): string {
   if (name === undefined) return ''
-  if (numbers === undefined) return words.notTold
+  if (numbers === undefined) return messages.notTold
   const { number } = useSpeech()
   const { gets, puts, readRepairs } = numbers
-  return fill(words.counters, {
+  return fill(messages.counters, {
     gets: number(gets),
     puts: number(puts),
     repairs: number(readRepairs),
@@ -230,31 +238,37 @@ function countWords({ name, numbers }: ReportedNode, words: Words): string {
 }
 
 function Ownership({ owners, nodes }: ClusterReport): Child {
-  const shares = sharesOf(owners)
-  const speech = useSpeech()
-  const words = useAdminWords().cluster
-  if (owners.length === 0) return <p>{words.noOwners}</p>
-  if (shares.length === 0) return <p>{words.ownersLate}</p>
+  const shares = computeShares(owners)
+  const locale = useSpeech()
+  const messages = useAdminWords().cluster
+  if (owners.length === 0) return <p>{messages.noOwners}</p>
+  if (shares.length === 0) return <p>{messages.ownersLate}</p>
   const unknown = owners.filter((owner) => owner === undefined).length
   return (
     <div class="ownership">
-      <RingPicture owners={owners} shares={shares} />
+      <RingDiagram owners={owners} shares={shares} />
       <ul>
         {shares.map(({ node, count, hue }) => (
           <li>
             <Svg class="swatch">
               <rect width="100%" height="100%" fill={hue} />
             </Svg>
-            {fillWith(words.share, {
+            {fillWith(messages.share, {
               node: <strong>{node}</strong>,
-              count: speech.number(count),
-              all: speech.number(owners.length),
-              percent: speech.number(Math.round((100 * count) / owners.length)),
+              count: locale.number(count),
+              all: locale.number(owners.length),
+              percent: locale.number(Math.round((100 * count) / owners.length)),
             })}
           </li>
         ))}
         {unknown === 0 ? null : (
-          <li>{counted(speech, nodes.some(isSilent) ? words.ofAway : words.unseen, unknown)}</li>
+          <li>
+            {counted(
+              locale,
+              nodes.some(isUnreachable) ? messages.ofAway : messages.unseen,
+              unknown,
+            )}
+          </li>
         )}
       </ul>
     </div>

@@ -4,7 +4,7 @@ import type { Child } from 'hono/jsx'
 
 import { isStoreAway } from '../../request/problem.ts'
 import { adminPage, type AdminContext } from './admin-page.tsx'
-import { Notice } from './parts.tsx'
+import { Notice } from './components.tsx'
 
 /**
  * Writes need one node, but lists need an index query, so an action can succeed while its list is unavailable.
@@ -12,17 +12,17 @@ import { Notice } from './parts.tsx'
  * @throws `error`, unless the store is unavailable and the request follows an action (`?done=`).
  */
 export function showActionResult(
-  visit: AdminContext,
+  context: AdminContext,
   error: unknown,
   page: { readonly title: string; readonly result: Child },
 ): Promise<Response> {
-  if (!isStoreAway(error) || visit.c.req.query('done') === undefined) throw error
-  return adminPage(visit, {
+  if (!isStoreAway(error) || context.c.req.query('done') === undefined) throw error
+  return adminPage(context, {
     title: page.title,
     children: (
       <>
         {page.result}
-        <Notice isNeutral>{visit.locale.admin.lists.unavailable}</Notice>
+        <Notice isNeutral>{context.locale.admin.lists.unavailable}</Notice>
       </>
     ),
   })

@@ -8,15 +8,15 @@ import type { Env } from '../../request/env.ts'
 import { type AdminSpeech, speechTo } from '../../words/speech.ts'
 import { type AdminWords, fill } from '../../words/words.ts'
 import type { LoginLimit } from './login-limit.ts'
-import { type SignedIn, reaches } from './signed-in.ts'
+import { type SignedIn, hasRole } from './signed-in.ts'
 import type { Child } from 'hono/jsx'
 import { raw } from 'hono/html'
 import { escapeHtml } from '../../../kernel/text.ts'
 import { documentLanguage, renderToText } from '../../pages/layout.tsx'
 import { likedLanguages } from '../../request/headers.ts'
 import { contentSecurityPolicy } from '../../request/security.ts'
-import { accountPath, openConflictsPath } from './addresses.ts'
-import { Tabs, atLeast } from './parts.tsx'
+import { accountPath, openConflictsPath } from './paths.ts'
+import { Tabs, formatCount } from './components.tsx'
 import { waitAtMost } from '../../../kernel/async.ts'
 
 /** The context of a request that need not be authenticated. */
@@ -45,7 +45,7 @@ export interface AdminFormContext extends AdminContext {
 }
 
 /** Whether the request comes from one of our scripts, which expect JSON. */
-export function isAskedByScript(c: Context<Env>): boolean {
+export function wantsJson(c: Context<Env>): boolean {
   return c.req.header('accept') === 'application/json'
 }
 
@@ -74,7 +74,7 @@ export interface AdminPage {
  *
  * @param zone - the time zone for formatting. Defaults to the blog's.
  */
-export function speechOf(
+export function negotiateLocale(
   { frames }: Web,
   c: Context<Env>,
   zone: string = frames.known().settings.timeZone,
@@ -83,38 +83,41 @@ export function speechOf(
 }
 
 /** The `lang` attribute for the blog's content, or undefined if it matches the language of the admin page. */
-export function ownLanguage({
+export function contentLanguage({
   web,
-  locale: speech,
-}: Pick<AdminContext, 'web' | 'speech'>): string | undefined {
+  locale,
+}: Pick<AdminContext, 'web' | 'locale'>): string | undefined {
   const { language } = web.frames.known().settings
-  const isSame = language === speech.language || language.startsWith(`${speech.language}-`)
+  const isSame = language === locale.language || language.startsWith(`${locale.language}-`)
   return isSame ? undefined : language
 }
 
 /** Renders a page with the menu, for a signed-in user. */
-export async function adminPage(visit: AdminContext, page: AdminPage): Promise<Response> {
-  const { signedIn, menu, c, locale: speech } = visit
-  const [waiting, conflicts] = await Promise.all([waitingComments(visit), openConflicts(visit)])
-  const { admin } = speech
-  const words = admin.frame
-  const here = menu.find(({ path }) => path === c.req.path)
-  const above = here?.under ?? c.req.path
+export async function adminPage(context: AdminContext, page: AdminPage): Promise<Response> {
+  const { signedIn, menu, c, locale } = context
+  const [waiting, conflicts] = await Promise.all([
+    countPendingComments(context),
+    countOpenConflicts(context),
+  ])
+  const { admin } = locale
+  const messages = admin.frame
+  const current = menu.find(({ path }) => path === c.req.path)
+  const parentPath = current?.under ?? c.req.path
   const top = (
     <>
-      <nav aria-label={words.menu}>
+      <nav aria-label={messages.menu}>
         <ul>
           {menu
             // The account page is linked from the user's name instead.
             .filter(({ path, under }) => under === undefined && path !== accountPath)
             .map(({ path, name }) => (
               <li>
-                <a href={path} aria-current={currentness(path, c.req.path, above)}>
+                <a href={path} aria-current={ariaCurrent(path, c.req.path, parentPath)}>
                   {admin.menu[name].label}{' '}
                   {path === '/admin/comments' && waiting !== undefined ? (
                     <span class="count">
                       {waiting}
-                      <span class="unseen"> {words.waiting}</span>
+                      <span class="unseen"> {messages.waiting}</span>
                     </span>
                   ) : null}
                 </a>
@@ -123,54 +126,58 @@ export async function adminPage(visit: AdminContext, page: AdminPage): Promise<R
           {conflicts === undefined ? null : (
             <li>
               <a href={openConflictsPath}>
-                {words.conflicts} <span class="count">{conflicts}</span>
+                {messages.conflicts} <span class="count">{conflicts}</span>
               </a>
             </li>
           )}
           <li>
-            <a href="/">{words.viewBlog}</a>
+            <a href="/">{messages.viewBlog}</a>
           </li>
         </ul>
       </nav>
       <form class="who" method="post" action="/admin/logout">
-        <a href={accountPath} aria-label={fill(words.account, { name: signedIn.displayName })}>
+        <a href={accountPath} aria-label={fill(messages.account, { name: signedIn.displayName })}>
           {signedIn.displayName}
         </a>
-        <button type="submit">{words.signOut}</button>
+        <button type="submit">{messages.signOut}</button>
       </form>
     </>
   )
   // Pages that share an entry of the menu.
-  const tabs = menu.filter(({ path, under }) => path === above || under === above)
-  const below =
+  const tabs = menu.filter(({ path, under }) => path === parentPath || under === parentPath)
+  const tabBar =
     tabs.length < 2 ? null : (
       <Tabs
-        label={words.settings}
+        label={messages.settings}
         tabs={tabs.map(({ path, name }) => ({
           path,
-          words: admin.menu[name].label,
-          isHere: path === here?.path,
+          label: admin.menu[name].label,
+          isCurrent: path === current?.path,
         }))}
       />
     )
-  return barePage(visit, page, top, below)
+  return barePage(context, page, top, tabBar)
 }
 
 /** `aria-current` for a menu entry: `page` for the current page, `true` for its parent. */
-function currentness(entry: string, here: string, above: string): 'page' | 'true' | undefined {
-  if (entry === here) return 'page'
-  if (entry === above) return 'true'
-  return entry !== '/admin' && here.startsWith(`${entry}/`) ? 'true' : undefined
+function ariaCurrent(
+  entry: string,
+  current: string,
+  parentPath: string,
+): 'page' | 'true' | undefined {
+  if (entry === current) return 'page'
+  if (entry === parentPath) return 'true'
+  return entry !== '/admin' && current.startsWith(`${entry}/`) ? 'true' : undefined
 }
 
 /** Renders a page without navigation, unless `menu` and `tabs` are given. */
 export function barePage(
-  { web, c, locale: speech }: Omit<GuestContext, 'logins'>,
+  { web, c, locale }: Omit<GuestContext, 'logins'>,
   page: AdminPage,
   menu?: Child,
   tabs?: Child,
 ): Promise<Response> {
-  const body = documentOf(web, page, speech, [menu, tabs])
+  const body = renderDocument(web, page, locale, [menu, tabs])
   const headers = {
     'content-type': 'text/html; charset=utf-8',
     'cache-control': 'private, no-store',
@@ -181,8 +188,13 @@ export function barePage(
     'x-robots-tag': 'noindex',
     ...(page.status === 503 ? { 'retry-after': '5' } : {}),
   }
-  const { status = 200, headers: own = {} } = page
-  return web.pages.once(c, { status, headers: { ...headers, ...own }, body, dependsOn: [] })
+  const { status = 200, headers: extraHeaders = {} } = page
+  return web.pages.once(c, {
+    status,
+    headers: { ...headers, ...extraHeaders },
+    body,
+    dependsOn: [],
+  })
 }
 
 /** Renders a page that is not translated. */
@@ -191,16 +203,21 @@ export async function englishPage(web: Web, c: Context<Env>, page: AdminPage): P
 }
 
 /** Messages for `src/browser/shared/messages.ts`, which has the English messages of public pages built in. */
-function wordsOfScript(
+function serializeScriptMessages(
   { script, scriptMessages = [] }: AdminPage,
   { isEnglish, words, admin }: AdminSpeech,
 ): string | undefined {
   if (script === undefined || (isEnglish && scriptMessages.length === 0)) return undefined
-  const own = Object.fromEntries(scriptMessages.map((name) => [name, admin[name]]))
-  return JSON.stringify({ ...(isEnglish ? {} : words.scripts), ...own })
+  const groups = Object.fromEntries(scriptMessages.map((name) => [name, admin[name]]))
+  return JSON.stringify({ ...(isEnglish ? {} : words.scripts), ...groups })
 }
 
-function documentOf(web: Web, page: AdminPage, speech: AdminSpeech, [menu, tabs]: Child[]): string {
+function renderDocument(
+  web: Web,
+  page: AdminPage,
+  locale: AdminSpeech,
+  [menu, tabs]: Child[],
+): string {
   const { title, children, script, isFullWidth = false } = page
   const { adminStylesheet, icon } = web.assets
   const site = web.frames.known().settings.title
@@ -213,11 +230,14 @@ function documentOf(web: Web, page: AdminPage, speech: AdminSpeech, [menu, tabs]
     (script === undefined ? '' : `<script src="${script}" type="module"></script>`) +
     '</head>'
   const document = (
-    <html {...documentLanguage(speech.language)}>
+    <html {...documentLanguage(locale.language)}>
       {raw(head)}
-      <body class={isFullWidth ? 'desk' : undefined} data-words={wordsOfScript(page, speech)}>
+      <body
+        class={isFullWidth ? 'desk' : undefined}
+        data-words={serializeScriptMessages(page, locale)}
+      >
         <a class="skip" href="#main">
-          {speech.admin.frame.skip}
+          {locale.admin.frame.skip}
         </a>
         <header class="top">
           <p class="site">
@@ -233,7 +253,7 @@ function documentOf(web: Web, page: AdminPage, speech: AdminSpeech, [menu, tabs]
       </body>
     </html>
   )
-  return `<!DOCTYPE html>${renderToText(document, speech)}`
+  return `<!DOCTYPE html>${renderToText(document, locale)}`
 }
 
 /** The timeout after which a page is rendered without the counts in its menu. */
@@ -242,22 +262,28 @@ const menuCountMsMax = 1_000
 /**
  * @returns a label such as `3` or `50+`; undefined if the count is zero or unavailable, or the user may not moderate.
  */
-export async function waitingComments({ web, menu }: AdminContext): Promise<string | undefined> {
+export async function countPendingComments({
+  web,
+  menu,
+}: AdminContext): Promise<string | undefined> {
   if (!menu.some(({ path }) => path === '/admin/comments')) return undefined
-  return soon(web, web.blog.comments.queueCount('pending'))
+  return formatCountWithTimeout(web, web.blog.comments.queueCount('pending'))
 }
 
 /** Counts the posts with conflicts that this user may resolve. @returns a label, like `countPendingComments`. */
-export async function openConflicts({ web, signedIn }: AdminContext): Promise<string | undefined> {
-  const own = reaches(signedIn.role, 'editor') ? undefined : signedIn.name
-  return soon(web, web.blog.desk.count('conflict', own))
+export async function countOpenConflicts({
+  web,
+  signedIn,
+}: AdminContext): Promise<string | undefined> {
+  const owner = hasRole(signedIn.role, 'editor') ? undefined : signedIn.name
+  return formatCountWithTimeout(web, web.blog.desk.count('conflict', owner))
 }
 
 /** Applies a timeout, because some counts hang while a Riak node is unresponsive. */
-async function soon(
+async function formatCountWithTimeout(
   { clock }: AdminContext['web'],
   counting: Promise<BoundedCount>,
 ): Promise<string | undefined> {
   const found = await waitAtMost(clock, menuCountMsMax, counting, () => undefined)
-  return found.kind === 'done' && found.value.count > 0 ? atLeast(found.value) : undefined
+  return found.kind === 'done' && found.value.count > 0 ? formatCount(found.value) : undefined
 }

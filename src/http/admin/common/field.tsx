@@ -27,11 +27,11 @@ export interface FieldProps {
   readonly isFirst?: boolean
 }
 
-type Words = Pick<FieldProps, 'name' | 'label' | 'hint' | 'error' | 'isFirst'>
+type LabelProps = Pick<FieldProps, 'name' | 'label' | 'hint' | 'error' | 'isFirst'>
 
 /** Attributes that connect an input with its hint and its error, and give it the focus. */
-export function describedBy(words: Words): Readonly<Record<string, string>> {
-  const { name, hint, error, isFirst = false } = words
+export function describedBy(props: LabelProps): Readonly<Record<string, string>> {
+  const { name, hint, error, isFirst = false } = props
   const ids = [
     ...(hint === undefined ? [] : [`${name}-hint`]),
     ...(error === undefined ? [] : [`${name}-error`]),
@@ -44,7 +44,7 @@ export function describedBy(words: Words): Readonly<Record<string, string>> {
 }
 
 /** Puts label, hint and error around an input. */
-export function Labelled(props: Words & { children: Child }): Child {
+export function Labelled(props: LabelProps & { children: Child }): Child {
   const { name, label, hint, error, children } = props
   return (
     <div class="field">
@@ -88,30 +88,32 @@ export function Field(props: FieldProps): Child {
   )
 }
 
-export function Area(props: Words & { readonly value: string; readonly rows?: number }): Child {
+export function TextArea(
+  props: LabelProps & { readonly value: string; readonly rows?: number },
+): Child {
   const { name, value, rows } = props
   return (
     <Labelled {...props}>
       <textarea id={name} name={name} rows={rows} {...describedBy(props)}>
-        {inArea(value)}
+        {textAreaContent(value)}
       </textarea>
     </Labelled>
   )
 }
 
 /** Browsers drop the first line break of a text area. */
-export const inArea = (text: string): string => `\n${text}`
+export const textAreaContent = (text: string): string => `\n${text}`
 
 interface Choices {
   readonly of: readonly (readonly [value: string, words: string])[]
   readonly chosen: string | null | undefined
 }
 
-export function Select({ of, chosen, ...words }: Words & Choices): Child {
-  const { name } = words
+export function Select({ of, chosen, ...props }: LabelProps & Choices): Child {
+  const { name } = props
   return (
-    <Labelled {...words}>
-      <select id={name} name={name} {...describedBy(words)}>
+    <Labelled {...props}>
+      <select id={name} name={name} {...describedBy(props)}>
         <Options of={of} chosen={chosen} />
       </select>
     </Labelled>
@@ -121,9 +123,9 @@ export function Select({ of, chosen, ...words }: Words & Choices): Child {
 export function Options(props: Choices): Child {
   return (
     <>
-      {props.of.map(([value, words]) => (
+      {props.of.map(([value, label]) => (
         <option value={value} selected={value === props.chosen}>
-          {words}
+          {label}
         </option>
       ))}
     </>
@@ -163,8 +165,8 @@ export function Hidden(fields: HiddenFields): Child {
 }
 
 /** A checkbox with its hint below. @param props.children - rendered before the checkbox. */
-export function Tick(
-  props: Words & { value: string; isOn: boolean; class?: string; children?: Child },
+export function Checkbox(
+  props: LabelProps & { value: string; isOn: boolean; class?: string; children?: Child },
 ): Child {
   const { name, label, hint, value, isOn, children } = props
   const box = { name, value, checked: isOn, 'aria-describedby': `${name}-hint` }
@@ -181,7 +183,7 @@ export function Tick(
   )
 }
 
-export function OwnPassword(props: FieldProps): Child {
+export function CurrentPassword(props: FieldProps): Child {
   return <Field type="password" autocomplete="current-password" isRequired {...props} />
 }
 
@@ -196,22 +198,22 @@ export function Submit({ label, does }: { label: string; does?: string }): Child
 
 /** Fields for a new password and its confirmation. @param label - the label of the first field. */
 export function NewPassword({ label, errors }: { label: string; errors: FieldErrors }): Child {
-  const fieldOf = fieldsIn<'password' | 'again'>({}, errors)
-  const speech = useSpeech()
-  const words = useAdminWords().fields
+  const fieldProps = createFieldProps<'password' | 'again'>({}, errors)
+  const locale = useSpeech()
+  const messages = useAdminWords().fields
   return (
     <>
       <Field
-        {...fieldOf('password')}
+        {...fieldProps('password')}
         label={label}
         type="password"
-        hint={counted(speech, words.passwordHint, limits.passwordCharsMin)}
+        hint={counted(locale, messages.passwordHint, limits.passwordCharsMin)}
         autocomplete="new-password"
         isRequired
       />
       <Field
-        {...fieldOf('again')}
-        label={words.again}
+        {...fieldProps('again')}
+        label={messages.again}
         type="password"
         autocomplete="new-password"
         isRequired
@@ -224,7 +226,7 @@ export function NewPassword({ label, errors }: { label: string; errors: FieldErr
  * Returns a function that builds each field's props. The first invalid field gets the focus. @param texts - values by
  * name.
  */
-export function fieldsIn<K extends string>(
+export function createFieldProps<K extends string>(
   texts: Readonly<Partial<Record<K, string>>>,
   errors: FieldErrors = new Map(),
 ): (
@@ -243,7 +245,7 @@ export function fieldsIn<K extends string>(
 export type FieldErrors = ReadonlyMap<string, string>
 
 /** The errors to display for a rejected form. */
-export interface Objections {
+export interface FormErrors {
   /** An error that does not belong to a particular field. */
   readonly refusal?: string
   readonly errors?: FieldErrors
@@ -252,19 +254,19 @@ export interface Objections {
 }
 
 /** `must not be empty` → `Must not be empty.` */
-function sentence(text: string): string {
+function toSentence(text: string): string {
   return upperFirst(text) + (/[.!?。।؟]$/.test(text) ? '' : '.')
 }
 
 /** Converts a validation error to one sentence per field. @throws any other error. */
-export function faultsOf(error: unknown, speech: Speech): ReadonlyMap<string, string> {
+export function toFieldErrors(error: unknown, locale: Speech): ReadonlyMap<string, string> {
   if (!(error instanceof InvalidInputError)) throw error
-  return new Map(error.issues.map((issue) => [issue.field, sentence(reasonWords(speech, issue))]))
+  return new Map(error.issues.map((issue) => [issue.field, toSentence(reasonWords(locale, issue))]))
 }
 
 /** Converts a validation error to a single sentence. @throws any other error. */
-export function whyRefused(error: unknown, speech: Speech): string {
+export function formatValidationError(error: unknown, locale: Speech): string {
   if (!(error instanceof InvalidInputError)) throw error
-  const why = error.issues.map((issue) => reasonWords(speech, issue).replace(/[.。।]$/, ''))
-  return fill(speech.admin.fields.refused, { why: why.join('; ') })
+  const reasons = error.issues.map((issue) => reasonWords(locale, issue).replace(/[.。।]$/, ''))
+  return fill(locale.admin.fields.refused, { why: reasons.join('; ') })
 }

@@ -45,9 +45,9 @@ export interface LoginLimit {
   /** Counts an attempt. @returns 0 if it may proceed, otherwise the seconds to wait. */
   take(attempt: LoginAttempt): number
   /** Resets the failure count after a correct password. */
-  passed(attempt: LoginAttempt): void
+  recordSuccess(attempt: LoginAttempt): void
   /** Refunds an attempt whose password could not be checked. */
-  giveBack(attempt: LoginAttempt): void
+  refund(attempt: LoginAttempt): void
 }
 
 interface Failures {
@@ -63,13 +63,13 @@ export function createLoginLimit({ clock }: { readonly clock: Clock }): LoginLim
   const addresses = bucket(loginAddressBurst, loginAddressRefillMs)
   const names = bucket(loginNameBurst, loginNameRefillMs)
 
-  const known = (key: string): Failures | undefined => {
+  const recentFailures = (key: string): Failures | undefined => {
     const found = failures.get(key)
     if (found === undefined) return undefined
     return clock.monotonicMs() - found.lastMs < loginForgetMs ? found : undefined
   }
   const waitMs = (key: string): number => {
-    const found = known(key)
+    const found = recentFailures(key)
     if (found === undefined || found.count < loginTries) return 0
     const doubled = loginWaitMs * 2 ** Math.min(20, found.count - loginTries)
     return Math.max(0, found.lastMs + Math.min(doubled, loginWaitMsMax) - clock.monotonicMs())
@@ -77,43 +77,46 @@ export function createLoginLimit({ clock }: { readonly clock: Clock }): LoginLim
 
   return {
     take(attempt) {
-      const key = keyOf(attempt)
+      const key = failureKey(attempt)
       const wait = waitMs(key)
       // defence: tries-of-one
       if (wait > 0) return Math.max(1, Math.ceil(wait / 1_000))
       if (attempt.device === undefined) {
-        const ofAddress = addresses.take(attempt.addressGroup)
+        const addressWait = addresses.take(attempt.addressGroup)
         // defence: tries-of-an-address
-        if (ofAddress > 0) return ofAddress
-        const ofName = names.take(attempt.name)
+        if (addressWait > 0) return addressWait
+        const nameWait = names.take(attempt.name)
         // defence: tries-of-a-name
-        if (ofName > 0) {
+        if (nameWait > 0) {
           addresses.giveBack(attempt.addressGroup)
-          return ofName
+          return nameWait
         }
       }
-      failures.set(key, { count: (known(key)?.count ?? 0) + 1, lastMs: clock.monotonicMs() })
+      failures.set(key, {
+        count: (recentFailures(key)?.count ?? 0) + 1,
+        lastMs: clock.monotonicMs(),
+      })
       return 0
     },
-    passed(attempt) {
-      failures.delete(keyOf(attempt))
-      giveBackBuckets(attempt)
+    recordSuccess(attempt) {
+      failures.delete(failureKey(attempt))
+      refundBuckets(attempt)
     },
-    giveBack(attempt) {
-      const key = keyOf(attempt)
-      const found = known(key)
+    refund(attempt) {
+      const key = failureKey(attempt)
+      const found = recentFailures(key)
       if (found !== undefined) failures.set(key, { ...found, count: found.count - 1 })
-      giveBackBuckets(attempt)
+      refundBuckets(attempt)
     },
   }
 
-  function giveBackBuckets({ device, addressGroup, name }: LoginAttempt): void {
+  function refundBuckets({ device, addressGroup, name }: LoginAttempt): void {
     if (device !== undefined) return
     addresses.giveBack(addressGroup)
     names.giveBack(name)
   }
 }
 
-function keyOf({ device, addressGroup, name }: LoginAttempt): string {
+function failureKey({ device, addressGroup, name }: LoginAttempt): string {
   return device === undefined ? `at ${addressGroup} ${name}` : `on ${device} ${name}`
 }

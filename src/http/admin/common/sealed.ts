@@ -6,7 +6,7 @@ import { isSignedBy, signatureOf } from '../../request/security.ts'
 /** Longer values are compressed, because nginx accepts only 4 KB of response headers, including `Location`. */
 const plainCharsMax = 1_000
 /** Marks a compressed value. This character does not occur in base64url. */
-const packedMark = '~'
+const compressedPrefix = '~'
 
 /** @param purpose - a label with a version number, which must change whenever the value's shape does. */
 export function seal(purpose: string, value: unknown, secret: string): string {
@@ -14,7 +14,7 @@ export function seal(purpose: string, value: unknown, secret: string): string {
   const text =
     json.length <= plainCharsMax
       ? Buffer.from(json).toString('base64url')
-      : packedMark + brotliCompressSync(json).toString('base64url')
+      : compressedPrefix + brotliCompressSync(json).toString('base64url')
   return `${text}.${signatureOf(purpose, text, secret)}`
 }
 
@@ -22,7 +22,7 @@ export function seal(purpose: string, value: unknown, secret: string): string {
 export function openSealed(purpose: string, sealed: string, secret: string): unknown {
   const [text = '', signature = ''] = sealed.split('.')
   if (!isSignedBy(signature, purpose, text, secret)) return undefined
-  const isPacked = text.startsWith(packedMark)
-  const bytes = Buffer.from(isPacked ? text.slice(packedMark.length) : text, 'base64url')
-  return JSON.parse((isPacked ? brotliDecompressSync(bytes) : bytes).toString())
+  const isCompressed = text.startsWith(compressedPrefix)
+  const bytes = Buffer.from(isCompressed ? text.slice(compressedPrefix.length) : text, 'base64url')
+  return JSON.parse((isCompressed ? brotliDecompressSync(bytes) : bytes).toString())
 }

@@ -9,7 +9,7 @@ import { cookieOptions, readCookie } from '../../request/cookies.ts'
 import { WebError } from '../../request/problem.ts'
 import type { Web } from '../../context/app-context.ts'
 import type { Env } from '../../request/env.ts'
-import { loginPath } from './addresses.ts'
+import { loginPath } from './paths.ts'
 import { limits } from '../../../kernel/limits.ts'
 
 export interface SignedIn {
@@ -23,7 +23,7 @@ export interface SignedIn {
 const rank: Readonly<Record<Role, number>> = { author: 1, editor: 2, admin: 3 }
 
 /** Roles nest: admin ⊃ editor ⊃ author. */
-export function reaches(role: Role, needed: Role): boolean {
+export function hasRole(role: Role, needed: Role): boolean {
   return rank[role] >= rank[needed]
 }
 
@@ -43,7 +43,7 @@ export async function readSession(
 }
 
 /** @throws WebError BLOG_SIGNED_OUT, with a `location` that returns here after login; BLOG_ROLE_TOO_LOW. */
-export async function demandRole(
+export async function requireRole(
   web: Pick<Web, 'blog'>,
   c: Context<Env>,
   role: Role,
@@ -55,7 +55,7 @@ export async function demandRole(
     throw new WebError('BLOG_SIGNED_OUT', 'Sign in to see this page.', { location })
   }
   // defence: roles
-  if (!reaches(signedIn.role, role)) {
+  if (!hasRole(signedIn.role, role)) {
     throw new WebError('BLOG_ROLE_TOO_LOW', reason('role', { needed: role, role: signedIn.role }))
   }
   return signedIn
@@ -96,11 +96,11 @@ export function mayWrite(
   { role, name }: Pick<SignedIn, 'role' | 'name'>,
   { author, startedBy }: Owned,
 ): boolean {
-  return reaches(role, 'editor') || startedBy === name || author.toLowerCase() === name
+  return hasRole(role, 'editor') || startedBy === name || author.toLowerCase() === name
 }
 
 /** @throws WebError BLOG_ROLE_TOO_LOW */
-export function demandPost(signedIn: SignedIn, post: Owned): void {
+export function requirePostAccess(signedIn: SignedIn, post: Owned): void {
   if (mayWrite(signedIn, post)) return
   const { author } = post
   const why = author === '' ? reason('unsignedText') : reason('othersText', { author })

@@ -29,10 +29,10 @@ import { type AdminWords, fill } from '../../words/words.ts'
 /** Lines shown before and after a change. */
 const contextLines = 3
 /** The maximum number of changed blocks to display. */
-const placesMax = 400
+const changedBlocksMax = 400
 
 /** Adds a visible marker to whitespace-only changes. */
-function visible(text: string): Child {
+function markWhitespace(text: string): Child {
   if (/[^\s]/.test(text)) return text
   const marks = text.replace(/[^\n]/g, '').length
   return (
@@ -57,19 +57,23 @@ export function Pieces(props: {
         .filter(({ kind }) => kind !== hidden)
         .map(({ kind, text }) => {
           if (kind === 'same') return text
-          return kind === 'gone' ? <del>{visible(text)}</del> : <ins>{visible(text)}</ins>
+          return kind === 'gone' ? (
+            <del>{markWhitespace(text)}</del>
+          ) : (
+            <ins>{markWhitespace(text)}</ins>
+          )
         })}
     </>
   )
 }
 
 /** The differences of two short texts. */
-function Changed({ before, after }: { before: string; after: string }): Child {
+function InlineDiff({ before, after }: { before: string; after: string }): Child {
   return <Pieces pieces={diffTexts(before, after).flatMap(({ pieces }) => pieces)} />
 }
 
 interface Part {
-  readonly stretch: DiffBlock
+  readonly block: DiffBlock
   /** The first and last lines of an unchanged block, and the number of lines omitted between them. */
   readonly head: string
   readonly skipped: number
@@ -77,17 +81,17 @@ interface Part {
 }
 
 /** Collapses long unchanged blocks to the context lines around each change. */
-function parts(stretches: readonly DiffBlock[]): readonly Part[] {
-  return stretches.map((stretch, at) => {
-    if (stretch.isChanged) return { stretch, head: '', skipped: 0, tail: '' }
-    const lines = splitLines(stretch.pieces.map(({ text }) => text).join(''))
+function collapseUnchanged(blocks: readonly DiffBlock[]): readonly Part[] {
+  return blocks.map((block, at) => {
+    if (block.isChanged) return { block, head: '', skipped: 0, tail: '' }
+    const lines = splitLines(block.pieces.map(({ text }) => text).join(''))
     const head = at === 0 ? 0 : contextLines
-    const tail = at === stretches.length - 1 ? 0 : contextLines
+    const tail = at === blocks.length - 1 ? 0 : contextLines
     const skipped = lines.length - head - tail
     // A note about two omitted lines would take as much space as the lines.
-    if (skipped < 3) return { stretch, head: lines.join(''), skipped: 0, tail: '' }
+    if (skipped < 3) return { block, head: lines.join(''), skipped: 0, tail: '' }
     return {
-      stretch,
+      block,
       head: lines.slice(0, head).join(''),
       skipped,
       tail: lines.slice(lines.length - tail).join(''),
@@ -95,13 +99,13 @@ function parts(stretches: readonly DiffBlock[]): readonly Part[] {
   })
 }
 
-function Alike({ head, skipped, tail }: Part): Child {
-  const speech = useSpeech()
+function UnchangedLines({ head, skipped, tail }: Part): Child {
+  const locale = useSpeech()
   const { alike } = useAdminWords().differences
   return (
     <>
       {head === '' ? null : <div class="source">{head}</div>}
-      {skipped === 0 ? null : <p class="skipped">{counted(speech, alike, skipped)}</p>}
+      {skipped === 0 ? null : <p class="skipped">{counted(locale, alike, skipped)}</p>}
       {tail === '' ? null : <div class="source">{tail}</div>}
     </>
   )
@@ -116,26 +120,26 @@ interface TextDifferencesProps {
 }
 
 export function TextDifferences({ before, after, view, names }: TextDifferencesProps): Child {
-  const all = parts(diffTexts(before, after))
-  const changed = all.filter(({ stretch }) => stretch.isChanged)
-  const last = changed.length > placesMax ? changed[placesMax] : undefined
+  const all = collapseUnchanged(diffTexts(before, after))
+  const changed = all.filter(({ block }) => block.isChanged)
+  const last = changed.length > changedBlocksMax ? changed[changedBlocksMax] : undefined
   const shown = last === undefined ? all : all.slice(0, all.indexOf(last))
-  const speech = useSpeech()
+  const locale = useSpeech()
   const { more } = useAdminWords().differences
   const rest =
     last === undefined ? null : (
-      <p class="notice ask">{counted(speech, more, changed.length - placesMax)}</p>
+      <p class="notice ask">{counted(locale, more, changed.length - changedBlocksMax)}</p>
     )
   if (view === 'one') {
     return (
       <div class="compared">
         {shown.map((part) =>
-          part.stretch.isChanged ? (
+          part.block.isChanged ? (
             <div class="source changed">
-              <Pieces pieces={part.stretch.pieces} />
+              <Pieces pieces={part.block.pieces} />
             </div>
           ) : (
-            <Alike {...part} />
+            <UnchangedLines {...part} />
           ),
         )}
         {rest}
@@ -154,18 +158,18 @@ export function TextDifferences({ before, after, view, names }: TextDifferencesP
         </thead>
         <tbody>
           {shown.map((part) =>
-            part.stretch.isChanged ? (
+            part.block.isChanged ? (
               <tr class="changed">
                 {(['before', 'after'] as const).map((side) => (
                   <td class="source">
-                    <Pieces pieces={part.stretch.pieces} side={side} />
+                    <Pieces pieces={part.block.pieces} side={side} />
                   </td>
                 ))}
               </tr>
             ) : (
               <tr>
                 <td colspan={2}>
-                  <Alike {...part} />
+                  <UnchangedLines {...part} />
                 </td>
               </tr>
             ),
@@ -178,7 +182,7 @@ export function TextDifferences({ before, after, view, names }: TextDifferencesP
 }
 
 /** The notice shown while a post's replicas disagree or some are unreachable. */
-export function Pending({ post }: { post: Pick<PostView, 'isPending' | 'isSpreading'> }): Child {
+export function SyncNotice({ post }: { post: Pick<PostView, 'isPending' | 'isSpreading'> }): Child {
   const { spreading, pending } = useAdminWords().differences
   if (post.isSpreading !== true && !post.isPending) return null
   return (
@@ -189,8 +193,8 @@ export function Pending({ post }: { post: Pick<PostView, 'isPending' | 'isSpread
 }
 
 /** Fields that are diffed inline. Lists are compared by element, and the body has its own view. */
-const short = postFieldNames.filter((name) => !['body', 'tags', 'aliases'].includes(name))
-const sets: readonly (readonly [ChangedName, (fields: PostFields) => readonly string[]])[] = [
+const scalarFields = postFieldNames.filter((name) => !['body', 'tags', 'aliases'].includes(name))
+const listFields: readonly (readonly [ChangedName, (fields: PostFields) => readonly string[]])[] = [
   ['tags', tagDisplayNames],
   ['aliases', ({ aliases }) => aliases],
   ['relations', ({ relations = [] }) => relations.map(formatRelation)],
@@ -226,8 +230,8 @@ function Field(props: { name: ChangedName; children: Child }): Child {
 }
 
 export function FieldDifferences({ before, after }: Record<'before' | 'after', PostFields>): Child {
-  const changed = short.filter((name) => before[name] !== after[name])
-  const changedSets = sets
+  const changed = scalarFields.filter((name) => before[name] !== after[name])
+  const changedSets = listFields
     .map(([name, read]) => ({ name, old: read(before), now: read(after) }))
     .filter(({ old, now }) => old.join('\n') !== now.join('\n'))
   if (changed.length + changedSets.length === 0) return null
@@ -235,7 +239,7 @@ export function FieldDifferences({ before, after }: Record<'before' | 'after', P
     <dl class="fields">
       {changed.map((name) => (
         <Field name={name}>
-          <Changed before={fieldText(before, name)} after={fieldText(after, name)} />
+          <InlineDiff before={fieldText(before, name)} after={fieldText(after, name)} />
         </Field>
       ))}
       {changedSets.map(({ name, old, now }) => (
@@ -260,7 +264,7 @@ type ChangedName = PostFieldName | 'relations' | 'data'
 type Names = Readonly<Record<Exclude<ChangedName, TextFieldName>, string>>
 
 /** Returns a text field's label and hint, falling back to those in its declaration. */
-export function textFieldWords(
+export function textFieldLabels(
   name: TextFieldName,
   admin: AdminWords,
 ): { readonly label: string; readonly hint: string } {
@@ -268,14 +272,14 @@ export function textFieldWords(
   return known[name] ?? textFields[name]
 }
 
-function named(names: Names, name: ChangedName): string {
+function lookUpLabel(names: Names, name: ChangedName): string {
   if (!isTextField(name)) return names[name]
   return (names as Readonly<Record<string, string>>)[name] ?? textFields[name].label
 }
 
 /** The field's name as a heading. */
 function fieldTitle(name: ChangedName, { differences }: AdminWords): string {
-  return named(differences.titles, name)
+  return lookUpLabel(differences.titles, name)
 }
 
 /** The field's name for use in a sentence, such as "the title". @param kind - the post's content type, if defined. */
@@ -285,14 +289,14 @@ export function conflictName(
   { differences }: AdminWords,
 ): string {
   const name = customFieldName(part)
-  if (name === undefined) return named(differences.fields, field)
+  if (name === undefined) return lookUpLabel(differences.fields, field)
   return fill(differences.field, { name: kind?.schema.properties[name]?.title ?? name })
 }
 
 /** Joins field names for use in a sentence, such as "the title and the tags". */
-export function fieldsListed(
+export function formatFieldList(
   { list, admin }: Pick<AdminSpeech, 'list' | 'admin'>,
   fields: readonly ChangedName[],
 ): string {
-  return list(fields.map((field) => named(admin.differences.fields, field)))
+  return list(fields.map((field) => lookUpLabel(admin.differences.fields, field)))
 }

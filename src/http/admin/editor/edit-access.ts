@@ -10,15 +10,16 @@ import type { PostView } from '../../../store/blog/blog.ts'
 import { cookieOptions } from '../../request/cookies.ts'
 import { isSignedBy, signatureOf } from '../../request/security.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
-import { postIdOf, seenOf } from '../common/own-post.ts'
-import { demandPost, mayWrite, reaches } from '../common/signed-in.ts'
+import { getPostId, getSeenRevisions } from '../common/post-access.ts'
+import { requirePostAccess, mayWrite, hasRole } from '../common/signed-in.ts'
 
 const cookieName = 'ringpost_editable'
 const purpose = 'editable post 1'
 const postsMax = 10
 const cookieSeconds = 7 * 86_400
 
-const describeAccess = (visit: AdminContext): string => `${postIdOf(visit)} ${visit.signedIn.name}`
+const describeAccess = (context: AdminContext): string =>
+  `${getPostId(context)} ${context.signedIn.name}`
 
 function readSignatures({ c }: AdminContext): readonly string[] {
   return (
@@ -29,12 +30,12 @@ function readSignatures({ c }: AdminContext): readonly string[] {
 }
 
 /** Adds the cookie to the response, if the post is this author's. */
-export function recordAccess(visit: AdminContext, post: PostView | undefined): void {
-  const { c, web, signedIn } = visit
-  if (reaches(signedIn.role, 'editor') || post?.isPending !== false || !mayWrite(signedIn, post))
+export function recordAccess(context: AdminContext, post: PostView | undefined): void {
+  const { c, web, signedIn } = context
+  if (hasRole(signedIn.role, 'editor') || post?.isPending !== false || !mayWrite(signedIn, post))
     return
-  const signature = signatureOf(purpose, describeAccess(visit), web.config.secret)
-  const value = [...new Set([signature, ...readSignatures(visit)])].slice(0, postsMax).join('~')
+  const signature = signatureOf(purpose, describeAccess(context), web.config.secret)
+  const value = [...new Set([signature, ...readSignatures(context)])].slice(0, postsMax).join('~')
   setCookie(
     c,
     cookieName,
@@ -47,10 +48,10 @@ export function recordAccess(visit: AdminContext, post: PostView | undefined): v
   )
 }
 
-function hasAccess(visit: AdminContext): boolean {
+function hasAccess(context: AdminContext): boolean {
   const isValid = (signature: string): boolean =>
-    isSignedBy(signature, purpose, describeAccess(visit), visit.web.config.secret)
-  return reaches(visit.signedIn.role, 'editor') || readSignatures(visit).some(isValid)
+    isSignedBy(signature, purpose, describeAccess(context), context.web.config.secret)
+  return hasRole(context.signedIn.role, 'editor') || readSignatures(context).some(isValid)
 }
 
 /**
@@ -58,19 +59,20 @@ function hasAccess(visit: AdminContext): boolean {
  * @throws WebError BLOG_ROLE_TOO_LOW; OperationError BLOG_UNSETTLED where the permission cannot be checked.
  */
 export async function readForSave(
-  visit: AdminContext,
+  context: AdminContext,
 ): Promise<{ readonly post: PostView | undefined; readonly isAbsent: boolean }> {
-  const { c, web, signedIn } = visit
-  const id = postIdOf(visit)
+  const { c, web, signedIn } = context
+  const id = getPostId(context)
   try {
-    const post = await web.blog.posts.read(id, { seen: seenOf(c.req.raw.headers, id) })
+    const post = await web.blog.posts.read(id, { seen: getSeenRevisions(c.req.raw.headers, id) })
     // A post that was rebuilt from a later save does not say who created it.
     const isOwnerUnknown = post?.startedBy === undefined
-    if (post !== undefined && !(isOwnerUnknown && hasAccess(visit))) demandPost(signedIn, post)
+    if (post !== undefined && !(isOwnerUnknown && hasAccess(context)))
+      requirePostAccess(signedIn, post)
     return { post, isAbsent: post === undefined }
   } catch (error) {
     ignoreUnsettled(error)
-    if (!hasAccess(visit)) throw error
+    if (!hasAccess(context)) throw error
     return { post: undefined, isAbsent: false }
   }
 }

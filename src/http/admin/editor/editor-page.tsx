@@ -11,26 +11,32 @@ import { getInputType } from '../../../store/blog/custom-fields.ts'
 import { documentLanguage } from '../../pages/layout.tsx'
 import { useAdminWords } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
-import { editorPath, lookStylePath, ownPreviewPath } from '../common/addresses.ts'
-import { ownLanguage, type AdminContext } from '../common/admin-page.tsx'
+import { editorPath, themeStylePath, adminPreviewPath } from '../common/paths.ts'
+import { contentLanguage, type AdminContext } from '../common/admin-page.tsx'
 import {
-  Area,
+  TextArea,
   describedBy,
   Field,
-  fieldsIn,
-  inArea,
+  createFieldProps,
+  textAreaContent,
   Labelled,
   Options,
   Select,
   type FieldErrors,
-  Tick,
+  Checkbox,
   Hidden,
 } from '../common/field.tsx'
-import { postIdOf } from '../common/own-post.ts'
-import { reaches } from '../common/signed-in.ts'
-import { textFieldWords } from '../differences/differences.tsx'
-import { dataName, eachTick, type Typed, type TypedName, typedNames } from './post-form.ts'
-import { barProps, LastAct, WritingBar } from './writing-bar.tsx'
+import { getPostId } from '../common/post-access.ts'
+import { hasRole } from '../common/signed-in.ts'
+import { textFieldLabels } from '../differences/differences.tsx'
+import {
+  dataName,
+  mapCheckboxes,
+  type PostFormValues,
+  type FormFieldName,
+  formFieldNames,
+} from './post-form.ts'
+import { toolbarProps, BottomAction, EditorToolbar } from './toolbar.tsx'
 
 function dataNames(kinds: readonly ContentType[]): readonly string[] {
   return kinds.flatMap(({ name, schema }) =>
@@ -38,25 +44,25 @@ function dataNames(kinds: readonly ContentType[]): readonly string[] {
   )
 }
 
-function KindFields({ kind, typed, errors }: FormProps & { kind: ContentType }): Child {
+function CustomFields({ kind, typed, errors }: FormProps & { kind: ContentType }): Child {
   const { properties } = kind.schema
   return (
     <div class="of-kind">
-      {Object.entries(properties).map(([field, about]) => {
+      {Object.entries(properties).map(([field, schema]) => {
         const name = dataName(kind.name, field)
-        const isTime = getInputType(about) === 'time'
-        const words = {
+        const isTime = getInputType(schema) === 'time'
+        const labelProps = {
           name,
-          label: `${about.title ?? field}${isTime ? ` (${typed.zone})` : ''}`,
+          label: `${schema.title ?? field}${isTime ? ` (${typed.zone})` : ''}`,
           error: errors.get(name),
-          hint: about.description,
+          hint: schema.description,
         }
         return (
-          <Labelled {...words}>
+          <Labelled {...labelProps}>
             <Input
-              field={about}
+              field={schema}
               text={typed[name] ?? ''}
-              attributes={{ id: name, name, ...describedBy(words) }}
+              attributes={{ id: name, name, ...describedBy(labelProps) }}
             />
           </Labelled>
         )
@@ -73,33 +79,33 @@ function Input(props: {
   readonly attributes: Readonly<Record<string, string>>
 }): Child {
   const { field, text, attributes } = props
-  const use = getInputType(field)
-  if (use === 'lines') {
+  const inputType = getInputType(field)
+  if (inputType === 'lines') {
     return (
       <textarea rows={5} {...attributes}>
-        {inArea(text)}
+        {textAreaContent(text)}
       </textarea>
     )
   }
-  if (use === 'tick' || use === 'choice') {
+  if (inputType === 'tick' || inputType === 'choice') {
     const { yes, no } = useAdminWords().editor
     const choices =
-      use === 'tick'
+      inputType === 'tick'
         ? ([['yes', yes]] as const)
         : (field.enum ?? []).map((choice) => [choice, choice] as const)
     return (
       <select {...attributes}>
-        <option value="">{use === 'tick' ? no : ''}</option>
+        <option value="">{inputType === 'tick' ? no : ''}</option>
         <Options of={choices} chosen={text} />
       </select>
     )
   }
-  const type = use === 'date' || use === 'time' ? inputTypes[use] : 'text'
+  const type = inputType === 'date' || inputType === 'time' ? inputTypes[inputType] : 'text'
   return (
     <input
       type={type}
       value={text}
-      inputmode={use === 'number' ? 'decimal' : undefined}
+      inputmode={inputType === 'number' ? 'decimal' : undefined}
       autocomplete="off"
       {...attributes}
     />
@@ -124,7 +130,7 @@ export interface EditorState {
   /** Undefined if the post has never been saved. */
   readonly post: PostView | undefined
   /** The values of the form's fields. */
-  readonly typed: Typed
+  readonly typed: PostFormValues
   /** The dot-separated revision ids that `typed` is based on. Empty for a new post. */
   readonly was: string
   /** The dot-separated ids of the autosaves that the form shows. */
@@ -140,19 +146,19 @@ export interface EditorState {
 }
 
 interface FormProps {
-  readonly typed: Typed
+  readonly typed: PostFormValues
   readonly errors: FieldErrors
   readonly settings: SiteSettings
   /** The `lang` attribute of the content. */
   readonly lang: string | undefined
 }
 
-function Title({ typed, errors, lang }: FormProps): Child {
+function TitleField({ typed, errors, lang }: FormProps): Child {
   const label = useAdminWords().editor.title
-  const words = { name: 'title', label, error: errors.get('title') }
+  const labelProps = { name: 'title', label, error: errors.get('title') }
   return (
     <div class="title-line">
-      <Labelled {...words}>
+      <Labelled {...labelProps}>
         {/* A text area lets long titles wrap. Line breaks are saved as spaces. */}
         <textarea
           id="title"
@@ -162,25 +168,25 @@ function Title({ typed, errors, lang }: FormProps): Child {
           placeholder={label}
           maxlength={limits.titleCharsMax}
           autofocus={typed.title === '' && errors.size === 0}
-          {...describedBy(words)}
+          {...describedBy(labelProps)}
         >
-          {inArea(typed.title)}
+          {textAreaContent(typed.title)}
         </textarea>
       </Labelled>
     </div>
   )
 }
 
-function Text({ typed, errors, settings, lang: own }: FormProps): Child {
+function BodyField({ typed, errors, settings, lang: contentLang }: FormProps): Child {
   const label = useAdminWords().editor.text
-  const words = { name: 'body', label, error: errors.get('body') }
+  const labelProps = { name: 'body', label, error: errors.get('body') }
   const { lang, dir = 'ltr' } = documentLanguage(settings.language)
   return (
-    <div class="panes" id="panes" data-style={lookStylePath} data-lang={lang} data-dir={dir}>
+    <div class="panes" id="panes" data-style={themeStylePath} data-lang={lang} data-dir={dir}>
       <div class="pane">
-        <Labelled {...words}>
-          <textarea id="body" name="body" lang={own} rows={22} {...describedBy(words)}>
-            {inArea(typed.body)}
+        <Labelled {...labelProps}>
+          <textarea id="body" name="body" lang={contentLang} rows={22} {...describedBy(labelProps)}>
+            {textAreaContent(typed.body)}
           </textarea>
         </Labelled>
       </div>
@@ -199,75 +205,84 @@ function ContentType(form: FormProps): Child {
       <small>{hint}</small>
     </label>
   )
-  const words = useAdminWords().editor
+  const messages = useAdminWords().editor
   return (
     <fieldset class="kind">
-      <legend>{words.kind}</legend>
-      <Choice value="post" label={words.post} hint={words.postHint} />
-      <Choice value="page" label={words.page} hint={words.pageHint} />
+      <legend>{messages.kind}</legend>
+      <Choice value="post" label={messages.post} hint={messages.postHint} />
+      <Choice value="page" label={messages.page} hint={messages.pageHint} />
       {kinds.map((kind) => (
         <>
-          <Choice value={kind.name} label={kind.schema.title} hint={words.ownKindHint} />
-          <KindFields {...form} kind={kind} />
+          <Choice value={kind.name} label={kind.schema.title} hint={messages.ownKindHint} />
+          <CustomFields {...form} kind={kind} />
         </>
       ))}
-      {isKnown ? null : <Choice value={typed.kind} label={typed.kind} hint={words.lostKindHint} />}
+      {isKnown ? null : (
+        <Choice value={typed.kind} label={typed.kind} hint={messages.lostKindHint} />
+      )}
     </fieldset>
   )
 }
 
 /** Rarely used fields, which are collapsed while they are empty. */
-const rare = ['relations', 'aliases'] as const
+const advancedFields = ['relations', 'aliases'] as const
 /** Fields that are rendered outside the post settings grid. */
-type Elsewhere = 'title' | 'body' | 'exact' | 'zone' | (typeof rare)[number]
+type SeparateField = 'title' | 'body' | 'exact' | 'zone' | (typeof advancedFields)[number]
 
-export function EditorPage({ visit, ...shown }: EditorState & { visit: AdminContext }): Child {
-  const { post, typed, was, held = '', errors = new Map<string, string>() } = shown
-  const { name: writer, role } = visit.signedIn
-  const { settings, tags } = visit.web.frames.known()
-  const postId = postIdOf(visit)
-  const bar = barProps(visit, post)
-  const form = { typed, errors, settings, lang: ownLanguage(visit) }
-  const fieldOf = fieldsIn<TypedName>(typed, errors)
+export function EditorPage({ context, ...state }: EditorState & { context: AdminContext }): Child {
+  const { post, typed, was, held = '', errors = new Map<string, string>() } = state
+  const { name: writer, role } = context.signedIn
+  const { settings, tags } = context.web.frames.known()
+  const postId = getPostId(context)
+  const bar = toolbarProps(context, post)
+  const form = { typed, errors, settings, lang: contentLanguage(context) }
+  const fieldProps = createFieldProps<FormFieldName>(typed, errors)
   const admin = useAdminWords()
-  const words = admin.editor
+  const messages = admin.editor
   /** The post settings, in display order. */
-  const about: Readonly<Record<Exclude<TypedName, Elsewhere>, Child>> = {
-    tags: <Field {...fieldOf('tags')} label={words.tags} hint={words.tagsHint} list="known-tags" />,
-    slug: <Field {...fieldOf('slug')} label={words.address} hint={words.addressHint} />,
+  const settingsFields: Readonly<Record<Exclude<FormFieldName, SeparateField>, Child>> = {
+    tags: (
+      <Field
+        {...fieldProps('tags')}
+        label={messages.tags}
+        hint={messages.tagsHint}
+        list="known-tags"
+      />
+    ),
+    slug: <Field {...fieldProps('slug')} label={messages.address} hint={messages.addressHint} />,
     at: (
       <Field
-        {...fieldOf('at')}
-        label={fill(words.date, { zone: typed.zone })}
-        hint={words.dateHint}
+        {...fieldProps('at')}
+        label={fill(messages.date, { zone: typed.zone })}
+        hint={messages.dateHint}
         error={errors.get('publishedAt')}
         type="datetime-local"
       />
     ),
     ...mapTextFields((name) => {
-      const { label, hint } = textFieldWords(name, admin)
-      return <Area {...fieldOf(name)} label={label} hint={hint} rows={3} />
+      const { label, hint } = textFieldLabels(name, admin)
+      return <TextArea {...fieldProps(name)} label={label} hint={hint} rows={3} />
     }),
     kind: <ContentType {...form} />,
     author: (
-      <Field {...fieldOf('author')} label={words.byline} isFixed={!reaches(role, 'editor')} />
+      <Field {...fieldProps('author')} label={messages.byline} isFixed={!hasRole(role, 'editor')} />
     ),
     comments: (
       <Select
         name="comments"
-        label={words.comments}
+        label={messages.comments}
         of={[
-          ['', words.commentsAsUsual],
+          ['', messages.commentsAsUsual],
           ['closed', admin.settingsPage.closed],
         ]}
         chosen={typed.comments}
       />
     ),
-    ...eachTick((name) => (
-      <Tick
+    ...mapCheckboxes((name) => (
+      <Checkbox
         name={name}
         label={admin.differences.titles[name]}
-        hint={words.tickHints[name]}
+        hint={messages.tickHints[name]}
         class="tick"
         value="yes"
         isOn={typed[name] !== ''}
@@ -283,17 +298,17 @@ export function EditorPage({ visit, ...shown }: EditorState & { visit: AdminCont
       action={editorPath(postId)}
       autocomplete="off"
       data-writer={writer}
-      data-fields={[...typedNames, ...dataNames(settings.kinds)].join(' ')}
+      data-fields={[...formFieldNames, ...dataNames(settings.kinds)].join(' ')}
       data-due={post !== undefined && post.revision !== was ? 'yes' : undefined}
     >
       {/* Enter in a field presses the first button: this one does nothing. */}
       {raw('<button type="submit" disabled hidden></button>')}
-      <Hidden was={was} writer={writer} held={held} together={shown.mark ?? ''} />
+      <Hidden was={was} writer={writer} held={held} together={state.mark ?? ''} />
       <Hidden exact={typed.exact} zone={typed.zone} />
-      <WritingBar {...bar} previewPath={ownPreviewPath(postId)} />
+      <EditorToolbar {...bar} previewPath={adminPreviewPath(postId)} />
       <noscript>
         <p class="notice ask">
-          {fillWith(words.withoutScript, {
+          {fillWith(messages.withoutScript, {
             media: (text) => (
               <a href="/admin/media" target="_blank">
                 {text}
@@ -302,19 +317,24 @@ export function EditorPage({ visit, ...shown }: EditorState & { visit: AdminCont
           })}
         </p>
       </noscript>
-      <div id="said">{shown.notices}</div>
-      <div id="others">{shown.others}</div>
-      <div id="unsaved">{shown.unsaved}</div>
-      <Title {...form} />
-      <Text {...form} />
+      <div id="said">{state.notices}</div>
+      <div id="others">{state.others}</div>
+      <div id="unsaved">{state.unsaved}</div>
+      <TitleField {...form} />
+      <BodyField {...form} />
       <section class="about" aria-labelledby="about-title">
-        <h2 id="about-title">{words.about}</h2>
-        <div class="columns">{Object.values(about)}</div>
-        <details open={rare.some((name) => typed[name] !== '' || errors.has(name))}>
-          <summary>{words.rare}</summary>
+        <h2 id="about-title">{messages.about}</h2>
+        <div class="columns">{Object.values(settingsFields)}</div>
+        <details open={advancedFields.some((name) => typed[name] !== '' || errors.has(name))}>
+          <summary>{messages.rare}</summary>
           <div class="columns">
-            {rare.map((name) => (
-              <Area {...fieldOf(name)} label={words[name]} hint={words[`${name}Hint`]} rows={3} />
+            {advancedFields.map((name) => (
+              <TextArea
+                {...fieldProps(name)}
+                label={messages[name]}
+                hint={messages[`${name}Hint`]}
+                rows={3}
+              />
             ))}
           </div>
         </details>
@@ -322,7 +342,7 @@ export function EditorPage({ visit, ...shown }: EditorState & { visit: AdminCont
       </section>
       <p class="writing-end">
         <span id="last-act">
-          <LastAct {...bar} />
+          <BottomAction {...bar} />
         </span>
       </p>
     </form>

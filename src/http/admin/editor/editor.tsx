@@ -28,201 +28,217 @@ import { useAdminWords, counted, useSpeech, reasonWords } from '../../words/spee
 import { fill, fillWith } from '../../words/words.ts'
 import {
   adminPage,
-  isAskedByScript,
+  wantsJson,
   type AdminFormContext,
   type AdminContext,
 } from '../common/admin-page.tsx'
-import { faultsOf } from '../common/field.tsx'
-import { noteSeen, demandWriter, postIdOf, readOwnPost, readOwnOrNew } from '../common/own-post.ts'
-import { demandPost, reaches } from '../common/signed-in.ts'
+import { toFieldErrors } from '../common/field.tsx'
 import {
-  crosspostPath,
-  editorPath,
-  importPath,
-  postsPath,
-  conflictsPath,
-} from '../common/addresses.ts'
+  recordSeenRevision,
+  requireSameUser,
+  getPostId,
+  readEditablePost,
+  readEditableOrNewPost,
+} from '../common/post-access.ts'
+import { requirePostAccess, hasRole } from '../common/signed-in.ts'
+import { crosspostPath, editorPath, importPath, postsPath, conflictsPath } from '../common/paths.ts'
 import { readForSave, recordAccess } from './edit-access.ts'
 import { EditorPage, type EditorState } from './editor-page.tsx'
 import {
-  inputOf,
-  readBasis,
-  readDeed,
-  readMark,
-  readTyped,
+  toPostInput,
+  readBaseRevisions,
+  readSaveAction,
+  readSnapshot,
+  readFormValues,
   statusAfter,
-  typedOf,
+  toFormValues,
 } from './post-form.ts'
-import { Pending } from '../differences/differences.tsx'
-import { Others, readOthers } from './others.tsx'
-import { saveAnswer, openSave, outcomeOf, SaveNotice, sealSave } from './save-notice.tsx'
-import { keepTyped, readVersions } from './typed-kept.ts'
+import { SyncNotice } from '../differences/differences.tsx'
+import { PresenceNotice, readOtherEditors } from './presence.tsx'
+import {
+  buildSaveResponse,
+  openSave,
+  buildSaveOutcome,
+  SaveNotice,
+  sealSave,
+} from './save-notice.tsx'
+import { storeAutosave, readVersions } from './store-autosave.ts'
 import {
   readUnfinished,
-  UnfinishedTexts,
-  newestText,
-  readOlder,
-  readUnsaved,
-  Unsaved,
-  type UnsavedProps,
-} from './unsaved.tsx'
-import { Notice, linkTo } from '../common/parts.tsx'
+  UnfinishedPosts,
+  autosaveToLoad,
+  readArchivedAutosaves,
+  readAutosaves,
+  AutosaveNotice,
+  type AutosaveNoticeProps,
+} from './autosave-notices.tsx'
+import { Notice, linkTo } from '../common/components.tsx'
 
-function page(visit: AdminContext, shown: EditorState, status = 200): Promise<Response> {
-  const { post } = shown
-  const { locale: speech } = visit
-  const words = speech.admin.editor
-  return adminPage(visit, {
-    title: post === undefined ? words.write : fill(words.edit, { title: post.title }),
+function renderEditor(context: AdminContext, state: EditorState, status = 200): Promise<Response> {
+  const { post } = state
+  const { locale } = context
+  const messages = locale.admin.editor
+  return adminPage(context, {
+    title: post === undefined ? messages.write : fill(messages.edit, { title: post.title }),
     status,
     isFullWidth: true,
-    script: visit.web.assets.editorScript.path,
+    script: context.web.assets.editorScript.path,
     scriptMessages: ['uploading', 'writing'],
-    children: <EditorPage {...shown} visit={visit} />,
+    children: <EditorPage {...state} context={context} />,
   })
 }
 
 function Conflicts({ post }: { post: PostView }): Child {
   const { id, conflicts } = post
   if (conflicts.length === 0) return null
-  const speech = useSpeech()
-  const words = useAdminWords().editor
-  const settle = <a href={conflictsPath(id)}>{counted(speech, words.settle, conflicts.length)}</a>
+  const locale = useSpeech()
+  const messages = useAdminWords().editor
+  const settle = (
+    <a href={conflictsPath(id)}>{counted(locale, messages.settle, conflicts.length)}</a>
+  )
   return (
     <div class="notice bad">
-      <p>{fillWith(words.conflicts, { settle })}</p>
+      <p>{fillWith(messages.conflicts, { settle })}</p>
     </div>
   )
 }
 
 /** The welcome notice for the first post of a new blog. */
-function greeting({ web, c, signedIn, locale: speech }: AdminContext): Child {
+function greeting({ web, c, signedIn, locale }: AdminContext): Child {
   if (c.req.query('new') !== 'first') return null
-  const { firstWords, firstWordsImport } = speech.admin.editor
+  const { firstWords, firstWordsImport } = locale.admin.editor
   const site = <strong>{web.frames.known().settings.title}</strong>
-  const phrase = reaches(signedIn.role, 'admin') ? firstWordsImport : firstWords
-  return <Notice>{fillWith(phrase, { site, import: linkTo(importPath) })}</Notice>
+  const message = hasRole(signedIn.role, 'admin') ? firstWordsImport : firstWords
+  return <Notice>{fillWith(message, { site, import: linkTo(importPath) })}</Notice>
 }
 
 /** Shows the outcome of the last save, or else any open conflicts. */
 function postNotices({ web, c }: AdminContext, post: PostView): Child {
   const outcome = openSave(c.req.query('done') ?? '', web.config.secret)
   const saved = outcome && <SaveNotice outcome={outcome} post={post} nowMs={web.clock.nowMs()} />
-  return [saved ?? <Conflicts post={post} />, <Pending post={post} />]
+  return [saved ?? <Conflicts post={post} />, <SyncNotice post={post} />]
 }
 
 /** Selects the autosave for `?draft=`: an id, `older` for the most recently archived one, or `saved` for none. */
-function askedText(
-  asked: string,
+function selectAutosave(
+  requested: string,
   texts: readonly DraftVersion[],
   older: readonly DraftVersion[],
 ): DraftVersion | undefined {
-  return asked === 'older' ? older[0] : [...texts, ...older].find(({ id }) => id === asked)
+  return requested === 'older' ? older[0] : [...texts, ...older].find(({ id }) => id === requested)
 }
 
 /** Lists unfinished posts above a new post, and autosaves above an existing one. */
-async function aboutUnsaved(
-  visit: AdminContext,
-  props: Omit<UnsavedProps, 'postId'>,
+async function autosaveNotice(
+  context: AdminContext,
+  props: Omit<AutosaveNoticeProps, 'postId'>,
 ): Promise<Child> {
-  const isNew = visit.c.req.query('new') !== undefined && props.post === undefined
+  const isNew = context.c.req.query('new') !== undefined && props.post === undefined
   if (isNew && props.versions.length === 0) {
-    return <UnfinishedTexts texts={await readUnfinished(visit)} />
+    return <UnfinishedPosts texts={await readUnfinished(context)} />
   }
-  return <Unsaved {...props} postId={postIdOf(visit)} />
+  return <AutosaveNotice {...props} postId={getPostId(context)} />
 }
 
 /** Copies the fields of the post `?like=`, except those that must be unique to it. Stores nothing. */
-async function copied({ web, c, signedIn }: AdminContext): Promise<PostInput> {
+async function readDuplicatedFields({ web, c, signedIn }: AdminContext): Promise<PostInput> {
   const id = c.req.query('like')
   if (id === undefined) return {}
   const post = existing(await web.blog.posts.read(id))
-  demandPost(signedIn, post)
+  requirePostAccess(signedIn, post)
   return { ...post, slug: '', aliases: [], publishedAt: null, relations: [], pinned: false }
 }
 
-export async function show(visit: AdminContext): Promise<Response> {
-  const { web, c, signedIn } = visit
-  const post = await readOwnOrNew(visit, c.req.query('new') !== undefined)
+export async function show(context: AdminContext): Promise<Response> {
+  const { web, c, signedIn } = context
+  const post = await readEditableOrNewPost(context, c.req.query('new') !== undefined)
   // A crosspost's body is edited on its original site.
   if (post?.carries !== undefined) return c.redirect(crosspostPath(post.id), 303)
-  recordAccess(visit, post)
+  recordAccess(context, post)
   const [versions, older, others] = await Promise.all([
-    readUnsaved(visit, post),
-    readOlder(visit),
-    post === undefined ? undefined : readOthers(visit, post.id),
+    readAutosaves(context, post),
+    readArchivedAutosaves(context),
+    post === undefined ? undefined : readOtherEditors(context, post.id),
   ])
-  const asked = c.req.query('draft')
+  const requested = c.req.query('draft')
   const chosen =
-    asked === undefined ? newestText(versions, post) : askedText(asked, versions, older)
+    requested === undefined
+      ? autosaveToLoad(versions, post)
+      : selectAutosave(requested, versions, older)
 
   const stored = post ?? {
     ...defaultFields,
-    ...(await copied(visit)),
+    ...(await readDuplicatedFields(context)),
     author: signedIn.displayName,
   }
   const hasOlder = older.some((version) => version !== chosen)
-  const response = await page(visit, {
+  const response = await renderEditor(context, {
     post,
-    typed: typedOf(chosen?.fields ?? stored, web.frames.known().settings.timeZone),
+    typed: toFormValues(chosen?.fields ?? stored, web.frames.known().settings.timeZone),
     was: chosen?.basedOn.join('.') ?? post?.revision ?? '',
     held: chosen?.id ?? '',
     mark: chosen?.mark ?? '',
-    others: others === undefined ? null : <Others writers={others} />,
-    unsaved: await aboutUnsaved(visit, { versions, post, chosen, hasOlder }),
-    notices: post === undefined ? greeting(visit) : postNotices(visit, post),
+    others: others === undefined ? null : <PresenceNotice writers={others} />,
+    unsaved: await autosaveNotice(context, { versions, post, chosen, hasOlder }),
+    notices: post === undefined ? greeting(context) : postNotices(context, post),
   })
   // Adds the cookie.
   return c.newResponse(response.body, response)
 }
 
 /** Builds the fields to save, limited to those that this user may change. @throws InvalidInputError */
-async function inputFrom(
+async function buildInput(
   { web, form, signedIn }: AdminFormContext,
   post: PostView | undefined,
 ): Promise<PostInput> {
   const { kinds } = (await web.frames.load()).settings
-  const { author, ...input } = inputOf(readTyped(form), kinds, post)
+  const { author, ...input } = toPostInput(readFormValues(form), kinds, post)
   const { type = '', data: typed } = input
   const data = typed && { data: checkKind(kinds, type, typed, `data.${type}`) }
-  const isChosen = reaches(signedIn.role, 'editor') && author !== undefined
-  const after = statusAfter(readDeed(form), web.clock.nowMs())
+  const isChosen = hasRole(signedIn.role, 'editor') && author !== undefined
+  const after = statusAfter(readSaveAction(form), web.clock.nowMs())
   return { ...input, ...data, ...(isChosen ? { author } : {}), ...after }
 }
 
 /** Creates or updates the post. If the first save is submitted twice, the second updates the same post. */
-async function store(visit: AdminFormContext): Promise<SaveResult> {
-  const { web, form, signedIn } = visit
-  const id = postIdOf(visit)
+async function createOrUpdate(context: AdminFormContext): Promise<SaveResult> {
+  const { web, form, signedIn } = context
+  const id = getPostId(context)
   const by = signedIn.name
-  const was = readBasis(form)
-  const read = was.length === 0 ? undefined : await readForSave(visit)
+  const baseRevisions = readBaseRevisions(form)
+  const read = baseRevisions.length === 0 ? undefined : await readForSave(context)
   if (read?.isAbsent === true) throw new WebError('BLOG_GONE', reason('erased'))
-  const input = await inputFrom(visit, read?.post)
+  const input = await buildInput(context, read?.post)
   if (read === undefined) {
     try {
       return await web.blog.posts.create({ author: signedIn.displayName, ...input }, { by, id })
     } catch (error) {
-      const isThere = error instanceof OperationError && error.code === 'BLOG_KEY_REUSED'
-      if (!isThere) throw error
+      const exists = error instanceof OperationError && error.code === 'BLOG_KEY_REUSED'
+      if (!exists) throw error
       // Check permissions before writing.
-      await readOwnPost(visit)
+      await readEditablePost(context)
     }
   }
-  const together = await writtenTogether(visit, was)
-  const how = { ifMatch: was, mode: 'change', by, isForm: true, ...together } as const
-  return existing(await web.blog.posts.save(id, input, how))
+  const collaboration = await readCollaboration(context, baseRevisions)
+  const options = {
+    ifMatch: baseRevisions,
+    mode: 'change',
+    by,
+    isForm: true,
+    ...collaboration,
+  } as const
+  return existing(await web.blog.posts.save(id, input, options))
 }
 
 const writersMsMax = 1_000
 
 /** Looks up the co-authors of a collaborative save. The save proceeds without them after a timeout or an error. */
-async function writtenTogether(visit: AdminFormContext, was: readonly string[]) {
-  const { web, c, form } = visit
-  const mark = readMark(form)
+async function readCollaboration(context: AdminFormContext, baseRevisions: readonly string[]) {
+  const { web, c, form } = context
+  const mark = readSnapshot(form)
   if (mark === '') return undefined
-  const about = web.blog.together.aboutSave(postIdOf(visit), mark, was)
-  const read = await waitAtMost(web.clock, writersMsMax, about, (error) =>
+  const lookup = web.blog.together.aboutSave(getPostId(context), mark, baseRevisions)
+  const read = await waitAtMost(web.clock, writersMsMax, lookup, (error) =>
     logFailure(web, c, error),
   )
   const { writers, resolves } = read.kind === 'done' ? read.value : { writers: [], resolves: [] }
@@ -231,7 +247,7 @@ async function writtenTogether(visit: AdminFormContext, was: readonly string[]) 
 }
 
 /** Removes the autosaves. If this fails, later requests ignore them because they equal the saved post. */
-async function settleDrafts(
+async function clearAutosaves(
   { web, form, signedIn, c }: AdminFormContext,
   id: string,
 ): Promise<void> {
@@ -243,77 +259,77 @@ async function settleDrafts(
   }
 }
 
-export async function save(visit: AdminFormContext): Promise<Response> {
-  const { web, c, form } = visit
-  const id = postIdOf(visit)
+export async function save(context: AdminFormContext): Promise<Response> {
+  const { web, c, form } = context
+  const id = getPostId(context)
   try {
-    demandWriter(visit)
-    if (form.has('take') || form.has('drop')) return await choose(visit)
-    const saved = await store(visit)
-    noteSeen(visit, saved.post)
-    recordAccess(visit, saved.post)
-    await settleDrafts(visit, id)
-    const deed = readDeed(form)
-    const sent = readTyped(form)
-    if (isAskedByScript(c)) {
-      return c.json(await saveAnswer(visit, saved, sent, deed))
+    requireSameUser(context)
+    if (form.has('take') || form.has('drop')) return await switchVersion(context)
+    const saved = await createOrUpdate(context)
+    recordSeenRevision(context, saved.post)
+    recordAccess(context, saved.post)
+    await clearAutosaves(context, id)
+    const action = readSaveAction(form)
+    const sent = readFormValues(form)
+    if (wantsJson(c)) {
+      return c.json(await buildSaveResponse(context, saved, sent, action))
     }
-    const done = sealSave(await outcomeOf(visit, saved, sent, deed), web.config.secret)
+    const done = sealSave(await buildSaveOutcome(context, saved, sent, action), web.config.secret)
     return c.redirect(`${editorPath(id)}?done=${done}`, 303)
   } catch (error) {
-    if (isAskedByScript(c)) throw error
-    return giveBack(visit, error)
+    if (wantsJson(c)) throw error
+    return showRejectedForm(context, error)
   }
 }
 
 /** Shows the form again with its input and the reason why it was not saved. */
-async function giveBack(visit: AdminFormContext, error: unknown): Promise<Response> {
-  const { form, locale: speech } = visit
-  const words = speech.admin.editor
-  const isOthers = error instanceof WebError && error.code === 'BLOG_OTHER_WRITER'
-  const isRefused = error instanceof InvalidInputError && !(error instanceof ErasedPostError)
-  if (!isOthers && !isRefused) throw error
-  const why = isRefused
-    ? words.refused
-    : fill(words.otherWriter, { why: reasonWords(speech, error) })
-  const shown = {
-    post: readBasis(form).length === 0 ? undefined : (await readForSave(visit)).post,
-    typed: readTyped(form),
+async function showRejectedForm(context: AdminFormContext, error: unknown): Promise<Response> {
+  const { form, locale } = context
+  const messages = locale.admin.editor
+  const isOtherUser = error instanceof WebError && error.code === 'BLOG_OTHER_WRITER'
+  const isRejected = error instanceof InvalidInputError && !(error instanceof ErasedPostError)
+  if (!isOtherUser && !isRejected) throw error
+  const why = isRejected
+    ? messages.refused
+    : fill(messages.otherWriter, { why: reasonWords(locale, error) })
+  const state = {
+    post: readBaseRevisions(form).length === 0 ? undefined : (await readForSave(context)).post,
+    typed: readFormValues(form),
     was: form.get('was') ?? '',
     held: form.get('held') ?? '',
-    mark: readMark(form),
-    errors: isRefused ? faultsOf(error, speech) : new Map<string, string>(),
+    mark: readSnapshot(form),
+    errors: isRejected ? toFieldErrors(error, locale) : new Map<string, string>(),
     notices: <Notice isBad>{why}</Notice>,
   }
-  return page(visit, shown, isRefused ? 422 : 409)
+  return renderEditor(context, state, isRejected ? 422 : 409)
 }
 
 /** Loads another version into the form, or archives an autosave. The form's current content stays in the history. */
-async function choose(visit: AdminFormContext): Promise<Response> {
-  const { web, c, form, signedIn } = visit
-  const id = postIdOf(visit)
-  const post = readBasis(form).length === 0 ? undefined : await readOwnPost(visit)
-  const versions = await readUnsaved(visit, post)
-  const typed = await keepTyped(visit, post, versions)
-  const taken = form.get('take')
+async function switchVersion(context: AdminFormContext): Promise<Response> {
+  const { web, c, form, signedIn } = context
+  const id = getPostId(context)
+  const post = readBaseRevisions(form).length === 0 ? undefined : await readEditablePost(context)
+  const versions = await readAutosaves(context, post)
+  const typed = await storeAutosave(context, post, versions)
+  const selected = form.get('take')
   const dropped = form.get('drop')
   // A post that was never saved has no saved version to revert to.
-  const isAll = taken === 'saved' || (post === undefined && dropped !== null)
-  const away = [
+  const isAll = selected === 'saved' || (post === undefined && dropped !== null)
+  const toArchive = [
     ...(isAll ? versions.map((version) => version.id) : []),
-    ...(typed !== undefined && (isAll || taken !== null) ? [typed] : []),
+    ...(typed !== undefined && (isAll || selected !== null) ? [typed] : []),
     ...(dropped === null ? [] : [dropped]),
-  ].filter((version) => version !== taken)
-  await web.blog.drafts.putAside(id, signedIn.name, away)
+  ].filter((version) => version !== selected)
+  await web.blog.drafts.putAside(id, signedIn.name, toArchive)
   const next =
-    post === undefined && taken === null
+    post === undefined && selected === null
       ? `${postsPath}?thrown=${id}`
-      : editorPath(id) + (taken === null ? '' : `?draft=${encodeURIComponent(taken)}`)
-  return isAskedByScript(c) ? c.json({ next }) : c.redirect(next, 303)
+      : editorPath(id) + (selected === null ? '' : `?draft=${encodeURIComponent(selected)}`)
+  return wantsJson(c) ? c.json({ next }) : c.redirect(next, 303)
 }
 
-export function begin({ web, c }: AdminContext): Promise<Response> {
+export function newPost({ web, c }: AdminContext): Promise<Response> {
   const { first, like = '' } = c.req.query()
-  const asked = (first === undefined ? 'new' : 'new=first') + (isId(like) ? `&like=${like}` : '')
-  return Promise.resolve(c.redirect(`${editorPath(web.blog.posts.freshId())}?${asked}`, 303))
+  const query = (first === undefined ? 'new' : 'new=first') + (isId(like) ? `&like=${like}` : '')
+  return Promise.resolve(c.redirect(`${editorPath(web.blog.posts.freshId())}?${query}`, 303))
 }

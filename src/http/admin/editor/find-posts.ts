@@ -20,16 +20,16 @@ import type {
 import type { Web } from '../../context/app-context.ts'
 import { WebError } from '../../request/problem.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
-import { mayWrite, reaches } from '../common/signed-in.ts'
-import { shelfOf } from './post-form.ts'
+import { mayWrite, hasRole } from '../common/signed-in.ts'
+import { getDisplayStatus } from './post-form.ts'
 import type { PostKind } from '../../../../buckets/posts/schema.ts'
 import { tagKey } from '../../../../buckets/names.ts'
-import { postsPath, withQuery } from '../common/addresses.ts'
+import { postsPath, withQuery } from '../common/paths.ts'
 
 const limit = limits.adminPagePosts
 
 /** Unlisted posts are in neither the search index nor the listings, so they need a separate query. */
-function shelvesOf({ shelf, find, tag, month }: ListView): readonly PostStatusFilter[] {
+function statusesToQuery({ shelf, find, tag, month }: ListView): readonly PostStatusFilter[] {
   const isIndexed = find !== '' || tag !== undefined || month !== undefined
   const published: readonly PostStatusFilter[] = isIndexed
     ? ['unlisted', 'published']
@@ -39,11 +39,14 @@ function shelvesOf({ shelf, find, tag, month }: ListView): readonly PostStatusFi
 }
 
 /** The account whose posts the list is restricted to, or undefined for all posts. */
-export function ownerOf({ signedIn }: AdminContext, { isOwn }: ListView): string | undefined {
-  return reaches(signedIn.role, 'editor') && !isOwn ? undefined : signedIn.name
+export function getOwnerFilter(
+  { signedIn }: AdminContext,
+  { isOwn }: ListView,
+): string | undefined {
+  return hasRole(signedIn.role, 'editor') && !isOwn ? undefined : signedIn.name
 }
 
-const entryOf = (post: PostView): AdminPostEntry => ({
+const toListEntry = (post: PostView): AdminPostEntry => ({
   ...post,
   savedBy: '',
   conflicts: post.conflicts.length,
@@ -60,7 +63,7 @@ async function fromSearch({ search }: Web, { find, cursor = '0' }: ListView) {
   if (found === undefined || found.isLoose || found.total === 0) return undefined
   if (offset === 0 && !found.state.isWhole) return undefined
   const isMore = offset + limit < Math.min(found.total, limits.searchResultsMax)
-  const posts = found.results.map(({ post }) => entryOf(post))
+  const posts = found.results.map(({ post }) => toListEntry(post))
   return { posts, next: isMore ? String(offset + limit) : null, searched: posts.length, unread: [] }
 }
 
@@ -70,7 +73,7 @@ async function fromListing({ blog }: Web, name: ListingName, cursor: string | un
     blog.posts.read(id).catch(ignoreStoreError),
   )
   return {
-    posts: read.flatMap((post) => (post === undefined ? [] : [entryOf(post)])),
+    posts: read.flatMap((post) => (post === undefined ? [] : [toListEntry(post)])),
     next,
     searched: entries.length,
     unread: entries.flatMap(({ id }, at) => (read[at] === undefined ? [id] : [])),
@@ -78,41 +81,41 @@ async function fromListing({ blog }: Web, name: ListingName, cursor: string | un
 }
 
 /** Reads one page for one status, before the full filter is applied. */
-async function candidates(
-  visit: AdminContext,
+async function readCandidates(
+  context: AdminContext,
   view: ListView,
-  shelf: PostStatusFilter,
+  status: PostStatusFilter,
 ): Promise<AdminPostPage> {
-  const { web } = visit
+  const { web } = context
   const { find, kind, tag, month, cursor } = view
-  if (shelf === 'published' && find !== '') {
+  if (status === 'published' && find !== '') {
     const found = await fromSearch(web, view)
     if (found !== undefined) return found
-  } else if (shelf === 'published' && kind !== 'page') {
+  } else if (status === 'published' && kind !== 'page') {
     const { timeZone } = web.frames.known().settings
     if (tag !== undefined) return fromListing(web, { kind: 'tag', tag }, cursor)
     if (month !== undefined) return fromListing(web, { kind: 'month', month, timeZone }, cursor)
   }
-  const by = ownerOf(visit, view) ?? view.author
-  return web.blog.desk.page({ shelf, limit, kind, find, by, cursor })
+  const by = getOwnerFilter(context, view) ?? view.author
+  return web.blog.desk.page({ shelf: status, limit, kind, find, by, cursor })
 }
 
-function isWanted(
-  visit: AdminContext,
+function matchesFilter(
+  context: AdminContext,
   view: ListView,
-  shelf: PostStatusFilter,
+  statusFilter: PostStatusFilter,
   post: AdminPostEntry,
 ): boolean {
-  const { web, signedIn } = visit
+  const { web, signedIn } = context
   const { kind = post.kind, tag, month, author } = view
   const { timeZone } = web.frames.known().settings
   const day = new Date(wallMs(Date.parse(post.publishedAt ?? post.savedAt), timeZone)).toISOString()
-  const own = shelfOf(post, web.clock.nowMs())
-  const isApart =
-    own === 'published' && post.unlisted === true && shelvesOf(view).includes('unlisted')
+  const status = getDisplayStatus(post, web.clock.nowMs())
+  const isQueriedAsUnlisted =
+    status === 'published' && post.unlisted === true && statusesToQuery(view).includes('unlisted')
   const writers = [post.author.toLowerCase(), post.startedBy]
   return (
-    (shelf === 'conflict' || (isApart ? 'unlisted' : own) === shelf) &&
+    (statusFilter === 'conflict' || (isQueriedAsUnlisted ? 'unlisted' : status) === statusFilter) &&
     post.kind === kind &&
     (tag === undefined || post.tags.includes(tag)) &&
     (month === undefined || day.startsWith(month)) &&
@@ -122,12 +125,12 @@ function isWanted(
 }
 
 /** If the list spans several statuses, the cursor starts with the status at which to resume. */
-function shelvesLeft(view: ListView): {
+function parseCursor(view: ListView): {
   left: readonly PostStatusFilter[]
   at: string | undefined
 } {
   const { cursor } = view
-  const all = shelvesOf(view)
+  const all = statusesToQuery(view)
   if (all.length === 1) return { left: all, at: cursor }
   const [first = all[0], ...rest] = cursor?.split(':') ?? []
   const from = all.findIndex((each) => each === first)
@@ -136,16 +139,17 @@ function shelvesLeft(view: ListView): {
 }
 
 /** Returns fewer than twice `adminPagePosts` posts, title matches first. A slow search returns partial results. */
-export async function findPosts(visit: AdminContext, view: ListView): Promise<AdminPostPage> {
-  const { clock } = visit.web
+export async function findPosts(context: AdminContext, view: ListView): Promise<AdminPostPage> {
+  const { clock } = context.web
   const untilMs = clock.monotonicMs() + limits.queueSearchMs
   const posts = new Map<string, AdminPostEntry>()
   const unread: string[] = []
   let searched = 0
-  let { left, at } = shelvesLeft(view)
-  for (let [shelf] = left; shelf !== undefined; [shelf] = left) {
-    const page = await candidates(visit, { ...view, cursor: at }, shelf)
-    for (const post of page.posts) if (isWanted(visit, view, shelf, post)) posts.set(post.id, post)
+  let { left, at } = parseCursor(view)
+  for (let [status] = left; status !== undefined; [status] = left) {
+    const page = await readCandidates(context, { ...view, cursor: at }, status)
+    for (const post of page.posts)
+      if (matchesFilter(context, view, status, post)) posts.set(post.id, post)
     unread.push(...page.unread)
     searched += page.searched
     at = page.next ?? undefined
@@ -153,19 +157,21 @@ export async function findPosts(visit: AdminContext, view: ListView): Promise<Ad
     const isLong = searched >= limits.queueSearchedMax || clock.monotonicMs() >= untilMs
     if (posts.size >= limit || (isLong && at !== undefined)) break
   }
-  const words = parseSearchTerms(view.find)
-  const rank = ({ title }: AdminPostEntry): number => (containsAll([title], words) ? 0 : 1)
-  const [shelf] = left
+  const terms = parseSearchTerms(view.find)
+  const rank = ({ title }: AdminPostEntry): number => (containsAll([title], terms) ? 0 : 1)
+  const [status] = left
   const next =
-    shelf !== undefined && shelvesOf(view).length > 1 ? `${shelf}:${at ?? ''}` : (at ?? null)
+    status !== undefined && statusesToQuery(view).length > 1
+      ? `${status}:${at ?? ''}`
+      : (at ?? null)
   return { posts: [...posts.values()].sort((a, b) => rank(a) - rank(b)), next, searched, unread }
 }
 
-export const shelves = ['draft', 'scheduled', 'published', 'deleted', 'conflict'] as const
+export const statusFilters = ['draft', 'scheduled', 'published', 'deleted', 'conflict'] as const
 
 export interface ListView {
   /** `all`: drafts, then scheduled posts, then published ones. */
-  readonly shelf: (typeof shelves)[number] | 'all'
+  readonly shelf: (typeof statusFilters)[number] | 'all'
   readonly find: string
   readonly kind: PostKind | undefined
   /** The key of the tag. */
@@ -181,10 +187,13 @@ export interface ListView {
 
 /** @param get - reads a query parameter. */
 export function readListView(get: (name: string) => string | undefined): ListView {
-  const asked = get('shelf') ?? 'all'
-  const shelf = [...shelves, 'all' as const].find((each) => each === asked)
+  const requested = get('shelf') ?? 'all'
+  const shelf = [...statusFilters, 'all' as const].find((each) => each === requested)
   if (shelf === undefined) {
-    throw new WebError('BLOG_BAD_PARAMETER', `shelf must be all or one of ${shelves.join(', ')}.`)
+    throw new WebError(
+      'BLOG_BAD_PARAMETER',
+      `shelf must be all or one of ${statusFilters.join(', ')}.`,
+    )
   }
   const text = (name: string): string => (get(name) ?? '').trim().slice(0, limits.queueFindCharsMax)
   const kind = get('kind')
@@ -201,11 +210,11 @@ export function readListView(get: (name: string) => string | undefined): ListVie
 }
 
 /** Whether any filter other than the search terms is set. */
-export const isNarrowed = ({ kind, tag, author, month, isOwn }: ListView): boolean =>
+export const hasFilters = ({ kind, tag, author, month, isOwn }: ListView): boolean =>
   isOwn || [kind, tag, author, month].some((each) => each !== undefined)
 
 /** @param done - the signed outcome of the preceding action. */
 export function listPath({ find, isOwn, ...view }: ListView, done?: string): string {
-  const asked = { ...view, find: find || undefined, own: isOwn ? '1' : undefined, done }
-  return withQuery(postsPath, asked)
+  const requested = { ...view, find: find || undefined, own: isOwn ? '1' : undefined, done }
+  return withQuery(postsPath, requested)
 }

@@ -12,12 +12,12 @@ import { pageSlug } from '../../page-data/layout-data.ts'
 import type { Web } from '../../context/app-context.ts'
 import { renderToText } from '../../pages/layout.tsx'
 import { useAdminWords } from '../../words/speech.ts'
-import { editorPath } from '../common/addresses.ts'
-import { isAskedByScript, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
-import { demandOwnPost } from '../common/own-post.ts'
-import { reaches } from '../common/signed-in.ts'
-import { keepTyped } from './typed-kept.ts'
-import { readUnsaved } from './unsaved.tsx'
+import { editorPath } from '../common/paths.ts'
+import { wantsJson, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
+import { requireEditablePost } from '../common/post-access.ts'
+import { hasRole } from '../common/signed-in.ts'
+import { storeAutosave } from './store-autosave.ts'
+import { readAutosaves } from './autosave-notices.tsx'
 import { Button } from '../common/field.tsx'
 
 /** @returns undefined if the user may not change the menu, or the post is not a page. */
@@ -25,7 +25,7 @@ export function isInMenu(
   { web, signedIn }: Pick<AdminContext, 'web' | 'signedIn'>,
   post: PostView | undefined,
 ): boolean | undefined {
-  if (post?.kind !== 'page' || !reaches(signedIn.role, 'admin')) return undefined
+  if (post?.kind !== 'page' || !hasRole(signedIn.role, 'admin')) return undefined
   const { menu, settings } = web.frames.known()
   const path = postPath(post)
   if ([...menu, ...settings.menu].some(({ url }) => url === path)) return true
@@ -49,29 +49,29 @@ export function MenuSwitch({ postId, isOn }: { postId: string; isOn: boolean }):
 }
 
 /** Whether the URL is a current or former URL of the post. */
-async function leadsTo({ blog }: Web, post: PostView, url: string): Promise<boolean> {
+async function isUrlOfPost({ blog }: Web, post: PostView, url: string): Promise<boolean> {
   const slug = pageSlug(url)
   return slug !== undefined && (await blog.posts.holder({ slug })) === post.id
 }
 
-export async function change(visit: AdminFormContext): Promise<Response> {
-  const { web, c, form, signedIn } = visit
-  const post = await demandOwnPost(visit)
+export async function change(context: AdminFormContext): Promise<Response> {
+  const { web, c, form, signedIn } = context
+  const post = await requireEditablePost(context)
   const { menu } = await web.blog.settings()
-  const isOwn = await Promise.all(menu.map(({ url }) => leadsTo(web, post, url)))
-  const others = menu.filter((_link, at) => isOwn[at] !== true)
+  const linksToPost = await Promise.all(menu.map(({ url }) => isUrlOfPost(web, post, url)))
+  const others = menu.filter((_link, at) => linksToPost[at] !== true)
   const isOn = form.get('menu') === 'shown'
-  if (isOn !== isOwn.includes(true)) {
-    const own = isOn ? [{ name: post.title, url: postPath(post) }] : []
-    await web.blog.changeSettings({ menu: [...others, ...own] }, signedIn.name)
+  if (isOn !== linksToPost.includes(true)) {
+    const added = isOn ? [{ name: post.title, url: postPath(post) }] : []
+    await web.blog.changeSettings({ menu: [...others, ...added] }, signedIn.name)
     await web.frames.load()
   }
-  if (isAskedByScript(c)) {
+  if (wantsJson(c)) {
     return c.json({
-      button: renderToText(<MenuSwitch postId={post.id} isOn={isOn} />, visit.locale),
+      button: renderToText(<MenuSwitch postId={post.id} isOn={isOn} />, context.locale),
     })
   }
   // Without JavaScript the whole editor form is submitted, so autosave its content.
-  await keepTyped(visit, post, await readUnsaved(visit, post))
+  await storeAutosave(context, post, await readAutosaves(context, post))
   return c.redirect(editorPath(post.id), 303)
 }

@@ -14,15 +14,15 @@ export async function convert({ web, c, form }: AdminFormContext): Promise<Respo
   return c.json(markdown === '' ? {} : { markdown })
 }
 
-export function copyPicture({ web, c, form, signedIn }: AdminFormContext): Promise<Response> {
-  const address = form.get('address') ?? ''
+export function copyImage({ web, c, form, signedIn }: AdminFormContext): Promise<Response> {
+  const url = form.get('address') ?? ''
   return web.uploads.hold(limits.mediaBytesMax, async () => {
-    const bytes = await web.downloads?.get(address, limits.mediaBytesMax)
+    const bytes = await web.downloads?.get(url, limits.mediaBytesMax)
     if (!(bytes instanceof Uint8Array)) {
       throw new WebError('BLOG_NOT_MEDIA', bytes?.reason ?? 'this server downloads no files')
     }
-    const sent = { name: fileNameFromUrl(address) ?? 'picture', bytes }
-    const { file } = await takeFile(web.blog.media, sent, signedIn.name)
+    const upload = { name: fileNameFromUrl(url) ?? 'picture', bytes }
+    const { file } = await takeFile(web.blog.media, upload, signedIn.name)
     return c.json(fileShape(file))
   })
 }

@@ -31,9 +31,9 @@ import { limits } from '../../../kernel/limits.ts'
 import { trimmedParts } from '../../../kernel/text.ts'
 
 /** The maximum length of a collaboration snapshot in a form. */
-const sharedMarkCharsMax = 48_000
+const snapshotCharsMax = 48_000
 
-const ownNames = [
+const basicNames = [
   'title',
   'body',
   'tags',
@@ -57,53 +57,69 @@ const ownNames = [
  * Flags are checkboxes with the value `yes` or empty. Comments are the exception, because site settings also close
  * them.
  */
-export type TickName = Exclude<FlagName, 'commentsClosed'>
-const tickNames = flagNames.filter((name) => name !== 'commentsClosed')
+export type CheckboxName = Exclude<FlagName, 'commentsClosed'>
+const checkboxNames = flagNames.filter((name) => name !== 'commentsClosed')
 
-export function eachTick<T>(make: (name: TickName) => T): Record<TickName, T> {
-  return Object.fromEntries(tickNames.map((name) => [name, make(name)])) as Record<TickName, T>
+export function mapCheckboxes<T>(make: (name: CheckboxName) => T): Record<CheckboxName, T> {
+  return Object.fromEntries(checkboxNames.map((name) => [name, make(name)])) as Record<
+    CheckboxName,
+    T
+  >
 }
 
 /** Fields that every form has. */
-export type TypedName = TextFieldName | TickName | (typeof ownNames)[number]
-export const typedNames: readonly TypedName[] = [...ownNames, ...textFieldNames, ...tickNames]
+export type FormFieldName = TextFieldName | CheckboxName | (typeof basicNames)[number]
+export const formFieldNames: readonly FormFieldName[] = [
+  ...basicNames,
+  ...textFieldNames,
+  ...checkboxNames,
+]
 
 /** The name of a custom field, such as `data.recipe.cookTime`. Empty fields are omitted. */
 type DataName = `data.${string}`
 
-export type Typed = Readonly<Record<TypedName, string>> & { readonly [name: DataName]: string }
+export type PostFormValues = Readonly<Record<FormFieldName, string>> & {
+  readonly [name: DataName]: string
+}
 
 export const dataName = (kind: string, field: string): DataName => `data.${kind}.${field}`
 
 /** The union of the forms' field names. */
-export function namesIn(...forms: readonly Typed[]): readonly (keyof Typed)[] {
-  return [...new Set([...typedNames, ...forms.flatMap(Object.keys)])] as (keyof Typed)[]
+export function collectFieldNames(
+  ...forms: readonly PostFormValues[]
+): readonly (keyof PostFormValues)[] {
+  return [
+    ...new Set([...formFieldNames, ...forms.flatMap(Object.keys)]),
+  ] as (keyof PostFormValues)[]
 }
 
-type Written = Omit<PostFields, 'status'>
+type FormPost = Omit<PostFields, 'status'>
 
 /** @param zone - the time zone in which dates are displayed. */
-export function typedOf(post: Written, zone: string = 'UTC'): Typed {
+export function toFormValues(post: FormPost, zone: string = 'UTC'): PostFormValues {
   return {
     title: post.title,
     body: post.body,
     ...pickTextFields(post),
-    tags: tagsWritten(tagDisplayNames(post)),
+    tags: formatTagList(tagDisplayNames(post)),
     slug: post.slug,
     kind: post.type ?? post.kind,
     author: post.author,
     aliases: post.aliases.map((path) => `/${path}`).join('\n'),
     relations: (post.relations ?? []).map(formatRelation).join('\n'),
     comments: post.commentsClosed === true ? 'closed' : '',
-    ...eachTick((name) => (post[name] === true ? 'yes' : '')),
-    at: minuteOf(post.publishedAt, zone),
+    ...mapCheckboxes((name) => (post[name] === true ? 'yes' : '')),
+    at: toLocalMinute(post.publishedAt, zone),
     exact: post.publishedAt ?? '',
     zone,
-    ...dataTexts(post, zone),
+    ...formatCustomFields(post, zone),
   }
 }
 
-function dataTexts({ type = '', data = {} }: Written, zone: string): Record<DataName, string> {
+function formatCustomFields(
+  { type = '', data = {} }: FormPost,
+  zone: string,
+): Record<DataName, string> {
   const texts = Object.entries(data).map(([field, value]) => [
     dataName(type, field),
     formatFieldValue(value, zone),
@@ -111,20 +127,20 @@ function dataTexts({ type = '', data = {} }: Written, zone: string): Record<Data
   return Object.fromEntries(texts) as Record<DataName, string>
 }
 
-export const emptyTyped: Typed = typedOf(defaultFields)
+export const emptyFormValues: PostFormValues = toFormValues(defaultFields)
 
-function minuteOf(time: string | null, zone: string): string {
+function toLocalMinute(time: string | null, zone: string): string {
   const ms = Date.parse(time ?? '')
   return Number.isNaN(ms) ? '' : new Date(wallMs(ms, zone)).toISOString().slice(0, 16)
 }
 
 /** The form's date in ISO 8601 UTC, or null if it is empty. An invalid date is passed on for the store to reject. */
-export function momentTyped({ at, zone }: Pick<Typed, 'at' | 'zone'>): string | null {
+export function parseFormDate({ at, zone }: Pick<PostFormValues, 'at' | 'zone'>): string | null {
   return at === '' ? null : (localTimeToUtc(zone, at) ?? `${at}Z`)
 }
 
-export function readTyped(form: URLSearchParams): Typed {
-  for (const name of typedNames) {
+export function readFormValues(form: URLSearchParams): PostFormValues {
+  for (const name of formFieldNames) {
     // Values that are only somewhat too long are shown again with an error.
     const charsMax = name === 'body' ? limits.importTextCharsMax : 4 * limits.formBytesMax
     if ((form.get(name) ?? '').length > charsMax) {
@@ -134,13 +150,13 @@ export function readTyped(form: URLSearchParams): Typed {
       )
     }
   }
-  const read = typedNames.map((name) => [name, normaliseText(form.get(name) ?? '')] as const)
+  const read = formFieldNames.map((name) => [name, normaliseText(form.get(name) ?? '')] as const)
   const data = [...form].filter(([name, text]) => name.startsWith('data.') && text.trim() !== '')
-  const typed = {
+  const values = {
     ...Object.fromEntries(data.map(([name, text]) => [name, normaliseText(text)])),
-    ...(Object.fromEntries(read) as Record<TypedName, string>),
+    ...(Object.fromEntries(read) as Record<FormFieldName, string>),
   }
-  return { ...typed, zone: zoneName(typed.zone) ?? 'UTC' }
+  return { ...values, zone: zoneName(values.zone) ?? 'UTC' }
 }
 
 /** Quotes a tag name that contains a Latin, Arabic or CJK comma. */
@@ -148,12 +164,12 @@ function withQuotes(name: string): string {
   return /^"|[,،、，]/.test(name) ? `"${name.replaceAll('"', '""')}"` : name
 }
 
-export function tagsWritten(names: readonly string[]): string {
+export function formatTagList(names: readonly string[]): string {
   return names.map(withQuotes).join(', ')
 }
 
 /** Splits tag names at Latin, Arabic and CJK commas. Names may be quoted. */
-export function tagsTyped(text: string): readonly string[] {
+export function parseTagList(text: string): readonly string[] {
   const names = text.matchAll(/[ \t]*(?:"((?:[^"\n]|"")+)"[ \t]*(?=[,،、，\n]|$)|([^,،、，\n]+))/g)
   return [...names].flatMap(([, quoted, plain = '']) => {
     const name = (quoted?.replaceAll('""', '"') ?? plain).trim()
@@ -162,19 +178,19 @@ export function tagsTyped(text: string): readonly string[] {
 }
 
 /** Reads the selected content type and its custom fields. */
-function kindOf(
-  typed: Typed,
+function readContentType(
+  values: PostFormValues,
   kinds: readonly ContentType[],
   before: Pick<PostFields, 'type' | 'data'>,
 ): Pick<PostInput, 'kind' | 'type' | 'data'> {
-  if (typed.kind === 'page' || typed.kind === 'post')
-    return { kind: typed.kind, type: '', data: {} }
-  const kind = kinds.find(({ name }) => name === typed.kind)
+  if (values.kind === 'page' || values.kind === 'post')
+    return { kind: values.kind, type: '', data: {} }
+  const kind = kinds.find(({ name }) => name === values.kind)
   // The content type was removed, so the form has no inputs for it. Leave the post's data unchanged.
-  if (kind === undefined) return { kind: 'post', type: typed.kind }
+  if (kind === undefined) return { kind: 'post', type: values.kind }
   const { properties } = kind.schema
-  const data = Object.entries(properties).flatMap(([field, about]) => {
-    const value = parseFieldValue(about, typed[dataName(kind.name, field)] ?? '', typed.zone)
+  const data = Object.entries(properties).flatMap(([field, schema]) => {
+    const value = parseFieldValue(schema, values[dataName(kind.name, field)] ?? '', values.zone)
     return value === undefined ? [] : [[field, value] as const]
   })
   // Preserve the values of fields that were removed from the content type.
@@ -193,50 +209,50 @@ type Composed = 'status' | 'publishedAt' | 'kind' | 'type' | 'data'
  * @param kinds - the blog's content types.
  * @param before - the stored post, unless it is new.
  */
-export function inputOf(
-  typed: Typed,
+export function toPostInput(
+  values: PostFormValues,
   kinds: readonly ContentType[],
   before: Pick<PostFields, 'type' | 'data'> = {},
 ): PostInput {
-  const { title, body, slug, author } = typed
-  const tags = tagsTyped(typed.tags)
+  const { title, body, slug, author } = values
+  const tags = parseTagList(values.tags)
   const fields: Required<Omit<EditableFields, Composed>> = {
     title,
     body,
-    ...mapTextFields((name) => typed[name]),
+    ...mapTextFields((name) => values[name]),
     slug,
     author,
     tags,
     // Send all names, so that respelling a tag to equal its key also takes effect.
     tagNames: tags,
-    aliases: trimmedParts(typed.aliases, /\n/),
-    relations: trimmedParts(typed.relations, /\n/).map(parseRelation),
-    commentsClosed: typed.comments === 'closed',
-    ...eachTick((name) => typed[name] !== ''),
+    aliases: trimmedParts(values.aliases, /\n/),
+    relations: trimmedParts(values.relations, /\n/).map(parseRelation),
+    commentsClosed: values.comments === 'closed',
+    ...mapCheckboxes((name) => values[name] !== ''),
   }
-  return { ...fields, ...kindOf(typed, kinds, before), ...publicationOf(typed) }
+  return { ...fields, ...readContentType(values, kinds, before), ...readChangedDate(values) }
 }
 
 /** Omits an unchanged date, so that the store can set it on first publication. */
-function publicationOf(typed: Typed): Pick<PostInput, 'publishedAt'> {
-  if (typed.at === minuteOf(typed.exact, typed.zone)) return {}
-  return { publishedAt: momentTyped(typed) }
+function readChangedDate(values: PostFormValues): Pick<PostInput, 'publishedAt'> {
+  if (values.at === toLocalMinute(values.exact, values.zone)) return {}
+  return { publishedAt: parseFormDate(values) }
 }
 
 /** The actions of the form's submit buttons. */
-export const deeds = ['keep', 'publish', 'draft', 'delete', 'withdraw', 'restore'] as const
-export type Deed = (typeof deeds)[number]
+export const saveActions = ['keep', 'publish', 'draft', 'delete', 'withdraw', 'restore'] as const
+export type SaveAction = (typeof saveActions)[number]
 
 /** @throws WebError BLOG_BAD_PARAMETER */
-export function readDeed(form: URLSearchParams): Deed {
-  const asked = form.get('do') ?? 'keep'
-  const deed = deeds.find((each) => each === asked)
-  if (deed === undefined)
-    throw new WebError('BLOG_BAD_PARAMETER', `do must be one of ${deeds.join()}.`)
-  return deed
+export function readSaveAction(form: URLSearchParams): SaveAction {
+  const requested = form.get('do') ?? 'keep'
+  const action = saveActions.find((each) => each === requested)
+  if (action === undefined)
+    throw new WebError('BLOG_BAD_PARAMETER', `do must be one of ${saveActions.join()}.`)
+  return action
 }
 
-const statuses: Readonly<Record<Exclude<Deed, 'withdraw'>, Pick<PostInput, 'status'>>> = {
+const statuses: Readonly<Record<Exclude<SaveAction, 'withdraw'>, Pick<PostInput, 'status'>>> = {
   keep: {},
   publish: { status: 'published' },
   draft: { status: 'draft' },
@@ -244,8 +260,11 @@ const statuses: Readonly<Record<Exclude<Deed, 'withdraw'>, Pick<PostInput, 'stat
   restore: { status: 'draft' },
 }
 
-export function statusAfter(deed: Deed, nowMs: number): Pick<PostInput, 'status' | 'withdrawn'> {
-  if (deed !== 'withdraw') return statuses[deed]
+export function statusAfter(
+  action: SaveAction,
+  nowMs: number,
+): Pick<PostInput, 'status' | 'withdrawn'> {
+  if (action !== 'withdraw') return statuses[action]
   return { status: 'deleted', withdrawn: new Date(nowMs).toISOString() }
 }
 
@@ -253,20 +272,20 @@ export function statusAfter(deed: Deed, nowMs: number): Pick<PostInput, 'status'
  * Reads the collaboration state that the body is based on, as `<document id>.<snapshot>`, or an empty string. An
  * oversized snapshot is dropped, leaving only the document id.
  */
-export function readMark(form: URLSearchParams): string {
+export function readSnapshot(form: URLSearchParams): string {
   const [mark = '', text = ''] = /^([0-9a-f]{64}\.)[\w+/=]*$/.exec(form.get('together') ?? '') ?? []
-  return mark.length > sharedMarkCharsMax ? text : mark
+  return mark.length > snapshotCharsMax ? text : mark
 }
 
 /** Reads the revisions that the form is based on. A new post has none. */
-export function readBasis(form: URLSearchParams): readonly string[] {
+export function readBaseRevisions(form: URLSearchParams): readonly string[] {
   return (form.get('was') ?? '').split('.').filter((id) => id !== '')
 }
 
 /** The status shown to users. A scheduled post is a published one with a future date. */
-export type Shelf = 'new' | 'draft' | 'scheduled' | 'published' | 'deleted'
+export type DisplayStatus = 'new' | 'draft' | 'scheduled' | 'published' | 'deleted'
 
-export function shelfOf(post: Publication | undefined, nowMs: number): Shelf {
+export function getDisplayStatus(post: Publication | undefined, nowMs: number): DisplayStatus {
   if (post === undefined) return 'new'
   if (post.status !== 'published') return post.status
   return isPublic(post, nowMs) ? 'published' : 'scheduled'

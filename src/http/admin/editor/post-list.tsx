@@ -16,78 +16,78 @@ import type {
 import { useDates, useAdminWords, counted, useSpeech } from '../../words/speech.ts'
 import { postPath } from '../../urls/links.ts'
 import { fill, fillWith } from '../../words/words.ts'
-import { editorPath, newPostPath, ownPreviewPath, postsPath } from '../common/addresses.ts'
+import { editorPath, newPostPath, adminPreviewPath, postsPath } from '../common/paths.ts'
 import { showActionResult } from '../common/action-result.tsx'
-import { adminPage, ownLanguage, type AdminContext } from '../common/admin-page.tsx'
+import { adminPage, contentLanguage, type AdminContext } from '../common/admin-page.tsx'
 import { Field, Select } from '../common/field.tsx'
 import {
-  Pages,
+  Pagination,
   Tabs,
   Notice,
   SavedAt,
-  atLeast,
+  formatCount,
   countAll,
-  glance,
-  listsWithin,
+  shortListMax,
+  selectVisibleLists,
   linkTo,
   NoticeLine,
-  Unread,
-} from '../common/parts.tsx'
-import { type Names, namesOf } from '../common/names.ts'
-import { reaches } from '../common/signed-in.ts'
+  UnreadableNotice,
+} from '../common/components.tsx'
+import { type DisplayNames, loadDisplayNames } from '../common/display-names.ts'
+import { hasRole } from '../common/signed-in.ts'
 import {
   findPosts,
-  ownerOf,
-  isNarrowed,
+  getOwnerFilter,
+  hasFilters,
   listPath,
   type ListView,
   readListView,
-  shelves,
+  statusFilters,
 } from './find-posts.ts'
 import { KnownTags } from './editor-page.tsx'
-import { Done, ManyBar, RenameTag } from './many-posts.tsx'
-import { eachTick, shelfOf } from './post-form.ts'
-import { draftName } from './unsaved.tsx'
+import { BulkActionNotice, BulkActionBar, RenameTag } from './bulk-actions.tsx'
+import { mapCheckboxes, getDisplayStatus } from './post-form.ts'
+import { draftName } from './autosave-notices.tsx'
 
 /** The number of autosaves listed above the posts. */
-const unsavedListed = 20
+const autosavesListed = 20
 
-type Shelf = (typeof shelves)[number]
+type StatusFilter = (typeof statusFilters)[number]
 
 interface PostListProps {
-  readonly visit: AdminContext
+  readonly context: AdminContext
   readonly view: ListView
   readonly page: AdminPostPage
   /** Post counts by status. Failed counts are omitted. */
-  readonly counts: ReadonlyMap<Shelf, BoundedCount>
+  readonly counts: ReadonlyMap<StatusFilter, BoundedCount>
   readonly unsaved: { readonly drafts: readonly DraftView[]; readonly next: string | null }
   /** False while nodes are down or recovering, when indexes may be incomplete. */
   readonly isSettled: boolean
-  readonly whose: Names
+  readonly displayNameOf: DisplayNames
   /** The months that have published posts. */
   readonly months: readonly string[]
 }
 
 /** `listing.js` adds autosaves that exist only in this browser. */
-function Unsaved({ visit, view, unsaved: { drafts, next } }: PostListProps): Child {
-  const { admin } = visit.locale
-  const words = admin.posts
+function AutosaveList({ context, view, unsaved: { drafts, next } }: PostListProps): Child {
+  const { admin } = context.locale
+  const messages = admin.posts
   return (
-    <div id="unsaved" data-writer={visit.signedIn.name}>
+    <div id="unsaved" data-writer={context.signedIn.name}>
       {drafts.length === 0 || view.find !== '' ? null : (
         <section class="unsaved" aria-labelledby="unsaved-title">
-          <h2 id="unsaved-title">{words.unsaved}</h2>
+          <h2 id="unsaved-title">{messages.unsaved}</h2>
           <ul class="posts">
             {drafts.map(({ postId, versions: [newest] }) =>
               newest === undefined ? null : (
                 <li>
                   <h3>
-                    <a href={editorPath(postId)} dir="auto" lang={ownLanguage(visit)}>
+                    <a href={editorPath(postId)} dir="auto" lang={contentLanguage(context)}>
                       {draftName(newest.fields, admin)}
                     </a>
                   </h3>
                   <p class="about">
-                    {fillWith(newest.basedOn.length === 0 ? words.newText : words.changes, {
+                    {fillWith(newest.basedOn.length === 0 ? messages.newText : messages.changes, {
                       time: <SavedAt at={newest.savedAt} />,
                     })}
                   </p>
@@ -98,7 +98,7 @@ function Unsaved({ visit, view, unsaved: { drafts, next } }: PostListProps): Chi
           {next === null ? null : (
             <p>
               <a href={`${postsPath}?unsaved=${encodeURIComponent(next)}`}>
-                {words.olderTexts} {visit.locale.isRightToLeft ? '←' : '→'}
+                {messages.olderTexts} {context.locale.isRightToLeft ? '←' : '→'}
               </a>
             </p>
           )}
@@ -109,20 +109,20 @@ function Unsaved({ visit, view, unsaved: { drafts, next } }: PostListProps): Chi
 }
 
 /** Confirms that a never-saved post was discarded, with an Undo link. */
-function Thrown({ visit }: PostListProps): Child {
-  const thrown = visit.c.req.query('thrown')
-  if (thrown === undefined || !isId(thrown)) return null
-  const back = linkTo(`${editorPath(thrown)}?draft=older`)
-  return <NoticeLine>{fillWith(visit.locale.admin.posts.discarded, { back })}</NoticeLine>
+function DiscardedNotice({ context }: PostListProps): Child {
+  const discardedId = context.c.req.query('thrown')
+  if (discardedId === undefined || !isId(discardedId)) return null
+  const back = linkTo(`${editorPath(discardedId)}?draft=older`)
+  return <NoticeLine>{fillWith(context.locale.admin.posts.discarded, { back })}</NoticeLine>
 }
 
-function Filter({ visit, view, months }: PostListProps): Child {
-  const { posts: words, editor } = visit.locale.admin
+function Filter({ context, view, months }: PostListProps): Child {
+  const { posts: messages, editor } = context.locale.admin
   const dates = useDates()
   const kinds = [
-    ['', words.both],
-    ['post', words.onlyPosts],
-    ['page', words.onlyPages],
+    ['', messages.both],
+    ['post', messages.onlyPosts],
+    ['page', messages.onlyPages],
   ] as const
   const known = [...new Set([...months, view.month ?? []].flat())]
   const monthChoices = known.map((month) => [month, dates.month(month)] as const)
@@ -131,27 +131,33 @@ function Filter({ visit, view, months }: PostListProps): Child {
       <input type="hidden" name="shelf" value={view.shelf} />
       <div class="find">
         <label for="find" class="unseen">
-          {words.find}
+          {messages.find}
         </label>
-        <input id="find" name="find" type="search" value={view.find} placeholder={words.search} />
-        <button type="submit">{words.show}</button>
+        <input
+          id="find"
+          name="find"
+          type="search"
+          value={view.find}
+          placeholder={messages.search}
+        />
+        <button type="submit">{messages.show}</button>
       </div>
-      <details class="filters" open={isNarrowed(view)}>
-        <summary>{words.filter}</summary>
+      <details class="filters" open={hasFilters(view)}>
+        <summary>{messages.filter}</summary>
         <div>
-          <Field name="tag" label={words.tag} value={view.tag ?? ''} list="known-tags" />
+          <Field name="tag" label={messages.tag} value={view.tag ?? ''} list="known-tags" />
           <Field name="author" label={editor.byline} value={view.author ?? ''} />
           <Select
             name="month"
-            label={words.month}
+            label={messages.month}
             of={[['', ''], ...monthChoices]}
             chosen={view.month ?? ''}
           />
-          <Select name="kind" label={words.kind} of={kinds} chosen={view.kind ?? ''} />
+          <Select name="kind" label={messages.kind} of={kinds} chosen={view.kind ?? ''} />
         </div>
-        {reaches(visit.signedIn.role, 'editor') ? (
+        {hasRole(context.signedIn.role, 'editor') ? (
           <label class="tick">
-            <input type="checkbox" name="own" value="1" checked={view.isOwn} /> {words.mine}
+            <input type="checkbox" name="own" value="1" checked={view.isOwn} /> {messages.mine}
           </label>
         ) : null}
       </details>
@@ -162,31 +168,34 @@ function Filter({ visit, view, months }: PostListProps): Child {
 type EntryProps = PostListProps & { readonly post: AdminPostEntry }
 
 /** Shows the date relevant to the post's status, and who saved it last if that was another user. */
-function When({ post, ...props }: EntryProps): Child {
-  const shelf = shelfOf(post, props.visit.web.clock.nowMs())
-  const words = useAdminWords().posts
-  if (shelf === 'scheduled' && post.publishedAt !== null) {
-    return <>{fillWith(words.appears, { time: <SavedAt at={post.publishedAt} /> })}</>
+function PostDate({ post, ...props }: EntryProps): Child {
+  const status = getDisplayStatus(post, props.context.web.clock.nowMs())
+  const messages = useAdminWords().posts
+  if (status === 'scheduled' && post.publishedAt !== null) {
+    return <>{fillWith(messages.appears, { time: <SavedAt at={post.publishedAt} /> })}</>
   }
   const dates = useDates()
-  const dayOf = (at: string | null): string => dates.shortDateOfYear(at ?? '')
-  const isTold = !['', systemActors.merge, props.visit.signedIn.name].includes(post.savedBy)
+  const formatDay = (at: string | null): string => dates.shortDateOfYear(at ?? '')
+  const showsEditor = !['', systemActors.merge, props.context.signedIn.name].includes(post.savedBy)
   return (
     <>
-      {shelf === 'published'
-        ? fill(words.publishedAt, { time: dayOf(post.publishedAt), saved: dayOf(post.savedAt) })
-        : fillWith(words.savedAt, { time: <SavedAt at={post.savedAt} /> })}
-      {isTold ? ` ${fill(words.by, { name: props.whose(post.savedBy) })}` : null}
+      {status === 'published'
+        ? fill(messages.publishedAt, {
+            time: formatDay(post.publishedAt),
+            saved: formatDay(post.savedAt),
+          })
+        : fillWith(messages.savedAt, { time: <SavedAt at={post.savedAt} /> })}
+      {showsEditor ? ` ${fill(messages.by, { name: props.displayNameOf(post.savedBy) })}` : null}
     </>
   )
 }
 
 function Entry(props: EntryProps): Child {
   const { post, view } = props
-  const shelf = shelfOf(post, props.visit.web.clock.nowMs())
-  const isOut = shelf === 'published'
-  const speech = useSpeech()
-  const { posts: words, bar, differences } = useAdminWords()
+  const status = getDisplayStatus(post, props.context.web.clock.nowMs())
+  const isPublished = status === 'published'
+  const locale = useSpeech()
+  const { posts: messages, bar, differences } = useAdminWords()
   return (
     <li>
       {post.carries === undefined ? (
@@ -194,19 +203,19 @@ function Entry(props: EntryProps): Child {
           type="checkbox"
           name="post[]"
           value={post.id}
-          aria-label={fill(words.tick, { title: post.title })}
+          aria-label={fill(messages.tick, { title: post.title })}
         />
       ) : null}
       <h3>
-        <a href={editorPath(post.id)} dir="auto" lang={ownLanguage(props.visit)}>
+        <a href={editorPath(post.id)} dir="auto" lang={contentLanguage(props.context)}>
           {post.title}
         </a>{' '}
-        {isOut || shelf === view.shelf ? null : (
-          <span class={`shelf ${shelf}`}>{bar.shelves[shelf]}</span>
+        {isPublished || status === view.shelf ? null : (
+          <span class={`shelf ${status}`}>{bar.shelves[status]}</span>
         )}{' '}
-        {post.kind === 'page' ? <span class="shelf">{words.page}</span> : null}{' '}
+        {post.kind === 'page' ? <span class="shelf">{messages.page}</span> : null}{' '}
         {Object.values(
-          eachTick((name) =>
+          mapCheckboxes((name) =>
             post[name] === true ? (
               <>
                 <span class="shelf">{differences.titles[name]}</span>{' '}
@@ -216,12 +225,12 @@ function Entry(props: EntryProps): Child {
         )}
         {post.conflicts === 0 ? null : (
           <a class="shelf conflicted" href={`${editorPath(post.id)}/conflicts`}>
-            {counted(speech, words.conflicts, post.conflicts)}
+            {counted(locale, messages.conflicts, post.conflicts)}
           </a>
         )}
       </h3>
       <p class="about">
-        <When {...props} />
+        <PostDate {...props} />
         {post.tags.map((tag, at) => (
           <>
             {at === 0 ? ' · ' : ', '}
@@ -232,10 +241,12 @@ function Entry(props: EntryProps): Child {
       {post.status === 'deleted' ? null : (
         <a
           class="see"
-          href={isOut ? postPath(post) : ownPreviewPath(post.id)}
-          aria-label={fill(isOut ? words.readPost : words.previewPost, { title: post.title })}
+          href={isPublished ? postPath(post) : adminPreviewPath(post.id)}
+          aria-label={fill(isPublished ? messages.readPost : messages.previewPost, {
+            title: post.title,
+          })}
         >
-          {isOut ? words.read : words.preview}
+          {isPublished ? messages.read : messages.preview}
         </a>
       )}
     </li>
@@ -245,75 +256,79 @@ function Entry(props: EntryProps): Child {
 /** Notices about unreadable posts and an incomplete search. */
 function Notes({ page, isSettled }: PostListProps): Child {
   const { posts, next, searched, unread } = page
-  const speech = useSpeech()
-  const words = useAdminWords().posts
+  const locale = useSpeech()
+  const messages = useAdminWords().posts
   return (
     <>
-      {isSettled ? null : <Notice isNeutral>{words.storeAway}</Notice>}
-      <Unread ids={unread} phrase={words.unread} gap="texts" />
+      {isSettled ? null : <Notice isNeutral>{messages.storeAway}</Notice>}
+      <UnreadableNotice ids={unread} phrase={messages.unread} gap="texts" />
       {next !== null && posts.length < limits.adminPagePosts ? (
-        <p>{counted(speech, words.searched, searched, { found: speech.number(posts.length) })}</p>
+        <p>
+          {counted(locale, messages.searched, searched, { found: locale.number(posts.length) })}
+        </p>
       ) : null}
     </>
   )
 }
 
 /** Whether this is the first page, without search terms or filters. */
-const isWhole = (view: ListView): boolean =>
-  view.find === '' && !isNarrowed(view) && view.cursor === undefined
+const isUnfiltered = (view: ListView): boolean =>
+  view.find === '' && !hasFilters(view) && view.cursor === undefined
 
 function Empty({ view }: Pick<PostListProps, 'view'>): Child {
-  const words = useAdminWords().posts
+  const messages = useAdminWords().posts
   const notFound =
-    view.shelf === 'all' ? words.noneFound : fill(words.notFound, { shelf: words[view.shelf] })
-  return <p class="empty">{isWhole(view) ? words.empty[view.shelf] : notFound}</p>
+    view.shelf === 'all'
+      ? messages.noneFound
+      : fill(messages.notFound, { shelf: messages[view.shelf] })
+  return <p class="empty">{isUnfiltered(view) ? messages.empty[view.shelf] : notFound}</p>
 }
 
 function PostList(props: PostListProps): Child {
-  const { visit, view, page, counts, isSettled } = props
+  const { context, view, page, counts, isSettled } = props
   const { cursor, find, tag } = view
   const [first] = page.posts
   const ids = page.posts.flatMap(({ id, carries }) => (carries === undefined ? [id] : []))
   const lists = [
     'all',
-    ...listsWithin(shelves, view.shelf as Shelf, { counts, isSettled }),
+    ...selectVisibleLists(statusFilters, view.shelf as StatusFilter, { counts, isSettled }),
   ] as const
-  const isShort = page.posts.length <= glance && page.next === null
-  const words = useAdminWords().posts
+  const isShort = page.posts.length <= shortListMax && page.next === null
+  const messages = useAdminWords().posts
   return (
     <>
       <p class="begin">
         <a class="button strong" href={newPostPath}>
-          {words.newPost}
+          {messages.newPost}
         </a>
       </p>
-      <Thrown {...props} />
-      <Done {...props} />
-      <Unsaved {...props} />
+      <DiscardedNotice {...props} />
+      <BulkActionNotice {...props} />
+      <AutosaveList {...props} />
       <Tabs
-        label={words.shelves}
+        label={messages.shelves}
         tabs={lists.map((shelf) => {
           const found = shelf === 'all' ? undefined : counts.get(shelf)
           return {
             path: listPath({ ...view, shelf, cursor: undefined }),
-            label: words[shelf],
+            label: messages[shelf],
             isCurrent: shelf === view.shelf,
-            count: found === undefined || found.count === 0 ? undefined : atLeast(found),
+            count: found === undefined || found.count === 0 ? undefined : formatCount(found),
           }
         })}
       />
-      {isShort && isWhole(view) ? null : <Filter {...props} />}
+      {isShort && isUnfiltered(view) ? null : <Filter {...props} />}
       {tag === undefined ||
       first === undefined ||
-      !reaches(visit.signedIn.role, 'editor') ? null : (
-        <RenameTag visit={visit} view={view} name={tagName(first, tag)} />
+      !hasRole(context.signedIn.role, 'editor') ? null : (
+        <RenameTag context={context} view={view} name={tagName(first, tag)} />
       )}
       <Notes {...props} />
-      <h2 class="unseen">{words[view.shelf]}</h2>
+      <h2 class="unseen">{messages[view.shelf]}</h2>
       {page.posts.length === 0 && page.next === null ? <Empty view={view} /> : null}
       {first === undefined ? null : (
         <form method="post" action={listPath(view)} class="many">
-          <ManyBar view={view} ids={ids} />
+          <BulkActionBar view={view} ids={ids} />
           <ul class="posts">
             {page.posts.map((post) => (
               <Entry {...props} post={post} />
@@ -321,13 +336,13 @@ function PostList(props: PostListProps): Child {
           </ul>
         </form>
       )}
-      <KnownTags tags={visit.web.frames.known().tags} />
-      <Pages
-        first={cursor && [listPath({ ...view, cursor: undefined }), words.first]}
+      <KnownTags tags={context.web.frames.known().tags} />
+      <Pagination
+        first={cursor && [listPath({ ...view, cursor: undefined }), messages.first]}
         next={
           page.next && [
             listPath({ ...view, cursor: page.next }),
-            find === '' ? words.more : words.further,
+            find === '' ? messages.more : messages.further,
           ]
         }
       />
@@ -335,29 +350,34 @@ function PostList(props: PostListProps): Child {
   )
 }
 
-export async function show(visit: AdminContext): Promise<Response> {
-  const view = readListView((name) => visit.c.req.query(name))
-  const { title } = visit.locale.admin.posts
-  return showList(visit, view).catch((error: unknown) =>
-    showActionResult(visit, error, { title, result: <Done visit={visit} view={view} /> }),
+export async function show(context: AdminContext): Promise<Response> {
+  const view = readListView((name) => context.c.req.query(name))
+  const { title } = context.locale.admin.posts
+  return showList(context, view).catch((error: unknown) =>
+    showActionResult(context, error, {
+      title,
+      result: <BulkActionNotice context={context} view={view} />,
+    }),
   )
 }
 
-async function showList(visit: AdminContext, view: ListView): Promise<Response> {
-  const { web, c, signedIn, locale: speech } = visit
+async function showList(context: AdminContext, view: ListView): Promise<Response> {
+  const { web, c, signedIn, locale } = context
   const cursor = c.req.query('unsaved')
   const [page, counts, unsaved, { isSettled }, months = []] = await Promise.all([
-    web.frames.load().then(() => findPosts(visit, view)),
-    countAll(shelves, (shelf) => web.blog.desk.count(shelf, ownerOf(visit, view))),
-    web.blog.drafts.of(signedIn.name, { limit: unsavedListed, cursor }),
+    web.frames.load().then(() => findPosts(context, view)),
+    countAll(statusFilters, (shelf) => web.blog.desk.count(shelf, getOwnerFilter(context, view))),
+    web.blog.drafts.of(signedIn.name, { limit: autosavesListed, cursor }),
     web.blog.health(),
     web.frames.months().catch(ignoreStoreError),
   ])
   const saves = page.posts.map((post) => ({ by: post.savedBy }))
-  const whose = await namesOf(visit, saves)
-  return adminPage(visit, {
-    title: speech.admin.posts.title,
+  const displayNameOf = await loadDisplayNames(context, saves)
+  return adminPage(context, {
+    title: locale.admin.posts.title,
     script: web.assets.listingScript.path,
-    children: <PostList {...{ visit, view, page, counts, months, unsaved, isSettled, whose }} />,
+    children: (
+      <PostList {...{ context, view, page, counts, months, unsaved, isSettled, displayNameOf }} />
+    ),
   })
 }

@@ -12,48 +12,48 @@ import { withPunctuation } from '../../markdown/punctuation.ts'
 import { documentLanguage, renderToText } from '../../pages/layout.tsx'
 import { PostText } from '../../pages/post.tsx'
 import { previewPage } from '../../pages/preview.tsx'
-import { isAskedByScript, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
-import { demandOwnPost, postIdOf } from '../common/own-post.ts'
-import { inputOf, momentTyped, readTyped } from './post-form.ts'
+import { wantsJson, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
+import { requireEditablePost, getPostId } from '../common/post-access.ts'
+import { toPostInput, parseFormDate, readFormValues } from './post-form.ts'
 
 /** Marks the notice with the user's language, because the surrounding page uses the blog's. */
-function noticeOf(
+function previewNotice(
   { web, locale: speech }: AdminContext,
-  what: 'previewSaved' | 'previewTyped',
+  messageKey: 'previewSaved' | 'previewTyped',
 ): Child {
-  const phrase = speech.admin.editor[what]
+  const message = speech.admin.editor[messageKey]
   const { lang, dir = 'ltr' } = documentLanguage(speech.language)
-  if (web.frames.known().settings.language === lang) return phrase
+  if (web.frames.known().settings.language === lang) return message
   return (
     <span lang={lang} dir={dir}>
-      {phrase}
+      {message}
     </span>
   )
 }
 
-export async function showSaved(visit: AdminContext): Promise<Response> {
-  const { web, c } = visit
-  const post = await demandOwnPost(visit)
-  const notice = noticeOf(visit, 'previewSaved')
+export async function showSaved(context: AdminContext): Promise<Response> {
+  const { web, c } = context
+  const post = await requireEditablePost(context)
+  const notice = previewNotice(context, 'previewSaved')
   return web.pages.once(c, await previewPage(web, post, await web.rendered.render(post), notice))
 }
 
 /** Reads nothing from the store, so that it works during an outage. */
-export async function showTyped(visit: AdminFormContext): Promise<Response> {
-  const { web, c, form } = visit
-  const typed = readTyped(form)
+export async function showForm(context: AdminFormContext): Promise<Response> {
+  const { web, c, form } = context
+  const values = readFormValues(form)
   const { settings, speech } = web.frames.known()
   const { kinds } = settings
-  const { publishedAt: _date, ...input } = inputOf(typed, kinds)
-  const at = momentTyped(typed)
+  const { publishedAt: _date, ...input } = toPostInput(values, kinds)
+  const at = parseFormDate(values)
   const isTime = at !== null && !Number.isNaN(Date.parse(at))
   const publishedAt = isTime ? at : new Date(web.clock.nowMs()).toISOString()
   const post = normaliseFields({ ...input, publishedAt })
-  const rendered = await web.rendered.preview({ ...post, id: postIdOf(visit) })
-  if (isAskedByScript(c)) {
+  const rendered = await web.rendered.preview({ ...post, id: getPostId(context) })
+  if (wantsJson(c)) {
     const html = renderToText(<PostText post={post} rendered={rendered} kinds={kinds} />, speech)
     return c.json({ html: withPunctuation(html, settings) })
   }
-  const notice = noticeOf(visit, 'previewTyped')
+  const notice = previewNotice(context, 'previewTyped')
   return web.pages.once(c, await previewPage(web, post, rendered, notice))
 }

@@ -9,19 +9,24 @@ import type { IncomingSave, MergeOutcome, PostView, SaveResult } from '../../../
 import { useDates, useAdminWords, listedWith, useSpeech } from '../../words/speech.ts'
 import { postPath } from '../../urls/links.ts'
 import { fill, fillWith } from '../../words/words.ts'
-import { conflictsPath } from '../common/addresses.ts'
-import { type AdminContext, speechOf } from '../common/admin-page.tsx'
-import { namesOf } from '../common/names.ts'
-import { fieldsListed } from '../differences/differences.tsx'
+import { conflictsPath } from '../common/paths.ts'
+import { type AdminContext, negotiateLocale } from '../common/admin-page.tsx'
+import { loadDisplayNames } from '../common/display-names.ts'
+import { formatFieldList } from '../differences/differences.tsx'
 import { openSealed, seal } from '../common/sealed.ts'
-import { type Deed, type Typed, shelfOf, typedOf } from './post-form.ts'
-import { SavedAt, linkTo, Notice } from '../common/parts.tsx'
+import {
+  type SaveAction,
+  type PostFormValues,
+  getDisplayStatus,
+  toFormValues,
+} from './post-form.ts'
+import { SavedAt, linkTo, Notice } from '../common/components.tsx'
 import { renderToText } from '../../pages/layout.tsx'
-import { patchesOf, type Patch } from './text-patches.ts'
-import { barProps, barParts } from './writing-bar.tsx'
+import { computePatches, type Patch } from './text-patches.ts'
+import { toolbarProps, renderToolbarParts } from './toolbar.tsx'
 
 export interface SaveOutcome {
-  readonly deed: Deed
+  readonly deed: SaveAction
   readonly merge: MergeOutcome
   /** The most recent concurrent saves that were merged, newest first. */
   readonly cameIn: readonly NamedSave[]
@@ -37,37 +42,44 @@ export interface NamedSave {
 }
 
 /** Kept small, because the list is passed in the redirect URL. */
-const cameInMax = 5
+const mergedSavesMax = 5
 
 type Save = Pick<IncomingSave, 'by' | 'savedAt' | 'fields'>
 
-export async function namedSaves(
-  visit: AdminContext,
+export async function describeSaves(
+  context: AdminContext,
   saves: readonly Save[],
 ): Promise<readonly NamedSave[]> {
-  const { signedIn, locale: speech } = visit
-  const some = saves.slice(0, cameInMax)
-  const whose = await namesOf(visit, some)
-  return some.map(({ by, savedAt, fields }) => ({
+  const { signedIn, locale } = context
+  const recent = saves.slice(0, mergedSavesMax)
+  const displayNameOf = await loadDisplayNames(context, recent)
+  return recent.map(({ by, savedAt, fields }) => ({
     // The user may also be editing on another device.
-    who: by === signedIn.name ? speech.admin.saves.you : whose(by),
+    who: by === signedIn.name ? locale.admin.saves.you : displayNameOf(by),
     savedAt,
-    what: fieldsListed(speech, fields),
+    what: formatFieldList(locale, fields),
   }))
 }
 
-export async function outcomeOf(
-  visit: AdminContext,
+export async function buildSaveOutcome(
+  context: AdminContext,
   saved: SaveResult,
-  sent: Pick<Typed, 'slug' | 'title'>,
-  deed: Deed,
+  sent: Pick<PostFormValues, 'slug' | 'title'>,
+  action: SaveAction,
 ): Promise<SaveOutcome> {
-  const cameIn = await namedSaves(visit, saved.cameIn)
-  const asked = slugKey(sent.slug) || slugify(sent.title)
+  const cameIn = await describeSaves(context, saved.cameIn)
+  const requested = slugKey(sent.slug) || slugify(sent.title)
   const { slug } = saved.post
-  const isLost =
-    asked !== '' && slug.startsWith(`${asked}-`) && /^\d+$/.test(slug.slice(asked.length + 1))
-  return { deed, merge: saved.merge, cameIn, ...(isLost ? { lostSlug: asked } : {}) }
+  const isSlugTaken =
+    requested !== '' &&
+    slug.startsWith(`${requested}-`) &&
+    /^\d+$/.test(slug.slice(requested.length + 1))
+  return {
+    deed: action,
+    merge: saved.merge,
+    cameIn,
+    ...(isSlugTaken ? { lostSlug: requested } : {}),
+  }
 }
 
 const purpose = 'post saved 2'
@@ -78,20 +90,24 @@ export const sealSave = (outcome: SaveOutcome, secret: string): string =>
 export const openSave = (sealed: string, secret: string): SaveOutcome | undefined =>
   openSealed(purpose, sealed, secret) as SaveOutcome | undefined
 
-function Done({ outcome, post, nowMs }: NoticeProps): Child {
-  const shelf = shelfOf(post, nowMs)
+function StatusMessage({ outcome, post, nowMs }: NoticeProps): Child {
+  const status = getDisplayStatus(post, nowMs)
   const at = post.publishedAt
-  const words = useAdminWords().saves
+  const messages = useAdminWords().saves
   const dates = useDates()
-  if (shelf === 'scheduled' && at !== null) {
-    return <p>{fill(words.scheduled, { time: dates.exactDate(at) })}</p>
+  if (status === 'scheduled' && at !== null) {
+    return <p>{fill(messages.scheduled, { time: dates.exactDate(at) })}</p>
   }
-  if (shelf === 'published') {
+  if (status === 'published') {
     const view = linkTo(postPath(post))
-    return <p>{fillWith(outcome.deed === 'publish' ? words.published : words.updated, { view })}</p>
+    return (
+      <p>
+        {fillWith(outcome.deed === 'publish' ? messages.published : messages.updated, { view })}
+      </p>
+    )
   }
-  if (shelf === 'deleted') return <p>{words.deleted}</p>
-  return <p>{fill(words.draft, { time: dates.exactTime(nowMs) })}</p>
+  if (status === 'deleted') return <p>{messages.deleted}</p>
+  return <p>{fill(messages.draft, { time: dates.exactTime(nowMs) })}</p>
 }
 
 interface NoticeProps {
@@ -103,7 +119,7 @@ interface NoticeProps {
 
 /** "Ana (the text, at 14:03) and Ben (…)". */
 function Savers({ cameIn }: Pick<SaveOutcome, 'cameIn'>): Child {
-  const speech = useSpeech()
+  const locale = useSpeech()
   const { somebody, saver, saverOnly } = useAdminWords().saves
   if (cameIn.length === 0) return <>{somebody}</>
   const savers = cameIn.map(({ who, savedAt, what }) =>
@@ -113,16 +129,16 @@ function Savers({ cameIn }: Pick<SaveOutcome, 'cameIn'>): Child {
       time: <SavedAt at={savedAt} />,
     }),
   )
-  return <>{listedWith(speech, savers)}</>
+  return <>{listedWith(locale, savers)}</>
 }
 
-function Merged({ outcome, post }: NoticeProps): Child {
-  const words = useAdminWords().saves
+function MergeMessage({ outcome, post }: NoticeProps): Child {
+  const messages = useAdminWords().saves
   if (outcome.merge === 'none') return null
-  if (outcome.merge === 'pending') return <p>{words.pending}</p>
+  if (outcome.merge === 'pending') return <p>{messages.pending}</p>
   return (
     <p>
-      {fillWith(outcome.merge === 'clean' ? words.merged : words.conflict, {
+      {fillWith(outcome.merge === 'clean' ? messages.merged : messages.conflict, {
         savers: <Savers cameIn={outcome.cameIn} />,
         both: linkTo(conflictsPath(post.id)),
       })}
@@ -131,7 +147,7 @@ function Merged({ outcome, post }: NoticeProps): Child {
 }
 
 /** The notice about saves that arrive while the user is editing. @param isMerged - false if they conflict. */
-export function CameInNow(props: {
+export function IncomingChangesNotice(props: {
   cameIn: readonly NamedSave[]
   isMerged: boolean
   /** Whether the signed-in user made all of these saves. */
@@ -148,8 +164,8 @@ export function SaveNotice(props: NoticeProps): Child {
   const { lostAddress } = useAdminWords().saves
   return (
     <div class={outcome.merge === 'conflict' ? 'notice bad' : 'notice'} role="status">
-      <Done {...props} />
-      <Merged {...props} />
+      <StatusMessage {...props} />
+      <MergeMessage {...props} />
       {outcome.lostSlug === undefined ? null : (
         <p>{fill(lostAddress, { wanted: outcome.lostSlug, address: post.slug })}</p>
       )}
@@ -157,43 +173,43 @@ export function SaveNotice(props: NoticeProps): Child {
   )
 }
 
-export interface SaveAnswer {
+export interface SaveResponse {
   /** Revision ids of `typed`: the next save is based on them. */
   readonly was: string
   /** Revision ids of the text as it was sent, before others' changes were merged in. */
   readonly own: string
-  readonly typed: Typed
+  readonly typed: PostFormValues
   /** Patches that turn the submitted body into the one in `typed`. */
   readonly patches: readonly Patch[]
   /** HTML fragments, keyed by the id of the element to fill. */
   readonly parts: Readonly<Record<string, string>>
 }
 
-export async function saveAnswer(
-  visit: AdminContext,
+export async function buildSaveResponse(
+  context: AdminContext,
   saved: SaveResult,
-  sent: Typed,
-  deed: Deed,
-): Promise<SaveAnswer> {
+  sent: PostFormValues,
+  action: SaveAction,
+): Promise<SaveResponse> {
   const { post, own, merge } = saved
-  const typed = typedOf(post, sent.zone)
-  const bar = barProps(visit, post)
+  const typed = toFormValues(post, sent.zone)
+  const bar = toolbarProps(context, post)
   const { nowMs } = bar
-  const speech = await speechOf(visit.web, visit.c, sent.zone)
-  const outcome = await outcomeOf(visit, saved, sent, deed)
-  const isNews =
+  const locale = await negotiateLocale(context.web, context.c, sent.zone)
+  const outcome = await buildSaveOutcome(context, saved, sent, action)
+  const needsNotice =
     merge !== 'none' ||
     outcome.lostSlug !== undefined ||
-    (deed !== 'keep' && shelfOf(post, nowMs) !== 'draft')
+    (action !== 'keep' && getDisplayStatus(post, nowMs) !== 'draft')
   return {
     was: post.revision,
     own: own.join('.'),
     typed,
-    patches: patchesOf(sent.body, typed.body),
+    patches: computePatches(sent.body, typed.body),
     parts: {
-      ...barParts(bar, speech),
-      said: isNews
-        ? renderToText(<SaveNotice outcome={outcome} post={post} nowMs={nowMs} />, speech)
+      ...renderToolbarParts(bar, locale),
+      said: needsNotice
+        ? renderToText(<SaveNotice outcome={outcome} post={post} nowMs={nowMs} />, locale)
         : '',
     },
   }

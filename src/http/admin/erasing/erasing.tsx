@@ -27,17 +27,17 @@ import {
   useSpeech,
 } from '../../words/speech.ts'
 import { english, fill, fillWith } from '../../words/words.ts'
-import { erasingPath } from '../common/addresses.ts'
+import { erasingPath } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Button, Field, Submit, Hidden } from '../common/field.tsx'
-import { Notice } from '../common/parts.tsx'
+import { Notice } from '../common/components.tsx'
 
 const id = '([0-7][0-9A-HJKMNP-TV-Z]{25})'
 const commentLink = new RegExp(`(?:comment-|/comments/)${id}`, 'i')
 const postLink = new RegExp(`(?:^|/posts/|/preview/)${id}(?:$|[/?#])`, 'i')
 
 /** @param typed - a URL, id, email address or username. @returns undefined for the URL of an unknown post. */
-async function soughtBy(
+async function resolveTarget(
   { posts }: Pick<Blog, 'posts'>,
   typed: string,
 ): Promise<ErasureTarget | undefined> {
@@ -48,12 +48,12 @@ async function soughtBy(
   if (post !== undefined) return { kind: 'post', id: post.toUpperCase() }
   const [, slug] = /\/(?:posts|pages)\/([^/?#]+)/.exec(text) ?? []
   if (slug === undefined) return { kind: 'person', id: text }
-  const asked = decodeUri(slug)
-  const holder = isSlug(asked) ? await posts.holder({ slug: asked }) : undefined
+  const requested = decodeUri(slug)
+  const holder = isSlug(requested) ? await posts.holder({ slug: requested }) : undefined
   return holder === undefined ? undefined : { kind: 'post', id: holder }
 }
 
-interface FormOutcome {
+interface FormState {
   readonly notice?: string
   readonly refusal?: string
   /** The submitted search text. */
@@ -65,8 +65,8 @@ interface FormOutcome {
 
 /** Accepts the confirmation word in the page's language or in English. */
 function isConfirmed(typed: string, { admin, language }: AdminSpeech): boolean {
-  const asked = [admin.erasing.word, english.admin.erasing.word]
-  return asked.includes(typed.toLocaleLowerCase(language))
+  const accepted = [admin.erasing.word, english.admin.erasing.word]
+  return accepted.includes(typed.toLocaleLowerCase(language))
 }
 
 const names = [
@@ -79,25 +79,25 @@ const names = [
   'subscriptions',
 ] as const
 
-function countsOf(counts: ErasureCounts, speech: Speech): string {
-  const words = speech.admin.erasing
+function formatCounts(counts: ErasureCounts, locale: Speech): string {
+  const messages = locale.admin.erasing
   const parts = names
     .filter((name) => (counts[name] ?? 0) > 0)
-    .map((name) => counted(speech, words.counts[name], counts[name] ?? 0))
-  return parts.length === 0 ? words.nothingMore : parts.join(speech.comma)
+    .map((name) => counted(locale, messages.counts[name], counts[name] ?? 0))
+  return parts.length === 0 ? messages.nothingMore : parts.join(locale.comma)
 }
 
 function Running({ erasure }: { erasure: RunningErasure }): Child {
   const { counts, commentsErased, hasFailed } = erasure
-  const speech = useSpeech()
-  const words = useAdminWords().erasing
-  const what = countsOf(counts, speech)
-  if (hasFailed) return <Notice isBad>{fill(words.endedEarly, { what })}</Notice>
+  const locale = useSpeech()
+  const messages = useAdminWords().erasing
+  const what = formatCounts(counts, locale)
+  if (hasFailed) return <Notice isBad>{fill(messages.endedEarly, { what })}</Notice>
   return (
     <Notice isNeutral>
-      {fill(words.running, { what })}{' '}
+      {fill(messages.running, { what })}{' '}
       {counts.comments === 0 ? null : (
-        <progress value={commentsErased} max={counts.comments} aria-label={words.comments} />
+        <progress value={commentsErased} max={counts.comments} aria-label={messages.comments} />
       )}
     </Notice>
   )
@@ -111,18 +111,18 @@ function Confirm({
   isUnconfirmed: boolean
 }): Child {
   const { kind, title, counts, accounts, postsLeft, isRepeated } = found
-  const speech = useSpeech()
-  const words = useAdminWords().erasing
-  const { word } = words
+  const locale = useSpeech()
+  const messages = useAdminWords().erasing
+  const { word } = messages
   const target = (
     <Hidden kind={kind} id={found.id} posts={found.withPosts === true ? 'yes' : undefined} />
   )
   return (
     <>
-      <h2>{isRepeated ? words.erasedBefore[kind] : title}</h2>
+      <h2>{isRepeated ? messages.erasedBefore[kind] : title}</h2>
       <p>
-        {fillWith(accounts.length === 0 ? words.erases : words.erasesAccounts, {
-          what: <strong>{countsOf(counts, speech)}</strong>,
+        {fillWith(accounts.length === 0 ? messages.erases : messages.erasesAccounts, {
+          what: <strong>{formatCounts(counts, locale)}</strong>,
           accounts: accounts.join(', '),
         })}
       </p>
@@ -131,8 +131,8 @@ function Confirm({
         <form method="post" action={erasingPath}>
           {target}
           <p>
-            {counted(speech, words.postsStay, postsLeft)}{' '}
-            <Button name="do" value="with-posts" label={words.withPosts} />
+            {counted(locale, messages.postsStay, postsLeft)}{' '}
+            <Button name="do" value="with-posts" label={messages.withPosts} />
           </p>
         </form>
       )}
@@ -140,14 +140,14 @@ function Confirm({
         {target}
         <Field
           name="sure"
-          label={fill(words.type, { word })}
-          error={isUnconfirmed ? fill(words.notYet, { word }) : undefined}
+          label={fill(messages.type, { word })}
+          error={isUnconfirmed ? fill(messages.notYet, { word }) : undefined}
           isRequired
           isFirst
         />
         <div class="acts">
-          <Button class="danger" name="do" value="erase" label={words.erase} />
-          <a href={erasingPath}>{words.cancel}</a>
+          <Button class="danger" name="do" value="erase" label={messages.erase} />
+          <a href={erasingPath}>{messages.cancel}</a>
         </div>
       </form>
     </>
@@ -156,42 +156,42 @@ function Confirm({
 
 function Records({ records }: { records: readonly ErasureRecord[] }): Child {
   const dates = useDates()
-  const speech = useSpeech()
-  const words = useAdminWords().erasing
+  const locale = useSpeech()
+  const messages = useAdminWords().erasing
   if (records.length === 0) return null
   return (
     <>
-      <h2>{words.soFar}</h2>
-      <p class="hint">{words.soFarWhat}</p>
+      <h2>{messages.soFar}</h2>
+      <p class="hint">{messages.soFarWhat}</p>
       <ul class="people">
         {records.map(({ at, by, kind, counts, isPending }) => (
           <li>
-            <strong>{words.kinds[kind]}</strong>: {countsOf(counts, speech)}
-            <p class="facts">{fill(words.by, { time: dates.commentDate(at), name: by })}</p>
-            {isPending === true ? <p class="hint">{words.pending}</p> : null}
+            <strong>{messages.kinds[kind]}</strong>: {formatCounts(counts, locale)}
+            <p class="facts">{fill(messages.by, { time: dates.commentDate(at), name: by })}</p>
+            {isPending === true ? <p class="hint">{messages.pending}</p> : null}
           </li>
         ))}
       </ul>
       <form method="post" action={erasingPath}>
-        <p class="hint">{words.mayReturn}</p>
-        <Button name="do" value="again" label={words.again} />
+        <p class="hint">{messages.mayReturn}</p>
+        <Button name="do" value="again" label={messages.again} />
       </form>
     </>
   )
 }
 
-async function show(visit: AdminContext, outcome: FormOutcome = {}): Promise<Response> {
-  const { web, c, locale: speech } = visit
-  const words = speech.admin.erasing
+async function show(context: AdminContext, outcome: FormState = {}): Promise<Response> {
+  const { web, c, locale } = context
+  const messages = locale.admin.erasing
   const [records, { isSettled }] = await Promise.all([web.blog.erasures.list(), web.blog.health()])
   const done =
     c.req.method === 'GET'
       ? records.find(({ id, isPending }) => id === c.req.query('done') && isPending !== true)
       : undefined
-  const notice = done && fill(words.done, { what: countsOf(done.counts, speech) })
+  const notice = done && fill(messages.done, { what: formatCounts(done.counts, locale) })
   const { found } = outcome
-  const isRefused = outcome.refusal !== undefined || outcome.isUnconfirmed === true
-  const refusedAs = c.req.method === 'GET' ? 404 : 422
+  const isRejected = outcome.refusal !== undefined || outcome.isUnconfirmed === true
+  const errorStatus = c.req.method === 'GET' ? 404 : 422
   const running = web.blog.erasures.running()
   const children = (
     <>
@@ -200,12 +200,12 @@ async function show(visit: AdminContext, outcome: FormOutcome = {}): Promise<Res
       {running.map((erasure) => (
         <Running erasure={erasure} />
       ))}
-      {isSettled && found?.isPartial !== true ? null : <p class="hint">{words.outage}</p>}
+      {isSettled && found?.isPartial !== true ? null : <p class="hint">{messages.outage}</p>}
       {found === undefined ? (
         <form method="post" action={erasingPath} class="narrow">
-          <p>{words.what}</p>
-          <Field name="who" label={words.who} value={outcome.typed ?? ''} isRequired isFirst />
-          <Submit label={speech.admin.lists.find} does="find" />
+          <p>{messages.what}</p>
+          <Field name="who" label={messages.who} value={outcome.typed ?? ''} isRequired isFirst />
+          <Submit label={locale.admin.lists.find} does="find" />
         </form>
       ) : (
         <Confirm found={found} isUnconfirmed={outcome.isUnconfirmed === true} />
@@ -213,59 +213,66 @@ async function show(visit: AdminContext, outcome: FormOutcome = {}): Promise<Res
       <Records records={records} />
     </>
   )
-  const title = speech.admin.menu.erasing.label
-  const answer = await adminPage(visit, { title, status: isRefused ? refusedAs : 200, children })
+  const title = locale.admin.menu.erasing.label
+  const response = await adminPage(context, {
+    title,
+    status: isRejected ? errorStatus : 200,
+    children,
+  })
   // Refresh the page to show progress while the erasure runs.
   const isAwaited = running.some(({ id, hasFailed }) => id === c.req.query('done') && !hasFailed)
-  if (isAwaited) answer.headers.set('refresh', '2')
-  return answer
+  if (isAwaited) response.headers.set('refresh', '2')
+  return response
 }
 
 const isKind = (text: string): text is ErasureTarget['kind'] =>
   ['post', 'comment', 'person'].includes(text)
 
 /** The editor and the moderation queue link here with an id. */
-export function open(visit: AdminContext): Promise<Response> {
+export function open(context: AdminContext): Promise<Response> {
   for (const kind of ['post', 'comment'] as const) {
-    const id = visit.c.req.query(kind)
-    if (id !== undefined) return find(visit, { kind, id }, '')
+    const id = context.c.req.query(kind)
+    if (id !== undefined) return find(context, { kind, id }, '')
   }
-  return show(visit)
+  return show(context)
 }
 
-export async function act(visit: AdminFormContext): Promise<Response> {
-  const { web, c, field, signedIn, locale: speech } = visit
-  const words = speech.admin.erasing
+export async function submit(context: AdminFormContext): Promise<Response> {
+  const { web, c, field, signedIn, locale } = context
+  const messages = locale.admin.erasing
 
-  const what = field('do')
-  if (what === 'again') {
+  const action = field('do')
+  if (action === 'again') {
     const written = await web.blog.erasures.again()
-    const came = counted(speech, words.cameBack, written)
-    return show(visit, { notice: written === 0 ? words.noneCameBack : came })
+    const summary = counted(locale, messages.cameBack, written)
+    return show(context, { notice: written === 0 ? messages.noneCameBack : summary })
   }
-  if (what === 'find') return find(visit, await soughtBy(web.blog, field('who')), field('who'))
+  if (action === 'find')
+    return find(context, await resolveTarget(web.blog, field('who')), field('who'))
   const kind = field('kind')
-  if (!isKind(kind)) return show(visit, { refusal: words.pageChanged })
-  const withPosts = what === 'with-posts' || field('posts') === 'yes'
+  if (!isKind(kind)) return show(context, { refusal: messages.pageChanged })
+  const withPosts = action === 'with-posts' || field('posts') === 'yes'
   const target = { kind, id: field('id'), withPosts }
-  const isSure = isConfirmed(field('sure'), speech)
-  if (what !== 'erase' || !isSure) return find(visit, target, '', what === 'erase')
+  const isSure = isConfirmed(field('sure'), locale)
+  if (action !== 'erase' || !isSure) return find(context, target, '', action === 'erase')
   const found = await web.blog.erasures.look(target)
-  if (found?.accounts.includes(signedIn.name) === true) return show(visit, { refusal: words.own })
-  const begun = await web.blog.erasures.begin(target, signedIn.name)
-  if (begun === undefined) return show(visit, { refusal: words.isGone })
-  return c.redirect(`${erasingPath}?done=${begun.record.id}`, 303)
+  if (found?.accounts.includes(signedIn.name) === true)
+    return show(context, { refusal: messages.own })
+  const started = await web.blog.erasures.begin(target, signedIn.name)
+  if (started === undefined) return show(context, { refusal: messages.isGone })
+  return c.redirect(`${erasingPath}?done=${started.record.id}`, 303)
 }
 
 async function find(
-  visit: AdminContext,
+  context: AdminContext,
   target: ErasureTarget | undefined,
   typed: string,
   isUnconfirmed = false,
 ): Promise<Response> {
-  const words = visit.locale.admin.erasing
-  const found = target && (await visit.web.blog.erasures.look(target))
-  if (found === undefined) return show(visit, { refusal: words.notFound, typed })
-  if (found.accounts.includes(visit.signedIn.name)) return show(visit, { refusal: words.own })
-  return show(visit, { found, isUnconfirmed })
+  const messages = context.locale.admin.erasing
+  const found = target && (await context.web.blog.erasures.look(target))
+  if (found === undefined) return show(context, { refusal: messages.notFound, typed })
+  if (found.accounts.includes(context.signedIn.name))
+    return show(context, { refusal: messages.own })
+  return show(context, { found, isUnconfirmed })
 }

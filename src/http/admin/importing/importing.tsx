@@ -11,17 +11,17 @@ import type { ImportResult, ImportState } from '../../context/app-context.ts'
 import { describeError, WebError } from '../../request/problem.ts'
 import { useAdminWords, counted, useSpeech, reasonWords } from '../../words/speech.ts'
 import { fill, fillWith, type Forms } from '../../words/words.ts'
-import { exportPath, importPath, postsPath } from '../common/addresses.ts'
+import { exportPath, importPath, postsPath } from '../common/paths.ts'
 import {
   adminPage,
   type AdminFormContext,
   type AdminContext,
-  isAskedByScript,
+  wantsJson,
 } from '../common/admin-page.tsx'
 import { Field, Select, Button } from '../common/field.tsx'
-import { InEnglish, Notice, linkTo } from '../common/parts.tsx'
-import { openSentFile } from './sent-file.ts'
-import { Confirm, EarlierImports, Undone } from './undoing.tsx'
+import { InEnglish, Notice, linkTo } from '../common/components.tsx'
+import { openUpload } from './upload-stream.ts'
+import { Confirm, EarlierImports, UndoResult } from './undoing.tsx'
 import type { Reason } from '../../../kernel/faults.ts'
 
 /** The platforms for which the page explains how to export. */
@@ -43,7 +43,7 @@ const sources = {
 const sourceNames = Object.keys(sources) as readonly (keyof typeof sources)[]
 
 function Form({ encodings }: { readonly encodings: readonly string[] }): Child {
-  const words = useAdminWords().importing
+  const messages = useAdminWords().importing
   return (
     <form
       class="drop"
@@ -53,25 +53,25 @@ function Form({ encodings }: { readonly encodings: readonly string[] }): Child {
       data-bytes-max={String(limits.importFileBytesMax)}
     >
       <p class="hint" id="file-hint">
-        {words.what}
+        {messages.what}
       </p>
       {/* These fields precede the file, because the server needs them while the upload is still streaming. */}
       <label class="tick">
-        <input type="checkbox" name="fetch" value="yes" checked /> {words.pictures}
+        <input type="checkbox" name="fetch" value="yes" checked /> {messages.pictures}
       </label>
-      <Field name="old-site" type="url" label={words.oldSite} hint={words.oldSiteHint} />
+      <Field name="old-site" type="url" label={messages.oldSite} hint={messages.oldSiteHint} />
       <div id="old-texts">
         {encodings.length === 0 ? null : (
           <Select
             name="encoding"
-            label={words.encoding}
-            hint={words.encodingHint}
+            label={messages.encoding}
+            hint={messages.encodingHint}
             of={encodings.map((name) => [name, name])}
             chosen={encodings[0]}
           />
         )}
       </div>
-      <label for="file">{words.file}</label>
+      <label for="file">{messages.file}</label>
       <input
         id="file"
         name="file"
@@ -83,9 +83,9 @@ function Form({ encodings }: { readonly encodings: readonly string[] }): Child {
       />
       <p class="acts">
         <button class="strong" type="submit">
-          {words.import}
+          {messages.import}
         </button>{' '}
-        <Button formaction={`${importPath}?dry-run`} label={words.dryRun} />
+        <Button formaction={`${importPath}?dry-run`} label={messages.dryRun} />
       </p>
       <div class="sending" role="status"></div>
     </form>
@@ -98,15 +98,15 @@ const isMoreThanPosts = (results: readonly ImportResult[]): boolean =>
 
 function State({ last }: { last: ImportState }): Child {
   const { state, file, lines, results = [] } = last
-  const isUnderWay = state === 'arriving' || state === 'running'
-  const words = useAdminWords().importing
+  const isRunning = state === 'arriving' || state === 'running'
+  const messages = useAdminWords().importing
   return (
     <section
       class={state === 'failed' ? 'notice bad' : 'notice'}
-      data-state={isUnderWay ? 'under way' : state}
-      aria-label={words.last}
+      data-state={isRunning ? 'under way' : state}
+      aria-label={messages.last}
     >
-      {isUnderWay ? <UnderWay last={last} /> : <Ended last={last} />}
+      {isRunning ? <ImportProgress last={last} /> : <ImportOutcome last={last} />}
       {lines.length === 0 ? null : (
         <details
           open={
@@ -115,8 +115,8 @@ function State({ last }: { last: ImportState }): Child {
             results.some(({ missingFiles = 0, incomplete = 0 }) => missingFiles + incomplete > 0)
           }
         >
-          <summary>{words.report}</summary>
-          <pre tabindex={0} aria-label={fill(words.reportOf, { file })}>
+          <summary>{messages.report}</summary>
+          <pre tabindex={0} aria-label={fill(messages.reportOf, { file })}>
             <InEnglish>{lines.join('\n')}</InEnglish>
           </pre>
         </details>
@@ -126,64 +126,68 @@ function State({ last }: { last: ImportState }): Child {
 }
 
 /** Formats progress as `120 of 500 posts`. Must be called during rendering. */
-function amountWords({ done, total, what }: NonNullable<ImportState['progress']>): string {
-  const speech = useSpeech()
+function formatProgress({ done, total, what }: NonNullable<ImportState['progress']>): string {
+  const locale = useSpeech()
   const { amounts, amountsOf } = useAdminWords().importing
-  const isOf = total > 0
-  const known: Readonly<Record<string, Forms>> = isOf ? amountsOf : amounts
-  const amount = known[what] ?? { other: isOf ? `{done} of {count} ${what}` : `{count} ${what}` }
-  return counted(speech, amount, isOf ? total : done, { done: speech.number(done) })
+  const hasTotal = total > 0
+  const known: Readonly<Record<string, Forms>> = hasTotal ? amountsOf : amounts
+  const amount = known[what] ?? {
+    other: hasTotal ? `{done} of {count} ${what}` : `{count} ${what}`,
+  }
+  return counted(locale, amount, hasTotal ? total : done, { done: locale.number(done) })
 }
 
-function UnderWay({ last }: { last: ImportState }): Child {
+function ImportProgress({ last }: { last: ImportState }): Child {
   const { file, progress, dryRun, isUndo = false } = last
   const isCounted = progress !== undefined && progress.total > 0
-  const words = useAdminWords().importing
-  const named = <strong>{file}</strong>
-  const begins = dryRun === undefined ? (isUndo ? words.undoing : words.begins) : words.looking
+  const messages = useAdminWords().importing
+  const fileLabel = <strong>{file}</strong>
+  const heading =
+    dryRun === undefined ? (isUndo ? messages.undoing : messages.begins) : messages.looking
   return (
     <>
       <p>
-        {progress === undefined || begins !== words.begins
-          ? fillWith(begins, { file: named })
-          : fillWith(words.underWay, { file: named, amount: amountWords(progress) })}
+        {progress === undefined || heading !== messages.begins
+          ? fillWith(heading, { file: fileLabel })
+          : fillWith(messages.underWay, { file: fileLabel, amount: formatProgress(progress) })}
       </p>
       <progress
-        aria-label={fill(words.barOf, { file })}
+        aria-label={fill(messages.barOf, { file })}
         {...(isCounted ? { value: progress.done, max: progress.total } : {})}
       ></progress>
-      <p class="hint">{fillWith(words.goesOn, { again: linkTo(importPath) })}</p>
+      <p class="hint">{fillWith(messages.goesOn, { again: linkTo(importPath) })}</p>
     </>
   )
 }
 
-function Ended({ last }: { last: ImportState }): Child {
+function ImportOutcome({ last }: { last: ImportState }): Child {
   const { state, file, results = [], dryRun, isUndo = false } = last
-  if (isUndo) return <Undone last={last} />
-  const words = useAdminWords().importing
-  const named = <strong>{file}</strong>
+  if (isUndo) return <UndoResult last={last} />
+  const messages = useAdminWords().importing
+  const fileLabel = <strong>{file}</strong>
   if (state === 'failed') {
-    const phrase = results.length === 0 || dryRun !== undefined ? words.failed : words.failedHalfway
-    return <p>{fillWith(phrase, { file: named })}</p>
+    const message =
+      results.length === 0 || dryRun !== undefined ? messages.failed : messages.failedHalfway
+    return <p>{fillWith(message, { file: fileLabel })}</p>
   }
 
   return (
     <>
       <p>
-        {fillWith(dryRun === undefined ? words.done : words.wouldBring, { file: named })}{' '}
+        {fillWith(dryRun === undefined ? messages.done : messages.wouldBring, { file: fileLabel })}{' '}
         {results.length === 0 ? null : <Counts results={results} />}
       </p>
       {dryRun === undefined ? (
         <p>
           <a class="button" href="/">
-            {words.viewBlog}
+            {messages.viewBlog}
           </a>{' '}
           <a class="button" href={postsPath}>
-            {words.allPosts}
+            {messages.allPosts}
           </a>
         </p>
       ) : (
-        <Confirm last={last} label={words.import} />
+        <Confirm last={last} label={messages.import} />
       )}
     </>
   )
@@ -194,60 +198,64 @@ function Counts({ results }: { results: readonly ImportResult[] }): Child {
   const sum = (name: Exclude<keyof ImportResult, 'brings' | 'isStopped'>): number =>
     results.reduce((all, each) => all + (each[name] ?? 0), 0)
   const hasComments = results.some(({ brings }) => brings === 'comments')
-  const speech = useSpeech()
-  const words = useAdminWords().importing
+  const locale = useSpeech()
+  const messages = useAdminWords().importing
   const others = [
-    [words.changed, sum('updated')],
-    [words.asBefore, sum('unchanged')],
-    [words.notImported, sum('failed')],
-    [words.closed, sum('closed')],
-    [words.missingPictures, sum('missingFiles')],
-    [words.incomplete, sum('incomplete')],
+    [messages.changed, sum('updated')],
+    [messages.asBefore, sum('unchanged')],
+    [messages.notImported, sum('failed')],
+    [messages.closed, sum('closed')],
+    [messages.missingPictures, sum('missingFiles')],
+    [messages.incomplete, sum('incomplete')],
   ] as const
   const parts = [
-    counted(speech, hasComments ? words.newComments : words.newPosts, sum('created')),
-    ...others.flatMap(([phrase, count]) => (count > 0 ? [counted(speech, phrase, count)] : [])),
+    counted(locale, hasComments ? messages.newComments : messages.newPosts, sum('created')),
+    ...others.flatMap(([message, count]) => (count > 0 ? [counted(locale, message, count)] : [])),
   ]
-  return parts.join(speech.comma) + speech.stop
+  return parts.join(locale.comma) + locale.stop
 }
 
-export async function show(visit: AdminContext, refused?: Reason, status = 200): Promise<Response> {
-  const { web, locale: speech } = visit
+export async function show(
+  context: AdminContext,
+  rejection?: Reason,
+  status = 200,
+): Promise<Response> {
+  const { web, locale } = context
   const { imports } = web
-  const words = speech.admin.importing
+  const messages = locale.admin.importing
   const last = imports?.last()
   const earlier = imports?.undo && (await web.blog.importLog.list().catch(ignoreStoreError))
-  return adminPage(visit, {
-    title: speech.admin.menu.import.label,
+  return adminPage(context, {
+    title: locale.admin.menu.import.label,
     status,
     script: web.assets.importScript.path,
     scriptMessages: ['uploading', 'importScript'],
     children: (
       <>
-        <Notice isBad>{refused && reasonWords(speech, refused)}</Notice>
+        <Notice isBad>{rejection && reasonWords(locale, rejection)}</Notice>
         <div id="import-state">{last === undefined ? null : <State last={last} />}</div>
         {imports !== undefined ? (
           <Form encodings={last?.encodings ?? []} />
         ) : (
-          <p>{words.impossible}</p>
+          <p>{messages.impossible}</p>
         )}
         <div id="earlier-imports">
           <EarlierImports imports={earlier ?? []} />
         </div>
-        <h2>{words.where}</h2>
+        <h2>{messages.where}</h2>
         <dl class="where">
           {sourceNames.map((name) => (
             <div>
-              <dt>{sources[name] ?? words.anyOther}</dt>
-              <dd>{words.sources[name]}</dd>
+              <dt>{sources[name] ?? messages.anyOther}</dt>
+              <dd>{messages.sources[name]}</dd>
             </div>
           ))}
         </dl>
         {imports?.pack !== undefined ? (
           <form method="post" action={exportPath}>
-            <h2>{words.take}</h2>
-            <p class="hint">{words.takeWhat}</p>
-            <button type="submit">{words.download}</button>
+            <h2>{messages.take}</h2>
+            <p class="hint">{messages.takeWhat}</p>
+            <button type="submit">{messages.download}</button>
           </form>
         ) : null}
       </>
@@ -256,47 +264,47 @@ export async function show(visit: AdminContext, refused?: Reason, status = 200):
 }
 
 /** Idempotent: importing the same file again changes only what differs. */
-export async function take(visit: AdminContext): Promise<Response> {
-  const { web, c } = visit
+export async function startImport(context: AdminContext): Promise<Response> {
+  const { web, c } = context
   try {
     if (web.imports === undefined) throw new WebError('BLOG_NOT_FOUND')
-    const { name, fields, bytes, others } = await openSentFile(c.req.raw)
-    if (name === '') throw new WebError('BLOG_BAD_FORM', visit.locale.admin.importing.chooseFirst)
-    const how = {
+    const { name, fields, bytes, others } = await openUpload(c.req.raw)
+    if (name === '') throw new WebError('BLOG_BAD_FORM', context.locale.admin.importing.chooseFirst)
+    const options = {
       isFetching: fields.has('fetch'),
       oldSite: fields.get('old-site')?.trim() || undefined,
       encoding: fields.get('encoding'),
       ...(c.req.query('dry-run') === undefined ? {} : { isDryRun: true as const }),
     }
-    await web.imports.begin({ name, bytes, others, ...how })
-    return isAskedByScript(c) ? c.json({ next: importPath }, 201) : c.redirect(importPath, 303)
+    await web.imports.begin({ name, bytes, others, ...options })
+    return wantsJson(c) ? c.json({ next: importPath }, 201) : c.redirect(importPath, 303)
   } catch (error) {
     const isExpected = error instanceof WebError || error instanceof OperationError
-    if (!isExpected || isAskedByScript(c)) throw error
-    return show(visit, error, describeError(error).problem.status)
+    if (!isExpected || wantsJson(c)) throw error
+    return show(context, error, describeError(error).problem.status)
   }
 }
 
-export async function goOn(visit: AdminFormContext): Promise<Response> {
-  const { web, c, form } = visit
+export async function confirmOrUndo(context: AdminFormContext): Promise<Response> {
+  const { web, c, form } = context
   const logged = (await web.blog.importLog.list()).find(({ id }) => id === form.get('undo'))
   try {
     if (logged === undefined) web.imports?.confirm?.(form.get('confirm') ?? '')
     else web.imports?.undo?.(logged)
   } catch (error) {
     if (!(error instanceof OperationError)) throw error
-    return show(visit, error, 503)
+    return show(context, error, 503)
   }
   return c.redirect(importPath, 303)
 }
 
-export async function give(visit: AdminContext): Promise<Response> {
-  const { web, c } = visit
+export async function downloadExport(context: AdminContext): Promise<Response> {
+  const { web, c } = context
   const packed = await web.imports?.pack?.(c.req.raw.signal).catch((error: unknown) => {
     if (error instanceof OperationError) return error
     throw error
   })
-  if (packed instanceof OperationError) return show(visit, packed, 503)
+  if (packed instanceof OperationError) return show(context, packed, 503)
   if (packed === undefined) throw new WebError('BLOG_NOT_FOUND')
   const day = new Date(web.clock.nowMs()).toISOString().slice(0, 10)
   return new Response(ReadableStream.from(packed.bytes) as BodyInit, {

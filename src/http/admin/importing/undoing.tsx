@@ -6,19 +6,19 @@ import type { LoggedImport } from '../../../store/blog/blog.ts'
 import type { ImportState } from '../../context/app-context.ts'
 import { counted, useAdminWords, useSpeech } from '../../words/speech.ts'
 import { fillWith } from '../../words/words.ts'
-import { editorPath, importPath } from '../common/addresses.ts'
+import { editorPath, importPath } from '../common/paths.ts'
 import { Button } from '../common/field.tsx'
-import { SavedAt } from '../common/parts.tsx'
+import { SavedAt } from '../common/components.tsx'
 
 /** Accepts `undo` with an import id to preview undoing it, or `confirm` with the id of a dry run to execute it. */
 export const nextStepPath: string = `${importPath}/next`
 
 export function EarlierImports({ imports }: { imports: readonly LoggedImport[] }): Child {
   if (imports.length === 0) return null
-  const words = useAdminWords().importing
+  const messages = useAdminWords().importing
   return (
     <form method="post" action={nextStepPath}>
-      <h2>{words.earlier}</h2>
+      <h2>{messages.earlier}</h2>
       {imports.map(({ id, name, sinceMs }) => (
         <p>
           <span id={`import-${id}`}>
@@ -27,7 +27,7 @@ export function EarlierImports({ imports }: { imports: readonly LoggedImport[] }
           <Button
             name="undo"
             value={id}
-            label={`${words.undo} …`}
+            label={`${messages.undo} …`}
             aria-describedby={`import-${id}`}
           />
         </p>
@@ -45,31 +45,31 @@ export function Confirm({ last, label }: { last: ImportState; label: string }): 
   )
 }
 
-export function Undone({ last }: { last: ImportState }): Child {
-  const speech = useSpeech()
-  const words = useAdminWords().importing
+export function UndoResult({ last }: { last: ImportState }): Child {
+  const locale = useSpeech()
+  const messages = useAdminWords().importing
   const file = <strong>{last.file}</strong>
-  if (last.undone === undefined) return <p>{fillWith(words.undoFailed, { file })}</p>
+  if (last.undone === undefined) return <p>{fillWith(messages.undoFailed, { file })}</p>
   const { deleted, restored, kept, staying, comments, settings, subscribers } = last.undone
   const others = [
-    [words.asBefore, restored],
-    [words.commentsDeleted, comments],
-    [words.settingsAsBefore, settings],
-    [words.subscribersRemoved, subscribers],
+    [messages.asBefore, restored],
+    [messages.commentsDeleted, comments],
+    [messages.settingsAsBefore, settings],
+    [messages.subscribersRemoved, subscribers],
   ] as const
   const parts = [
-    counted(speech, words.deleted, deleted),
-    ...others.flatMap(([forms, count]) => (count > 0 ? [counted(speech, forms, count)] : [])),
+    counted(locale, messages.deleted, deleted),
+    ...others.flatMap(([forms, count]) => (count > 0 ? [counted(locale, forms, count)] : [])),
   ]
   return (
     <>
       <p>
-        {fillWith(last.dryRun === undefined ? words.undone : words.wouldUndo, { file })}{' '}
-        {parts.join(speech.comma) + speech.stop} {words.undoHint}
+        {fillWith(last.dryRun === undefined ? messages.undone : messages.wouldUndo, { file })}{' '}
+        {parts.join(locale.comma) + locale.stop} {messages.undoHint}
       </p>
       {kept === 0 ? null : (
         <>
-          <p>{counted(speech, words.kept, kept)}</p>
+          <p>{counted(locale, messages.kept, kept)}</p>
           <ul>
             {staying.map(({ id, title }) => (
               <li>
@@ -81,7 +81,7 @@ export function Undone({ last }: { last: ImportState }): Child {
           </ul>
         </>
       )}
-      {last.dryRun === undefined ? null : <Confirm last={last} label={words.undo} />}
+      {last.dryRun === undefined ? null : <Confirm last={last} label={messages.undo} />}
     </>
   )
 }

@@ -26,8 +26,11 @@ const choice = (title: string, choices: Readonly<Record<string, string>>): Conte
 })
 const minutes = (title: string): ContentTypeField => ({ type: 'integer', title, minimum: 0 })
 
-export function startersIn({ perLine, ...words }: AdminWords['starters']): readonly ContentType[] {
-  const { recipe, event, review, job } = words
+export function buildStarterTypes({
+  perLine,
+  ...messages
+}: AdminWords['starters']): readonly ContentType[] {
+  const { recipe, event, review, job } = messages
   return [
     {
       name: 'recipe',

@@ -9,59 +9,66 @@ import { existing } from '../../request/problem.ts'
 import { useAdminWords } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
-import { crosspostPath, editorPath, postLibraryPath } from '../common/addresses.ts'
-import { Button, Area, faultsOf, Field, fieldsIn, type FieldErrors } from '../common/field.tsx'
-import { Notice, linkTo } from '../common/parts.tsx'
-import { demandOwnPost } from '../common/own-post.ts'
-import { readBasis, tagsTyped, tagsWritten } from '../editor/post-form.ts'
+import { crosspostPath, editorPath, postLibraryPath } from '../common/paths.ts'
+import {
+  Button,
+  TextArea,
+  toFieldErrors,
+  Field,
+  createFieldProps,
+  type FieldErrors,
+} from '../common/field.tsx'
+import { Notice, linkTo } from '../common/components.tsx'
+import { requireEditablePost } from '../common/post-access.ts'
+import { readBaseRevisions, parseTagList, formatTagList } from '../editor/post-form.ts'
 
-type CrosspostWords = Readonly<Record<'title' | 'summary' | 'tags', string>>
+type CrosspostValues = Readonly<Record<'title' | 'summary' | 'tags', string>>
 
-interface FormOutcome {
-  readonly typed?: CrosspostWords
+interface FormState {
+  readonly typed?: CrosspostValues
   /** Revision ids that `typed` is based on. */
   readonly was?: string
   readonly errors?: FieldErrors
 }
 
-export async function show(visit: AdminContext, outcome: FormOutcome = {}): Promise<Response> {
-  const { c, web, locale } = visit
-  const words = locale.admin.crosspost
-  const post = await demandOwnPost(visit)
+export async function show(context: AdminContext, outcome: FormState = {}): Promise<Response> {
+  const { c, web, locale } = context
+  const messages = locale.admin.crosspost
+  const post = await requireEditablePost(context)
   if (post.carries === undefined) return c.redirect(editorPath(post.id), 303)
   const seen = await web.crossposts.post(post)
-  const { typed = typedOf(post), was = post.revision, errors } = outcome
-  const isAtHome = seen.home !== undefined
-  const fieldOf = fieldsIn(typed, errors)
-  return adminPage(visit, {
+  const { typed = toCrosspostValues(post), was = post.revision, errors } = outcome
+  const hasOriginal = seen.home !== undefined
+  const fieldProps = createFieldProps(typed, errors)
+  return adminPage(context, {
     title: seen.title,
     status: outcome.errors === undefined ? 200 : 422,
     children: (
       <>
         <p>
-          <a href={postLibraryPath}>{words.library}</a>
+          <a href={postLibraryPath}>{messages.library}</a>
         </p>
-        {c.req.query('done') === undefined ? null : <Notice>{words.saved}</Notice>}
-        <Standing post={post} seen={seen} />
+        {c.req.query('done') === undefined ? null : <Notice>{messages.saved}</Notice>}
+        <CrosspostStatus post={post} seen={seen} />
         <form method="post" action={crosspostPath(post.id)}>
           <input type="hidden" name="was" value={was} />
           <Field
-            {...fieldOf('title')}
-            label={words.title}
-            hint={isAtHome ? words.titleHintHome : words.titleHint}
+            {...fieldProps('title')}
+            label={messages.title}
+            hint={hasOriginal ? messages.titleHintHome : messages.titleHint}
           />
-          <Area
-            {...fieldOf('summary')}
-            label={words.summary}
-            hint={isAtHome ? words.summaryHintHome : words.summaryHint}
+          <TextArea
+            {...fieldProps('summary')}
+            label={messages.summary}
+            hint={hasOriginal ? messages.summaryHintHome : messages.summaryHint}
           />
-          <Field {...fieldOf('tags')} label={words.tags} hint={words.tagsHint} />
+          <Field {...fieldProps('tags')} label={messages.tags} hint={messages.tagsHint} />
           <p class="acts">
-            <Button class="strong" name="do" value="keep" label={words.save} />
+            <Button class="strong" name="do" value="keep" label={messages.save} />
             {post.status === 'published' ? (
-              <Button class="danger" name="do" value="remove" label={words.remove} />
+              <Button class="danger" name="do" value="remove" label={messages.remove} />
             ) : (
-              <Button name="do" value="show" label={words.showAgain} />
+              <Button name="do" value="show" label={messages.showAgain} />
             )}
           </p>
         </form>
@@ -71,26 +78,26 @@ export async function show(visit: AdminContext, outcome: FormOutcome = {}): Prom
 }
 
 /** @param props.seen - the post as readers see it. */
-function Standing({ post, seen }: Record<'post' | 'seen', PostView>): Child {
-  const words = useAdminWords().crosspost
+function CrosspostStatus({ post, seen }: Record<'post' | 'seen', PostView>): Child {
+  const messages = useAdminWords().crosspost
   if (post.status !== 'published' || seen.home === undefined) {
     const site = post.carries?.site ?? ''
     return (
       <div class="notice bad">
-        <p>{post.status === 'published' ? fill(words.notSeen, { site }) : words.notShown}</p>
+        <p>{post.status === 'published' ? fill(messages.notSeen, { site }) : messages.notShown}</p>
       </div>
     )
   }
   return (
-    <p>{fillWith(words.seen, { here: linkTo(postPath(post)), home: linkTo(seen.home.url) })}</p>
+    <p>{fillWith(messages.seen, { here: linkTo(postPath(post)), home: linkTo(seen.home.url) })}</p>
   )
 }
 
-function typedOf(post: PostView): CrosspostWords {
+function toCrosspostValues(post: PostView): CrosspostValues {
   return {
     title: post.title === post.carries?.title ? '' : post.title,
     summary: post.summary,
-    tags: tagsWritten(tagDisplayNames(post)),
+    tags: formatTagList(tagDisplayNames(post)),
   }
 }
 
@@ -100,12 +107,12 @@ const statuses: Readonly<Record<string, PostInput>> = {
   show: { status: 'published' },
 }
 
-export async function save(visit: AdminFormContext): Promise<Response> {
-  const { web, c, form, signedIn } = visit
-  const post = await demandOwnPost(visit)
+export async function save(context: AdminFormContext): Promise<Response> {
+  const { web, c, form, signedIn } = context
+  const post = await requireEditablePost(context)
   const field = (name: string): string => form.get(name) ?? ''
   const typed = { title: field('title'), summary: field('summary'), tags: field('tags') }
-  const tags = tagsTyped(typed.tags)
+  const tags = parseTagList(typed.tags)
   const input = {
     title: typed.title.trim() === '' ? (post.carries?.title ?? post.title) : typed.title,
     summary: typed.summary,
@@ -114,10 +121,10 @@ export async function save(visit: AdminFormContext): Promise<Response> {
     ...statuses[field('do')],
   }
   try {
-    const options = { ifMatch: readBasis(form), mode: 'change', by: signedIn.name } as const
+    const options = { ifMatch: readBaseRevisions(form), mode: 'change', by: signedIn.name } as const
     existing(await web.blog.posts.save(post.id, input, options))
     return c.redirect(`${crosspostPath(post.id)}?done`, 303)
   } catch (error) {
-    return show(visit, { typed, was: field('was'), errors: faultsOf(error, visit.locale) })
+    return show(context, { typed, was: field('was'), errors: toFieldErrors(error, context.locale) })
   }
 }

@@ -18,16 +18,16 @@ import { postPath } from '../../urls/links.ts'
 import { excerpt } from '../../markdown/html-cuts.ts'
 import { WebError } from '../../request/problem.ts'
 import { fill, fillWith } from '../../words/words.ts'
-import { crosspostPath, postLibraryPath, withQuery } from '../common/addresses.ts'
+import { crosspostPath, postLibraryPath, withQuery } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Options, ButtonForm } from '../common/field.tsx'
-import { Pages, Notice, linkTo } from '../common/parts.tsx'
+import { Pagination, Notice, linkTo } from '../common/components.tsx'
 import {
   allowedSites,
-  findByAddress,
-  findWords,
-  newestOf,
-  type Offer,
+  findByUrl,
+  searchSites,
+  listNewestPosts,
+  type RemotePost,
   openIfAllowed,
   otherSites,
 } from './other-sites.ts'
@@ -36,31 +36,31 @@ import {
 const librarySites = 50
 
 /** Derived from the original post, so that both sides of a partition create the same crosspost. */
-function crosspostId(here: Pick<Blog, 'site'>, home: Pick<Crosspost, 'site' | 'post'>): string {
-  return derivedId(here.site, 'carries', home.site, home.post)
+function crosspostId(here: Pick<Blog, 'site'>, original: Pick<Crosspost, 'site' | 'post'>): string {
+  return derivedId(here.site, 'carries', original.site, original.post)
 }
 
 /** @throws WebError BLOG_NOT_FOUND if the original is not published, or the user has no role on its site. */
-async function takePost(
-  visit: AdminContext,
-  home: Pick<Crosspost, 'site' | 'post'>,
+async function createCrosspost(
+  context: AdminContext,
+  original: Pick<Crosspost, 'site' | 'post'>,
 ): Promise<string> {
-  const { web, signedIn } = visit
-  const post = await (await openIfAllowed(visit, home.site))?.posts.read(home.post)
+  const { web, signedIn } = context
+  const post = await (await openIfAllowed(context, original.site))?.posts.read(original.post)
   const isOffered = post !== undefined && post.carries === undefined && post.kind === 'post'
   if (!isOffered || !isListed(post, web.clock.nowMs())) throw new WebError('BLOG_NOT_FOUND')
   const { posts } = web.blog
-  const id = crosspostId(web.blog, home)
+  const id = crosspostId(web.blog, original)
   const by = signedIn.name
   // If unreachable nodes already hold this crosspost, the two are merged later.
   const before = await posts.read(id).catch(ignoreUnsettled)
   if (before === undefined) {
     try {
-      await posts.create(inputFor(home.site, post), { by, id })
+      await posts.create(inputFor(original.site, post), { by, id })
       return id
     } catch (error) {
-      const isThere = error instanceof OperationError && error.code === 'BLOG_KEY_REUSED'
-      if (!isThere) throw error
+      const exists = error instanceof OperationError && error.code === 'BLOG_KEY_REUSED'
+      if (!exists) throw error
     }
   }
   await posts.save(id, { status: 'published' }, { ifMatch: '*', mode: 'change', by })
@@ -68,14 +68,14 @@ async function takePost(
 }
 
 /** Deterministic, so that crossposts created on both sides of a partition merge without a conflict. */
-function inputFor(site: string, home: PostView): PostInput {
-  const { id, title, slug, tags, tagNames = [], author, publishedAt } = home
+function inputFor(site: string, original: PostView): PostInput {
+  const { id, title, slug, tags, tagNames = [], author, publishedAt } = original
   const carries = { site, post: id, title }
   const status = 'published'
   return { title, slug, tags, tagNames, author, publishedAt, status, carries }
 }
 
-interface ListedOffer extends Offer {
+interface ListedPost extends RemotePost {
   /** The id of the local crosspost, if there is one. */
   readonly shownAs: string | undefined
 }
@@ -83,50 +83,50 @@ interface ListedOffer extends Offer {
 const hostOf = ({ url }: OtherSite): string => new URL(url).host
 
 /** @param props.site - the name of the selected site. */
-function Find(props: {
+function SearchForm(props: {
   sites: readonly OtherSite[]
   site: string | undefined
   find: string | undefined
 }): Child {
   const { sites, site, find } = props
-  const speech = useSpeech()
-  const words = useAdminWords().library
+  const locale = useSpeech()
+  const messages = useAdminWords().library
   return (
     <>
       <form class="find" role="search" action={postLibraryPath}>
         <label for="words" class="unseen">
-          {words.words}
+          {messages.words}
         </label>
-        <input id="words" name="find" type="search" value={find} placeholder={words.words} />
+        <input id="words" name="find" type="search" value={find} placeholder={messages.words} />
         {sites.length < 2 ? null : (
           <>
             <label for="site" class="unseen">
-              {words.site}
+              {messages.site}
             </label>
             <select id="site" name="site">
-              <option value="">{words.allSites}</option>
+              <option value="">{messages.allSites}</option>
               <Options of={sites.map((each) => [each.name, hostOf(each)])} chosen={site} />
             </select>
           </>
         )}
-        <button type="submit">{words.show}</button>
+        <button type="submit">{messages.show}</button>
       </form>
       {site !== undefined || find !== undefined || sites.length <= librarySites ? null : (
-        <p class="hint">{counted(speech, words.firstSites, librarySites)}</p>
+        <p class="hint">{counted(locale, messages.firstSites, librarySites)}</p>
       )}
     </>
   )
 }
 
-function Offers({
+function PostList({
   offers,
   only,
 }: {
-  offers: readonly ListedOffer[]
+  offers: readonly ListedPost[]
   only: string | undefined
 }): Child {
   const dates = useDates()
-  const words = useAdminWords().library
+  const messages = useAdminWords().library
   return (
     <ul class="sessions">
       {offers.map(({ site, post, shownAs }) => (
@@ -147,15 +147,15 @@ function Offers({
             <ButtonForm
               action={postLibraryPath}
               fields={{ site: site.name, post: post.id, only: only ?? '' }}
-              aria-label={fill(words.showHereWhich, { post: post.title })}
-              label={words.showHere}
+              aria-label={fill(messages.showHereWhich, { post: post.title })}
+              label={messages.showHere}
             />
           ) : (
             <a
               href={crosspostPath(shownAs)}
-              aria-label={fill(words.shownHereWhich, { post: post.title })}
+              aria-label={fill(messages.shownHereWhich, { post: post.title })}
             >
-              {words.shownHere}
+              {messages.shownHere}
             </a>
           )}
         </li>
@@ -166,56 +166,56 @@ function Offers({
 
 /** @returns the results, or an error message. */
 async function search(
-  visit: AdminContext,
+  context: AdminContext,
   sites: readonly OtherSite[],
-  words: string,
-): Promise<readonly Offer[] | string> {
-  if (!/^\S*\/\S*$/.test(words)) return findWords(visit, sites, words)
-  const found = await findByAddress(visit, words)
+  query: string,
+): Promise<readonly RemotePost[] | string> {
+  if (!/^\S*\/\S*$/.test(query)) return searchSites(context, sites, query)
+  const found = await findByUrl(context, query)
   return typeof found === 'string' ? found : [found]
 }
 
-export async function show(visit: AdminContext): Promise<Response> {
-  const { c, locale: speech } = visit
-  const asked = (name: string): string | undefined => c.req.query(name)?.trim() || undefined
-  const only = asked('site')
-  const before = asked('before')
-  const find = asked('find') ?? asked('address')
-  const allowed = await allowedSites(visit)
+export async function show(context: AdminContext): Promise<Response> {
+  const { c, locale } = context
+  const param = (name: string): string | undefined => c.req.query(name)?.trim() || undefined
+  const only = param('site')
+  const before = param('before')
+  const find = param('find') ?? param('address')
+  const allowed = await allowedSites(context)
   const sites = allowed.filter(({ name }) => only === undefined || name === only)
   const found = await (find === undefined
-    ? newestOf(visit, sites.slice(0, librarySites), before)
-    : search(visit, sites, find))
+    ? listNewestPosts(context, sites.slice(0, librarySites), before)
+    : search(context, sites, find))
   const offers = typeof found === 'string' ? [] : found
   const isMore = find === undefined && offers.length === limits.libraryPosts
   const older = isMore ? offers.at(-1)?.post.publishedAt : undefined
-  const taken = asked('taken')
-  const words = speech.admin.library
+  const taken = param('taken')
+  const messages = locale.admin.library
   const noSites =
-    otherSites(visit).length === 0
-      ? words.noSites
-      : fill(words.noAccounts, { name: visit.signedIn.name })
-  return adminPage(visit, {
-    title: speech.admin.menu.library.label,
+    otherSites(context).length === 0
+      ? messages.noSites
+      : fill(messages.noAccounts, { name: context.signedIn.name })
+  return adminPage(context, {
+    title: locale.admin.menu.library.label,
     status: typeof found === 'string' ? 404 : 200,
     children: (
       <>
-        <Notice>{taken && fillWith(words.taken, { edit: linkTo(crosspostPath(taken)) })}</Notice>
+        <Notice>{taken && fillWith(messages.taken, { edit: linkTo(crosspostPath(taken)) })}</Notice>
         <Notice isBad>{typeof found === 'string' ? found : undefined}</Notice>
         {allowed.length === 0 ? (
           <p class="empty">{noSites}</p>
         ) : (
           <>
-            <p>{words.what}</p>
-            <Find sites={allowed} site={only} find={find} />
+            <p>{messages.what}</p>
+            <SearchForm sites={allowed} site={only} find={find} />
             {offers.length === 0 ? (
-              <p class="empty">{words.none}</p>
+              <p class="empty">{messages.none}</p>
             ) : (
-              <Offers offers={await withCrossposts(visit, offers)} only={only} />
+              <PostList offers={await withCrossposts(context, offers)} only={only} />
             )}
-            <Pages
+            <Pagination
               next={
-                older && [withQuery(postLibraryPath, { site: only, before: older }), words.older]
+                older && [withQuery(postLibraryPath, { site: only, before: older }), messages.older]
               }
             />
           </>
@@ -228,8 +228,8 @@ export async function show(visit: AdminContext): Promise<Response> {
 /** Adds the id of the existing crosspost to each result. */
 function withCrossposts(
   { web }: AdminContext,
-  offers: readonly Offer[],
-): Promise<readonly ListedOffer[]> {
+  offers: readonly RemotePost[],
+): Promise<readonly ListedPost[]> {
   return mapConcurrent(offers, limits.storeConcurrency, async (offer) => {
     const id = crosspostId(web.blog, { site: offer.site.name, post: offer.post.id })
     // A failed read is harmless, because crossposting is idempotent.
@@ -238,8 +238,8 @@ function withCrossposts(
   })
 }
 
-export async function take(visit: AdminFormContext): Promise<Response> {
-  const { c, field } = visit
-  const taken = await takePost(visit, { site: field('site'), post: field('post') })
+export async function submit(context: AdminFormContext): Promise<Response> {
+  const { c, field } = context
+  const taken = await createCrosspost(context, { site: field('site'), post: field('post') })
   return c.redirect(withQuery(postLibraryPath, { site: field('only') || undefined, taken }), 303)
 }

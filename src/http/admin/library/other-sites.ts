@@ -13,7 +13,7 @@ import { fill } from '../../words/words.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 
 /** A post on its original site. */
-export interface Offer {
+export interface RemotePost {
   readonly site: OtherSite
   readonly post: Pick<PostEntry, 'id' | 'slug' | 'kind' | 'title' | 'summary' | 'publishedAt'>
 }
@@ -46,14 +46,14 @@ export async function allowedSites({ web, signedIn }: AdminContext): Promise<rea
 }
 
 /** Lists the newest original posts of these sites. @param before - ISO 8601. */
-export async function newestOf(
+export async function listNewestPosts(
   { web: { library } }: AdminContext,
   sites: readonly OtherSite[],
   before: string | undefined,
-): Promise<readonly Offer[]> {
-  const at = { limit: limits.libraryPosts, isHomeOnly: true, olderThan: before }
+): Promise<readonly RemotePost[]> {
+  const options = { limit: limits.libraryPosts, isHomeOnly: true, olderThan: before }
   const found = await mapConcurrent(sites, limits.storeConcurrency, async (site) => {
-    const page = await (await library?.open(site.name))?.listings.page({ kind: 'all' }, at)
+    const page = await (await library?.open(site.name))?.listings.page({ kind: 'all' }, options)
     return page?.entries.map((post) => ({ site, post })) ?? []
   })
   return found
@@ -65,19 +65,19 @@ export async function newestOf(
 const foundSchema = z.object({ posts: z.array(z.object({ id: z.string() })) })
 
 /** Searches the sites and interleaves their results by rank. @returns an error message if a site cannot be searched. */
-export async function findWords(
+export async function searchSites(
   { web: { library, clock }, locale }: AdminContext,
   sites: readonly OtherSite[],
-  words: string,
-): Promise<readonly Offer[] | string> {
-  const phrases = locale.admin.library
-  if (sites.length > limits.sitesSearchingMax) return phrases.chooseSite
-  const query = new URLSearchParams({ q: words, limit: String(limits.libraryPosts) })
-  const found: Offer[][] = []
+  terms: string,
+): Promise<readonly RemotePost[] | string> {
+  const messages = locale.admin.library
+  if (sites.length > limits.sitesSearchingMax) return messages.chooseSite
+  const query = new URLSearchParams({ q: terms, limit: String(limits.libraryPosts) })
+  const found: RemotePost[][] = []
   for (const site of sites) {
-    const answer = await library?.ask(site, `/api/search?${query}`)
-    if (answer?.ok !== true) return fill(phrases.notSearched, { url: site.url })
-    const { posts } = foundSchema.parse(await answer.json())
+    const response = await library?.ask(site, `/api/search?${query}`)
+    if (response?.ok !== true) return fill(messages.notSearched, { url: site.url })
+    const { posts } = foundSchema.parse(await response.json())
     const blog = await library?.open(site.name)
     const read = await mapConcurrent(posts, limits.storeConcurrency, async ({ id }) =>
       blog?.posts.read(id),
@@ -85,51 +85,54 @@ export async function findWords(
     found.push(
       read.flatMap((post) => {
         const isOffered = post?.kind === 'post' && post.carries === undefined
-        return isOffered && isListed(post, clock.nowMs()) ? [offerOf(site, post)] : []
+        return isOffered && isListed(post, clock.nowMs()) ? [toRemotePost(site, post)] : []
       }),
     )
   }
-  const places = Array.from({ length: limits.libraryPosts }, (_, place) => place)
-  return places.flatMap((place) => found.flatMap((posts) => posts[place] ?? []))
+  const ranks = Array.from({ length: limits.libraryPosts }, (_, rank) => rank)
+  return ranks.flatMap((rank) => found.flatMap((posts) => posts[rank] ?? []))
 }
 
 /** Finds the post at a pasted URL. @returns an error message if there is no post to crosspost. */
-export async function findByAddress(visit: AdminContext, address: string): Promise<Offer | string> {
-  const phrases = visit.locale.admin.library
+export async function findByUrl(
+  context: AdminContext,
+  address: string,
+): Promise<RemotePost | string> {
+  const messages = context.locale.admin.library
   const url = parseUrl(address.includes('://') ? address : `https://${address}`)
-  const site = otherSites(visit).find((each) => parseHostName(each.url) === url?.hostname)
+  const site = otherSites(context).find((each) => parseHostName(each.url) === url?.hostname)
   const [, slug] = /^\/posts\/([^/]+)\/?$/.exec(url?.pathname ?? '') ?? []
-  if (site === undefined) return phrases.noSite
-  if (slug === undefined) return phrases.noPost
-  const blog = await openIfAllowed(visit, site.name)
-  if (blog === undefined) return noAccount(visit, site)
+  if (site === undefined) return messages.noSite
+  if (slug === undefined) return messages.noPost
+  const blog = await openIfAllowed(context, site.name)
+  if (blog === undefined) return noAccount(context, site)
   const post = await postAt(blog, decodeUri(slug))
-  if (post === undefined) return phrases.notThere
-  return post.carries === undefined ? offerOf(site, post) : findHome(visit, post.carries)
+  if (post === undefined) return messages.notThere
+  return post.carries === undefined ? toRemotePost(site, post) : findOriginal(context, post.carries)
 }
 
 /** Follows a crosspost to its original, because only originals can be crossposted. */
-async function findHome(
-  visit: AdminContext,
+async function findOriginal(
+  context: AdminContext,
   { site: name, post: id }: Crosspost,
-): Promise<Offer | string> {
-  const phrases = visit.locale.admin.library
-  const site = otherSites(visit).find((each) => each.name === name)
-  if (site === undefined) return phrases.atHomeHere
-  const blog = await openIfAllowed(visit, name)
-  if (blog === undefined) return noAccount(visit, site)
+): Promise<RemotePost | string> {
+  const messages = context.locale.admin.library
+  const site = otherSites(context).find((each) => each.name === name)
+  if (site === undefined) return messages.atHomeHere
+  const blog = await openIfAllowed(context, name)
+  if (blog === undefined) return noAccount(context, site)
   const post = await blog.posts.read(id)
-  const isThere = post !== undefined && isListed(post, visit.web.clock.nowMs())
-  return isThere ? offerOf(site, post) : phrases.notAtHome
+  const exists = post !== undefined && isListed(post, context.web.clock.nowMs())
+  return exists ? toRemotePost(site, post) : messages.notAtHome
 }
 
 async function postAt(blog: Blog, slug: string): Promise<PostView | undefined> {
-  const answer = await answerAt(blog, slug.toLowerCase())
-  const post = answer.kind === 'post' ? answer.post : undefined
+  const response = await answerAt(blog, slug.toLowerCase())
+  const post = response.kind === 'post' ? response.post : undefined
   return post?.kind === 'post' && post.unlisted !== true ? post : undefined
 }
 
-function offerOf(site: OtherSite, post: PostView): Offer {
+function toRemotePost(site: OtherSite, post: PostView): RemotePost {
   return { site, post: { ...post, publishedAt: post.publishedAt ?? post.updatedAt } }
 }
 

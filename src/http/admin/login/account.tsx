@@ -6,34 +6,34 @@ import type { SessionView, Passkey } from '../../../store/blog/blog.ts'
 import { useDates, useAdminWords, counted } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
-import { reaches } from '../common/signed-in.ts'
+import { hasRole } from '../common/signed-in.ts'
 import {
-  faultsOf,
+  toFieldErrors,
   Field,
-  fieldsIn,
+  createFieldProps,
   NewPassword,
   Submit,
-  type Objections,
-  OwnPassword,
+  type FormErrors,
+  CurrentPassword,
   ButtonForm,
   type FieldErrors,
 } from '../common/field.tsx'
-import { Notice } from '../common/parts.tsx'
-import { hasPasskeys, creationOptions, verifyCreation } from '../passkeys/webauthn.ts'
+import { Notice } from '../common/components.tsx'
+import { supportsPasskeys, creationOptions, verifyCreation } from '../passkeys/webauthn.ts'
 import { browserName } from './browser-name.ts'
-import { enter } from './login.tsx'
-import { accountPath } from '../common/addresses.ts'
+import { startSession } from './login.tsx'
+import { accountPath } from '../common/paths.ts'
 import { PasskeyForm } from '../passkeys/passkey-form.tsx'
 
 export const passwordPath = '/admin/account/password'
 export const sessionsPath = '/admin/account/sessions'
 
-interface RefusedForm extends Objections {
+interface RejectedForm extends FormErrors {
   readonly typed?: Readonly<Record<'displayName' | 'email' | 'url', string>>
 }
 
 /** The success message selected by `?done=`. */
-function doneWords({ c, locale }: AdminContext): string | undefined {
+function successMessage({ c, locale }: AdminContext): string | undefined {
   const {
     profileDone: profile,
     passwordDone: password,
@@ -44,63 +44,66 @@ function doneWords({ c, locale }: AdminContext): string | undefined {
   return c.req.method === 'POST' ? undefined : notices.get(c.req.query('done') ?? '')
 }
 
-export async function show(visit: AdminContext, refused: RefusedForm = {}): Promise<Response> {
-  const { web, signedIn, locale } = visit
+export async function show(context: AdminContext, rejected: RejectedForm = {}): Promise<Response> {
+  const { web, signedIn, locale } = context
   const { account } = signedIn
-  const { errors = new Map<string, string>(), typed, status = 200 } = refused
+  const { errors = new Map<string, string>(), typed, status = 200 } = rejected
   // The rest of the page is still useful if these reads fail.
   const [sessions, passkeys] = await Promise.all([
     web.blog.sessions.list(account).catch(() => undefined),
     web.blog.passkeys.of(account.name).catch(() => undefined),
   ])
-  const { account: words, roles } = locale.admin
+  const { account: messages, roles } = locale.admin
   const { displayName, email, url } = account
-  const fieldOf = fieldsIn({ displayName, email, url, ...typed, current: '', old: '' }, errors)
-  const getsCommentMail = web.config.sendsMail === true && reaches(signedIn.role, 'editor')
-  return adminPage(visit, {
-    title: words.title,
+  const fieldProps = createFieldProps(
+    { displayName, email, url, ...typed, current: '', old: '' },
+    errors,
+  )
+  const getsCommentMail = web.config.sendsMail === true && hasRole(signedIn.role, 'editor')
+  return adminPage(context, {
+    title: messages.title,
     status,
     children: (
       <>
-        <Notice>{doneWords(visit)}</Notice>
-        {errors.size === 0 ? null : <Notice isBad>{words.refused}</Notice>}
+        <Notice>{successMessage(context)}</Notice>
+        {errors.size === 0 ? null : <Notice isBad>{messages.refused}</Notice>}
         <p>
-          {fillWith(words.who, {
+          {fillWith(messages.who, {
             name: <strong>{account.name}</strong>,
             role: <strong>{roles[signedIn.role]}</strong>,
           })}
         </p>
         <form method="post" action={accountPath}>
-          <h2>{words.about}</h2>
-          <Field {...fieldOf('displayName')} label={words.displayName} autocomplete="name" />
+          <h2>{messages.about}</h2>
+          <Field {...fieldProps('displayName')} label={messages.displayName} autocomplete="name" />
           <Field
-            {...fieldOf('email')}
-            label={words.email}
-            hint={getsCommentMail ? words.emailHintTold : words.emailHint}
+            {...fieldProps('email')}
+            label={messages.email}
+            hint={getsCommentMail ? messages.emailHintTold : messages.emailHint}
             type="email"
             autocomplete="email"
           />
           <Field
-            {...fieldOf('current')}
-            label={words.ownPassword}
-            hint={words.ownPasswordHint}
+            {...fieldProps('current')}
+            label={messages.ownPassword}
+            hint={messages.ownPasswordHint}
             type="password"
             autocomplete="current-password"
           />
-          <Field {...fieldOf('url')} label={words.url} type="url" autocomplete="url" />
-          <Submit label={words.save} />
+          <Field {...fieldProps('url')} label={messages.url} type="url" autocomplete="url" />
+          <Submit label={messages.save} />
         </form>
         <form method="post" action={passwordPath}>
-          <h2>{words.password}</h2>
-          <p class="hint">{words.passwordWhat}</p>
+          <h2>{messages.password}</h2>
+          <p class="hint">{messages.passwordWhat}</p>
           {/* For password managers. */}
           <input type="hidden" name="username" value={account.name} autocomplete="username" />
-          <OwnPassword {...fieldOf('old')} label={words.oldPassword} />
-          <NewPassword label={words.newPassword} errors={errors} />
-          <Submit label={words.changePassword} />
+          <CurrentPassword {...fieldProps('old')} label={messages.oldPassword} />
+          <NewPassword label={messages.newPassword} errors={errors} />
+          <Submit label={messages.changePassword} />
         </form>
         {passkeys === undefined ? null : (
-          <PasskeyList passkeys={passkeys} isOffered={hasPasskeys(web)} errors={errors} />
+          <PasskeyList passkeys={passkeys} isOffered={supportsPasskeys(web)} errors={errors} />
         )}
         <SessionList sessions={sessions} own={signedIn.sessionId} />
       </>
@@ -109,23 +112,23 @@ export async function show(visit: AdminContext, refused: RefusedForm = {}): Prom
 }
 
 function Session({ session, isOwn }: { session: SessionView; isOwn: boolean }): Child {
-  const words = useAdminWords().account
+  const messages = useAdminWords().account
   const dates = useDates()
-  const browser = browserName(session.agent, words)
+  const browser = browserName(session.agent, messages)
   const start = dates.commentDate(session.startedAt)
   return (
     <li>
       <p>
         {browser}
-        {isOwn ? ` ${words.thisOne}` : ''}{' '}
-        <small>{fill(words.since, { start, seen: dates.exactDate(session.seenAt) })}</small>
+        {isOwn ? ` ${messages.thisOne}` : ''}{' '}
+        <small>{fill(messages.since, { start, seen: dates.exactDate(session.seenAt) })}</small>
       </p>
       {isOwn ? null : (
         <ButtonForm
           action={sessionsPath}
           fields={{ end: session.id }}
-          aria-label={fill(words.signOutOf, { browser, start })}
-          label={words.signOut}
+          aria-label={fill(messages.signOutOf, { browser, start })}
+          label={messages.signOut}
         />
       )}
     </li>
@@ -139,12 +142,12 @@ function SessionList({
   sessions: readonly SessionView[] | undefined
   own: string
 }): Child {
-  const words = useAdminWords().account
+  const messages = useAdminWords().account
   return (
     <section aria-labelledby="sessions">
-      <h2 id="sessions">{words.sessions}</h2>
+      <h2 id="sessions">{messages.sessions}</h2>
       {sessions === undefined ? (
-        <p>{words.sessionsUnread}</p>
+        <p>{messages.sessionsUnread}</p>
       ) : (
         <ul class="sessions">
           {sessions.map((session) => (
@@ -156,50 +159,55 @@ function SessionList({
         action={sessionsPath}
         fields={{ end: 'all' }}
         class="danger"
-        label={words.signOutAll}
+        label={messages.signOutAll}
       />
     </section>
   )
 }
 
-export async function saveProfile(visit: AdminFormContext): Promise<Response> {
-  const { web, c, signedIn, field } = visit
+export async function saveProfile(context: AdminFormContext): Promise<Response> {
+  const { web, c, signedIn, field } = context
   const typed = { displayName: field('displayName'), email: field('email'), url: field('url') }
   const { email, ...others } = typed
   const isNewEmail = email !== signedIn.account.email
   // Changing the email address requires the password, because the address can be used to reset it.
-  const objections = isNewEmail ? await objectToPassword(visit, 'current') : undefined
+  const failure = isNewEmail ? await checkCurrentPassword(context, 'current') : undefined
   // defence: password-before-an-email
-  if (objections !== undefined) return show(visit, { ...objections, typed })
+  if (failure !== undefined) return show(context, { ...failure, typed })
   try {
     await web.blog.authors.change(signedIn.name, isNewEmail ? typed : others, signedIn.name)
     return c.redirect(`${accountPath}?done=profile`, 303)
   } catch (error) {
-    return show(visit, { errors: faultsOf(error, visit.locale), typed, status: 422 })
+    return show(context, { errors: toFieldErrors(error, context.locale), typed, status: 422 })
   }
 }
 
-export async function changePassword(visit: AdminFormContext): Promise<Response> {
-  const { web, signedIn, form } = visit
+export async function changePassword(context: AdminFormContext): Promise<Response> {
+  const { web, signedIn, form } = context
   const { authors } = web.blog
-  const words = visit.locale.admin.account
+  const messages = context.locale.admin.account
 
   const password = form.get('password') ?? ''
   if (password !== (form.get('again') ?? ''))
-    return show(visit, objection('again', visit.locale.admin.faults.passwordsDiffer))
-  const objections = await objectToPassword(visit, 'old')
-  if (objections !== undefined) return show(visit, objections)
+    return show(context, fieldError('again', context.locale.admin.faults.passwordsDiffer))
+  const failure = await checkCurrentPassword(context, 'old')
+  if (failure !== undefined) return show(context, failure)
   try {
     const account = await authors.setPassword(signedIn.name, password, signedIn.name)
-    if (account === undefined) return await show(visit, objection('old', words.gone))
+    if (account === undefined) return await show(context, fieldError('old', messages.gone))
     // Changing the password revokes all sessions, so start a new one for this browser.
-    return await enter(visit, account, { next: `${accountPath}?done=password` })
+    return await startSession(context, account, { next: `${accountPath}?done=password` })
   } catch (error) {
-    return show(visit, { errors: faultsOf(error, visit.locale), status: 422 })
+    return show(context, { errors: toFieldErrors(error, context.locale), status: 422 })
   }
 }
 
-export async function endSessions({ web, c, signedIn, form }: AdminFormContext): Promise<Response> {
+export async function revokeSessions({
+  web,
+  c,
+  signedIn,
+  form,
+}: AdminFormContext): Promise<Response> {
   const which = form.get('end') ?? ''
   if (which !== 'all') {
     await web.blog.sessions.end(signedIn.name, which)
@@ -218,11 +226,11 @@ function PasskeyList(props: {
   errors: FieldErrors
 }): Child {
   const { passkeys, isOffered, errors } = props
-  const { passkeys: words, account } = useAdminWords()
+  const { passkeys: messages, account } = useAdminWords()
   return (
     <section aria-labelledby="passkeys">
-      <h2 id="passkeys">{words.title}</h2>
-      <p class="hint">{isOffered ? words.what : words.needsHttps}</p>
+      <h2 id="passkeys">{messages.title}</h2>
+      <p class="hint">{isOffered ? messages.what : messages.needsHttps}</p>
       {passkeys.length === 0 ? null : (
         <ul class="sessions">
           {passkeys.map((passkey) => (
@@ -232,11 +240,11 @@ function PasskeyList(props: {
       )}
       {isOffered ? (
         <form method="post" action={passkeysPath}>
-          <OwnPassword
-            {...fieldsIn({ confirm: '' }, errors)('confirm')}
+          <CurrentPassword
+            {...createFieldProps({ confirm: '' }, errors)('confirm')}
             label={account.ownPassword}
           />
-          <Submit label={words.add} />
+          <Submit label={messages.add} />
         </form>
       ) : null}
     </section>
@@ -244,7 +252,7 @@ function PasskeyList(props: {
 }
 
 function PasskeyRow({ id, agent, addedAtMs, usedAtMs }: Passkey): Child {
-  const { passkeys: words, account } = useAdminWords()
+  const { passkeys: messages, account } = useAdminWords()
   const dates = useDates()
   const browser = browserName(agent, account)
   const start = dates.commentDate(new Date(addedAtMs).toISOString())
@@ -257,8 +265,8 @@ function PasskeyRow({ id, agent, addedAtMs, usedAtMs }: Passkey): Child {
       <ButtonForm
         action={passkeysPath}
         fields={{ remove: id }}
-        aria-label={`${words.remove}: ${browser}, ${start}`}
-        label={words.remove}
+        aria-label={`${messages.remove}: ${browser}, ${start}`}
+        label={messages.remove}
       />
     </li>
   )
@@ -268,10 +276,10 @@ function PasskeyRow({ id, agent, addedAtMs, usedAtMs }: Passkey): Child {
  * Adding a passkey takes two requests: the first exchanges the password for a challenge, the second stores the
  * credential.
  */
-export async function changePasskeys(visit: AdminFormContext): Promise<Response> {
-  const { web, c, signedIn, form, locale } = visit
+export async function changePasskeys(context: AdminFormContext): Promise<Response> {
+  const { web, c, signedIn, form, locale } = context
   const { passkeys } = web.blog
-  const words = locale.admin.passkeys
+  const messages = locale.admin.passkeys
   const removed = form.get('remove')
   if (removed !== null) {
     await passkeys.remove(signedIn.name, removed)
@@ -284,43 +292,43 @@ export async function changePasskeys(visit: AdminFormContext): Promise<Response>
     const isAdded =
       passkey !== undefined && (await passkeys.add(signedIn.name, { ...passkey, agent }))
     if (isAdded) return c.redirect(`${accountPath}?done=added`, 303)
-    return show(visit, objection('confirm', words.refused))
+    return show(context, fieldError('confirm', messages.refused))
   }
-  const objections = await objectToPassword(visit, 'confirm')
+  const failure = await checkCurrentPassword(context, 'confirm')
   // defence: password-before-a-passkey
-  if (objections !== undefined) return show(visit, objections)
+  if (failure !== undefined) return show(context, failure)
   const options = creationOptions(web, signedIn, await passkeys.of(signedIn.name))
-  return adminPage(visit, {
-    title: words.add,
+  return adminPage(context, {
+    title: messages.add,
     script: web.assets.passkeyScript.path,
     children: (
       <>
-        <p>{fill(words.confirm, { address: web.links.origin })}</p>
-        <PasskeyForm action={passkeysPath} options={options} label={words.add} />
+        <p>{fill(messages.confirm, { address: web.links.origin })}</p>
+        <PasskeyForm action={passkeysPath} options={options} label={messages.add} />
       </>
     ),
   })
 }
 
-function objection(field: string, why: string, status = 422): Objections {
-  return { errors: new Map([[field, why]]), status }
+function fieldError(field: string, message: string, status = 422): FormErrors {
+  return { errors: new Map([[field, message]]), status }
 }
 
 /** Reauthenticates the user before credentials change. @returns undefined if `field` holds the correct password. */
-async function objectToPassword(
-  visit: AdminFormContext,
+async function checkCurrentPassword(
+  context: AdminFormContext,
   field: string,
-): Promise<Objections | undefined> {
-  const { web, signedIn, form, locale, logins } = visit
-  const words = locale.admin.account
+): Promise<FormErrors | undefined> {
+  const { web, signedIn, form, locale, logins } = context
+  const messages = locale.admin.account
 
   // Rate-limited like the login page, because someone else may be using this computer.
   const attempt = { addressGroup: '', name: signedIn.name, device: `session ${signedIn.sessionId}` }
   const wait = logins.take(attempt)
   // defence: tries-of-an-old-password
-  if (wait > 0) return objection(field, counted(locale, words.wait, wait), 429)
+  if (wait > 0) return fieldError(field, counted(locale, messages.wait, wait), 429)
   const verified = await web.blog.authors.verify(signedIn.name, form.get(field) ?? '')
-  if (verified === undefined) return objection(field, words.notYours)
-  logins.passed(attempt)
+  if (verified === undefined) return fieldError(field, messages.notYours)
+  logins.recordSuccess(attempt)
   return undefined
 }

@@ -24,11 +24,11 @@ const systems: readonly (readonly [RegExp, string])[] = [
 /** @param agent - the `User-Agent` header. @returns a label such as `Firefox on Linux`. */
 export function browserName(
   agent: string,
-  words: AdminWords['account'] = english.admin.account,
+  messages: AdminWords['account'] = english.admin.account,
 ): string {
   const browser = browsers.find(([pattern]) => pattern.test(agent))?.[1]
   const system = systems.find(([pattern]) => pattern.test(agent))?.[1]
-  if (browser === undefined && system === undefined) return words.unknownBrowser
-  if (browser === undefined) return fill(words.someBrowserOn, { system: system ?? '' })
-  return system === undefined ? browser : fill(words.browserOn, { browser, system })
+  if (browser === undefined && system === undefined) return messages.unknownBrowser
+  if (browser === undefined) return fill(messages.someBrowserOn, { system: system ?? '' })
+  return system === undefined ? browser : fill(messages.browserOn, { browser, system })
 }

@@ -21,13 +21,13 @@ import { senderOf } from '../../request/sender.ts'
 import { type AdminSpeech, counted, useAdminWords } from '../../words/speech.ts'
 import { fillWith } from '../../words/words.ts'
 import { barePage, type GuestContext } from '../common/admin-page.tsx'
-import { Field, Submit, Hidden, OwnPassword } from '../common/field.tsx'
+import { Field, Submit, Hidden, CurrentPassword } from '../common/field.tsx'
 import type { LoginAttempt } from '../common/login-limit.ts'
-import { safeNext } from '../common/addresses.ts'
-import { Notice } from '../common/parts.tsx'
+import { safeNext } from '../common/paths.ts'
+import { Notice } from '../common/components.tsx'
 import { readSession, setSessionCookie } from '../common/signed-in.ts'
 import { PasskeyForm } from '../passkeys/passkey-form.tsx'
-import { hasPasskeys, requestOptions, verifyAssertion } from '../passkeys/webauthn.ts'
+import { supportsPasskeys, requestOptions, verifyAssertion } from '../passkeys/webauthn.ts'
 
 export const forgottenPath = '/admin/forgotten'
 
@@ -76,14 +76,14 @@ interface LoginForm {
   readonly headers?: Readonly<Record<string, string>>
 }
 
-function loginPage(guest: GuestContext, form: LoginForm): Promise<Response> {
-  const { web, locale: speech } = guest
+function loginPage(context: GuestContext, form: LoginForm): Promise<Response> {
+  const { web, locale } = context
   const { name = '', next, notice, error, status = 200, headers = {} } = form
-  const words = speech.admin.login
+  const messages = locale.admin.login
   const nextField = <Hidden next={next === '/admin' ? undefined : next} />
-  return barePage(guest, {
-    title: words.title,
-    script: hasPasskeys(web) ? web.assets.passkeyScript.path : undefined,
+  return barePage(context, {
+    title: messages.title,
+    script: supportsPasskeys(web) ? web.assets.passkeyScript.path : undefined,
     status,
     headers,
     children: (
@@ -93,32 +93,32 @@ function loginPage(guest: GuestContext, form: LoginForm): Promise<Response> {
         <form method="post" action="/admin/login">
           <Field
             name="name"
-            label={words.name}
+            label={messages.name}
             value={name}
             autocomplete="username"
             isRequired
             isFirst={name === ''}
           />
-          <OwnPassword name="password" label={words.password} isFirst={name !== ''} />
+          <CurrentPassword name="password" label={messages.password} isFirst={name !== ''} />
           {nextField}
-          <Submit label={words.signIn} />
+          <Submit label={messages.signIn} />
         </form>
-        {hasPasskeys(web) ? (
+        {supportsPasskeys(web) ? (
           <PasskeyForm
             action="/admin/login"
             options={requestOptions(web)}
-            label={speech.admin.passkeys.signIn}
+            label={locale.admin.passkeys.signIn}
           >
             {nextField}
           </PasskeyForm>
         ) : null}
         <p class="hint">
           {web.config.setup?.isOpen() === true ? (
-            words.noAccount
+            messages.noAccount
           ) : web.sendLetter === undefined ? (
-            <WithoutMail web={web} />
+            <ManualResetHint web={web} />
           ) : (
-            <a href={forgottenPath}>{speech.admin.forgotten.link}</a>
+            <a href={forgottenPath}>{locale.admin.forgotten.link}</a>
           )}
         </p>
       </div>
@@ -127,115 +127,119 @@ function loginPage(guest: GuestContext, form: LoginForm): Promise<Response> {
 }
 
 /** Explains how to reset a password without email. */
-export function WithoutMail({ web }: { web: Web }): Child {
+export function ManualResetHint({ web }: { web: Web }): Child {
   const site = web.isFurtherSite ? ' --site SITE' : ''
   const command = <code>ringpost author password NAME{site}</code>
   return <>{fillWith(useAdminWords().login.forgotten, { command })}</>
 }
 
-export async function showLogin(guest: GuestContext): Promise<Response> {
-  const { web, c, locale: speech } = guest
+export async function showLogin(context: GuestContext): Promise<Response> {
+  const { web, c, locale } = context
   const next = safeNext(c.req.query('next'))
-  const notices: Readonly<Record<string, string>> = speech.admin.login.notices
+  const notices: Readonly<Record<string, string>> = locale.admin.login.notices
   const notice = notices[c.req.query('signed') ?? '']
   // Show the form even if the store is unavailable. Submitting it will report the error.
   const signedIn = await readSession(web, c.req.raw.headers).catch(() => undefined)
   if (signedIn !== undefined && notice === undefined) return c.redirect(next, 303)
-  return loginPage(guest, { next, notice })
+  return loginPage(context, { next, notice })
 }
 
-function attemptOf({ web, c }: GuestContext, typed: string): LoginAttempt {
-  const known = accountName(typed)
+function buildAttempt({ web, c }: GuestContext, username: string): LoginAttempt {
+  const known = accountName(username)
   const name = isAccountName(known) ? known : ''
   const { addressGroup } = senderOf(c, web.config.trustProxy)
   const device = knownDevice(c.req.raw.headers, name, web.config.secret)
   return { addressGroup, name, device }
 }
 
-export function waitWords(speech: AdminSpeech, seconds: number): string {
-  const { waitSeconds, waitMinutes } = speech.admin.login
+export function formatWaitMessage(locale: AdminSpeech, seconds: number): string {
+  const { waitSeconds, waitMinutes } = locale.admin.login
   return seconds < 90
-    ? counted(speech, waitSeconds, seconds)
-    : counted(speech, waitMinutes, Math.ceil(seconds / 60))
+    ? counted(locale, waitSeconds, seconds)
+    : counted(locale, waitMinutes, Math.ceil(seconds / 60))
 }
 
-export async function signIn(guest: GuestContext): Promise<Response> {
-  const { web, c, locale: speech, logins } = guest
+export async function signIn(context: GuestContext): Promise<Response> {
+  const { web, c, locale, logins } = context
   const form = await readForm(c, limits.loginFormBytesMax)
-  const typed = (form.get('name') ?? '').slice(0, limits.authorCharsMax)
-  const words = speech.admin.login
-  const again = { name: typed, next: safeNext(form.get('next')) }
+  const username = (form.get('name') ?? '').slice(0, limits.authorCharsMax)
+  const messages = locale.admin.login
+  const formState = { name: username, next: safeNext(form.get('next')) }
   const credential = form.get('credential')
-  if (credential !== undefined) return signInByPasskey(guest, credential, again)
-  const attempt = attemptOf(guest, typed)
+  if (credential !== undefined) return signInByPasskey(context, credential, formState)
+  const attempt = buildAttempt(context, username)
   const wait = logins.take(attempt)
   if (wait > 0) {
-    const error = waitWords(speech, wait)
+    const error = formatWaitMessage(locale, wait)
     const headers = { 'retry-after': String(wait) }
-    return loginPage(guest, { ...again, error, headers, status: 429 })
+    return loginPage(context, { ...formState, error, headers, status: 429 })
   }
   try {
-    const account = await web.blog.authors.verify(typed, form.get('password') ?? '')
+    const account = await web.blog.authors.verify(username, form.get('password') ?? '')
     if (account === undefined) {
       web.log.write('info', 'login failed', { address: attempt.addressGroup })
       // Saying that a username is syntactically invalid reveals nothing about existing accounts.
-      const isImpossible = attempt.name === '' && typed.trim() !== ''
-      const error = isImpossible ? words.noName : words.wrong
-      return await loginPage(guest, { ...again, error, status: 401 })
+      const isInvalidName = attempt.name === '' && username.trim() !== ''
+      const error = isInvalidName ? messages.noName : messages.wrong
+      return await loginPage(context, { ...formState, error, status: 401 })
     }
-    logins.passed(attempt)
-    return await enter(guest, account, { next: again.next, device: attempt.device })
+    logins.recordSuccess(attempt)
+    return await startSession(context, account, { next: formState.next, device: attempt.device })
   } catch (error) {
     if (!isStoreAway(error)) throw error
-    logins.giveBack(attempt)
-    return awayPage(guest, again, error)
+    logins.refund(attempt)
+    return unavailablePage(context, formState, error)
   }
 }
 
 /** Signatures cannot be guessed, so the password rate limit does not apply. */
 async function signInByPasskey(
-  guest: GuestContext,
+  context: GuestContext,
   credential: string,
-  again: LoginForm,
+  formState: LoginForm,
 ): Promise<Response> {
-  const { web, locale: speech } = guest
+  const { web, locale } = context
   try {
     const account = await verifyAssertion(web, credential)
     if (account === undefined) {
-      const error = speech.admin.passkeys.refused
-      return await loginPage(guest, { ...again, error, status: 401 })
+      const error = locale.admin.passkeys.refused
+      return await loginPage(context, { ...formState, error, status: 401 })
     }
-    const { device } = attemptOf(guest, account.name)
-    return await enter(guest, account, { next: again.next, device })
+    const { device } = buildAttempt(context, account.name)
+    return await startSession(context, account, { next: formState.next, device })
   } catch (error) {
     if (!isStoreAway(error)) throw error
-    return awayPage(guest, again, error)
+    return unavailablePage(context, formState, error)
   }
 }
 
-function awayPage(guest: GuestContext, again: LoginForm, cause: unknown): Promise<Response> {
-  const { web, c, locale: speech } = guest
+function unavailablePage(
+  context: GuestContext,
+  formState: LoginForm,
+  cause: unknown,
+): Promise<Response> {
+  const { web, c, locale } = context
   logFailure(web, c, cause)
-  const error = speech.admin.login.away
-  return loginPage(guest, { ...again, error, status: 503 })
+  const error = locale.admin.login.away
+  return loginPage(context, { ...formState, error, status: 503 })
 }
 
 /** Returns the request's origin if it is plain HTTP and not a loopback host. */
-function openLine(c: Context<Env>): string | undefined {
+function getInsecureOrigin(c: Context<Env>): string | undefined {
   const origin = c.req.header('origin') ?? ''
   const url = parseUrl(origin)
   if (url === undefined) return undefined
   const { protocol, hostname } = url
-  const isOwn = /^(?:localhost|.*\.localhost|127\..*|\[::1\])$/.test(hostname)
-  return protocol === 'http:' && !isOwn ? origin : undefined
+  const isLoopback = /^(?:localhost|.*\.localhost|127\..*|\[::1\])$/.test(hostname)
+  return protocol === 'http:' && !isLoopback ? origin : undefined
 }
 
 /** Explains that sign-in cannot work over plain HTTP, where browsers discard `Secure` cookies. */
-function elsewherePage(guest: GuestContext, here: string): Promise<Response> {
-  const { web, locale: speech } = guest
+function httpsRequiredPage(context: GuestContext, here: string): Promise<Response> {
+  const { web, locale } = context
   const there = web.links.absolute('/admin/login')
-  const { title, why, mend } = speech.admin.login.elsewhere
-  return barePage(guest, {
+  const { title, why, mend } = locale.admin.login.elsewhere
+  return barePage(context, {
     title,
     status: 403,
     children: (
@@ -252,14 +256,14 @@ function elsewherePage(guest: GuestContext, here: string): Promise<Response> {
  *
  * @returns a redirect to `next` that sets the cookies, or a page with the HTTPS URL at which to sign in.
  */
-export async function enter(
-  guest: GuestContext,
+export async function startSession(
+  context: GuestContext,
   account: AuthorView,
   to: { readonly next: string; readonly device?: string | undefined },
 ): Promise<Response> {
-  const { web, c } = guest
-  const plain = web.links.isHttps ? openLine(c) : undefined
-  if (plain !== undefined) return elsewherePage(guest, plain)
+  const { web, c } = context
+  const plain = web.links.isHttps ? getInsecureOrigin(c) : undefined
+  if (plain !== undefined) return httpsRequiredPage(context, plain)
   const agent = c.req.header('user-agent') ?? ''
   const before = await readSession(web, c.req.raw.headers).catch(() => undefined)
   const { token } = await web.blog.sessions.start(account, { agent })
@@ -272,7 +276,7 @@ export async function enter(
   web.log.write('info', 'user signed in', { name: account.name })
   // defence: new-session
   setSessionCookie(c, token, web.links.isHttps)
-  rememberDevice(guest, account.name, to.device ?? hashTag(`device ${token}`))
+  rememberDevice(context, account.name, to.device ?? hashTag(`device ${token}`))
   return c.redirect(to.next, 303)
 }
 

@@ -22,21 +22,26 @@ import { likedLanguages } from '../../request/headers.ts'
 import { secretAddress } from '../../request/security.ts'
 import type { SetupOffer, Web } from '../../context/app-context.ts'
 import type { Env } from '../../request/env.ts'
-import { firstPostPath } from '../common/addresses.ts'
-import { AccountField, nameFaults, newAccount, type TypedNames } from '../common/account-names.tsx'
+import { firstPostPath } from '../common/paths.ts'
+import {
+  AccountField,
+  toNameErrors,
+  newAccount,
+  type AccountNames,
+} from '../common/account-names.tsx'
 import { fillWith } from '../../words/words.ts'
 import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import {
   Field,
-  fieldsIn,
+  createFieldProps,
   NewPassword,
   Select,
   Submit,
-  type Objections,
+  type FormErrors,
   Hidden,
 } from '../common/field.tsx'
-import { Notice, linkTo } from '../common/parts.tsx'
-import { enter } from './login.tsx'
+import { Notice, linkTo } from '../common/components.tsx'
+import { startSession } from './login.tsx'
 
 type Closed = Exclude<ReturnType<SetupOffer['stateOf']>, 'open'> | 'none'
 
@@ -47,7 +52,7 @@ const statuses: Readonly<Record<Closed, number>> = {
   expired: 410,
 }
 
-interface Typed extends TypedNames {
+interface SetupValues extends AccountNames {
   readonly token: string
   readonly title: string
   readonly language: string
@@ -56,7 +61,7 @@ interface Typed extends TypedNames {
 }
 
 /** The link also becomes invalid when the first account is created with the CLI. */
-async function stateNow(web: Web, token: string): Promise<Closed | 'open'> {
+async function getLinkState(web: Web, token: string): Promise<Closed | 'open'> {
   const { setup } = web.config
   if (setup === undefined) return 'none'
   const state = setup.stateOf(token)
@@ -65,15 +70,15 @@ async function stateNow(web: Web, token: string): Promise<Closed | 'open'> {
   return (await web.blog.authors.list()).length > 0 ? 'used' : 'open'
 }
 
-function closedPage(guest: GuestContext, state: Closed): Promise<Response> {
-  const words = guest.locale.admin.setup
-  return barePage(guest, {
-    title: words.closed,
+function closedPage(context: GuestContext, state: Closed): Promise<Response> {
+  const messages = context.locale.admin.setup
+  return barePage(context, {
+    title: messages.closed,
     status: statuses[state],
     headers: secretAddress,
     children: (
       <p>
-        {fillWith(words[state], {
+        {fillWith(messages[state], {
           command: <code>ringpost author add NAME --role admin</code>,
           signIn: linkTo('/admin/login'),
         })}
@@ -82,80 +87,84 @@ function closedPage(guest: GuestContext, state: Closed): Promise<Response> {
   })
 }
 
-export async function showSetup(guest: GuestContext): Promise<Response> {
-  const { web, c } = guest
+export async function showSetup(context: GuestContext): Promise<Response> {
+  const { web, c } = context
   const token = c.req.query('token') ?? ''
-  const state = await stateNow(web, token)
-  if (state !== 'open') return closedPage(guest, state)
+  const state = await getLinkState(web, token)
+  if (state !== 'open') return closedPage(context, state)
   const { title } = web.frames.known().settings
-  return setupPage(guest, {
+  return setupPage(context, {
     token,
     name: '',
     account: '',
     title: title === defaultSiteTitle ? '' : title,
-    language: languageOf(c),
+    language: preferredLanguage(c),
     zone: '',
   })
 }
 
 /** Picks the browser's most preferred common language: `ar-EG,ar;q=0.9` → `ar`. */
-function languageOf(c: Context<Env>): string {
-  const liked = likedLanguages(c.req.header('accept-language'))
-  const tags = liked.flatMap((tag) => [tag, tag.replace(/-.*/, '')])
+function preferredLanguage(c: Context<Env>): string {
+  const accepted = likedLanguages(c.req.header('accept-language'))
+  const tags = accepted.flatMap((tag) => [tag, tag.replace(/-.*/, '')])
   return (
     tags.find((tag) => commonLanguages().some(([usual]) => usual === tag)) ?? emptySettings.language
   )
 }
 
-function setupPage(guest: GuestContext, typed: Typed, wrong: Objections = {}): Promise<Response> {
-  const { web, locale } = guest
-  const { errors = new Map<string, string>(), notice, status = 200 } = wrong
-  const fieldOf = fieldsIn({ ...typed }, errors)
-  const words = locale.admin.setup
-  return barePage(guest, {
-    title: words.title,
+function setupPage(
+  context: GuestContext,
+  values: SetupValues,
+  failure: FormErrors = {},
+): Promise<Response> {
+  const { web, locale } = context
+  const { errors = new Map<string, string>(), notice, status = 200 } = failure
+  const fieldProps = createFieldProps({ ...values }, errors)
+  const messages = locale.admin.setup
+  return barePage(context, {
+    title: messages.title,
     script: web.assets.setupScript.path,
     status,
     headers: secretAddress,
     children: (
       <form class="narrow" method="post" action="/admin/setup">
         <Notice isBad>{notice}</Notice>
-        <p>{words.what}</p>
-        <Hidden token={typed.token} zone={typed.zone} />
+        <p>{messages.what}</p>
+        <Hidden token={values.token} zone={values.zone} />
         <Field
           isFirst={errors.size === 0}
-          {...fieldOf('title')}
-          label={words.blog}
-          hint={words.blogHint}
+          {...fieldProps('title')}
+          label={messages.blog}
+          hint={messages.blogHint}
           isRequired
         />
         <Select
           name="language"
-          label={words.language}
+          label={messages.language}
           of={commonLanguages()}
-          chosen={typed.language}
+          chosen={values.language}
         />
         <Field
-          {...fieldOf('name')}
-          label={words.name}
-          hint={words.nameHint}
+          {...fieldProps('name')}
+          label={messages.name}
+          hint={messages.nameHint}
           autocomplete="username"
           capitals="words"
           isRequired
         />
-        <AccountField typed={typed} errors={errors} isAlwaysRendered />
-        <NewPassword label={words.password} errors={errors} />
-        <Submit label={words.start} />
+        <AccountField typed={values} errors={errors} isAlwaysRendered />
+        <NewPassword label={messages.password} errors={errors} />
+        <Submit label={messages.start} />
       </form>
     ),
   })
 }
 
-export async function takeSetup(guest: GuestContext): Promise<Response> {
-  const { web, c, locale } = guest
+export async function submitSetup(context: GuestContext): Promise<Response> {
+  const { web, c, locale } = context
   const form = await readForm(c, limits.loginFormBytesMax)
   const field = (name: string): string => form.get(name) ?? ''
-  const typed = {
+  const values = {
     token: field('token'),
     name: field('name').trim(),
     account: field('account').trim(),
@@ -165,56 +174,70 @@ export async function takeSetup(guest: GuestContext): Promise<Response> {
   }
   const password = field('password')
   try {
-    const state = await stateNow(web, typed.token)
-    if (state !== 'open') return await closedPage(guest, state)
-    checkAll(typed, password, field('again'))
-    const account = await web.config.setup?.use(() => makeFirst(web, typed, password))
-    if (account === undefined || account === 'used') return await closedPage(guest, 'used')
-    return await welcome(guest, account)
+    const state = await getLinkState(web, values.token)
+    if (state !== 'open') return await closedPage(context, state)
+    validateSetup(values, password, field('again'))
+    const account = await web.config.setup?.use(() => createFirstAccount(web, values, password))
+    if (account === undefined || account === 'used') return await closedPage(context, 'used')
+    return await welcome(context, account)
   } catch (error) {
     if (error instanceof InvalidInputError) {
-      return setupPage(guest, typed, { errors: nameFaults(error, typed, locale), status: 422 })
+      return setupPage(context, values, {
+        errors: toNameErrors(error, values, locale),
+        status: 422,
+      })
     }
     if (!isStoreAway(error)) throw error
     logFailure(web, c, error)
     const notice = locale.admin.setup.away
-    return setupPage(guest, typed, { notice, status: 503 })
+    return setupPage(context, values, { notice, status: 503 })
   }
 }
 
 /**
  * Reports all errors together, because the passwords must be re-entered after each attempt. @throws InvalidInputError
  */
-function checkAll(typed: Typed, password: string, again: string): void {
+function validateSetup(values: SetupValues, password: string, again: string): void {
   const issues = new Issues()
-  if (typed.title === '') issues.add('title', reason('empty'))
-  checkName(issues, newAccount(typed).name)
+  if (values.title === '') issues.add('title', reason('empty'))
+  checkName(issues, newAccount(values).name)
   checkPasswordLength(issues, password)
   if (password !== again) issues.add('again', reason('passwordsDiffer'))
   issues.throwIfAny()
 }
 
 /** Saves the settings first: that step can be retried, whereas the account can be created only once. */
-async function makeFirst(web: Web, typed: Typed, password: string): Promise<AuthorView> {
-  const { title, language } = typed
+async function createFirstAccount(
+  web: Web,
+  values: SetupValues,
+  password: string,
+): Promise<AuthorView> {
+  const { title, language } = values
   // Clear the default tagline, which does not describe the user's blog.
-  const isOurs = (await web.blog.settings()).tagline === defaultTagline
+  const hasDefaultTagline = (await web.blog.settings()).tagline === defaultTagline
   await web.blog.changeSettings(
-    { title, ...(language === '' ? {} : { language }), ...(isOurs ? { tagline: '' } : {}) },
+    {
+      title,
+      ...(language === '' ? {} : { language }),
+      ...(hasDefaultTagline ? { tagline: '' } : {}),
+    },
     systemActors.setUp,
   )
-  const timeZone = zoneName(typed.zone)
+  const timeZone = zoneName(values.zone)
   if (timeZone !== undefined) {
     await web.blog.changeSettings({ timeZone }, systemActors.setUp, { isGuess: true })
   }
-  return web.blog.authors.add({ ...newAccount(typed), password, role: 'admin' }, systemActors.setUp)
+  return web.blog.authors.add(
+    { ...newAccount(values), password, role: 'admin' },
+    systemActors.setUp,
+  )
 }
 
 /** Signs the user in, or redirects to the login page if the session cannot be stored. */
-async function welcome(guest: GuestContext, account: AuthorView): Promise<Response> {
-  const { web, c } = guest
+async function welcome(context: GuestContext, account: AuthorView): Promise<Response> {
+  const { web, c } = context
   try {
-    return await enter(guest, account, { next: firstPostPath })
+    return await startSession(context, account, { next: firstPostPath })
   } catch (error) {
     if (!isStoreAway(error)) throw error
     logFailure(web, c, error)

@@ -11,10 +11,10 @@ import { isPhoto, smallerPath } from '../../markdown/picture-set.ts'
 import { describeError, isStoreAway, WebError } from '../../request/problem.ts'
 import { useAdminWords, counted, type Speech, useSpeech, reasonWords } from '../../words/speech.ts'
 import { type AdminWords, fill } from '../../words/words.ts'
-import { withQuery } from '../common/addresses.ts'
-import { adminPage, type AdminContext, isAskedByScript } from '../common/admin-page.tsx'
-import { Pages, Notice } from '../common/parts.tsx'
-import { type Names, namesOf } from '../common/names.ts'
+import { withQuery } from '../common/paths.ts'
+import { adminPage, type AdminContext, wantsJson } from '../common/admin-page.tsx'
+import { Pagination, Notice } from '../common/components.tsx'
+import { type DisplayNames, loadDisplayNames } from '../common/display-names.ts'
 
 /** Files on a page of the media library. */
 export const mediaPageFiles = 24
@@ -27,51 +27,53 @@ export const path = '/admin/media'
 const accepted =
   'image/jpeg,image/png,image/gif,image/webp,image/avif,image/svg+xml,application/pdf,video/mp4,video/webm,audio/mpeg,audio/mp4,audio/ogg'
 
-interface Refused {
+interface RejectedFile {
   readonly name?: string
-  readonly words: string
+  readonly message: string
 }
 
-interface FormOutcome {
+interface FormState {
   /** Hashes of the files that were just uploaded. */
   readonly added?: readonly string[]
-  readonly refused?: readonly Refused[]
+  readonly refused?: readonly RejectedFile[]
   readonly status?: number
 }
 
-export async function show(visit: AdminContext, outcome: FormOutcome = {}): Promise<Response> {
-  const { web, c, locale: speech } = visit
-  const { menu, lists, media: words } = speech.admin
+export async function show(context: AdminContext, outcome: FormState = {}): Promise<Response> {
+  const { web, c, locale } = context
+  const { menu, lists, media: messages } = locale.admin
   const { media } = web.blog
-  const asked = c.req.method === 'GET' ? new URL(c.req.url).searchParams : new URLSearchParams()
-  const find = (asked.get('find') ?? '').trim().slice(0, limits.queueFindCharsMax)
-  const cursor = asked.get('cursor') ?? undefined
-  const hashes = outcome.added ?? asked.get('added')?.split('.') ?? []
+  const params = c.req.method === 'GET' ? new URL(c.req.url).searchParams : new URLSearchParams()
+  const find = (params.get('find') ?? '').trim().slice(0, limits.queueFindCharsMax)
+  const cursor = params.get('cursor') ?? undefined
+  const hashes = outcome.added ?? params.get('added')?.split('.') ?? []
   const [page, ...opened] = await Promise.all([
     media.page({ limit: mediaPageFiles, cursor, find }),
     ...hashes.slice(0, mediaAddedShown).map((hash) => media.open(hash)),
   ])
   const added = opened.filter((file) => file !== undefined)
-  const names = await namesOf(visit, page.files)
+  const names = await loadDisplayNames(context, page.files)
   const { refused = [] } = outcome
-  const pathAt = (place: string | undefined): string =>
-    withQuery(path, { find: find || undefined, cursor: place })
-  const noFiles = cursor === undefined ? words.none : lists.noOlder
-  const notFound = fill(page.next === null ? words.notFound : words.notFoundYet, { words: find })
-  return adminPage(visit, {
+  const pathAt = (pageCursor: string | undefined): string =>
+    withQuery(path, { find: find || undefined, cursor: pageCursor })
+  const noFiles = cursor === undefined ? messages.none : lists.noOlder
+  const notFound = fill(page.next === null ? messages.notFound : messages.notFoundYet, {
+    words: find,
+  })
+  return adminPage(context, {
     title: menu.media.label,
     status: outcome.status ?? 200,
     script: web.assets.mediaScript.path,
     scriptMessages: ['uploading', 'mediaScript'],
     children: (
       <>
-        {added.length === 0 ? null : <Added files={added} />}
-        {refused.length === 0 ? null : <NotTaken refused={refused} />}
+        {added.length === 0 ? null : <UploadedFiles files={added} />}
+        {refused.length === 0 ? null : <RejectedFiles refused={refused} />}
         <UploadForm />
-        <Find find={find} />
+        <SearchForm find={find} />
         <div id="library">
           {page.unread.length === 0 ? null : (
-            <Notice isBad>{counted(speech, words.unread, page.unread.length)}</Notice>
+            <Notice isBad>{counted(locale, messages.unread, page.unread.length)}</Notice>
           )}
           {page.files.length === 0 ? (
             <p class="empty">{find === '' ? noFiles : notFound}</p>
@@ -82,7 +84,7 @@ export async function show(visit: AdminContext, outcome: FormOutcome = {}): Prom
               ))}
             </ul>
           )}
-          <Pages
+          <Pagination
             first={cursor && [pathAt(undefined), lists.newest]}
             next={page.next && [pathAt(page.next), lists.older]}
           />
@@ -92,17 +94,17 @@ export async function show(visit: AdminContext, outcome: FormOutcome = {}): Prom
   })
 }
 
-function Added({ files }: { files: readonly MediaFile[] }): Child {
-  const speech = useSpeech()
-  const words = useAdminWords().media
+function UploadedFiles({ files }: { files: readonly MediaFile[] }): Child {
+  const locale = useSpeech()
+  const messages = useAdminWords().media
   return (
     <div class="notice" role="status">
-      <p>{counted(speech, words.added, files.length)}</p>
+      <p>{counted(locale, messages.added, files.length)}</p>
       <ul>
         {files.map((file) => (
           <li>
             <a href={mediaPath(file)}>{file.name}</a>:{' '}
-            <code>{markdownOf(file, words.description)}</code>
+            <code>{toMarkdown(file, messages.description)}</code>
           </li>
         ))}
       </ul>
@@ -110,13 +112,13 @@ function Added({ files }: { files: readonly MediaFile[] }): Child {
   )
 }
 
-function NotTaken({ refused }: { refused: readonly Refused[] }): Child {
+function RejectedFiles({ refused }: { refused: readonly RejectedFile[] }): Child {
   return (
     <div class="notice bad" role="alert">
-      {refused.map(({ name, words }) => (
+      {refused.map(({ name, message }) => (
         <p>
           {name === undefined ? null : <strong>{name}: </strong>}
-          {words}
+          {message}
         </p>
       ))}
     </div>
@@ -124,8 +126,8 @@ function NotTaken({ refused }: { refused: readonly Refused[] }): Child {
 }
 
 function UploadForm(): Child {
-  const speech = useSpeech()
-  const words = useAdminWords().media
+  const locale = useSpeech()
+  const messages = useAdminWords().media
   return (
     <form
       class="drop"
@@ -134,9 +136,9 @@ function UploadForm(): Child {
       enctype="multipart/form-data"
       data-bytes-max={String(limits.mediaBytesMax)}
     >
-      <label for="file">{words.addFiles}</label>
+      <label for="file">{messages.addFiles}</label>
       <p class="hint" id="file-hint">
-        {fill(words.addHint, { size: sizeWords(limits.mediaBytesMax, speech) })}
+        {fill(messages.addHint, { size: formatSize(limits.mediaBytesMax, locale) })}
       </p>
       <input
         id="file"
@@ -148,18 +150,18 @@ function UploadForm(): Child {
         aria-describedby="file-hint"
       />
       <button class="strong" type="submit">
-        {words.upload}
+        {messages.upload}
       </button>
       <ul class="uploads" aria-live="polite"></ul>
     </form>
   )
 }
 
-function Find({ find }: { find: string }): Child {
-  const { media: words, lists } = useAdminWords()
+function SearchForm({ find }: { find: string }): Child {
+  const { media: messages, lists } = useAdminWords()
   return (
     <form class="find" method="get" action={path} role="search">
-      <label for="find">{words.findByName}</label>
+      <label for="find">{messages.findByName}</label>
       <input id="find" name="find" type="search" value={find} autocomplete="off" />
       <button type="submit">{lists.find}</button>
       {find === '' ? null : <a href={path}>{lists.showAll}</a>}
@@ -167,38 +169,38 @@ function Find({ find }: { find: string }): Child {
   )
 }
 
-function FileCard({ file, names }: { file: MediaFile; names: Names }): Child {
+function FileCard({ file, names }: { file: MediaFile; names: DisplayNames }): Child {
   const { hash, name, width, height, addedAt, by, contentType } = file
   const id = `markdown-${hash.slice(0, 12)}`
-  const address = mediaPath(file)
-  const speech = useSpeech()
-  const words = useAdminWords().media
-  const facts = [
+  const url = mediaPath(file)
+  const locale = useSpeech()
+  const messages = useAdminWords().media
+  const details = [
     ...(width === undefined ? [] : [`${width} × ${height}`]),
-    sizeWords(file.byteLength, speech),
-    ...(addedAt === null ? [] : [speech.dates.commentDate(addedAt)]),
-    ...(by === '' ? [] : [fill(words.by, { name: names(by) })]),
+    formatSize(file.byteLength, locale),
+    ...(addedAt === null ? [] : [locale.dates.commentDate(addedAt)]),
+    ...(by === '' ? [] : [fill(messages.by, { name: names(by) })]),
   ]
   return (
     <li>
-      <a class="look" href={address}>
+      <a class="look" href={url}>
         {contentType.startsWith('image/') ? (
           <img src={thumbnailPath(file)} alt="" loading="lazy" decoding="async" />
         ) : (
-          <span class="stand-in">{kindWords(contentType, words.kinds)}</span>
+          <span class="stand-in">{mediaTypeLabel(contentType, messages.kinds)}</span>
         )}
         <span class="name">{name}</span>
       </a>
-      <p class="facts">{facts.join(speech.comma)}</p>
+      <p class="facts">{details.join(locale.comma)}</p>
       <label for={id}>
-        {words.forText}
-        <span class="unseen">, {fill(words.asMarkdown, { name })}</span>
+        {messages.forText}
+        <span class="unseen">, {fill(messages.asMarkdown, { name })}</span>
       </label>
       <input
         type="text"
         id={id}
         class="copied"
-        value={markdownOf(file, words.description)}
+        value={toMarkdown(file, messages.description)}
         readonly={true}
       />
     </li>
@@ -207,82 +209,82 @@ function FileCard({ file, names }: { file: MediaFile; names: Names }): Child {
 
 /** Falls back to the original image if it cannot be scaled down. */
 function thumbnailPath(file: MediaFile): string {
-  const address = mediaPath(file)
+  const url = mediaPath(file)
   const isLarge = file.byteLength >= limits.scaledBytesMin
-  return isLarge && isPhoto(file.contentType) ? smallerPath(address, 480) : address
+  return isLarge && isPhoto(file.contentType) ? smallerPath(url, 480) : url
 }
 
 /** Builds the markup that embeds a file: an image with placeholder alt text, a video or audio player, or a link. */
-function markdownOf(file: MediaFile, description: string): string {
-  const address = mediaPath(file)
+function toMarkdown(file: MediaFile, description: string): string {
+  const url = mediaPath(file)
   const [kind] = file.contentType.split('/')
-  if (kind === 'image') return `![${description}](${address})`
-  if (kind === 'video' || kind === 'audio') return `<${kind} src="${address}" controls></${kind}>`
-  return `[${file.name.replace(/[[\]\\]/g, '\\$&')}](${address})`
+  if (kind === 'image') return `![${description}](${url})`
+  if (kind === 'video' || kind === 'audio') return `<${kind} src="${url}" controls></${kind}>`
+  return `[${file.name.replace(/[[\]\\]/g, '\\$&')}](${url})`
 }
 
-function kindWords(contentType: string, kinds: AdminWords['media']['kinds']): string {
+function mediaTypeLabel(contentType: string, kinds: AdminWords['media']['kinds']): string {
   if (contentType.startsWith('video/')) return kinds.film
   if (contentType.startsWith('audio/')) return kinds.sound
   return contentType === 'application/pdf' ? 'PDF' : kinds.file
 }
 
-function sizeWords(bytes: number, speech: Speech): string {
-  const { size } = speech.admin.media
-  if (bytes < 1_024) return counted(speech, size.bytes, bytes)
+function formatSize(bytes: number, locale: Speech): string {
+  const { size } = locale.admin.media
+  if (bytes < 1_024) return counted(locale, size.bytes, bytes)
   const kib = bytes / 1_024
   return kib < 1_000
-    ? fill(size.kb, { size: speech.number(Math.ceil(kib)) })
-    : fill(size.mb, { size: speech.number(Number((kib / 1_024).toFixed(1))) })
+    ? fill(size.kb, { size: locale.number(Math.ceil(kib)) })
+    : fill(size.mb, { size: locale.number(Number((kib / 1_024).toFixed(1))) })
 }
 
-export async function takeFiles(visit: AdminContext): Promise<Response> {
-  const { web, c } = visit
-  if (isAskedByScript(c)) return web.uploads.receive(c.req.raw, (files) => takeOne(visit, files))
+export async function uploadFiles(context: AdminContext): Promise<Response> {
+  const { web, c } = context
+  if (wantsJson(c)) return web.uploads.receive(c.req.raw, (files) => uploadOne(context, files))
   try {
-    return await web.uploads.receive(c.req.raw, (files) => takeAll(visit, files))
+    return await web.uploads.receive(c.req.raw, (files) => uploadAll(context, files))
   } catch (error) {
     if (!(error instanceof WebError)) throw error
     const { problem } = describeError(error)
-    return show(visit, {
-      refused: [{ words: reasonWords(visit.locale, error) }],
+    return show(context, {
+      refused: [{ message: reasonWords(context.locale, error) }],
       status: problem.status,
     })
   }
 }
 
 /** @returns the file as JSON. */
-async function takeOne(
+async function uploadOne(
   { web, c, signedIn }: AdminContext,
-  [sent]: readonly SentFile[],
+  [upload]: readonly SentFile[],
 ): Promise<Response> {
-  if (sent === undefined) throw new InvalidInputError([{ field: 'file', message: 'is missing' }])
-  const { file, isNew } = await takeFile(web.blog.media, sent, signedIn.name)
+  if (upload === undefined) throw new InvalidInputError([{ field: 'file', message: 'is missing' }])
+  const { file, isNew } = await takeFile(web.blog.media, upload, signedIn.name)
   const headers = { location: web.links.absolute(mediaPath(file)) }
   return c.json(fileShape(file), isNew ? 201 : 200, headers)
 }
 
-async function takeAll(visit: AdminContext, files: readonly SentFile[]): Promise<Response> {
-  const { web, c, signedIn, locale: speech } = visit
+async function uploadAll(context: AdminContext, files: readonly SentFile[]): Promise<Response> {
+  const { web, c, signedIn, locale } = context
   if (files.length === 0) {
-    return show(visit, { refused: [{ words: speech.admin.media.chooseFirst }], status: 422 })
+    return show(context, { refused: [{ message: locale.admin.media.chooseFirst }], status: 422 })
   }
   const added: string[] = []
-  const refused: Refused[] = []
-  for (const sent of files) {
+  const refused: RejectedFile[] = []
+  for (const upload of files) {
     try {
-      added.push((await takeFile(web.blog.media, sent, signedIn.name)).file.hash)
+      added.push((await takeFile(web.blog.media, upload, signedIn.name)).file.hash)
     } catch (error) {
-      const isOurs = error instanceof WebError || error instanceof StoreError
-      if (!isOurs || isStoreAway(error)) throw error
+      const isExpected = error instanceof WebError || error instanceof StoreError
+      if (!isExpected || isStoreAway(error)) throw error
       const isEmpty = error instanceof InvalidInputError
       refused.push({
-        name: sent.name,
-        words: isEmpty ? speech.admin.uploading.empty : reasonWords(speech, error),
+        name: upload.name,
+        message: isEmpty ? locale.admin.uploading.empty : reasonWords(locale, error),
       })
     }
   }
-  if (refused.length > 0) return show(visit, { added, refused, status: 422 })
+  if (refused.length > 0) return show(context, { added, refused, status: 422 })
   const shown = added.slice(0, mediaAddedShown).join('.')
   return c.redirect(`${path}?added=${shown}`, 303)
 }

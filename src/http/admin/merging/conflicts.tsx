@@ -14,34 +14,28 @@ import type { ConflictView, PostView, ConflictSide } from '../../../store/blog/b
 import { existing } from '../../request/problem.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
-import {
-  postsPath,
-  conflictsPath,
-  comparePath,
-  editorPath,
-  historyPath,
-} from '../common/addresses.ts'
-import { noteSeen, seenOf, demandOwnPost } from '../common/own-post.ts'
-import { readBasis } from '../editor/post-form.ts'
+import { postsPath, conflictsPath, comparePath, editorPath, historyPath } from '../common/paths.ts'
+import { recordSeenRevision, getSeenRevisions, requireEditablePost } from '../common/post-access.ts'
+import { readBaseRevisions } from '../editor/post-form.ts'
 import {
   readChoices,
-  settle,
-  answerName,
-  canTakeBoth,
-  canWriteOwn,
+  applyResolutions,
+  resolutionFieldName,
+  canKeepBoth,
+  allowsCustomText,
   isInPlace,
-  ownName,
+  customTextFieldName,
   type Resolution,
   type Choice,
-} from './settlement.ts'
-import { namesOf, type Names } from '../common/names.ts'
+} from './resolution.ts'
+import { loadDisplayNames, type DisplayNames } from '../common/display-names.ts'
 import { isTextField } from '../../../../buckets/post-fields.ts'
 import type { ContentType } from '../../../../buckets/sites/content-types.ts'
 import { diffTexts } from '../../../../buckets/text/diff.ts'
 import { splitLines } from '../../../../buckets/text/hunks.ts'
 import { useDates, useAdminWords, counted, useSpeech } from '../../words/speech.ts'
-import { Pieces, Pending, conflictName } from '../differences/differences.tsx'
-import { SavedAt, linkTo, NoticeLine } from '../common/parts.tsx'
+import { Pieces, SyncNotice, conflictName } from '../differences/differences.tsx'
+import { SavedAt, linkTo, NoticeLine } from '../common/components.tsx'
 import { Submit } from '../common/field.tsx'
 
 /** Reads the open conflicts, in the order of the text. */
@@ -49,7 +43,7 @@ async function readConflicts(
   { web, c }: AdminContext,
   { id }: PostView,
 ): Promise<readonly ConflictView[]> {
-  const seen = seenOf(c.req.raw.headers, id)
+  const seen = getSeenRevisions(c.req.raw.headers, id)
   const conflicts = existing(await web.blog.posts.conflicts(id, { seen }))
   const position = ({ field, at }: ConflictView): number =>
     field === 'body' ? (at?.[0] ?? Infinity) : -1
@@ -57,15 +51,15 @@ async function readConflicts(
 }
 
 export async function show(
-  visit: AdminContext,
+  context: AdminContext,
   choices: ConflictPageProps['choices'] = new Map(),
 ): Promise<Response> {
-  const post = await demandOwnPost(visit)
-  const conflicts = await readConflicts(visit, post)
+  const post = await requireEditablePost(context)
+  const conflicts = await readConflicts(context, post)
   const saves = conflicts.flatMap(({ hidden, shown, base }) => [hidden, shown, base ?? shown])
-  const count = Number(visit.c.req.query('settled') ?? 0)
+  const count = Number(context.c.req.query('settled') ?? 0)
   const settled = Number.isInteger(count) && count > 0 ? count : 0
-  const { kinds } = await visit.web.frames.settings()
+  const { kinds } = await context.web.frames.settings()
   const kind = kinds.find(({ name }) => name === post.type)
   const props = {
     post,
@@ -73,36 +67,36 @@ export async function show(
     choices,
     settled,
     kind,
-    displayNameOf: await namesOf(visit, saves),
+    displayNameOf: await loadDisplayNames(context, saves),
   }
-  const { locale: speech } = visit
-  const words = speech.admin.conflicts
-  return adminPage(visit, {
-    title: post.title === '' ? words.title : fill(words.titleIn, { post: post.title }),
+  const { locale } = context
+  const messages = locale.admin.conflicts
+  return adminPage(context, {
+    title: post.title === '' ? messages.title : fill(messages.titleIn, { post: post.title }),
     children: (
       <>
         <p>
-          <a href={editorPath(post.id)}>{words.back}</a> ·{' '}
-          <a href={historyPath(post.id)}>{words.history}</a>
+          <a href={editorPath(post.id)}>{messages.back}</a> ·{' '}
+          <a href={historyPath(post.id)}>{messages.history}</a>
         </p>
-        <Standing {...props} />
-        <Written {...props} />
-        {conflicts.length === 0 && settled === 0 ? <p class="empty">{words.nothing}</p> : null}
+        <ResolutionNotices {...props} />
+        <OrphanedTexts {...props} />
+        {conflicts.length === 0 && settled === 0 ? <p class="empty">{messages.nothing}</p> : null}
         {conflicts.length === 0 ? null : (
           <form method="post" action={conflictsPath(post.id)}>
             <input type="hidden" name="was" value={post.revision} />
-            <p>{words.what}</p>
+            <p>{messages.what}</p>
             {conflicts.length <= conflictsMax ? null : (
               <p>
-                {counted(speech, words.firstOf, conflicts.length, {
-                  shown: speech.number(conflictsMax),
+                {counted(locale, messages.firstOf, conflicts.length, {
+                  shown: locale.number(conflictsMax),
                 })}
               </p>
             )}
             {conflicts.slice(0, conflictsMax).map((conflict) => (
               <Conflict {...props} conflict={conflict} choice={choices.get(conflict.id)} />
             ))}
-            <Submit label={words.save} />
+            <Submit label={messages.save} />
           </form>
         )}
       </>
@@ -110,13 +104,13 @@ export async function show(
   })
 }
 
-export async function decide(visit: AdminFormContext): Promise<Response> {
-  const { web, c, form, signedIn } = visit
-  const post = await demandOwnPost(visit)
-  const conflicts = await readConflicts(visit, post)
+export async function submit(context: AdminFormContext): Promise<Response> {
+  const { web, c, form, signedIn } = context
+  const post = await requireEditablePost(context)
+  const conflicts = await readConflicts(context, post)
   const choices = readChoices(form)
-  const { input, resolves } = settle(post, conflicts, choices)
-  const was = readBasis(form)
+  const { input, resolves } = applyResolutions(post, conflicts, choices)
+  const was = readBaseRevisions(form)
   if (resolves.length > 0) {
     const saved = await web.blog.posts.save(post.id, input, {
       ifMatch: was.length === 0 ? post.revision.split('.') : was,
@@ -124,12 +118,12 @@ export async function decide(visit: AdminFormContext): Promise<Response> {
       by: signedIn.name,
       resolves,
     })
-    if (saved !== undefined) noteSeen(visit, saved.post)
+    if (saved !== undefined) recordSeenRevision(context, saved.post)
   }
-  const left = new Map([...choices].filter(([id]) => !resolves.includes(id)))
-  const isAll = [...left.values()].every(({ answer }) => answer === 'later')
-  if (isAll) return c.redirect(`${conflictsPath(post.id)}?settled=${resolves.length}`, 303)
-  return show(visit, left)
+  const remaining = new Map([...choices].filter(([id]) => !resolves.includes(id)))
+  const isComplete = [...remaining.values()].every(({ answer }) => answer === 'later')
+  if (isComplete) return c.redirect(`${conflictsPath(post.id)}?settled=${resolves.length}`, 303)
+  return show(context, remaining)
 }
 
 /** `/admin/conflicts` is a shortcut to the post list, filtered by conflicts. */
@@ -144,7 +138,7 @@ interface ConflictPageProps {
   readonly choices: ReadonlyMap<string, Choice>
   /** The number of conflicts that were just resolved. */
   readonly settled: number
-  readonly displayNameOf: Names
+  readonly displayNameOf: DisplayNames
   /** The post's content type, if the blog defines it. */
   readonly kind: ContentType | undefined
 }
@@ -159,9 +153,9 @@ function isDeletion({ field, hidden }: ConflictView): boolean {
   return field === 'status' && hidden.text === 'deleted'
 }
 
-function headingOf(
+function conflictHeading(
   conflict: ConflictView,
-  displayNameOf: Names,
+  displayNameOf: DisplayNames,
   kind: ContentType | undefined,
 ): string {
   const { field, hidden, shown } = conflict
@@ -185,14 +179,14 @@ function sideText({ field }: ConflictView, { text }: ConflictSide): string {
 /** Highlights one side's changes if the base text is available. */
 function SideText({ conflict, side }: { conflict: ConflictView; side: ConflictSide }): Child {
   const { base } = conflict
-  const words = useAdminWords().conflicts
-  if (side.isUnreadable) return <em>{words.unreadable}</em>
+  const messages = useAdminWords().conflicts
+  if (side.isUnreadable) return <em>{messages.unreadable}</em>
   const text = sideText(conflict, side)
   if (base !== null && !base.isUnreadable && base !== side) {
-    const stretches = diffTexts(sideText(conflict, base), text)
-    return <Pieces pieces={stretches.flatMap(({ pieces }) => pieces)} />
+    const blocks = diffTexts(sideText(conflict, base), text)
+    return <Pieces pieces={blocks.flatMap(({ pieces }) => pieces)} />
   }
-  return text === '' ? <em>{words.empty}</em> : text
+  return text === '' ? <em>{messages.empty}</em> : text
 }
 
 function Context({ text }: { text: string }): Child {
@@ -202,7 +196,7 @@ function Context({ text }: { text: string }): Child {
 }
 
 /** The lines before and after the conflict in the post now. */
-function around({ body }: PostView, { at }: ConflictView): readonly [string, string] {
+function surroundingLines({ body }: PostView, { at }: ConflictView): readonly [string, string] {
   if (at === undefined) return ['', '']
   const lines = splitLines(body)
   return [
@@ -212,46 +206,55 @@ function around({ body }: PostView, { at }: ConflictView): readonly [string, str
 }
 
 /** The available resolutions and their labels. */
-function answersTo(
+function listResolutions(
   conflict: ConflictView,
-  displayNameOf: Names,
+  displayNameOf: DisplayNames,
 ): readonly (readonly [Resolution, string])[] {
   const { hidden, shown } = conflict
-  const words = useAdminWords().conflicts
-  const later = ['later', words.later] as const
-  if (!isInPlace(conflict)) return [later, ['shown', words.rightNow]]
+  const messages = useAdminWords().conflicts
+  const later = ['later', messages.later] as const
+  if (!isInPlace(conflict)) return [later, ['shown', messages.rightNow]]
   const theirs = { name: displayNameOf(hidden.by) }
   const ours = { name: displayNameOf(shown.by) }
   if (isDeletion(conflict)) {
-    return [later, ['shown', words.keepIt], ['hidden', fill(words.deleteIt, theirs)]]
+    return [later, ['shown', messages.keepIt], ['hidden', fill(messages.deleteIt, theirs)]]
   }
-  const isOne = hidden.by === shown.by
+  const isSameAuthor = hidden.by === shown.by
   return [
     later,
-    ['shown', isOne ? words.keepLater : fill(words.keepOf, ours)],
+    ['shown', isSameAuthor ? messages.keepLater : fill(messages.keepOf, ours)],
     ...(hidden.isUnreadable
       ? []
-      : [['hidden', isOne ? words.takeEarlier : fill(words.takeOf, theirs)] as const]),
-    ...(canTakeBoth(conflict) ? [['both', words.keepBoth] as const] : []),
-    ...(canWriteOwn(conflict) ? [['own', words.writeNew] as const] : []),
+      : [['hidden', isSameAuthor ? messages.takeEarlier : fill(messages.takeOf, theirs)] as const]),
+    ...(canKeepBoth(conflict) ? [['both', messages.keepBoth] as const] : []),
+    ...(allowsCustomText(conflict) ? [['own', messages.writeNew] as const] : []),
   ]
 }
 
-function Own({ conflict, choice, kind }: ConflictProps): Child {
+function CustomTextField({ conflict, choice, kind }: ConflictProps): Child {
   const { id, field, shown } = conflict
   const text = choice?.own ?? shown.text.trim()
   const admin = useAdminWords()
   const label = fill(admin.conflicts.yourVersion, { field: conflictName(conflict, kind, admin) })
   return (
     <div class="own">
-      <label for={ownName(id)}>{label}</label>
+      <label for={customTextFieldName(id)}>{label}</label>
       {field === 'body' || isTextField(field) ? (
         // Browsers drop the first line break of a text area.
-        <textarea id={ownName(id)} name={ownName(id)} rows={Math.min(20, text.length / 60 + 4) | 0}>
+        <textarea
+          id={customTextFieldName(id)}
+          name={customTextFieldName(id)}
+          rows={Math.min(20, text.length / 60 + 4) | 0}
+        >
           {`\n${text}`}
         </textarea>
       ) : (
-        <input id={ownName(id)} name={ownName(id)} type="text" value={text} />
+        <input
+          id={customTextFieldName(id)}
+          name={customTextFieldName(id)}
+          type="text"
+          value={text}
+        />
       )}
     </div>
   )
@@ -265,8 +268,8 @@ interface ConflictProps extends Pick<ConflictPageProps, 'post' | 'displayNameOf'
 /** Both texts, with the lines around them. */
 function Sides({ post, conflict, displayNameOf }: ConflictProps): Child {
   const { base, hidden, shown } = conflict
-  const [before, after] = around(post, conflict)
-  const words = useAdminWords().conflicts
+  const [before, after] = surroundingLines(post, conflict)
+  const messages = useAdminWords().conflicts
   const side = (label: string, text: ConflictSide): Child => (
     <section class="side">
       <h3>{label}</h3>
@@ -286,9 +289,9 @@ function Sides({ post, conflict, displayNameOf }: ConflictProps): Child {
     <>
       <Context text={before} />
       <div class="sides">
-        {base === null ? null : side(words.before, base)}
-        {side(words.kept, hidden)}
-        {side(words.shown, shown)}
+        {base === null ? null : side(messages.before, base)}
+        {side(messages.kept, hidden)}
+        {side(messages.shown, shown)}
       </div>
       <Context text={after} />
     </>
@@ -299,16 +302,16 @@ function Conflict(props: ConflictProps): Child {
   const { post, conflict, choice, displayNameOf, kind } = props
   const { id, hidden, shown } = conflict
   const chosen = choice?.answer ?? 'later'
-  const words = useAdminWords().conflicts
+  const messages = useAdminWords().conflicts
   return (
     <article class="conflict">
-      <h2>{headingOf(conflict, displayNameOf, kind)}</h2>
+      <h2>{conflictHeading(conflict, displayNameOf, kind)}</h2>
       {isInPlace(conflict) ? null : (
-        <p>{fillWith(words.edited, { text: linkTo(editorPath(post.id)) })}</p>
+        <p>{fillWith(messages.edited, { text: linkTo(editorPath(post.id)) })}</p>
       )}
       {isDeletion(conflict) ? (
         <p>
-          {fillWith(words.deleted, {
+          {fillWith(messages.deleted, {
             name: displayNameOf(hidden.by),
             other: displayNameOf(shown.by),
             time: <SavedAt at={hidden.savedAt} />,
@@ -318,25 +321,25 @@ function Conflict(props: ConflictProps): Child {
         <Sides {...props} />
       )}
       <fieldset class="answers">
-        <legend>{words.which}</legend>
-        {answersTo(conflict, displayNameOf).map(([answer, label]) => (
+        <legend>{messages.which}</legend>
+        {listResolutions(conflict, displayNameOf).map(([answer, label]) => (
           <p>
             <input
               type="radio"
               id={`answer-${answer}-${id}`}
-              name={answerName(id)}
+              name={resolutionFieldName(id)}
               value={answer}
               checked={answer === chosen}
             />
             <label for={`answer-${answer}-${id}`}>{label}</label>
           </p>
         ))}
-        {canWriteOwn(conflict) && isInPlace(conflict) ? <Own {...props} /> : null}
+        {allowsCustomText(conflict) && isInPlace(conflict) ? <CustomTextField {...props} /> : null}
       </fieldset>
       <p class="links">
         <a href={comparePath(post.id, hidden.revision, shown.revision)}>
-          {words.compare}
-          <span class="unseen">: {headingOf(conflict, displayNameOf, kind)}</span>
+          {messages.compare}
+          <span class="unseen">: {conflictHeading(conflict, displayNameOf, kind)}</span>
         </a>
       </p>
     </article>
@@ -344,36 +347,38 @@ function Conflict(props: ConflictProps): Child {
 }
 
 /** Reports how many conflicts were resolved, and whether any choices could not be applied. */
-function Standing({ post, conflicts, settled, choices }: ConflictPageProps): Child {
-  const isLeft = conflicts.some(({ id }) => choices.has(id) && choices.get(id)?.answer !== 'later')
-  const speech = useSpeech()
-  const words = useAdminWords().conflicts
+function ResolutionNotices({ post, conflicts, settled, choices }: ConflictPageProps): Child {
+  const hasUnapplied = conflicts.some(
+    ({ id }) => choices.has(id) && choices.get(id)?.answer !== 'later',
+  )
+  const locale = useSpeech()
+  const messages = useAdminWords().conflicts
   return (
     <>
       {settled === 0 ? null : (
         <NoticeLine>
-          {counted(speech, words.settled, settled)}
-          {conflicts.length === 0 ? ` ${words.nothingLeft}` : null}
+          {counted(locale, messages.settled, settled)}
+          {conflicts.length === 0 ? ` ${messages.nothingLeft}` : null}
         </NoticeLine>
       )}
-      <NoticeLine isBad>{isLeft ? words.left : undefined}</NoticeLine>
-      <Pending post={post} />
+      <NoticeLine isBad>{hasUnapplied ? messages.left : undefined}</NoticeLine>
+      <SyncNotice post={post} />
     </>
   )
 }
 
 /** Shows custom text entered for a conflict that someone else has since resolved or edited. */
-function Written({ conflicts, choices, post }: ConflictPageProps): Child {
+function OrphanedTexts({ conflicts, choices, post }: ConflictPageProps): Child {
   const open = new Set(conflicts.filter(isInPlace).map(({ id }) => id))
-  const words = useAdminWords().conflicts
+  const messages = useAdminWords().conflicts
   const orphans = [...choices].filter(([id, choice]) => choice.answer === 'own' && !open.has(id))
   return (
     <>
       {orphans.map(([id, { own }]) => (
         <div class="notice bad" role="alert">
-          <p>{fillWith(words.decided, { text: linkTo(editorPath(post.id)) })}</p>
-          <label for={ownName(id)}>{words.yourWords}</label>
-          <textarea id={ownName(id)} readonly>
+          <p>{fillWith(messages.decided, { text: linkTo(editorPath(post.id)) })}</p>
+          <label for={customTextFieldName(id)}>{messages.yourWords}</label>
+          <textarea id={customTextFieldName(id)} readonly>
             {`\n${own}`}
           </textarea>
         </div>

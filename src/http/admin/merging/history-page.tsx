@@ -6,16 +6,10 @@ import { systemActors } from '../../../kernel/reserved-names.ts'
 import type { PostView, RevisionSummary } from '../../../store/blog/blog.ts'
 import { useDates, useAdminWords, counted, listedWith, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
-import {
-  comparePath,
-  conflictsPath,
-  editorPath,
-  historyPath,
-  withQuery,
-} from '../common/addresses.ts'
-import { Pages, SavedAt, Svg, NoticeLine } from '../common/parts.tsx'
-import type { Names } from '../common/names.ts'
-import { Pending, fieldsListed } from '../differences/differences.tsx'
+import { comparePath, conflictsPath, editorPath, historyPath, withQuery } from '../common/paths.ts'
+import { Pagination, SavedAt, Svg, NoticeLine } from '../common/components.tsx'
+import type { DisplayNames } from '../common/display-names.ts'
+import { SyncNotice, formatFieldList } from '../differences/differences.tsx'
 
 /*
  * Lays out the revision graph: one revision per row, newest first, with an edge down to each parent.
@@ -51,7 +45,7 @@ export interface Graph {
  * @param revisions - in topological order, newest first.
  * @param isContinued - whether edges enter from a previous page.
  */
-export function layOut(
+export function layOutGraph(
   revisions: readonly { readonly id: string; readonly parents: readonly string[] }[],
   isContinued: boolean,
 ): Graph {
@@ -66,7 +60,7 @@ export function layOut(
   }
   let rails = 1
   const rows = revisions.map(({ id, parents }): GraphRow => {
-    const isMet = railOf.has(id)
+    const hasChild = railOf.has(id)
     const rail = railOf.get(id) ?? freeRail()
     const here = lines.map((line) => ({ ...line, rail: railOf.get(line.to) ?? rail }))
     const above = lines.map((line, at) => [line.rail, here[at]?.rail ?? rail] as const)
@@ -82,7 +76,7 @@ export function layOut(
     rails = Math.max(rails, rail + 1, ...[...railOf.values()].map((each) => each + 1))
     return {
       rail,
-      above: uniquePairs(isMet || !isContinued ? above : [...above, [rail, rail]]),
+      above: uniquePairs(hasChild || !isContinued ? above : [...above, [rail, rail]]),
       below: [...new Set(lines.map((line) => line.rail))].sort((a, b) => a - b),
     }
   })
@@ -100,7 +94,7 @@ const dotPx = 22
 /** Taller than any row; the row clips the line. */
 const endPx = 20_000
 
-const xOf = (rail: number): number => rail * railPx + railPx / 2
+const railX = (rail: number): number => rail * railPx + railPx / 2
 
 function GraphRail({
   row,
@@ -115,15 +109,15 @@ function GraphRail({
     <Svg class="rail" width={rails * railPx} height={1} aria-hidden="true" focusable="false">
       {row.above.map(([from, to]) => (
         <path
-          d={`M${xOf(from)} 0C${xOf(from)} ${dotPx / 2} ${xOf(to)} ${dotPx / 2} ${xOf(to)} ${dotPx}`}
+          d={`M${railX(from)} 0C${railX(from)} ${dotPx / 2} ${railX(to)} ${dotPx / 2} ${railX(to)} ${dotPx}`}
         />
       ))}
       {row.below.map((rail) => (
-        <line x1={xOf(rail)} y1={dotPx} x2={xOf(rail)} y2={endPx} />
+        <line x1={railX(rail)} y1={dotPx} x2={railX(rail)} y2={endPx} />
       ))}
       <circle
         class={isMerge ? 'merge' : undefined}
-        cx={xOf(row.rail)}
+        cx={railX(row.rail)}
         cy={dotPx}
         r={isMerge ? 4 : 5}
       />
@@ -139,14 +133,14 @@ export interface HistoryPageProps {
   /** Whether this is not the first page. */
   readonly isContinued: boolean
   /** Whether a revision was just restored. */
-  readonly isBroughtBack: boolean
-  readonly displayNameOf: Names
+  readonly isRestored: boolean
+  readonly displayNameOf: DisplayNames
 }
 
-const anchorOf = (revision: string): string => `r-${revision.slice(0, 12)}`
+const revisionAnchor = (revision: string): string => `r-${revision.slice(0, 12)}`
 
 /** A short label such as "Ana’s revision from 14:05". */
-function short({ by, savedAt }: RevisionSummary, displayNameOf: Names): string {
+function revisionLabel({ by, savedAt }: RevisionSummary, displayNameOf: DisplayNames): string {
   const { save, mergeOf } = useAdminWords().history
   const time = useDates().timeOfDay(Date.parse(savedAt))
   return by === systemActors.merge
@@ -156,32 +150,32 @@ function short({ by, savedAt }: RevisionSummary, displayNameOf: Names): string {
 
 const isMerge = ({ parents }: RevisionSummary): boolean => parents.length > 1
 
-function Deed({ revision, known }: Pick<RowProps, 'revision' | 'known'>): Child {
+function ChangeSummary({ revision, known }: Pick<RowProps, 'revision' | 'known'>): Child {
   const { by, parents, changed, opened, settled, slug } = revision
-  const speech = useSpeech()
+  const locale = useSpeech()
   const admin = useAdminWords()
-  const words = admin.history
-  const clash = opened === 0 ? '' : counted(speech, words.clash, opened)
-  if (by === systemActors.merge) return <p>{sentences(words.merged, clash)}</p>
+  const messages = admin.history
+  const conflictNote = opened === 0 ? '' : counted(locale, messages.clash, opened)
+  if (by === systemActors.merge) return <p>{sentences(messages.merged, conflictNote)}</p>
   if (by === systemActors.slugs) {
     const before = known.get(parents[0] ?? '')?.slug
     return (
       <p>
         {before === undefined
-          ? fill(words.lostAddress, { address: slug })
-          : fill(words.lostAddressOf, { wanted: before, address: slug })}
+          ? fill(messages.lostAddress, { address: slug })
+          : fill(messages.lostAddressOf, { wanted: before, address: slug })}
       </p>
     )
   }
-  if (parents.length === 0) return <p>{words.first}</p>
-  const ended = settled === 0 ? '' : counted(speech, words.settled, settled)
-  const fields = fieldsListed({ list: speech.list, admin }, [
+  if (parents.length === 0) return <p>{messages.first}</p>
+  const resolvedNote = settled === 0 ? '' : counted(locale, messages.settled, settled)
+  const fields = formatFieldList({ list: locale.list, admin }, [
     ...changed,
     ...(revision.isRelated ? (['relations'] as const) : []),
     ...(revision.hasNewData ? (['data'] as const) : []),
   ])
-  if (fields === '') return <p>{ended === '' ? words.unchanged : ended}</p>
-  return <p>{sentences(fill(words.changed, { fields }), ended, clash)}</p>
+  if (fields === '') return <p>{resolvedNote === '' ? messages.unchanged : resolvedNote}</p>
+  return <p>{sentences(fill(messages.changed, { fields }), resolvedNote, conflictNote)}</p>
 }
 
 const sentences = (...texts: readonly string[]): string =>
@@ -199,21 +193,21 @@ interface RowProps extends HistoryPageProps {
 function BasedOn({ revision, revisions, at, known, displayNameOf }: RowProps): Child {
   const { parents } = revision
   if (parents.length === 0) return null
-  const isPlain = parents.length === 1 && parents[0] === revisions[at + 1]?.id
-  const speech = useSpeech()
-  const words = useAdminWords().history
+  const isLinear = parents.length === 1 && parents[0] === revisions[at + 1]?.id
+  const locale = useSpeech()
+  const messages = useAdminWords().history
   const bases = parents.map((id) => {
     const parent = known.get(id)
-    if (parent === undefined) return words.olderOne
+    if (parent === undefined) return messages.olderOne
     return (
-      <a href={`#${anchorOf(id)}`} tabindex={isPlain ? -1 : undefined}>
-        {short(parent, displayNameOf)}
+      <a href={`#${revisionAnchor(id)}`} tabindex={isLinear ? -1 : undefined}>
+        {revisionLabel(parent, displayNameOf)}
       </a>
     )
   })
   return (
-    <p class={isPlain ? 'unseen' : 'based'}>
-      {fillWith(words.basedOn, { saves: <>{listedWith(speech, bases)}</> })}
+    <p class={isLinear ? 'unseen' : 'based'}>
+      {fillWith(messages.basedOn, { saves: <>{listedWith(locale, bases)}</> })}
     </p>
   )
 }
@@ -221,14 +215,14 @@ function BasedOn({ revision, revisions, at, known, displayNameOf }: RowProps): C
 /** Radio buttons that select two revisions to compare. The newest two are preselected. */
 function Choices({ revision, displayNameOf, at }: RowProps): Child {
   const { from, to } = useAdminWords().history
-  const radio = (name: string, phrase: string, checked: boolean): Child => (
+  const radio = (name: string, message: string, checked: boolean): Child => (
     <input
       type="radio"
       form="compare"
       name={name}
       value={revision.id}
       checked={checked}
-      aria-label={fill(phrase, { save: short(revision, displayNameOf) })}
+      aria-label={fill(message, { save: revisionLabel(revision, displayNameOf) })}
     />
   )
   return <>{[radio('a', from, at === 1), radio('b', to, at === 0)]}</>
@@ -238,42 +232,42 @@ function Row(props: RowProps): Child {
   const { post, revision, revisions, graph, displayNameOf } = props
   const isHead = post.revision.split('.').includes(revision.id)
   const row = graph.rows[props.at]
-  const save = short(revision, displayNameOf)
+  const save = revisionLabel(revision, displayNameOf)
   const { id, by, savedAt, parents } = revision
   const [parent] = parents
-  const words = useAdminWords().history
+  const messages = useAdminWords().history
   return (
-    <li id={anchorOf(id)}>
+    <li id={revisionAnchor(id)}>
       {row && <GraphRail row={row} rails={graph.rails} isMerge={isMerge(revision)} />}
       <div class="choices">{revisions.length < 2 ? null : <Choices {...props} />}</div>
       <div class="what">
         <h2>
           {by === systemActors.merge
-            ? words.merge
+            ? messages.merge
             : useSpeech().list([by, ...(revision.with ?? [])].map(displayNameOf))}
           {isHead ? (
             <>
               {' '}
-              <span class="count">{words.now}</span>
+              <span class="count">{messages.now}</span>
             </>
           ) : null}
         </h2>
         <p class="when">
           <SavedAt at={savedAt} />
         </p>
-        <Deed {...props} />
+        <ChangeSummary {...props} />
         <BasedOn {...props} />
         <p class="links">
           {parent === undefined || isMerge(revision) ? null : (
             <a href={comparePath(post.id, parent, id)}>
-              {words.whatChanged}
-              <span class="unseen"> {fill(words.whatChangedIn, { save })}</span>
+              {messages.whatChanged}
+              <span class="unseen"> {fill(messages.whatChangedIn, { save })}</span>
             </a>
           )}
           {isHead ? null : (
             <a href={comparePath(post.id, 'now', id)}>
-              {words.restore}
-              <span class="unseen"> {fill(words.restoreWhat, { save })}</span>
+              {messages.restore}
+              <span class="unseen"> {fill(messages.restoreWhat, { save })}</span>
             </a>
           )}
         </p>
@@ -283,31 +277,31 @@ function Row(props: RowProps): Child {
 }
 
 export function HistoryPage(props: HistoryPageProps): Child {
-  const { post, revisions, next, isContinued, isBroughtBack } = props
-  const graph = layOut(revisions, isContinued)
+  const { post, revisions, next, isContinued, isRestored } = props
+  const graph = layOutGraph(revisions, isContinued)
   const known = new Map(revisions.map((revision) => [revision.id, revision]))
 
-  const speech = useSpeech()
-  const words = useAdminWords().history
-  const compare = <button type="submit">{words.compare}</button>
+  const locale = useSpeech()
+  const messages = useAdminWords().history
+  const compare = <button type="submit">{messages.compare}</button>
   return (
     <>
       <p>
-        <a href={editorPath(post.id)}>{words.back}</a>
+        <a href={editorPath(post.id)}>{messages.back}</a>
         {post.conflicts.length === 0 ? null : (
           <>
             {' · '}
             <a href={conflictsPath(post.id)}>
-              {counted(speech, words.toSettle, post.conflicts.length)}
+              {counted(locale, messages.toSettle, post.conflicts.length)}
             </a>
           </>
         )}
       </p>
-      <Pending post={post} />
-      <NoticeLine>{isBroughtBack ? words.isBack : undefined}</NoticeLine>
+      <SyncNotice post={post} />
+      <NoticeLine>{isRestored ? messages.isBack : undefined}</NoticeLine>
       {revisions.length < 2 ? null : (
         <form id="compare" class="compare" action={comparePath(post.id, '', '').split('?')[0]}>
-          <p>{fillWith(words.choose, { compare })}</p>
+          <p>{fillWith(messages.choose, { compare })}</p>
         </form>
       )}
       <ol class="history">
@@ -315,9 +309,9 @@ export function HistoryPage(props: HistoryPageProps): Child {
           <Row {...props} {...{ revision, at, graph, known }} />
         ))}
       </ol>
-      <Pages
-        first={isContinued ? [historyPath(post.id), words.newest] : undefined}
-        next={next && [withQuery(historyPath(post.id), { cursor: next }), words.older]}
+      <Pagination
+        first={isContinued ? [historyPath(post.id), messages.newest] : undefined}
+        next={next && [withQuery(historyPath(post.id), { cursor: next }), messages.older]}
       />
     </>
   )

@@ -20,14 +20,20 @@ import type { Web } from '../../context/app-context.ts'
 import { existing, WebError } from '../../request/problem.ts'
 import { useAdminWords } from '../../words/speech.ts'
 import { type AdminWords, fill, fillWith } from '../../words/words.ts'
-import { comparePath, editorPath, historyPath } from '../common/addresses.ts'
+import { comparePath, editorPath, historyPath } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
-import { noteSeen, seenOf, demandOwnPost, postIdOf, readOwnPost } from '../common/own-post.ts'
-import { Tabs, SavedAt } from '../common/parts.tsx'
-import { namesOf } from '../common/names.ts'
+import {
+  recordSeenRevision,
+  getSeenRevisions,
+  requireEditablePost,
+  getPostId,
+  readEditablePost,
+} from '../common/post-access.ts'
+import { Tabs, SavedAt } from '../common/components.tsx'
+import { loadDisplayNames } from '../common/display-names.ts'
 import { TextDifferences, FieldDifferences } from '../differences/differences.tsx'
-import { readBasis } from '../editor/post-form.ts'
-import { readOlder, readUnsaved, WhatIsDifferent } from '../editor/unsaved.tsx'
+import { readBaseRevisions } from '../editor/post-form.ts'
+import { readArchivedAutosaves, readAutosaves, AutosaveDiff } from '../editor/autosave-notices.tsx'
 import { HistoryPage } from './history-page.tsx'
 import { Button, Hidden } from '../common/field.tsx'
 
@@ -35,25 +41,29 @@ import { Button, Hidden } from '../common/field.tsx'
 const historyPageRevisions = 50
 
 /** @param texts - this user's autosaves of the post, newest first. */
-function TypedTexts({ postId, post, texts }: Awaited<ReturnType<typeof typedTexts>>): Child {
+function AutosaveHistory({
+  postId,
+  post,
+  texts,
+}: Awaited<ReturnType<typeof readAutosaveHistory>>): Child {
   if (texts.length === 0) return null
-  const words = useAdminWords().history
+  const messages = useAdminWords().history
   return (
     <section id="typed" aria-labelledby="typed-title">
-      <h2 id="typed-title">{words.typed}</h2>
-      <p>{words.typedWhat}</p>
+      <h2 id="typed-title">{messages.typed}</h2>
+      <p>{messages.typedWhat}</p>
       <ul class="typed">
         {texts.map((version) => (
           <li>
             <h3>
               <SavedAt at={version.savedAt} />
             </h3>
-            <WhatIsDifferent version={version} post={post} />
+            <AutosaveDiff version={version} post={post} />
             <form method="post" action={historyPath(postId)} class="acts">
               <a class="button" href={`${editorPath(postId)}?draft=${version.id}`}>
-                {words.continue}
+                {messages.continue}
               </a>
-              <Button name="drop" value={version.id} label={words.delete} />
+              <Button name="drop" value={version.id} label={messages.delete} />
             </form>
           </li>
         ))}
@@ -63,7 +73,7 @@ function TypedTexts({ postId, post, texts }: Awaited<ReturnType<typeof typedText
 }
 
 /** A revision, or the post as it is now. */
-interface Text {
+interface PostVersion {
   /** A revision's id, or `now`. */
   readonly id: string
   /** The author's display name. */
@@ -73,7 +83,7 @@ interface Text {
   readonly fields: PostFields
 }
 
-function Who({ text, label }: { text: Text; label: string }): Child {
+function VersionLabel({ text, label }: { text: PostVersion; label: string }): Child {
   const { current, version } = useAdminWords().compare
   const time = <SavedAt at={text.savedAt} />
   return (
@@ -85,137 +95,146 @@ function Who({ text, label }: { text: Text; label: string }): Child {
 }
 
 /** The button is shown only next to the differences that it would make. */
-function BringBack({ post, restore }: { post: PostView; restore: string }): Child {
-  const words = useAdminWords().compare
+function RestoreForm({ post, restore }: { post: PostView; restore: string }): Child {
+  const messages = useAdminWords().compare
   return (
     <form method="post" action={historyPath(post.id)} class="bring-back">
       <Hidden was={post.revision} restore={restore} />
       <p>
         <button class="strong" type="submit">
-          {words.restore}
+          {messages.restore}
         </button>
       </p>
-      <p class="hint">{words.restoreWhat}</p>
+      <p class="hint">{messages.restoreWhat}</p>
     </form>
   )
 }
 
-function named({ title }: PostView, { history: words }: AdminWords): string {
-  return title === '' ? words.untitled : fill(words.quoted, { title })
+function quoteTitle({ title }: PostView, { history: messages }: AdminWords): string {
+  return title === '' ? messages.untitled : fill(messages.quoted, { title })
 }
 
-async function typedTexts(visit: AdminContext, post: PostView | undefined) {
-  const [unsaved, older] = await Promise.all([readUnsaved(visit, post), readOlder(visit)])
-  return { postId: postIdOf(visit), post, texts: [...unsaved, ...older] }
+async function readAutosaveHistory(context: AdminContext, post: PostView | undefined) {
+  const [unsaved, older] = await Promise.all([
+    readAutosaves(context, post),
+    readArchivedAutosaves(context),
+  ])
+  return { postId: getPostId(context), post, texts: [...unsaved, ...older] }
 }
 
 /** The history of a post that has only autosaves, which are private to their author. */
-async function typedAlone(visit: AdminContext): Promise<Response> {
-  const typed = await typedTexts(visit, undefined)
-  const { locale } = visit
-  const words = locale.admin.history
-  if (typed.texts.length === 0) throw new WebError('BLOG_NOT_FOUND')
-  return adminPage(visit, {
-    title: words.newTitle,
+async function showAutosavesOnly(context: AdminContext): Promise<Response> {
+  const autosaves = await readAutosaveHistory(context, undefined)
+  const { locale } = context
+  const messages = locale.admin.history
+  if (autosaves.texts.length === 0) throw new WebError('BLOG_NOT_FOUND')
+  return adminPage(context, {
+    title: messages.newTitle,
     children: (
       <>
         <p>
-          <a href={editorPath(typed.postId)}>{words.back}</a>
+          <a href={editorPath(autosaves.postId)}>{messages.back}</a>
         </p>
-        <TypedTexts {...typed} />
+        <AutosaveHistory {...autosaves} />
       </>
     ),
   })
 }
 
-export async function history(visit: AdminContext): Promise<Response> {
-  const { web, c, locale } = visit
-  const post = await readOwnPost(visit)
-  if (post === undefined) return typedAlone(visit)
+export async function showHistory(context: AdminContext): Promise<Response> {
+  const { web, c, locale } = context
+  const post = await readEditablePost(context)
+  if (post === undefined) return showAutosavesOnly(context)
   const cursor = c.req.query('cursor')
   const found = await web.blog.posts.revisions(post.id, {
     limit: historyPageRevisions,
-    seen: seenOf(c.req.raw.headers, post.id),
+    seen: getSeenRevisions(c.req.raw.headers, post.id),
     cursor,
   })
   const page = existing(found)
-  return adminPage(visit, {
-    title: fill(locale.admin.history.title, { post: named(post, locale.admin) }),
+  return adminPage(context, {
+    title: fill(locale.admin.history.title, { post: quoteTitle(post, locale.admin) }),
     children: (
       <>
         <HistoryPage
           post={post}
           {...page}
           isContinued={cursor !== undefined}
-          isBroughtBack={c.req.query('back') !== undefined}
-          displayNameOf={await namesOf(visit, page.revisions)}
+          isRestored={c.req.query('back') !== undefined}
+          displayNameOf={await loadDisplayNames(context, page.revisions)}
         />
-        {cursor === undefined ? <TypedTexts {...await typedTexts(visit, post)} /> : null}
+        {cursor === undefined ? (
+          <AutosaveHistory {...await readAutosaveHistory(context, post)} />
+        ) : null}
       </>
     ),
   })
 }
 
-const revisionOf = async ({ blog }: Web, post: PostView, id: string): Promise<RevisionView> =>
+const requireRevision = async ({ blog }: Web, post: PostView, id: string): Promise<RevisionView> =>
   existing(await blog.posts.revisionAt(post.id, id), 'This post has no such revision.')
 
 /** @param requested - a revision id, or `now`. */
-async function readText(visit: AdminContext, post: PostView, asked: string): Promise<Text> {
-  if (asked === 'now' || asked === post.revision) {
+async function readVersion(
+  context: AdminContext,
+  post: PostView,
+  requested: string,
+): Promise<PostVersion> {
+  if (requested === 'now' || requested === post.revision) {
     return { id: 'now', who: '', savedAt: post.savedAt, fields: post }
   }
-  const found = await revisionOf(visit.web, post, asked)
-  return { ...found, who: (await namesOf(visit, [found]))(found.by) }
+  const found = await requireRevision(context.web, post, requested)
+  return { ...found, who: (await loadDisplayNames(context, [found]))(found.by) }
 }
 
-export async function compare(visit: AdminContext): Promise<Response> {
-  const { c, locale } = visit
-  const post = await demandOwnPost(visit)
+export async function compare(context: AdminContext): Promise<Response> {
+  const { c, locale } = context
+  const post = await requireEditablePost(context)
   const [before, after] = await Promise.all([
-    readText(visit, post, c.req.query('a') ?? 'now'),
-    readText(visit, post, c.req.query('b') ?? 'now'),
+    readVersion(context, post, c.req.query('a') ?? 'now'),
+    readVersion(context, post, c.req.query('b') ?? 'now'),
   ])
   const view = c.req.query('view') === 'two' ? 'two' : 'one'
-  const pathOf = (how: 'one' | 'two'): string =>
-    comparePath(post.id, before.id, after.id, how === 'two' ? how : undefined)
+  const pathOf = (layout: 'one' | 'two'): string =>
+    comparePath(post.id, before.id, after.id, layout === 'two' ? layout : undefined)
   const isTextSame = before.fields.body === after.fields.body
   const isSame = isDeepStrictEqual(before.fields, after.fields)
-  const words = locale.admin.compare
-  return adminPage(visit, {
-    title: fill(words.title, { post: named(post, locale.admin) }),
+  const messages = locale.admin.compare
+  return adminPage(context, {
+    title: fill(messages.title, { post: quoteTitle(post, locale.admin) }),
     children: (
       <>
         <p>
-          <a href={historyPath(post.id)}>{words.back}</a> ·{' '}
+          <a href={historyPath(post.id)}>{messages.back}</a> ·{' '}
           <a href={comparePath(post.id, after.id, before.id, view === 'two' ? 'two' : undefined)}>
-            {words.swap}
+            {messages.swap}
           </a>
         </p>
         <dl class="fields">
-          <Who text={before} label={words.from} />
-          <Who text={after} label={words.to} />
+          <VersionLabel text={before} label={messages.from} />
+          <VersionLabel text={after} label={messages.to} />
         </dl>
         {before.id === 'now' && after.id !== 'now' && !isSame ? (
-          <BringBack post={post} restore={after.id} />
+          <RestoreForm post={post} restore={after.id} />
         ) : null}
         <FieldDifferences before={before.fields} after={after.fields} />
         {isTextSame ? (
-          <p class="empty">{isSame ? words.same : words.sameText}</p>
+          <p class="empty">{isSame ? messages.same : messages.sameText}</p>
         ) : (
           <>
-            <h2>{words.text}</h2>
+            <h2>{messages.text}</h2>
             <Tabs
-              label={words.how}
+              label={messages.how}
               tabs={[
-                { path: pathOf('one'), words: words.one, isHere: view === 'one' },
-                { path: pathOf('two'), words: words.two, isHere: view === 'two' },
+                { path: pathOf('one'), label: messages.one, isCurrent: view === 'one' },
+                { path: pathOf('two'), label: messages.two, isCurrent: view === 'two' },
               ]}
             />
             <TextDifferences
               before={before.fields.body}
               after={after.fields.body}
               view={view}
-              names={[words.from, words.to]}
+              names={[messages.from, messages.to]}
             />
           </>
         )}
@@ -224,16 +243,16 @@ export async function compare(visit: AdminContext): Promise<Response> {
   })
 }
 
-export async function bringBack(visit: AdminFormContext): Promise<Response> {
-  const { web, c, form, signedIn } = visit
+export async function restoreRevision(context: AdminFormContext): Promise<Response> {
+  const { web, c, form, signedIn } = context
   const dropped = form.get('drop')
   if (dropped !== null) {
-    const id = postIdOf(visit)
+    const id = getPostId(context)
     await web.blog.drafts.settle(id, signedIn.name, [dropped])
     return c.redirect(`${historyPath(id)}#typed`, 303)
   }
-  const post = await demandOwnPost(visit)
-  const old = await revisionOf(web, post, form.get('restore') ?? '')
+  const post = await requireEditablePost(context)
+  const old = await requireRevision(web, post, form.get('restore') ?? '')
   // Restoring leaves the post's URLs, date, byline and visibility unchanged.
   const {
     slug: _slug,
@@ -247,12 +266,12 @@ export async function bringBack(visit: AdminFormContext): Promise<Response> {
   } = pickEditableFields(old.fields)
   // The status stays as it is now, unless the post is deleted.
   const input: PostInput = { ...text, ...(post.status === 'deleted' ? { status } : {}) }
-  const was = readBasis(form)
+  const was = readBaseRevisions(form)
   const saved = await web.blog.posts.save(post.id, input, {
     ifMatch: was.length === 0 ? '*' : was,
     mode: 'change',
     by: signedIn.name,
   })
-  if (saved !== undefined) noteSeen(visit, saved.post)
+  if (saved !== undefined) recordSeenRevision(context, saved.post)
   return c.redirect(`${historyPath(post.id)}?back`, 303)
 }

@@ -15,12 +15,12 @@ import type {
   ModerationResult,
 } from '../../../store/blog/blog.ts'
 import { WebError } from '../../request/problem.ts'
-import { withQuery } from '../common/addresses.ts'
+import { withQuery } from '../common/paths.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 import type { AdminWords } from '../../words/words.ts'
 
 /** The maximum number of comments in one bulk action. */
-export const queuePicksMax = 100
+export const queueSelectionMax = 100
 
 /** The part of the queue that is shown, and to which the browser returns after a decision. */
 export interface QueueView {
@@ -57,7 +57,7 @@ export function viewPath(
 }
 
 /** The id of a comment, the hash of its text as it was shown, and the id of its post, as a form field. */
-export function pickText(comment: Pick<QueuedComment, 'id' | 'seen' | 'postId'>): string {
+export function encodeSelection(comment: Pick<QueuedComment, 'id' | 'seen' | 'postId'>): string {
   return `${comment.id}.${comment.seen}.${comment.postId}`
 }
 
@@ -66,20 +66,23 @@ export function readDecision(form: URLSearchParams, view: QueueView): Decision {
   const one = form.get('one')
   if (one !== null) {
     const [to = '', pick = ''] = one.split(' ')
-    return { to: statusOf(to), picks: readPicks([pick], view) }
+    return { to: parseStatus(to), picks: parseSelections([pick], view) }
   }
   // There is a bar above and one below the list, and each may have been used.
-  const isEvery = form.has('every-above') || form.has('every-below')
-  const texts = isEvery ? (form.get('shown') ?? '').match(/\S+/g) : form.getAll('pick[]')
-  return { to: statusOf(form.get('all') ?? ''), picks: readPicks(texts ?? [], view) }
+  const isWholePage = form.has('every-above') || form.has('every-below')
+  const texts = isWholePage ? (form.get('shown') ?? '').match(/\S+/g) : form.getAll('pick[]')
+  return { to: parseStatus(form.get('all') ?? ''), picks: parseSelections(texts ?? [], view) }
 }
 
-function statusOf(text: string): CommentStatus {
+function parseStatus(text: string): CommentStatus {
   if (isStatus(text)) return text
   throw new WebError('BLOG_BAD_PARAMETER', 'Choose what to do with the comments.')
 }
 
-function readPicks(texts: readonly string[], { status }: QueueView): readonly CommentSelection[] {
+function parseSelections(
+  texts: readonly string[],
+  { status }: QueueView,
+): readonly CommentSelection[] {
   const picks = new Map<string, CommentSelection>()
   for (const text of texts) {
     // A page that was opened before an upgrade sends no post id.
@@ -92,8 +95,8 @@ function readPicks(texts: readonly string[], { status }: QueueView): readonly Co
     }
     picks.set(id, { id, seen, was: status, ...(postId === undefined ? {} : { postId }) })
   }
-  if (picks.size > queuePicksMax) {
-    throw new WebError('BLOG_BAD_PARAMETER', `Select at most ${queuePicksMax} comments.`)
+  if (picks.size > queueSelectionMax) {
+    throw new WebError('BLOG_BAD_PARAMETER', `Select at most ${queueSelectionMax} comments.`)
   }
   return [...picks.values()]
 }
@@ -116,16 +119,16 @@ export interface ModerationOutcome {
 /** Increment the version when the shape of the outcome changes. */
 const purpose = 'comments moderated 2'
 
-export function outcomeOf(
+export function buildOutcome(
   decided: readonly ModerationResult[],
   picks: readonly CommentSelection[],
-  about: Pick<ModerationOutcome, 'from' | 'to' | 'isUndo'>,
+  transition: Pick<ModerationOutcome, 'from' | 'to' | 'isUndo'>,
 ): ModerationOutcome {
   const ids = (outcome: ModerationResult['outcome']): readonly string[] =>
     decided.filter((each) => each.outcome === outcome).map(({ id }) => id)
   const isDone = new Set(ids('done'))
   return {
-    ...about,
+    ...transition,
     done: picks.filter(({ id }) => isDone.has(id)).map(withTextHashOnly),
     changed: ids('changed'),
     gone: ids('gone'),

@@ -19,7 +19,7 @@ import { trimmedParts } from '../../../kernel/text.ts'
 import { postPath, replyPath } from '../../urls/links.ts'
 import { showActionResult } from '../common/action-result.tsx'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
-import { namesOf, type Names } from '../common/names.ts'
+import { loadDisplayNames, type DisplayNames } from '../common/display-names.ts'
 import {
   queuePath,
   readDecision,
@@ -27,26 +27,26 @@ import {
   viewPath,
   type QueueView,
   openOutcome,
-  outcomeOf,
+  buildOutcome,
   sealOutcome,
   type ModerationOutcome,
   statuses,
-  pickText,
+  encodeSelection,
   actions,
 } from './moderation-form.ts'
 import { QueueEntry } from './queued-comment.tsx'
 import type { Child } from 'hono/jsx'
 import {
   countAll,
-  atLeast,
-  glance,
-  listsWithin,
-  Pages,
+  formatCount,
+  shortListMax,
+  selectVisibleLists,
+  Pagination,
   Tabs,
   InEnglish,
   Notice,
-  Unread,
-} from '../common/parts.tsx'
+  UnreadableNotice,
+} from '../common/components.tsx'
 import { Button, Hidden } from '../common/field.tsx'
 import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
@@ -55,7 +55,7 @@ import { fill, fillWith } from '../../words/words.ts'
 export const queuePageComments = 50
 
 /** Returns the reply URL if exactly one comment was approved. */
-async function replyTo(
+async function getReplyUrl(
   { web }: AdminContext,
   outcome: ModerationOutcome | undefined,
 ): Promise<string | undefined> {
@@ -67,57 +67,57 @@ async function replyTo(
   return post?.status === 'published' ? replyPath(postPath(post), only.id) : undefined
 }
 
-export async function show(visit: AdminContext): Promise<Response> {
-  const { web, c, locale: speech } = visit
+export async function show(context: AdminContext): Promise<Response> {
+  const { web, c, locale } = context
   const view = readView((name) => c.req.query(name))
   const sealed = c.req.query('done')
   const outcome = sealed === undefined ? undefined : openOutcome(sealed, web.config.secret)
-  return showQueue(visit, view, outcome).catch((error: unknown) =>
-    showActionResult(visit, error, {
-      title: speech.admin.menu.comments.label,
-      result: <Outcome {...{ context: visit, view, outcome }} reply={undefined} />,
+  return showQueue(context, view, outcome).catch((error: unknown) =>
+    showActionResult(context, error, {
+      title: locale.admin.menu.comments.label,
+      result: <Outcome {...{ context, view, outcome }} reply={undefined} />,
     }),
   )
 }
 
 async function showQueue(
-  visit: AdminContext,
+  context: AdminContext,
   view: QueueView,
   outcome: ModerationOutcome | undefined,
 ): Promise<Response> {
-  const { web, locale: speech } = visit
+  const { web, locale } = context
   const [page, counts, { isSettled }] = await Promise.all([
     web.blog.comments.queue({ ...view, limit: queuePageComments }),
     countAll(statuses, (status) => web.blog.comments.queueCount(status)),
     web.blog.health(),
   ])
   const decisions = page.comments.map(({ decision }) => decision)
-  return adminPage(visit, {
-    title: speech.admin.menu.comments.label,
+  return adminPage(context, {
+    title: locale.admin.menu.comments.label,
     children: (
       <ModerationPage
-        {...{ context: visit, view, page, counts, isSettled, outcome }}
-        names={await namesOf(visit, decisions)}
-        reply={await replyTo(visit, outcome)}
+        {...{ context, view, page, counts, isSettled, outcome }}
+        names={await loadDisplayNames(context, decisions)}
+        reply={await getReplyUrl(context, outcome)}
       />
     ),
   })
 }
 
-export async function decide(visit: AdminFormContext): Promise<Response> {
-  const { web, c, form } = visit
+export async function submit(context: AdminFormContext): Promise<Response> {
+  const { web, c, form } = context
   const view = readView((name) => form.get(name))
   const undone = openOutcome(form.get('undo') ?? '', web.config.secret)
   if (undone !== undefined) {
     const picks = undone.done.map((pick) => ({ ...pick, was: undone.to }))
     const [only, another] = picks
     const next = another === undefined ? only?.id : undefined
-    return moderate(visit, view, picks, { from: undone.to, to: undone.from, isUndo: true, next })
+    return moderate(context, view, picks, { from: undone.to, to: undone.from, isUndo: true, next })
   }
   const { to, picks } = readDecision(form, view)
   if (picks.length === 0) return c.redirect(`${viewPath(view, { nothing: '' })}#${noticeId}`, 303)
   const next = form.has('one') ? idAfter(form.get('shown') ?? '', picks) : undefined
-  return moderate(visit, view, picks, { from: view.status, to, isUndo: false, next })
+  return moderate(context, view, picks, { from: view.status, to, isUndo: false, next })
 }
 
 /** The id of the comment after the moderated one. @param shown - all comments on the page. */
@@ -131,11 +131,13 @@ async function moderate(
   view: QueueView,
   picks: readonly CommentSelection[],
   /** `next` is the comment above which the outcome is shown; by default it is at the top. */
-  about: Pick<ModerationOutcome, 'from' | 'to' | 'isUndo'> & { readonly next: string | undefined },
+  transition: Pick<ModerationOutcome, 'from' | 'to' | 'isUndo'> & {
+    readonly next: string | undefined
+  },
 ): Promise<Response> {
-  const decided = await web.blog.comments.moderateMany(picks, about.to, signedIn.name)
-  const done = sealOutcome(outcomeOf(decided, picks, about), web.config.secret)
-  const next = about.next === undefined ? {} : { next: about.next }
+  const decided = await web.blog.comments.moderateMany(picks, transition.to, signedIn.name)
+  const done = sealOutcome(buildOutcome(decided, picks, transition), web.config.secret)
+  const next = transition.next === undefined ? {} : { next: transition.next }
   return c.redirect(`${viewPath(view, { done, ...next })}#${noticeId}`, 303)
 }
 
@@ -143,11 +145,11 @@ async function moderate(
 const noticeId = 'outcome'
 
 interface ModerationPageProps {
-  readonly visit: AdminContext
+  readonly context: AdminContext
   readonly view: QueueView
   readonly page: QueuePage
   /** The display names of the moderators. */
-  readonly names: Names
+  readonly names: DisplayNames
   /** Comment counts by status. Failed counts are omitted. */
   readonly counts: ReadonlyMap<CommentStatus, BoundedCount>
   /** False while nodes are down or recovering, when indexes may be incomplete. */
@@ -159,32 +161,32 @@ interface ModerationPageProps {
 }
 
 function ModerationPage(props: ModerationPageProps): Child {
-  const { visit, view, page, names, counts, outcome, isSettled } = props
-  const refusal = visit.web.spam.refusal()
+  const { context, view, page, names, counts, outcome, isSettled } = props
+  const refusal = context.web.spam.refusal()
   const failed = new Set(outcome?.failed)
   // A single comment needs no checkbox, unless its update failed and should be retried.
   const isAlone = page.comments.length === 1 && failed.size === 0
-  const isWhole = view.find === '' && view.cursor === undefined && page.next === null
-  const isShort = isWhole && page.comments.length <= glance
+  const isComplete = view.find === '' && view.cursor === undefined && page.next === null
+  const isShort = isComplete && page.comments.length <= shortListMax
   // Show the outcome above the next comment, so that the moderator keeps their position.
-  const next = visit.c.req.query('next')
+  const next = context.c.req.query('next')
   const isWithin = page.comments.some(({ id }) => id === next)
-  const { moderation: words, lists } = useAdminWords()
+  const { moderation: messages, lists } = useAdminWords()
   const findPath = (find: string): string => viewPath({ ...view, find, cursor: undefined })
   return (
     <>
       {isWithin ? null : <Outcome {...props} />}
-      {refusal === undefined ? null : <Refused why={refusal} />}
-      {isSettled ? null : <Notice isNeutral>{words.unsettled}</Notice>}
+      {refusal === undefined ? null : <SpamCheckError why={refusal} />}
+      {isSettled ? null : <Notice isNeutral>{messages.unsettled}</Notice>}
       <Tabs
-        label={words.lists}
-        tabs={listsWithin(statuses, view.status, { counts, isSettled }).map((status) => {
+        label={messages.lists}
+        tabs={selectVisibleLists(statuses, view.status, { counts, isSettled }).map((status) => {
           const found = counts.get(status)
           return {
             path: viewPath({ status, find: view.find, cursor: undefined }),
-            words: words.list[status],
-            isHere: status === view.status,
-            count: found && atLeast(found),
+            label: messages.list[status],
+            isCurrent: status === view.status,
+            count: found && formatCount(found),
           }
         })}
       />
@@ -193,8 +195,8 @@ function ModerationPage(props: ModerationPageProps): Child {
       {page.comments.length === 0 ? null : (
         <form method="post" action={queuePath} class="queue">
           <ViewFields view={view} />
-          <input type="hidden" name="shown" value={page.comments.map(pickText).join(' ')} />
-          {isAlone ? null : <Bar {...props} place="above" />}
+          <input type="hidden" name="shown" value={page.comments.map(encodeSelection).join(' ')} />
+          {isAlone ? null : <BulkActionBar {...props} place="above" />}
           <ol>
             {page.comments.map((comment) => (
               <>
@@ -204,25 +206,25 @@ function ModerationPage(props: ModerationPageProps): Child {
                   </li>
                 ) : null}
                 <QueueEntry
-                  visit={visit}
+                  context={context}
                   comment={comment}
                   names={names}
                   status={view.status}
-                  tick={isAlone ? 'none' : failed.has(comment.id) ? 'set' : 'open'}
+                  checkbox={isAlone ? 'none' : failed.has(comment.id) ? 'set' : 'open'}
                   findPath={findPath}
                 />
               </>
             ))}
           </ol>
-          {isAlone ? null : <Bar {...props} place="below" />}
+          {isAlone ? null : <BulkActionBar {...props} place="below" />}
         </form>
       )}
-      <Pages
+      <Pagination
         first={view.cursor && [viewPath({ ...view, cursor: undefined }), lists.newest]}
         next={
           page.next && [
             viewPath({ ...view, cursor: page.next }),
-            view.find === '' ? lists.older : words.searchOlder,
+            view.find === '' ? lists.older : messages.searchOlder,
           ]
         }
       />
@@ -236,63 +238,63 @@ function ViewFields({ view }: { view: QueueView }): Child {
 }
 
 /** One sentence for each kind of result. */
-function outcomeWords(outcome: ModerationOutcome): readonly string[] {
-  const speech = useSpeech()
-  const words = useAdminWords().moderation
+function describeOutcome(outcome: ModerationOutcome): readonly string[] {
+  const locale = useSpeech()
+  const messages = useAdminWords().moderation
   const { to, done, isUndo } = outcome
-  const told = counted(speech, words.done[to], done.length)
+  const summary = counted(locale, messages.done[to], done.length)
   const others = (['changed', 'gone', 'failed'] as const).filter((kind) => outcome[kind].length > 0)
   return [
-    ...(done.length > 0 ? [isUndo ? fill(words.undone, { done: told }) : told] : []),
-    ...others.map((kind) => counted(speech, words[kind], outcome[kind].length)),
+    ...(done.length > 0 ? [isUndo ? fill(messages.undone, { done: summary }) : summary] : []),
+    ...others.map((kind) => counted(locale, messages[kind], outcome[kind].length)),
   ]
 }
 
 /** @param isWithin - whether the notice is rendered inside the list's form. */
 function Outcome(
-  props: Pick<ModerationPageProps, 'visit' | 'view' | 'outcome' | 'reply'> & {
+  props: Pick<ModerationPageProps, 'context' | 'view' | 'outcome' | 'reply'> & {
     readonly isWithin?: boolean
   },
 ): Child {
-  const { visit, view, outcome, reply, isWithin = false } = props
-  const sealed = visit.c.req.query('done')
-  const words = useAdminWords().moderation
+  const { context, view, outcome, reply, isWithin = false } = props
+  const sealed = context.c.req.query('done')
+  const messages = useAdminWords().moderation
   if (outcome === undefined) {
-    if (visit.c.req.query('nothing') === undefined) return null
+    if (context.c.req.query('nothing') === undefined) return null
     return (
       <div class="notice bad" role="alert" id={noticeId} tabindex={-1}>
-        <p>{words.nothingTicked}</p>
+        <p>{messages.nothingTicked}</p>
       </div>
     )
   }
-  const acts = (
+  const buttons = (
     <>
       <Button
         name={isWithin ? 'undo' : undefined}
         value={isWithin ? sealed : undefined}
-        label={words.undo}
+        label={messages.undo}
       />
-      {reply === undefined ? null : <a href={reply}>{words.reply}</a>}
+      {reply === undefined ? null : <a href={reply}>{messages.reply}</a>}
     </>
   )
-  const isWhole = outcome.changed.length + outcome.gone.length + outcome.failed.length === 0
+  const isComplete = outcome.changed.length + outcome.gone.length + outcome.failed.length === 0
   return (
     <div
-      class={isWhole ? 'notice' : 'notice bad'}
-      role={isWhole ? 'status' : 'alert'}
+      class={isComplete ? 'notice' : 'notice bad'}
+      role={isComplete ? 'status' : 'alert'}
       id={noticeId}
       tabindex={-1}
     >
-      {outcomeWords(outcome).map((sentence) => (
+      {describeOutcome(outcome).map((sentence) => (
         <p>{sentence}</p>
       ))}
       {outcome.isUndo || outcome.done.length === 0 ? null : isWithin ? (
-        <p class="acts">{acts}</p>
+        <p class="acts">{buttons}</p>
       ) : (
         <form method="post" action={queuePath} class="acts">
           <ViewFields view={view} />
           <input type="hidden" name="undo" value={sealed} />
-          {acts}
+          {buttons}
         </form>
       )}
     </div>
@@ -300,12 +302,18 @@ function Outcome(
 }
 
 function SearchForm({ view }: { view: QueueView }): Child {
-  const { moderation: words, lists } = useAdminWords()
+  const { moderation: messages, lists } = useAdminWords()
   return (
     <form class="find" role="search" action={queuePath}>
       <input type="hidden" name="status" value={view.status} />
-      <label for="find">{words.findIn[view.status]}</label>
-      <input id="find" type="search" name="find" value={view.find} placeholder={words.findWhat} />
+      <label for="find">{messages.findIn[view.status]}</label>
+      <input
+        id="find"
+        type="search"
+        name="find"
+        value={view.find}
+        placeholder={messages.findWhat}
+      />
       <button type="submit">{lists.find}</button>
       {view.find === '' ? null : (
         <a href={viewPath({ ...view, find: '', cursor: undefined })}>{lists.showAll}</a>
@@ -314,7 +322,7 @@ function SearchForm({ view }: { view: QueueView }): Child {
   )
 }
 
-function Refused({ why }: { why: string }): Child {
+function SpamCheckError({ why }: { why: string }): Child {
   return (
     <div class="notice bad" role="status">
       <p>
@@ -331,46 +339,52 @@ function Refused({ why }: { why: string }): Child {
 /** Notes about the search, about comments that could not be read, and about an empty list. */
 function QueueNotes({ view, page, isSettled }: ModerationPageProps): Child {
   const { comments: found, next, searched, unread } = page
-  const speech = useSpeech()
-  const { moderation: words } = useAdminWords()
+  const locale = useSpeech()
+  const { moderation: messages } = useAdminWords()
   return (
     <>
-      <Unread ids={unread} phrase={words.unread} gap="ids" />
+      <UnreadableNotice ids={unread} phrase={messages.unread} gap="ids" />
       {view.find !== '' && next !== null ? (
-        <p>{counted(speech, words.found, searched, { found: speech.number(found.length) })}</p>
+        <p>{counted(locale, messages.found, searched, { found: locale.number(found.length) })}</p>
       ) : null}
       {found.length === 0 && next === null ? (
-        <p class="empty">{nothingWords(view, isSettled)}</p>
+        <p class="empty">{emptyListMessage(view, isSettled)}</p>
       ) : null}
     </>
   )
 }
 
-function nothingWords({ status, find, cursor }: QueueView, isSettled: boolean): string {
-  const { moderation: words, lists } = useAdminWords()
+function emptyListMessage({ status, find, cursor }: QueueView, isSettled: boolean): string {
+  const { moderation: messages, lists } = useAdminWords()
   if (find !== '') {
-    return fill(cursor === undefined ? words.notFound : words.notFoundFromHere, { words: find })
+    return fill(cursor === undefined ? messages.notFound : messages.notFoundFromHere, {
+      label: find,
+    })
   }
   if (cursor !== undefined) return lists.noOlder
-  return isSettled ? words.empty[status] : words.nothingNow
+  return isSettled ? messages.empty[status] : messages.nothingNow
 }
 
-function Bar({ view, page, place }: ModerationPageProps & { place: 'above' | 'below' }): Child {
+function BulkActionBar({
+  view,
+  page,
+  place,
+}: ModerationPageProps & { place: 'above' | 'below' }): Child {
   const every = `every-${place}`
-  const speech = useSpeech()
-  const words = useAdminWords().moderation
+  const locale = useSpeech()
+  const messages = useAdminWords().moderation
   return (
     <fieldset class="bar">
-      <legend class="unseen">{words.several}</legend>
+      <legend class="unseen">{messages.several}</legend>
       <input type="checkbox" id={every} name={every} value="yes" />
-      <label for={every}>{counted(speech, words.all, page.comments.length)}</label>
+      <label for={every}>{counted(locale, messages.all, page.comments.length)}</label>
       <span class="acts">
         {actions[view.status].map(({ to, act }) => (
           <Button
             name="all"
             value={to}
-            aria-label={fill(words.toTicked, { action: words.actions[act] })}
-            label={words.actions[act]}
+            aria-label={fill(messages.toTicked, { action: messages.actions[act] })}
+            label={messages.actions[act]}
           />
         ))}
       </span>

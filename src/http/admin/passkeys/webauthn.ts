@@ -26,25 +26,26 @@ const challengeMs = 3_600_000
 /** ES256, EdDSA, RS256. */
 const algorithms = [-7, -8, -257]
 
-const signingIn = 'passkey 1 signs in'
+const signInPurpose = 'passkey 1 signs in'
 /** Binds a registration challenge to the session that confirmed the password. */
-const adding = ({ sessionId }: SignedIn): string => `passkey 1 is added by ${sessionId}`
+const registrationPurpose = ({ sessionId }: SignedIn): string =>
+  `passkey 1 is added by ${sessionId}`
 
-const encoded = (bytes: string | Uint8Array): string => Buffer.from(bytes).toString('base64url')
-const decoded = (text: string): string => Buffer.from(text, 'base64url').toString()
+const toBase64Url = (bytes: string | Uint8Array): string => Buffer.from(bytes).toString('base64url')
+const fromBase64Url = (text: string): string => Buffer.from(text, 'base64url').toString()
 
 /** The relying party id comes from the configured public URL, never from the request. */
 const hostname = ({ links }: Web): string => new URL(links.origin).hostname
 
 /** Browsers support passkeys only on localhost, or over HTTPS with a domain name. */
-export function hasPasskeys(web: Web): boolean {
+export function supportsPasskeys(web: Web): boolean {
   const host = hostname(web)
   if (/(?:^|\.)localhost$/.test(host)) return true
   return web.links.isHttps && isIP(host) === 0 && !host.startsWith('[')
 }
 
 function newChallenge({ clock, config }: Web, purpose: string): string {
-  return encoded(seal(purpose, clock.nowMs(), config.secret))
+  return toBase64Url(seal(purpose, clock.nowMs(), config.secret))
 }
 
 /** @returns the challenge's creation time, or undefined if it is forged or expired. */
@@ -53,13 +54,13 @@ function challengeTime(
   purpose: string,
   challenge: string,
 ): number | undefined {
-  const atMs = openSealed(purpose, decoded(challenge), config.secret)
+  const atMs = openSealed(purpose, fromBase64Url(challenge), config.secret)
   return typeof atMs === 'number' && clock.nowMs() - atMs < challengeMs ? atMs : undefined
 }
 
 export function requestOptions(web: Web): PublicKeyCredentialRequestOptionsJSON {
   return {
-    challenge: newChallenge(web, signingIn),
+    challenge: newChallenge(web, signInPurpose),
     rpId: hostname(web),
     userVerification: 'required',
   }
@@ -73,9 +74,9 @@ export function creationOptions(
 ): PublicKeyCredentialCreationOptionsJSON {
   const { name, displayName } = signedIn
   return {
-    challenge: newChallenge(web, adding(signedIn)),
+    challenge: newChallenge(web, registrationPurpose(signedIn)),
     rp: { id: hostname(web), name: web.frames.known().settings.title },
-    user: { id: encoded(name), name, displayName },
+    user: { id: toBase64Url(name), name, displayName },
     pubKeyCredParams: algorithms.map((alg) => ({ type: 'public-key', alg })),
     excludeCredentials: known.map(({ id }) => ({ type: 'public-key', id })),
     authenticatorSelection: {
@@ -120,9 +121,9 @@ function expectations<Credential extends { readonly id: string }>(
 export async function verifyCreation(
   web: Web,
   signedIn: SignedIn,
-  sent: string,
+  json: string,
 ): Promise<Pick<Passkey, 'id' | 'publicKey' | 'counter'> | undefined> {
-  const credential = creation.safeParse(tryParseJson(sent)).data
+  const credential = creation.safeParse(tryParseJson(json)).data
   if (credential === undefined) return undefined
   const { verifyRegistrationResponse } = await import('@simplewebauthn/server')
   const { decodeAttestationObject, isoBase64URL } = await import('@simplewebauthn/server/helpers')
@@ -139,12 +140,12 @@ export async function verifyCreation(
       ...expectations(web, credential),
       // defence: passkeys-by-password
       expectedChallenge: (challenge) =>
-        challengeTime(web, adding(signedIn), challenge) !== undefined,
+        challengeTime(web, registrationPurpose(signedIn), challenge) !== undefined,
       supportedAlgorithmIDs: algorithms,
     })
     if (registrationInfo === undefined) return undefined
     const { id, publicKey, counter } = registrationInfo.credential
-    return { id, publicKey: encoded(publicKey), counter }
+    return { id, publicKey: toBase64Url(publicKey), counter }
   } catch (error) {
     web.log.write('info', 'passkey registration failed', { error: String(error) })
     return undefined
@@ -152,10 +153,10 @@ export async function verifyCreation(
 }
 
 /** @returns the authenticated account, or undefined if verification fails. @throws StoreError */
-export async function verifyAssertion(web: Web, sent: string): Promise<AuthorView | undefined> {
-  const credential = assertion.safeParse(tryParseJson(sent)).data
+export async function verifyAssertion(web: Web, json: string): Promise<AuthorView | undefined> {
+  const credential = assertion.safeParse(tryParseJson(json)).data
   if (credential === undefined) return undefined
-  const name = decoded(credential.response.userHandle)
+  const name = fromBase64Url(credential.response.userHandle)
   const passkey = (await web.blog.passkeys.of(name)).find(({ id }) => id === credential.id)
   if (passkey === undefined) return undefined
   const { verifyAuthenticationResponse } = await import('@simplewebauthn/server')
@@ -164,7 +165,7 @@ export async function verifyAssertion(web: Web, sent: string): Promise<AuthorVie
   const result = await verifyAuthenticationResponse({
     ...expectations(web, credential),
     expectedChallenge: (challenge) => {
-      usedAtMs = challengeTime(web, signingIn, challenge) ?? 0
+      usedAtMs = challengeTime(web, signInPurpose, challenge) ?? 0
       return usedAtMs > 0
     },
     credential: { id, counter, publicKey: new Uint8Array(Buffer.from(publicKey, 'base64url')) },

@@ -39,18 +39,22 @@ function linkTo(web: Web, path: LinkPath, invitation: Invitation): string {
 }
 
 /** @returns an absolute URL. */
-export function invitationFor(web: Web, { name, generation }: AuthorView): string {
+export function createInvitationUrl(web: Web, { name, generation }: AuthorView): string {
   const untilMs = web.clock.nowMs() + invitationMs
   return linkTo(web, joinPath, { name, generation, untilMs })
 }
 
-export function resetLinkFor(web: Web, { name, generation, email }: AuthorView): string {
+export function createResetUrl(web: Web, { name, generation, email }: AuthorView): string {
   const untilMs = web.clock.nowMs() + resetMs
   return linkTo(web, resetPath, { name, generation, untilMs, mailedTo: hashTag(email) })
 }
 
 /** @returns the link's account, or `dead` if the link is used, expired or invalidated. @throws StoreError */
-export async function invited(web: Web, path: LinkPath, key: string): Promise<AuthorView | 'dead'> {
+export async function verifyInvitation(
+  web: Web,
+  path: LinkPath,
+  key: string,
+): Promise<AuthorView | 'dead'> {
   const invitation = openSealed(purposes[path], key, web.config.secret) as Invitation | undefined
   if (invitation === undefined || web.clock.nowMs() > invitation.untilMs) return 'dead'
   const account = await web.blog.authors.read(invitation.name)
@@ -58,6 +62,6 @@ export async function invited(web: Web, path: LinkPath, key: string): Promise<Au
   // defence: links-to-a-former-address
   if (mailedTo !== undefined && mailedTo !== hashTag(account?.email ?? '')) return 'dead'
   // defence: invitation-once
-  const isAlive = account?.generation === invitation.generation && account.role !== 'none'
-  return isAlive ? account : 'dead'
+  const isValid = account?.generation === invitation.generation && account.role !== 'none'
+  return isValid ? account : 'dead'
 }

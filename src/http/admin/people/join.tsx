@@ -9,24 +9,26 @@ import { isStoreAway, logFailure } from '../../request/problem.ts'
 import { readForm } from '../../request/read-body.ts'
 import { secretAddress } from '../../request/security.ts'
 import { fill, fillWith } from '../../words/words.ts'
-import { accountPath } from '../common/addresses.ts'
+import { accountPath } from '../common/paths.ts'
 import { barePage, type GuestContext } from '../common/admin-page.tsx'
-import { faultsOf, Field, NewPassword, Submit, type Objections } from '../common/field.tsx'
-import { Notice, linkTo } from '../common/parts.tsx'
-import { enter, forgottenPath } from '../login/login.tsx'
-import { invited, joinPath, resetPath, type LinkPath } from './invitation.ts'
+import { toFieldErrors, Field, NewPassword, Submit, type FormErrors } from '../common/field.tsx'
+import { Notice, linkTo } from '../common/components.tsx'
+import { startSession, forgottenPath } from '../login/login.tsx'
+import { verifyInvitation, joinPath, resetPath, type LinkPath } from './invitation.ts'
 
-export async function showJoin(guest: GuestContext, path: LinkPath): Promise<Response> {
-  const { web, c } = guest
+export async function showJoin(context: GuestContext, path: LinkPath): Promise<Response> {
+  const { web, c } = context
   const key = c.req.query('key') ?? ''
-  const account = await invited(web, path, key)
-  return account === 'dead' ? deadPage(guest, path) : joinPage(guest, { path, key, account })
+  const account = await verifyInvitation(web, path, key)
+  return account === 'dead'
+    ? invalidLinkPage(context, path)
+    : joinPage(context, { path, key, account })
 }
 
-function deadPage(guest: GuestContext, path: LinkPath): Promise<Response> {
-  const { locale } = guest
+function invalidLinkPage(context: GuestContext, path: LinkPath): Promise<Response> {
+  const { locale } = context
   const { title, why, mend } = locale.admin.join.dead
-  return barePage(guest, {
+  return barePage(context, {
     title,
     status: 410,
     headers: secretAddress,
@@ -42,31 +44,32 @@ function deadPage(guest: GuestContext, path: LinkPath): Promise<Response> {
   })
 }
 
-interface JoinForm extends Objections {
+interface JoinForm extends FormErrors {
   readonly path: LinkPath
   readonly key: string
   readonly account: AuthorView
   readonly displayName?: string
 }
 
-function joinPage(guest: GuestContext, form: JoinForm): Promise<Response> {
+function joinPage(context: GuestContext, form: JoinForm): Promise<Response> {
   const { path, key, account, errors = new Map<string, string>(), notice, status = 200 } = form
-  const { join: words, account: ofAccount, login, forgotten } = guest.locale.admin
-  return barePage(guest, {
-    title: path === resetPath ? forgotten.title : fill(words.title, { name: account.displayName }),
+  const { join: messages, account: accountMessages, login, forgotten } = context.locale.admin
+  return barePage(context, {
+    title:
+      path === resetPath ? forgotten.title : fill(messages.title, { name: account.displayName }),
     status,
     headers: secretAddress,
     children: (
       <form class="narrow" method="post" action={path}>
         <Notice isBad>{notice}</Notice>
-        <p>{fillWith(words.what, { name: <strong>{account.name}</strong> })}</p>
+        <p>{fillWith(messages.what, { name: <strong>{account.name}</strong> })}</p>
         <input type="hidden" name="key" value={key} />
         {/* For password managers. */}
         <input type="hidden" name="username" value={account.name} autocomplete="username" />
         {path === resetPath ? null : (
           <Field
             name="displayName"
-            label={ofAccount.displayName}
+            label={accountMessages.displayName}
             value={form.displayName ?? account.displayName}
             error={errors.get('displayName')}
             isFirst={errors.has('displayName')}
@@ -80,36 +83,36 @@ function joinPage(guest: GuestContext, form: JoinForm): Promise<Response> {
   })
 }
 
-export async function join(guest: GuestContext, path: LinkPath): Promise<Response> {
-  const { web, c, locale } = guest
+export async function join(context: GuestContext, path: LinkPath): Promise<Response> {
+  const { web, c, locale } = context
   const form = await readForm(c, limits.loginFormBytesMax)
   const field = (name: string): string => form.get(name) ?? ''
   const key = field('key')
   const displayName = field('displayName').trim()
-  const account = await invited(web, path, key)
-  if (account === 'dead') return deadPage(guest, path)
-  const again = { path, key, account, displayName }
+  const account = await verifyInvitation(web, path, key)
+  if (account === 'dead') return invalidLinkPage(context, path)
+  const formState = { path, key, account, displayName }
   if (field('password') !== field('again')) {
     const { passwordsDiffer } = locale.admin.faults
     const errors = new Map([['again', passwordsDiffer]])
-    return joinPage(guest, { ...again, errors, status: 422 })
+    return joinPage(context, { ...formState, errors, status: 422 })
   }
   try {
     const { authors } = web.blog
     // Set the password last, because doing so invalidates the link.
     if (path === joinPath) await authors.change(account.name, { displayName }, account.name)
-    const ready = await authors.setPassword(account.name, field('password'), account.name)
-    if (ready === undefined) return await deadPage(guest, path)
+    const updated = await authors.setPassword(account.name, field('password'), account.name)
+    if (updated === undefined) return await invalidLinkPage(context, path)
     // After a reset, the account page lets the owner spot passkeys that someone else added.
     const next = path === resetPath ? `${accountPath}?done=password` : '/admin'
-    return await enter(guest, ready, { next })
+    return await startSession(context, updated, { next })
   } catch (error) {
     if (error instanceof InvalidInputError) {
-      return joinPage(guest, { ...again, errors: faultsOf(error, locale), status: 422 })
+      return joinPage(context, { ...formState, errors: toFieldErrors(error, locale), status: 422 })
     }
     if (!isStoreAway(error)) throw error
     logFailure(web, c, error)
     const notice = locale.admin.join.away
-    return joinPage(guest, { ...again, notice, status: 503 })
+    return joinPage(context, { ...formState, notice, status: 503 })
   }
 }

@@ -8,47 +8,56 @@ import type { Scope, TokenView } from '../../../store/blog/blog.ts'
 import { useAdminWords, useSpeech } from '../../words/speech.ts'
 import { fill } from '../../words/words.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
-import { faultsOf, Field, Select, Submit, ButtonForm, type Objections } from '../common/field.tsx'
-import { ToCopy, Notice } from '../common/parts.tsx'
+import {
+  toFieldErrors,
+  Field,
+  Select,
+  Submit,
+  ButtonForm,
+  type FormErrors,
+} from '../common/field.tsx'
+import { CopyableValue, Notice } from '../common/components.tsx'
 import { dayMs } from '../../../kernel/time-zone.ts'
 
 export const path = '/admin/tokens'
 
 const scopes: readonly Scope[] = ['read', 'write', 'admin']
 
-const lives = { never: '', month: '30', year: '365' } as const
+const lifetimes = { never: '', month: '30', year: '365' } as const
 
-interface FormOutcome extends Objections {
+interface FormState extends FormErrors {
   readonly made?: TokenView & { readonly token: string }
   readonly typed?: URLSearchParams
 }
 
-export async function show(visit: AdminContext, outcome: FormOutcome = {}): Promise<Response> {
-  const { web, c, locale } = visit
-  const words = locale.admin.tokens
+export async function show(context: AdminContext, outcome: FormState = {}): Promise<Response> {
+  const { web, c, locale } = context
+  const messages = locale.admin.tokens
   const [tokens, { isSettled }] = await Promise.all([web.blog.tokens.list(), web.blog.health()])
   const isRevoked = c.req.method === 'GET' && c.req.query('done') === 'end'
-  const isRefused = outcome.errors !== undefined || outcome.refusal !== undefined
-  return adminPage(visit, {
+  const isRejected = outcome.errors !== undefined || outcome.refusal !== undefined
+  return adminPage(context, {
     title: locale.admin.menu.tokens.label,
-    status: isRefused ? 422 : 200,
+    status: isRejected ? 422 : 200,
     script: outcome.made && web.assets.copyScript.path,
     children: (
       <>
-        {isRevoked ? <Notice>{words.revoked}</Notice> : null}
+        {isRevoked ? <Notice>{messages.revoked}</Notice> : null}
         <Notice isBad>{outcome.refusal}</Notice>
         {outcome.made === undefined ? null : <TokenToCopy {...outcome.made} />}
-        <p>{words.what}</p>
-        {isSettled ? null : <p class="hint">{words.unsettled}</p>}
+        <p>{messages.what}</p>
+        {isSettled ? null : <p class="hint">{messages.unsettled}</p>}
         <TokenList tokens={tokens} action={path} />
-        <NewToken {...outcome} secret={freshSecret(visit)} />
+        <NewToken {...outcome} secret={freshSecret(context)} />
       </>
     ),
   })
 }
 
 export function TokenToCopy({ name, token }: { name: string; token: string }): Child {
-  return <ToCopy id="made" value={token} label={fill(useAdminWords().tokens.made, { name })} />
+  return (
+    <CopyableValue id="made" value={token} label={fill(useAdminWords().tokens.made, { name })} />
+  )
 }
 
 /** @param action - the URL that the revoke buttons submit to. */
@@ -59,17 +68,17 @@ export function TokenList({
   tokens: readonly TokenView[]
   action: string
 }): Child {
-  const words = useAdminWords().tokens
+  const messages = useAdminWords().tokens
   const { comma, dates } = useSpeech()
-  const factsOf = ({ createdAt, usedAt, expiresAt }: TokenView): readonly string[] => {
-    const { made, unused, used, expires } = words.facts
+  const describeToken = ({ createdAt, usedAt, expiresAt }: TokenView): readonly string[] => {
+    const { made, unused, used, expires } = messages.facts
     return [
       fill(made, { time: dates.exactDate(createdAt) }),
       usedAt === null ? unused : fill(used, { time: dates.exactDate(usedAt) }),
       ...(expiresAt === null ? [] : [fill(expires, { time: dates.exactDate(expiresAt) })]),
     ]
   }
-  if (tokens.length === 0) return <p class="empty">{words.none}</p>
+  if (tokens.length === 0) return <p class="empty">{messages.none}</p>
   return (
     <ul class="sessions">
       {tokens.map((token) => (
@@ -77,18 +86,18 @@ export function TokenList({
           <p>
             <strong>{token.app ?? token.name}</strong>,{' '}
             {token.app === undefined ? token.scope : token.name}{' '}
-            <small>{factsOf(token).join(comma)}</small>
+            <small>{describeToken(token).join(comma)}</small>
           </p>
           <ButtonForm
             action={action}
             fields={{ id: token.id }}
             name="do"
             value="end"
-            aria-label={fill(words.revokeWhich, {
+            aria-label={fill(messages.revokeWhich, {
               name: token.app ?? token.name,
               time: dates.commentDate(token.createdAt),
             })}
-            label={words.revoke}
+            label={messages.revoke}
           />
         </li>
       ))}
@@ -96,11 +105,11 @@ export function TokenList({
   )
 }
 
-function NewToken({ errors = new Map(), typed, secret }: FormOutcome & { secret: string }): Child {
-  const words = useAdminWords().tokens
+function NewToken({ errors = new Map(), typed, secret }: FormState & { secret: string }): Child {
+  const messages = useAdminWords().tokens
   return (
     <form method="post" action={path} class="narrow">
-      <h2>{words.create}</h2>
+      <h2>{messages.create}</h2>
       {/* The token is derived from this value, so submitting the form twice creates only one. */}
       <input type="hidden" name="secret" value={secret} />
       <Field
@@ -108,25 +117,28 @@ function NewToken({ errors = new Map(), typed, secret }: FormOutcome & { secret:
         value={typed?.get('name') ?? ''}
         error={errors.get('name')}
         isFirst={errors.has('name')}
-        label={words.name}
-        hint={words.nameHint}
+        label={messages.name}
+        hint={messages.nameHint}
         isRequired
       />
       <Select
         name="scope"
-        label={words.access}
-        of={scopes.map((scope) => [scope, words.scopes[scope]])}
+        label={messages.access}
+        of={scopes.map((scope) => [scope, messages.scopes[scope]])}
         chosen={typed?.get('scope')}
         error={errors.get('scope')}
       />
       <Select
         name="days"
-        label={words.expires}
-        of={(['never', 'month', 'year'] as const).map((life) => [lives[life], words.lives[life]])}
+        label={messages.expires}
+        of={(['never', 'month', 'year'] as const).map((lifetime) => [
+          lifetimes[lifetime],
+          messages.lives[lifetime],
+        ])}
         chosen={typed?.get('days')}
         error={errors.get('expiresAt')}
       />
-      <Submit label={words.createIt} does="create" />
+      <Submit label={messages.createIt} does="create" />
     </form>
   )
 }
@@ -134,40 +146,42 @@ function NewToken({ errors = new Map(), typed, secret }: FormOutcome & { secret:
 /** Unique per form, and unpredictable without the server's secret. */
 function freshSecret({ web, signedIn }: AdminContext): string {
   const moment = `${web.clock.nowMs()} ${web.clock.monotonicMs()}`
-  const of = `token to be ${signedIn.sessionId} ${moment}`
-  return createHmac('sha256', web.config.secret).update(of).digest('base64url')
+  const seed = `token to be ${signedIn.sessionId} ${moment}`
+  return createHmac('sha256', web.config.secret).update(seed).digest('base64url')
 }
 
-export async function act(visit: AdminFormContext): Promise<Response> {
-  const { web, c, form, field, locale } = visit
-  const words = locale.admin.tokens
+export async function submit(context: AdminFormContext): Promise<Response> {
+  const { web, c, form, field, locale } = context
+  const messages = locale.admin.tokens
 
   if (field('do') === 'end') {
-    const isEnded = await web.blog.tokens.end(field('id'))
-    return isEnded ? c.redirect(`${path}?done=end`, 303) : show(visit, { refusal: words.isGone })
+    const isRevoked = await web.blog.tokens.end(field('id'))
+    return isRevoked
+      ? c.redirect(`${path}?done=end`, 303)
+      : show(context, { refusal: messages.isGone })
   }
-  const days = Number(Object.values(lives).find((life) => life === field('days')) ?? '')
+  const days = Number(Object.values(lifetimes).find((lifetime) => lifetime === field('days')) ?? '')
   const secret = field('secret')
   try {
     const made = await web.blog.tokens.create({
       name: field('name'),
       // The store validates the scope.
       scope: field('scope') as Scope,
-      expiresAt: days === 0 ? null : endOf(web.clock.nowMs(), days),
+      expiresAt: days === 0 ? null : computeExpiry(web.clock.nowMs(), days),
       ...(/^[\w-]{43}$/.test(secret) ? { secret } : {}),
     })
-    return await show(visit, { made })
+    return await show(context, { made })
   } catch (error) {
     if (error instanceof InvalidInputError) {
-      return show(visit, { errors: faultsOf(error, visit.locale), typed: form })
+      return show(context, { errors: toFieldErrors(error, context.locale), typed: form })
     }
-    const isOld = error instanceof OperationError && error.code === 'BLOG_KEY_REUSED'
-    if (!isOld) throw error
-    return show(visit, { refusal: words.sentBefore, typed: form })
+    const isReused = error instanceof OperationError && error.code === 'BLOG_KEY_REUSED'
+    if (!isReused) throw error
+    return show(context, { refusal: messages.sentBefore, typed: form })
   }
 }
 
 /** Rounds the expiry up to midnight, so that resubmitting on the same day requests an identical token. */
-function endOf(nowMs: number, days: number): string {
+function computeExpiry(nowMs: number, days: number): string {
   return new Date((Math.floor(nowMs / dayMs) + 1 + days) * dayMs).toISOString()
 }

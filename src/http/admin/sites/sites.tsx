@@ -7,62 +7,76 @@ import { secretAddress } from '../../request/security.ts'
 import { useAdminWords } from '../../words/speech.ts'
 import { fill } from '../../words/words.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
-import { faultsOf, Field, fieldsIn, Submit, ButtonForm, type Objections } from '../common/field.tsx'
-import { Notice, ToCopy } from '../common/parts.tsx'
+import {
+  toFieldErrors,
+  Field,
+  createFieldProps,
+  Submit,
+  ButtonForm,
+  type FormErrors,
+} from '../common/field.tsx'
+import { Notice, CopyableValue } from '../common/components.tsx'
 
 export const path = '/admin/sites'
 
-interface FormOutcome extends Objections {
+interface FormState extends FormErrors {
   /** The site that was just added, with an invitation link if it has no account yet. */
   readonly added?: { readonly site: OtherSite; readonly invitation: string | undefined }
   readonly typed?: OtherSite
 }
 
-export async function show(visit: AdminContext, outcome: FormOutcome = {}): Promise<Response> {
-  const { web, c, locale } = visit
-  const { menu, sites: words } = locale.admin
+export async function show(context: AdminContext, outcome: FormState = {}): Promise<Response> {
+  const { web, c, locale } = context
+  const { menu, sites: messages } = locale.admin
   const others = await web.blog.others.list()
   const isDone = c.req.method === 'GET' && c.req.query('done') === 'remove'
-  const fieldOf = fieldsIn(outcome.typed ?? { name: '', url: '' }, outcome.errors)
+  const fieldProps = createFieldProps(outcome.typed ?? { name: '', url: '' }, outcome.errors)
   const hasSecret = outcome.added?.invitation !== undefined
-  return adminPage(visit, {
+  return adminPage(context, {
     title: menu.sites.label,
     status: outcome.errors === undefined && outcome.refusal === undefined ? 200 : 422,
     headers: hasSecret ? secretAddress : undefined,
     script: hasSecret ? web.assets.copyScript.path : undefined,
     children: (
       <>
-        {isDone ? <Notice>{words.removed}</Notice> : null}
+        {isDone ? <Notice>{messages.removed}</Notice> : null}
         <Notice isBad>{outcome.refusal}</Notice>
         {outcome.added === undefined ? null : <Added {...outcome.added} />}
-        <p>{words.what}</p>
-        {others.length === 0 ? <p class="empty">{words.none}</p> : <List others={others} />}
+        <p>{messages.what}</p>
+        {others.length === 0 ? <p class="empty">{messages.none}</p> : <List others={others} />}
         <form method="post" action={path} class="narrow">
-          <h2>{words.add}</h2>
-          <Field {...fieldOf('name')} label={words.name} hint={words.nameHint} isRequired />
+          <h2>{messages.add}</h2>
           <Field
-            {...fieldOf('url')}
-            label={words.address}
-            type="url"
-            hint={words.addressHint}
+            {...fieldProps('name')}
+            label={messages.name}
+            hint={messages.nameHint}
             isRequired
           />
-          <Submit label={words.addIt} does="add" />
+          <Field
+            {...fieldProps('url')}
+            label={messages.address}
+            type="url"
+            hint={messages.addressHint}
+            isRequired
+          />
+          <Submit label={messages.addIt} does="add" />
         </form>
       </>
     ),
   })
 }
 
-function Added({ site, invitation }: NonNullable<FormOutcome['added']>): Child {
+function Added({ site, invitation }: NonNullable<FormState['added']>): Child {
   const { name, url } = site
-  const words = useAdminWords().sites
-  if (invitation === undefined) return <Notice>{fill(words.added, { name, url })}</Notice>
-  return <ToCopy id="made" value={invitation} label={fill(words.addedNew, { name, url })} />
+  const messages = useAdminWords().sites
+  if (invitation === undefined) return <Notice>{fill(messages.added, { name, url })}</Notice>
+  return (
+    <CopyableValue id="made" value={invitation} label={fill(messages.addedNew, { name, url })} />
+  )
 }
 
 function List({ others }: { others: readonly OtherSite[] }): Child {
-  const words = useAdminWords().sites
+  const messages = useAdminWords().sites
   return (
     <>
       <ul class="sessions">
@@ -79,40 +93,40 @@ function List({ others }: { others: readonly OtherSite[] }): Child {
               fields={{ name }}
               name="do"
               value="remove"
-              aria-label={fill(words.removeWhich, { name })}
-              label={words.remove}
+              aria-label={fill(messages.removeWhich, { name })}
+              label={messages.remove}
             />
           </li>
         ))}
       </ul>
-      <p class="hint">{words.hint}</p>
+      <p class="hint">{messages.hint}</p>
     </>
   )
 }
 
-export async function act(visit: AdminFormContext): Promise<Response> {
-  const { web, c, field, signedIn, locale } = visit
+export async function submit(context: AdminFormContext): Promise<Response> {
+  const { web, c, field, signedIn, locale } = context
   const { others } = web.blog
   const by = signedIn.name
   if (field('do') === 'remove') {
     if (!(await others.remove(field('name'), by))) {
-      return show(visit, { refusal: locale.admin.sites.gone })
+      return show(context, { refusal: locale.admin.sites.gone })
     }
     await web.sites?.refresh()
     return c.redirect(`${path}?done=remove`, 303)
   }
-  const typed = { name: field('name'), url: webAddressOf(field('url'), web.links.publicUrl) }
+  const typed = { name: field('name'), url: withScheme(field('url'), web.links.publicUrl) }
   try {
     const site = await others.add(typed, by, web.links.publicUrl)
     await web.sites?.refresh()
     const invitation = await web.sites?.invite(site, by, by)
-    return await show(visit, { added: { site, invitation } })
+    return await show(context, { added: { site, invitation } })
   } catch (error) {
-    return show(visit, { typed, errors: faultsOf(error, visit.locale) })
+    return show(context, { typed, errors: toFieldErrors(error, context.locale) })
   }
 }
 
 /** Adds a missing scheme. @param first - the primary site's URL, whose scheme is used. */
-function webAddressOf(typed: string, first: string): string {
+function withScheme(typed: string, first: string): string {
   return typed === '' || typed.includes('://') ? typed : `${new URL(first).protocol}//${typed}`
 }

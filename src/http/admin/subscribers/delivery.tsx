@@ -8,7 +8,7 @@ import { counted, useSpeech, type Speech } from '../../words/speech.ts'
 import { fill } from '../../words/words.ts'
 import type { AdminFormContext, AdminContext } from '../common/admin-page.tsx'
 import { ButtonForm } from '../common/field.tsx'
-import { atLeast } from '../common/parts.tsx'
+import { formatCount } from '../common/components.tsx'
 import { awaitOrDetach } from './background.ts'
 
 /** The newest posts are always listed; older ones if somebody has missed them. */
@@ -69,7 +69,7 @@ export function Deliveries({
             <bdi id={`post-${id}`}>{title}</bdi>
             <small>
               {undelivered.count > 0
-                ? fill(messages.undelivered, { count: atLeast(undelivered) })
+                ? fill(messages.undelivered, { count: formatCount(undelivered) })
                 : messages[isMailed ? 'mailed' : 'notMailed']}
             </small>
           </p>

@@ -5,7 +5,7 @@ import type { Child } from 'hono/jsx'
 import type { SubscriberFile } from '../../../import/csv/subscriber-csv.ts'
 import { counted, useSpeech } from '../../words/speech.ts'
 import { fill } from '../../words/words.ts'
-import { InEnglish, Notice } from '../common/parts.tsx'
+import { InEnglish, Notice } from '../common/components.tsx'
 import type { ProblemRows, SubscriberImport } from './import-subscribers.ts'
 
 export function ImportSummary({ result }: { result: SubscriberImport }): Child {

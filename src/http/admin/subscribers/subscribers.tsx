@@ -9,7 +9,7 @@ import { useAdminWords, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith } from '../../words/words.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Button, Labelled } from '../common/field.tsx'
-import { InEnglish, Notice, Pages, Tabs, linkTo } from '../common/parts.tsx'
+import { InEnglish, Notice, Pagination, Tabs, linkTo } from '../common/components.tsx'
 import { subscriberColumns, subscriberLine } from '../../../import/csv/subscriber-csv.ts'
 import { Deliveries, describePause, readDeliveries, restoreOrResend } from './delivery.tsx'
 import { ImportSummary } from './import-summary.tsx'
@@ -22,7 +22,7 @@ const states = ['each', 'weekly', 'unconfirmed', 'left', 'dropped'] as const
 const pageLength = 50
 
 /** Lists the subscribers in one state, or looks up the email address in the search field. */
-async function listed({ web, c }: AdminContext, state: SubscriberState, skip: number) {
+async function listSubscribers({ web, c }: AdminContext, state: SubscriberState, skip: number) {
   const { subscribers } = web.blog
   const find = c.req.query('find') ?? ''
   if (find !== '')
@@ -33,24 +33,24 @@ async function listed({ web, c }: AdminContext, state: SubscriberState, skip: nu
 }
 
 export async function show(
-  visit: AdminContext,
+  context: AdminContext,
   { imported, notice }: { imported?: SubscriberImport; notice?: string } = {},
 ): Promise<Response> {
-  const { web, c, locale } = visit
+  const { web, c, locale } = context
   const { blog } = web
-  const { subscribers: words, lists, menu } = locale.admin
+  const { subscribers: messages, lists, menu } = locale.admin
   const state = states.find((each) => each === c.req.query('state')) ?? 'each'
   const skip = Number(/^\d{1,9}$/.exec(c.req.query('skip') ?? '')?.[0] ?? 0)
   const find = c.req.query('find') ?? ''
   const [newsletter, counts, people] = await Promise.all([
     blog.newsletter.read(),
     Promise.all(states.map((each) => blog.subscribers.count(each))),
-    listed(visit, state, skip),
+    listSubscribers(context, state, skip),
   ])
-  const deliveries = await readDeliveries(visit, newsletter)
-  const here = `${path}?state=${state}`
+  const deliveries = await readDeliveries(context, newsletter)
+  const listUrl = `${path}?state=${state}`
   const hasOlder = find === '' && skip + pageLength < (counts[states.indexOf(state)] ?? 0)
-  return adminPage(visit, {
+  return adminPage(context, {
     title: menu.subscribers.label,
     status: imported?.kind === 'rejected' ? 422 : 200,
     children: (
@@ -61,7 +61,7 @@ export async function show(
         {web.config.sendsMail === true ? (
           <Switch isOn={newsletter.isOn} />
         ) : (
-          <Notice isNeutral>{words.noMail}</Notice>
+          <Notice isNeutral>{messages.noMail}</Notice>
         )}
         <Deliveries posts={deliveries} action={path} />
         <form class="find" method="get" action={path} role="search">
@@ -73,35 +73,35 @@ export async function show(
           label={menu.subscribers.label}
           tabs={states.map((each, at) => ({
             path: `${path}?state=${each}`,
-            words: words.states[each],
-            isHere: each === state && find === '',
+            label: messages.states[each],
+            isCurrent: each === state && find === '',
             count: locale.number(counts[at] ?? 0),
           }))}
         />
         {state === 'dropped' && people.length > 0 ? <RestoreAll /> : null}
-        {people.length === 0 ? <p class="empty">{words.none}</p> : <List people={people} />}
-        <Pages
-          first={skip > 0 ? [here, lists.newest] : null}
-          next={hasOlder ? [`${here}&skip=${skip + pageLength}`, lists.older] : null}
+        {people.length === 0 ? <p class="empty">{messages.none}</p> : <List people={people} />}
+        <Pagination
+          first={skip > 0 ? [listUrl, lists.newest] : null}
+          next={hasOlder ? [`${listUrl}&skip=${skip + pageLength}`, lists.older] : null}
         />
-        <Files />
+        <ImportForm />
       </>
     ),
   })
 }
 
 function Switch({ isOn }: { isOn: boolean }): Child {
-  const words = useAdminWords().subscribers
+  const messages = useAdminWords().subscribers
 
   return (
     <form method="post" action={path}>
-      <p>{isOn ? fillWith(words.isOn, { page: linkTo('/subscribe') }) : words.isOff}</p>
+      <p>{isOn ? fillWith(messages.isOn, { page: linkTo('/subscribe') }) : messages.isOff}</p>
       <p>
         <Button
           name="do"
           value={isOn ? 'off' : 'on'}
           class={isOn ? undefined : 'strong'}
-          label={isOn ? words.turnOff : words.turnOn}
+          label={isOn ? messages.turnOff : messages.turnOn}
         />
       </p>
     </form>
@@ -149,7 +149,7 @@ function List({ people }: { people: readonly Subscriber[] }): Child {
 }
 
 function Row(subscriber: Subscriber): Child {
-  const { admin, words, dates, comma } = useSpeech()
+  const { admin, words: publicMessages, dates, comma } = useSpeech()
   const { reader, email, state, createdMs, isRestorable = false } = subscriber
   return (
     <li>
@@ -167,7 +167,7 @@ function Row(subscriber: Subscriber): Child {
           <Button
             name={isRestorable ? 'restore' : 'leave'}
             value={reader}
-            label={isRestorable ? admin.subscribers.restore : words.newsletter.leave}
+            label={isRestorable ? admin.subscribers.restore : publicMessages.newsletter.leave}
             aria-describedby={`of-${reader}`}
           />
         </form>
@@ -176,14 +176,16 @@ function Row(subscriber: Subscriber): Child {
   )
 }
 
-function Files(): Child {
-  const { subscribers: words, importing, menu } = useAdminWords()
+function ImportForm(): Child {
+  const { subscribers: messages, importing, menu } = useAdminWords()
 
   return (
     <form method="post" action={filePath} enctype="multipart/form-data" class="narrow">
       <h2>{menu.import.label}</h2>
-      <p>{fillWith(words.download, { those: linkTo(filePath), all: linkTo(`${filePath}?all`) })}</p>
-      <Labelled name="file" label={importing.file} hint={words.fileHint}>
+      <p>
+        {fillWith(messages.download, { those: linkTo(filePath), all: linkTo(`${filePath}?all`) })}
+      </p>
+      <Labelled name="file" label={importing.file} hint={messages.fileHint}>
         <input
           id="file"
           name="file"
@@ -202,7 +204,7 @@ function Files(): Child {
   )
 }
 
-export async function act(request: AdminFormContext): Promise<Response> {
+export async function submit(request: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = request
   const notice = await restoreOrResend(request)
   if (notice !== undefined) return show(request, { notice })
@@ -215,8 +217,8 @@ export async function act(request: AdminFormContext): Promise<Response> {
   return c.redirect(path, 303)
 }
 
-export async function takeFiles(visit: AdminContext): Promise<Response> {
-  return show(visit, { imported: await importSubscribers(visit) })
+export async function uploadFiles(context: AdminContext): Promise<Response> {
+  return show(context, { imported: await importSubscribers(context) })
 }
 
 /**

@@ -10,13 +10,13 @@ import type { ViewReport } from '../../../store/blog/blog.ts'
 import { postPath } from '../../urls/links.ts'
 import { counted, useAdminWords, useSpeech } from '../../words/speech.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
-import { Svg, Tabs } from '../common/parts.tsx'
+import { Svg, Tabs } from '../common/components.tsx'
 import { mayWrite } from '../common/signed-in.ts'
 import { groupReferrers } from './referrers.ts'
 
 /** The selectable periods, in days. */
 const periods = [7, 30, 365]
-const usualPeriod = 30
+const defaultPeriod = 30
 /** Rows of each list. */
 const rowsMax = 8
 /** The timeout after which the dashboard is rendered without the statistics. */
@@ -57,46 +57,51 @@ async function readReadership(
 }
 
 /** @returns null if view counting is disabled. */
-export async function viewsSection(visit: AdminContext): Promise<JSX.Element | null> {
-  const { web, c, locale: speech } = visit
+export async function viewsSection(context: AdminContext): Promise<JSX.Element | null> {
+  const { web, c, locale } = context
   if (web.frames.known().settings.views === 'off') return null
-  const words = speech.admin.views
-  const period = periods.find((days) => String(days) === c.req.query('days')) ?? usualPeriod
-  const read = await waitAtMost(web.clock, reportMsMax, readReadership(visit, period), (error) => {
-    web.log.write('warn', 'failed to read view statistics', { error: String(error) })
-  })
+  const messages = locale.admin.views
+  const period = periods.find((days) => String(days) === c.req.query('days')) ?? defaultPeriod
+  const read = await waitAtMost(
+    web.clock,
+    reportMsMax,
+    readReadership(context, period),
+    (error) => {
+      web.log.write('warn', 'failed to read view statistics', { error: String(error) })
+    },
+  )
   const tabs = periods.map((days) => ({
     path: `/admin?days=${days}#views`,
-    label: counted(speech, words.days, days),
+    label: counted(locale, messages.days, days),
     isCurrent: days === period,
   }))
   return (
     <section class="readership" aria-labelledby="views">
       <header>
-        <h2 id="views">{words.title}</h2>
-        <Tabs label={words.period} tabs={tabs} />
+        <h2 id="views">{messages.title}</h2>
+        <Tabs label={messages.period} tabs={tabs} />
       </header>
-      {read.kind === 'done' ? <Report {...read.value} /> : <p class="hint">{words.unread}</p>}
+      {read.kind === 'done' ? <Report {...read.value} /> : <p class="hint">{messages.unread}</p>}
     </section>
   )
 }
 
 function Report({ days, posts, referrers }: Readership): Child {
-  const speech = useSpeech()
-  const words = useAdminWords().views
+  const locale = useSpeech()
+  const messages = useAdminWords().views
   const total = days.reduce((sum, { views }) => sum + views, 0)
-  if (total === 0) return <p class="hint">{words.none}</p>
-  const daily = days.map(({ day, views }) => ({ name: speech.dates.wholeDay(day), views }))
+  if (total === 0) return <p class="hint">{messages.none}</p>
+  const daily = days.map(({ day, views }) => ({ name: locale.dates.wholeDay(day), views }))
   return (
     <>
-      <p class="total">{counted(speech, words.count, total)}</p>
+      <p class="total">{counted(locale, messages.count, total)}</p>
       <Chart daily={daily} />
       <div class="rankings">
-        <Ranking caption={words.posts} rows={posts} />
-        <Ranking caption={words.referrers} rows={referrers} />
+        <Ranking caption={messages.posts} rows={posts} />
+        <Ranking caption={messages.referrers} rows={referrers} />
       </div>
       <details>
-        <summary>{words.daily}</summary>
+        <summary>{messages.daily}</summary>
         <Ranking rows={daily.toReversed()} />
       </details>
     </>
@@ -104,24 +109,24 @@ function Report({ days, posts, referrers }: Readership): Child {
 }
 
 /** Rounds the maximum up to an even number with at most two significant digits, for the top of the axis. */
-function scaleTop(most: number): number {
-  const unit = 10 ** Math.floor(Math.log10(most))
+function scaleTop(max: number): number {
+  const unit = 10 ** Math.floor(Math.log10(max))
   const steps = unit === 1 ? [2, 4, 6, 8, 10] : [1, 1.2, 1.6, 2, 3, 4, 5, 6, 8, 10]
-  return steps.map((step) => Math.round(step * unit)).find((top) => top >= most) ?? most
+  return steps.map((step) => Math.round(step * unit)).find((top) => top >= max) ?? max
 }
 
 const percent = (part: number): string => `${Math.round(part * 10_000) / 100}%`
 
 /** Measured in percent, so that it fills any width without stretching. Screen readers have the table of days instead. */
 function Chart({ daily }: { daily: readonly Row[] }): Child {
-  const speech = useSpeech()
+  const locale = useSpeech()
   const top = scaleTop(Math.max(...daily.map(({ views }) => views)))
   const gap = daily.length > 100 ? 0 : 0.22
   return (
     <div class="chart" aria-hidden="true" dir="ltr">
       <ol class="scale">
         {[top, top / 2, 0].map((views) => (
-          <li>{speech.number(views)}</li>
+          <li>{locale.number(views)}</li>
         ))}
       </ol>
       <Svg>
@@ -143,7 +148,7 @@ function Chart({ daily }: { daily: readonly Row[] }): Child {
               height={percent(views / top)}
               rx={gap === 0 ? 0 : 2}
             />
-            <text y="-10">{`${name}: ${speech.number(views)}`}</text>
+            <text y="-10">{`${name}: ${locale.number(views)}`}</text>
           </g>
         ))}
       </Svg>
@@ -156,7 +161,7 @@ function Chart({ daily }: { daily: readonly Row[] }): Child {
 
 function Ranking({ caption, rows }: { caption?: string; rows: readonly Row[] }): Child {
   const { number } = useSpeech()
-  const most = Math.max(...rows.map(({ views }) => views))
+  const max = Math.max(...rows.map(({ views }) => views))
   if (rows.length === 0) return null
   return (
     <table class="ranking">
@@ -166,7 +171,7 @@ function Ranking({ caption, rows }: { caption?: string; rows: readonly Row[] }):
           <tr>
             <th scope="row">
               <Svg aria-hidden="true">
-                <rect width={percent(views / most)} height="100%" rx="3" />
+                <rect width={percent(views / max)} height="100%" rx="3" />
               </Svg>
               {path === undefined ? (
                 <bdi>{name}</bdi>

@@ -10,7 +10,7 @@ import { createHash, createHmac } from 'node:crypto'
 
 import { limits } from '../../../kernel/limits.ts'
 import type { AuthorView } from '../../../store/blog/blog.ts'
-import { allGrants, issuerOf, openCode } from '../../admin/apps/authorization.ts'
+import { allGrants, getIssuer, verifyCode } from '../../admin/apps/authorization.ts'
 import { appPaths } from '../../urls/links.ts'
 import type { Web } from '../../context/app-context.ts'
 import { readForm } from '../../request/read-body.ts'
@@ -22,7 +22,7 @@ type Form = ReadonlyMap<string, string>
 export function metadata(web: Web): Response {
   const { links } = web
   return reply({
-    issuer: issuerOf(web),
+    issuer: getIssuer(web),
     authorization_endpoint: links.absolute(appPaths.authorize),
     token_endpoint: links.absolute(appPaths.token),
     token_endpoint_auth_methods_supported: ['none'],
@@ -49,7 +49,7 @@ async function redeem(web: Web, form: Form, isForToken: boolean): Promise<Respon
   }
   const refusal = (why: string): AppError => new AppError('invalid_grant', `${why} Sign in again.`)
   const text = form.get('code') ?? ''
-  const code = openCode(web, text)
+  const code = verifyCode(web, text)
   if (code === undefined) throw refusal('The code is wrong, or older than ten minutes.')
   if (code.client !== form.get('client_id') || code.redirect !== form.get('redirect_uri')) {
     throw refusal('The code is for another client_id or redirect_uri.')

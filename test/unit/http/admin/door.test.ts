@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import { adminRoutes } from '../../../../src/http/admin/routes.ts'
-import { reaches } from '../../../../src/http/admin/common/signed-in.ts'
+import { hasRole } from '../../../../src/http/admin/common/signed-in.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import type { Role } from '../../../../src/store/blog/blog.ts'
 import { htmlFaults } from '../../../support/html-faults.ts'
@@ -52,7 +52,7 @@ describe.each(gets)('GET $path', ({ path, role: needed }) => {
     let answer = await app.get(path, session)
     // What begins something new leads to its own page.
     if (answer.status === 303) answer = await app.get(answer.headers.get('location')!, session)
-    expect(answer.status).toBe(reaches(role, needed) ? 200 : 403)
+    expect(answer.status).toBe(hasRole(role, needed) ? 200 : 403)
     expect(answer.headers.get('cache-control')).toBe('private, no-store')
     // Some are asked for by the script of a page.
     if (answer.headers.get('content-type')?.startsWith('text/html') !== true) return
@@ -106,7 +106,7 @@ describe.each(posts)('POST $path', ({ path, role: needed }) => {
     expect(await htmlFaults(html)).toEqual([])
   })
 
-  test.each(roles.filter((role) => !reaches(role, needed)))(
+  test.each(roles.filter((role) => !hasRole(role, needed)))(
     'is not for the role %s',
     async (role) => {
       const answer = await app.form(path, {}, { ...own, ...(await as(role)) })
@@ -186,7 +186,7 @@ describe('the door', () => {
       const html = await (await app.get('/admin', await as(role))).text()
       for (const route of adminRoutes.filter(({ menu }) => menu !== undefined)) {
         // This server has one site.
-        const isOffered = route.path !== '/admin/library' && reaches(role, route.role)
+        const isOffered = route.path !== '/admin/library' && hasRole(role, route.role)
         expect(html.includes(`href="${route.path}"`)).toBe(isOffered)
       }
     }

@@ -54,14 +54,14 @@ describe('guessing a password', () => {
     expect(guess(loginTries)).toEqual([0, 0, 0, 0, 0])
     clock.advance(15_000)
     expect(limit.take(ana)).toBe(0)
-    limit.passed(ana)
+    limit.recordSuccess(ana)
     expect(guess(loginTries)).toEqual([0, 0, 0, 0, 0])
   })
 
   test('does not count where the store could not look', () => {
     for (let round = 0; round < 50; round++) {
       expect(limit.take(ana)).toBe(0)
-      limit.giveBack(ana)
+      limit.refund(ana)
     }
   })
 

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { queuePicksMax } from '../../../../src/http/admin/moderation/moderation-form.ts'
+import { queueSelectionMax } from '../../../../src/http/admin/moderation/moderation-form.ts'
 import { queuePageComments } from '../../../../src/http/admin/moderation/moderation.tsx'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import type { CommentStatus, PostView } from '../../../../src/store/blog/blog.ts'
@@ -328,7 +328,7 @@ describe('who may, and from where', () => {
   })
 
   test('more comments than a page shows are not decided about at once', async () => {
-    const picks = Array.from({ length: queuePicksMax + 1 }, (_, n) => `ID${n}.X`)
+    const picks = Array.from({ length: queueSelectionMax + 1 }, (_, n) => `ID${n}.X`)
     const answer = await send({ all: 'spam', 'every-below': 'yes', shown: picks.join(' ') })
     expect(answer.status).toBe(400)
   })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { loginPath, safeNext } from '../../../../src/http/admin/common/addresses.ts'
+import { loginPath, safeNext } from '../../../../src/http/admin/common/paths.ts'
 
 describe('where signing in leads', () => {
   test.each(['/admin', '/admin/comments?status=spam&cursor=x', '/posts/a-post', '/', '/?page=2'])(

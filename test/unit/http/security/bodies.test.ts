@@ -2,7 +2,7 @@
 
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 
-import { openSentFile } from '../../../../src/http/admin/importing/sent-file.ts'
+import { openUpload } from '../../../../src/http/admin/importing/upload-stream.ts'
 import { adminRoutes } from '../../../../src/http/admin/routes.ts'
 import { openSetup } from '../../../../src/bootstrap/first-account.ts'
 import { startPageServer } from '../../../../src/server/http-server.ts'
@@ -168,7 +168,7 @@ test('an export whose connection breaks "did not arrive whole"', async () => {
   const body = new ReadableStream({ pull: (controller) => controller.error(new Error('aborted')) })
   const headers = { 'content-type': 'multipart/form-data; boundary=x' }
   const init = { method: 'POST', headers, body, duplex: 'half' } as RequestInit
-  await expect(openSentFile(new Request('https://blog.example', init))).rejects.toMatchObject({
+  await expect(openUpload(new Request('https://blog.example', init))).rejects.toMatchObject({
     code: 'BLOG_BAD_FORM',
   })
 })

@@ -2,12 +2,16 @@
 
 import { describe, expect, test } from 'vitest'
 import { defaultFields } from '../../../../../buckets/post-fields.ts'
-import { inputOf, readTyped, typedOf } from '../../../../../src/http/admin/editor/post-form.ts'
+import {
+  toPostInput,
+  readFormValues,
+  toFormValues,
+} from '../../../../../src/http/admin/editor/post-form.ts'
 
 const sent = (publishedAt: string | null, zone: string, at?: string): string | null | undefined => {
-  const typed = typedOf({ ...defaultFields, title: 'A', publishedAt }, zone)
+  const typed = toFormValues({ ...defaultFields, title: 'A', publishedAt }, zone)
   const form = new URLSearchParams({ ...typed, ...(at === undefined ? {} : { at }) })
-  return inputOf(readTyped(form), []).publishedAt
+  return toPostInput(readFormValues(form), []).publishedAt
 }
 
 describe('a date in the form of a blog', () => {
@@ -16,7 +20,7 @@ describe('a date in the form of a blog', () => {
     ['America/New_York', '2026-12-10T03:30:00.000Z', '2026-12-09T22:30'],
     ['UTC', '2026-12-10T08:00:30.000Z', '2026-12-10T08:00'],
   ])('in %s shows %s as %s', (zone, publishedAt, at) => {
-    expect(typedOf({ ...defaultFields, publishedAt }, zone).at).toBe(at)
+    expect(toFormValues({ ...defaultFields, publishedAt }, zone).at).toBe(at)
   })
 
   test.each([

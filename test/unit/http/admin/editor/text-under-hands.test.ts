@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
-import { patchesOf, type Patch } from '../../../../../src/http/admin/editor/text-patches.ts'
+import { computePatches, type Patch } from '../../../../../src/http/admin/editor/text-patches.ts'
 
 interface TextScript {
   readonly moved: (
@@ -32,7 +32,7 @@ describe('patches', () => {
   test('replayed over the text that was sent give the one that is stored', () => {
     fc.assert(
       fc.property(text, text, (sent, stored) => {
-        expect(replay(sent, patchesOf(sent, stored))).toBe(stored)
+        expect(replay(sent, computePatches(sent, stored))).toBe(stored)
       }),
     )
   })
@@ -40,7 +40,7 @@ describe('patches', () => {
   test('cut no character in two', () => {
     fc.assert(
       fc.property(text, text, (sent, stored) => {
-        for (const [from, to, put] of patchesOf(sent, stored)) {
+        for (const [from, to, put] of computePatches(sent, stored)) {
           expect(put).not.toMatch(/\p{Surrogate}/u)
           expect(sent.slice(from, to)).not.toMatch(/\p{Surrogate}/u)
         }
@@ -50,11 +50,11 @@ describe('patches', () => {
 
   test('touch nothing but what changed: the caret beside it stays', () => {
     const sent = 'one\ntwo\nthree\nfour\n'
-    expect(patchesOf(sent, 'one\n2wo\nthree\nfour more\n')).toEqual([
+    expect(computePatches(sent, 'one\n2wo\nthree\nfour more\n')).toEqual([
       [4, 5, '2'],
       [18, 18, ' more'],
     ])
-    expect(patchesOf(sent, sent)).toEqual([])
+    expect(computePatches(sent, sent)).toEqual([])
   })
 })
 
@@ -64,7 +64,7 @@ describe('a text that was typed on while it was saved', () => {
   test('gets what came in around it', () => {
     const stored = 'FIRST\nsecond\nthird\nlast\n'
     const now = 'first\nsecond, and more\nthird\n'
-    const patches = moved(sent, now, patchesOf(sent, stored))!
+    const patches = moved(sent, now, computePatches(sent, stored))!
     expect(replay(now, patches)).toBe('FIRST\nsecond, and more\nthird\nlast\n')
   })
 
@@ -74,7 +74,7 @@ describe('a text that was typed on while it was saved', () => {
       moved(
         sent,
         'first\nsecond and\nthird\n'.replace('second', 'sec0nd'),
-        patchesOf(sent, stored),
+        computePatches(sent, stored),
       ),
     ).toBeUndefined()
     const atTheEnd = [[sent.length, sent.length, 'theirs']] as const
@@ -91,7 +91,7 @@ describe('a text that was typed on while it was saved', () => {
       fc.property(text, text, typing, (from, stored, { at, cut, put }) => {
         const place = at % (from.length + 1)
         const now = from.slice(0, place) + put + from.slice(place + cut)
-        const patches = patchesOf(from, stored)
+        const patches = computePatches(from, stored)
         const put2 = moved(from, now, patches)
         if (put2 === undefined) return
         const both = replay(now, put2)

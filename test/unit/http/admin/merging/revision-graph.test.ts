@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
-import { layOut } from '../../../../../src/http/admin/merging/history-page.tsx'
+import { layOutGraph } from '../../../../../src/http/admin/merging/history-page.tsx'
 
 /** `id<parent parent`, newest first. */
 const history = (text: string): { id: string; parents: string[] }[] =>
@@ -12,7 +12,7 @@ const history = (text: string): { id: string; parents: string[] }[] =>
 
 describe('the drawn history', () => {
   test('of saves one after the other is one rail that ends where the text began', () => {
-    const { rows, rails } = layOut(history('c<b b<a a'), false)
+    const { rows, rails } = layOutGraph(history('c<b b<a a'), false)
     expect(rails).toBe(1)
     expect(rows).toEqual([
       { rail: 0, above: [], below: [0] },
@@ -22,7 +22,7 @@ describe('the drawn history', () => {
   })
 
   test('of two saves on one text parts below their merge and meets again at the text', () => {
-    const { rows, rails } = layOut(history('m<xy x<a y<a a'), false)
+    const { rows, rails } = layOutGraph(history('m<xy x<a y<a a'), false)
     expect(rails).toBe(2)
     expect(rows.map(({ rail }) => rail)).toEqual([0, 0, 1, 0])
     expect(rows[1]?.above).toEqual([
@@ -36,7 +36,7 @@ describe('the drawn history', () => {
   })
 
   test('goes on from the page before, and to the next', () => {
-    const { rows } = layOut(history('b<a'), true)
+    const { rows } = layOutGraph(history('b<a'), true)
     expect(rows).toEqual([{ rail: 0, above: [[0, 0]], below: [0] }])
   })
 
@@ -54,7 +54,7 @@ describe('the drawn history', () => {
       )
     fc.assert(
       fc.property(graphs, (revisions) => {
-        const { rows, rails } = layOut(revisions, false)
+        const { rows, rails } = layOutGraph(revisions, false)
         for (const [at, { parents }] of revisions.entries()) {
           const row = rows[at]!
           expect(Math.max(row.rail, ...row.below)).toBeLessThan(rails)

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 
-import { readChoices, settle } from '../../../../../src/http/admin/merging/settlement.ts'
-import type { Resolution, Choice } from '../../../../../src/http/admin/merging/settlement.ts'
+import { readChoices, applyResolutions } from '../../../../../src/http/admin/merging/resolution.ts'
+import type { Resolution, Choice } from '../../../../../src/http/admin/merging/resolution.ts'
 import type { ConflictSide, ConflictView } from '../../../../../src/store/blog/blog.ts'
 
 const side = (text: string): ConflictSide => ({
@@ -41,19 +41,22 @@ describe('what is decided about a conflict', () => {
     [{ answer: 'own', own: 'Ours.' }, 'One.\n\nOurs.\n\nTwo.'],
     [{ answer: 'own', own: '' }, 'One.\n\n\nTwo.'],
   ])('%o changes these lines and no other', (answer, text) => {
-    const { input, resolves } = settle(post, [conflict('a', here)], chosen({ a: answer }))
+    const { input, resolves } = applyResolutions(post, [conflict('a', here)], chosen({ a: answer }))
     expect(resolves).toEqual(['a'])
     expect(input.body ?? body).toBe(text)
   })
 
   test('later, or nothing, leaves it open', () => {
     const conflicts = [conflict('a', here), conflict('b', here)]
-    expect(settle(post, conflicts, chosen({ a: 'later' }))).toEqual({ input: {}, resolves: [] })
+    expect(applyResolutions(post, conflicts, chosen({ a: 'later' }))).toEqual({
+      input: {},
+      resolves: [],
+    })
   })
 
   test('puts nothing over lines that are others by now, or cannot be found', () => {
     for (const at of [{ at: [0, 1] } as const, {}]) {
-      const settled = settle(post, [conflict('a', at)], chosen({ a: 'hidden' }))
+      const settled = applyResolutions(post, [conflict('a', at)], chosen({ a: 'hidden' }))
       expect(settled).toEqual({ input: {}, resolves: [] })
     }
   })
@@ -61,41 +64,45 @@ describe('what is decided about a conflict', () => {
   test('of several places puts each in its own, whatever their order', () => {
     const last = conflict('b', { at: [4, 5], shown: side('Two.'), hidden: side('Two, and three.') })
     const answers = chosen({ a: 'hidden', b: 'hidden' })
-    const { input, resolves } = settle(post, [conflict('a', here), last], answers)
+    const { input, resolves } = applyResolutions(post, [conflict('a', here), last], answers)
     expect(input.body).toBe('One.\n\nHers.\n\nTwo, and three.')
     expect(new Set(resolves)).toEqual(new Set(['a', 'b']))
   })
 
   test('of two about the same lines takes one: the other is looked at again', () => {
     const conflicts = [conflict('a', here), conflict('b', { ...here, hidden: side('Theirs.\n') })]
-    const { resolves } = settle(post, conflicts, chosen({ a: 'hidden', b: 'hidden' }))
+    const { resolves } = applyResolutions(post, conflicts, chosen({ a: 'hidden', b: 'hidden' }))
     expect(resolves).toHaveLength(1)
   })
 
   test('keeps lines apart where one text ended without a line end', () => {
     const end = { at: [5, 5], shown: side(''), hidden: side('Three.') } as const
-    expect(settle(post, [conflict('a', end)], chosen({ a: 'hidden' })).input.body).toBe(
+    expect(applyResolutions(post, [conflict('a', end)], chosen({ a: 'hidden' })).input.body).toBe(
       `${body}\nThree.`,
     )
     const middle = conflict('a', { ...here, hidden: side('Hers.') })
-    expect(settle(post, [middle], chosen({ a: 'hidden' })).input.body).toBe('One.\n\nHers.\n\nTwo.')
+    expect(applyResolutions(post, [middle], chosen({ a: 'hidden' })).input.body).toBe(
+      'One.\n\nHers.\n\nTwo.',
+    )
   })
 
   test('about another field is its text', () => {
     const title = conflict('a', { field: 'title', hidden: side('A'), shown: side('B') })
-    expect(settle(post, [title], chosen({ a: 'hidden' }))).toEqual({
+    expect(applyResolutions(post, [title], chosen({ a: 'hidden' }))).toEqual({
       input: { title: 'A' },
       resolves: ['a'],
     })
     const date = conflict('a', { field: 'publishedAt', hidden: side(''), shown: side('B') })
-    expect(settle(post, [date], chosen({ a: 'hidden' })).input).toEqual({ publishedAt: null })
+    expect(applyResolutions(post, [date], chosen({ a: 'hidden' })).input).toEqual({
+      publishedAt: null,
+    })
   })
 
   test('takes no text that cannot be read now for an empty one', () => {
     const away = { ...side(''), isUnreadable: true }
     const one = conflict('a', { ...here, hidden: away })
-    expect(settle(post, [one], chosen({ a: 'hidden' })).resolves).toEqual([])
-    expect(settle(post, [one], chosen({ a: 'both' })).resolves).toEqual([])
+    expect(applyResolutions(post, [one], chosen({ a: 'hidden' })).resolves).toEqual([])
+    expect(applyResolutions(post, [one], chosen({ a: 'both' })).resolves).toEqual([])
   })
 })
 

@@ -5,8 +5,8 @@ import type { PostView } from '../../store/blog/blog.ts'
 import { documentLanguage } from '../pages/layout.tsx'
 import { likedLanguages } from '../request/headers.ts'
 import { speechTo } from '../words/speech.ts'
-import { editorPath, newPostPath } from './common/addresses.ts'
-import { mayWrite, reaches, type SignedIn } from './common/signed-in.ts'
+import { editorPath, newPostPath } from './common/paths.ts'
+import { mayWrite, hasRole, type SignedIn } from './common/signed-in.ts'
 
 interface PageSubject {
   /** The post that the page shows. */
@@ -19,25 +19,27 @@ interface PageSubject {
  * @param pageLanguage - the language of the surrounding page.
  * @returns a function that renders the bar for a page.
  */
-export async function visitorBar(
+export async function createAdminBar(
   signedIn: SignedIn,
   headers: Headers,
-  around: string,
+  pageLanguage: string,
 ): Promise<(page: PageSubject) => string> {
-  const speech = await speechTo(likedLanguages(headers.get('accept-language')), 'UTC')
-  const words = speech.admin.visitorBar
-  const { lang, dir = 'ltr' } = documentLanguage(speech.language)
-  const isSame = around === lang || around.startsWith(`${lang}-`)
+  const locale = await speechTo(likedLanguages(headers.get('accept-language')), 'UTC')
+  const messages = locale.admin.visitorBar
+  const { lang, dir = 'ltr' } = documentLanguage(locale.language)
+  const isSame = pageLanguage === lang || pageLanguage.startsWith(`${lang}-`)
   const language = isSame ? '' : ` lang="${lang}" dir="${dir}"`
   const link = (path: string, text: string): string => `<a href="${path}">${escapeHtml(text)}</a>`
-  const moderate = reaches(signedIn.role, 'editor') ? link('/admin/comments', words.comments) : ''
+  const moderate = hasRole(signedIn.role, 'editor')
+    ? link('/admin/comments', messages.comments)
+    : ''
   return ({ post }) => {
     const edit =
-      post !== undefined && mayWrite(signedIn, post) ? link(editorPath(post.id), words.edit) : ''
+      post !== undefined && mayWrite(signedIn, post) ? link(editorPath(post.id), messages.edit) : ''
     // defence: name-of-the-visitor
     return (
-      `<div class="visitor"${language}><nav aria-label="${escapeHtml(words.label)}">` +
-      `${edit}${link(newPostPath, words.newPost)}${moderate}` +
+      `<div class="visitor"${language}><nav aria-label="${escapeHtml(messages.label)}">` +
+      `${edit}${link(newPostPath, messages.newPost)}${moderate}` +
       `${link('/admin', signedIn.displayName)}</nav></div>`
     )
   }

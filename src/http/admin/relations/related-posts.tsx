@@ -9,14 +9,14 @@ import { postPath } from '../../urls/links.ts'
 import { existing } from '../../request/problem.ts'
 import { useAdminWords } from '../../words/speech.ts'
 import { fill } from '../../words/words.ts'
-import { aroundPath, editorPath } from '../common/addresses.ts'
+import { relatedPostsPath, editorPath } from '../common/paths.ts'
 import { adminPage, type AdminContext } from '../common/admin-page.tsx'
-import { postIdOf } from '../common/own-post.ts'
-import { demandPost, mayWrite } from '../common/signed-in.ts'
-import { Svg } from '../common/parts.tsx'
+import { getPostId } from '../common/post-access.ts'
+import { requirePostAccess, mayWrite } from '../common/signed-in.ts'
+import { Svg } from '../common/components.tsx'
 
 /** The maximum number of nodes in the diagram. */
-const aroundMax = 60
+const nodesMax = 60
 
 /** The row height. The diagram is not scaled, so its text matches the rest of the page. */
 const rowPx = 46
@@ -31,46 +31,46 @@ interface Row {
 }
 
 /** Must be called during rendering. @param end - the end of each relation at which the neighbour is. */
-function rowsOf(graph: Graph, centre: string, end: 'from' | 'to'): readonly Row[] {
+function buildRows(graph: Graph, centre: string, end: 'from' | 'to'): readonly Row[] {
   const { types: names, notWritten } = useAdminWords().relations
-  const words: Readonly<Record<string, string>> = names
+  const messages: Readonly<Record<string, string>> = names
   const other = end === 'from' ? 'to' : 'from'
   return graph.nodes.flatMap((node) => {
     const types = graph.relations
       .filter((relation) => relation[end] === node.id && relation[other] === centre)
-      .map(({ type }) => words[formatRelationType(type)] ?? formatRelationType(type))
+      .map(({ type }) => messages[formatRelationType(type)] ?? formatRelationType(type))
     const how = types.join(', ')
     if (types.length === 0) return []
-    return [{ node, how: linkOf(node) === undefined ? `${how} · ${notWritten}` : how }]
+    return [{ node, how: nodeUrl(node) === undefined ? `${how} · ${notWritten}` : how }]
   })
 }
 
-function shortened(title: string, charsMax = titleCharsMax): string {
+function truncateTitle(title: string, charsMax = titleCharsMax): string {
   const characters = Array.from(title)
   if (characters.length <= charsMax) return title
   return `${characters.slice(0, charsMax - 1).join('')}…`
 }
 
-function linkOf({ id, path }: GraphNode): string | undefined {
+function nodeUrl({ id, path }: GraphNode): string | undefined {
   const postId = postIdIn(id)
-  return postId === undefined ? (path ?? undefined) : aroundPath(postId)
+  return postId === undefined ? (path ?? undefined) : relatedPostsPath(postId)
 }
 
 function Neighbour({ node, how, y }: Row & { readonly y: number }): Child {
-  const link = linkOf(node)
-  const words = (
+  const link = nodeUrl(node)
+  const content = (
     <>
       <title>{node.title}</title>
       <circle cx={spinePx + 18} cy={y} r="5" />
       <text x={spinePx + 34} y={y + 2}>
-        {shortened(node.title)}
+        {truncateTitle(node.title)}
       </text>
       <text x={spinePx + 34} y={y + 18} class="how">
         {how}
       </text>
     </>
   )
-  return link === undefined ? <g>{words}</g> : <a href={link}>{words}</a>
+  return link === undefined ? <g>{content}</g> : <a href={link}>{content}</a>
 }
 
 /** The curve from the vertical spine to a neighbour. @param bend - 1 if it comes from below, -1 from above. */
@@ -78,8 +78,8 @@ const branch = (y: number, bend: 1 | -1): string =>
   `M${spinePx} ${y + 12 * bend}Q${spinePx} ${y} ${spinePx + 13} ${y}`
 
 function Neighbourhood({ graph, centre }: { graph: Graph; centre: GraphNode }): Child {
-  const before = rowsOf(graph, centre.id, 'from')
-  const after = rowsOf(graph, centre.id, 'to')
+  const before = buildRows(graph, centre.id, 'from')
+  const after = buildRows(graph, centre.id, 'to')
   const middle = before.length * rowPx
   const below = middle + middlePx
   const aboveY = before.map((_, at) => at * rowPx + 16)
@@ -115,7 +115,7 @@ function Neighbourhood({ graph, centre }: { graph: Graph; centre: GraphNode }): 
       ))}
       <rect y={middle} width="100%" height={middlePx} rx="6" />
       <text x={spinePx} y={middle + 32} class="centre">
-        {shortened(centre.title, 34)}
+        {truncateTitle(centre.title, 34)}
       </text>
       {after.map((row, at) => (
         <Neighbour {...row} y={belowY[at] ?? 0} />
@@ -124,35 +124,35 @@ function Neighbourhood({ graph, centre }: { graph: Graph; centre: GraphNode }): 
   )
 }
 
-export async function around(visit: AdminContext): Promise<Response> {
-  const { web, signedIn, locale } = visit
-  const words = locale.admin.relations
-  const post = existing(await web.blog.posts.read(postIdOf(visit)))
-  const isOut = isPublic(post, web.clock.nowMs())
+export async function showRelatedPosts(context: AdminContext): Promise<Response> {
+  const { web, signedIn, locale } = context
+  const messages = locale.admin.relations
+  const post = existing(await web.blog.posts.read(getPostId(context)))
+  const isPublished = isPublic(post, web.clock.nowMs())
   // Every user may explore the relations of a public post.
-  if (!isOut) demandPost(signedIn, post)
+  if (!isPublished) requirePostAccess(signedIn, post)
   const from = `post:${post.id}`
-  const asked = { from, follow: [], direction: 'both', depth: 1, limit: aroundMax } as const
-  const graph = existing(await walkGraph(web, asked, post))
+  const query = { from, follow: [], direction: 'both', depth: 1, limit: nodesMax } as const
+  const graph = existing(await walkGraph(web, query, post))
   const centre = existing(graph.nodes[0])
-  return adminPage(visit, {
-    title: fill(words.title, { post: post.title }),
+  return adminPage(context, {
+    title: fill(messages.title, { post: post.title }),
     children: (
       <>
         <p>
-          {mayWrite(signedIn, post) ? <a href={editorPath(post.id)}>{words.back}</a> : null}
-          {mayWrite(signedIn, post) && isOut ? ' · ' : null}
-          {isOut ? <a href={postPath(post)}>{words.read}</a> : null}
+          {mayWrite(signedIn, post) ? <a href={editorPath(post.id)}>{messages.back}</a> : null}
+          {mayWrite(signedIn, post) && isPublished ? ' · ' : null}
+          {isPublished ? <a href={postPath(post)}>{messages.read}</a> : null}
         </p>
         {graph.nodes.length === 1 ? (
-          <p>{words.none}</p>
+          <p>{messages.none}</p>
         ) : (
           <>
-            <p class="hint">{words.what}</p>
+            <p class="hint">{messages.what}</p>
             <Neighbourhood graph={graph} centre={centre} />
           </>
         )}
-        {graph.unfinished.length === 0 ? null : <p class="hint">{words.unfinished}</p>}
+        {graph.unfinished.length === 0 ? null : <p class="hint">{messages.unfinished}</p>}
       </>
     ),
   })

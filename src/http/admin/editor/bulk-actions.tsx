@@ -16,17 +16,17 @@ import type { PostInput, PostView } from '../../../store/blog/blog.ts'
 import { counted, useAdminWords, useSpeech } from '../../words/speech.ts'
 import type { AdminFormContext, AdminContext } from '../common/admin-page.tsx'
 import { Button } from '../common/field.tsx'
-import { demandRole, mayWrite } from '../common/signed-in.ts'
+import { requireRole, mayWrite } from '../common/signed-in.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 import { findPosts, listPath, readListView, type ListView } from './find-posts.ts'
-import { tagsTyped, tagsWritten } from './post-form.ts'
+import { parseTagList, formatTagList } from './post-form.ts'
 
 /** The maximum number of posts on a page of the list. */
-const tickedMax = 2 * limits.adminPagePosts
+const selectedMax = 2 * limits.adminPagePosts
 /** Proxies time out after a minute. Remaining posts are renamed when the user submits again. */
 const renameMsMax = 20_000
 /** The number of recent revisions that are searched for the tag rename. */
-const savesLookedAt = 5
+const revisionsSearched = 5
 
 /** A change of one post. `tag` and `untag` are comma-separated lists, as in the editor; other tags stay as they are. */
 type Change = Pick<PostInput, 'status' | 'publishedAt'> & {
@@ -62,7 +62,7 @@ interface Renamed {
 
 const purpose = 'many posts 1'
 
-const outcomeIn = ({ web }: AdminContext, sealed = ''): Outcome | undefined =>
+const verifyOutcome = ({ web }: AdminContext, sealed = ''): Outcome | undefined =>
   openSealed(purpose, sealed, web.config.secret) as Outcome | undefined
 
 /** @returns the fields to save and the inverse change, or undefined if nothing would change. */
@@ -77,21 +77,21 @@ function plan(post: PostView, change: Change): { input: PostInput; back: Change 
   const names = tagDisplayNames(post)
   // The field suggests existing tags without quotes, also those with a comma.
   const parse = (text: string): readonly string[] =>
-    names.includes(text) ? [text] : tagsTyped(text).slice(0, limits.tagsMax + 1)
+    names.includes(text) ? [text] : parseTagList(text).slice(0, limits.tagsMax + 1)
   const unwanted = new Set(parse(untag).map(tagKey))
   const removed = names.filter((name) => unwanted.has(tagKey(name)))
-  const kept = names.filter((name) => !removed.includes(name))
-  const keptKeys = new Set(kept.map(tagKey))
-  const added = parse(tag).filter((name) => !keptKeys.has(tagKey(name)))
-  const back = { tag: tagsWritten(removed), untag: tagsWritten(added) }
+  const remaining = names.filter((name) => !removed.includes(name))
+  const remainingKeys = new Set(remaining.map(tagKey))
+  const added = parse(tag).filter((name) => !remainingKeys.has(tagKey(name)))
+  const back = { tag: formatTagList(removed), untag: formatTagList(added) }
   if (back.tag === back.untag) return undefined
-  const tags = [...kept, ...added]
+  const tags = [...remaining, ...added]
   // Feed readers would otherwise show every retagged post as updated.
   return { input: { tags, tagNames: tags, revisedAt: post.updatedAt }, back }
 }
 
-async function changeEach(visit: AdminContext, changes: Outcome['undo']): Promise<Outcome> {
-  const { web, signedIn } = visit
+async function changeEach(context: AdminContext, changes: Outcome['undo']): Promise<Outcome> {
+  const { web, signedIn } = context
   const undo: (readonly [string, Change])[] = []
   let failed = 0
   let scheduled = 0
@@ -107,8 +107,12 @@ async function changeEach(visit: AdminContext, changes: Outcome['undo']): Promis
     const { status = 'published' } = change
     const input = planned?.input ?? (status === 'published' ? undefined : { status })
     if (input === undefined) return undefined
-    const how = { ifMatch: post.revision.split('.'), mode: 'change', by: signedIn.name } as const
-    const saved = await web.blog.posts.save(id, input, how).catch(ignoreStoreError)
+    const options = {
+      ifMatch: post.revision.split('.'),
+      mode: 'change',
+      by: signedIn.name,
+    } as const
+    const saved = await web.blog.posts.save(id, input, options).catch(ignoreStoreError)
     return saved === undefined ? failed++ : planned && undo.push([id, planned.back])
   })
   return { changed: undo.length, failed, scheduled, undo }
@@ -116,22 +120,22 @@ async function changeEach(visit: AdminContext, changes: Outcome['undo']): Promis
 
 /** Changes the posts with a tag until the time limit. @returns the outcome, and a cursor if posts remain. */
 async function changeTagged(
-  visit: AdminContext,
+  context: AdminContext,
   { tag, cursor }: Pick<ListView, 'tag' | 'cursor'>,
   changeOf: (id: string) => Promise<Change | undefined>,
 ) {
-  const { clock } = visit.web
+  const { clock } = context.web
   const untilMs = clock.monotonicMs() + renameMsMax
   const tagged = { ...readListView(() => undefined), tag }
   let changed = 0
   let failed = 0
   do {
-    const page = await findPosts(visit, { ...tagged, cursor })
+    const page = await findPosts(context, { ...tagged, cursor })
     const changes = await mapConcurrent(page.posts, limits.storeConcurrency, async ({ id }) => {
       const change = await changeOf(id)
       return change === undefined ? [] : [[id, change] as const]
     })
-    const done = await changeEach(visit, changes.flat())
+    const done = await changeEach(context, changes.flat())
     changed += done.changed
     failed += done.failed + page.unread.length
     cursor = page.next ?? undefined
@@ -140,112 +144,125 @@ async function changeTagged(
 }
 
 /** Renames a tag and redirects its old URL. Renaming to an existing tag merges the two. */
-async function rename(visit: AdminFormContext, from: string, name: string): Promise<Outcome> {
-  const { blog, clock } = visit.web
-  await demandRole(visit.web, visit.c, 'editor')
+async function rename(context: AdminFormContext, from: string, name: string): Promise<Outcome> {
+  const { blog, clock } = context.web
+  await requireRole(context.web, context.c, 'editor')
   const to = tagKey(name)
   // A rename that took several requests is undone as a whole.
-  const begun = outcomeIn(visit, visit.form.get('begun') ?? '')?.renamed
-  const sinceMs = begun?.from === from && begun.to === to ? begun.sinceMs : clock.nowMs()
-  const { outcome } = await changeTagged(visit, { tag: from, cursor: undefined }, () =>
-    Promise.resolve({ untag: tagsWritten([from]), tag: tagsWritten([name]) }),
+  const previous = verifyOutcome(context, context.form.get('begun') ?? '')?.renamed
+  const sinceMs = previous?.from === from && previous.to === to ? previous.sinceMs : clock.nowMs()
+  const { outcome } = await changeTagged(context, { tag: from, cursor: undefined }, () =>
+    Promise.resolve({ untag: formatTagList([from]), tag: formatTagList([name]) }),
   )
   if (outcome.changed === 0) return outcome
   if (to !== from) await blog.leadToTags(new Map([[from, to]]), { replace: true })
   return { ...outcome, renamed: { from, to, sinceMs, untilMs: clock.nowMs() } }
 }
 
-async function unrename(visit: AdminContext, renamed: Renamed): Promise<Outcome> {
-  await demandRole(visit.web, visit.c, 'editor')
-  const { posts } = visit.web.blog
+async function undoRename(context: AdminContext, renamed: Renamed): Promise<Outcome> {
+  await requireRole(context.web, context.c, 'editor')
+  const { posts } = context.web.blog
   const { from, to, sinceMs, untilMs } = renamed
   const { outcome, cursor } = await changeTagged(
-    visit,
+    context,
     { tag: to, cursor: renamed.cursor },
     async (id) => {
-      const { revisions = [] } = (await posts.revisions(id, { limit: savesLookedAt })) ?? {}
+      const { revisions = [] } = (await posts.revisions(id, { limit: revisionsSearched })) ?? {}
       const [parent] =
         revisions.findLast(({ by, savedAt, changed }) => {
-          const isThen = Date.parse(savedAt) >= sinceMs && Date.parse(savedAt) <= untilMs
-          return isThen && by === visit.signedIn.name && changed.includes('tags')
+          const isDuringRename = Date.parse(savedAt) >= sinceMs && Date.parse(savedAt) <= untilMs
+          return isDuringRename && by === context.signedIn.name && changed.includes('tags')
         })?.parents ?? []
       const before = parent === undefined ? undefined : await posts.revision(id, parent)
       if (before?.tags.includes(from) !== true) return undefined
       const hadBoth = from !== to && before.tags.includes(to)
       return {
-        tag: tagsWritten([tagName(before, from)]),
-        ...(hadBoth ? {} : { untag: tagsWritten([to]) }),
+        tag: formatTagList([tagName(before, from)]),
+        ...(hadBoth ? {} : { untag: formatTagList([to]) }),
       }
     },
   )
   if (cursor !== undefined) return { ...outcome, renamed: { ...renamed, cursor } }
   if (from !== to && outcome.changed > 0)
-    await reverseRedirect(visit, renamed).catch(ignoreStoreError)
+    await reverseRedirect(context, renamed).catch(ignoreStoreError)
   return outcome
 }
 
 /** A redirect to itself cancels the old one. The other tag redirects only if no post has it any more. */
-async function reverseRedirect(visit: AdminContext, { from, to }: Renamed): Promise<void> {
-  const { posts } = await findPosts(visit, { ...readListView(() => undefined), tag: to })
+async function reverseRedirect(context: AdminContext, { from, to }: Renamed): Promise<void> {
+  const { posts } = await findPosts(context, { ...readListView(() => undefined), tag: to })
   const redirects = new Map([[from, from]])
   if (posts.length === 0) redirects.set(to, from)
-  await visit.web.blog.leadToTags(redirects, { replace: true })
+  await context.web.blog.leadToTags(redirects, { replace: true })
 }
 
-function changeAsked(form: URLSearchParams): Change {
-  const asked = form.get('do')
-  if (asked === 'published' || asked === 'draft' || asked === 'deleted') return { status: asked }
+function readChange(form: URLSearchParams): Change {
+  const requested = form.get('do')
+  if (requested === 'published' || requested === 'draft' || requested === 'deleted')
+    return { status: requested }
   const tag = (form.get('tag') ?? '').trim()
-  return asked === 'untag' ? { untag: tag } : { tag }
+  return requested === 'untag' ? { untag: tag } : { tag }
 }
 
-export async function changeMany(visit: AdminFormContext): Promise<Response> {
-  const { web, c, form } = visit
+export async function applyBulkAction(context: AdminFormContext): Promise<Response> {
+  const { web, c, form } = context
   let view = readListView((name) => c.req.query(name))
   const name = (form.get('rename') ?? '').trim()
   let outcome: Outcome
   if (form.has('undo')) {
-    const { undo = [], renamed } = outcomeIn(visit, form.get('undo') ?? '') ?? {}
+    const { undo = [], renamed } = verifyOutcome(context, form.get('undo') ?? '') ?? {}
     outcome = {
-      ...(await (renamed ? unrename(visit, renamed) : changeEach(visit, undo))),
+      ...(await (renamed ? undoRename(context, renamed) : changeEach(context, undo))),
       undo: [],
     }
     if (renamed !== undefined) view = { ...view, cursor: undefined, tag: renamed.from }
   } else if (view.tag !== undefined && name !== '') {
-    outcome = await rename(visit, view.tag, name)
+    outcome = await rename(context, view.tag, name)
     const isDone = outcome.isMore === false && outcome.failed === 0
     view = { ...view, cursor: undefined, tag: isDone ? tagKey(name) : view.tag }
   } else {
-    const ticked = form.has('every') ? (form.get('every') ?? '').split(' ') : form.getAll('post[]')
-    const change = changeAsked(form)
-    const ids = [...new Set(ticked.filter(isId))].slice(0, tickedMax)
+    const selected = form.has('every')
+      ? (form.get('every') ?? '').split(' ')
+      : form.getAll('post[]')
+    const change = readChange(form)
+    const ids = [...new Set(selected.filter(isId))].slice(0, selectedMax)
     const changes = ids.map((id) => [id, change] as const)
-    outcome = { ...(await changeEach(visit, changes)), status: change.status }
+    outcome = { ...(await changeEach(context, changes)), status: change.status }
   }
   return c.redirect(listPath(view, seal(purpose, outcome, web.config.secret)), 303)
 }
 
 /** Reports the outcome of a bulk action, with an Undo button. */
-export function Done({ visit, view }: { visit: AdminContext; view: ListView }): Child {
-  const sealed = visit.c.req.query('done')
-  const outcome = outcomeIn(visit, sealed)
+export function BulkActionNotice({
+  context,
+  view,
+}: {
+  context: AdminContext
+  view: ListView
+}): Child {
+  const sealed = context.c.req.query('done')
+  const outcome = verifyOutcome(context, sealed)
   if (outcome === undefined) return null
   const { changed, failed, undo, renamed, scheduled = 0, isMore = false } = outcome
-  const { locale: speech } = visit
-  const { posts: words, moderation } = speech.admin
+  const { locale } = context
+  const { posts: messages, moderation } = locale.admin
   // Scheduled posts are not public yet, so the notice must not call them published.
   const summary =
     outcome.status === undefined || scheduled > 0
-      ? words.changed
-      : words.statusChanged[outcome.status]
+      ? messages.changed
+      : messages.statusChanged[outcome.status]
   return (
     <div class={failed > 0 ? 'notice bad' : 'notice'} role={failed > 0 ? 'alert' : 'status'}>
       <p>
-        {changed + failed + scheduled === 0 ? words.unchanged : null}
-        {changed + failed === 0 ? null : counted(speech, summary, changed)}{' '}
-        {scheduled === 0 ? null : `${counted(speech, words.stillScheduled, scheduled)} `}
-        {failed === 0 ? null : counted(speech, words.failed, failed)}{' '}
-        {isMore ? (renamed?.cursor === undefined ? words.renameAgain : words.undoAgain) : null}
+        {changed + failed + scheduled === 0 ? messages.unchanged : null}
+        {changed + failed === 0 ? null : counted(locale, summary, changed)}{' '}
+        {scheduled === 0 ? null : `${counted(locale, messages.stillScheduled, scheduled)} `}
+        {failed === 0 ? null : counted(locale, messages.failed, failed)}{' '}
+        {isMore
+          ? renamed?.cursor === undefined
+            ? messages.renameAgain
+            : messages.undoAgain
+          : null}
       </p>
       {undo.length === 0 && renamed === undefined ? null : (
         <form method="post" action={listPath(view)} class="acts">
@@ -257,15 +274,15 @@ export function Done({ visit, view }: { visit: AdminContext; view: ListView }): 
 }
 
 /** The bulk action buttons. @param props.ids - the ids of all selectable posts on the page. */
-export function ManyBar({ view, ids }: { view: ListView; ids: readonly string[] }): Child {
-  const speech = useSpeech()
-  const { posts: words, bar, moderation } = useAdminWords()
+export function BulkActionBar({ view, ids }: { view: ListView; ids: readonly string[] }): Child {
+  const locale = useSpeech()
+  const { posts: messages, bar, moderation } = useAdminWords()
   const isDeleted = view.shelf === 'deleted'
   return (
     <fieldset class="bar">
       <legend class="unseen">{moderation.several}</legend>
       <input type="checkbox" id="every" name="every" value={ids.join(' ')} />
-      <label for="every">{counted(speech, words.every, ids.length)}</label>
+      <label for="every">{counted(locale, messages.every, ids.length)}</label>
       <div class="for-ticked">
         <span class="acts">
           {/* First, because Enter in the field presses the first button. */}
@@ -274,11 +291,11 @@ export function ManyBar({ view, ids }: { view: ListView; ids: readonly string[] 
             type="text"
             list="known-tags"
             maxlength={limits.tagCharsMax}
-            aria-label={words.tag}
-            placeholder={words.tag}
+            aria-label={messages.tag}
+            placeholder={messages.tag}
           />
-          <Button name="do" value="tag" label={words.addTag} />
-          <Button name="do" value="untag" label={words.removeTag} />
+          <Button name="do" value="tag" label={messages.addTag} />
+          <Button name="do" value="untag" label={messages.removeTag} />
         </span>
         <span class="acts">
           <Button name="do" value="published" label={bar.acts.publish} />
@@ -296,13 +313,13 @@ export function ManyBar({ view, ids }: { view: ListView; ids: readonly string[] 
   )
 }
 
-export function RenameTag(props: { visit: AdminContext; view: ListView; name: string }): Child {
-  const { visit, view, name } = props
-  const words = useAdminWords().posts
+export function RenameTag(props: { context: AdminContext; view: ListView; name: string }): Child {
+  const { context, view, name } = props
+  const messages = useAdminWords().posts
   return (
     <form method="post" action={listPath(view)} class="find rename">
-      <input type="hidden" name="begun" value={visit.c.req.query('done')} />
-      <label for="rename">{words.renameTo}</label>
+      <input type="hidden" name="begun" value={context.c.req.query('done')} />
+      <label for="rename">{messages.renameTo}</label>
       <input
         id="rename"
         name="rename"
@@ -313,9 +330,9 @@ export function RenameTag(props: { visit: AdminContext; view: ListView; name: st
         aria-describedby="rename-hint"
         required
       />
-      <Button label={words.rename} />
+      <Button label={messages.rename} />
       <p class="hint" id="rename-hint">
-        {words.renameHint}
+        {messages.renameHint}
       </p>
     </form>
   )

@@ -13,9 +13,17 @@ import { slugify } from '../../../../buckets/names.ts'
 import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
 import { fill, fillWith, type AdminWords } from '../../words/words.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
-import { Button, Area, Field, Options, whyRefused, ButtonForm, Hidden } from '../common/field.tsx'
-import { Notice } from '../common/parts.tsx'
-import { startersIn } from './starters.ts'
+import {
+  Button,
+  TextArea,
+  Field,
+  Options,
+  formatValidationError,
+  ButtonForm,
+  Hidden,
+} from '../common/field.tsx'
+import { Notice } from '../common/components.tsx'
+import { buildStarterTypes } from './starters.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { getInputType, type FieldInputType } from '../../../store/blog/custom-fields.ts'
 import { tryParseJson } from '../../../kernel/json.ts'
@@ -28,40 +36,45 @@ const rowsToAdd = 3
 
 /** @param was - the content type as the form first showed it, as JSON. */
 export async function show(
-  visit: AdminContext,
-  refusal?: string,
+  context: AdminContext,
+  errorMessage?: string,
   typed?: ContentType,
   was?: string,
 ): Promise<Response> {
-  const { web, c, locale: speech } = visit
-  const { menu, kinds: words } = speech.admin
-  const done: Readonly<Record<string, string>> = { saved: words.saved, removed: words.removed }
+  const { web, c, locale } = context
+  const { menu, kinds: messages } = locale.admin
+  const done: Readonly<Record<string, string>> = {
+    saved: messages.saved,
+    removed: messages.removed,
+  }
   const { kinds } = await web.blog.settings()
   const kind = typed ?? kinds.find(({ name }) => name === c.req.query('kind'))
-  return adminPage(visit, {
+  return adminPage(context, {
     title: kind === undefined ? menu.kinds.label : kind.schema.title,
-    status: refusal === undefined ? 200 : 422,
+    status: errorMessage === undefined ? 200 : 422,
     children: (
       <>
-        <Notice isBad={refusal !== undefined}>{refusal ?? done[c.req.query('done') ?? '']}</Notice>
+        <Notice isBad={errorMessage !== undefined}>
+          {errorMessage ?? done[c.req.query('done') ?? '']}
+        </Notice>
         {kind === undefined ? (
-          <AllKinds kinds={kinds} />
+          <ContentTypeList kinds={kinds} />
         ) : (
-          <KindForm kind={kind} was={typed && was} />
+          <ContentTypeForm kind={kind} was={typed && was} />
         )}
       </>
     ),
   })
 }
 
-function AllKinds({ kinds }: { kinds: readonly ContentType[] }): Child {
-  const { kinds: words, starters } = useAdminWords()
-  const others = startersIn(starters).filter(
+function ContentTypeList({ kinds }: { kinds: readonly ContentType[] }): Child {
+  const { kinds: messages, starters } = useAdminWords()
+  const others = buildStarterTypes(starters).filter(
     ({ name }) => !kinds.some((kind) => kind.name === name),
   )
   return (
     <>
-      <p>{words.what}</p>
+      <p>{messages.what}</p>
       {kinds.length === 0 ? null : (
         <ul class="sessions">
           {kinds.map(({ name, schema: { title, properties } }) => (
@@ -81,8 +94,8 @@ function AllKinds({ kinds }: { kinds: readonly ContentType[] }): Child {
                 fields={{ kind: name }}
                 name="do"
                 value="remove"
-                aria-label={fill(words.removeWhich, { kind: title })}
-                label={words.remove}
+                aria-label={fill(messages.removeWhich, { kind: title })}
+                label={messages.remove}
               />
             </li>
           ))}
@@ -90,7 +103,7 @@ function AllKinds({ kinds }: { kinds: readonly ContentType[] }): Child {
       )}
       {others.length === 0 ? null : (
         <form method="post" action={path}>
-          <h2>{words.ready}</h2>
+          <h2>{messages.ready}</h2>
           <input type="hidden" name="do" value="begin" />
           <p class="acts">
             {others.map(({ name, schema }) => (
@@ -100,62 +113,62 @@ function AllKinds({ kinds }: { kinds: readonly ContentType[] }): Child {
         </form>
       )}
       <form method="post" action={path} class="narrow">
-        <h2>{words.own}</h2>
-        <Field name="title" label={words.name} hint={words.nameHint} isRequired />
+        <h2>{messages.own}</h2>
+        <Field name="title" label={messages.name} hint={messages.nameHint} isRequired />
         <p>
-          <Button name="do" value="make" label={words.create} />
+          <Button name="do" value="make" label={messages.create} />
         </p>
       </form>
     </>
   )
 }
 
-function KindForm({
+function ContentTypeForm({
   kind,
   was = JSON.stringify(kind.schema),
 }: {
   kind: ContentType
   was: string | undefined
 }): Child {
-  const words = useAdminWords().kinds
+  const messages = useAdminWords().kinds
   const empty: Row = { name: '', title: '', use: 'line' }
-  const rows = [...rowsOf(kind), ...Array.from({ length: rowsToAdd }, () => empty)]
+  const rows = [...toRows(kind), ...Array.from({ length: rowsToAdd }, () => empty)]
   return (
     <form method="post" action={path} class="narrow">
       <Hidden kind={kind.name} was={was} />
-      <Field name="title" label={words.name} value={kind.schema.title} isRequired />
+      <Field name="title" label={messages.name} value={kind.schema.title} isRequired />
       <fieldset class="kind-fields">
-        <legend>{words.fields}</legend>
-        <p class="hint">{words.fieldsHint}</p>
+        <legend>{messages.fields}</legend>
+        <p class="hint">{messages.fieldsHint}</p>
         {rows.map((row, index) => (
           <FieldRow row={row} index={index} />
         ))}
       </fieldset>
       <Template kind={kind} />
       <p>
-        <Button class="strong" name="do" value="save" label={words.save} />{' '}
-        <a href={path}>{words.all}</a>
+        <Button class="strong" name="do" value="save" label={messages.save} />{' '}
+        <a href={path}>{messages.all}</a>
       </p>
     </form>
   )
 }
 
 function Template({ kind: { schema } }: { kind: ContentType }): Child {
-  const words = useAdminWords().kinds
+  const messages = useAdminWords().kinds
   return (
     <>
-      <Area
+      <TextArea
         name="template"
-        label={words.template}
-        hint={words.templateHint}
+        label={messages.template}
+        hint={messages.templateHint}
         value={schema['x-template'] ?? ''}
         rows={6}
       />
       <details>
-        <summary>{words.templateHelp}</summary>
-        <p>{fillWith(words.templateWhat, { example: <code>- {'{{field}}'}</code> })}</p>
+        <summary>{messages.templateHelp}</summary>
+        <p>{fillWith(messages.templateWhat, { example: <code>- {'{{field}}'}</code> })}</p>
         <ul>
-          {[...Object.entries(schema.properties), ['text', { title: words.text }] as const].map(
+          {[...Object.entries(schema.properties), ['text', { title: messages.text }] as const].map(
             ([name, { title = name }]) => (
               <li>
                 <code>{`{{${name}}}`}</code> {title}
@@ -169,8 +182,8 @@ function Template({ kind: { schema } }: { kind: ContentType }): Child {
 }
 
 function FieldRow({ row, index }: { row: Row; index: number }): Child {
-  const speech = useSpeech()
-  const words = useAdminWords().kinds
+  const locale = useSpeech()
+  const messages = useAdminWords().kinds
   return (
     <p>
       <input type="hidden" name={`field-${index}`} value={row.name} />
@@ -178,16 +191,16 @@ function FieldRow({ row, index }: { row: Row; index: number }): Child {
         type="text"
         name={`title-${index}`}
         value={row.title}
-        aria-label={counted(speech, words.nameOfField, index + 1)}
+        aria-label={counted(locale, messages.nameOfField, index + 1)}
         autocomplete="off"
       />{' '}
-      <select name={`use-${index}`} aria-label={counted(speech, words.useOfField, index + 1)}>
+      <select name={`use-${index}`} aria-label={counted(locale, messages.useOfField, index + 1)}>
         {row.use === 'choice' ? (
           <option value="choice" selected>
-            {words.uses.choice}
+            {messages.uses.choice}
           </option>
         ) : null}
-        <Options of={uses.map((use) => [use, words.uses[use]])} chosen={row.use} />
+        <Options of={inputTypes.map((use) => [use, messages.uses[use]])} chosen={row.use} />
       </select>
     </p>
   )
@@ -206,15 +219,15 @@ function numberedName(kinds: readonly ContentType[]): string {
 }
 
 /** @returns the requested change, or undefined if the content type no longer exists. */
-function changeOf(
-  { form, locale: speech }: AdminFormContext,
+function readChange(
+  { form, locale }: AdminFormContext,
   kinds: readonly ContentType[],
 ): ContentTypeChange | undefined {
-  const { starters } = speech.admin
+  const { starters } = locale.admin
   const name = form.get('kind') ?? ''
-  const deed = form.get('do')
-  if (deed === 'begin') return startersIn(starters).find((kind) => kind.name === name)
-  if (deed === 'make') {
+  const action = form.get('do')
+  if (action === 'begin') return buildStarterTypes(starters).find((kind) => kind.name === name)
+  if (action === 'make') {
     const title = (form.get('title') ?? '').trim()
     const name = nameFromTitle(title) || numberedName(kinds)
     const known = kinds.find((kind) => kind.name === name)
@@ -222,20 +235,28 @@ function changeOf(
   }
   const before = kinds.find((kind) => kind.name === name)
   if (before === undefined) return undefined
-  return { name, schema: deed === 'remove' ? null : kindTyped(form, before.schema, starters) }
+  return {
+    name,
+    schema: action === 'remove' ? null : mergeFormChanges(form, before.schema, starters),
+  }
 }
 
-export async function act(visit: AdminFormContext): Promise<Response> {
-  const { web, c, form, signedIn } = visit
-  const change = changeOf(visit, (await web.blog.settings()).kinds)
-  if (change === undefined) return show(visit, visit.locale.admin.kinds.gone)
+export async function submit(context: AdminFormContext): Promise<Response> {
+  const { web, c, form, signedIn } = context
+  const change = readChange(context, (await web.blog.settings()).kinds)
+  if (change === undefined) return show(context, context.locale.admin.kinds.gone)
   const { name, schema } = change
   try {
     await web.blog.changeSettings({ kinds: [change] }, signedIn.name)
   } catch (error) {
     const isForm = form.get('do') === 'save' && schema !== null
     const typed = isForm ? { name, schema } : undefined
-    return show(visit, whyRefused(error, visit.locale), typed, form.get('was') ?? undefined)
+    return show(
+      context,
+      formatValidationError(error, context.locale),
+      typed,
+      form.get('was') ?? undefined,
+    )
   }
   if (schema === null) return c.redirect(`${path}?done=removed`, 303)
   return c.redirect(`${path}?kind=${encodeURIComponent(name)}&done=saved`, 303)
@@ -244,10 +265,12 @@ export async function act(visit: AdminFormContext): Promise<Response> {
 /* Conversion between a content type and its form rows: `title-0`, `use-0`, `field-0`, then `title-1`, and so on. */
 
 /** The input types that the form offers. Enumerations can be defined only in JSON Schema, through the API. */
-const uses = ['line', 'lines', 'number', 'tick', 'date', 'time', 'address'] as const
+const inputTypes = ['line', 'lines', 'number', 'tick', 'date', 'time', 'address'] as const
 
 /** @param perLine - the hint that the editor shows for list fields. */
-const schemasOf = (perLine: string): Readonly<Record<(typeof uses)[number], ContentTypeField>> => ({
+const schemasByInputType = (
+  perLine: string,
+): Readonly<Record<(typeof inputTypes)[number], ContentTypeField>> => ({
   line: { type: 'string' },
   lines: { type: 'array', description: perLine },
   number: { type: 'number' },
@@ -264,7 +287,7 @@ interface Row {
   readonly use: FieldInputType
 }
 
-function rowsOf({ schema }: ContentType): readonly Row[] {
+function toRows({ schema }: ContentType): readonly Row[] {
   return Object.entries(schema.properties).map(([name, field]) => ({
     name,
     title: field.title ?? name,
@@ -273,38 +296,38 @@ function rowsOf({ schema }: ContentType): readonly Row[] {
 }
 
 /** Applies only the form's changes, preserving concurrent changes by others. */
-function kindTyped(
+function mergeFormChanges(
   form: URLSearchParams,
   now: ContentTypeSchema,
-  words: Pick<AdminWords['starters'], 'perLine'>,
+  messages: Pick<AdminWords['starters'], 'perLine'>,
 ): ContentTypeSchema {
   // `was` holds the schema that the form was rendered from.
   const shown = contentTypeSchema.safeParse(tryParseJson(form.get('was') ?? '')).data ?? now
-  const typed = allTyped(form, shown, words)
-  const chosen = <T,>(ofNow: T, ofShown: T, ofTyped: T): T =>
-    isDeepStrictEqual(ofShown, ofTyped) ? ofNow : ofTyped
+  const typed = readSchemaForm(form, shown, messages)
+  const pick = <T,>(current: T, base: T, submitted: T): T =>
+    isDeepStrictEqual(base, submitted) ? current : submitted
   const names = new Set([...Object.keys(typed.properties), ...Object.keys(now.properties)])
   const properties = [...names].flatMap((name) => {
-    const [ofNow, ofShown, ofTyped] = [now, shown, typed].map((each) => each.properties[name])
-    const field = chosen(ofNow, ofShown, ofTyped)
+    const [current, base, submitted] = [now, shown, typed].map((each) => each.properties[name])
+    const field = pick(current, base, submitted)
     return field === undefined ? [] : [[name, field] as const]
   })
   const templateIn = (schema: ContentTypeSchema): string => schema['x-template'] ?? ''
   return {
     ...now,
-    title: chosen(now.title, shown.title, typed.title),
+    title: pick(now.title, shown.title, typed.title),
     properties: Object.fromEntries(properties),
-    'x-template': chosen(templateIn(now), templateIn(shown), templateIn(typed)),
+    'x-template': pick(templateIn(now), templateIn(shown), templateIn(typed)),
   }
 }
 
 /** @param before - supplies the properties that the form has no inputs for. */
-function allTyped(
+function readSchemaForm(
   form: URLSearchParams,
   before: ContentTypeSchema,
   { perLine }: Pick<AdminWords['starters'], 'perLine'>,
 ): ContentTypeSchema {
-  const schemaOf = schemasOf(perLine)
+  const schemas = schemasByInputType(perLine)
   const properties: Record<string, ContentTypeField> = {}
   for (let row = 0; row < limits.contentTypeFieldsMax * 2 && form.has(`title-${row}`); row += 1) {
     const title = (form.get(`title-${row}`) ?? '').trim()
@@ -312,12 +335,12 @@ function allTyped(
     if (title === '') continue
     const known = form.get(`field-${row}`) ?? ''
     const old = before.properties[known]
-    const asked = form.get(`use-${row}`) ?? ''
-    const use = uses.find((each) => each === asked) ?? 'line'
-    const isSame = old !== undefined && getInputType(old) === asked
+    const requested = form.get(`use-${row}`) ?? ''
+    const use = inputTypes.find((each) => each === requested) ?? 'line'
+    const isSame = old !== undefined && getInputType(old) === requested
     const name =
-      old === undefined ? freeName(title, { ...before.properties, ...properties }) : known
-    properties[name] = { ...(isSame ? old : schemaOf[use]), title }
+      old === undefined ? uniqueFieldName(title, { ...before.properties, ...properties }) : known
+    properties[name] = { ...(isSame ? old : schemas[use]), title }
   }
   const template = form.get('template') ?? before['x-template']
   return {
@@ -329,9 +352,9 @@ function allTyped(
 }
 
 /** `Cooking time` → `cookingTime`; a name that is taken gets a number. */
-function freeName(title: string, taken: Readonly<Record<string, ContentTypeField>>): string {
-  const words = title.normalize('NFKD').match(/[a-z0-9]+/gi) ?? []
-  const joined = words
+function uniqueFieldName(title: string, taken: Readonly<Record<string, ContentTypeField>>): string {
+  const messages = title.normalize('NFKD').match(/[a-z0-9]+/gi) ?? []
+  const joined = messages
     .map((word, index) => (index === 0 ? word.toLowerCase() : upperFirst(word.toLowerCase())))
     .join('')
   const name = /^[a-z]/.test(joined) ? joined.slice(0, 50) : `field${joined}`.slice(0, 50)

@@ -14,8 +14,8 @@ import { sliceLines } from '../../../../buckets/text/merge-text.ts'
 import { splitLines } from '../../../../buckets/text/hunks.ts'
 import type { ConflictView, PostInput, PostView } from '../../../store/blog/blog.ts'
 
-const answers = ['later', 'shown', 'hidden', 'both', 'own'] as const
-export type Resolution = (typeof answers)[number]
+const resolutions = ['later', 'shown', 'hidden', 'both', 'own'] as const
+export type Resolution = (typeof resolutions)[number]
 
 export interface Choice {
   readonly answer: Resolution
@@ -23,17 +23,17 @@ export interface Choice {
   readonly own: string
 }
 
-export const answerName = (conflictId: string): string => `answer-${conflictId}`
-export const ownName = (conflictId: string): string => `own-${conflictId}`
+export const resolutionFieldName = (conflictId: string): string => `answer-${conflictId}`
+export const customTextFieldName = (conflictId: string): string => `own-${conflictId}`
 
 /** Whether both versions can be kept by concatenating them. */
-export function canTakeBoth({ field, hidden, shown }: ConflictView): boolean {
+export function canKeepBoth({ field, hidden, shown }: ConflictView): boolean {
   const isText = field === 'body' || isTextField(field)
   return isText && hidden.text.trim() !== '' && shown.text.trim() !== ''
 }
 
 /** Whether the field accepts custom replacement text. */
-export function canWriteOwn({ field }: ConflictView): boolean {
+export function allowsCustomText({ field }: ConflictView): boolean {
   return isTextField(field) || ['title', 'body', 'slug'].includes(field)
 }
 
@@ -48,27 +48,27 @@ export function readChoices(form: URLSearchParams): ReadonlyMap<string, Choice> 
   for (const [name, value] of form) {
     const id = /^answer-([0-9a-f]{64})$/.exec(name)?.[1]
     if (id === undefined) continue
-    const answer = answers.find((each) => each === value) ?? 'later'
-    choices.set(id, { answer, own: normaliseText(form.get(ownName(id)) ?? '') })
+    const answer = resolutions.find((each) => each === value) ?? 'later'
+    choices.set(id, { answer, own: normaliseText(form.get(customTextFieldName(id)) ?? '') })
   }
   return choices
 }
 
-export interface Settlement {
+export interface ResolvedChanges {
   readonly input: PostInput
   /** The ids of the conflicts that this save resolves. */
   readonly resolves: readonly string[]
 }
 
-export function settle(
+export function applyResolutions(
   post: Pick<PostView, 'body' | 'data'>,
   conflicts: readonly ConflictView[],
   choices: ReadonlyMap<string, Choice>,
-): Settlement {
+): ResolvedChanges {
   const resolves: string[] = []
   const input: Record<string, unknown> = {}
   const data: Record<string, PostData[string]> = {}
-  const places: Replacement[] = []
+  const replacements: Replacement[] = []
   for (const conflict of conflicts) {
     const choice = choices.get(conflict.id)
     if (choice === undefined || choice.answer === 'later') continue
@@ -88,11 +88,11 @@ export function settle(
     if (conflict.field !== 'body') {
       input[conflict.part ?? conflict.field] = fieldValueFrom(conflict.field, text)
       resolves.push(conflict.id)
-    } else if (conflict.at !== undefined && isAt(post.body, conflict)) {
-      places.push({ id: conflict.id, at: conflict.at, text })
+    } else if (conflict.at !== undefined && matchesBody(post.body, conflict)) {
+      replacements.push({ id: conflict.id, at: conflict.at, text })
     }
   }
-  const body = replaceLines(post.body, places)
+  const body = replaceLines(post.body, replacements)
   resolves.push(...body.done)
   if (body.text !== post.body) input['body'] = body.text
   if (Object.keys(data).length > 0) input['data'] = { ...post.data, ...data }
@@ -102,21 +102,21 @@ export function settle(
 /**
  * Whether the body has the conflict's lines at the expected position. The post may have been read before its conflicts.
  */
-function isAt(body: string, { at, shown }: ConflictView): boolean {
+function matchesBody(body: string, { at, shown }: ConflictView): boolean {
   return at !== undefined && sliceLines(body, at) === shown.text
 }
 
 /** @returns undefined if the chosen version is unavailable. */
 function chosenText({ hidden, shown }: ConflictView, { answer, own }: Choice): string | undefined {
-  if (answer === 'own') return withBorders(own, shown.text)
+  if (answer === 'own') return withSurroundingWhitespace(own, shown.text)
   if (hidden.isUnreadable) return undefined
   if (answer === 'hidden') return hidden.text
   if (shown.isUnreadable) return undefined
-  return withBorders(`${hidden.text.trim()}\n\n${shown.text.trim()}`, shown.text)
+  return withSurroundingWhitespace(`${hidden.text.trim()}\n\n${shown.text.trim()}`, shown.text)
 }
 
 /** Adds the blank lines around the old text, which separate paragraphs and are not in the form. */
-function withBorders(text: string, old: string): string {
+function withSurroundingWhitespace(text: string, old: string): string {
   if (text.trim() === '') return ''
   const [before = ''] = /^\s*\n/.exec(old) ?? []
   const [after = ''] = /\s*$/.exec(old) ?? []
@@ -139,18 +139,18 @@ interface Replacement {
  */
 function replaceLines(
   body: string,
-  places: readonly Replacement[],
+  replacements: readonly Replacement[],
 ): { readonly text: string; readonly done: readonly string[] } {
   const lines = [...splitLines(body)]
   const done: string[] = []
   let above = Infinity
-  for (const { id, at, text } of places.toSorted((a, b) => b.at[0] - a.at[0])) {
+  for (const { id, at, text } of replacements.toSorted((a, b) => b.at[0] - a.at[0])) {
     const [from, to] = at
     if (to > above || (to === above && from === to)) continue
     above = from
-    const isBegun = text === '' || from === 0 || lines[from - 1]?.endsWith('\n') === true
-    const isEnded = text === '' || text.endsWith('\n') || to >= lines.length
-    lines.splice(from, to - from, `${isBegun ? '' : '\n'}${text}${isEnded ? '' : '\n'}`)
+    const startsLine = text === '' || from === 0 || lines[from - 1]?.endsWith('\n') === true
+    const endsLine = text === '' || text.endsWith('\n') || to >= lines.length
+    lines.splice(from, to - from, `${startsLine ? '' : '\n'}${text}${endsLine ? '' : '\n'}`)
     done.push(id)
   }
   return { text: lines.join(''), done }

@@ -11,38 +11,46 @@ import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { useAdminWords } from '../../words/speech.ts'
 import { fillWith, type AdminWords } from '../../words/words.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
-import { historyPath, editorPath, postsPath } from '../common/addresses.ts'
+import { historyPath, editorPath, postsPath } from '../common/paths.ts'
 import { TextDifferences, FieldDifferences } from '../differences/differences.tsx'
-import { SavedAt, linkTo } from '../common/parts.tsx'
-import { postIdOf } from '../common/own-post.ts'
-import { typedOf } from './post-form.ts'
-import { isAsStored } from './typed-kept.ts'
+import { SavedAt, linkTo } from '../common/components.tsx'
+import { getPostId } from '../common/post-access.ts'
+import { toFormValues } from './post-form.ts'
+import { matchesStoredPost } from './store-autosave.ts'
 import { Button } from '../common/field.tsx'
 import { oneLine } from '../../../kernel/text.ts'
 
 /** Reads the autosaves that differ from the saved post, newest first. */
-export async function readUnsaved(
-  visit: AdminContext,
+export async function readAutosaves(
+  context: AdminContext,
   post: PostView | undefined,
 ): Promise<readonly DraftVersion[]> {
-  const { web, signedIn } = visit
-  const draft = await web.blog.drafts.read(postIdOf(visit), signedIn.name).catch(ignoreStoreError)
-  return (draft?.versions ?? []).filter(({ fields }) => !isAsStored(typedOf(fields), post))
+  const { web, signedIn } = context
+  const draft = await web.blog.drafts
+    .read(getPostId(context), signedIn.name)
+    .catch(ignoreStoreError)
+  return (draft?.versions ?? []).filter(
+    ({ fields }) => !matchesStoredPost(toFormValues(fields), post),
+  )
 }
 
-export async function readOlder(visit: AdminContext): Promise<readonly DraftVersion[]> {
-  const { drafts } = visit.web.blog
-  return (await drafts.older(postIdOf(visit), visit.signedIn.name).catch(ignoreStoreError)) ?? []
+export async function readArchivedAutosaves(
+  context: AdminContext,
+): Promise<readonly DraftVersion[]> {
+  const { drafts } = context.web.blog
+  return (
+    (await drafts.older(getPostId(context), context.signedIn.name).catch(ignoreStoreError)) ?? []
+  )
 }
 
 /** @returns the autosave to load into the form, or undefined if the saved post is newer. */
-export function newestText(
+export function autosaveToLoad(
   [newest]: readonly DraftVersion[],
   post: PostView | undefined,
 ): DraftVersion | undefined {
   if (newest === undefined || post === undefined) return newest
-  const isOfNow = newest.basedOn.join('.') === post.revision
-  return isOfNow || newest.savedAt > post.savedAt ? newest : undefined
+  const isBasedOnCurrent = newest.basedOn.join('.') === post.revision
+  return isBasedOnCurrent || newest.savedAt > post.savedAt ? newest : undefined
 }
 
 /** The fields as a save would store them, ignoring the status, which buttons set, and the seconds of the date. */
@@ -54,31 +62,31 @@ function asSaved(fields: PostFields, post: PostView): PostFields {
 }
 
 /** Shows how an autosave differs from the saved post. */
-export function WhatIsDifferent(props: {
+export function AutosaveDiff(props: {
   readonly version: DraftVersion
   readonly post: PostView | undefined
 }): Child {
   const { version, post } = props
   const { fields } = version
   const before = post ?? { ...defaultFields, author: fields.author }
-  const words = useAdminWords().unsaved
+  const messages = useAdminWords().unsaved
   return (
     <details>
-      <summary>{words.different}</summary>
+      <summary>{messages.different}</summary>
       <FieldDifferences before={before} after={post ? asSaved(fields, post) : fields} />
       {before.body === fields.body ? null : (
         <TextDifferences
           before={before.body}
           after={fields.body}
           view="one"
-          names={[words.saved, words.notSaved]}
+          names={[messages.saved, messages.notSaved]}
         />
       )}
     </details>
   )
 }
 
-export interface UnsavedProps {
+export interface AutosaveNoticeProps {
   readonly postId: string
   readonly versions: readonly DraftVersion[]
   readonly post: PostView | undefined
@@ -87,60 +95,80 @@ export interface UnsavedProps {
   readonly hasOlder: boolean
 }
 
-function Chosen({ version, post }: { version: DraftVersion; post: PostView | undefined }): Child {
+function LoadedAutosave({
+  version,
+  post,
+}: {
+  version: DraftVersion
+  post: PostView | undefined
+}): Child {
   const time = <SavedAt at={version.savedAt} />
-  const words = useAdminWords().unsaved
+  const messages = useAdminWords().unsaved
   if (post === undefined) {
     return (
       <>
-        <p>{fillWith(words.typed, { time })}</p>
+        <p>{fillWith(messages.typed, { time })}</p>
         <p class="acts">
-          <Button name="drop" value={version.id} label={words.discard} />
+          <Button name="drop" value={version.id} label={messages.discard} />
         </p>
       </>
     )
   }
-  const isOut = post.status === 'published'
+  const isPublished = post.status === 'published'
   const last = (text: string): Child => <strong>{text}</strong>
   return (
     <>
-      <p>{fillWith(isOut ? words.lastTypedPublished : words.lastTyped, { last, time })}</p>
-      <WhatIsDifferent version={version} post={post} />
+      <p>
+        {fillWith(isPublished ? messages.lastTypedPublished : messages.lastTyped, { last, time })}
+      </p>
+      <AutosaveDiff version={version} post={post} />
       <p class="acts">
         <Button
           name="take"
           value="saved"
-          label={isOut ? words.backToPublished : words.backToSaved}
+          label={isPublished ? messages.backToPublished : messages.backToSaved}
         />
       </p>
     </>
   )
 }
 
-function Offered({ version, post }: { version: DraftVersion; post: PostView | undefined }): Child {
-  const words = useAdminWords().unsaved
+function OfferedAutosave({
+  version,
+  post,
+}: {
+  version: DraftVersion
+  post: PostView | undefined
+}): Child {
+  const messages = useAdminWords().unsaved
   return (
     <>
       <p>
-        {fillWith(words.offered, {
+        {fillWith(messages.offered, {
           here: (text) => <strong>{text}</strong>,
           time: <SavedAt at={version.savedAt} />,
         })}{' '}
         {post !== undefined && version.basedOn.join('.') !== post.revision
-          ? words.offeredOld
+          ? messages.offeredOld
           : null}
       </p>
-      <WhatIsDifferent version={version} post={post} />
+      <AutosaveDiff version={version} post={post} />
       <p class="acts">
-        <Button name="take" value={version.id} label={words.continue} />
-        <Button name="drop" value={version.id} label={words.putAside} />
+        <Button name="take" value={version.id} label={messages.continue} />
+        <Button name="drop" value={version.id} label={messages.putAside} />
       </p>
     </>
   )
 }
 
 /** Rendered inside the editor form, so that its buttons also submit the current content. */
-export function Unsaved({ postId, versions, post, chosen, hasOlder }: UnsavedProps): Child {
+export function AutosaveNotice({
+  postId,
+  versions,
+  post,
+  chosen,
+  hasOlder,
+}: AutosaveNoticeProps): Child {
   const [newest] = versions
   const shown = chosen ?? newest
   if (shown === undefined) return <></>
@@ -148,9 +176,9 @@ export function Unsaved({ postId, versions, post, chosen, hasOlder }: UnsavedPro
   return (
     <div class="notice unsaved-texts">
       {chosen === undefined ? (
-        <Offered version={shown} post={post} />
+        <OfferedAutosave version={shown} post={post} />
       ) : (
-        <Chosen version={chosen} post={post} />
+        <LoadedAutosave version={chosen} post={post} />
       )}
       {isMore ? (
         <p>
@@ -179,8 +207,8 @@ export function draftName(
   { title, body }: Pick<PostFields, 'title' | 'body'>,
   { unsaved }: AdminWords,
 ): string {
-  const words = oneLine(body.slice(0, 300).replace(/[#*_`>|~]+/g, ' '))
-  return oneLine(title) || Array.from(words).slice(0, 60).join('') || unsaved.untitled
+  const excerpt = oneLine(body.slice(0, 300).replace(/[#*_`>|~]+/g, ' '))
+  return oneLine(title) || Array.from(excerpt).slice(0, 60).join('') || unsaved.untitled
 }
 
 /** Reads autosaves and drafts, most recently changed first. Unreadable ones are omitted. */
@@ -191,7 +219,7 @@ export async function readUnfinished({
 }: AdminContext): Promise<Unfinished[]> {
   const { drafts, desk } = web.blog
   const limit = unfinishedOffered
-  const [typed, saved] = await Promise.all([
+  const [autosaves, saved] = await Promise.all([
     drafts.of(signedIn.name, { limit }).catch(ignoreStoreError),
     desk.page({ shelf: 'draft', by: signedIn.name, limit }).catch(ignoreStoreError),
   ])
@@ -199,7 +227,7 @@ export async function readUnfinished({
   for (const { id, title, savedAt } of saved?.posts ?? []) {
     found.set(id, { postId: id, title, at: savedAt })
   }
-  for (const { postId, versions } of typed?.drafts ?? []) {
+  for (const { postId, versions } of autosaves?.drafts ?? []) {
     const [newest] = versions
     if (newest === undefined) continue
     const title = draftName(newest.fields, locale.admin)
@@ -208,7 +236,7 @@ export async function readUnfinished({
   return [...found.values()].sort((a, b) => (a.at < b.at ? 1 : -1)).slice(0, limit)
 }
 
-export function UnfinishedTexts({ texts }: { texts: readonly Unfinished[] }): Child {
+export function UnfinishedPosts({ texts }: { texts: readonly Unfinished[] }): Child {
   if (texts.length === 0) return <></>
 
   return (

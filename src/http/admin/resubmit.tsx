@@ -9,34 +9,34 @@ import { WebError } from '../request/problem.ts'
 import { reasonWords, useAdminWords } from '../words/speech.ts'
 import { fill, fillWith } from '../words/words.ts'
 import { barePage, type GuestContext } from './common/admin-page.tsx'
-import { loginPath, accountPath } from './common/addresses.ts'
+import { loginPath, accountPath } from './common/paths.ts'
 import { Submit } from './common/field.tsx'
-import { linkTo } from './common/parts.tsx'
+import { linkTo } from './common/components.tsx'
 
 /** Passwords are never written into a page: they must be typed again. */
 // defence: passwords-in-forms
 const secretField = /^(?:password|token|old|again|current|confirm|credential)$/
 
 /** Extracts the prose from a form. Values without a space are assumed to be ids or options. */
-export function wordsTyped(form: URLSearchParams): string {
+export function extractSubmittedText(form: URLSearchParams): string {
   const typed = [...form].filter(
     ([name, value]) => !secretField.test(name) && /\S\s+\S/.test(value),
   )
   return typed.map(([, value]) => normaliseText(value).trim()).join('\n\n')
 }
 
-function Again({ path, form }: { path: string; form: URLSearchParams }): Child {
+function ResubmitForm({ path, form }: { path: string; form: URLSearchParams }): Child {
   const fields = [...form].filter(([name, value]) => name !== 'current' || value !== '')
-  const words = useAdminWords().again
+  const messages = useAdminWords().again
   if (fields.some(([name]) => secretField.test(name))) {
-    return <p>{fillWith(words.passwords, { account: linkTo(accountPath) })}</p>
+    return <p>{fillWith(messages.passwords, { account: linkTo(accountPath) })}</p>
   }
   return (
     <form method="post" action={path}>
       {fields.map(([name, value]) => (
         <input type="hidden" name={name} value={value} />
       ))}
-      <Submit label={words.send} />
+      <Submit label={messages.send} />
     </form>
   )
 }
@@ -60,74 +60,85 @@ function limitEscaping(form: URLSearchParams): void {
 }
 
 /** 401: the session expired while the user was filling in the form. */
-export function signedOutAgain(guest: GuestContext, form: URLSearchParams): Promise<Response> {
+export function signedOutPage(context: GuestContext, form: URLSearchParams): Promise<Response> {
   limitEscaping(form)
-  const { c, locale } = guest
-  const words = locale.admin.again
+  const { c, locale } = context
+  const messages = locale.admin.again
   const signIn = (text: string): Child => (
     <a href={loginPath('/admin')} target="_blank" rel="noopener">
       {text}
     </a>
   )
-  return barePage(guest, {
-    title: words.signedOut,
+  return barePage(context, {
+    title: messages.signedOut,
     status: 401,
     children: (
       <>
-        <p>{fillWith(words.signedOutWhat, { signIn })}</p>
-        <Again path={c.req.path} form={form} />
+        <p>{fillWith(messages.signedOutWhat, { signIn })}</p>
+        <ResubmitForm path={c.req.path} form={form} />
       </>
     ),
   })
 }
 
 /** 503: the store is unavailable. */
-export async function awayAgain(guest: GuestContext, form: URLSearchParams): Promise<Response> {
+export async function storeUnavailablePage(
+  context: GuestContext,
+  form: URLSearchParams,
+): Promise<Response> {
   limitEscaping(form)
-  const { web, c, locale } = guest
-  const words = locale.admin.again
+  const { web, c, locale } = context
+  const messages = locale.admin.again
   const { refusal } = await web.blog.health()
-  return barePage(guest, {
-    title: words.away,
+  return barePage(context, {
+    title: messages.away,
     status: 503,
     children: (
       <>
-        <p role="alert">{words.awayWhat}</p>
+        <p role="alert">{messages.awayWhat}</p>
         {refusal !== undefined && <p lang="en">{refusal}</p>}
-        <Again path={c.req.path} form={form} />
+        <ResubmitForm path={c.req.path} form={form} />
       </>
     ),
   })
 }
 
 /** Asks the user to select the files again, because a form cannot be prefilled with them. */
-export function filesAgain(guest: GuestContext, isSignedOut: boolean): Promise<Response> {
-  const { c, locale } = guest
+export function reselectFilesPage(context: GuestContext, isSignedOut: boolean): Promise<Response> {
+  const { c, locale } = context
   const { path } = c.req
-  const words = locale.admin.again
+  const messages = locale.admin.again
 
   const links = { signIn: linkTo(loginPath(path)), back: linkTo(path) }
-  return barePage(guest, {
-    ...(isSignedOut ? { title: words.signedOut, status: 401 } : { title: words.away, status: 503 }),
+  return barePage(context, {
+    ...(isSignedOut
+      ? { title: messages.signedOut, status: 401 }
+      : { title: messages.away, status: 503 }),
     children: (
-      <p role="alert">{fillWith(isSignedOut ? words.filesSignedOut : words.filesAway, links)}</p>
+      <p role="alert">
+        {fillWith(isSignedOut ? messages.filesSignedOut : messages.filesAway, links)}
+      </p>
     ),
   })
 }
 
 /** 403: the user's role is too low. @param typed - the submitted text, shown so that it can be copied. */
-export function forbidden(guest: GuestContext, error: WebError, typed: string): Promise<Response> {
-  const { locale } = guest
-  const words = locale.admin.again
-  return barePage(guest, {
-    title: words.forbidden,
+export function forbiddenPage(
+  context: GuestContext,
+  error: WebError,
+  typed: string,
+): Promise<Response> {
+  const { locale } = context
+  const messages = locale.admin.again
+  return barePage(context, {
+    title: messages.forbidden,
     status: 403,
     children: (
       <>
-        <p>{fill(words.forbiddenWhat, { why: reasonWords(locale, error) })}</p>
+        <p>{fill(messages.forbiddenWhat, { why: reasonWords(locale, error) })}</p>
         <NotSaved typed={typed} />
         <p>
-          <a href="/admin">{words.overview}</a>
+          <a href="/admin">{messages.overview}</a>
         </p>
       </>
     ),

@@ -13,10 +13,10 @@ export const accountPath = '/admin/account'
 export const importPath = '/admin/import'
 export const exportPath = '/admin/export'
 /** The stylesheet of the blog with its theme. */
-export const lookStylePath = '/admin/appearance/style'
+export const themeStylePath = '/admin/appearance/style'
 
 /** Preview for people who may change the post. */
-export function ownPreviewPath(postId: string): string {
+export function adminPreviewPath(postId: string): string {
   return `/admin/preview/${postId}`
 }
 
@@ -40,7 +40,7 @@ export function erasePath(kind: 'post' | 'comment', id: string): string {
 export const openConflictsPath = '/admin/conflicts'
 
 export const historyPath = (postId: string): string => `${editorPath(postId)}/history`
-export const aroundPath = (postId: string): string => `${editorPath(postId)}/around`
+export const relatedPostsPath = (postId: string): string => `${editorPath(postId)}/around`
 export const conflictsPath = (postId: string): string => `${editorPath(postId)}/conflicts`
 
 /** `a` and `b` are the revisions before and after, as ids or `now`. @param view - `two` shows them side by side. */
@@ -51,10 +51,10 @@ export function comparePath(postId: string, a: string, b: string, view?: 'two'):
 /** Appends a query string, omitting undefined parameters. */
 export function withQuery(
   path: string,
-  asked: Readonly<Record<string, string | undefined>>,
+  params: Readonly<Record<string, string | undefined>>,
 ): string {
   const query = new URLSearchParams()
-  for (const [name, value] of Object.entries(asked)) {
+  for (const [name, value] of Object.entries(params)) {
     if (value !== undefined) query.set(name, value)
   }
   return query.size === 0 ? path : `${path}?${query.toString()}`

@@ -6,38 +6,41 @@ import type { PostView } from '../../../store/blog/blog.ts'
 import { cookieOptions, readCookie } from '../../request/cookies.ts'
 import { existing, WebError } from '../../request/problem.ts'
 import type { AdminFormContext, AdminContext } from './admin-page.tsx'
-import { demandPost } from './signed-in.ts'
+import { requirePostAccess } from './signed-in.ts'
 import { ignoreUnsettled } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
 
-export function postIdOf({ c }: Pick<AdminContext, 'c'>): string {
+export function getPostId({ c }: Pick<AdminContext, 'c'>): string {
   return existing(c.req.param('id'))
 }
 
 /** @returns undefined if the post has not been saved yet. @throws WebError BLOG_ROLE_TOO_LOW */
-export async function readOwnPost(visit: AdminContext): Promise<PostView | undefined> {
-  const id = postIdOf(visit)
-  const seen = seenOf(visit.c.req.raw.headers, id)
-  const post = await visit.web.blog.posts.read(id, { seen })
-  if (post !== undefined) demandPost(visit.signedIn, post)
+export async function readEditablePost(context: AdminContext): Promise<PostView | undefined> {
+  const id = getPostId(context)
+  const seen = getSeenRevisions(context.c.req.raw.headers, id)
+  const post = await context.web.blog.posts.read(id, { seen })
+  if (post !== undefined) requirePostAccess(context.signedIn, post)
   return post
 }
 
 /** Like `readEditablePost`, but does not fail for a new id when an outage prevents proving that it is unused. */
-export function readOwnOrNew(visit: AdminContext, isNew: boolean): Promise<PostView | undefined> {
-  const read = readOwnPost(visit)
+export function readEditableOrNewPost(
+  context: AdminContext,
+  isNew: boolean,
+): Promise<PostView | undefined> {
+  const read = readEditablePost(context)
   return isNew ? read.catch(ignoreUnsettled) : read
 }
 
 /** @throws WebError BLOG_NOT_FOUND, BLOG_ROLE_TOO_LOW */
-export async function demandOwnPost(visit: AdminContext): Promise<PostView> {
-  return existing(await readOwnPost(visit))
+export async function requireEditablePost(context: AdminContext): Promise<PostView> {
+  return existing(await readEditablePost(context))
 }
 
 /**
  * Rejects a form that was filled in by a different user than the one now signed in. @throws WebError BLOG_OTHER_WRITER
  */
-export function demandWriter({ form, signedIn }: AdminFormContext): void {
+export function requireSameUser({ form, signedIn }: AdminFormContext): void {
   const writer = form.get('writer') ?? ''
   if (writer === '' || writer === signedIn.name) return
   throw new WebError('BLOG_OTHER_WRITER', reason('otherWriter', { name: signedIn.name, writer }))
@@ -58,27 +61,30 @@ const postsMax = 5
 const seenSeconds = 3_600
 
 /** Anything else in the cookie is ignored. */
-const entryForm = /^[0-9A-Z]{26}(?:\.[0-9a-f]{64}){1,2}$/
+const entryPattern = /^[0-9A-Z]{26}(?:\.[0-9a-f]{64}){1,2}$/
 
-function entriesOf(headers: Headers): readonly (readonly string[])[] {
+function parseSeenCookie(headers: Headers): readonly (readonly string[])[] {
   return (readCookie(headers.get('cookie'), seenCookie) ?? '')
     .split('~')
     .slice(0, postsMax)
-    .flatMap((entry) => (entryForm.test(entry) ? [entry.split('.')] : []))
+    .flatMap((entry) => (entryPattern.test(entry) ? [entry.split('.')] : []))
 }
 
 /** The revisions of a post that this browser saved last. */
-export function seenOf(headers: Headers, postId: string): readonly string[] {
+export function getSeenRevisions(headers: Headers, postId: string): readonly string[] {
   return (
-    entriesOf(headers)
+    parseSeenCookie(headers)
       .find(([id]) => id === postId)
       ?.slice(1) ?? []
   )
 }
 
 /** Adds the saved revision to the response's cookie. Call it after every save. */
-export function noteSeen({ c, web }: AdminContext, post: Pick<PostView, 'id' | 'revision'>): void {
-  const others = entriesOf(c.req.raw.headers).filter(([id]) => id !== post.id)
+export function recordSeenRevision(
+  { c, web }: AdminContext,
+  post: Pick<PostView, 'id' | 'revision'>,
+): void {
+  const others = parseSeenCookie(c.req.raw.headers).filter(([id]) => id !== post.id)
   // Multiple heads are soon merged, so recording two is enough.
   const revisions = post.revision.split('.').slice(0, 2)
   const entries = [[post.id, ...revisions], ...others].slice(0, postsMax)

@@ -3,17 +3,17 @@
 import { normaliseText } from '../../../../buckets/post-fields.ts'
 import type { DraftVersion, PostView } from '../../../store/blog/blog.ts'
 import type { AdminFormContext } from '../common/admin-page.tsx'
-import { postIdOf } from '../common/own-post.ts'
+import { getPostId } from '../common/post-access.ts'
 import {
-  emptyTyped,
-  inputOf,
-  namesIn,
-  momentTyped,
-  readBasis,
-  readMark,
-  readTyped,
-  typedOf,
-  type Typed,
+  emptyFormValues,
+  toPostInput,
+  collectFieldNames,
+  parseFormDate,
+  readBaseRevisions,
+  readSnapshot,
+  readFormValues,
+  toFormValues,
+  type PostFormValues,
 } from './post-form.ts'
 import { isHash } from '../../../kernel/ids.ts'
 
@@ -28,47 +28,49 @@ export function readVersions(form: URLSearchParams, name: VersionsField): readon
 }
 
 /** Whether two forms have the same content, ignoring the seconds of the date. */
-export function isSameText(a: Typed, b: Typed): boolean {
-  const spaced = (text: string): string => normaliseText(text).trim()
-  return namesIn(a, b).every(
+export function isSameText(a: PostFormValues, b: PostFormValues): boolean {
+  const normalise = (text: string): string => normaliseText(text).trim()
+  return collectFieldNames(a, b).every(
     (name) =>
-      name === 'exact' || name === 'zone' || spaced(a[name] ?? '') === spaced(b[name] ?? ''),
+      name === 'exact' || name === 'zone' || normalise(a[name] ?? '') === normalise(b[name] ?? ''),
   )
 }
 
 /** Whether the form matches the stored post or, for a new post, is empty. */
-export function isAsStored(typed: Typed, post: PostView | undefined): boolean {
-  if (post !== undefined) return isSameText(typed, typedOf(post, typed.zone))
-  return isSameText({ ...typed, author: '' }, emptyTyped)
+export function matchesStoredPost(values: PostFormValues, post: PostView | undefined): boolean {
+  if (post !== undefined) return isSameText(values, toFormValues(post, values.zone))
+  return isSameText({ ...values, author: '' }, emptyFormValues)
 }
 
 /**
  * @param versions - the existing autosaves. Content that equals one of them is not stored again.
  * @returns the autosave's id, or undefined if there is nothing to store.
  */
-export async function keepTyped(
-  visit: AdminFormContext,
+export async function storeAutosave(
+  context: AdminFormContext,
   post: PostView | undefined,
   versions: readonly DraftVersion[],
 ): Promise<string | undefined> {
-  const { web, form, signedIn } = visit
-  const typed = readTyped(form)
+  const { web, form, signedIn } = context
+  const values = readFormValues(form)
   const { kinds } = (await web.frames.load()).settings
   const replaces = readVersions(form, 'held')
-  if (form.has('unchanged') || isAsStored(typed, post)) {
-    await web.blog.drafts.settle(postIdOf(visit), signedIn.name, replaces)
+  if (form.has('unchanged') || matchesStoredPost(values, post)) {
+    await web.blog.drafts.settle(getPostId(context), signedIn.name, replaces)
     return undefined
   }
-  const known = versions.find(({ fields }) => isSameText(typedOf(fields, typed.zone), typed))
-  if (known !== undefined) return known.id
+  const duplicate = versions.find(({ fields }) =>
+    isSameText(toFormValues(fields, values.zone), values),
+  )
+  if (duplicate !== undefined) return duplicate.id
   const [id] = readVersions(form, 'version')
-  const draft = await web.blog.drafts.save(postIdOf(visit), signedIn.name, {
+  const draft = await web.blog.drafts.save(getPostId(context), signedIn.name, {
     // An autosave holds every field, including an unchanged date.
-    fields: { ...inputOf(typed, kinds, post), publishedAt: momentTyped(typed) },
-    basedOn: readBasis(form),
+    fields: { ...toPostInput(values, kinds, post), publishedAt: parseFormDate(values) },
+    basedOn: readBaseRevisions(form),
     replaces,
     keeps: readVersions(form, 'keeps'),
-    mark: readMark(form),
+    mark: readSnapshot(form),
     ...(id === undefined ? {} : { id }),
   })
   return id ?? draft.versions[0]?.id

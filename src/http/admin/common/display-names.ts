@@ -5,7 +5,7 @@ import { isReservedName, systemActors } from '../../../kernel/reserved-names.ts'
 import type { AdminWords } from '../../words/words.ts'
 import type { GuestContext } from './admin-page.tsx'
 
-const own: Readonly<Record<string, keyof AdminWords['people']>> = {
+const systemLabels: Readonly<Record<string, keyof AdminWords['people']>> = {
   [systemActors.merge]: 'server',
   [systemActors.slugs]: 'server',
   [systemActors.importer]: 'import',
@@ -14,27 +14,27 @@ const own: Readonly<Record<string, keyof AdminWords['people']>> = {
 }
 
 /** Returns the display name for the author of a revision or moderation decision. */
-export type Names = (by: string) => string
+export type DisplayNames = (by: string) => string
 
 /** Loads the display names for the given revisions. Falls back to the username if an account cannot be read. */
-export async function namesOf(
-  { web: { blog }, locale }: Pick<GuestContext, 'web' | 'speech'>,
+export async function loadDisplayNames(
+  { web: { blog }, locale }: Pick<GuestContext, 'web' | 'locale'>,
   saves: readonly { readonly by: string; readonly with?: readonly string[] }[],
-): Promise<Names> {
+): Promise<DisplayNames> {
   const accounts = new Set(
     saves
       .flatMap((save) => [save.by, ...(save.with ?? [])])
-      .filter((by) => own[by] === undefined && !isReservedName(by)),
+      .filter((by) => systemLabels[by] === undefined && !isReservedName(by)),
   )
-  const read = await Promise.all(
+  const entries = await Promise.all(
     [...accounts].map(async (by) => {
       const account = await blog.authors.read(by).catch(ignoreStoreError)
       return [by, account?.displayName ?? by] as const
     }),
   )
-  const known = new Map(read)
+  const known = new Map(entries)
   return (by) => {
-    const name = own[by]
+    const name = systemLabels[by]
     return name === undefined ? (known.get(by) ?? by) : locale.admin.people[name]
   }
 }

@@ -10,20 +10,20 @@ import {
 } from '../../files/multipart.ts'
 import { WebError } from '../../request/problem.ts'
 
-export interface ArrivingFile {
+export interface StreamedFile {
   /** Empty if no file was selected. */
   readonly name: string
   readonly bytes: AsyncIterable<Uint8Array>
 }
 
-export interface ArrivingForm extends ArrivingFile {
+export interface StreamedForm extends StreamedFile {
   /** The fields before the first file. */
   readonly fields: ReadonlyMap<string, string>
   /** The remaining files. Each becomes available after the previous one has been read. */
-  readonly others: AsyncIterable<ArrivingFile>
+  readonly others: AsyncIterable<StreamedFile>
 }
 
-const cutOff = (): WebError => new WebError('BLOG_BAD_FORM', reason('cutOff'))
+const truncatedError = (): WebError => new WebError('BLOG_BAD_FORM', reason('cutOff'))
 
 const tooLarge = (): WebError =>
   new WebError(
@@ -32,14 +32,14 @@ const tooLarge = (): WebError =>
   )
 
 /** @throws WebError BLOG_BAD_FORM, BLOG_BODY_TOO_LARGE; `bytes` throws them, too. */
-export async function openSentFile(request: Request): Promise<ArrivingForm> {
+export async function openUpload(request: Request): Promise<StreamedForm> {
   const boundary = boundaryOf(request.headers.get('content-type'))
-  if (boundary === undefined || boundary === '' || request.body === null) throw cutOff()
+  if (boundary === undefined || boundary === '' || request.body === null) throw truncatedError()
   if (Number(request.headers.get('content-length')) > limits.importFileBytesMax) throw tooLarge()
-  const arriving = new FormReader(request.body, boundary)
-  const first = await arriving.next()
-  if (first === undefined) throw cutOff()
-  return { ...first, others: arriving.rest() }
+  const reader = new FormReader(request.body, boundary)
+  const first = await reader.next()
+  if (first === undefined) throw truncatedError()
+  return { ...first, others: reader.rest() }
 }
 
 async function* limitSize(body: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
@@ -62,7 +62,7 @@ class FormReader {
   }
 
   /** @returns undefined after the last file. */
-  async next(): Promise<(ArrivingFile & Pick<ArrivingForm, 'fields'>) | undefined> {
+  async next(): Promise<(StreamedFile & Pick<StreamedForm, 'fields'>) | undefined> {
     const parts: { name: string; chunks: Buffer[] }[] = []
     let size = 0
     for (let event = await this.#read(); event !== undefined; event = await this.#read()) {
@@ -78,12 +78,12 @@ class FormReader {
         )
         return { name: event.fileName, fields, bytes: this.#content() }
       }
-      if (size > limits.uploadFormBytesMax || parts.length > formPartsMax) throw cutOff()
+      if (size > limits.uploadFormBytesMax || parts.length > formPartsMax) throw truncatedError()
     }
     return undefined
   }
 
-  async *rest(): AsyncGenerator<ArrivingFile, void, undefined> {
+  async *rest(): AsyncGenerator<StreamedFile, void, undefined> {
     for (let file = await this.next(); file !== undefined; file = await this.next()) yield file
   }
 
@@ -107,7 +107,9 @@ class FormReader {
       return next.done ? undefined : next.value
     } catch (error) {
       // A malformed form and a broken connection get the same translated message.
-      throw error instanceof WebError && error.code === 'BLOG_BODY_TOO_LARGE' ? error : cutOff()
+      throw error instanceof WebError && error.code === 'BLOG_BODY_TOO_LARGE'
+        ? error
+        : truncatedError()
     }
   }
 }

@@ -7,11 +7,11 @@ import { windowPattern } from '../../../../buckets/collaboration/presence.ts'
 import { hashPattern } from '../../../kernel/ids.ts'
 import type { EditorSyncRequest } from '../../../store/blog/blog.ts'
 import { WebError } from '../../request/problem.ts'
-import { readBasis, readMark } from './post-form.ts'
+import { readBaseRevisions, readSnapshot } from './post-form.ts'
 
 const number = z.coerce.number().int().min(0)
 
-const reportSchema = z.object({
+const syncRequestSchema = z.object({
   window: z.string().regex(windowPattern),
   count: number,
   text: z.string().regex(hashPattern).optional(),
@@ -26,8 +26,8 @@ const reportSchema = z.object({
 })
 
 /** @throws WebError BLOG_BAD_PARAMETER */
-export function readReport(form: URLSearchParams, account: string): EditorSyncRequest {
-  const parsed = reportSchema.safeParse(Object.fromEntries(form))
+export function readSyncRequest(form: URLSearchParams, account: string): EditorSyncRequest {
+  const parsed = syncRequestSchema.safeParse(Object.fromEntries(form))
   if (!parsed.success) {
     const field = parsed.error.issues[0]?.path.join('.') ?? ''
     throw new WebError('BLOG_BAD_PARAMETER', `${field} is missing or invalid.`)
@@ -35,7 +35,14 @@ export function readReport(form: URLSearchParams, account: string): EditorSyncRe
   const { window, count, text, update, since, client, body, ...seen } = parsed.data
   const typed = update === undefined ? undefined : { update, since, client }
   const joining =
-    body === undefined ? undefined : { body: normaliseText(body), mark: readMark(form) }
+    body === undefined ? undefined : { body: normaliseText(body), mark: readSnapshot(form) }
   const shared = text === undefined ? undefined : { text, ...seen, typed, joining }
-  return { window, count, account, isClosed: form.has('closed'), was: readBasis(form), shared }
+  return {
+    window,
+    count,
+    account,
+    isClosed: form.has('closed'),
+    was: readBaseRevisions(form),
+    shared,
+  }
 }

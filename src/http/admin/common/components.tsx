@@ -18,9 +18,9 @@ export function Notice(props: {
 }): Child {
   const { children, isBad = false, isNeutral = false } = props
   if (children === undefined) return null
-  const usual = isNeutral ? 'notice ask' : 'notice'
+  const className = isNeutral ? 'notice ask' : 'notice'
   return (
-    <div class={isBad ? 'notice bad' : usual} role={isBad ? 'alert' : 'status'}>
+    <div class={isBad ? 'notice bad' : className} role={isBad ? 'alert' : 'status'}>
       <p>{children}</p>
     </div>
   )
@@ -42,7 +42,7 @@ export function InEnglish({ children }: { children: Child }): Child {
 }
 
 /** A notice with a secret or a link to be copied; the script `copy` adds a button. @param label - what it is, and what to do with it. */
-export function ToCopy(
+export function CopyableValue(
   props: Record<'id' | 'value' | 'label', string> & { children?: Child },
 ): Child {
   const { id, value, label, children } = props
@@ -57,14 +57,14 @@ export function ToCopy(
   )
 }
 
-export interface Figure {
+export interface Stat {
   readonly name: string
   readonly value: string | number
   readonly path?: string
 }
 
 /** A row of labelled statistics, each optionally linked to the list that it counts. */
-export function Figures({ figures }: { figures: readonly Figure[] }): Child {
+export function Stats({ figures }: { figures: readonly Stat[] }): Child {
   return (
     <dl class="numbers">
       {figures.map(({ name, value, path }) => (
@@ -88,8 +88,8 @@ export function Svg(attributes: Readonly<Record<string, Child>>): Child {
 
 export interface Tab {
   readonly path: string
-  readonly words: string
-  readonly isHere: boolean
+  readonly label: string
+  readonly isCurrent: boolean
   /** The number of items, if it should be displayed. */
   readonly count?: string | undefined
 }
@@ -98,10 +98,10 @@ export function Tabs({ label, tabs }: { label: string; tabs: readonly Tab[] }): 
   return (
     <nav class="tabs" aria-label={label}>
       <ul>
-        {tabs.map(({ path, words, isHere, count }) => (
+        {tabs.map(({ path, label, isCurrent, count }) => (
           <li>
-            <a href={path} aria-current={isHere ? 'page' : undefined}>
-              {words} {count === undefined ? null : <span class="number">{count}</span>}
+            <a href={path} aria-current={isCurrent ? 'page' : undefined}>
+              {label} {count === undefined ? null : <span class="number">{count}</span>}
             </a>
           </li>
         ))}
@@ -110,13 +110,19 @@ export function Tabs({ label, tabs }: { label: string; tabs: readonly Tab[] }): 
   )
 }
 
-type Way = readonly [path: string, words: string]
+type PageLink = readonly [path: string, words: string]
 /** The result of `cursor && link` when there is no cursor. */
-type None = '' | null | undefined
+type NoLink = '' | null | undefined
 
-export function Pages({ first, next }: { first?: Way | None; next: Way | None }): Child {
+export function Pagination({
+  first,
+  next,
+}: {
+  first?: PageLink | NoLink
+  next: PageLink | NoLink
+}): Child {
   const { isRightToLeft } = useSpeech()
-  const [back, on] = isRightToLeft ? ['→', '←'] : ['←', '→']
+  const [back, forward] = isRightToLeft ? ['→', '←'] : ['←', '→']
   if (!first && !next) return null
   return (
     <nav class="pages" aria-label={useAdminWords().frame.pages}>
@@ -127,7 +133,7 @@ export function Pages({ first, next }: { first?: Way | None; next: Way | None })
       ) : null}
       {next ? (
         <a href={next[0]} rel="next">
-          {next[1]} {on}
+          {next[1]} {forward}
         </a>
       ) : null}
     </nav>
@@ -154,7 +160,7 @@ export async function countAll<T>(
  *
  * @param found.isSettled - if false, the store cannot prove that a list is empty, so all lists are returned.
  */
-export function listsWithin<T>(
+export function selectVisibleLists<T>(
   lists: readonly T[],
   shown: T,
   found: { readonly counts: ReadonlyMap<T, BoundedCount>; readonly isSettled: boolean },
@@ -164,10 +170,10 @@ export function listsWithin<T>(
 }
 
 /** Lists of up to this many entries have no search form. */
-export const glance = 8
+export const shortListMax = 8
 
 /** Formats a count as `12`, or as `50+` if it reached its limit. */
-export function atLeast({ count, isMore }: BoundedCount): string {
+export function formatCount({ count, isMore }: BoundedCount): string {
   return isMore ? `${count}+` : String(count)
 }
 
@@ -188,14 +194,14 @@ export function NoticeLine({
 }
 
 /** Returns a renderer that turns a message placeholder into a link. */
-export function linkTo(path: string): (words: string) => Child {
-  return (words) => <a href={path}>{words}</a>
+export function linkTo(path: string): (text: string) => Child {
+  return (text) => <a href={path}>{text}</a>
 }
 
 /**
  * Lists the first few objects that could not be read. @param gap - the name of the message's placeholder for their ids.
  */
-export function Unread({
+export function UnreadableNotice({
   ids,
   phrase,
   gap,
@@ -207,6 +213,6 @@ export function Unread({
   if (ids.length === 0) return null
   const { form, number } = useSpeech()
   const command = <code>ringpost doctor</code>
-  const gaps = { count: number(ids.length), [gap]: ids.slice(0, 5).join(', '), command }
-  return <Notice isBad>{fillWith(form(phrase, ids.length), gaps)}</Notice>
+  const values = { count: number(ids.length), [gap]: ids.slice(0, 5).join(', '), command }
+  return <Notice isBad>{fillWith(form(phrase, ids.length), values)}</Notice>
 }

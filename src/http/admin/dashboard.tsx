@@ -1,0 +1,173 @@
+/** `/admin`: the dashboard. */
+
+import type { Child } from 'hono/jsx'
+
+import { ignoreStoreError } from '../../kernel/errors.ts'
+import { limits } from '../../kernel/limits.ts'
+import type { BoundedCount, CommentStatus, PostStatusFilter } from '../../store/blog/blog.ts'
+import { useAdminWords } from '../words/speech.ts'
+import { fill } from '../words/words.ts'
+import { editorPath, newPostPath, openConflictsPath, postsPath } from './common/paths.ts'
+import {
+  adminPage,
+  type AdminContext,
+  countOpenConflicts,
+  countPendingComments,
+} from './common/admin-page.tsx'
+import { type Stat, Stats, formatCount } from './common/components.tsx'
+import { hasRole } from './common/signed-in.ts'
+import { draftName } from './editor/autosave-notices.tsx'
+import { describePause } from './subscribers/delivery.tsx'
+import { path as subscribersPath } from './subscribers/subscribers.tsx'
+import { viewsSection } from './views/views.tsx'
+
+interface Alert {
+  /** Shown after the link. */
+  readonly detail?: string
+  readonly words: string
+  readonly path: string
+}
+
+async function readDashboard(context: AdminContext) {
+  const { web, signedIn, locale } = context
+  const messages = locale.admin.overview
+  const { blog } = web
+  const isAdmin = hasRole(signedIn.role, 'admin')
+  const by = hasRole(signedIn.role, 'editor') ? undefined : signedIn.name
+  const mayModerate = hasRole(signedIn.role, 'editor')
+  const count = (status: PostStatusFilter): Promise<BoundedCount | undefined> =>
+    blog.desk.count(status, by).catch(ignoreStoreError)
+  const autosaves = blog.drafts.of(signedIn.name, { limit: 1 })
+  const countComments = async (status: CommentStatus): Promise<BoundedCount | undefined> =>
+    mayModerate ? blog.comments.queueCount(status).catch(ignoreStoreError) : undefined
+  const [unsaved, waiting, conflicts, published, scheduled, drafts, comments, spam, site] =
+    await Promise.all([
+      autosaves.catch(ignoreStoreError),
+      countPendingComments(context),
+      countOpenConflicts(context),
+      count('published'),
+      count('scheduled'),
+      count('draft'),
+      countComments('approved'),
+      countComments('spam'),
+      isAdmin ? readSiteAlerts(context) : [],
+    ])
+  const autosaveAlerts = (unsaved?.drafts ?? []).map(({ postId, versions: [newest] }) => {
+    const title = newest === undefined ? '' : draftName(newest.fields, locale.admin)
+    return { words: fill(messages.unsaved, { title }), path: editorPath(postId) }
+  })
+  return {
+    needs: [
+      ...autosaveAlerts,
+      ...toAlert(messages.conflicts, conflicts, openConflictsPath),
+      ...toAlert(messages.waiting, waiting, '/admin/comments'),
+      ...site,
+    ],
+    figures: [
+      ...toStat(messages.published, published, `${postsPath}?shelf=published`),
+      ...toStat(messages.drafts, drafts, `${postsPath}?shelf=draft`),
+      ...toStat(messages.scheduled, scheduled, `${postsPath}?shelf=scheduled`),
+      ...toStat(messages.comments, comments, '/admin/comments?status=approved'),
+      ...toStat(messages.spam, spam, '/admin/comments?status=spam'),
+    ],
+  }
+}
+
+function toAlert(message: string, count: string | undefined, path: string): readonly Alert[] {
+  return count === undefined ? [] : [{ words: fill(message, { count }), path }]
+}
+
+function toStat(name: string, found: BoundedCount | undefined, path: string): readonly Stat[] {
+  return found === undefined ? [] : [{ name, value: formatCount(found), path }]
+}
+
+/** Alerts for administrators: store problems, a paused newsletter and an overdue backup. */
+async function readSiteAlerts({ web, locale }: AdminContext): Promise<readonly Alert[]> {
+  const { blog, clock } = web
+  const messages = locale.admin.overview
+  const [backupMs, health, posts, accounts, newsletter] = await Promise.all([
+    blog.copies.exportedAtMs().catch(ignoreStoreError),
+    blog.health(),
+    blog.desk.count('published').catch(ignoreStoreError),
+    blog.authors.list().catch(ignoreStoreError),
+    blog.newsletter.read().catch(ignoreStoreError),
+  ])
+  const pause = newsletter && describePause(newsletter, locale)
+  const path = '/admin/cluster'
+  // If there has been no backup, measure from the creation of the first account.
+  const creationTimes = accounts?.map(({ createdAt }) => Date.parse(createdAt)) ?? []
+  const isOld = clock.nowMs() - (backupMs ?? Math.min(...creationTimes)) > limits.exportAgeNoteMs
+  return [
+    ...(health.isSettled ? [] : [{ words: messages.storeAway, path }]),
+    ...(pause === undefined
+      ? []
+      : [{ words: locale.admin.menu.subscribers.label, detail: pause, path: subscribersPath }]),
+    // An empty blog has nothing to lose.
+    ...(isOld && posts?.count !== 0 ? [{ words: messages.noBackup, path }] : []),
+  ]
+}
+
+function Alerts({ needs }: { needs: readonly Alert[] }): Child {
+  if (needs.length === 0) return <p>{useAdminWords().overview.nothing}</p>
+  return (
+    <div class="notice ask">
+      <ul>
+        {needs.map(({ words: label, path, detail }) => (
+          <li>
+            <a href={path}>{label}</a>
+            {detail === undefined ? null : `: ${detail}`}
+          </li>
+        ))}
+      </ul>
+    </div>
+  )
+}
+
+const roleHints = { admin: undefined, editor: 'mayEdit', author: 'mayWrite' } as const
+
+/** Links to the pages that are not in the main menu. */
+function Shortcuts({ locale, menu }: AdminContext): Child {
+  const shortcuts = menu.flatMap(({ path, name }) => {
+    const entry = locale.admin.menu[name]
+    return 'about' in entry ? [{ path, ...entry }] : []
+  })
+  if (shortcuts.length === 0) return null
+  return (
+    <ul class="doors">
+      {shortcuts.map(({ path, label, about }) => (
+        <li>
+          <a href={path}>
+            {label} <small>{about}</small>
+          </a>
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+export async function showDashboard(context: AdminContext): Promise<Response> {
+  const { signedIn, locale } = context
+  const messages = locale.admin.overview
+  const [{ needs, figures }, views] = await Promise.all([
+    readDashboard(context),
+    viewsSection(context),
+  ])
+  const rights = roleHints[signedIn.role]
+  return adminPage(context, {
+    title: fill(messages.title, { name: signedIn.displayName }),
+    children: (
+      <>
+        <p class="begin">
+          <a class="button strong" href={newPostPath}>
+            {messages.newPost}
+          </a>
+        </p>
+        {rights === undefined ? null : <p>{messages[rights]}</p>}
+        <Alerts needs={needs} />
+        <Stats figures={figures} />
+        {views}
+        <Shortcuts {...context} />
+      </>
+    ),
+  })
+}

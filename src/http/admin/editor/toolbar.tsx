@@ -1,0 +1,212 @@
+/** The editor's toolbar: the post's status, and buttons to save, publish or delete it. */
+
+import type { Child } from 'hono/jsx'
+
+import type { PostView } from '../../../store/blog/blog.ts'
+import { useDates, useAdminWords, type Speech } from '../../words/speech.ts'
+import { hasOtherSites } from '../../page-data/crossposts.ts'
+import { postPath } from '../../urls/links.ts'
+import { previewLink, type PreviewLink } from '../../pages/preview-link.ts'
+import { type AdminWords, fill, fillWith } from '../../words/words.ts'
+import {
+  relatedPostsPath,
+  erasePath,
+  historyPath,
+  newPostPath,
+  postsPath,
+} from '../common/paths.ts'
+import type { AdminContext } from '../common/admin-page.tsx'
+import { Button } from '../common/field.tsx'
+import { hasRole } from '../common/signed-in.ts'
+import { type SaveAction, getDisplayStatus, type DisplayStatus } from './post-form.ts'
+import { isInMenu, MenuSwitch } from './in-menu.tsx'
+import { SavedAt } from '../common/components.tsx'
+import { renderToText } from '../../pages/layout.tsx'
+
+interface ToolbarAction {
+  readonly action: SaveAction
+  readonly name: keyof AdminWords['bar']['acts']
+  readonly variant?: 'strong' | 'danger'
+}
+
+const restore: ToolbarAction = { action: 'restore', name: 'restore', variant: 'strong' }
+const publish: ToolbarAction = { action: 'publish', name: 'publish', variant: 'strong' }
+const update: ToolbarAction = { action: 'keep', name: 'update', variant: 'strong' }
+const remove: ToolbarAction = { action: 'delete', name: 'delete', variant: 'danger' }
+
+/** Offered only where other sites may show the post. It stays deleted even after a concurrent edit. */
+const withdraw: ToolbarAction = { action: 'withdraw', name: 'withdraw', variant: 'danger' }
+
+const unpublish: ToolbarAction = { action: 'draft', name: 'unpublish' }
+
+/**
+ * A save that reached no replica of its post has `draft` as a placeholder. Offering "Save draft" for it would unpublish
+ * a post that is in fact public.
+ */
+function shownStatus(post: PostView | undefined, nowMs: number): DisplayStatus | 'unknown' {
+  const isPlaceholder = post?.isPending === true && post.startedBy === undefined
+  return isPlaceholder && post.status === 'draft' ? 'unknown' : getDisplayStatus(post, nowMs)
+}
+
+/** The buttons for each status. `overflow` buttons are in the "More" menu. */
+const actionsByStatus: Readonly<
+  Record<
+    DisplayStatus | 'unknown',
+    { readonly primary: readonly ToolbarAction[]; readonly overflow: readonly ToolbarAction[] }
+  >
+> = {
+  new: { primary: [{ action: 'draft', name: 'saveDraft' }, publish], overflow: [] },
+  draft: { primary: [{ action: 'draft', name: 'saveDraft' }, publish], overflow: [remove] },
+  scheduled: { primary: [update], overflow: [{ action: 'draft', name: 'backToDraft' }, remove] },
+  published: { primary: [update], overflow: [unpublish, remove] },
+  unknown: { primary: [update], overflow: [publish, unpublish, remove] },
+  deleted: { primary: [restore], overflow: [] },
+}
+
+function ActionButton({ action, name, variant }: ToolbarAction): Child {
+  const { acts: names, withdrawHint } = useAdminWords().bar
+  return (
+    <button type="submit" name="do" value={action} class={variant} id={`do-${action}`}>
+      {names[name]} {name === 'withdraw' ? <small>{withdrawHint}</small> : null}
+    </button>
+  )
+}
+
+export interface ToolbarProps {
+  /** Undefined if the post has never been saved. */
+  readonly post: PostView | undefined
+  readonly nowMs: number
+  /** Preview link for people without an account; undefined where the post is published or deleted. */
+  readonly link: PreviewLink | undefined
+  readonly mayErase: boolean
+  /** Other sites may show the post. */
+  readonly isShared: boolean
+  /** Undefined if the menu switch is not offered. */
+  readonly isInMenu: boolean | undefined
+}
+
+export function toolbarProps(
+  context: Pick<AdminContext, 'web' | 'signedIn'>,
+  post: PostView | undefined,
+): ToolbarProps {
+  const { clock, config } = context.web
+  const nowMs = clock.nowMs()
+  const status = getDisplayStatus(post, nowMs)
+  const isUnpublished = status === 'draft' || status === 'scheduled'
+  const link = post && isUnpublished ? previewLink(post.id, nowMs, config.secret) : undefined
+  const mayErase = hasRole(context.signedIn.role, 'admin')
+  const isShared =
+    status === 'published' && post?.unlisted !== true && hasOtherSites(context.web.library)
+  return { post, nowMs, link, mayErase, isShared, isInMenu: isInMenu(context, post) }
+}
+
+/** The post's status. The script replaces it after a save. */
+function PostStatus({ post, nowMs, isInMenu: isOn }: ToolbarProps): Child {
+  const status = shownStatus(post, nowMs)
+  const at = post?.publishedAt
+  const messages = useAdminWords().bar
+  return (
+    <>
+      <strong class={`shelf ${status}`}>{messages.shelves[status]}</strong>
+      {status === 'scheduled' && at != null ? (
+        <span> {fillWith(messages.from, { time: <SavedAt at={at} /> })}</span>
+      ) : null}
+      {status === 'published' && post !== undefined ? (
+        <span>
+          {' '}
+          · <a href={postPath(post)}>{messages.read}</a>
+        </span>
+      ) : null}
+      {isOn === undefined || post === undefined ? null : (
+        <>
+          {' '}
+          <MenuSwitch postId={post.id} isOn={isOn} />
+        </>
+      )}
+    </>
+  )
+}
+
+/** The buttons. The script replaces them after a save. */
+function Actions({ post, nowMs, link, mayErase, isShared }: ToolbarProps): Child {
+  const { primary, overflow } = actionsByStatus[shownStatus(post, nowMs)]
+  const messages = useAdminWords().bar
+  const dates = useDates()
+  return (
+    <>
+      {post === undefined ? null : <a href={historyPath(post.id)}>{messages.history}</a>}
+      {primary.map((action) => (
+        <ActionButton {...action} />
+      ))}
+      {post !== undefined ? (
+        <details class="more">
+          <summary>{messages.more}</summary>
+          <div>
+            {link === undefined ? null : (
+              <a href={link.path}>
+                {messages.previewLink}{' '}
+                <small>
+                  {fill(messages.previewLinkUntil, {
+                    time: dates.exactDate(new Date(link.untilMs).toISOString()),
+                  })}
+                </small>
+              </a>
+            )}
+            <a href={`${newPostPath}?like=${post.id}`}>{messages.duplicate}</a>
+            <a href={relatedPostsPath(post.id)}>{messages.related}</a>
+            {[...overflow, ...(isShared ? [withdraw] : [])].map((action) => (
+              <ActionButton {...action} />
+            ))}
+            {mayErase ? <a href={erasePath('post', post.id)}>{messages.erase}</a> : null}
+          </div>
+        </details>
+      ) : null}
+    </>
+  )
+}
+
+/** Repeats the primary button below the last field. The script replaces it after a save. */
+export function BottomAction({ post, nowMs }: ToolbarProps): Child {
+  const { action, name } = actionsByStatus[shownStatus(post, nowMs)].primary.at(-1) ?? publish
+  return <Button name="do" value={action} id="do-last" label={useAdminWords().bar.acts[name]} />
+}
+
+export function EditorToolbar(props: ToolbarProps & { readonly previewPath: string }): Child {
+  const messages = useAdminWords().bar
+  return (
+    <div class="writing-bar">
+      <p class="standing">
+        <a href={postsPath}>{messages.posts}</a>{' '}
+        <span id="standing">
+          <PostStatus {...props} />
+        </span>{' '}
+        <span id="kept" role="status"></span>
+      </p>
+      <div class="acts">
+        <Button
+          id="preview"
+          formaction={props.previewPath}
+          formtarget="_blank"
+          aria-label={messages.previewTab}
+          label={messages.preview}
+        />
+        <div id="acts">
+          <Actions {...props} />
+        </div>
+      </div>
+      <p id="trouble" role="alert"></p>
+    </div>
+  )
+}
+
+/** The parts of the bar that the script replaces, by the ids of their elements. */
+export function renderToolbarParts(
+  bar: ToolbarProps,
+  locale: Speech,
+): Record<'standing' | 'acts' | 'last-act', string> {
+  return {
+    standing: renderToText(<PostStatus {...bar} />, locale),
+    acts: renderToText(<Actions {...bar} />, locale),
+    'last-act': renderToText(<BottomAction {...bar} />, locale),
+  }
+}
