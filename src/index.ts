@@ -3,15 +3,20 @@
  * to hash passwords only if those of this machine will not do.
  */
 
+import {
+  addDeprecatedNames,
+  type Blog,
+  type DeprecatedAppOptions,
+  type DeprecatedBlogOptions,
+  type DeprecatedConnectOptions,
+} from './deprecated.ts'
 import { createApp as appOf, type AppDeps, type BlogApp } from './http/app.tsx'
-import type { Random } from './kernel/ports.ts'
 import { connectRiak as connect, type ConnectOptions } from './riak/client/connect-riak.ts'
 import type { RiakKv } from './riak/riak-kv.ts'
 import { cryptoRandom } from './runtime/crypto-random.ts'
 import { openLog } from './runtime/log.ts'
 import { scryptPasswords } from './runtime/scrypt-passwords.ts'
 import { systemClock } from './runtime/system-clock.ts'
-import type { Blog } from './store/blog/blog.ts'
 import { openBlog as open, type BlogOptions } from './store/open-blog.ts'
 
 export type { BlogApp } from './http/app.tsx'
@@ -26,22 +31,15 @@ export {
 export type { Location } from './kernel/location.ts'
 export type { Clock, Random, Log } from './kernel/ports.ts'
 export type { RiakKv } from './riak/riak-kv.ts'
-export type { Blog } from './store/blog/blog.ts'
+export type { Blog, Dice } from './deprecated.ts'
 
-/** The earlier name of `Random`. */
-export type Dice = Random
+type Port = 'clock' | 'random' | 'log' | 'passwords'
+type WithOptionalPorts<T> = Omit<T, Port> & Partial<Pick<T, Port & keyof T>>
+type ClientOptions = WithOptionalPorts<ConnectOptions> & DeprecatedConnectOptions
+type OpenOptions = WithOptionalPorts<BlogOptions> & DeprecatedBlogOptions
+type AppOptions = WithOptionalPorts<AppDeps> & DeprecatedAppOptions
 
-type OfMachine = 'clock' | 'random' | 'log' | 'passwords'
-type OnMachine<T> = Omit<T, OfMachine> & Partial<Pick<T, OfMachine & keyof T>>
-// `dice` and `beside` are the earlier names of `random`, `firstBlog` and `firstApp`.
-type ClientOptions = OnMachine<ConnectOptions> & {
-  readonly dice?: Random
-  /** Ignored. Accepted for compatibility with earlier releases. */
-  readonly callOwn?: (at: { readonly host: string; readonly port: number }) => unknown
-}
-type OpenOptions = OnMachine<BlogOptions> & { readonly dice?: Random; readonly beside?: Blog }
-type AppOptions = OnMachine<AppDeps> & { readonly beside?: BlogApp }
-
+/* oxlint-disable typescript/no-deprecated -- These functions translate the deprecated options. */
 const clock = systemClock()
 const random = cryptoRandom()
 const passwords = scryptPasswords(random)
@@ -56,7 +54,14 @@ export function connectRiak({
 }
 
 export function openBlog({ dice, beside, ...options }: OpenOptions): Promise<Blog> {
-  return open({ clock, random: dice ?? random, log, passwords, firstBlog: beside, ...options })
+  return open({
+    clock,
+    random: dice ?? random,
+    log,
+    passwords,
+    firstBlog: beside,
+    ...options,
+  }).then(addDeprecatedNames)
 }
 
 /** @returns an app for any server that speaks `fetch`; made for @hono/node-server. */

@@ -95,7 +95,7 @@ export async function authorSessions(
   }
   if (sessions.length === 0) terminal.tell(`${account.name} is signed in nowhere.`)
   if (!end) return
-  await blog.sessions.endAll(name, operator)
+  await blog.sessions.revokeAll(name, operator)
   terminal.tell(
     `Every session of ${account.name} has ended: at once on this store, within 5 s on every server.`,
   )

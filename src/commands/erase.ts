@@ -44,7 +44,7 @@ async function erase(
   target: ErasureTarget,
   isSure: boolean,
 ) {
-  const found = await blog.erasures.look(target)
+  const found = await blog.erasures.preview(target)
   if (found === undefined) throw new CommandError(nothingFound(target))
   if (!isSure) {
     terminal.tell(described(found))
@@ -85,7 +85,7 @@ async function readWord(question: string, terminal: Terminal): Promise<string> {
 }
 
 export async function eraseAgain({ blog, terminal }: BlogCommand): Promise<void> {
-  const written = await blog.erasures.again()
+  const written = await blog.erasures.reapply()
   terminal.print(
     written === 0
       ? 'Nothing that was erased has come back.'

@@ -65,7 +65,7 @@ async function writeExport(
     .finally(progress.end)
   if (!manifest.complete) return manifest
   // An export is needed most when the disk takes no writes, and is complete without this note.
-  await blog.copies.noteExport(Date.parse(manifest.begunAt)).catch((error: unknown) => {
+  await blog.backups.noteExport(Date.parse(manifest.begunAt)).catch((error: unknown) => {
     if (!(error instanceof StoreError)) throw error
     terminal.tell(`the export is complete, but the doctor will not know of it: ${error.message}`)
   })

@@ -171,9 +171,9 @@ const togetherText = { title: 'Together', body: 'For the picnic\n\nAna brings\n\
 function openLabTogether(blogAt: (node: string) => Promise<Blog>): LabTogether {
   return {
     async meet(node, by, fields) {
-      const { together, posts } = await blogAt(node)
+      const { collaboration, posts } = await blogAt(node)
       const report = readSyncRequest(new URLSearchParams(fields), by)
-      const meet = () => together.meet(togetherId, report, () => undefined)
+      const meet = () => collaboration.sync(togetherId, report, () => undefined)
       // Its first revision is the same through every node.
       const meeting =
         (await meet().catch(ignoreUnsettled)) ??

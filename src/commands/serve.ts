@@ -98,7 +98,7 @@ async function open(options: ServeOptions, stops: Stop[], ending: Ending): Promi
   const itsFaults = () => wrongConfiguration(environment, clock.nowMs())
   const { asked } = pages
   const file = atomicFile(join(environment.dataFolder, 'sites.json'))
-  const list = await openSiteList(blog.others, file, log)
+  const list = await openSiteList(blog.otherSites, file, log)
   // Pages call back into the sites that are made after them: no request comes before `pages.show`.
   const ask: Library['ask'] = (each, path) => sites.ask(each, path)
   const served: ServedSites = {
@@ -145,7 +145,7 @@ async function open(options: ServeOptions, stops: Stop[], ending: Ending): Promi
   // From now on it uses all the others.
   stops.unshift(() => pages.close())
   blog.sweeper.start()
-  blog.keeper.start()
+  blog.indexScheduler.start()
   printAddresses(options, node, url, setup)
   for (const finding of await itsFaults()) terminal.tell(showFinding(finding))
   // Checks a cluster in the background; the embedded node needs no check.

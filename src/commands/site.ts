@@ -10,7 +10,7 @@ export async function addSite(
   flags: { readonly url: string },
 ): Promise<void> {
   const { url: firstUrl, site: first } = environment
-  const site = await blog.others.add({ name, url: flags.url }, systemActors.operator, firstUrl)
+  const site = await blog.otherSites.add({ name, url: flags.url }, systemActors.operator, firstUrl)
   terminal.print(`${site.name} is shown at ${site.url}, by a running server within seconds.`)
   terminal.tell(
     `To make an account there: ringpost author add YOU --role admin --site ${site.name}`,
@@ -24,14 +24,14 @@ export async function addSite(
 
 export async function listSites({ blog, terminal, environment }: BlogCommand): Promise<void> {
   const { url = 'the RINGPOST_URL of the server', site } = environment
-  const all = [{ name: site, url: `${url} (the first)` }, ...(await blog.others.list())]
+  const all = [{ name: site, url: `${url} (the first)` }, ...(await blog.otherSites.list())]
   const width = Math.max(...all.map(({ name }) => name.length))
   for (const each of all) terminal.print(`${each.name.padEnd(width)}  ${each.url}`)
 }
 
 /** Says what becomes of it before it is done. */
 export async function removeSite({ blog, terminal }: BlogCommand, name: string): Promise<void> {
-  const listed = await blog.others.list()
+  const listed = await blog.otherSites.list()
   const url = listed.find((each) => each.name === name)?.url
   if (url === undefined) {
     const names = listed.map((each) => each.name).join(', ') || 'none'
@@ -41,6 +41,6 @@ export async function removeSite({ blog, terminal }: BlogCommand, name: string):
     `${url} is not shown any more. Nothing that ${name} holds is deleted; this brings it back:\n` +
       `ringpost site add ${name} --url ${url}`,
   )
-  await blog.others.remove(name, systemActors.operator)
+  await blog.otherSites.remove(name, systemActors.operator)
   terminal.print(`${name} is removed.`)
 }

@@ -34,7 +34,7 @@ export async function endToken({ blog, terminal }: BlogCommand, beginning: strin
   if (found.length > 1) {
     throw new CommandError(`${found.length} tokens begin with ${beginning}: type more of the id`)
   }
-  await blog.tokens.end(token.id)
+  await blog.tokens.revoke(token.id)
   terminal.print(`The token for "${token.name}" has ended; within seconds on every server.`)
 }
 

@@ -121,7 +121,7 @@ class ExportRun {
     const { blog, clock, layout, listener, addresses, program, url } = this.#request
     const begunMs = clock.nowMs()
     this.#turnMs = clock.monotonicMs()
-    listener.found(await blog.copies.count())
+    listener.found(await blog.backups.count())
     await this.#checkNodes()
     await (layout === 'json' ? writeJson(this) : writeMarkdown(this))
     await this.#addMedia()
@@ -150,7 +150,7 @@ class ExportRun {
 
   async *steps(): AsyncGenerator<ExportStep> {
     const { blog, addresses, listener } = this.#request
-    for await (const step of blog.copies.walk({ addresses })) {
+    for await (const step of blog.backups.walk({ addresses })) {
       await this.#giveWay()
       if (step.kind === 'gap') {
         this.#noteGap(showGap(step.gap))
@@ -200,7 +200,7 @@ class ExportRun {
       await this.#giveWay()
       const chunks: Uint8Array[] = []
       try {
-        for await (const chunk of blog.copies.mediaChunks(value)) chunks.push(chunk)
+        for await (const chunk of blog.backups.mediaChunks(value)) chunks.push(chunk)
       } catch (error) {
         if (!(error instanceof StoreError)) throw error
         this.#noteGap(`media/${value.hash}: ${error.message}`)

@@ -127,16 +127,19 @@ export function createAnswerMail(options: AnswerMailOptions): MailRounds {
   const follow = async (key: string, signal: AbortSignal): Promise<void> => {
     const published = await answers.read(key)
     const ageMs = (): number => clock.nowMs() - (published?.publishedMs ?? 0)
-    if (published === undefined || ageMs() > limits.emailRetryPeriodMs) return answers.told(key)
+    if (published === undefined || ageMs() > limits.emailRetryPeriodMs) return answers.markSent(key)
     const { mailed } = published
     const isAsked =
       mailed === 'question' ||
       (await asking.run(published.comment.reader, () => ask(published, signal)))
     const isTold = mailed === 'answer' || (await tell(published, signal))
-    if (isAsked && isTold) return answers.told(key)
+    if (isAsked && isTold) return answers.markSent(key)
     // Each pause is as long as all that was waited before, also for a slow mail server.
     const atMs = clock.nowMs() + Math.max(limits.mailRetryMs, ageMs())
-    await answers.told(key, { atMs, mailed: isAsked ? 'question' : isTold ? 'answer' : undefined })
+    await answers.markSent(key, {
+      atMs,
+      mailed: isAsked ? 'question' : isTold ? 'answer' : undefined,
+    })
   }
 
   const pass = async ({ isOver, signal }: Round): Promise<void> => {

@@ -29,7 +29,13 @@ const mailCommentsMax = 20
 export interface CommentMailOptions extends RoundsOptions {
   readonly blog: Pick<
     Blog,
-    'answers' | 'authors' | 'comments' | 'health' | 'mailing' | 'ring' | 'settings'
+    | 'replyNotifications'
+    | 'authors'
+    | 'comments'
+    | 'health'
+    | 'moderationEmailJob'
+    | 'ring'
+    | 'settings'
   >
   readonly mailer: Mailer
   /** Public address of the blog. */
@@ -46,7 +52,7 @@ interface News {
 
 export function createCommentMail(options: CommentMailOptions): MailRounds {
   const { blog, mailer, url, clock, log } = options
-  const { answers, mailing } = blog
+  const { replyNotifications, moderationEmailJob } = blog
 
   const newsSince = async (sinceMs: number): Promise<readonly QueuedComment[]> => {
     const limit = mailCommentsMax
@@ -64,7 +70,7 @@ export function createCommentMail(options: CommentMailOptions): MailRounds {
     email: string,
     { sinceMs, untilMs, news, signal }: News & Pick<Round, 'signal'>,
   ): Promise<number> => {
-    const known = await answers.newsOf(email)
+    const known = await replyNotifications.newsOf(email)
     const toldMs = Math.max(sinceMs, known.toldMs)
     // A letter that is sent again is about the same comments.
     const letterMs = known.letter?.untilMs ?? untilMs
@@ -79,26 +85,29 @@ export function createCommentMail(options: CommentMailOptions): MailRounds {
         const waitedMs = clock.nowMs() - letterMs
         if (error instanceof LetterDeferred && waitedMs < limits.emailRetryPeriodMs) {
           const againMs = clock.nowMs() + Math.max(limits.mailRetryMs, waitedMs)
-          await answers.noteNews(email, { toldMs, letter: { untilMs: letterMs, againMs } })
+          await replyNotifications.noteNews(email, {
+            toldMs,
+            letter: { untilMs: letterMs, againMs },
+          })
           return toldMs
         }
         if (!(error instanceof LetterRefused || error instanceof LetterDeferred)) throw error
         log.write('warn', 'the mail server refused a mail to a moderator', { error: error.message })
       }
     }
-    await answers.noteNews(email, { toldMs: letterMs })
+    await replyNotifications.noteNews(email, { toldMs: letterMs })
     return letterMs
   }
 
   const tell = async ({ rest, isOver, signal }: Round): Promise<void> => {
-    const sinceMs = await mailing.doneMs()
+    const sinceMs = await moderationEmailJob.doneMs()
     // Waits for the comments of another data centre, unless it is unreachable.
     const { otherCentres = [] } = blog.ring.state()
     const lagsMs = otherCentres.map(({ ageMs, isSilent }) => (isSilent ? 0 : Math.ceil(ageMs)))
     const untilMs = clock.nowMs() - mailSettleMs - Math.max(0, ...lagsMs)
     if (sinceMs === 0) {
       // Comments from before the first look are no news. While nodes are away, this may not be the first look.
-      if ((await blog.health()).isSettled) await mailing.done(untilMs)
+      if ((await blog.health()).isSettled) await moderationEmailJob.done(untilMs)
       return
     }
     const news = await newsSince(sinceMs)
@@ -107,9 +116,9 @@ export function createCommentMail(options: CommentMailOptions): MailRounds {
       ({ role, email }) => (role === 'admin' || role === 'editor') && email !== '',
     )
     if (moderators.length === 0) return
-    await withLease(mailing, clock, async () => {
+    await withLease(moderationEmailJob, clock, async () => {
       // Another server may have told them meanwhile.
-      if ((await mailing.doneMs()) !== sinceMs) return
+      if ((await moderationEmailJob.doneMs()) !== sinceMs) return
       let allToldMs = untilMs
       const recipients = new Set(moderators.map(({ email }) => email))
       const send = async (email: string): Promise<boolean> => {
@@ -120,7 +129,7 @@ export function createCommentMail(options: CommentMailOptions): MailRounds {
       }
       await sendSideBySide({ clock, atOnce: () => 1, isOver, due: () => [...recipients], send })
       if (recipients.size > 0) return
-      if (allToldMs > sinceMs) await mailing.done(allToldMs)
+      if (allToldMs > sinceMs) await moderationEmailJob.done(allToldMs)
       rest(allToldMs === untilMs ? mailRestMs : limits.mailRetryMs)
     })
   }

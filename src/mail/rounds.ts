@@ -99,10 +99,10 @@ export async function withLease(
   clock: Clock,
   work: () => Promise<void>,
 ): Promise<void> {
-  if (!(await shared.take())) return
+  if (!(await shared.acquire())) return
   const keepLease = async (): Promise<void> => {
     // A store that is away now is asked again before the lease ends.
-    await shared.take().catch(() => undefined)
+    await shared.acquire().catch(() => undefined)
   }
   const renewals = recurring(clock, () => limits.leaseMs / 4, keepLease)
   renewals.start()

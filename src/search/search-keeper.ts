@@ -37,7 +37,7 @@ const searchAwayMsMax = 4_000
 const searchNewsMax = 1_000
 
 export interface KeeperDeps {
-  readonly blog: Pick<Blog, 'site' | 'walk' | 'listings' | 'changes'> &
+  readonly blog: Pick<Blog, 'site' | 'postScan' | 'listings' | 'changes'> &
     Partial<Pick<Blog, 'localState'>>
   readonly clock: Clock
   readonly log: Log
@@ -130,9 +130,9 @@ export class SearchKeeper {
   start(): void {
     if (this.#running !== undefined || this.#isStopping) return
     this.#pace = proportionalPace(this.#deps.clock, this.#deps.asked)
-    const { walk, changes } = this.#deps.blog
+    const { postScan, changes } = this.#deps.blog
     this.#unsubscribers = [
-      walk.onSeen((news) => this.#hear(news)),
+      postScan.onSeen((news) => this.#hear(news)),
       changes.onMany(() => {
         this.#isBehind = true
         if (this.#isListening) this.#wake?.()
@@ -275,9 +275,9 @@ export class SearchKeeper {
     const begunMs = clock.nowMs()
     if (!this.#isWhole)
       this.#archive = (await blog.listings.page({ kind: 'all' }, { limit: 1 })).total
-    const restoredMs = await blog.walk.restoredAtMs()
+    const restoredMs = await blog.postScan.restoredAtMs()
     const sinceMs = this.#markMs - limits.sweepOverlapMs
-    for await (const page of blog.walk.changedSince(restoredMs < sinceMs ? sinceMs : 0)) {
+    for await (const page of blog.postScan.changedSince(restoredMs < sinceMs ? sinceMs : 0)) {
       await this.#readPage(thread, page)
       const reachedMs = page.reduce((max, { changedMs }) => Math.max(max, changedMs), 0)
       // A change with a date in the future must not hide later ones.
@@ -304,7 +304,7 @@ export class SearchKeeper {
     let indexing = Promise.resolve()
     try {
       for (const ids of toBatches(unknown, limits.searchBatchPosts)) {
-        const found = await this.#pace?.pace(() => this.#deps.blog.walk.look(ids))
+        const found = await this.#pace?.pace(() => this.#deps.blog.postScan.readMany(ids))
         await indexing
         indexing = this.#put(thread, [...(found?.values() ?? [])]).then(() => {
           this.#unread -= ids.length

@@ -70,7 +70,7 @@ export function openSearch(options: KeeperDeps): Search {
       const asked = Math.max(0, Math.min(limit, limits.searchResultsMax - offset))
       const found = await thread.ask('find', { query, nowMs, offset, limit: asked }, signal)
       const tuning = { unchangedSinceMs: blog.changes.unchangedSinceMs('post') }
-      const news = await blog.walk.look(found.ids, tuning)
+      const news = await blog.postScan.readMany(found.ids, tuning)
       const posts = found.ids
         .map((id) => news.get(id)?.post)
         .filter((post) => post !== undefined)

@@ -77,7 +77,7 @@ export function openSite(
   const sender = environment.mail && letterSender(environment.mail, clock)
   const imports = startImports(environment, importFolder)
   const file = atomicFile(pageCopiesPath(environment.dataFolder, environment.site))
-  blog.views.keepIn(fileJournals(join(environment.dataFolder, 'views', environment.site), log))
+  blog.views.useJournals(fileJournals(join(environment.dataFolder, 'views', environment.site), log))
   const app = createApp({
     blog,
     clock,
@@ -153,7 +153,7 @@ export function otherSites(
     })
     await site.app.start()
     blog.sweeper.start()
-    blog.keeper.start()
+    blog.indexScheduler.start()
     return { ...site, close: () => closeAll([() => site.close(), () => blog.stop()]) }
   }
   return {

@@ -75,13 +75,17 @@ function openMail(
   site: WorkedSite,
 ): MailRounds[] {
   const { blog, url } = site
-  const { answers } = blog
+  const { replyNotifications } = blog
   const shared = { mailer: openMailer(mail), clock, random, log }
   const letters = createSubscriberLetters(site)
   const bulk = { blog, letters, openMailer: () => openBulkMailer(mail), clock, random, log }
   return [
     createCommentMail({ ...shared, blog, url }),
-    createAnswerMail({ ...shared, answers, letters: createAnswerLetters(site) }),
+    createAnswerMail({
+      ...shared,
+      answers: replyNotifications,
+      letters: createAnswerLetters(site),
+    }),
     createQuestionMail(bulk),
     createPostMail({ ...bulk, rate: mail.rate }),
   ]

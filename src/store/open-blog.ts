@@ -160,7 +160,7 @@ export function assembleBlog(options: BlogOptions): Blog {
   const settings = openSite({ ...core, isSingleNode, emit })
   const views = openViews(core, settings.settings)
 
-  const listMany = async (): Promise<void> => {
+  const flushListings = async (): Promise<void> => {
     await deriver.flush()
     await catalogs.writer.flush()
   }
@@ -188,7 +188,7 @@ export function assembleBlog(options: BlogOptions): Blog {
       centres.lateSinceMs() !== undefined || centres.others().some(({ isSilent }) => isSilent),
   })
 
-  const { jobs, sweeper, keeper, mailing, replyLease } = openMaintenance({
+  const { jobs, sweeper, indexScheduler, moderationEmailJob, replyLease } = openMaintenance({
     ...core,
     ...lists,
     source,
@@ -229,7 +229,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     deriver,
     absence,
     emit,
-    listMany,
+    flushListings,
   })
   const pages = openListings({ reader: listings.reader, catalogs: catalogs.reader, clock })
   const newsletter = openNewsletter({ ...core, listings: pages, source, history, emit })
@@ -248,7 +248,7 @@ export function assembleBlog(options: BlogOptions): Blog {
   const blog: Blog = {
     site,
     posts,
-    desk,
+    adminPosts: desk,
     drafts,
     listings: pages,
     relations: openRelations({ reader: listings.reader, clock, posts }),
@@ -278,11 +278,11 @@ export function assembleBlog(options: BlogOptions): Blog {
     }),
     sessions: openSessions({ ...core, accounts }),
     passkeys: openPasskeys(accounts, clock),
-    together,
+    collaboration: together,
     views,
     media,
-    walk: openPostScan({ ...core, source, listeners: searchListeners }),
-    copies: openBackups({
+    postScan: openPostScan({ ...core, source, listeners: searchListeners }),
+    backups: openBackups({
       ...core,
       history,
       source,
@@ -298,7 +298,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     }),
     erasures,
     importLog: openImportLog(core, catalogs),
-    importRuns: openImportRuns({ ...core, deriver, listMany, isAlone }),
+    importRuns: openImportRuns({ ...core, deriver, flushListings, isAlone }),
     jobs,
     sweeper: {
       ...sweeper,
@@ -310,14 +310,14 @@ export function assembleBlog(options: BlogOptions): Blog {
         await Promise.all([sweeper.stop(), erasures.scheduler.stop()])
       },
     },
-    keeper,
-    mailing,
-    answers,
+    indexScheduler,
+    moderationEmailJob,
+    replyNotifications: answers,
     subscribers,
     newsletter,
     ring,
     mentions: openSentMentions(core),
-    others,
+    otherSites: others,
     changes,
     localState: openLocalState({
       ...core,
@@ -331,8 +331,8 @@ export function assembleBlog(options: BlogOptions): Blog {
     spamReport: () => counter.read(),
     settings: settings.settings,
     changeSettings: settings.changeSettings,
-    tagAddresses: settings.tagAddresses,
-    leadToTags: settings.leadToTags,
+    tagRedirects: settings.tagRedirects,
+    addTagRedirects: settings.addTagRedirects,
     onChange,
     async health() {
       const ping = riak.ping().then(() => true)
@@ -343,7 +343,7 @@ export function assembleBlog(options: BlogOptions): Blog {
     settle,
     async stop() {
       ring.stop()
-      await Promise.all([changes.stop(), blog.sweeper.stop(), keeper.stop(), views.stop()])
+      await Promise.all([changes.stop(), blog.sweeper.stop(), indexScheduler.stop(), views.stop()])
       await together.stop()
       await settle()
     },

@@ -26,7 +26,7 @@ describe.skipIf(!hasBrowser)('leaving while writing', { timeout: 120_000 }, () =
   })
   afterEach(async () => {
     await closeBrowser(cho)
-    const { drafts } = await desk.blog.drafts.of('cho', { limit: 20 })
+    const { drafts } = await desk.blog.drafts.listByAuthor('cho', { limit: 20 })
     for (const { postId, versions } of drafts) {
       const ids = versions.map(({ id }) => id)
       await desk.blog.drafts.settle(postId, 'cho', ids)

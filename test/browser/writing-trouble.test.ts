@@ -46,7 +46,7 @@ describe.skipIf(!hasBrowser)('no step loses text', { timeout: 120_000 }, () => {
   }
 
   test('the session ended: sign in in another tab, and the text saves itself', async () => {
-    await desk.blog.sessions.endAll('ann', 'ann')
+    await desk.blog.sessions.revokeAll('ann', 'ann')
     await page.keyboard.type(' good')
     await page.keyboard.press('Control+s')
     await troubled(page, 'You are no longer signed in.')

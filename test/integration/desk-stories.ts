@@ -216,7 +216,7 @@ function draftStories(on: () => Stage): void {
     expect(await bodies(one)).toBeUndefined()
     await save(drawn('b'), 'typed since', [drawn('a')])
     expect(await bodies(two)).toBeUndefined()
-    expect((await two.drafts.of('ann', { limit: 5 })).drafts).toEqual([])
+    expect((await two.drafts.listByAuthor('ann', { limit: 5 })).drafts).toEqual([])
     await save(drawn('d'), 'a new day', [])
     expect(await bodies(two)).toEqual(['a new day'])
   })
@@ -231,8 +231,8 @@ function draftStories(on: () => Stage): void {
     await save(post, 'ann', 'First')
     await save(other, 'ann', 'Second')
     await save(post, 'bob', 'Mine')
-    const first = await two.drafts.of('ann', { limit: 1 })
-    const rest = await two.drafts.of('ann', { limit: 1, cursor: first.next! })
+    const first = await two.drafts.listByAuthor('ann', { limit: 1 })
+    const rest = await two.drafts.listByAuthor('ann', { limit: 1, cursor: first.next! })
     expect([...first.drafts, ...rest.drafts].map(({ postId }) => postId)).toEqual([other, post])
     expect(rest.next).toBeNull()
     expect(await two.drafts.others(post, 'ann')).toEqual([
@@ -263,7 +263,7 @@ async function tick(): Promise<void> {
 
 function shelfStories(on: () => Stage): void {
   const listed = async (blog: Blog, request: Partial<AdminPostQuery>): Promise<readonly string[]> =>
-    (await blog.desk.page({ shelf: 'draft', limit: 50, ...request })).posts.map(
+    (await blog.adminPosts.page({ shelf: 'draft', limit: 50, ...request })).posts.map(
       ({ title }) => title,
     )
   const shelves = ['draft', 'scheduled', 'published', 'deleted', 'conflict'] as const
@@ -285,7 +285,7 @@ function shelfStories(on: () => Stage): void {
     }
     const all = await Promise.all(shelves.map((shelf) => listed(two, { shelf })))
     expect(all).toEqual([['draft'], ['tomorrow', 'in a week'], ['newer', 'older'], ['gone'], []])
-    const counts = await Promise.all(shelves.map((shelf) => two.desk.count(shelf)))
+    const counts = await Promise.all(shelves.map((shelf) => two.adminPosts.count(shelf)))
     expect(counts.map(({ count }) => count)).toEqual([1, 2, 2, 1, 0])
     expect(await listed(one, { shelf: 'published', kind: 'page' })).toEqual(['newer'])
   })
@@ -299,7 +299,7 @@ function shelfStories(on: () => Stage): void {
     expect(await listed(one, {})).toEqual(['new', 'old'])
     const { post } = await save(two, old, { summary: 'more' }, 'bob')
     expect(await listed(one, {})).toEqual(['old', 'new'])
-    const [entry] = (await one.desk.page({ shelf: 'draft', limit: 1 })).posts
+    const [entry] = (await one.adminPosts.page({ shelf: 'draft', limit: 1 })).posts
     expect(entry).toMatchObject({ id: old.id, startedBy: 'ann', savedBy: 'bob', conflicts: 0 })
     expect(entry).not.toHaveProperty('body')
     await save(one, post, { status: 'published' }, 'ann')
@@ -314,8 +314,8 @@ function shelfStories(on: () => Stage): void {
     await made(one, { title: 'signed', author: 'Ann' }, 'bob')
     await made(one, { title: 'of Bob' }, 'bob')
     expect(await listed(two, { by: 'ann' })).toEqual(['signed', 'begun'])
-    expect(await two.desk.count('draft', 'ann')).toEqual({ count: 2, isMore: false })
-    expect(await two.desk.count('draft', 'cleo')).toEqual({ count: 0, isMore: false })
+    expect(await two.adminPosts.count('draft', 'ann')).toEqual({ count: 2, isMore: false })
+    expect(await two.adminPosts.count('draft', 'cleo')).toEqual({ count: 0, isMore: false })
   })
 
   test('words are found in title, tags and text, whatever their case and accents', async () => {
@@ -333,7 +333,7 @@ function shelfStories(on: () => Stage): void {
     const { post } = await save(two, first, { title: 'Of Bob' }, 'bob')
     expect(await listed(one, { shelf: 'conflict' })).toEqual(['Of Bob'])
     expect(await listed(one, { shelf: 'draft' })).toEqual(['Of Bob'])
-    expect(await one.desk.count('conflict')).toEqual({ count: 1, isMore: false })
+    expect(await one.adminPosts.count('conflict')).toEqual({ count: 1, isMore: false })
     await save(two, post, {}, 'cleo', [post.conflicts[0]!.id])
     expect(await listed(one, { shelf: 'conflict' })).toEqual([])
   })
@@ -348,7 +348,7 @@ function shelfStories(on: () => Stage): void {
     const met: string[] = []
     let cursor: string | undefined
     do {
-      const page = await two.desk.page({
+      const page = await two.adminPosts.page({
         shelf: 'draft',
         limit: 5,
         ...(cursor === undefined ? {} : { cursor }),
@@ -359,7 +359,7 @@ function shelfStories(on: () => Stage): void {
     } while (cursor !== undefined)
     expect(met).toEqual(posts.map(({ title }) => title).reverse())
     await expect(
-      one.desk.page({ shelf: 'draft', limit: 5, cursor: 'published/8/x' }),
+      one.adminPosts.page({ shelf: 'draft', limit: 5, cursor: 'published/8/x' }),
     ).rejects.toMatchObject({ code: 'BLOG_BAD_REQUEST' })
   })
 

@@ -98,7 +98,7 @@ test('both sides edit, show and withdraw posts of other sites, and agree when th
     for (const name of names) {
       const { blog } = side.site(name)
       expect(await blog.jobs.verify()).toEqual([])
-      expect((await blog.desk.page({ shelf: 'conflict', limit: 5 })).posts).toEqual([])
+      expect((await blog.adminPosts.page({ shelf: 'conflict', limit: 5 })).posts).toEqual([])
     }
   }
 })

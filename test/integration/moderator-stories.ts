@@ -72,7 +72,7 @@ function sessionStories(on: () => Stage): void {
       'Firefox',
       'w3m',
     ])
-    expect(await two.sessions.end('ana', ended.id)).toBe(true)
+    expect(await two.sessions.revoke('ana', ended.id)).toBe(true)
     expect(await two.sessions.authenticate(ended.token)).toBeUndefined()
     await until('the first has heard of it', heardMs, async () => {
       return (await one.sessions.authenticate(ended.token)) === undefined

@@ -77,9 +77,9 @@ describe('several sites on one server', () => {
 
     // More sites than can be awake: the first ones are put to sleep, and wake as they were.
     const riak = await connect([`127.0.0.1:${server.pbPort}`])
-    const { others } = await blogOn(riak)
+    const { otherSites } = await blogOn(riak)
     const names = Array.from({ length: sitesAwakeMax + 3 }, (_, at) => `s${at}`)
-    for (const name of names) await others.add({ name, url: `http://${name}.test` }, 'ada')
+    for (const name of names) await otherSites.add({ name, url: `http://${name}.test` }, 'ada')
     await until('the last one is shown', 20_000, async () => {
       return (await ask(server, `${names.at(-1)}.test`)).status === 200
     })

@@ -25,7 +25,7 @@ export async function fillErasable(riak: RiakKv): Promise<FilledBlog> {
     contentType: 'text/plain',
     by: word,
   })
-  await blog.media.lead(file.hash, [`uploads/${word}.txt`])
+  await blog.media.addRedirects(file.hash, [`uploads/${word}.txt`])
   const { post } = await blog.posts.create(
     {
       title: `The ${word}`,

@@ -88,7 +88,7 @@ export async function postAt(blog: Blog, slug: string): Promise<PostView> {
 
 /** Drafts too. */
 export async function anyPostAt(blog: Blog, slug: string): Promise<PostView> {
-  const found = await blog.posts.read((await blog.posts.holder({ slug })) ?? '')
+  const found = await blog.posts.read((await blog.posts.findOwnerId({ slug })) ?? '')
   if (found === undefined) throw new Error(`there is no ${slug}`)
   return found
 }

@@ -35,11 +35,11 @@ export async function openNewsletterLab(
   const riak = memoryRiak(storeClock)
   const blog = await blogOn(riak, { clock: storeClock })
   const other = await blogOn(riak, { clock: storeClock })
-  await blog.newsletter.turn(true, 'ada')
+  await blog.newsletter.setEnabled(true, 'ada')
   const emails = Array.from({ length: subscribers }, (_, at) => `r${100 + at}@example.org`)
   for (const email of emails) {
     clock.advance(1)
-    await blog.subscribers.bring({ email, state: 'each', createdMs: undefined })
+    await blog.subscribers.importOne({ email, state: 'each', createdMs: undefined })
   }
   let turn = 0
   const nextSender = () =>

@@ -30,7 +30,7 @@ export function memoryFile(): MemoryFile {
 }
 
 export function searchOn(
-  blog: Pick<Blog, 'site' | 'walk' | 'listings' | 'changes'>,
+  blog: Pick<Blog, 'site' | 'postScan' | 'listings' | 'changes'>,
   options: {
     readonly clock?: Clock
     readonly log?: Log

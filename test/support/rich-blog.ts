@@ -147,7 +147,7 @@ async function addPicture(
   const put = async (bytes: Uint8Array, name: string, contentType: string): Promise<string> =>
     (await blog.media.put({ bytes, name, contentType, by: 'ann' })).file.hash
   const hash = await put(png, 'A dot (1).png', 'image/png')
-  await blog.media.lead(hash, ['wp-content/uploads/dot.png'])
+  await blog.media.addRedirects(hash, ['wp-content/uploads/dot.png'])
   const large = new Uint8Array(2_200_000).map((_, at) => at % 251)
   const film = await put(large, 'film.mp4', 'video/mp4')
   await add({

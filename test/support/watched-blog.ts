@@ -181,15 +181,15 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
       settings = changed
     },
     posts: watched('posts', real.posts),
-    desk: watched('desk', real.desk),
+    adminPosts: watched('desk', real.adminPosts),
     drafts: watched('drafts', real.drafts),
     listings: watched('listings', real.listings),
     relations: watched('relations', real.relations),
     authors: watched('authors', real.authors),
     sessions: watched('sessions', real.sessions),
     media: watched('media', real.media),
-    walk: watched('walk', real.walk),
-    copies: watched('copies', real.copies),
+    postScan: watched('walk', real.postScan),
+    backups: watched('copies', real.backups),
     comments: withOwn(comments, {
       async queue(asked) {
         const found = await comments.queue(asked)
@@ -226,10 +226,10 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
       caughtUp: () => Promise.resolve(),
       onMany: () => () => false,
     },
-    keeper: {
-      ...real.keeper,
-      state: () => blog.kept ?? real.keeper.state(),
-      verifiedAtMs: async () => blog.kept?.verifiedAtMs ?? real.keeper.verifiedAtMs(),
+    indexScheduler: {
+      ...real.indexScheduler,
+      state: () => blog.kept ?? real.indexScheduler.state(),
+      verifiedAtMs: async () => blog.kept?.verifiedAtMs ?? real.indexScheduler.verifiedAtMs(),
     },
     async settings() {
       await enter('settings')

@@ -91,8 +91,8 @@ export function plainText(html: string): string {
 
 /** Everything that one store has, merged into another as siblings are. */
 export async function bringAll(from: Blog, to: Blog): Promise<void> {
-  for await (const step of from.copies.walk({ addresses: true })) {
-    if (step.kind === 'copy') await to.copies.bring(step.copy)
+  for await (const step of from.backups.walk({ addresses: true })) {
+    if (step.kind === 'copy') await to.backups.restore(step.copy)
   }
   await to.settle()
 }

@@ -114,7 +114,7 @@ async function expectTheRest(blog: Blog): Promise<void> {
   expect(Buffer.concat(pieces).equals(picture.bytes)).toBe(true)
   expect(file).toMatchObject({ name: picture.name, contentType: picture.contentType })
 
-  const { drafts } = await blog.drafts.of('bob', { limit: 10 })
+  const { drafts } = await blog.drafts.listByAuthor('bob', { limit: 10 })
   expect(drafts.map(({ versions }) => versions[0]?.fields)).toMatchObject([unsaved])
 }
 

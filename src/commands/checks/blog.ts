@@ -92,7 +92,7 @@ export interface ExportFacts {
 /** Replicas do not protect from mistakes, or from the loss of all machines. */
 export async function checkExports({ blog, clock }: Subject): Promise<Findings> {
   const [exportedAtMs, { total: posts }] = await Promise.all([
-    blog.copies.exportedAtMs(),
+    blog.backups.exportedAtMs(),
     blog.listings.page({ kind: 'all' }, { limit: 1, page: 1 }),
   ])
   return judgeExports({ nowMs: clock.nowMs(), exportedAtMs, posts })
@@ -111,7 +111,7 @@ export function judgeExports({ nowMs, exportedAtMs, posts }: ExportFacts): Findi
 
 export async function checkSites({ blog }: Subject): Promise<Findings> {
   // Without a list it would not be known whether there is none.
-  return blog.ring.state().isSettled ? judgeSites(await blog.others.list()) : []
+  return blog.ring.state().isSettled ? judgeSites(await blog.otherSites.list()) : []
 }
 
 /** Two servers that cannot see each other may give one address to two sites: the first by name is shown. */

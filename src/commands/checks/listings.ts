@@ -37,7 +37,7 @@ export async function checkListings(subject: Subject): Promise<Findings> {
   const [page, differences, verifiedAtMs] = await Promise.all([
     blog.listings.page({ kind: 'all' }, { limit: comparedMax, page: 1 }),
     verify(subject),
-    blog.keeper.verifiedAtMs(),
+    blog.indexScheduler.verifiedAtMs(),
   ])
   const { entries, total: posts } = page
   const ids = await mapConcurrent(entries, limits.storeConcurrency, async (entry) =>

@@ -92,7 +92,7 @@ async function tellUnlisted(request: StoreRequest, riak: RiakKv, blog: Blog): Pr
     firstBlog: blog,
   })
   try {
-    const names = (await first.others.list()).map(({ name }) => name)
+    const names = (await first.otherSites.list()).map(({ name }) => name)
     if (names.includes(site)) return
     terminal.tell(
       `No server shows the site "${site}" yet (ringpost site add ${site} --url ADDRESS); ` +

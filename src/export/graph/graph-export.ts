@@ -207,7 +207,7 @@ export interface RelationItem extends Relation {
 export type GraphItem = { readonly node: NodeItem } | { readonly relation: RelationItem }
 
 export interface GraphSource {
-  readonly blog: Pick<Blog, 'walk'>
+  readonly blog: Pick<Blog, 'postScan'>
   readonly nowMs: number
   /** The blog's address, without a slash at its end. */
   readonly url: string
@@ -252,12 +252,12 @@ async function* publishedPosts(
   missing: (id: string) => void,
 ): AsyncGenerator<PostView> {
   const seen = new Set<string>()
-  for await (const page of blog.walk.changedSince(0)) {
+  for await (const page of blog.postScan.changedSince(0)) {
     const ids = page.map(({ id }) => id).filter((id) => !seen.has(id))
     for (const id of ids) seen.add(id)
     // Some at a time: a page of whole texts may be a gigabyte.
     for (const part of toBatches(ids, postsAtOnce)) {
-      const found = await blog.walk.look(part)
+      const found = await blog.postScan.readMany(part)
       for (const id of part) {
         const news = found.get(id)
         if (news === undefined) missing(id)

@@ -36,8 +36,8 @@ async function readDashboard(context: AdminContext) {
   const by = hasRole(signedIn.role, 'editor') ? undefined : signedIn.name
   const mayModerate = hasRole(signedIn.role, 'editor')
   const count = (status: PostStatusFilter): Promise<BoundedCount | undefined> =>
-    blog.desk.count(status, by).catch(ignoreStoreError)
-  const autosaves = blog.drafts.of(signedIn.name, { limit: 1 })
+    blog.adminPosts.count(status, by).catch(ignoreStoreError)
+  const autosaves = blog.drafts.listByAuthor(signedIn.name, { limit: 1 })
   const countComments = async (status: CommentStatus): Promise<BoundedCount | undefined> =>
     mayModerate ? blog.comments.queueCount(status).catch(ignoreStoreError) : undefined
   const [unsaved, waiting, conflicts, published, scheduled, drafts, comments, spam, site] =
@@ -86,9 +86,9 @@ async function readSiteAlerts({ web, locale }: AdminContext): Promise<readonly A
   const { blog, clock } = web
   const messages = locale.admin.overview
   const [backupMs, health, posts, accounts, newsletter] = await Promise.all([
-    blog.copies.exportedAtMs().catch(ignoreStoreError),
+    blog.backups.exportedAtMs().catch(ignoreStoreError),
     blog.health(),
-    blog.desk.count('published').catch(ignoreStoreError),
+    blog.adminPosts.count('published').catch(ignoreStoreError),
     blog.authors.list().catch(ignoreStoreError),
     blog.newsletter.read().catch(ignoreStoreError),
   ])

@@ -97,7 +97,7 @@ export const draftEndpoints: readonly Endpoint[] = [
     statuses: { 200: 'A page of them.' },
     async run({ web, caller, query }) {
       const { author, ...at } = query
-      const { drafts, next } = await web.blog.drafts.of(authorOf(caller, author), at)
+      const { drafts, next } = await web.blog.drafts.listByAuthor(authorOf(caller, author), at)
       return { value: { drafts: drafts.map(withTypedFields), next } }
     },
   }),

@@ -115,7 +115,7 @@ export const erasureEndpoints: readonly Endpoint[] = [
     statuses: { 200: 'How much it is.' },
     fails: ['BLOG_NOT_FOUND'],
     async run({ web, body }) {
-      const found = await web.blog.erasures.look(await body(limits.formBytesMax))
+      const found = await web.blog.erasures.preview(await body(limits.formBytesMax))
       return { value: existing(found, nothing) }
     },
   }),
@@ -146,6 +146,6 @@ export const erasureEndpoints: readonly Endpoint[] = [
     summary: 'Remove again what a node or a backup has brought back.',
     answer: againSchema,
     statuses: { 200: 'How much it was.' },
-    run: async ({ web }) => ({ value: { written: await web.blog.erasures.again() } }),
+    run: async ({ web }) => ({ value: { written: await web.blog.erasures.reapply() } }),
   }),
 ]

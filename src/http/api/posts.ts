@@ -157,13 +157,13 @@ type DeskQuery = z.infer<typeof deskQuery>
 /** Posts of any status, for those who write. */
 async function listDesk(web: Web, asked: DeskQuery): Promise<PostsShape> {
   const { status: shelf = 'draft', view, r, ...request } = asked
-  const page = await web.blog.desk.page({ shelf, ...request })
+  const page = await web.blog.adminPosts.page({ shelf, ...request })
   const { next, unread } = page
   if (view === 'summary') return { posts: page.posts.map(entryShape), next, unread }
   const tuning = readTuning({ r })
   const read = await Promise.all(page.posts.map(({ id }) => web.blog.posts.read(id, tuning)))
   const whole = await wholePosts(web, read, next, (limit) =>
-    web.blog.desk.page({ shelf, ...request, limit }),
+    web.blog.adminPosts.page({ shelf, ...request, limit }),
   )
   return { ...whole, unread }
 }

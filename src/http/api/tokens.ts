@@ -91,7 +91,7 @@ export const tokenEndpoints: readonly Endpoint[] = [
     scope: 'admin',
     statuses: { 204: 'It opens nothing any more.' },
     async run({ web, param }) {
-      if (!(await web.blog.tokens.end(param('id')))) throw new WebError('BLOG_NOT_FOUND')
+      if (!(await web.blog.tokens.revoke(param('id')))) throw new WebError('BLOG_NOT_FOUND')
       return new Response(null, { status: 204, headers: { 'cache-control': 'no-store' } })
     },
   }),

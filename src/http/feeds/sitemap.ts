@@ -80,10 +80,10 @@ async function readOn({ blog, clock }: Web, known: SitemapState, pace: Pace): Pr
     known.lately = new Map()
     known.sinceMs = 0
   }
-  const restoredMs = await blog.walk.restoredAtMs()
+  const restoredMs = await blog.postScan.restoredAtMs()
   if (restoredMs > (known.restoredMs ?? 0)) known.sinceMs = 0
   const sinceMs = Math.min(known.sinceMs - limits.sweepOverlapMs, lateSinceMs)
-  for await (const changes of blog.walk.changedSince(sinceMs)) {
+  for await (const changes of blog.postScan.changedSince(sinceMs)) {
     const changedMs = new Map(changes.map((each) => [each.id, each.changedMs]))
     for (const [id, atMs] of changedMs) {
       if (known.lately.get(id) !== atMs) continue
@@ -91,7 +91,7 @@ async function readOn({ blog, clock }: Web, known: SitemapState, pace: Pace): Pr
       changedMs.delete(id)
     }
     for (const ids of toBatches([...changedMs.keys()], limits.sweepBatch)) {
-      const found = await pace(() => blog.walk.look(ids))
+      const found = await pace(() => blog.postScan.readMany(ids))
       for (const { post } of found.values()) {
         const isOut = post.status === 'published' && post.unlisted !== true
         if (post.kind !== 'page' || !isOut) known.pages.delete(post.id)

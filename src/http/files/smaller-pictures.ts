@@ -23,7 +23,7 @@ import { headersForGood } from './media.ts'
 /** Pictures that wait to be made smaller; readers of further ones get the original. */
 export const scalesWaitingMax = 64
 
-type SmallerMedia = Pick<Media, 'open' | 'smaller' | 'keepSmaller'>
+type SmallerMedia = Pick<Media, 'open' | 'readResized' | 'storeResized'>
 
 interface Web {
   readonly blog: { readonly media: SmallerMedia }
@@ -43,7 +43,7 @@ function createMaker({ blog: { media }, log, pictures }: Web) {
     width: number,
   ): Promise<Uint8Array | undefined> {
     // Another server may have made it while this one waited.
-    const kept = await media.smaller(mark, width)
+    const kept = await media.readResized(mark, width)
     if (kept !== undefined) return kept
     const pieces: Uint8Array[] = []
     for await (const piece of existing(await media.open(mark)).bytes()) pieces.push(piece)
@@ -51,7 +51,7 @@ function createMaker({ blog: { media }, log, pictures }: Web) {
       log.write('info', 'a picture is sent as it was uploaded', { mark, error: String(error) })
     })
     if (!made) return undefined
-    await media.keepSmaller(mark, width, made).catch((error: unknown) => {
+    await media.storeResized(mark, width, made).catch((error: unknown) => {
       log.write('debug', 'a smaller picture was not kept', { mark, error: String(error) })
     })
     return made
@@ -82,7 +82,7 @@ export function routeSmallerPictures(app: Hono<Env>, web: Web): void {
     if (matchesNone(c.req.header('if-none-match'), [tag])) {
       return new Response(null, { status: 304, headers })
     }
-    const bytes = (await web.blog.media.smaller(mark, width)) ?? (await make(mark, width))
+    const bytes = (await web.blog.media.readResized(mark, width)) ?? (await make(mark, width))
     if (bytes === undefined) {
       return new Response(null, {
         status: 302,

@@ -123,7 +123,7 @@ export async function nameOfTag(web: Web, tag: string): Promise<string> {
 export async function tagAlike(web: Web, asked: string): Promise<string | undefined> {
   const plain = slugify(asked)
   const { tags } = await web.frames.load()
-  const redirects = await web.blog.tagAddresses()
+  const redirects = await web.blog.tagRedirects()
   const inUse = new Set(tags.map(({ tag }) => tag))
   // Iterating a set visits each added tag once, so a cycle ends.
   const chain = new Set([asked])

@@ -128,7 +128,7 @@ async function openEdit(web: Web, c: Context<Env>, form: Form | undefined) {
   }
   const { untilMs } = named
   try {
-    const postId = await web.blog.posts.holder({ slug }).catch(ignoreStoreError)
+    const postId = await web.blog.posts.findOwnerId({ slug }).catch(ignoreStoreError)
     const comment = await web.blog.comments.read(id, postId)
     const isThere = comment !== undefined && comment.status !== 'deleted'
     // Whoever deletes it may do so also where the post is gone.

@@ -30,7 +30,7 @@ const choiceOf = (sent: string | undefined): ReaderChoice =>
 
 /** @param choice - absent: the page is only shown. */
 async function answer(web: Web, c: Context<Env>, choice?: ReaderChoice): Promise<Response> {
-  const { answers, subscribers } = web.blog
+  const { replyNotifications, subscribers } = web.blog
   const key = c.req.query('key') ?? ''
   const { reader, commentId } = existing(openMailKey(key, web.config.secret))
   // The comment is found by an index, which fails while several nodes are away. Stopping all mail does not need it.
@@ -40,8 +40,8 @@ async function answer(web: Web, c: Context<Env>, choice?: ReaderChoice): Promise
   if (choice === 'none') await subscribers.choose(reader, 'left', systemActors.author)
   const choices =
     choice === undefined
-      ? await answers.choicesOf(reader)
-      : await answers.choose(reader, choice, comment?.postId)
+      ? await replyNotifications.choicesOf(reader)
+      : await replyNotifications.choose(reader, choice, comment?.postId)
   return web.pages.privately(c, mailChoicesPage(web, { key, choices, comment }))
 }
 

@@ -21,7 +21,7 @@ export interface Metrics {
 
 export function createMetrics(
   cacheCounts: () => CacheCounts,
-  blog: Pick<Blog, 'site' | 'keeper' | 'ring' | 'siblings' | 'reports'>,
+  blog: Pick<Blog, 'site' | 'indexScheduler' | 'ring' | 'siblings' | 'reports'>,
   search?: Pick<Search, 'state'>,
   sites?: Pick<ServedSites, 'counts'>,
 ): Metrics {
@@ -143,24 +143,24 @@ function total(former: string, help: string, read: () => number): Gauges {
 
 const inSeconds = (ms: number | undefined): number | undefined => ms && ms / 1_000
 
-function gaugesOf(blog: Pick<Blog, 'keeper' | 'ring' | 'siblings' | 'reports'>): Gauges {
-  const { keeper, ring, reports } = blog
+function gaugesOf(blog: Pick<Blog, 'indexScheduler' | 'ring' | 'siblings' | 'reports'>): Gauges {
+  const { indexScheduler, ring, reports } = blog
   return {
     ringpost_index_verified_timestamp_seconds: [
       'When the listings were last verified whole, by any server.',
-      () => inSeconds(keeper.state().verifiedAtMs),
+      () => inSeconds(indexScheduler.state().verifiedAtMs),
     ],
     ringpost_index_verify_seconds: [
       'How long the last verification of this server took, healing included.',
-      () => inSeconds(keeper.state().tookMs),
+      () => inSeconds(indexScheduler.state().tookMs),
     ],
     ringpost_index_differences: [
       'What the last verification of this server found to differ, before healing.',
-      () => keeper.state().differences,
+      () => indexScheduler.state().differences,
     ],
     ringpost_index_healed: [
       'Derived objects that were written after it.',
-      () => keeper.state().healed,
+      () => indexScheduler.state().healed,
     ],
     ringpost_store_settled: [
       '1 where "not found" means it; 0 while nodes are away, and for 5 minutes after their return.',

@@ -122,7 +122,7 @@ export function routePublic(app: Hono<Env>, web: Web, budgets: CommentBudgets): 
 
 /** Old addresses of tags are read only for what looks like one. */
 export async function tagsNamedIn(web: Web, address: string): Promise<ReadonlyMap<string, string>> {
-  return /tag|categor|topic|label|feeds\//i.test(address) ? web.blog.tagAddresses() : new Map()
+  return /tag|categor|topic|label|feeds\//i.test(address) ? web.blog.tagRedirects() : new Map()
 }
 
 async function answerHome(web: Web, c: Context<Env>): Promise<Response> {

@@ -61,7 +61,7 @@ export function subscribeHandler(web: Web): (c: Context<Env>) => Promise<Respons
       return web.pages.privately(c, withHeaders(page, { 'retry-after': String(waitSeconds) }))
     }
     if (!isHoneypotFilled(form) && mailboxes.take(mailboxOf(email)) === 0) {
-      await blog.subscribers.ask(email, frequency).catch((error: unknown) => {
+      await blog.subscribers.requestConfirmation(email, frequency).catch((error: unknown) => {
         mailboxes.giveBack(mailboxOf(email))
         throw error
       })

@@ -57,7 +57,7 @@ export async function serveUnknown(
 async function formerFile(web: Web, path: string): Promise<MediaFile | undefined> {
   const former = tryDecodeUri(path)?.normalize('NFC').slice(1) ?? ''
   if (former.length > pathCharsMax || contentTypeFromName(former) === undefined) return undefined
-  return web.blog.media.formerlyAt(former)
+  return web.blog.media.findByFormerPath(former)
 }
 
 /** One slash at the beginning, none at the end, and our own words in small letters. */

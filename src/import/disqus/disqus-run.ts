@@ -80,8 +80,8 @@ class DisqusRun {
   /** @returns post ids by thread. Threads without a post are reported as failed. */
   async #findPosts({ threads }: ExportScan): Promise<ReadonlyMap<ScannedThread, string>> {
     const { posts } = this.#options.blog
-    const retryingPosts: Pick<Posts, 'holder' | 'read'> = {
-      holder: (url) => this.#withRetry(() => posts.holder(url)),
+    const retryingPosts: Pick<Posts, 'findOwnerId' | 'read'> = {
+      findOwnerId: (url) => this.#withRetry(() => posts.findOwnerId(url)),
       read: (id) => this.#withRetry(() => posts.read(id)),
     }
     const wanted = [...new Set(threads.values())].filter(({ comments }) => comments > 0)
@@ -173,7 +173,7 @@ class DisqusRun {
   async #store(postId: string, comments: readonly SourceComment[]): Promise<void> {
     const { blog } = this.#options
     const { created, unchanged, refused } = await this.#withRetry(() =>
-      blog.comments.bring(postId, comments, this.#entry.note),
+      blog.comments.importMany(postId, comments, this.#entry.note),
     )
     this.#tally.counts.created += created
     this.#tally.counts.unchanged += unchanged

@@ -20,12 +20,12 @@ export type FoundPost =
 const slugSuffixMax = 9
 
 export async function findThreadPost(
-  posts: Pick<Posts, 'holder' | 'read'>,
+  posts: Pick<Posts, 'findOwnerId' | 'read'>,
   page: ThreadPage,
 ): Promise<FoundPost> {
   let isDeleted = false
   for (const key of listLookupKeys(page)) {
-    const id = await posts.holder(key)
+    const id = await posts.findOwnerId(key)
     const post = id === undefined ? undefined : await posts.read(id)
     if (post === undefined) continue
     if (post.status === 'deleted') {
@@ -39,14 +39,14 @@ export async function findThreadPost(
 }
 
 async function disambiguateByDate(
-  posts: Pick<Posts, 'holder' | 'read'>,
+  posts: Pick<Posts, 'findOwnerId' | 'read'>,
   slug: string,
   first: PostView,
   path: string,
 ): Promise<FoundPost> {
   const found = [first]
   for (let n = 2; n <= slugSuffixMax; n++) {
-    const id = await posts.holder({ slug: `${slug}-${n}` })
+    const id = await posts.findOwnerId({ slug: `${slug}-${n}` })
     const post = id === undefined ? undefined : await posts.read(id)
     if (post === undefined) break
     if (post.id !== first.id && post.status !== 'deleted') found.push(post)

@@ -196,10 +196,10 @@ class RestoreRun {
   }
 
   #merge(record: ExportRecord): Promise<RestoreOutcome> {
-    const { copies } = this.#blog
-    if (this.#isDryRun) return retryWhileBusy(this.#clock, () => copies.compare(record))
+    const { backups } = this.#blog
+    if (this.#isDryRun) return retryWhileBusy(this.#clock, () => backups.compare(record))
     if (record.type === 'media') return this.#serially(() => this.#restoreMedia(record))
-    return retryWhileBusy(this.#clock, () => copies.bring(record, this.#entry.note))
+    return retryWhileBusy(this.#clock, () => backups.restore(record, this.#entry.note))
   }
 
   async #restoreMedia(record: ExportRecord): Promise<RestoreOutcome> {
@@ -209,17 +209,17 @@ class RestoreRun {
     const chunks = await this.#archive.read(name)
     if (chunks === undefined) throw new ArchiveError(`${name} is missing`)
     const bytes = await bytesOf(chunks, limits.mediaBytesMax)
-    return retryWhileBusy(this.#clock, () => this.#blog.copies.bringMedia(record, bytes))
+    return retryWhileBusy(this.#clock, () => this.#blog.backups.restoreMedia(record, bytes))
   }
 
   /**
    * Checks the import log rather than this run's counts, because an earlier run may have been killed before this step.
    */
   async #announce(): Promise<void> {
-    const { importLog, walk, copies } = this.#blog
+    const { importLog, postScan, backups } = this.#blog
     await retryWhileBusy(this.#clock, async () => {
       const [last] = await importLog.list()
-      if ((last?.untilMs ?? 0) > (await walk.restoredAtMs())) await copies.noteRestored()
+      if ((last?.untilMs ?? 0) > (await postScan.restoredAtMs())) await backups.noteRestored()
     }).catch((error: unknown) => this.#fail('finishing the import', error, this.#edited))
   }
 
@@ -268,14 +268,14 @@ function emptyCounts(): Record<keyof RestoreCounts, number> {
  * @param text - an `index.md`. @throws ArchiveError where it cannot be read; InvalidInputError; OperationError.
  */
 async function saveEditedPage(
-  { posts, copies }: Blog,
+  { posts, backups }: Blog,
   entry: LogEntry,
   text: string,
 ): Promise<RestoreOutcome> {
   const read = readIndex(text)
   if (typeof read === 'string') throw new ArchiveError(read)
   const { id, revision } = read
-  const fields = await copies.fieldsAt(id, revision.split('.'))
+  const fields = await backups.fieldsAt(id, revision.split('.'))
   if (fields === undefined) throw new ArchiveError('the post it refers to is not among the records')
   const changed = changedFields(read, { ...fields, id, revision })
   if (Object.keys(changed).length === 0) return 'unchanged'

@@ -245,7 +245,7 @@ class Run {
       this.#tally.noted('tags', { kind: 'tag redirects beyond the limit', text })
     }
     if (redirects.size === 0 || this.#stoppedBy !== undefined) return
-    await this.#write((blog) => blog.leadToTags(redirects))
+    await this.#write((blog) => blog.addTagRedirects(redirects))
   }
 
   async #work(posts: AsyncGenerator<SourceItem, void, undefined>): Promise<void> {
@@ -271,7 +271,7 @@ class Run {
   /** Never rejects: a store error ends the run. */
   async #flushListings(): Promise<void> {
     this.#unindexedCount = 0
-    await this.#write(({ posts }) => posts.listMany())
+    await this.#write(({ posts }) => posts.flushListings())
     this.#listing = undefined
   }
 

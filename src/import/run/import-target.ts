@@ -82,7 +82,7 @@ export class ImportTarget {
   }
 
   async storedPost(id: string): Promise<PostView | undefined> {
-    return (await this.#withRetry(() => this.#blog.walk.look([id]))).get(id)?.post
+    return (await this.#withRetry(() => this.#blog.postScan.readMany([id]))).get(id)?.post
   }
 
   /** Stores one file at a time, because each may be large. @returns the number of files new to this run. */
@@ -97,7 +97,7 @@ export class ImportTarget {
         }
         this.#stored.add(hash)
         const fresh = oldPaths.filter((path) => !this.#redirected.has(`${hash} ${path}`))
-        if (fresh.length > 0) await this.write(({ media }) => media.lead(hash, fresh))
+        if (fresh.length > 0) await this.write(({ media }) => media.addRedirects(hash, fresh))
         for (const path of fresh) this.#redirected.add(`${hash} ${path}`)
       }
       return this.#stored.size - before
@@ -162,7 +162,7 @@ export class ImportTarget {
     postId: string,
     comments: readonly CommentToImport[],
   ): Promise<CommentImportResult> {
-    if (!this.#isDryRun) return this.#blog.comments.bring(postId, comments, this.#entry.note)
+    if (!this.#isDryRun) return this.#blog.comments.importMany(postId, comments, this.#entry.note)
     const unchanged = this.#known.has(postId) ? comments.length : 0
     return { created: comments.length - unchanged, unchanged, refused: [] }
   }

@@ -59,7 +59,7 @@ export async function undoImport(
     restored.set(step.id, { ...step, before: restored.get(step.id)?.before ?? step.before })
   }
   const ids = new Set(restored.keys())
-  for await (const page of blog.walk.changedSince(logged.sinceMs)) {
+  for await (const page of blog.postScan.changedSince(logged.sinceMs)) {
     for (const { id } of page) ids.add(id)
   }
   const newPosts = new Set<string>()
@@ -72,12 +72,12 @@ export async function undoImport(
         if (change !== undefined) await undoPost(logged, change, options)
       }),
     )
-    await blog.posts.listMany()
+    await blog.posts.flushListings()
     await blog.settle()
     options.onProgress?.((done += batch.length), ids.size)
   }
   const others = await excludeReplied(blog, logged, steps, newPosts)
-  const rest = await blog.copies.takeBack(others.steps, isDryRun)
+  const rest = await blog.backups.undoRestore(others.steps, isDryRun)
   await blog.settle()
   // While nodes are unreachable the index may miss posts, so the import stays in the log for a retry.
   if (!isDryRun && (await blog.health()).isSettled) await blog.importLog.remove(logged)
@@ -137,7 +137,7 @@ async function findChange(
   const heads = step?.before ?? imported.at(-1)?.parents
   const after = imported[0] === undefined ? step?.after : [imported[0].id]
   if (latest === undefined || heads === undefined || after === undefined) return undefined
-  const before = heads.length === 0 ? undefined : await blog.copies.fieldsAt(id, heads)
+  const before = heads.length === 0 ? undefined : await blog.backups.fieldsAt(id, heads)
   if (heads.length > 0 && before === undefined) {
     throw new OperationError('BLOG_UNSETTLED', `an earlier revision of ${id} cannot be read now`)
   }
@@ -169,7 +169,7 @@ async function planUndo(blog: Blog, logged: LoggedImport, change: Change): Promi
       )
     const isDeleted = post.status === 'deleted'
     if (isNew ? isDeleted : matchesCurrent(before, false)) return 'done'
-    if (!matchesCurrent(await blog.copies.fieldsAt(id, after), isAutomaticSlug)) {
+    if (!matchesCurrent(await blog.backups.fieldsAt(id, after), isAutomaticSlug)) {
       return isDeleted || matchesCurrent(before, isAutomaticSlug) ? 'done' : { outcome: 'changed' }
     }
     ifMatch = post.revision.split('.')

@@ -27,7 +27,7 @@ const overlapMs = 120_000
 const firstLookMs = 600_000
 
 export interface MentionOptions extends RoundsOptions {
-  readonly blog: Pick<Blog, 'mentions' | 'walk' | 'health' | 'ring'>
+  readonly blog: Pick<Blog, 'mentions' | 'postScan' | 'health' | 'ring'>
   readonly web: PublicWeb
   /** Whether readers can open the post at this time. */
   readonly isPublic: (post: PostView, nowMs: number) => boolean
@@ -123,7 +123,7 @@ export function createMentionSender(options: MentionOptions): MailRounds {
     }
     const fromMs = Math.min(doneMs - overlapMs, blog.ring.state().lateSinceMs ?? Infinity)
     const ids = [...(await mentions.due())]
-    for await (const changes of blog.walk.changedSince(Math.max(sinceMs, fromMs))) {
+    for await (const changes of blog.postScan.changedSince(Math.max(sinceMs, fromMs))) {
       ids.push(...changes.map(({ id }) => id))
     }
     return unique(ids)
@@ -141,7 +141,7 @@ export function createMentionSender(options: MentionOptions): MailRounds {
       // While nodes are away an index may miss changes: they are looked for again.
       const { isSettled } = await blog.health()
       for (const batch of toBatches(ids, limits.storeConcurrency)) {
-        for (const { post, isErased } of (await blog.walk.look(batch)).values()) {
+        for (const { post, isErased } of (await blog.postScan.readMany(batch)).values()) {
           if (round.isOver()) return
           if (isErased !== true) await follow(post, sinceMs, round)
         }

@@ -108,7 +108,7 @@ export class PostRound {
     const { newsletter } = this.#options.blog
     return this.#schedules.getOrLoad('', async () => {
       // Two servers that took the lease concurrently find that out here.
-      this.#hasLease &&= await newsletter.postWork.take()
+      this.#hasLease &&= await newsletter.postWork.acquire()
       await this.#saveState()
       const { isOn, posts } = await newsletter.read()
       this.#isStopped ||= !isOn
@@ -133,7 +133,11 @@ export class PostRound {
     const { blog, clock } = this.#options
     if (progress.toldMs !== undefined) this.#watermarks.set(reader, progress.toldMs)
     for (const post of progress.missed ?? []) this.#missed.set(`${reader}/${post.id}`, post)
-    return retryWhileBusy(clock, () => blog.subscribers.note(reader, progress), this.#round.isOver)
+    return retryWhileBusy(
+      clock,
+      () => blog.subscribers.recordProgress(reader, progress),
+      this.#round.isOver,
+    )
   }
 
   #plan(stored: Subscriber, due: readonly DuePost[]): EmailPlan {

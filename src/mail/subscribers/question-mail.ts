@@ -37,14 +37,14 @@ export function createQuestionMail(options: SubscriberMailOptions): MailRounds {
       const { reader, email, question, askedMs } = subscriber
       if (question === undefined || (question.dueMs ?? Infinity) > clock.nowMs()) {
         // Siblings have index entries of their own until their merge is written.
-        await subscribers.note(reader, {})
+        await subscribers.recordProgress(reader, {})
         return false
       }
       const isStale = clock.nowMs() - askedMs > limits.emailRetryPeriodMs
       const failure = isStale ? undefined : await deliver(await letters.question(subscriber), email)
       failuresInRow = failure === undefined || failure.isAboutMailbox ? 0 : failuresInRow + 1
       if (failuresInRow > 0) connections = 1
-      await subscribers.note(reader, {
+      await subscribers.recordProgress(reader, {
         question: { ...question, dueMs: retryMs(failure, askedMs) },
       })
       return true

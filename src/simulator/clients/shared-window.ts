@@ -40,8 +40,8 @@ export class SharedWindow {
   }
 
   /** Sends one report and applies the response. */
-  async exchange({ together }: Blog): Promise<EditorSyncResult | undefined> {
-    const meeting = await together.meet(this.#post.id, this.report(), () => undefined)
+  async exchange({ collaboration }: Blog): Promise<EditorSyncResult | undefined> {
+    const meeting = await collaboration.sync(this.#post.id, this.report(), () => undefined)
     this.take(meeting?.shared)
     return meeting
   }
@@ -87,12 +87,12 @@ export class SharedWindow {
     this.text.insert(this.text.toJSON().indexOf(words) + words.length, typed)
   }
 
-  async save({ posts, together }: Blog): Promise<PostView | undefined> {
+  async save({ posts, collaboration }: Blog): Promise<PostView | undefined> {
     const { id } = this.#post
     // A browser submits both in one form, so typing during the save changes neither.
     const [mark, body] = [this.mark(), this.text.toJSON()]
     const ifMatch = this.#was.split('.')
-    const { writers, resolves } = await together.aboutSave(id, mark, ifMatch)
+    const { writers, resolves } = await collaboration.prepareSave(id, mark, ifMatch)
     const how = {
       ifMatch,
       mode: 'change',

@@ -111,7 +111,7 @@ async function checkAccount(observer: Observer, account: Account): Promise<void>
       'account is an administrator',
       await works('/admin/settings', cookies),
     )
-    const hasPasskey = (await observer.store(({ passkeys }) => passkeys.of(name))).length > 0
+    const hasPasskey = (await observer.store(({ passkeys }) => passkeys.list(name))).length > 0
     if (hasPasskey || history.writes.length === 0)
       report.requireAspect(account, 'passkey exists', hasPasskey)
   }

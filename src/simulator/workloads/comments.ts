@@ -138,7 +138,7 @@ export const comments: Workload = defineWorkload(weights, async ({ client, token
           status: 'approved',
           createdAt: '2020-01-01T00:00:00.000Z',
         } as const
-        await actor.execute(model.creation, (blog) => blog.comments.bring(post.id, [comment]))
+        await actor.execute(model.creation, (blog) => blog.comments.importMany(post.id, [comment]))
         known.push({ ...model, id })
       },
       edit: onComment(async (actor, comment) => {

@@ -20,8 +20,8 @@ export const deliveries: Workload<World> = defineWorkload(
     world.services.missingMailboxes.add(missingMailbox)
     await client.store(async (blog) => {
       for (const email of [...subscribers, missingMailbox])
-        await blog.subscribers.bring({ email, state: 'each', createdMs: undefined })
-      await blog.newsletter.turn(true, administrator)
+        await blog.subscribers.importOne({ email, state: 'each', createdMs: undefined })
+      await blog.newsletter.setEnabled(true, administrator)
       await blog.changeSettings({ webmentions: 'on' }, administrator)
     })
     const posts = new Map<string, Write>()

@@ -22,9 +22,9 @@ const describeEntries = (entries: readonly PostEntry[]): string =>
     .sort()
     .join('; ')
 
-async function exportBlog({ copies }: Blog): Promise<readonly ExportRecord[]> {
+async function exportBlog({ backups }: Blog): Promise<readonly ExportRecord[]> {
   const exported: ExportRecord[] = []
-  for await (const step of copies.walk({ addresses: true })) {
+  for await (const step of backups.walk({ addresses: true })) {
     if (step.kind === 'copy' && step.copy.type !== 'media') exported.push(step.copy)
   }
   return exported
@@ -73,9 +73,9 @@ export const maintenance: Workload = defineWorkload(weights, async ({ client, to
         // The file carries writes across a partition.
         for (const server of actor.world.servers)
           server.causalClock = mergeClocks(server.causalClock, clock)
-        return actor.execute(new Write(actor.label), async ({ copies }) => {
-          for (const copy of objects) await copies.bring(copy)
-          await copies.noteRestored()
+        return actor.execute(new Write(actor.label), async ({ backups }) => {
+          for (const copy of objects) await backups.restore(copy)
+          await backups.noteRestored()
         })
       },
       async readHomePage(actor) {

@@ -49,10 +49,12 @@ export const readers: Workload<World> = defineWorkload(
     })
     const row = (email: string) => ({ email, state: 'each', createdMs: undefined }) as const
     for (const { name, key } of all) {
-      await client.store(({ subscribers }) => subscribers.bring(row(name)))
-      await client.store(({ answers }) => answers.choose(key, 'mail', post.id))
+      await client.store(({ subscribers }) => subscribers.importOne(row(name)))
+      await client.store(({ replyNotifications }) =>
+        replyNotifications.choose(key, 'mail', post.id),
+      )
     }
-    await client.store(({ newsletter }) => newsletter.turn(true, administrator))
+    await client.store(({ newsletter }) => newsletter.setEnabled(true, administrator))
 
     const onReader =
       (
@@ -84,18 +86,18 @@ export const readers: Workload<World> = defineWorkload(
           actor.send(write, followLink(reader, 'left')),
         ),
         importList: onReader({}, (actor, write, { name }) =>
-          actor.execute(write, ({ subscribers }) => subscribers.bring(row(name))),
+          actor.execute(write, ({ subscribers }) => subscribers.importOne(row(name))),
         ),
         // What a server writes that was sending a post when the fault began.
         recordDelivery: onReader({}, (actor, write, { key }) =>
           actor.execute(write, ({ subscribers }) =>
-            subscribers.note(key, { delivery: { againMs: null, reply: '' } }),
+            subscribers.recordProgress(key, { delivery: { againMs: null, reply: '' } }),
           ),
         ),
         // Left unacknowledged in the history: a drop explains a missing subscription, but is not binding.
         drop: onReader({ retracts: ['reader is subscribed'] }, (actor, _write, { key }) =>
           actor.execute(new Write(actor.label), ({ subscribers }) =>
-            subscribers.note(key, { isDropped: true }),
+            subscribers.recordProgress(key, { isDropped: true }),
           ),
         ),
         // It may reverse a drop, but never an unsubscribe or an erasure.
@@ -109,12 +111,16 @@ export const readers: Workload<World> = defineWorkload(
         enableReplyEmail: onReader(
           { restores: ['reader gets reply email'] },
           (actor, write, { key }) =>
-            actor.execute(write, ({ answers }) => answers.choose(key, 'mail', post.id)),
+            actor.execute(write, ({ replyNotifications }) =>
+              replyNotifications.choose(key, 'mail', post.id),
+            ),
         ),
         disableReplyEmail: onReader(
           { retracts: ['reader gets reply email'] },
           (actor, write, { key }) =>
-            actor.execute(write, ({ answers }) => answers.choose(key, 'none', post.id)),
+            actor.execute(write, ({ replyNotifications }) =>
+              replyNotifications.choose(key, 'none', post.id),
+            ),
         ),
         comment: onReader({}, (actor, write, { name, comments }) => {
           comments.set(actor.word, write)
@@ -145,7 +151,9 @@ export const readers: Workload<World> = defineWorkload(
         for (const reader of all) {
           report.requireAspect(reader, 'reader is subscribed', subscribed.includes(reader.name))
           report.requireAspect(reader, 'email address is stored', stored.includes(reader.name))
-          const choices = await observer.findInStore(({ answers }) => answers.choicesOf(reader.key))
+          const choices = await observer.findInStore(({ replyNotifications }) =>
+            replyNotifications.choicesOf(reader.key),
+          )
           report.requireAspect(reader, 'reader gets reply email', choices?.wants === true)
           const erasures = reader.history.retractions('email address is stored')
           for (const [word, write] of reader.comments) {

@@ -25,8 +25,8 @@ const acknowledged = (writes: ReadonlyMap<string, Write>): string[] =>
 
 export const site: Workload = defineWorkload(weights, async ({ client, token, settings }) => {
   const other = { name: 'other', history: new History<'other site is served'>() }
-  await client.store(({ others }) =>
-    others.add({ name: other.name, url: 'https://other.example.org' }, administrator),
+  await client.store(({ otherSites }) =>
+    otherSites.add({ name: other.name, url: 'https://other.example.org' }, administrator),
   )
   const taglines = new Map<string, Write>()
   const redirects = new Map<string, Write>()
@@ -59,8 +59,8 @@ export const site: Workload = defineWorkload(weights, async ({ client, token, se
       addSite: (actor) =>
         actor.execute(
           other.history.add(actor.label, { restores: ['other site is served'] }),
-          ({ others }) =>
-            others.add(
+          ({ otherSites }) =>
+            otherSites.add(
               { name: other.name, url: `https://${actor.word}.example.org` },
               administrator,
             ),
@@ -69,12 +69,13 @@ export const site: Workload = defineWorkload(weights, async ({ client, token, se
         const write = other.history.add(actor.label, { retracts: ['other site is served'] })
         await actor.call(
           write,
-          async ({ others }) => (await others.remove(other.name, administrator)) || undefined,
+          async ({ otherSites }) =>
+            (await otherSites.remove(other.name, administrator)) || undefined,
         )
       },
       redirectTag: (actor) =>
         actor.execute(record(redirects, actor), (blog) =>
-          blog.leadToTags(new Map([[actor.word, 't0']])),
+          blog.addTagRedirects(new Map([[actor.word, 't0']])),
         ),
       async upload(actor) {
         const content = `%PDF-1.4\n${actor.word}\n%%EOF\n`
@@ -123,10 +124,10 @@ export const site: Workload = defineWorkload(weights, async ({ client, token, se
       report.requireAspect(
         other,
         'other site is served',
-        (await observer.store(({ others }) => others.list())).length > 0,
+        (await observer.store(({ otherSites }) => otherSites.list())).length > 0,
       )
       for (const word of acknowledged(redirects)) {
-        const isStored = (await observer.store((blog) => blog.tagAddresses())).has(word)
+        const isStored = (await observer.store((blog) => blog.tagRedirects())).has(word)
         report.require(isStored, 'durability', 'a tag redirect is stored', word)
       }
       for (const [url, content] of uploads) {

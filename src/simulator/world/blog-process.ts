@@ -90,10 +90,14 @@ function startWorkers(
   const bulk = { ...shared, letters: createSubscriberLetters(source), openMailer: () => mailer }
   const workers = [
     blog.sweeper,
-    blog.keeper,
+    blog.indexScheduler,
     createReportWorker({ ...shared, reports: blog.reports, check: services.spamCheck }),
     createCommentMail({ ...shared, url: blogUrl }),
-    createAnswerMail({ ...shared, answers: blog.answers, letters: createAnswerLetters(source) }),
+    createAnswerMail({
+      ...shared,
+      answers: blog.replyNotifications,
+      letters: createAnswerLetters(source),
+    }),
     createQuestionMail(bulk),
     createPostMail(bulk),
     openMentions({ ...shared, downloads: services.web(clock) }, source),

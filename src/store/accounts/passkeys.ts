@@ -40,7 +40,7 @@ function withPasskeys(account: AuthorValue, change: Partial<PasskeySet>): Author
 
 export function openPasskeys(accounts: AccountSource, clock: Clock): Passkeys {
   return {
-    of: async (name) =>
+    list: async (name) =>
       livePasskeys(await accounts.read(name)).toSorted((a, b) => a.addedAtMs - b.addedAtMs),
 
     async add(name, passkey) {

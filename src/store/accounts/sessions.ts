@@ -80,7 +80,7 @@ export function openSessions(options: SessionsOptions): Sessions {
       return cache.get(id, () => identify(options, id))
     },
 
-    async end(name, id) {
+    async revoke(name, id) {
       if (!isHash(id)) return false
       const account = accountName(name)
       const isRevoked = await revokeCredential(
@@ -93,7 +93,7 @@ export function openSessions(options: SessionsOptions): Sessions {
       return isRevoked
     },
 
-    async endAll(name, by) {
+    async revokeAll(name, by) {
       const value = await accounts.update(name, (account, at) =>
         withGeneration(account, { value: freshId(clock, random), clock: at, by }),
       )

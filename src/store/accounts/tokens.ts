@@ -67,7 +67,7 @@ export function openTokens(options: AppsOptions): Tokens {
       return cache.get(id, () => identify(options, id))
     },
 
-    async end(id) {
+    async revoke(id) {
       if (!isHash(id)) return false
       const isRevoked = await revokeCredential(options, 'token', id)
       cache.delete(id)

@@ -100,11 +100,11 @@ export function openBackups(options: BackupOptions): Backups {
 
     mediaChunks: (value) => options.media.chunks(value),
 
-    bring: (record, recordSteps) => selectRestorer(record).restore(options, record, recordSteps),
+    restore: (record, recordSteps) => selectRestorer(record).restore(options, record, recordSteps),
 
     compare: (record) => selectRestorer(record).compare(options, record),
 
-    takeBack: (steps, isDryRun) => undoImportSteps(options, steps, isDryRun),
+    undoRestore: (steps, isDryRun) => undoImportSteps(options, steps, isDryRun),
 
     async fieldsAt(id, heads) {
       const value = (await options.source.read(id, 'edit'))?.merged?.value
@@ -112,7 +112,7 @@ export function openBackups(options: BackupOptions): Backups {
       return view?.fields
     },
 
-    async bringMedia(record, bytes) {
+    async restoreMedia(record, bytes) {
       const value = parse(mediaBucket, record)
       if (value.hash !== record.key || sha256(bytes) !== value.hash) {
         throw invalidRecord(record, 'the file content does not match its hash')

@@ -32,11 +32,11 @@ export function openImportRuns({
   objects,
   clock,
   deriver,
-  listMany,
+  flushListings,
   isAlone,
 }: Pick<StoreCore, 'riak' | 'site' | 'objects' | 'clock'> & {
   readonly deriver: PostDeriver
-  readonly listMany: () => Promise<void>
+  readonly flushListings: () => Promise<void>
   readonly isAlone: boolean
 }): ImportRuns {
   const begun = new Watermark(objects, 'import/begun')
@@ -73,7 +73,7 @@ export function openImportRuns({
 
     async end() {
       await deriver.idle()
-      await listMany()
+      await flushListings()
       if (wasFullyDerived) await fullyDerived.raise(clock.nowMs())
       if (wasEmpty) await backfilled.raise(clock.nowMs())
       const { begunMs, endedMs } = await read()

@@ -41,7 +41,7 @@ export interface Tokens {
   /** `admin` includes `write`, which includes `read`. */
   authenticate(token: string): Promise<{ readonly name: string; readonly scope: Scope } | undefined>
   /** Revokes the token. Other servers notice within seconds. @returns false if it does not exist. */
-  end(id: string): Promise<boolean>
+  revoke(id: string): Promise<boolean>
 }
 
 export type Role = 'admin' | 'editor' | 'author'
@@ -141,9 +141,9 @@ export interface Sessions {
    * Revokes a session immediately on this server and within 5 s on others. @returns false if the account does not own
    * it.
    */
-  end(name: string, id: string): Promise<boolean>
+  revoke(name: string, id: string): Promise<boolean>
   /** Revokes all of an account's sessions. @returns undefined if the account does not exist. */
-  endAll(name: string, by: string): Promise<AuthorView | undefined>
+  revokeAll(name: string, by: string): Promise<AuthorView | undefined>
   /** Newest first. */
   list(account: AuthorView): Promise<readonly SessionView[]>
 }
@@ -206,7 +206,7 @@ export type { Passkey }
 
 export interface Passkeys {
   /** Lists passkeys, oldest first. Empty for a closed or unknown account. */
-  of(name: string): Promise<readonly Passkey[]>
+  list(name: string): Promise<readonly Passkey[]>
   /** @returns false if the account has too many passkeys or has previously removed this one. */
   add(name: string, passkey: Omit<Passkey, 'addedAtMs' | 'usedAtMs'>): Promise<boolean>
   remove(name: string, id: string): Promise<void>

@@ -97,14 +97,14 @@ export interface Drafts {
   /** @returns undefined if there is no autosave. */
   read(postId: string, author: string): Promise<DraftView | undefined>
   /** Lists an author's autosaves, newest first. */
-  of(
+  listByAuthor(
     author: string,
     page: { readonly limit: number; readonly cursor?: string | undefined },
   ): Promise<{ readonly drafts: readonly DraftView[]; readonly next: string | null }>
   /** Removes versions that were saved or discarded. Later versions are unaffected. */
   settle(postId: string, author: string, versions: readonly string[]): Promise<void>
   /** Moves versions to the autosave history, where they no longer count as unsaved changes. */
-  putAside(postId: string, author: string, versions: readonly string[]): Promise<void>
+  archive(postId: string, author: string, versions: readonly string[]): Promise<void>
   /** The autosave history, newest first. It is bounded by count and size, and drops the oldest. */
   older(postId: string, author: string): Promise<readonly DraftVersion[]>
   /** Other authors with autosaves of this post, newest first. */

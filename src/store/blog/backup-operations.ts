@@ -83,15 +83,15 @@ export interface Backups {
    *
    * @throws InvalidInputError if the record is unparsable or does not match its key; OperationError.
    */
-  bring(record: ExportRecord, recordSteps?: RecordImportSteps): Promise<RestoreOutcome>
+  restore(record: ExportRecord, recordSteps?: RecordImportSteps): Promise<RestoreOutcome>
   /** A dry run of `bring` or `bringMedia`. */
   compare(record: ExportRecord): Promise<RestoreOutcome>
   /** Undoes all import steps except those for posts, skipping objects that have changed since. */
-  takeBack(steps: readonly ImportStep[], isDryRun: boolean): Promise<ImportUndoCounts>
+  undoRestore(steps: readonly ImportStep[], isDryRun: boolean): Promise<ImportUndoCounts>
   /** Returns a post's fields at the given heads, or undefined if a head is missing. */
   fieldsAt(id: string, heads: readonly string[]): Promise<PostFields | undefined>
   /** Restores a media file. @throws InvalidInputError if the bytes do not match the record's hash. */
-  bringMedia(record: ExportRecord, bytes: Uint8Array): Promise<RestoreOutcome>
+  restoreMedia(record: ExportRecord, bytes: Uint8Array): Promise<RestoreOutcome>
   /** Start time of the last complete export on any machine, in epoch ms, if known. */
   exportedAtMs(): Promise<number | undefined>
   noteExport(begunMs: number): Promise<void>

@@ -84,7 +84,7 @@ export interface CreateOptions extends WriteTuning {
   readonly id?: string
   /** Awaited before a new post is stored. */
   readonly beforeNew?: () => Promise<void>
-  /** Defers listing the post to the next `listMany` batch. Import its comments before that call. */
+  /** Defers listing the post to the next `flushListings` batch. Import its comments before that call. */
   readonly isOneOfMany?: boolean
 }
 
@@ -113,7 +113,7 @@ export interface Posts {
    * @throws OperationError `BLOG_NOT_A_REVISION`
    */
   save(id: string, input: PostInput, options: SaveOptions): Promise<SaveResult | undefined>
-  /** Rederives a stored post: its slugs immediately, and its listings on the next `listMany`. */
+  /** Rederives a stored post: its slugs immediately, and its listings on the next `flushListings`. */
   complete(id: string): Promise<void>
   /**
    * Adds to the listings all posts created with `isOneOfMany` or passed to `complete` since the last call. If the
@@ -121,7 +121,7 @@ export interface Posts {
    *
    * @throws StoreError. The next call retries the remaining posts.
    */
-  listMany(): Promise<void>
+  flushListings(): Promise<void>
   /** Reads a post of any status. @throws OperationError `BLOG_UNSETTLED` if it was not found but may exist. */
   read(id: string, options?: AuthorReadTuning): Promise<PostView | undefined>
   bySlug(slug: string, options?: ReadTuning): Promise<SlugResolution>
@@ -130,7 +130,7 @@ export interface Posts {
   /**
    * Returns the id of the post that owns a current or former slug or alias, even if it is not public. Costs one read.
    */
-  holder(address: PostLocator): Promise<string | undefined>
+  findOwnerId(address: PostLocator): Promise<string | undefined>
   revisions(
     id: string,
     page: {
@@ -298,7 +298,7 @@ export interface PostScan {
    */
   restoredAtMs(): Promise<number>
   /** Reads posts concurrently with the page quorum. @returns posts by id, omitting missing and unreadable ones. */
-  look(ids: readonly string[], options?: ReadTuning): Promise<ReadonlyMap<string, PostUpdate>>
+  readMany(ids: readonly string[], options?: ReadTuning): Promise<ReadonlyMap<string, PostUpdate>>
   /** Subscribes to posts that this server writes or rederives. @returns an unsubscribe function. */
   onSeen(listener: (update: PostUpdate) => void): () => void
 }
@@ -409,7 +409,7 @@ export interface BlogHealth {
 export interface Blog {
   readonly site: string
   readonly posts: Posts
-  readonly desk: AdminPostList
+  readonly adminPosts: AdminPostList
   readonly drafts: Drafts
   readonly listings: Listings
   readonly relations: Relations
@@ -420,27 +420,27 @@ export interface Blog {
   readonly authors: Authors
   readonly sessions: Sessions
   readonly passkeys: Passkeys
-  readonly together: Collaboration
+  readonly collaboration: Collaboration
   readonly views: Views
   readonly media: Media
   readonly jobs: IndexJobs
-  readonly walk: PostScan
-  readonly copies: Backups
+  readonly postScan: PostScan
+  readonly backups: Backups
   readonly erasures: Erasures
   readonly importRuns: ImportRuns
   readonly importLog: ImportLog
   readonly sweeper: Sweeper
-  readonly keeper: IndexScheduler
+  readonly indexScheduler: IndexScheduler
   /** The lease for emailing moderators. */
-  readonly mailing: LeasedJob
+  readonly moderationEmailJob: LeasedJob
   /** Reply notifications for commenters. */
-  readonly answers: ReplyNotifications
+  readonly replyNotifications: ReplyNotifications
   /** Webmentions to other sites. */
   readonly mentions: SentMentions
   readonly subscribers: Subscribers
   readonly newsletter: Newsletter
   readonly ring: Ring
-  readonly others: OtherSites
+  readonly otherSites: OtherSites
   siblings(): SiblingState
   /** The approximate total of spam comments. @returns undefined if the counter is unavailable. */
   spamReport(): Promise<{ readonly killed: number } | undefined>
@@ -459,9 +459,9 @@ export interface Blog {
     options?: SettingsOptions,
   ): Promise<SiteSettings>
   /** Redirects for imported tags, from the last segment of the old URL to the tag key. */
-  tagAddresses(): Promise<ReadonlyMap<string, string>>
+  tagRedirects(): Promise<ReadonlyMap<string, string>>
   /** Adds tag redirects, up to a fixed limit. Existing ones change only with `replace`. */
-  leadToTags(
+  addTagRedirects(
     addresses: ReadonlyMap<string, string>,
     options?: { readonly replace?: boolean },
   ): Promise<void>

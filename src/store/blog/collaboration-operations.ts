@@ -81,7 +81,7 @@ export interface Collaboration {
    * @param authorize - throws unless the account may edit the post. Called before any write.
    * @returns undefined if the post does not exist.
    */
-  meet(
+  sync(
     postId: string,
     report: EditorSyncRequest,
     authorize: (post: PostView) => void,
@@ -91,7 +91,7 @@ export interface Collaboration {
    *
    * @param snapshotRef - `<working copy>.<snapshot>`, the state that the form's body equals or is based on.
    */
-  aboutSave(
+  prepareSave(
     postId: string,
     snapshotRef: string,
     baseRevisions: readonly string[],

@@ -104,7 +104,7 @@ export interface Comments {
    *
    * @throws StoreError if some were not stored. Retry with the same comments.
    */
-  bring(
+  importMany(
     postId: string,
     comments: readonly CommentToImport[],
     recordSteps?: RecordImportSteps,
@@ -300,7 +300,7 @@ export interface LeasedJob {
   /** Time of the last completion in epoch ms, or 0. */
   doneMs(): Promise<number>
   /** Acquires or renews the lease. @returns whether this server holds it. */
-  take(): Promise<boolean>
+  acquire(): Promise<boolean>
   /** Records completion. @param atMs - defaults to now. */
   done(atMs?: number): Promise<void>
   /** Releases the lease without recording completion. */
@@ -359,7 +359,7 @@ export interface ReplyNotifications {
   /**
    * Marks the notifications as sent, or reschedules them if `later` is given. A number is the next attempt in epoch ms.
    */
-  told(key: string, later?: NotificationRetry | number): Promise<void>
+  markSent(key: string, later?: NotificationRetry | number): Promise<void>
   choicesOf(reader: string): Promise<ReaderChoices>
   /** Records that a confirmation request was just sent. */
   asked(reader: string): Promise<void>

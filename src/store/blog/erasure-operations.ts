@@ -62,7 +62,7 @@ export interface RunningErasure extends ErasureRecord {
 
 export interface Erasures {
   /** Previews an erasure without writing. @returns undefined if the target is known not to exist. */
-  look(target: ErasureTarget): Promise<ErasurePreview | undefined>
+  preview(target: ErasureTarget): Promise<ErasurePreview | undefined>
   /**
    * Permanently removes content, names, email and IP addresses, and all revisions. Idempotent.
    *
@@ -92,7 +92,7 @@ export interface Erasures {
    *
    * @returns how many objects had to be written or deleted.
    */
-  again(): Promise<number>
+  reapply(): Promise<number>
   /** Newest first, including pending ones. While secondary index queries fail, the latest 100. */
   list(): Promise<readonly ErasureRecord[]>
   /** Subscribes to local and detected remote erasures, which must invalidate all cached pages. */

@@ -50,18 +50,18 @@ export interface Media {
    */
   open(fileId: string): Promise<OpenMedia | undefined>
   /** Adds redirects from the paths that the file had on the site it was imported from. */
-  lead(hash: string, formerPaths: readonly string[]): Promise<void>
+  addRedirects(hash: string, formerPaths: readonly string[]): Promise<void>
   /** Finds a file by a former path, without leading or trailing slashes. A thumbnail path resolves to the original. */
-  formerlyAt(path: string): Promise<MediaFile | undefined>
+  findByFormerPath(path: string): Promise<MediaFile | undefined>
   /** Reads up to `mediaChunkBytesMax` leading bytes, enough to detect the file type. */
   beginning(fileId: string): Promise<Uint8Array | undefined>
   /** Reads a resized image stored by `keepSmaller`, if there is one. */
-  smaller(fileId: string, width: number): Promise<Uint8Array | undefined>
+  readResized(fileId: string, width: number): Promise<Uint8Array | undefined>
   /**
    * Caches a resized image, unless it exceeds `mediaChunkBytesMax`. Resized images are not exported, and are erased
    * with the original.
    */
-  keepSmaller(fileId: string, width: number, bytes: Uint8Array): Promise<void>
+  storeResized(fileId: string, width: number, bytes: Uint8Array): Promise<void>
   /**
    * Lists files, newest first.
    *

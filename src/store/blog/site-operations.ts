@@ -47,7 +47,7 @@ export interface Views {
    */
   count(timeZone: string, postId?: string, referrer?: string): void
   /** Journals unflushed views so that they survive a restart, and recovers those left by an earlier process. */
-  keepIn(journals: Journals): void
+  useJournals(journals: Journals): void
   /** Reports the most recent days across all servers. Costs one read per day. */
   report(timeZone: string, days: number): Promise<ViewReport>
 }

@@ -71,7 +71,7 @@ export interface Subscribers {
   /** @throws OperationError `BLOG_UNSETTLED` if the subscriber was not found but may exist. */
   read(reader: string): Promise<Subscriber | undefined>
   /** Queues a confirmation email regardless of the current subscription, at most once a day and three times a month. */
-  ask(email: string, frequency: Frequency): Promise<void>
+  requestConfirmation(email: string, frequency: Frequency): Promise<void>
   /** Subscribes to confirmation emails queued on this server. @returns an unsubscribe function. */
   onAsked(listener: () => void): () => void
   /** Sets the subscription. @returns undefined for an unknown subscriber. */
@@ -80,7 +80,7 @@ export interface Subscribers {
    * Imports a subscriber. A choice made on this blog wins; between two imports, the one that sends less email wins.
    * @returns whether anything changed.
    */
-  bring(
+  importOne(
     row: SubscriberRow,
     options?: { readonly note?: RecordImportSteps; readonly isDryRun?: boolean },
   ): Promise<boolean>
@@ -92,7 +92,7 @@ export interface Subscribers {
    */
   due(queue: EmailTaskPrefix, untilMs: number): AsyncIterable<string>
   /** Records delivery progress, unless the subscriber has been erased. */
-  note(reader: string, progress: DeliveryProgress): Promise<void>
+  recordProgress(reader: string, progress: DeliveryProgress): Promise<void>
   /**
    * Resubscribes one dropped subscriber, or all. An unsubscribe or an erasure wins, even a concurrent one.
    *
@@ -127,7 +127,7 @@ export interface Newsletter {
   }): Promise<void>
   /** Restarts the five days in which an announced post is delivered. */
   renew(id: string): Promise<void>
-  turn(isOn: boolean, by: string): Promise<void>
+  setEnabled(isOn: boolean, by: string): Promise<void>
   /** Whether a published post has yet to be announced. */
   hasNews(): Promise<boolean>
   /** Decides, once for each newly published post, whether to email it. */

@@ -216,7 +216,7 @@ export function openCollaboration(options: CollaborationOptions): InternalCollab
   )
 
   return {
-    async meet(postId, report, authorize) {
+    async sync(postId, report, authorize) {
       if (!isId(postId)) return undefined
       const room = await enter(postId)
       const { post } = room
@@ -239,7 +239,7 @@ export function openCollaboration(options: CollaborationOptions): InternalCollab
       return { post: post.forAuthors, others, offer, shared: update }
     },
 
-    async aboutSave(postId, snapshotRef, baseRevisions) {
+    async prepareSave(postId, snapshotRef, baseRevisions) {
       const { post } = await enter(postId)
       if (post === undefined) return { writers: [], resolves: [] }
       return (await getWorkingCopy(post, snapshotRef.split('.')[0] ?? '')).aboutSave(

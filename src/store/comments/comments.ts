@@ -148,7 +148,7 @@ export function openComments(options: CommentsOptions): Comments {
       return change({ id }, (value, nowMs) => decideEdit(value, body, checked, nowMs))
     },
 
-    bring: (...comments) => importPostComments(options, ...comments),
+    importMany: (...comments) => importPostComments(options, ...comments),
 
     discard: () => options.counter.add(1),
 

@@ -107,7 +107,7 @@ export function openReplyNotifications(
       }
     },
 
-    async told(key, later) {
+    async markSent(key, later) {
       const { atMs = null, mailed } = typeof later === 'number' ? { atMs: later } : (later ?? {})
       await source.update(key, (value) => ({
         ...value,

@@ -26,7 +26,7 @@ import { reapplyErasures, scheduleErasures, type ErasureScheduler } from './resu
 
 export interface StoredErasures extends Erasures {
   /** A throttled version of `again`. */
-  reapply(pace: Pace): Promise<number>
+  reapply(pace?: Pace): Promise<number>
   readonly scheduler: ErasureScheduler
 }
 
@@ -108,7 +108,7 @@ export function openErasures(options: EraserOptions): StoredErasures {
   }
 
   return {
-    look: async (target) => (await planErasure(options, target))?.preview,
+    preview: async (target) => (await planErasure(options, target))?.preview,
 
     async erase(target, by, progress) {
       const registered = await register(target, by)
@@ -141,8 +141,7 @@ export function openErasures(options: EraserOptions): StoredErasures {
       return records.map(toErasureRecord)
     },
 
-    again: () => reapplyErasures(options, unpaced),
-    reapply: (pace) => reapplyErasures(options, pace),
+    reapply: (pace = unpaced) => reapplyErasures(options, pace),
     onErased: options.listeners.add,
     scheduler: scheduleErasures(
       options,

@@ -37,7 +37,7 @@ const neighboursMax = 5
 export function openRelations(options: {
   readonly reader: ListingReader<PostRow>
   readonly clock: Clock
-  readonly posts: Pick<Posts, 'holder'>
+  readonly posts: Pick<Posts, 'findOwnerId'>
 }): Relations {
   const { reader, clock, posts } = options
 
@@ -79,7 +79,7 @@ export function openRelations(options: {
     async namesOf({ id, slug, formerSlugs = [] }) {
       const former = await Promise.all(
         formerSlugs.map(async (formerSlug) => {
-          const holder = await posts.holder({ slug: formerSlug }).catch(ignoreStoreError)
+          const holder = await posts.findOwnerId({ slug: formerSlug }).catch(ignoreStoreError)
           return holder === id ? [formerSlug] : []
         }),
       )

@@ -124,7 +124,7 @@ export class NightlyIndexScheduler implements IndexScheduler {
   async #runIfDue(pace: Pace): Promise<void> {
     const { clock, lease } = this.#options
     if (await this.#isDue()) {
-      if (!(await lease.take())) return
+      if (!(await lease.acquire())) return
       // Another server may have done it while we waited for the lease.
       this.#verifiedMs = await lease.doneMs()
       if (await this.#isDue()) await this.#verifyAndRepair(this.#renewing(pace))
@@ -181,7 +181,7 @@ export class NightlyIndexScheduler implements IndexScheduler {
     let renewMs = clock.monotonicMs() + limits.leaseMs / 3
     return async (work) => {
       if (clock.monotonicMs() >= renewMs) {
-        await lease.take()
+        await lease.acquire()
         renewMs = clock.monotonicMs() + limits.leaseMs / 3
       }
       return pace(work)

@@ -51,8 +51,8 @@ export interface MaintenanceOptions extends StoreCore, Lists {
 export interface Maintenance {
   readonly jobs: IndexJobs
   readonly sweeper: Sweeper
-  readonly keeper: IndexScheduler
-  readonly mailing: LeasedJob
+  readonly indexScheduler: IndexScheduler
+  readonly moderationEmailJob: LeasedJob
   readonly replyLease: LeasedJob
 }
 
@@ -91,7 +91,7 @@ export function openMaintenance(options: MaintenanceOptions): Maintenance {
     heal: async (pace) => (await rebuildIndexes(indexes, ignoreProgress, pace)).written,
   })
   // The leases span all data centres, which share the same moderators and readers.
-  const mailing = new Lease({ objects, clock, holder, key: 'mail/lease' })
+  const moderationEmailJob = new Lease({ objects, clock, holder, key: 'mail/lease' })
   const answering = new Lease({ objects, clock, holder, key: 'mail/answers' })
-  return { jobs, sweeper, keeper: scheduler, mailing, replyLease: answering }
+  return { jobs, sweeper, indexScheduler: scheduler, moderationEmailJob, replyLease: answering }
 }

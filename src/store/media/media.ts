@@ -193,9 +193,9 @@ export function openMedia(options: StoreCore): StoredMedia {
       return stored
     },
 
-    lead: addRedirects,
+    addRedirects,
 
-    async formerlyAt(path) {
+    async findByFormerPath(path) {
       for (const candidate of new Set([path, stripThumbnailSuffix(path)])) {
         const value = await readValue(shortHashForPath(candidate))
         if (value !== undefined) return toMediaFile(value)
@@ -223,7 +223,7 @@ export function openMedia(options: StoreCore): StoredMedia {
       }
     },
 
-    async smaller(fileId, width) {
+    async readResized(fileId, width) {
       const hash = await findHash(fileId)
       if (hash === undefined) return undefined
       const found = await objects.fetch(
@@ -233,7 +233,7 @@ export function openMedia(options: StoreCore): StoredMedia {
       return found?.siblings.find(({ value }) => value.length > 0)?.value
     },
 
-    async keepSmaller(fileId, width, bytes) {
+    async storeResized(fileId, width, bytes) {
       if (bytes.length === 0 || bytes.length > limits.mediaChunkBytesMax) return
       const hash = await findHash(fileId)
       if (hash === undefined) return

@@ -37,7 +37,7 @@ export class Lease implements LeasedJob {
     return storedTime((await this.#entries()).get('verified'))
   }
 
-  async take(): Promise<boolean> {
+  async acquire(): Promise<boolean> {
     const held = (await this.#entries()).get('lease')
     if (this.#isHeldByOther(held)) return false
     const stored = await this.#put('lease', this.#clock.nowMs() + limits.leaseMs, held)

@@ -93,7 +93,7 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
 
     read: (postId, author) => read(`${postId}/${author}`),
 
-    async of(author, { limit, cursor }) {
+    async listByAuthor(author, { limit, cursor }) {
       const { found, next } = await paginateByIndex({
         riak,
         clock,
@@ -115,7 +115,7 @@ export function openDrafts(options: StoreCore & { readonly source: PostSource })
       )
     },
 
-    async putAside(postId, author, versions) {
+    async archive(postId, author, versions) {
       checkVersions(versions)
       if (versions.length === 0) return
       await write(postId, author, (before, now) =>

@@ -31,7 +31,14 @@ export interface PostReadsOptions extends StoreCore {
 
 type PostReads = Pick<
   Posts,
-  'read' | 'bySlug' | 'byAlias' | 'holder' | 'revisions' | 'revision' | 'revisionAt' | 'conflicts'
+  | 'read'
+  | 'bySlug'
+  | 'byAlias'
+  | 'findOwnerId'
+  | 'revisions'
+  | 'revision'
+  | 'revisionAt'
+  | 'conflicts'
 >
 
 export function openPostReads(options: PostReadsOptions): PostReads {
@@ -86,7 +93,7 @@ export function openPostReads(options: PostReadsOptions): PostReads {
 
     bySlug: (slug, tuning) => resolveSlug(options, slug.normalize('NFC'), slug, tuning),
 
-    holder: async (locator) => {
+    findOwnerId: async (locator) => {
       const key =
         'slug' in locator ? locator.slug.normalize('NFC') : aliasKey(aliasPath(locator.alias))
       return (await findOwner(options, key, undefined))?.postId

@@ -43,7 +43,7 @@ export function openPostScan(options: PostScanOptions): PostScan {
 
     restoredAtMs: () => new Watermark(objects, restoredAtKey).read(),
 
-    async look(ids, tuning) {
+    async readMany(ids, tuning) {
       const found = await mapConcurrent(ids, limits.storeConcurrency, (id) =>
         readUpdate(id, tuning),
       )

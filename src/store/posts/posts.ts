@@ -33,7 +33,7 @@ export interface PostsOptions extends PostReadsOptions {
   readonly writer: PostWriter
   readonly deriver: PostDeriver
   readonly emit: (change: StoreChange) => void
-  readonly listMany: () => Promise<void>
+  readonly flushListings: () => Promise<void>
 }
 
 export function openPosts(options: PostsOptions): Posts {
@@ -70,7 +70,7 @@ export function openPosts(options: PostsOptions): Posts {
       return { ...(await finish(options, written)), own: [submitted], cameIn: [] }
     },
 
-    listMany: options.listMany,
+    flushListings: options.flushListings,
 
     async save(id, input, save) {
       const { slug, ...others } = checkPostInput(

@@ -56,7 +56,7 @@ const defaultSettings = (site: string): SiteSettings => ({
 
 export interface StoredSite extends Pick<
   Blog,
-  'settings' | 'changeSettings' | 'tagAddresses' | 'leadToTags'
+  'settings' | 'changeSettings' | 'tagRedirects' | 'addTagRedirects'
 > {
   /** Everything that this server has read or written. */
   lastSeen(): SiteValue
@@ -190,11 +190,11 @@ export function openSite(
       const checked = checkSettings(wanted, clock.nowMs())
       return queue.run(`${sites.type}/${settingsKey}`, () => change(checked, by, options))
     },
-    async tagAddresses() {
+    async tagRedirects() {
       await read()
       return new Map(last.tagAddresses?.map(({ at, tag }) => [at, tag]))
     },
-    async leadToTags(addresses, { replace = false } = {}) {
+    async addTagRedirects(addresses, { replace = false } = {}) {
       if (replace) mergeIntoCache((await objects.read(sites, settingsKey, 'edit'))?.value)
       const known = new Map(
         last.tagAddresses?.map((redirect) => [redirect.at, redirect.clock ?? 0]),

@@ -157,7 +157,7 @@ export function openNewsletter(options: NewsletterOptions): InternalNewsletter {
         ),
       })),
 
-    async turn(value, by) {
+    async setEnabled(value, by) {
       await change((stored) => {
         if (value && stored.isOn.value) return stored
         const write = { value, clock: nextClock(clock.nowMs(), []), by }

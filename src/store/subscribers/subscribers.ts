@@ -164,7 +164,7 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
       return toSubscriberIfKnown(reader, value)
     },
 
-    async ask(email, frequency) {
+    async requestConfirmation(email, frequency) {
       const nowMs = clock.nowMs()
       const written = await change(hashEmail(email), 'create', (stored, register) => {
         const requestsWithin = (ms: number): number =>
@@ -200,7 +200,10 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
       return toSubscriberIfKnown(reader, written)
     },
 
-    async bring({ email, state, createdMs = clock.nowMs() }, { note: recordSteps, isDryRun } = {}) {
+    async importOne(
+      { email, state, createdMs = clock.nowMs() },
+      { note: recordSteps, isDryRun } = {},
+    ) {
       // The earliest clock: it cannot replace an unsubscribe, even one that is unreachable now.
       const subscription = { value: state, clock: 0, by: systemActors.importer }
       const buildDelta = (stored: SubscriberValue): ReturnType<Change> => {
@@ -250,7 +253,10 @@ export function openSubscribers(core: StoreCore): StoredSubscribers {
       }
     },
 
-    async note(reader, { toldMs = 0, question, delivery, missed = [], isDropped = false }) {
+    async recordProgress(
+      reader,
+      { toldMs = 0, question, delivery, missed = [], isDropped = false },
+    ) {
       await change(reader, 'skip', (stored, register) => {
         const frequency = subscriptionState(stored)
         const reply = (delivery ?? stored.delivery?.value)?.reply ?? ''

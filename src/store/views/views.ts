@@ -222,7 +222,7 @@ export function openViews(
       else if (isFirst) clock.after(writeAfterMs, () => writeLines(active))
     },
 
-    keepIn(local) {
+    useJournals(local) {
       journals = local
       for (const { name, text } of local.left()) {
         const [active, journal] = [readJournal(text), local.begin(name)]

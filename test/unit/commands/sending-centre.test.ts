@@ -25,8 +25,8 @@ test.each([
     const machine = systemMachine('error')
     const blog = await blogOn(memoryRiak())
     const queries = [
-      vi.spyOn(blog.mailing, 'doneMs'),
-      vi.spyOn(blog.answers, 'due'),
+      vi.spyOn(blog.moderationEmailJob, 'doneMs'),
+      vi.spyOn(blog.replyNotifications, 'due'),
       vi.spyOn(blog.subscribers, 'due'),
       vi.spyOn(blog.newsletter, 'read'),
       vi.spyOn(blog.mentions, 'sinceMs'),

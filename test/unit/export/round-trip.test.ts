@@ -40,18 +40,18 @@ describe.each(['json', 'markdown'] as const)('%s', (layout) => {
     expect(pages.size).toBeGreaterThan(60)
     expect(await empty.jobs.verify()).toEqual([])
     const old = 'wp-content/uploads/dot.png'
-    expect((await empty.media.formerlyAt(old))?.name).toBe('A dot (1).png')
+    expect((await empty.media.findByFormerPath(old))?.name).toBe('A dot (1).png')
   })
 
   test('the list of a server’s other sites comes along with its first one', async () => {
     const { blog: first } = await newBlog()
     const garden = { name: 'garden', url: 'https://garden.example' }
-    await first.others.add(garden, 'ann')
+    await first.otherSites.add(garden, 'ann')
     const place = folder.at(`${layout} sites`)
     await exported(first, place, { layout })
     const { blog: empty } = await newBlog()
     expect((await brought(empty, place)).failed).toEqual([])
-    expect(await empty.others.list()).toEqual([garden])
+    expect(await empty.otherSites.list()).toEqual([garden])
   })
 
   test('a new text that was never saved is no gap, and comes along', async () => {

@@ -38,7 +38,7 @@ async function approve(body: string): Promise<MailedComment> {
   const { comments } = await app.blog.comments.queue({ status: 'pending', limit: 1, find: body })
   const { id } = comments[0]!
   await app.blog.comments.moderate(id, 'approved', 'a test')
-  return (await app.blog.answers.read(`${postId}/${id}`))!.comment
+  return (await app.blog.replyNotifications.read(`${postId}/${id}`))!.comment
 }
 
 describe('the box for mail about answers', () => {
@@ -72,7 +72,7 @@ describe('the box for mail about answers', () => {
 describe('the link in a mail', () => {
   let path: string
   let comment: MailedComment
-  const wants = async () => (await app.blog.answers.choicesOf(comment.reader)).wants
+  const wants = async () => (await app.blog.replyNotifications.choicesOf(comment.reader)).wants
   const press = (html: string, choice: string): Promise<Response> =>
     app.form(path, sentForm(html, '/mail?', { button: ['choice', choice] }))
 

@@ -137,7 +137,7 @@ describe('old addresses', () => {
     const { media } = app.blog
     const upload = { bytes: png, name: 'cat.png', contentType: 'image/png', by: 'import' }
     const { file } = await media.put(upload)
-    await media.lead(file.hash, [
+    await media.addRedirects(file.hash, [
       'wp-content/uploads/2020/Ä cat.png',
       'assets/a.png',
       'media/b/c.png',

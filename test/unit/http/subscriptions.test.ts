@@ -45,7 +45,7 @@ describe('the form', () => {
     expect((await subscribe(ana)).status).toBe(303)
     expect(await stateOfAna()).toBeUndefined()
     app = openTestApp()
-    await app.blog.newsletter.turn(true, 'ada')
+    await app.blog.newsletter.setEnabled(true, 'ada')
     expect(await open('/subscribe')).not.toContain('name="email"')
   })
 
@@ -124,14 +124,14 @@ describe('files of subscribers', () => {
   })
 
   test('are counted by a dry run, and taken back but for those who were there', async () => {
-    await app.blog.subscribers.bring({ email: ana, state: 'each', createdMs: 1 })
+    await app.blog.subscribers.importOne({ email: ana, state: 'each', createdMs: 1 })
     const files = { 'a.csv': `${ana}\nben@example.org` }
     expect(await (await upload(files, '?dry-run')).text()).toContain('Added or updated: 1.')
     expect(await app.blog.subscribers.count('each')).toBe(1)
     await upload(files)
     const [logged] = await app.blog.importLog.list()
     const steps = await app.blog.importLog.steps(logged!)
-    expect(await app.blog.copies.takeBack(steps, false)).toMatchObject({ subscribers: 1 })
+    expect(await app.blog.backups.undoRestore(steps, false)).toMatchObject({ subscribers: 1 })
     expect([await app.blog.subscribers.count('each'), await stateOfAna()]).toEqual([1, 'each'])
   })
 
@@ -189,7 +189,7 @@ describe('newsletter delivery', () => {
 
   test.each(['all', hashEmail(ana)])('restores dropped subscribers: %s', async (restore) => {
     await upload({ 'a.csv': ana })
-    await app.blog.subscribers.note(hashEmail(ana), { isDropped: true })
+    await app.blog.subscribers.recordProgress(hashEmail(ana), { isDropped: true })
     const page = await open(`${path}?state=dropped`, admin)
     expect(page).toContain(`name="restore" value="${restore}"`)
     expect(await htmlFaults(page)).toEqual([])

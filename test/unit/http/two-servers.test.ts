@@ -171,7 +171,7 @@ describe('within a second and a half, a page that is asked for all the time show
     const input = { author: 'Ada', body: 'Well said.' }
     const added = await there.comments.add(id, input, { verdict: 'approved' })
     await there.settle()
-    await here.blog.answers.told(`${id}/${added?.comment.id}`)
+    await here.blog.replyNotifications.markSent(`${id}/${added?.comment.id}`)
     expect(await readFor(1_500, '/posts/first')).toContain('Well said.')
   })
 
@@ -280,7 +280,7 @@ test('a save that began before the one of this server, and was stored after it, 
   const id = await write('First')
   await readFor(12_000, '/posts/first')
   const toldToSearch: string[] = []
-  here.blog.walk.onSeen(({ post }) => toldToSearch.push(`${post.title}: ${post.body}`))
+  here.blog.postScan.onSeen(({ post }) => toldToSearch.push(`${post.title}: ${post.body}`))
   const save = { ifMatch: '*', mode: 'change', by: 'ann' } as const
   let goOn = (): void => undefined
   putsHeld['posts'] = new Promise((resolve) => (goOn = resolve))

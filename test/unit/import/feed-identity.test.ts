@@ -257,8 +257,9 @@ describe('feed ids of static sites', () => {
 test('export and restore preserve the feed id and modification date', async () => {
   await runImport('blog.xml', wordpress())
   const other = openTestApp()
-  for await (const step of app.blog.copies.walk({ addresses: true })) {
-    if (step.kind === 'copy' && step.copy.type === 'posts') await other.blog.copies.bring(step.copy)
+  for await (const step of app.blog.backups.walk({ addresses: true })) {
+    if (step.kind === 'copy' && step.copy.type === 'posts')
+      await other.blog.backups.restore(step.copy)
   }
   const { feedId, updatedAt } = await postAt(app.blog, 'harvest')
   expect(await postAt(other.blog, 'harvest')).toMatchObject({ feedId, updatedAt })

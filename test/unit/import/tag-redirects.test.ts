@@ -41,7 +41,7 @@ ${term('post_tag', 'aepfel-2', 'Äpfel')}${term('post_tag', '%d1%81%d0%b0%d0%b4'
   expect(await getRedirect('/tag/aepfel-2/page/2/')).toBe('/tags/äpfel?page=2')
   expect(await getRedirect('/?tag=aepfel-2')).toBe('/tags/äpfel')
   expect(await getRedirect('/tag/%D1%81%D0%B0%D0%B4')).toBe('/tags/сад')
-  expect([...(await app.blog.tagAddresses())]).toEqual([
+  expect([...(await app.blog.tagRedirects())]).toEqual([
     ['aepfel-2', 'äpfel'],
     ['grushi', 'груши'],
   ])

@@ -42,7 +42,7 @@ let postId: string
 
 const mailOf = (of: Blog): MailRounds =>
   createAnswerMail({
-    answers: of.answers,
+    answers: of.replyNotifications,
     letters: createAnswerLetters({ blog: of, url: 'https://blog.example', secret }),
     mailer: {
       send(letter, to, signal) {
@@ -103,7 +103,11 @@ async function press(letter: Letter | undefined, choice: ReaderChoice): Promise<
   const key = new URL(letter!.leave!).searchParams.get('key')!
   const { reader, commentId } = openMailKey(key, secret)!
   clock.advance(1_000)
-  await blog.answers.choose(reader, choice, (await blog.comments.read(commentId))?.postId)
+  await blog.replyNotifications.choose(
+    reader,
+    choice,
+    (await blog.comments.read(commentId))?.postId,
+  )
 }
 
 /** A comment of Ana, who has confirmed her address. */
@@ -238,11 +242,11 @@ describe('an answer', () => {
 
   test('stops for a post even if the opt-out is stored by a server with a slow clock', async () => {
     const parent = await confirmed()
-    const { reader } = (await blog.answers.read(await keyOfLatest()))!.comment
+    const { reader } = (await blog.replyNotifications.read(await keyOfLatest()))!.comment
     clock.advance(60_000)
     const second = await comment({ email: ana, parent, wantsAnswers: true })
     const slow = await blogOn(riak, { clock: { ...clock, nowMs: () => clock.nowMs() - 3_600_000 } })
-    await slow.answers.choose(reader, 'post', postId)
+    await slow.replyNotifications.choose(reader, 'post', postId)
     await comment({ email: ben, parent: second })
     expect(await nextMails()).toEqual([])
   })
@@ -366,19 +370,19 @@ test('one of several servers sends it', async () => {
 
 test('a person who is erased leaves no choice about mail', async () => {
   await confirmed()
-  const { reader } = (await blog.answers.read(await keyOfLatest()))!.comment
-  expect((await blog.answers.choicesOf(reader)).wants).toBe(true)
+  const { reader } = (await blog.replyNotifications.read(await keyOfLatest()))!.comment
+  expect((await blog.replyNotifications.choicesOf(reader)).wants).toBe(true)
   await blog.erasures.erase({ kind: 'person', id: ana }, 'ann')
-  expect((await blog.answers.choicesOf(reader)).wants).toBeUndefined()
+  expect((await blog.replyNotifications.choicesOf(reader)).wants).toBeUndefined()
 })
 
 test('`told` with a number schedules a retry for that time', async () => {
   await comment({ email: ana, wantsAnswers: true })
   const key = await keyOfLatest()
-  await blog.answers.told(key, clock.nowMs() + 1_000)
-  expect(await blog.answers.due()).toEqual([])
+  await blog.replyNotifications.markSent(key, clock.nowMs() + 1_000)
+  expect(await blog.replyNotifications.due()).toEqual([])
   clock.advance(1_000)
-  expect(await blog.answers.due()).toEqual([key])
+  expect(await blog.replyNotifications.due()).toEqual([key])
 })
 
 async function keyOfLatest(): Promise<string> {

@@ -154,10 +154,14 @@ describe('mail about new comments', () => {
 
   test('waits for nodes that may know until when moderators were told', async () => {
     await comment('One.')
-    const { mailing } = blog
+    const { moderationEmailJob } = blog
     const withoutNodes = mailOf({
       ...blog,
-      mailing: { ...mailing, doneMs: () => Promise.resolve(0), done: (ms) => mailing.done(ms) },
+      moderationEmailJob: {
+        ...moderationEmailJob,
+        doneMs: () => Promise.resolve(0),
+        done: (ms) => moderationEmailJob.done(ms),
+      },
       health: () => Promise.resolve({ answers: true, isSettled: false }),
     })
     await later(limits.mailPollMs, withoutNodes)

@@ -112,7 +112,7 @@ test('a site that is away is tried four times, one that refuses once', async () 
 
 test('no server sends while another does, and one takes over from a server that has died', async () => {
   await create()
-  expect(await blog.mentions.work.take()).toBe(true)
+  expect(await blog.mentions.work.acquire()).toBe(true)
   await sender(blogs[1]!)!.once()
   expect(sent).toEqual([])
   aheadMs += hourMs

@@ -176,7 +176,11 @@ describe('restore and resend', () => {
       recover()
       if (hasNewer) await lab.publish('Soup')
       await lab.run()
-      await lab.blog.subscribers.bring({ email: 'new@example.org', state: 'each', createdMs: 1 })
+      await lab.blog.subscribers.importOne({
+        email: 'new@example.org',
+        state: 'each',
+        createdMs: 1,
+      })
       expect(await lab.blog.subscribers.countUndelivered(await announcement())).toMatchObject({
         count: 15,
       })
@@ -196,7 +200,7 @@ describe('restore and resend', () => {
       const toldMs = (await announcement()).atMs
       for (const email of [first, second]) {
         const delivery = { againMs: null, reply: 'Message failed: 550 Too many' }
-        await lab.blog.subscribers.note(hashEmail(email), {
+        await lab.blog.subscribers.recordProgress(hashEmail(email), {
           toldMs,
           delivery,
           isDropped: email === first,
@@ -215,8 +219,8 @@ describe('restore and resend', () => {
     await start(1)
     const { subscribers } = lab.blog
     await subscribers.choose(hashEmail(first), 'weekly', '')
-    await subscribers.note(hashEmail(first), { isDropped: true })
-    await subscribers.bring({ email: second, state: 'dropped', createdMs: 1 })
+    await subscribers.recordProgress(hashEmail(first), { isDropped: true })
+    await subscribers.importOne({ email: second, state: 'dropped', createdMs: 1 })
     await subscribers.restore()
     expect([await state(first), await state(second)]).toEqual(['weekly', 'dropped'])
   })
@@ -224,7 +228,7 @@ describe('restore and resend', () => {
   const retractions = {
     unsubscribe: () => lab.blog.subscribers.choose(hashEmail(first), 'left', ''),
     'imported unsubscribe': () =>
-      lab.blog.subscribers.bring({ email: first, state: 'left', createdMs: 1 }),
+      lab.blog.subscribers.importOne({ email: first, state: 'left', createdMs: 1 }),
     erasure: () => lab.blog.erasures.erase({ kind: 'person', id: first }, 'ada'),
   }
   describe.each(Object.entries(retractions))('never undo an %s', (name, retract) => {
@@ -257,7 +261,7 @@ describe('restore and resend', () => {
 test('an imported subscriber does not get a post that was published just before the import', async () => {
   await start(1)
   lab.clock.advance(1_000)
-  await lab.blog.subscribers.bring({ email: second, state: 'each', createdMs: 1 })
+  await lab.blog.subscribers.importOne({ email: second, state: 'each', createdMs: 1 })
   await lab.publish('Soup')
   await lab.run()
   expect([recipients(), recipients('Soup')]).toEqual([[first], [first, second]])

@@ -70,7 +70,7 @@ const dated = (fromNowMs: number) => ({
   publishedAt: new Date(clock.nowMs() + fromNowMs).toISOString(),
 })
 const subscribe = (email: string, state: Frequency = 'each') =>
-  blog.subscribers.bring({ email, state, createdMs: undefined })
+  blog.subscribers.importOne({ email, state, createdMs: undefined })
 const crowd = async (count: number): Promise<void> => {
   for (let at = 0; at < count; at++) await subscribe(`r${at}@example.org`)
 }
@@ -83,7 +83,7 @@ beforeEach(async () => {
   riak = memoryRiak(storeClock())
   blog = await blogOn(riak, { clock: storeClock() })
   receive = () => undefined
-  await blog.newsletter.turn(true, 'ada')
+  await blog.newsletter.setEnabled(true, 'ada')
   await subscribe(ana)
 })
 
@@ -114,10 +114,10 @@ describe('which posts are mailed', () => {
   })
 
   test('none from before mail was turned on, even with a new date', async () => {
-    await blog.newsletter.turn(false, 'ada')
+    await blog.newsletter.setEnabled(false, 'ada')
     const id = await publish('Old')
     expect(await after(minute)).toEqual([])
-    await blog.newsletter.turn(true, 'ada')
+    await blog.newsletter.setEnabled(true, 'ada')
     expect(await after(minute)).toEqual([])
     await save(id, dated(0))
     expect(await after(minute)).toEqual([])
@@ -274,7 +274,7 @@ describe('several servers', () => {
 describe('the question', () => {
   const askAfter = async (ms: number): Promise<number> => {
     clock.advance(ms)
-    await blog.subscribers.ask(ben, 'each')
+    await blog.subscribers.requestConfirmation(ben, 'each')
     return (await after(0, createQuestionMail(optionsFor(blog)))).length
   }
 
@@ -295,7 +295,7 @@ describe('the question', () => {
 
   test('that nobody answers leaves no address behind after a month', async () => {
     await askAfter(0)
-    await blog.subscribers.ask(ana, 'each')
+    await blog.subscribers.requestConfirmation(ana, 'each')
     await after(31 * day, createQuestionMail(optionsFor(blog)))
     expect(await blog.subscribers.read(hashEmail(ben))).toBeUndefined()
     expect(await blog.subscribers.count('each')).toBe(1)
@@ -314,17 +314,17 @@ describe('the list', () => {
 
   const copiesOf = async (of: Blog, addresses: boolean): Promise<readonly ExportRecord[]> => {
     const copies = []
-    for await (const step of of.copies.walk({ addresses })) {
+    for await (const step of of.backups.walk({ addresses })) {
       if (step.kind === 'copy') copies.push(step.copy)
     }
     return copies
   }
 
   test('is in an export, unless that is without addresses; the copy writes to nobody', async () => {
-    await blog.subscribers.ask(ben, 'each')
+    await blog.subscribers.requestConfirmation(ben, 'each')
     expect(JSON.stringify(await copiesOf(blog, false))).not.toContain(ana)
     const copy = await blogOn(riak, { clock: storeClock(), site: 'copy' })
-    for (const each of await copiesOf(blog, true)) await copy.copies.bring(each)
+    for (const each of await copiesOf(blog, true)) await copy.backups.restore(each)
     expect(await copy.subscribers.count('each')).toBe(1)
     expect(await copy.subscribers.count('unconfirmed')).toBe(0)
     expect((await copy.newsletter.read()).isOn).toBe(false)
@@ -333,7 +333,7 @@ describe('the list', () => {
   test('is not told of posts from an export', async () => {
     const other = await blogOn(riak, { clock: storeClock(), site: 'other' })
     await publish('Of today', {}, 'ada', other)
-    for (const each of await copiesOf(other, true)) await blog.copies.bring(each)
+    for (const each of await copiesOf(other, true)) await blog.backups.restore(each)
     expect(await after(minute)).toEqual([])
   })
 })

@@ -25,7 +25,7 @@ async function validPasswords(blog: Blog): Promise<string[]> {
 
 const addPasskey = (blog: Blog, id: string) =>
   blog.passkeys.add('ana', { id, publicKey: 'key', agent: '', counter: 0 })
-const passkeyIds = async (blog: Blog) => (await blog.passkeys.of('ana')).map(({ id }) => id)
+const passkeyIds = async (blog: Blog) => (await blog.passkeys.list('ana')).map(({ id }) => id)
 
 describe.each([-60_000, 60_000])('with the second clock %i ms ahead', (skewMs) => {
   test.each(['none', 'author'] as const)(
@@ -45,12 +45,12 @@ describe.each([-60_000, 60_000])('with the second clock %i ms ahead', (skewMs) =
 
   test.each([
     ['a password change', (blog: Blog) => blog.authors.setPassword('ana', passwordA, 'ana')],
-    ['ending all sessions', (blog: Blog) => blog.sessions.endAll('ana', 'ana')],
+    ['ending all sessions', (blog: Blog) => blog.sessions.revokeAll('ana', 'ana')],
     ['a demotion', (blog: Blog) => blog.authors.setRole('ana', 'author', 'mo')],
   ])('%s revokes the sessions, apps and links issued on the other side', async (_name, retract) => {
     const { a, b, heal } = await setUp(skewMs)
     await retract(a)
-    await b.sessions.endAll('ana', 'ana')
+    await b.sessions.revokeAll('ana', 'ana')
     const account = (await b.authors.setRole('ana', 'admin', 'mo'))!
     const session = await b.sessions.start(account, { agent: '' })
     const app = await b.apps.grant(account, { client: 'app', grants: ['create'] })

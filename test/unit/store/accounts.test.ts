@@ -298,20 +298,20 @@ describe('a session', () => {
     const token = await start()
     await isValid(otherServer, token)
     const { id } = (await blog.sessions.authenticate(token))!
-    expect(await blog.sessions.end('ana', id)).toBe(true)
+    expect(await blog.sessions.revoke('ana', id)).toBe(true)
     expect(await isValid(blog, token)).toBe(false)
     clock.advance(tokenCacheMs)
     expect(await isValid(otherServer, token)).toBe(false)
-    expect(await blog.sessions.end('ana', id)).toBe(true)
+    expect(await blog.sessions.revoke('ana', id)).toBe(true)
   })
 
   test('can be revoked only by its owner', async () => {
     const token = await start()
     const { id } = (await blog.sessions.authenticate(token))!
     await add(blog, 'ben')
-    expect(await blog.sessions.end('ben', id)).toBe(false)
-    expect(await blog.sessions.end('ana', 'f'.repeat(64))).toBe(false)
-    expect(await blog.sessions.end('ana', '../x')).toBe(false)
+    expect(await blog.sessions.revoke('ben', id)).toBe(false)
+    expect(await blog.sessions.revoke('ana', 'f'.repeat(64))).toBe(false)
+    expect(await blog.sessions.revoke('ana', '../x')).toBe(false)
     expect(await isValid(blog, token)).toBe(true)
   })
 
@@ -319,7 +319,7 @@ describe('a session', () => {
     ['a new password', (on: Blog) => on.authors.setPassword('ana', other, 'ana')],
     ['a role change', (on: Blog) => on.authors.setRole('ana', 'author', 'operator')],
     ['closing the account', (on: Blog) => on.authors.close('ana', 'operator')],
-    ['signing out everywhere', (on: Blog) => on.sessions.endAll('ana', 'ana')],
+    ['signing out everywhere', (on: Blog) => on.sessions.revokeAll('ana', 'ana')],
   ])('is revoked by %s on a server whose clock is an hour behind', async (_what, act) => {
     const token = await start()
     await isValid(blog, token)
@@ -371,7 +371,7 @@ describe('a session', () => {
   test('gets no outage grace period after it was revoked', async () => {
     const token = await start()
     const { id } = (await blog.sessions.authenticate(token))!
-    await blog.sessions.end('ana', id)
+    await blog.sessions.revoke('ana', id)
     const error = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
     riak.faults.inject({ call: 'get', times: Infinity }, { kind: 'fail', error })
     clock.advance(1)
@@ -410,7 +410,7 @@ describe('a session', () => {
     ])
     expect(listed[0]).toMatchObject({ agent: 'Firefox', seenAt: '2026-11-23T12:00:01.000Z' })
     const { id } = (await blog.sessions.authenticate(first))!
-    await blog.sessions.end('ana', id)
+    await blog.sessions.revoke('ana', id)
     expect(await blog.sessions.list(ana)).toHaveLength(1)
     clock.advance(limits.sessionMs)
     expect(await blog.sessions.list(ana)).toEqual([])

@@ -11,13 +11,13 @@ deskStories('memory', () => {
 
 test('a resolved conflict is not counted even if the index still lists it', async () => {
   const riak: Hooks = {}
-  const { posts, desk } = await blogOn(interceptRiak(memoryRiak(), riak))
+  const { posts, adminPosts } = await blogOn(interceptRiak(memoryRiak(), riak))
   const { post } = await posts.create({ title: 'Tide' }, { by: 'ann' })
   const save = (title: string, ifMatch: string, resolves: readonly string[] = []) =>
     posts.save(post.id, { title }, { ifMatch: [ifMatch], mode: 'change', by: 'ann', resolves })
   await save('Ebb', post.revision)
   const both = (await save('Flood', post.revision))!.post
-  expect(await desk.count('conflict')).toEqual({ count: 1, isMore: false })
+  expect(await adminPosts.count('conflict')).toEqual({ count: 1, isMore: false })
   riak.lateQuery = ({ from }) =>
     from === 'conflict/'
       ? { entries: [{ key: post.id, term: `conflict/${post.id}` }], continuation: undefined }
@@ -27,5 +27,5 @@ test('a resolved conflict is not counted even if the index still lists it', asyn
     both.revision,
     both.conflicts.map(({ id }) => id),
   )
-  expect(await desk.count('conflict')).toEqual({ count: 0, isMore: false })
+  expect(await adminPosts.count('conflict')).toEqual({ count: 0, isMore: false })
 })

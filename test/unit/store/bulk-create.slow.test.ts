@@ -42,7 +42,7 @@ describe('bulk-created posts', () => {
     for (let n = 0; n < 200; n++) await createPost(blog, n)
     expect(await listed(blog)).toBe(0)
     expect(await blog.posts.bySlug('post-7')).toMatchObject({ kind: 'post' })
-    await blog.posts.listMany()
+    await blog.posts.flushListings()
     expect(await listed(blog)).toBe(200)
     expect(await blog.listings.tags()).toHaveLength(8)
     expect((await blog.listings.tags())[0]).toEqual({ tag: 'all', name: 'all', count: 200 })
@@ -70,7 +70,7 @@ describe('bulk-created posts', () => {
     for (let round = 0; round < 4; round++) {
       const before = calls(riak)
       for (let n = 0; n < 250; n++) await createPost(blog, round * 250 + n)
-      await blog.posts.listMany()
+      await blog.posts.flushListings()
       costs.push((calls(riak) - before) / 250)
     }
     expect(Math.max(...costs)).toBeLessThanOrEqual(5)
@@ -80,10 +80,10 @@ describe('bulk-created posts', () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     for (let n = 0; n < 4; n++) await createPost(blog, n)
-    await blog.comments.bring(postId(0), [buildComment(1), buildComment(2)])
-    await blog.comments.bring(postId(1), [buildComment(3, 'pending')])
-    await blog.comments.bring(postId(2), [{ ...buildComment(4), body: '' }])
-    await blog.posts.listMany()
+    await blog.comments.importMany(postId(0), [buildComment(1), buildComment(2)])
+    await blog.comments.importMany(postId(1), [buildComment(3, 'pending')])
+    await blog.comments.importMany(postId(2), [{ ...buildComment(4), body: '' }])
+    await blog.posts.flushListings()
     const keys: string[] = []
     for (let n = 0; n < 4; n++) {
       const thread = await riak.get({ type: 'threads', bucket: 'blog', key: postId(n) })
@@ -106,9 +106,9 @@ describe('bulk-created posts', () => {
       }),
     )
     await createPost(blog, 1)
-    await expect(blog.posts.listMany()).rejects.toThrow('the process died here')
+    await expect(blog.posts.flushListings()).rejects.toThrow('the process died here')
     isUnreachable = false
-    await blog.posts.listMany()
+    await blog.posts.flushListings()
     expect(await blog.posts.bySlug('post-1')).toMatchObject({ kind: 'post' })
     expect(await listed(blog)).toBe(1)
   })
@@ -126,7 +126,7 @@ describe('bulk-created posts', () => {
     await expect(createPost(blog, 1)).rejects.toThrow('the process died here')
     isLost = false
     expect(await createPost(blog, 1)).toMatchObject({ changed: false })
-    await blog.posts.listMany()
+    await blog.posts.flushListings()
     expect(await listed(blog)).toBe(1)
   })
 

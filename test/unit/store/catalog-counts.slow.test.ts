@@ -27,7 +27,7 @@ async function schedule(blog: Blog, count: number, everyMs: number, tag: string)
       { by: 'ann', isOneOfMany: true },
     )
   }
-  await blog.posts.listMany()
+  await blog.posts.flushListings()
   await blog.settle()
 }
 

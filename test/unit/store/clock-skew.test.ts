@@ -82,8 +82,8 @@ describe('with ten minutes of clock skew', () => {
     await ahead.posts.save(id, { status: 'published' }, { ...by, ifMatch: '*', mode: 'change' })
     const comment = { author: 'bo', email: 'bo@example.org', body: 'first' }
     await accurate.comments.add(id, comment, { verdict: 'approved', wantsAnswers: true })
-    const [key = ''] = await accurate.answers.due()
-    expect(await accurate.answers.read(key)).toMatchObject({ postTitle: 'Now', comment })
+    const [key = ''] = await accurate.replyNotifications.due()
+    expect(await accurate.replyNotifications.read(key)).toMatchObject({ postTitle: 'Now', comment })
   })
 
   test('a scheduled post stays hidden after the fast server saves it', async () => {

@@ -84,7 +84,7 @@ test.each(['this version', 'an earlier version'])(
     const json = JSON.stringify(
       version === 'this version' ? value : { ...value, decisions: undefined },
     )
-    await a.copies.bring({ type: 'comments', key, json })
+    await a.backups.restore({ type: 'comments', key, json })
     expect(await a.comments.read(id)).toMatchObject({ status: 'deleted', body: 'Edited' })
   },
 )

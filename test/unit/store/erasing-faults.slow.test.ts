@@ -44,7 +44,7 @@ beforeEach(async () => {
   blog = await blogOn(interceptRiak(riak, hooks))
   const input = { title: 'Sky', body: 'The sky is blue.', status: 'published' } as const
   postId = (await blog.posts.create(input, { by })).post.id
-  await blog.subscribers.bring({ email, state: 'each', createdMs: 1 })
+  await blog.subscribers.importOne({ email, state: 'each', createdMs: 1 })
   await blog.settle()
 })
 
@@ -65,7 +65,7 @@ async function runBackgroundJobs(): Promise<void> {
 
 async function exportAll(from: Blog): Promise<readonly ExportRecord[]> {
   const copies: ExportRecord[] = []
-  for await (const step of from.copies.walk({ addresses: true })) {
+  for await (const step of from.backups.walk({ addresses: true })) {
     if (step.kind === 'copy') copies.push(step.copy)
   }
   return copies
@@ -75,7 +75,9 @@ describe('an erased person', () => {
   test('stays erased after the other side of a partition recorded a delivery', async () => {
     const { other, heal } = await splitOff(riak)
     await blog.erasures.erase(person, by)
-    await other.subscribers.note(reader, { delivery: { againMs: 1, reply: `451 ${email}` } })
+    await other.subscribers.recordProgress(reader, {
+      delivery: { againMs: 1, reply: `451 ${email}` },
+    })
     await heal()
     expect(await blog.subscribers.read(reader)).toBeUndefined()
     await runBackgroundJobs()
@@ -103,9 +105,9 @@ describe('an erased person', () => {
     await blog.erasures.erase(person, by)
     const newer = await exportAll(blog)
     for (const store of [riak, newRiak()]) {
-      const { copies, subscribers } = await blogOn(store)
-      for (const copy of [...newer, ...older]) await copies.bring(copy)
-      expect(await subscribers.bring({ email, state: 'each', createdMs: 1 })).toBe(false)
+      const { backups: copies, subscribers } = await blogOn(store)
+      for (const copy of [...newer, ...older]) await copies.restore(copy)
+      expect(await subscribers.importOne({ email, state: 'each', createdMs: 1 })).toBe(false)
       expect(await objectsWith(store, name)).toEqual([])
     }
   })
@@ -117,11 +119,11 @@ describe('an erased person', () => {
     await comment(blog, 'after')
     await blog.authors.add(account, by)
     await blog.drafts.save(postId, name, { fields: { body: 'new' }, basedOn: [], replaces: [] })
-    await blog.subscribers.ask(email, 'weekly')
+    await blog.subscribers.requestConfirmation(email, 'weekly')
     expect((await blog.subscribers.read(reader))?.state).toBe('unconfirmed')
     await blog.subscribers.choose(reader, 'weekly', 'author')
     await runBackgroundJobs()
-    expect(await blog.erasures.again()).toBe(0)
+    expect(await blog.erasures.reapply()).toBe(0)
     expect(await publicComments()).toEqual(['after'])
     expect(await blog.subscribers.read(reader)).toMatchObject({ email, state: 'weekly' })
     expect(await blog.authors.read(name)).toMatchObject({ email })

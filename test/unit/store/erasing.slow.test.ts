@@ -91,7 +91,7 @@ describe('an erased post', () => {
   test('leaves no content in any key, value or index entry', async () => {
     const { riak, blog, id, file } = await setUp()
     expect((await objectsWith(riak, word)).length).toBeGreaterThan(15)
-    expect(await blog.erasures.look({ kind: 'post', id })).toMatchObject({
+    expect(await blog.erasures.preview({ kind: 'post', id })).toMatchObject({
       title: `${word} again`,
       counts: { posts: 1, revisions: 2, drafts: 1, comments: 2, files: 1 },
     })
@@ -116,7 +116,7 @@ describe('an erased post', () => {
     expect([all.total, ...all.entries.map((entry) => entry.id)]).toEqual([1, other])
     expect(await blog.listings.tags()).toEqual([{ tag: 'fish', name: 'fish', count: 1 }])
     expect(await blog.listings.months()).toMatchObject([{ count: 1 }])
-    expect((await blog.desk.page({ shelf: 'deleted', limit: 9 })).posts).toEqual([])
+    expect((await blog.adminPosts.page({ shelf: 'deleted', limit: 9 })).posts).toEqual([])
     expect((await blog.comments.queue({ status: 'deleted', limit: 9 })).comments).toEqual([])
     expect((await blog.comments.ofPost(id, { limit: 9, all: true })).comments).toEqual([])
     expect(await blog.jobs.verify()).toEqual([])
@@ -148,15 +148,15 @@ describe('an erased post', () => {
     const { riak, blog, id } = await setUp()
     const older = await exportRecords(blog)
     const restored = await blogOn(createRiak())
-    for (const copy of older) await restored.copies.bring(copy)
+    for (const copy of older) await restored.backups.restore(copy)
     await blog.erasures.erase({ kind: 'post', id }, by)
-    for (const copy of older) await blog.copies.bring(copy)
+    for (const copy of older) await blog.backups.restore(copy)
     await blog.settle()
     expect(await objectsWith(riak, word)).toEqual([])
     const newer = await exportRecords(blog)
     expect(JSON.stringify(newer)).not.toContain(word)
     expect(await restored.posts.read(id)).toBeDefined()
-    for (const copy of newer) await restored.copies.bring(copy)
+    for (const copy of newer) await restored.backups.restore(copy)
     expect(await restored.posts.read(id)).toBeUndefined()
     expect(await restored.posts.bySlug(`${word}-2`)).toEqual({ kind: 'none' })
   })
@@ -172,7 +172,7 @@ describe('an erased post', () => {
     await Promise.all([...saving, blog.erasures.erase({ kind: 'post', id }, by)])
     await Promise.all([blog.settle(), otherServer.settle()])
     await otherServer.sweeper.sweepOnce(0)
-    await blog.erasures.again()
+    await blog.erasures.reapply()
     expect(await blog.posts.read(id)).toBeUndefined()
     expect(await objectsWith(riak, word)).toEqual([])
   })
@@ -185,10 +185,10 @@ describe('an erased post', () => {
     await resurrect(old)
     expect(await blog.posts.read(id)).toBeUndefined()
     expect(await blog.posts.bySlug(`${word}-2`)).toEqual({ kind: 'gone' })
-    expect(await blog.erasures.again()).toBeGreaterThan(9)
+    expect(await blog.erasures.reapply()).toBeGreaterThan(9)
     expect(await objectsWith(riak, word)).toEqual([])
     expect((await blog.posts.read(other))?.title).toBe('Trout')
-    expect(await blog.erasures.again()).toBe(0)
+    expect(await blog.erasures.reapply()).toBe(0)
   })
 })
 
@@ -197,7 +197,7 @@ test('a file uploaded again after its erasure is preserved', async () => {
   await blog.erasures.erase({ kind: 'post', id }, by)
   const bytes = Buffer.from(`a picture of a ${word}`)
   await blog.media.put({ bytes, name: 'new.txt', contentType: 'text/plain', by })
-  expect(await blog.erasures.again()).toBe(0)
+  expect(await blog.erasures.reapply()).toBe(0)
   expect((await objectsWith(riak, file)).length).toBeGreaterThan(1)
 })
 
@@ -206,13 +206,13 @@ test('an unreaped Riak tombstone is not mistaken for resurrected data', async ()
   await blog.erasures.erase({ kind: 'post', id }, by)
   let notifications = 0
   blog.erasures.onErased(() => (notifications += 1))
-  expect(await blog.erasures.again()).toBe(0)
+  expect(await blog.erasures.reapply()).toBe(0)
   expect(notifications).toBe(0)
 })
 
 async function exportRecords(blog: Blog): Promise<readonly ExportRecord[]> {
   const copies: ExportRecord[] = []
-  for await (const step of blog.copies.walk({ addresses: true })) {
+  for await (const step of blog.backups.walk({ addresses: true })) {
     if (step.kind === 'copy' && step.copy.type !== 'media') copies.push(step.copy)
   }
   return copies
@@ -244,7 +244,7 @@ describe('an erased comment', () => {
     await write('ben', 'hello')
     await blog.settle()
     const id = created?.comment.id ?? ''
-    expect(await blog.erasures.look({ kind: 'comment', id })).toMatchObject({
+    expect(await blog.erasures.preview({ kind: 'comment', id })).toMatchObject({
       title: `${secret}: about an ${secret}`,
       counts: { comments: 1, posts: 0 },
     })
@@ -291,12 +291,14 @@ describe('an erased person', () => {
   test('is previewed by email address or username, with counts of removed and remaining data', async () => {
     const { blog } = await withPerson()
     const found = { accounts: ['quokka'], postsLeft: 1, counts: { comments: 2, accounts: 1 } }
-    expect(await blog.erasures.look({ kind: 'person', id: ` ${email} ` })).toMatchObject(found)
-    expect(await blog.erasures.look({ kind: 'person', id: 'quokka' })).toMatchObject(found)
+    expect(await blog.erasures.preview({ kind: 'person', id: ` ${email} ` })).toMatchObject(found)
+    expect(await blog.erasures.preview({ kind: 'person', id: 'quokka' })).toMatchObject(found)
     expect(
-      await blog.erasures.look({ kind: 'person', id: 'quokka', withPosts: true }),
+      await blog.erasures.preview({ kind: 'person', id: 'quokka', withPosts: true }),
     ).toMatchObject({ postsLeft: 0, counts: { posts: 1, comments: 2, drafts: 1 } })
-    expect(await blog.erasures.look({ kind: 'person', id: 'nobody@example.org' })).toBeUndefined()
+    expect(
+      await blog.erasures.preview({ kind: 'person', id: 'nobody@example.org' }),
+    ).toBeUndefined()
   })
 
   test('leaves no name or email address behind when erased with their posts', async () => {
@@ -313,7 +315,7 @@ describe('an erased person', () => {
     const old = await dumpObjects(riak)
     await blog.erasures.erase({ kind: 'person', id: 'quokka', withPosts: true }, by)
     for (const { at, content } of old) await riak.put(at, content)
-    await blog.erasures.again()
+    await blog.erasures.reapply()
     expect(await objectsWith(riak, 'quokka')).toEqual([])
   })
 
@@ -325,8 +327,8 @@ describe('an erased person', () => {
     for (const { at, content } of old) if (at.type === 'tokens') await riak.put(at, content)
     expect(await blog.tokens.authenticate(token)).toBeUndefined()
     expect(await blog.tokens.list()).toEqual([])
-    await blog.erasures.again()
+    await blog.erasures.reapply()
     expect(await objectsWith(riak, 'quokka')).toEqual([])
-    expect(await blog.erasures.again()).toBe(0)
+    expect(await blog.erasures.reapply()).toBe(0)
   })
 })

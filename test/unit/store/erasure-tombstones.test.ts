@@ -16,11 +16,11 @@ const erasure = { id: 'erasure', atMs: 4e12, identities: [reader] } as unknown a
 /** One side of a partition, with a store of its own. */
 async function openSide() {
   const [riak, clock] = [memoryRiak(), patientClock()]
-  const { answers, site } = await blogOn(riak)
+  const { replyNotifications, site } = await blogOn(riak)
   const cluster = new ClusterState({ riak, clock, isSingleNode: true })
   const objects = new Objects({ riak, site, clock, cluster, log: recordingLog() })
   return {
-    answers,
+    answers: replyNotifications,
     erase: () => writeTombstones({ objects, queue: new KeyedQueue() } as StoreCore, erasure),
     read: async () => (await objects.read(readers, readerObjectKey(reader), 'edit'))!.value!,
   }

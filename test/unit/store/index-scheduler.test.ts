@@ -68,7 +68,7 @@ async function setUp(isVerified = true): Promise<Fixture> {
     const log = recordingLog()
     const isSingleNode = options.isSingleNode ?? true
     const blog = await blogOn(options.riak ?? riak, { clock, log, isSingleNode })
-    stops.push(() => blog.keeper.stop())
+    stops.push(() => blog.indexScheduler.stop())
     const events = (): readonly string[] => log.lines.map(({ event }) => event)
     const count = (): number => events().filter((event) => event === verified).length
     return { blog, count, events }
@@ -81,10 +81,10 @@ async function setUp(isVerified = true): Promise<Fixture> {
   await advance(clock, 30_000)
   await settling
   if (isVerified) {
-    blog.keeper.start()
+    blog.indexScheduler.start()
     await advance(clock, firstVerifyDelayMs)
     await finish(clock, () => count() === 1)
-    await blog.keeper.stop()
+    await blog.indexScheduler.stop()
   }
   clock.advance(Date.parse('2026-11-23T12:00:00Z') - clock.nowMs())
   return { clock, riak, open }
@@ -121,12 +121,12 @@ describe('the index scheduler', () => {
   test('verifies once a night between 02:00 and 04:00 and reports the result', async () => {
     const { clock, open } = await setUp()
     const { blog, count } = await open()
-    blog.keeper.start()
+    blog.indexScheduler.start()
     await advance(clock, 13.9 * hourMs)
     expect(count()).toBe(0)
     await advance(clock, 2.6 * hourMs)
     expect(count()).toBe(1)
-    const state = blog.keeper.state()
+    const state = blog.indexScheduler.state()
     expect(state).toMatchObject({ isRunning: false, differences: 0, healed: 0 })
     const at = new Date(state.verifiedAtMs!).toISOString()
     expect(at > '2026-11-24T02:00' && at < '2026-11-24T04:30').toBe(true)
@@ -140,11 +140,11 @@ describe('the index scheduler', () => {
     for (let draw = 0; draw < rounds(2, 8); draw++) {
       const { clock, open } = await setUp()
       const servers = [await open(), await open()]
-      for (const { blog } of servers) blog.keeper.start()
+      for (const { blog } of servers) blog.indexScheduler.start()
       const days: string[] = []
       for (let night = 0; night < 4; night++) {
         await advance(clock, 24 * hourMs)
-        const atMs = await servers[0]!.blog.keeper.verifiedAtMs()
+        const atMs = await servers[0]!.blog.indexScheduler.verifiedAtMs()
         days.push(new Date(atMs!).toISOString().slice(8, 10))
       }
       expect(days).toEqual(['24', '25', '26', '27'])
@@ -154,20 +154,20 @@ describe('the index scheduler', () => {
   test('repairs a damaged listing overnight', async () => {
     const { clock, riak, open } = await setUp()
     const { blog, events } = await open()
-    blog.keeper.start()
+    blog.indexScheduler.start()
     await breakTag(riak)
     expect(await tagged(blog)).toBe(0)
     await advance(clock, throughNightMs)
     expect(await tagged(blog)).toBe(3)
-    expect(blog.keeper.state()).toMatchObject({ differences: 4 })
-    expect(blog.keeper.state().healed).toBeGreaterThan(0)
+    expect(blog.indexScheduler.state()).toMatchObject({ differences: 4 })
+    expect(blog.indexScheduler.state().healed).toBeGreaterThan(0)
     expect(events()).toContain('listings differ from their sources; repairing')
   })
 
   test('runs once after a node failure, when the cluster has settled', async () => {
     const { clock, riak, open } = await setUp()
     const { blog, count } = await open({ isSingleNode: false })
-    blog.keeper.start()
+    blog.indexScheduler.start()
     await advance(clock, 2 * 60_000)
     riak.setHealth(2, 3)
     await advance(clock, 10 * 60_000)
@@ -183,7 +183,7 @@ describe('the index scheduler', () => {
   test('runs ten minutes after startup if two nights were missed', async () => {
     const { clock, open } = await setUp(false)
     const { blog, count } = await open()
-    blog.keeper.start()
+    blog.indexScheduler.start()
     await advance(clock, firstVerifyDelayMs - 60_000)
     expect(count()).toBe(0)
     await advance(clock, 4 * 60_000)
@@ -193,10 +193,10 @@ describe('the index scheduler', () => {
   test('runs on only one of several servers, and all report the same time', async () => {
     const { clock, open } = await setUp()
     const servers = await Promise.all([open(), open(), open()])
-    for (const { blog } of servers) blog.keeper.start()
+    for (const { blog } of servers) blog.indexScheduler.start()
     await advance(clock, throughNightMs)
     expect(servers.reduce((sum, { count }) => sum + count(), 0)).toBe(1)
-    const times = new Set(servers.map(({ blog }) => blog.keeper.state().verifiedAtMs))
+    const times = new Set(servers.map(({ blog }) => blog.indexScheduler.state().verifiedAtMs))
     expect(times.size).toBe(1)
   })
 
@@ -208,10 +208,10 @@ describe('the index scheduler', () => {
     })
     const first = await open({ riak: dying })
     const second = await open()
-    first.blog.keeper.start()
+    first.blog.indexScheduler.start()
     await advance(clock, firstVerifyDelayMs)
-    await finish(clock, () => first.blog.keeper.state().isRunning)
-    second.blog.keeper.start()
+    await finish(clock, () => first.blog.indexScheduler.state().isRunning)
+    second.blog.indexScheduler.start()
     await advance(clock, limits.leaseMs - 120_000)
     expect([first.count(), second.count()]).toEqual([0, 0])
     await advance(clock, 6 * 60_000)
@@ -225,7 +225,7 @@ describe('the index scheduler', () => {
       open({ riak: withoutLease(riak) }),
     ])
     await breakTag(riak)
-    for (const { blog } of servers) blog.keeper.start()
+    for (const { blog } of servers) blog.indexScheduler.start()
     await advance(clock, firstVerifyDelayMs)
     await finish(clock, () => servers.every(({ count }) => count() === 1))
     const [{ blog }] = servers
@@ -236,7 +236,7 @@ describe('the index scheduler', () => {
   test('retries after the store times out', async () => {
     const { clock, riak, open } = await setUp()
     const { blog, count, events } = await open()
-    blog.keeper.start()
+    blog.indexScheduler.start()
     const clearFault = riak.faults.inject(
       { call: 'queryIndex', times: Infinity },
       { kind: 'fail', error: new OperationError('BLOG_TIMEOUT', 'no answer') },
@@ -255,19 +255,19 @@ describe('the index scheduler', () => {
       beforeGet: ({ key }) => (key === 'all' ? new Promise(() => undefined) : undefined),
     })
     const { blog, count } = await open({ riak: hung })
-    blog.keeper.start()
+    blog.indexScheduler.start()
     await advance(clock, firstVerifyDelayMs + 3 * 60_000)
-    expect(blog.keeper.state().isRunning).toBe(true)
-    await blog.keeper.stop()
-    expect(blog.keeper.state().isRunning).toBe(false)
-    expect(blog.keeper.state().verifiedAtMs).toBeUndefined()
+    expect(blog.indexScheduler.state().isRunning).toBe(true)
+    await blog.indexScheduler.stop()
+    expect(blog.indexScheduler.state().isRunning).toBe(false)
+    expect(blog.indexScheduler.state().verifiedAtMs).toBeUndefined()
     expect(count()).toBe(0)
   })
 
   test('sends at most two requests during an idle day', async () => {
     const { clock, riak, open } = await setUp()
     const { blog } = await open()
-    blog.keeper.start()
+    blog.indexScheduler.start()
     const total = (): number => Object.values(riak.counts()).reduce((sum, n) => sum + n, 0)
     await advance(clock, firstVerifyDelayMs + 60_000)
     const before = total()

@@ -184,20 +184,20 @@ describe('a resized image', () => {
     const { file } = await blog.media.put({ ...metadata, bytes: imageBytes(10) })
     const body = `![A](/media/${file.hash}/a.png)`
     const { post } = await blog.posts.create({ title: 'A', body }, { by: 'ann' })
-    await blog.media.keepSmaller(file.hash, 480, imageBytes(5))
-    await blog.media.keepSmaller(file.hash, 480, imageBytes(5))
-    expect(await blog.media.smaller(file.hash, 480)).toEqual(imageBytes(5))
+    await blog.media.storeResized(file.hash, 480, imageBytes(5))
+    await blog.media.storeResized(file.hash, 480, imageBytes(5))
+    expect(await blog.media.readResized(file.hash, 480)).toEqual(imageBytes(5))
     await blog.erasures.erase({ kind: 'post', id: post.id }, 'ann')
-    expect(await blog.media.smaller(file.hash, 480)).toBeUndefined()
+    expect(await blog.media.readResized(file.hash, 480)).toBeUndefined()
     // Simulates another server resizing the image during the erasure.
-    await blog.media.keepSmaller(file.hash, 480, imageBytes(5))
-    expect(await blog.media.smaller(file.hash, 480)).toBeUndefined()
+    await blog.media.storeResized(file.hash, 480, imageBytes(5))
+    expect(await blog.media.readResized(file.hash, 480)).toBeUndefined()
   })
 
   test('is ignored by the media library and index verification', async () => {
     const blog = await blogOn(memoryRiak())
     const { file } = await blog.media.put({ ...metadata, bytes: imageBytes(10) })
-    await blog.media.keepSmaller(file.hash, 480, imageBytes(5))
+    await blog.media.storeResized(file.hash, 480, imageBytes(5))
     expect((await blog.media.page({ limit: 10 })).files).toEqual([file])
     expect(await blog.jobs.verify()).toEqual([])
   })

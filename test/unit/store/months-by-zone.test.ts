@@ -41,7 +41,7 @@ beforeAll(async () => {
     const post = { title: publishedAt, body: 'x', status: 'published', publishedAt } as const
     await blog.posts.create(post, { by: 'ann', isOneOfMany: true })
   }
-  await blog.posts.listMany()
+  await blog.posts.flushListings()
   await blog.settle()
 }, 120_000)
 afterAll(() => blog.stop())

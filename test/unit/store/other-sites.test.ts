@@ -9,23 +9,23 @@ describe('the site registry', () => {
   test('shares additions and removals between servers', async () => {
     const riak = memoryRiak()
     const [one, two] = [await blogOn(riak), await blogOn(riak)]
-    expect(await one.others.list()).toEqual([])
+    expect(await one.otherSites.list()).toEqual([])
     expect(
-      await one.others.add({ name: ' garden', url: 'https://Garden.example/' }, 'ann'),
+      await one.otherSites.add({ name: ' garden', url: 'https://Garden.example/' }, 'ann'),
     ).toEqual(garden)
-    expect(await two.others.list()).toEqual([garden])
-    expect(await two.others.remove('garden', 'bob')).toBe(true)
-    expect(await one.others.list()).toEqual([])
-    expect(await one.others.remove('garden', 'ann')).toBe(false)
-    await one.others.add(garden, 'ann')
-    expect(await two.others.list()).toEqual([garden])
+    expect(await two.otherSites.list()).toEqual([garden])
+    expect(await two.otherSites.remove('garden', 'bob')).toBe(true)
+    expect(await one.otherSites.list()).toEqual([])
+    expect(await one.otherSites.remove('garden', 'ann')).toBe(false)
+    await one.otherSites.add(garden, 'ann')
+    expect(await two.otherSites.list()).toEqual([garden])
   })
 
   test('updates the URL when a site is added again', async () => {
     const blog = await blogOn(memoryRiak())
-    await blog.others.add(garden, 'ann')
-    await blog.others.add({ ...garden, url: 'https://flowers.example:8443' }, 'ann')
-    expect(await blog.others.list()).toEqual([
+    await blog.otherSites.add(garden, 'ann')
+    await blog.otherSites.add({ ...garden, url: 'https://flowers.example:8443' }, 'ann')
+    expect(await blog.otherSites.list()).toEqual([
       { name: 'garden', url: 'https://flowers.example:8443' },
     ])
   })
@@ -33,17 +33,17 @@ describe('the site registry', () => {
   test('keeps the cached list after a "not found', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    await blog.others.add(garden, 'ann')
+    await blog.otherSites.add(garden, 'ann')
     await riak.delete({ type: 'sites', bucket: 'blog', key: 'others' })
-    expect(await blog.others.list()).toEqual([garden])
+    expect(await blog.otherSites.list()).toEqual([garden])
   })
 
   test('throws BLOG_UNSETTLED if it is not found while nodes are down', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
-    expect(await blog.others.list()).toEqual([])
+    expect(await blog.otherSites.list()).toEqual([])
     riak.health = () => ({ up: 1, of: 2, changedAtMs: 0 })
-    await expect(blog.others.list()).rejects.toMatchObject({ code: 'BLOG_UNSETTLED' })
+    await expect(blog.otherSites.list()).rejects.toMatchObject({ code: 'BLOG_UNSETTLED' })
   })
 
   test.each([
@@ -56,14 +56,14 @@ describe('the site registry', () => {
     ['the host of another site, at another port', { name: 'a', url: `${garden.url}:81` }, 'url'],
   ])('rejects %s and names the field', async (_what, site, field) => {
     const blog = await blogOn(memoryRiak())
-    await blog.others.add(garden, 'ann')
-    const rejection = await blog.others.add(site, 'ann', 'http://first.example:3000').then(
+    await blog.otherSites.add(garden, 'ann')
+    const rejection = await blog.otherSites.add(site, 'ann', 'http://first.example:3000').then(
       () => undefined,
       (error: unknown) => error,
     )
     expect(
       rejection instanceof InvalidInputError && rejection.issues.map((each) => each.field),
     ).toEqual([field])
-    expect(await blog.others.list()).toEqual([garden])
+    expect(await blog.otherSites.list()).toEqual([garden])
   })
 })

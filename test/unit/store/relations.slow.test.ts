@@ -63,7 +63,7 @@ describe('incoming relations', () => {
         const id = derivedId('test', 'post', String(n))
         await blog.posts.create(input, { by: 'import', id, isOneOfMany: true })
       }
-      await blog.posts.listMany()
+      await blog.posts.flushListings()
       await blog.settle()
       const before = gets(riak)
       const names = await blog.relations.namesOf(target)

@@ -99,13 +99,13 @@ test('older values are not mistaken for a restore while a node is down, but a re
 
 test('a site that was added after the backup is not written back, and a reset covers all sites', async () => {
   const add = (name: string) =>
-    server.blog.others.add({ name, url: `https://${name}.example` }, 'ann')
+    server.blog.otherSites.add({ name, url: `https://${name}.example` }, 'ann')
   await add('lost')
   group.riak = backup
   await add('garden')
   expect(await (await group.openBlog()).localState.reset()).toEqual(['blog', 'garden'])
   await group.runWorkers(15_000)
-  expect(await server.blog.others.list()).toMatchObject([{ name: 'garden' }])
+  expect(await server.blog.otherSites.list()).toMatchObject([{ name: 'garden' }])
 })
 
 test('edits and deletions cause no reset', async () => {

@@ -58,8 +58,8 @@ test('a deleted content type stays deleted after a concurrent edit', async () =>
 })
 
 test('the newsletter stays off after it was switched on concurrently', async () => {
-  const on: Write = (blog) => blog.newsletter.turn(true, 'ann')
-  const off: Write = (blog) => blog.newsletter.turn(false, 'ann')
+  const on: Write = (blog) => blog.newsletter.setEnabled(true, 'ann')
+  const off: Write = (blog) => blog.newsletter.setEnabled(false, 'ann')
   const blog = await diverge('newsletter', on, off, (other) => off(other).then(() => on(other)))
   expect((await blog.newsletter.read()).isOn).toBe(false)
   await on(blog)
@@ -67,12 +67,12 @@ test('the newsletter stays off after it was switched on concurrently', async () 
 })
 
 test('a removed site stays removed after its URL was changed concurrently', async () => {
-  const add = (url: string) => (blog: Blog) => blog.others.add({ name: 'garden', url }, 'ann')
-  const remove: Write = (blog) => blog.others.remove('garden', 'ann')
+  const add = (url: string) => (blog: Blog) => blog.otherSites.add({ name: 'garden', url }, 'ann')
+  const remove: Write = (blog) => blog.otherSites.remove('garden', 'ann')
   const blog = await diverge('others', add('https://a.example'), remove, add('https://b.example'))
-  expect(await blog.others.list()).toEqual([])
+  expect(await blog.otherSites.list()).toEqual([])
   await add('https://c.example')(blog)
-  expect(await blog.others.list()).toEqual([{ name: 'garden', url: 'https://c.example' }])
+  expect(await blog.otherSites.list()).toEqual([{ name: 'garden', url: 'https://c.example' }])
 })
 
 describe('settings with retractions', () => {

@@ -203,10 +203,10 @@ describe('the sweeper', () => {
     await forgetIndex(riak, { type: 'posts', bucket: 'blog', key: post.id }, 'desk_bin')
     clock.advance(30 * 86_400_000)
     const blog = await open()
-    expect((await blog.desk.page({ shelf: 'draft', limit: 5 })).posts).toEqual([])
+    expect((await blog.adminPosts.page({ shelf: 'draft', limit: 5 })).posts).toEqual([])
     blog.sweeper.start()
     await advance(clock, 10_000)
-    expect((await blog.desk.page({ shelf: 'draft', limit: 5 })).posts).toHaveLength(1)
+    expect((await blog.adminPosts.page({ shelf: 'draft', limit: 5 })).posts).toHaveLength(1)
   })
 
   test('completes the writes of another, crashed server within two minutes', async () => {
@@ -342,7 +342,7 @@ describe('the sweeper', () => {
     await here.posts.save(post.id, { title: 'From here' }, save)
     await advance(clock, 1_000)
     const updates: string[] = []
-    here.walk.onSeen((update) => updates.push(`${update.post.title}: ${update.post.body}`))
+    here.postScan.onSeen((update) => updates.push(`${update.post.title}: ${update.post.body}`))
     here.sweeper.start()
     await advance(clock, 120_000)
     expect(updates).toEqual([])

@@ -18,10 +18,10 @@ describe('tokens', () => {
     const stored = await riak.get({ type: 'tokens', bucket: 'blog', key: key! })
     const text = key! + new TextDecoder().decode(stored!.siblings[0]!.value)
     expect(text).not.toContain(token.slice(-20))
-    expect(await blog.tokens.end(id)).toBe(true)
+    expect(await blog.tokens.revoke(id)).toBe(true)
     expect(await blog.tokens.authenticate(token)).toBeUndefined()
-    expect(await blog.tokens.end('0'.repeat(64))).toBe(false)
-    expect(await blog.tokens.end('no id')).toBe(false)
+    expect(await blog.tokens.revoke('0'.repeat(64))).toBe(false)
+    expect(await blog.tokens.revoke('no id')).toBe(false)
   })
 
   test('list returns valid tokens with their last use, including legacy ones but not sessions', async () => {
@@ -34,7 +34,7 @@ describe('tokens', () => {
     const day = new Date(clock.nowMs() + 86_400_000).toISOString()
     const brief = await one.tokens.create({ name: 'brief', scope: 'admin', expiresAt: day })
     const ended = await one.tokens.create({ name: 'ended', scope: 'write' })
-    await two.tokens.end(ended.id)
+    await two.tokens.revoke(ended.id)
     const ann = { name: 'ann', password: 'a few good words', role: 'admin' } as const
     await one.sessions.start(await one.authors.add(ann, 'operator'), { agent: 'w3m' })
     await two.tokens.authenticate(brief.token)
@@ -59,7 +59,7 @@ describe('tokens', () => {
     await expect(blog.tokens.create({ ...input, scope: 'admin' })).rejects.toMatchObject({
       code: 'BLOG_KEY_REUSED',
     })
-    await blog.tokens.end(first.id)
+    await blog.tokens.revoke(first.id)
     await expect(blog.tokens.create(input)).rejects.toMatchObject({ code: 'BLOG_KEY_REUSED' })
   })
 
@@ -77,7 +77,7 @@ describe('tokens', () => {
     const [one, two] = [await blogOn(riak, { clock }), await blogOn(riak, { clock })]
     const { token, id } = await one.tokens.create({ name: 'x', scope: 'admin' })
     await two.tokens.authenticate(token)
-    await one.tokens.end(id)
+    await one.tokens.revoke(id)
     clock.advance(5_000)
     expect(await two.tokens.authenticate(token)).toBeUndefined()
   })

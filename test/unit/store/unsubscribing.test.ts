@@ -11,14 +11,14 @@ const reader = hashEmail(email)
 test.each<[string, (blog: Blog) => Promise<unknown>]>([
   ['confirmation', ({ subscribers }) => subscribers.choose(reader, 'each', 'author')],
   ['frequency change', ({ subscribers }) => subscribers.choose(reader, 'weekly', 'author')],
-  ['import', ({ subscribers }) => subscribers.bring({ email, state: 'weekly', createdMs: 1 })],
-  ['bounce', ({ subscribers }) => subscribers.note(reader, { isDropped: true })],
+  ['import', ({ subscribers }) => subscribers.importOne({ email, state: 'weekly', createdMs: 1 })],
+  ['bounce', ({ subscribers }) => subscribers.recordProgress(reader, { isDropped: true })],
 ])(
   'an unsubscribe wins over a concurrent %s with a later clock, until its owner subscribes again',
   async (_name, write) => {
     const riak = memoryRiak()
     const { subscribers } = await blogOn(riak)
-    await subscribers.bring({ email, state: 'each', createdMs: 1 })
+    await subscribers.importOne({ email, state: 'each', createdMs: 1 })
     const { other, heal } = await splitOff(riak)
     await subscribers.choose(reader, 'left', 'author')
     await write(other)
@@ -32,15 +32,15 @@ test.each<[string, (blog: Blog) => Promise<unknown>]>([
 
 test('opting out of reply notifications wins over a concurrent opt-in with a later clock', async () => {
   const riak = memoryRiak()
-  const { answers } = await blogOn(riak)
+  const { replyNotifications } = await blogOn(riak)
   const { other, heal } = await splitOff(riak)
-  await answers.choose(reader, 'post', 'A')
-  await answers.choose(reader, 'none', undefined)
-  await other.answers.choose(reader, 'mail', 'A')
+  await replyNotifications.choose(reader, 'post', 'A')
+  await replyNotifications.choose(reader, 'none', undefined)
+  await other.replyNotifications.choose(reader, 'mail', 'A')
   await heal()
-  const { wants, stopped } = await answers.choicesOf(reader)
+  const { wants, stopped } = await replyNotifications.choicesOf(reader)
   expect([wants, [...stopped.keys()]]).toEqual([false, ['A']])
-  const after = await answers.choose(reader, 'mail', 'A')
+  const after = await replyNotifications.choose(reader, 'mail', 'A')
   expect([after.wants, after.stopped.size]).toEqual([true, 0])
 })
 
@@ -48,7 +48,7 @@ test('an unsubscribe counts even if the subscription has not been replicated yet
   const riak = memoryRiak()
   const { subscribers } = await blogOn(riak)
   const { other, heal } = await splitOff(riak)
-  await other.subscribers.ask(email, 'each')
+  await other.subscribers.requestConfirmation(email, 'each')
   await other.subscribers.choose(reader, 'each', 'author')
   expect(await subscribers.choose(reader, 'left', 'author')).toBeUndefined()
   await heal()

@@ -115,7 +115,7 @@ describe('the view journal', () => {
   async function openWithJournal(path: string): Promise<{ blog: Blog; own: VirtualClock }> {
     const own = createVirtualClock()
     const blog = await blogOn(riak, { clock: own })
-    blog.views.keepIn(fileJournals(path, log))
+    blog.views.useJournals(fileJournals(path, log))
     return { blog, own }
   }
 

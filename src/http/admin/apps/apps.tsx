@@ -50,7 +50,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   if (form.has('client_id')) return redirectToApp(context)
   if (form.get('do') === 'end') {
     const token = (await ownTokens(context)).find(({ id }) => id === form.get('id'))
-    if (token !== undefined) await web.blog.tokens.end(token.id)
+    if (token !== undefined) await web.blog.tokens.revoke(token.id)
     return c.redirect(token === undefined ? path : `${path}?done=end`, 303)
   }
   const client = oneLine((form.get('name') ?? '').slice(0, limits.authorCharsMax))

@@ -87,8 +87,8 @@ export async function show(context: AdminContext): Promise<Response> {
   const { answers } = await web.blog.health()
   const report = await web.cluster?.()
   const [backupMs, verifiedMs] = await Promise.all([
-    web.blog.copies.exportedAtMs().catch(ignoreStoreError),
-    web.blog.keeper.verifiedAtMs().catch(ignoreStoreError),
+    web.blog.backups.exportedAtMs().catch(ignoreStoreError),
+    web.blog.indexScheduler.verifiedAtMs().catch(ignoreStoreError),
   ])
   const formatTime = (ms: number | undefined): string =>
     ms === undefined ? messages.never : locale.dates.exactDate(new Date(ms).toISOString())

@@ -276,7 +276,7 @@ export async function countOpenConflicts({
   signedIn,
 }: AdminContext): Promise<string | undefined> {
   const owner = hasRole(signedIn.role, 'editor') ? undefined : signedIn.name
-  return formatCountWithTimeout(web, web.blog.desk.count('conflict', owner))
+  return formatCountWithTimeout(web, web.blog.adminPosts.count('conflict', owner))
 }
 
 /** Applies a timeout, because some counts hang while a Riak node is unresponsive. */

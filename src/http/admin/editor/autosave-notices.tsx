@@ -217,11 +217,11 @@ export async function readUnfinished({
   signedIn,
   locale,
 }: AdminContext): Promise<Unfinished[]> {
-  const { drafts, desk } = web.blog
+  const { drafts, adminPosts } = web.blog
   const limit = unfinishedOffered
   const [autosaves, saved] = await Promise.all([
-    drafts.of(signedIn.name, { limit }).catch(ignoreStoreError),
-    desk.page({ shelf: 'draft', by: signedIn.name, limit }).catch(ignoreStoreError),
+    drafts.listByAuthor(signedIn.name, { limit }).catch(ignoreStoreError),
+    adminPosts.page({ shelf: 'draft', by: signedIn.name, limit }).catch(ignoreStoreError),
   ])
   const found = new Map<string, Unfinished>()
   for (const { id, title, savedAt } of saved?.posts ?? []) {

@@ -155,7 +155,7 @@ async function rename(context: AdminFormContext, from: string, name: string): Pr
     Promise.resolve({ untag: formatTagList([from]), tag: formatTagList([name]) }),
   )
   if (outcome.changed === 0) return outcome
-  if (to !== from) await blog.leadToTags(new Map([[from, to]]), { replace: true })
+  if (to !== from) await blog.addTagRedirects(new Map([[from, to]]), { replace: true })
   return { ...outcome, renamed: { from, to, sinceMs, untilMs: clock.nowMs() } }
 }
 
@@ -193,7 +193,7 @@ async function reverseRedirect(context: AdminContext, { from, to }: Renamed): Pr
   const { posts } = await findPosts(context, { ...readListView(() => undefined), tag: to })
   const redirects = new Map([[from, from]])
   if (posts.length === 0) redirects.set(to, from)
-  await context.web.blog.leadToTags(redirects, { replace: true })
+  await context.web.blog.addTagRedirects(redirects, { replace: true })
 }
 
 function readChange(form: URLSearchParams): Change {

@@ -21,7 +21,7 @@ export async function syncEditor(context: AdminFormContext): Promise<Response> {
   requireSameUser(context)
   const report = readSyncRequest(form, signedIn.name)
   const { post, offer, shared, others } = existing(
-    await web.blog.together.meet(getPostId(context), report, (open) =>
+    await web.blog.collaboration.sync(getPostId(context), report, (open) =>
       requirePostAccess(signedIn, open),
     ),
   )

@@ -237,7 +237,7 @@ async function readCollaboration(context: AdminFormContext, baseRevisions: reado
   const { web, c, form } = context
   const mark = readSnapshot(form)
   if (mark === '') return undefined
-  const lookup = web.blog.together.aboutSave(getPostId(context), mark, baseRevisions)
+  const lookup = web.blog.collaboration.prepareSave(getPostId(context), mark, baseRevisions)
   const read = await waitAtMost(web.clock, writersMsMax, lookup, (error) =>
     logFailure(web, c, error),
   )
@@ -320,7 +320,7 @@ async function switchVersion(context: AdminFormContext): Promise<Response> {
     ...(typed !== undefined && (isAll || selected !== null) ? [typed] : []),
     ...(dropped === null ? [] : [dropped]),
   ].filter((version) => version !== selected)
-  await web.blog.drafts.putAside(id, signedIn.name, toArchive)
+  await web.blog.drafts.archive(id, signedIn.name, toArchive)
   const next =
     post === undefined && selected === null
       ? `${postsPath}?thrown=${id}`

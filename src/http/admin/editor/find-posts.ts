@@ -97,7 +97,7 @@ async function readCandidates(
     if (month !== undefined) return fromListing(web, { kind: 'month', month, timeZone }, cursor)
   }
   const by = getOwnerFilter(context, view) ?? view.author
-  return web.blog.desk.page({ shelf: status, limit, kind, find, by, cursor })
+  return web.blog.adminPosts.page({ shelf: status, limit, kind, find, by, cursor })
 }
 
 function matchesFilter(

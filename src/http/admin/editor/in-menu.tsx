@@ -51,7 +51,7 @@ export function MenuSwitch({ postId, isOn }: { postId: string; isOn: boolean }):
 /** Whether the URL is a current or former URL of the post. */
 async function isUrlOfPost({ blog }: Web, post: PostView, url: string): Promise<boolean> {
   const slug = pageSlug(url)
-  return slug !== undefined && (await blog.posts.holder({ slug })) === post.id
+  return slug !== undefined && (await blog.posts.findOwnerId({ slug })) === post.id
 }
 
 export async function change(context: AdminFormContext): Promise<Response> {

@@ -366,8 +366,10 @@ async function showList(context: AdminContext, view: ListView): Promise<Response
   const cursor = c.req.query('unsaved')
   const [page, counts, unsaved, { isSettled }, months = []] = await Promise.all([
     web.frames.load().then(() => findPosts(context, view)),
-    countAll(statusFilters, (shelf) => web.blog.desk.count(shelf, getOwnerFilter(context, view))),
-    web.blog.drafts.of(signedIn.name, { limit: autosavesListed, cursor }),
+    countAll(statusFilters, (shelf) =>
+      web.blog.adminPosts.count(shelf, getOwnerFilter(context, view)),
+    ),
+    web.blog.drafts.listByAuthor(signedIn.name, { limit: autosavesListed, cursor }),
     web.blog.health(),
     web.frames.months().catch(ignoreStoreError),
   ])

@@ -49,7 +49,7 @@ async function resolveTarget(
   const [, slug] = /\/(?:posts|pages)\/([^/?#]+)/.exec(text) ?? []
   if (slug === undefined) return { kind: 'person', id: text }
   const requested = decodeUri(slug)
-  const holder = isSlug(requested) ? await posts.holder({ slug: requested }) : undefined
+  const holder = isSlug(requested) ? await posts.findOwnerId({ slug: requested }) : undefined
   return holder === undefined ? undefined : { kind: 'post', id: holder }
 }
 
@@ -243,7 +243,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
 
   const action = field('do')
   if (action === 'again') {
-    const written = await web.blog.erasures.again()
+    const written = await web.blog.erasures.reapply()
     const summary = counted(locale, messages.cameBack, written)
     return show(context, { notice: written === 0 ? messages.noneCameBack : summary })
   }
@@ -255,7 +255,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   const target = { kind, id: field('id'), withPosts }
   const isSure = isConfirmed(field('sure'), locale)
   if (action !== 'erase' || !isSure) return find(context, target, '', action === 'erase')
-  const found = await web.blog.erasures.look(target)
+  const found = await web.blog.erasures.preview(target)
   if (found?.accounts.includes(signedIn.name) === true)
     return show(context, { refusal: messages.own })
   const started = await web.blog.erasures.begin(target, signedIn.name)
@@ -270,7 +270,7 @@ async function find(
   isUnconfirmed = false,
 ): Promise<Response> {
   const messages = context.locale.admin.erasing
-  const found = target && (await context.web.blog.erasures.look(target))
+  const found = target && (await context.web.blog.erasures.preview(target))
   if (found === undefined) return show(context, { refusal: messages.notFound, typed })
   if (found.accounts.includes(context.signedIn.name))
     return show(context, { refusal: messages.own })

@@ -51,7 +51,7 @@ export async function show(context: AdminContext, rejected: RejectedForm = {}): 
   // The rest of the page is still useful if these reads fail.
   const [sessions, passkeys] = await Promise.all([
     web.blog.sessions.list(account).catch(() => undefined),
-    web.blog.passkeys.of(account.name).catch(() => undefined),
+    web.blog.passkeys.list(account.name).catch(() => undefined),
   ])
   const { account: messages, roles } = locale.admin
   const { displayName, email, url } = account
@@ -210,10 +210,10 @@ export async function revokeSessions({
 }: AdminFormContext): Promise<Response> {
   const which = form.get('end') ?? ''
   if (which !== 'all') {
-    await web.blog.sessions.end(signedIn.name, which)
+    await web.blog.sessions.revoke(signedIn.name, which)
     return c.redirect(`${accountPath}?done=session#sessions`, 303)
   }
-  await web.blog.sessions.endAll(signedIn.name, signedIn.name)
+  await web.blog.sessions.revokeAll(signedIn.name, signedIn.name)
   return c.redirect('/admin/login?signed=ended', 303)
 }
 
@@ -297,7 +297,7 @@ export async function changePasskeys(context: AdminFormContext): Promise<Respons
   const failure = await checkCurrentPassword(context, 'confirm')
   // defence: password-before-a-passkey
   if (failure !== undefined) return show(context, failure)
-  const options = creationOptions(web, signedIn, await passkeys.of(signedIn.name))
+  const options = creationOptions(web, signedIn, await passkeys.list(signedIn.name))
   return adminPage(context, {
     title: messages.add,
     script: web.assets.passkeyScript.path,

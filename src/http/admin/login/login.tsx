@@ -269,7 +269,7 @@ export async function startSession(
   const { token } = await web.blog.sessions.start(account, { agent })
   // defence: end-of-old-session
   if (before !== undefined) {
-    await web.blog.sessions.end(before.name, before.sessionId).catch((error: unknown) => {
+    await web.blog.sessions.revoke(before.name, before.sessionId).catch((error: unknown) => {
       web.log.write('warn', 'failed to revoke the replaced session', { error: String(error) })
     })
   }
@@ -284,7 +284,7 @@ export async function signOut({ web, c }: GuestContext): Promise<Response> {
   let signed = 'out'
   try {
     const signedIn = await readSession(web, c.req.raw.headers)
-    if (signedIn !== undefined) await web.blog.sessions.end(signedIn.name, signedIn.sessionId)
+    if (signedIn !== undefined) await web.blog.sessions.revoke(signedIn.name, signedIn.sessionId)
   } catch (error) {
     if (!isStoreAway(error)) throw error
     logFailure(web, c, error)

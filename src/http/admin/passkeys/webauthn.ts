@@ -157,7 +157,7 @@ export async function verifyAssertion(web: Web, json: string): Promise<AuthorVie
   const credential = assertion.safeParse(tryParseJson(json)).data
   if (credential === undefined) return undefined
   const name = fromBase64Url(credential.response.userHandle)
-  const passkey = (await web.blog.passkeys.of(name)).find(({ id }) => id === credential.id)
+  const passkey = (await web.blog.passkeys.list(name)).find(({ id }) => id === credential.id)
   if (passkey === undefined) return undefined
   const { verifyAuthenticationResponse } = await import('@simplewebauthn/server')
   const { id, publicKey, counter } = passkey

@@ -233,7 +233,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
     // Closed accounts have no role form, so whoever submits one has not seen the account close.
     const changed = await authors.setRole(account.name, role, by, { reopen: false })
     if (changed?.role === 'none') return show(context, { refusal: messages.pageChanged })
-  } else if (action === 'end') await sessions.endAll(account.name, by)
+  } else if (action === 'end') await sessions.revokeAll(account.name, by)
   else if (action === 'close') await authors.close(account.name, by)
   else
     return show(context, {

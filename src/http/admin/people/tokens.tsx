@@ -155,7 +155,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   const messages = locale.admin.tokens
 
   if (field('do') === 'end') {
-    const isRevoked = await web.blog.tokens.end(field('id'))
+    const isRevoked = await web.blog.tokens.revoke(field('id'))
     return isRevoked
       ? c.redirect(`${path}?done=end`, 303)
       : show(context, { refusal: messages.isGone })

@@ -28,7 +28,7 @@ interface FormState extends FormErrors {
 export async function show(context: AdminContext, outcome: FormState = {}): Promise<Response> {
   const { web, c, locale } = context
   const { menu, sites: messages } = locale.admin
-  const others = await web.blog.others.list()
+  const others = await web.blog.otherSites.list()
   const isDone = c.req.method === 'GET' && c.req.query('done') === 'remove'
   const fieldProps = createFieldProps(outcome.typed ?? { name: '', url: '' }, outcome.errors)
   const hasSecret = outcome.added?.invitation !== undefined
@@ -106,7 +106,7 @@ function List({ others }: { others: readonly OtherSite[] }): Child {
 
 export async function submit(context: AdminFormContext): Promise<Response> {
   const { web, c, field, signedIn, locale } = context
-  const { others } = web.blog
+  const { otherSites: others } = web.blog
   const by = signedIn.name
   if (field('do') === 'remove') {
     if (!(await others.remove(field('name'), by))) {

@@ -93,7 +93,10 @@ export async function importSubscribers({ web, c }: AdminContext): Promise<Subsc
 
   const store = (row: SubscriberRow): Promise<boolean> =>
     retryWhileBusy(clock, async () => {
-      const isChanged = await blog.subscribers.bring(row, { note: entry.note, isDryRun })
+      const isChanged = await blog.subscribers.importOne(row, {
+        note: entry.note,
+        isDryRun,
+      })
       if (!isChanged && !hasResponded && isFrequency(row.state)) {
         const stored = await blog.subscribers.read(hashEmail(row.email)).catch(ignoreUnsettled)
         counts.recipients.add(row.email, isFrequency(stored?.state))

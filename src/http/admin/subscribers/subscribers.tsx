@@ -213,7 +213,8 @@ export async function submit(request: AdminFormContext): Promise<Response> {
     await web.blog.subscribers.choose(reader, 'left', signedIn.name)
     return c.redirect(`${path}?state=left`, 303)
   }
-  if (turn === 'on' || turn === 'off') await web.blog.newsletter.turn(turn === 'on', signedIn.name)
+  if (turn === 'on' || turn === 'off')
+    await web.blog.newsletter.setEnabled(turn === 'on', signedIn.name)
   return c.redirect(path, 303)
 }
 

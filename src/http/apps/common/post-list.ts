@@ -29,7 +29,13 @@ async function advance(
 ): Promise<Position> {
   const by = holder.app?.account.role === 'author' ? holder.name : undefined
   const read = (shelf: keyof Position, count: number) =>
-    web.blog.desk.page({ shelf, kind: 'post', by, limit: count, cursor: from[shelf] ?? undefined })
+    web.blog.adminPosts.page({
+      shelf,
+      kind: 'post',
+      by,
+      limit: count,
+      cursor: from[shelf] ?? undefined,
+    })
   const lists = await Promise.all(
     shelves
       .filter((shelf) => from[shelf] !== null)

@@ -66,14 +66,14 @@ async function redeem(web: Web, form: Form, isForToken: boolean): Promise<Respon
   const me = profileAddress(web, account)
   const scope = code.grants.join(' ')
   if (isForToken) return reply({ access_token: granted.token, token_type: 'Bearer', scope, me })
-  await web.blog.tokens.end(granted.id)
+  await web.blog.tokens.revoke(granted.id)
   return reply({ me })
 }
 
 /** A token that is not valid is answered like one that was (RFC 7009 §2.2). */
 async function endToken({ blog }: Web, form: Form): Promise<Response> {
   const holder = await blog.apps.holder(form.get('token') ?? '')
-  if (holder !== undefined) await blog.tokens.end(holder.id)
+  if (holder !== undefined) await blog.tokens.revoke(holder.id)
   return reply({})
 }
 

@@ -54,7 +54,7 @@ async function postAt(visit: AppVisit, address: string): Promise<PostView> {
   const path = url?.host === new URL(links.origin).host ? url.pathname : ''
   const [, inEditor, name] = /^\/(admin\/)?(?:posts|pages)\/([^/]+)\/?$/.exec(path) ?? []
   if (name === undefined) throw new AppError('invalid_request', 'url is no post of this blog.')
-  const id = inEditor === undefined ? await blog.posts.holder({ slug: decodeUri(name) }) : name
+  const id = inEditor === undefined ? await blog.posts.findOwnerId({ slug: decodeUri(name) }) : name
   return posts.demandPost(visit, id ?? '')
 }
 

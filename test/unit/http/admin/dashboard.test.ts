@@ -21,7 +21,7 @@ test('what needs somebody comes first, and each figure leads there', async () =>
   expect(await overview(app, 'admin')).not.toContain('No backup')
   app.clock.advance(8 * 86_400_000)
   expect(await overview(app, 'admin')).toContain('No backup in the last week')
-  await app.blog.copies.noteExport(app.clock.nowMs())
+  await app.blog.backups.noteExport(app.clock.nowMs())
   const html = await overview(app, 'admin')
   expect(html).not.toContain('No backup')
   expect(html).toMatch(/<dt>Published posts<\/dt><dd><a href="\/admin\/posts\?shelf=published">\d/)

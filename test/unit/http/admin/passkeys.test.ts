@@ -158,7 +158,7 @@ test('a session alone adds none', async () => {
   expect(await send({ confirm: 'a guess' })).toBe(422)
   const ofLogin = await challengeIn(await app.get('/admin/login'))
   expect(await send({ credential: creation(ofLogin) })).toBe(422)
-  expect(await app.blog.passkeys.of('ana')).toEqual([])
+  expect(await app.blog.passkeys.list('ana')).toEqual([])
 })
 
 test('an answer signs in once and within an hour, with its own key, site and account, and with a PIN', async () => {

@@ -22,7 +22,7 @@ describe('the page of sites', () => {
     expect(added.status).toBe(200)
     expect(html).toContain('garden will be available at https://garden.example')
     expect(await htmlFaults(html)).toEqual([])
-    expect(await app.blog.others.list()).toEqual([
+    expect(await app.blog.otherSites.list()).toEqual([
       { name: 'garden', url: 'https://garden.example' },
     ])
 

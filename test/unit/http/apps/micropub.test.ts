@@ -38,7 +38,7 @@ const refusal = async (answer: Response): Promise<string> =>
   `${answer.status} ${((await answer.json()) as { error: string }).error}`
 
 async function stored(url: string): Promise<PostView> {
-  const id = await blog.posts.holder({ slug: url.split('/').at(-1)! })
+  const id = await blog.posts.findOwnerId({ slug: url.split('/').at(-1)! })
   return (await blog.posts.read(id!))!
 }
 
@@ -304,7 +304,7 @@ describe('tokens', () => {
   })
 
   test('803 to 805 must be there, valid, sufficient, and unambiguous', async () => {
-    const before = (await blog.desk.page({ shelf: 'published', limit: 1 })).posts
+    const before = (await blog.adminPosts.page({ shelf: 'published', limit: 1 })).posts
     const sendAs = async (other: string): Promise<string> =>
       refusal(await micropubClient(server, other).send('content=No'))
     expect(await sendAs('')).toBe('401 unauthorized')
@@ -312,7 +312,7 @@ describe('tokens', () => {
     expect(await sendAs(await apiToken(blog, 'read'))).toBe('401 insufficient_scope')
     const twice = await app.send(`content=No&access_token=${await apiToken(blog)}`)
     expect([twice.status, await twice.text()]).toEqual([400, ''])
-    expect((await blog.desk.page({ shelf: 'published', limit: 1 })).posts).toEqual(before)
+    expect((await blog.adminPosts.page({ shelf: 'published', limit: 1 })).posts).toEqual(before)
   })
 
   test('are checked before more than a form is read', async () => {

@@ -57,7 +57,7 @@ describe('WordPress dump import', () => {
       const summary = await importInto(blog, form === 'folder' ? root : join(root, 'backup.zip'))
       expect(summary).toBe('created 1, updated 0, unchanged 0, failed 0')
       expect((await postAt(blog, 'one')).body).toMatch(/!\[Cat\]\(\/media\//)
-      expect((await blog.media.formerlyAt(image))?.name).toBe('cat.png')
+      expect((await blog.media.findByFormerPath(image))?.name).toBe('cat.png')
     },
   )
 })

@@ -79,7 +79,7 @@ ${more || '<isDeleted>false</isDeleted><isSpam>false</isSpam>'}
 <ipAddress>192.0.2.7</ipAddress><thread dsq:id="${on}"/>${parent === undefined ? '' : `<parent dsq:id="${parent}"/>`}</post>`
 
 async function listComments(slug: string): Promise<readonly CommentView[]> {
-  const id = await blog.posts.holder({ slug })
+  const id = await blog.posts.findOwnerId({ slug })
   if (id === undefined) throw new Error(`there is no ${slug}`)
   return (await blog.comments.ofPost(id, { limit: 1_000, all: true })).comments
 }
@@ -288,7 +288,7 @@ describe('matching a Disqus thread to a post', () => {
 
   test('skips the comments of a deleted post', async () => {
     await importPosts(hello)
-    const id = (await blog.posts.holder({ slug: 'hello' })) ?? ''
+    const id = (await blog.posts.findOwnerId({ slug: 'hello' })) ?? ''
     await blog.posts.save(id, { status: 'deleted' }, { ifMatch: '*', mode: 'change', by: 'ann' })
     await blog.settle()
     expect(await runImport(disqus(thread(1, 'http://old.example/hello/') + post(1)))).toContain(
@@ -434,7 +434,7 @@ test('a store failure stops a Disqus import with the remaining count, and the ne
     ...blog,
     comments: {
       ...blog.comments,
-      bring: () => Promise.reject(new OperationError('BLOG_NO_BUCKET_TYPE', 'no such type')),
+      importMany: () => Promise.reject(new OperationError('BLOG_NO_BUCKET_TYPE', 'no such type')),
     },
   }
   const stopped = await runImport(source, { into: failing }).catch((error: unknown) => error)

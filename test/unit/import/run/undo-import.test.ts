@@ -168,7 +168,7 @@ describe('undoing the restore of a Ringpost export', () => {
     const shared = await write(blog, 'shared')
     const moderated = await comment(blog, shared, 'judged')
     await blog.changeSettings({ title: 'Mine' }, 'ed')
-    await blog.subscribers.bring({ email: 'own@example.org', state: 'each', createdMs: 1 })
+    await blog.subscribers.importOne({ email: 'own@example.org', state: 'each', createdMs: 1 })
     await exported(blog, older)
     await brought(copy, older)
     await copy.posts.save(shared, { body: 'Theirs.' }, change)
@@ -177,7 +177,7 @@ describe('undoing the restore of a Ringpost export', () => {
     const fresh = await write(copy, 'fresh')
     await comment(copy, fresh, 'with its post')
     await copy.changeSettings({ title: 'Theirs', tagline: 'Theirs, too' }, 'ed')
-    await copy.subscribers.bring({ email: 'new@example.org', state: 'each', createdMs: 1 })
+    await copy.subscribers.importOne({ email: 'new@example.org', state: 'each', createdMs: 1 })
     await exported(copy, newer)
     await copy.stop()
     const state = async () => ({

@@ -47,7 +47,7 @@ test('tag redirects follow an undo and a second rename', async () => {
 })
 
 test('a cycle of redirects between unused tags is a 404', async () => {
-  await app.blog.leadToTags(new Map(Object.entries({ a: 'b', b: 'a' })))
+  await app.blog.addTagRedirects(new Map(Object.entries({ a: 'b', b: 'a' })))
   expect((await app.get('/tags/a')).status).toBe(404)
 })
 
@@ -56,7 +56,7 @@ test('an author cannot rename a tag or undo a rename', async () => {
   headers = { ...headers, ...(await app.blog.signIn('al')) }
   expect((await rename('boat', 'mine')).status).toBe(403)
   expect((await undo(done)).status).toBe(403)
-  expect([...(await app.blog.tagAddresses())]).toEqual([['raft', 'boat']])
+  expect([...(await app.blog.tagRedirects())]).toEqual([['raft', 'boat']])
 })
 
 test('renaming a tag leaves the modification date of its posts unchanged', async () => {

@@ -105,7 +105,7 @@ test('the search asks the index of readers, so that no published post is walked 
   await write('Other')
   search?.start()
   await until('the index is whole', 30_000, () => Promise.resolve(search?.state().isWhole === true))
-  const walked = vi.spyOn(app.blog.desk, 'page')
+  const walked = vi.spyOn(app.blog.adminPosts, 'page')
   expect(await titles('?find=old+harbour')).toEqual(['Old harbour', 'Begun'])
   expect(walked.mock.calls.map(([{ shelf }]) => shelf)).toEqual(['draft', 'scheduled', 'unlisted'])
   expect(await titles('?find=arbou'), 'a part of a word').toEqual(['Old harbour', 'Begun'])
