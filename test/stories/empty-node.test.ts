@@ -33,7 +33,7 @@ describe('a node that comes back empty', () => {
     const traffic = new Traffic({ url: server.url, token, readers: 1, writePauseMs: 30 })
     await traffic.prepare()
     traffic.start()
-    await sleep(1_000)
+    await until('several posts are acknowledged', 60_000, () => traffic.acknowledged.length >= 5)
     await laboratory.riak('wipe', '2', '--alone')
     const phase = 'it is back, alone'
     traffic.phase(phase)

@@ -22,21 +22,21 @@ const bomb = ['a: &a [x,x,x,x,x,x,x,x,x]', ...'b c d e f g h i j'.split(' ')].ma
 const deep = 100_000
 
 test.each([
-  ['aliases that unfold without end', `---\n${bomb.join('\n')}\n---\nText`, 'broken YAML'],
+  ['an alias bomb', `---\n${bomb.join('\n')}\n---\nText`, 'broken YAML'],
   [
-    'lists in lists',
+    'nested flow lists',
     `---\ntitle: ${'['.repeat(deep)}${']'.repeat(deep)}\n---\nText`,
     'broken YAML',
   ],
-  ['lists in lists, by lines', `---\ntitle:\n  ${'- '.repeat(deep)}a\n---\nText`, 'broken YAML'],
-  ['tables in tables', `---\ntitle: ${'{a: '.repeat(deep / 2)}\n---\nText`, 'broken YAML'],
+  ['nested block lists', `---\ntitle:\n  ${'- '.repeat(deep)}a\n---\nText`, 'broken YAML'],
+  ['nested mappings', `---\ntitle: ${'{a: '.repeat(deep / 2)}\n---\nText`, 'broken YAML'],
   [
-    'arrays of TOML in arrays',
+    'nested TOML arrays',
     `+++\ntitle = ${'['.repeat(deep)}${']'.repeat(deep)}\n+++\nText`,
     'broken TOML',
   ],
   [
-    'arrays of JSON in arrays',
+    'nested JSON arrays',
     `{"title": ${'['.repeat(deep)}${']'.repeat(deep)}\n}\nText`,
     'broken JSON',
   ],

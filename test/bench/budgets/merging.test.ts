@@ -9,18 +9,18 @@ import { readBases, revisionOf, rootFields } from '../../support/histories.ts'
 import { findPostLinks } from '../../../buckets/relations.ts'
 import { diffTexts } from '../../../buckets/text/diff.ts'
 
-const savedOf = (...revisions: readonly Revision[]): ReadonlyMap<string, Revision> =>
+const byId = (...revisions: readonly Revision[]): ReadonlyMap<string, Revision> =>
   new Map(revisions.map((revision) => [revision.id, revision]))
 
 function post(...revisions: readonly Revision[]): PostValue {
   return revisions.slice(1).reduce(addRevision, newPost('p', revisions[0]!))
 }
 
-function see(value: PostValue, saved: ReadonlyMap<string, Revision>): View {
+function resolveView(value: PostValue, saved: ReadonlyMap<string, Revision>): View {
   return view(value, readBases(value, saved))!
 }
 
-/** A save of `parents` at a time, changing some fields of the first. */
+/** Creates a revision with the fields of the first parent and `change` applied. */
 function save(parents: readonly Revision[], change: Partial<PostFields>, nowMs: number): Revision {
   return revisionOf({ ...parents[0]!.fields, ...change }, parents, { nowMs })
 }
@@ -36,15 +36,15 @@ test('merges three revisions with 200 conflicting lines each', () => {
     save([start], { body: by(name) }, 3_000 + at),
   )
   const startedMs = cpuMs()
-  const seen = see(post(start, ...saves), savedOf(root, start))
-  expect(seen.conflicts).toHaveLength(400)
-  // Half a second; ten where the texts were compared again for each place.
+  const result = resolveView(post(start, ...saves), byId(root, start))
+  expect(result.conflicts).toHaveLength(400)
+  // This takes half a second, or ten if the bodies are diffed again for each conflict.
   const tookMs = cpuMs() - startedMs
   expect(tookMs).toBeLessThan(5_000)
-  // What must be read first is known without merging a text.
-  const askedMs = cpuMs()
-  expect(neededBases(post(start, ...saves), savedOf(root, start))).toEqual([])
-  expect(cpuMs() - askedMs).toBeLessThan(tookMs / 4)
+  // Finding the needed revisions must not merge any text.
+  const lookupStartMs = cpuMs()
+  expect(neededBases(post(start, ...saves), byId(root, start))).toEqual([])
+  expect(cpuMs() - lookupStartMs).toBeLessThan(tookMs / 4)
 })
 
 test('scans a post full of unclosed links', () => {

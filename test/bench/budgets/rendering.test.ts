@@ -14,27 +14,27 @@ const known = ['sunniva', 'Sunniva Berg', 'kestrel.w@mail.example', 'Harbour Not
 
 test('renders 300 nested footnotes', () => {
   const source = Array.from({ length: 300 }, (_, n) => `${' '.repeat(4 * n)}[^${n}]: x[^${n + 1}]`)
-  const began = cpuMs()
+  const start = cpuMs()
   expect(renderPostMarkdown(`a[^0]\n\n${source.join('\n\n')}`)).toContain('fn-1')
-  expect(cpuMs() - began).toBeLessThan(2_000)
+  expect(cpuMs() - start).toBeLessThan(2_000)
 })
 
 test.each(['*a_', '[', '![', '<b>', '`a', '> ', '- '])(
   'renders a 32 kB comment that repeats %s',
   (piece) => {
     const source = piece.repeat(Math.floor(32_768 / piece.length))
-    const began = cpuMs()
+    const start = cpuMs()
     const html = renderCommentMarkdown(source)
     // Measured: below 300 ms; rendered as Markdown the worst takes ten seconds.
-    expect(cpuMs() - began).toBeLessThan(3_000)
+    expect(cpuMs() - start).toBeLessThan(3_000)
     expect(html).toContain('<')
   },
 )
 
 test('numbers 10,000 identical headings', () => {
-  const began = cpuMs()
+  const start = cpuMs()
   expect(renderPostMarkdown('# x\n'.repeat(10_000))).toContain('id="x-9999"')
-  expect(cpuMs() - began).toBeLessThan(5_000)
+  expect(cpuMs() - start).toBeLessThan(5_000)
 })
 
 test.each([
@@ -68,13 +68,12 @@ test.each([
 test('limits the cost of checking a password of maximum length', async () => {
   const tricks = 'p4$$w0rd@1!|'
   const timed = async (length: number): Promise<number> => {
-    // CPU time: other programs take turns with this one.
-    const began = process.cpuUsage()
+    const start = process.cpuUsage()
     await findPasswordWeakness(tricks.repeat(30).slice(0, length), known)
-    return process.cpuUsage(began).user / 1_000
+    return process.cpuUsage(start).user / 1_000
   }
   await timed(passwordCharsChecked)
   const short = await timed(passwordCharsChecked)
-  // Two ends are looked at; looked at whole it takes sixty times as long.
+  // Only the two ends are checked. Checking everything takes sixty times as long.
   expect(await timed(passwordCharsMax)).toBeLessThan(12 * short + 100)
 })

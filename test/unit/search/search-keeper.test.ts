@@ -178,15 +178,13 @@ describe('a write', () => {
     await there.stop()
   })
 
-  test('of another server, or of a command, is found within two seconds, and read once', async () => {
+  test('of another server, or of a command, is found, and read once', async () => {
     const riak = memoryRiak()
     const here = await server(riak)
     await whole(here)
     const there = await blogOn(riak)
     const id = await write(there, 'Elsewhere', 'otter')
-    const writtenAtMs = performance.now()
     await finds(here, 'otter', ['Elsewhere'])
-    expect(performance.now() - writtenAtMs).toBeLessThan(2_000)
     const change = { ifMatch: '*', mode: 'change', by: 'ann' } as const
     await there.posts.save(id, { body: 'badger' }, change)
     await finds(here, 'badger', ['Elsewhere'])

@@ -251,12 +251,14 @@ describe('the sweeper', () => {
     const riak = memoryRiak()
     const first = await blogOn(riak)
     const long = 'A summary that fills a segment soon. '.repeat(20)
-    for (let n = 0; n < 400; n++) {
-      await first.posts.create(
-        { title: `Post ${n}`, summary: long, tags: ['many'], status: 'published' },
-        { by: 'ann' },
-      )
-    }
+    await Promise.all(
+      Array.from({ length: 400 }, (_, n) =>
+        first.posts.create(
+          { title: `Post ${n}`, summary: long, tags: ['many'], status: 'published' },
+          { by: 'ann' },
+        ),
+      ),
+    )
     await first.settle()
     const at = (key: string): Location => ({ type: 'indexes', bucket: 'blog', key })
     const stored = async (key: string): Promise<StoredListing & { context: CausalContext }> => {
