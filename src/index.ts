@@ -1,6 +1,5 @@
 /**
- * The public surface: what a program that embeds Ringpost may build on. It brings a clock, random numbers, a log and a way
- * to hash passwords only if those of this machine will not do.
+ * The public API for embedding Ringpost. The clock, random source, logger and password hasher default to the system's.
  */
 
 import {
@@ -64,7 +63,7 @@ export function openBlog({ dice, beside, ...options }: OpenOptions): Promise<Blo
   }).then(addDeprecatedNames)
 }
 
-/** @returns an app for any server that speaks `fetch`; made for @hono/node-server. */
+/** @returns an app for any `fetch`-based server, designed for @hono/node-server. */
 export function createApp({ beside, ...deps }: AppOptions): BlogApp {
   return appOf({ clock, log, firstApp: beside, ...deps })
 }

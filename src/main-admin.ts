@@ -1,4 +1,4 @@
-/** The program `riak-admin`: for embedded nodes, in the words of Riak's own. */
+/** The `riak-admin` entry point, which mirrors Riak's own tool for embedded nodes. */
 
 import { readEnvironment } from './bootstrap/environment.ts'
 import { askAdmin } from './embedded/index.ts'

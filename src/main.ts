@@ -1,4 +1,4 @@
-/** The program `ringpost`. */
+/** The `ringpost` entry point. */
 
 import { createProgram } from './commands/program.ts'
 import { runProgram } from './terminal/run-program.ts'

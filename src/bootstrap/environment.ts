@@ -16,16 +16,16 @@ import { CommandError } from '../terminal/command-error.ts'
 import { nodeVariables, port, readVariables, wholeNumber } from '../terminal/variables.ts'
 
 export interface Environment {
-  /** The port of the pages. 0: any free one. */
+  /** The HTTP port. 0 selects any free port. */
   readonly port: number
   readonly host: string
-  /** `host:port` each; undefined: the embedded node. */
+  /** A list of `host:port`, or undefined to use the embedded node. */
   readonly riakNodes: readonly string[] | undefined
-  /** If RIAK_USER is set. */
+  /** Riak credentials, if RIAK_USER is set. */
   readonly riakLogin: RiakLogin | undefined
-  /** How `riak-admin` of a real cluster is called, e.g. `docker exec riak1 riak-admin`. */
+  /** The command that runs `riak-admin` on a real cluster, e.g. `docker exec riak1 riak-admin`. */
   readonly riakAdmin: string | undefined
-  /** Absolute. */
+  /** An absolute path. */
   readonly dataFolder: string
   readonly pbPort: number
   readonly riakHttpPort: number
@@ -33,9 +33,9 @@ export interface Environment {
   readonly site: string
   /** The name of this data centre, if the cluster replicates with others. */
   readonly centre: string | undefined
-  /** The one data centre that sends email and webmentions; undefined: every one does. */
+  /** The only data centre that sends email and webmentions. If undefined, all of them send. */
   readonly sendingCentre?: string | undefined
-  /** The public address without a slash at its end; undefined: made from HOST and PORT. */
+  /** The public URL without a trailing slash. Defaults to one built from HOST and PORT. */
   readonly url: string | undefined
   /** Number of proxies whose `X-Forwarded-For` is trusted. */
   readonly trustProxy: number
@@ -43,10 +43,10 @@ export interface Environment {
   readonly akismetUrl: string | undefined
   /** `log`: Akismet's verdicts are only logged, and every comment is held. */
   readonly akismetMode: 'act' | 'log'
-  /** If SMTP_URL is set. */
+  /** The SMTP account, if SMTP_URL is set. */
   readonly mail: MailAccount | undefined
   readonly sessionSecret: string | undefined
-  /** Undefined: depends on the command (`machine.ts`). */
+  /** The default depends on the command. */
   readonly logLevel: LogLevel | undefined
 }
 
@@ -55,10 +55,10 @@ const secretCharsMin = 32
 /** Only these are checked for typing errors: other names may belong to other programs. */
 const ownNames = /^(?:RINGPOST|RIAK|AKISMET)_/
 
-/** In a mail, brackets stand around an address. */
+/** Angle brackets are rejected because they delimit the address in an email header. */
 const isSender = (text: string): boolean => isEmailAddress(text) && !/[<>]/.test(text)
 
-/** @param parse - returns undefined for a text that is not as `expected`. */
+/** @param parse - returns undefined for invalid input. */
 function parsed<T>(expected: string, parse: (text: string) => T | undefined): z.ZodType<T, string> {
   return z.string().transform((text, context) => {
     let message = expected
@@ -74,7 +74,7 @@ function parsed<T>(expected: string, parse: (text: string) => T | undefined): z.
   })
 }
 
-const origin = parsed('an address such as https://blog.example, without a path', (text) => {
+const origin = parsed('a URL such as https://blog.example, without a path', (text) => {
   const url = parseUrl(text)
   if (url === undefined || !/^https?:$/.test(url.protocol) || url.pathname !== '/') return undefined
   return `${url.search}${url.hash}${url.username}` === '' ? url.origin : undefined
@@ -84,7 +84,7 @@ const nodes = parsed('addresses such as riak1:8087,riak2:8087', (text) =>
   parseAddresses(trimmedParts(text, /[\s,]/)).map(formatAddress),
 )
 
-/** The text of the file that the variable names. */
+/** Reads the file that the variable points to. */
 const pemFile = parsed('the path of a readable file in PEM format', (path) => {
   const text = readFileSync(path, 'utf8')
   return text.includes('-----BEGIN ') ? text : undefined
@@ -139,7 +139,7 @@ const variables = {
     .string()
     .refine(
       (text) => parseUrl(text) !== undefined && /^https?:/i.test(text),
-      'an http or https address',
+      'an http or https URL',
     )
     .optional(),
   AKISMET_MODE: z.enum(['act', 'log'], 'act or log').default('act'),
@@ -147,7 +147,7 @@ const variables = {
     .string()
     .refine(
       (text) => isMailServer(parseUrl(text)),
-      'an address such as smtps://NAME:PASSWORD@mail.example, with %40 for a sign such as @',
+      'a URL such as smtps://NAME:PASSWORD@mail.example, with special characters percent-encoded (%40 for @)',
     )
     .optional(),
   MAIL_FROM: z.string().refine(isSender, 'an email address').optional(),
@@ -158,10 +158,10 @@ const variables = {
     .optional(),
 }
 
-/** Each with what it may be, and what it is when unset. */
+/** The schema and default of each variable. */
 export const environmentVariables: Readonly<Record<string, z.ZodType>> = variables
 
-/** Names that are nearly those of a variable, and so have no effect: each with the name that is probably meant. */
+/** Finds likely misspellings of variable names, and pairs each with the correct name. */
 export function mistypedNames(
   from: Readonly<Record<string, string | undefined>>,
 ): readonly (readonly [string, string])[] {
@@ -215,23 +215,20 @@ function riakLogin(data: Variables): RiakLogin | undefined {
   if (user === undefined) {
     for (const name of ['RIAK_PASSWORD', 'RIAK_TLS_CA', 'RIAK_TLS_CERT', 'RIAK_TLS_KEY'] as const) {
       if (data[name] === undefined) continue
-      throw new CommandError(`${name} is set, but not RIAK_USER, whose sign-in it is for`, 2)
+      throw new CommandError(`${name} is set, but requires RIAK_USER`, 2)
     }
     return undefined
   }
   if ((cert === undefined) !== (key === undefined)) {
     const missing = cert === undefined ? 'RIAK_TLS_CERT' : 'RIAK_TLS_KEY'
-    throw new CommandError(
-      `${missing} is missing: a certificate needs its key, and a key its certificate`,
-      2,
-    )
+    throw new CommandError(`${missing} is missing: the certificate and its key must both be set`, 2)
   }
   try {
     createSecureContext({ cert, key, ca })
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error)
     const files =
-      'RIAK_TLS_CERT must be a certificate, RIAK_TLS_KEY its own key, RIAK_TLS_CA further certificates'
+      'RIAK_TLS_CERT must be a certificate, RIAK_TLS_KEY its own key, and RIAK_TLS_CA a list of CA certificates'
     throw new CommandError(`${files} (${why})`, 2)
   }
   return {
@@ -243,7 +240,7 @@ function riakLogin(data: Variables): RiakLogin | undefined {
   }
 }
 
-/** @throws CommandError (2) where nothing says from whom mail is. */
+/** @throws CommandError (2) if there is no sender address. */
 function mailAccount({
   SMTP_URL: url,
   MAIL_FROM,
@@ -252,14 +249,14 @@ function mailAccount({
   if (url === undefined) return undefined
   const from = MAIL_FROM ?? decodeUri(new URL(url).username)
   if (isSender(from)) return { url, from, ...(rate && { rate }) }
-  throw new CommandError('MAIL_FROM is missing: the email address from which mail comes', 2)
+  throw new CommandError('MAIL_FROM is missing: set it to the sender address for outgoing email', 2)
 }
 
-/** The address with which links begin. @param boundPort - the port in use, if PORT is 0. */
+/** The base URL for links. @param boundPort - the port in use, if PORT is 0. */
 export function publicUrl(environment: Environment, boundPort: number = environment.port): string {
   if (environment.url !== undefined) return environment.url
   const { host } = environment
-  // These mean "all addresses", and cannot be part of a link.
+  // Wildcard addresses cannot be used in a link.
   const name = host === '0.0.0.0' || host === '::' ? 'localhost' : host
   return `http://${name.includes(':') ? `[${name}]` : name}:${boundPort}`
 }

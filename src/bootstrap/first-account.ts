@@ -1,11 +1,11 @@
 /**
- * A one-time link that makes the first account of a new blog. It is printed only on the terminal, and is good for an hour
- * and for one account. Only its hash is kept, in memory: a restart makes a new link, and the older one is dead.
+ * The one-time setup link that creates a new blog's first account. It is printed only on the terminal and expires after
+ * an hour. Only its hash is held, in memory, so a restart replaces the link.
  *
  *     <RINGPOST_DATA>/no-account-yet     created with a new embedded store, deleted with its first account
  *
- * The link depends on this file: that the store finds no account is not enough, because one may only be unreachable. With
- * RIAK_NODES there is no link.
+ * The link requires this marker file. An empty account list is not enough, because an account may be unreachable. There
+ * is no link with RIAK_NODES.
  */
 
 import { timingSafeEqual } from 'node:crypto'
@@ -21,13 +21,13 @@ import type { Machine } from './machine.ts'
 import type { Clock, Random } from '../kernel/ports.ts'
 import { sha256 } from '../kernel/ids.ts'
 
-/** The link holds this long. */
+/** The lifetime of the link. */
 export const setupLinkMs = 3_600_000
 
 const hashOf = (token: string): Buffer => Buffer.from(sha256(token), 'hex')
 const fileOf = (dataFolder: string): string => join(dataFolder, 'no-account-yet')
 
-/** Before a store is made there. */
+/** Call this before creating a store in the folder. */
 export async function markNewStore(dataFolder: string): Promise<void> {
   await mkdir(dataFolder, { recursive: true, mode: 0o700 })
   await writeFile(fileOf(dataFolder), '', { mode: 0o600 })
@@ -35,18 +35,18 @@ export async function markNewStore(dataFolder: string): Promise<void> {
 
 export interface SetupLink {
   readonly offer: SetupOffer
-  /** Path and query. A secret. */
+  /** The path and query string, which contains the secret token. */
   readonly path: string
 }
 
-/** @returns undefined if there is an account, or may be one. */
+/** @returns undefined unless it is certain that no account exists. */
 export async function setupLink(
   blog: Blog,
   { dataFolder, riakNodes }: Pick<Environment, 'dataFolder' | 'riakNodes'>,
   { clock, random }: Pick<Machine, 'clock' | 'random'>,
 ): Promise<SetupLink | undefined> {
   if (riakNodes !== undefined || !existsSync(fileOf(dataFolder))) return undefined
-  // From a read-only disk it is removed at a later start.
+  // If the disk is read-only, a later startup removes the file.
   const onDone = (): Promise<void> => rm(fileOf(dataFolder), { force: true }).catch(() => undefined)
   const accounts = await blog.authors.list().catch(ignoreStoreError)
   if (accounts === undefined) return undefined
@@ -55,11 +55,11 @@ export async function setupLink(
   return { offer, path: `/admin/setup?token=${token}` }
 }
 
-/** @returns the offer, and its token: shown to the operator, kept by nobody. */
+/** @returns the offer and its token, which is shown to the operator and never stored. */
 export function openSetup(options: {
   readonly clock: Clock
   readonly random: Random
-  /** The first account is there: no server on this data offers a link again. */
+  /** Called once the first account exists, to disable the link permanently. */
   readonly onDone: () => Promise<void>
 }): { readonly offer: SetupOffer; readonly token: string } {
   const { clock, random, onDone } = options

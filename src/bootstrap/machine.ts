@@ -32,19 +32,19 @@ export function systemMachine(logLevel: LogLevel): Machine {
   }
 }
 
-/** Memory of the thread that judges a password. */
+/** The heap limit of the password strength worker. */
 const passwordJudgeHeapMiB = 256
 const passwordJudgeMs = 30_000
 
 const program = new URL(`./password-worker${extname(import.meta.url)}`, import.meta.url)
 
-/** Judges each password in a new thread: it needs dictionaries of a hundred megabytes, which are freed when it ends. */
+/** Checks each password in a new thread, so that the 100 MB of dictionaries are freed when it exits. */
 export function judgePasswords({
   threads,
   clock,
   log,
 }: Pick<SystemPorts, 'threads' | 'clock' | 'log'>): CheckPasswordStrength {
-  /** One at a time, because of the memory. */
+  /** Checks run one at a time to limit memory use. */
   const inTurn = limitConcurrency(1)
 
   const ask: CheckPasswordStrength = (password, known) =>
@@ -64,10 +64,10 @@ export function judgePasswords({
       // If the check itself fails, any password that is long enough is accepted.
       const giveUp = (reason: string): void => {
         if (isOver) return
-        log.write('warn', 'a password was judged by its length alone', { reason })
+        log.write('warn', 'password strength check failed; only the length was checked', { reason })
         end(undefined)
       }
-      const timer = clock.after(passwordJudgeMs, () => giveUp('it took too long'))
+      const timer = clock.after(passwordJudgeMs, () => giveUp('timed out'))
       thread.onMessage((message) => end((message as { readonly weakness?: string }).weakness))
       thread.onEnd(giveUp)
     })

@@ -1,4 +1,4 @@
-/** The thread that judges one password. */
+/** The worker thread that checks the strength of one password. */
 
 import { parentPort, workerData } from 'node:worker_threads'
 

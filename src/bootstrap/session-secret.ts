@@ -1,4 +1,6 @@
-/** The secret that signs forms and sessions: SESSION_SECRET, or a file in the data folder, made at the first start. */
+/**
+ * The secret that signs forms and sessions: SESSION_SECRET, or a file generated in the data folder on first startup.
+ */
 
 import { createHmac } from 'node:crypto'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
@@ -20,7 +22,7 @@ export async function sessionSecret(
   if (environment.sessionSecret !== undefined) return environment.sessionSecret
   if (environment.riakNodes !== undefined) {
     throw new CommandError(
-      'SESSION_SECRET is not set: with RIAK_NODES it is required, and the same on every server ' +
+      'SESSION_SECRET is not set: it is required with RIAK_NODES, and must be the same on every server\x20' +
         '(32 characters or more, for example from: openssl rand -hex 32)',
       2,
     )
@@ -31,7 +33,10 @@ export async function sessionSecret(
   })
 }
 
-/** What is signed on one site of a server is not valid on another. The first site has the server's own secret. */
+/**
+ * Derives a per-site secret, so that one site's signatures are invalid on another. The primary site uses the server's
+ * secret.
+ */
 export function siteSecret(secret: string, site: string): string {
   // defence: secrets-of-sites
   return createHmac('sha256', secret).update(`site ${site}`).digest('hex')

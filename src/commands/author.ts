@@ -1,4 +1,4 @@
-/** `ringpost author …`: accounts. Works while a server runs. */
+/** `ringpost author …`: manages accounts. Works while a server is running. */
 
 import { systemActors } from '../kernel/reserved-names.ts'
 import type { AuthorView, Role } from '../store/blog/blog.ts'
@@ -6,7 +6,7 @@ import { CommandError } from '../terminal/command-error.ts'
 import { withBlog, type StoreRequest, type BlogCommand } from './store/open-store.ts'
 import { readPassword } from '../terminal/read-password.ts'
 
-/** The name that the history of an account shows for these changes. */
+/** The actor recorded in the account's history for these changes. */
 const { operator } = systemActors
 
 export async function addAuthor(
@@ -19,11 +19,11 @@ export async function addAuthor(
     const { isSettled } = await blog.health()
     const profile = displayName === undefined ? {} : { displayName }
     const made = await blog.authors.add({ name, role, ...profile, password }, operator)
-    terminal.print(`${made.name} may sign in, with the role ${made.role}.`)
+    terminal.print(`Added ${made.name} with the role ${made.role}.`)
     if (!isSettled) {
       terminal.tell(
-        'A node is away or has just returned: should there be an account of this name already, ' +
-          'that one stands and this one is set aside. See: ringpost author list',
+        'A node is down or recovering. If an account with this name already exists,\x20' +
+          'it takes precedence and this one is ignored. See: ringpost author list',
       )
     }
   })
@@ -33,7 +33,7 @@ export async function listAuthors({ blog, terminal, environment }: BlogCommand):
   const { isSettled } = await blog.health()
   const accounts = await blog.authors.list()
   for (const account of accounts) terminal.print(lineOf(account))
-  if (!isSettled) terminal.tell('A node is away or has just returned: accounts may be missing.')
+  if (!isSettled) terminal.tell('A node is down or recovering: accounts may be missing.')
   if (accounts.length === 0) {
     const { site } = environment
     terminal.tell(`No accounts yet: ringpost author add NAME --role admin --site ${site}`)
@@ -41,8 +41,8 @@ export async function listAuthors({ blog, terminal, environment }: BlogCommand):
   for (const { name, setAside } of accounts.filter((each) => each.setAside.length > 0)) {
     const times = setAside.map(({ createdAt }) => createdAt).join(', ')
     terminal.tell(
-      `${name} was added more than once while servers could not see each other. The first one ` +
-        `stands; set aside were those of ${times}: give these people another name.`,
+      `${name} was added more than once during a network partition. The first account\x20` +
+        `is used, and those created at ${times} are ignored: give these users different names.`,
     )
   }
 }
@@ -55,9 +55,9 @@ export async function setAuthorPassword(request: StoreRequest, name: string): Pr
   const password = await readPassword(`New password for ${name}`, request.terminal)
   await withBlog(request, async (blog, terminal) => {
     const account = assertThere(name, await blog.authors.setPassword(name, password, operator))
-    terminal.print(`${account.name} has a new password; every session has ended.`)
+    terminal.print(`Changed the password of ${account.name} and revoked all sessions.`)
     if (account.role === 'none') {
-      terminal.tell('The account is closed: ringpost author add NAME --role R opens it again.')
+      terminal.tell('The account is closed. To reopen it: ringpost author add NAME --role ROLE')
     }
   })
 }
@@ -68,15 +68,15 @@ export async function setAuthorRole(
   { role }: { readonly role: Role },
 ): Promise<void> {
   if (assertThere(name, await blog.authors.read(name)).role === 'none') {
-    throw new CommandError(`"${name}" is closed: ringpost author add opens it again`)
+    throw new CommandError(`"${name}" is closed: reopen it with ringpost author add`)
   }
   const account = assertThere(name, await blog.authors.setRole(name, role, operator))
-  terminal.print(`${account.name} has the role ${account.role} now; every session has ended.`)
+  terminal.print(`Changed the role of ${account.name} to ${account.role} and revoked all sessions.`)
 }
 
 export async function closeAuthor({ blog, terminal }: BlogCommand, name: string): Promise<void> {
   const account = assertThere(name, await blog.authors.close(name, operator))
-  terminal.print(`${account.name} is closed: nobody can sign in, and every session has ended.`)
+  terminal.print(`Closed the account ${account.name} and revoked all sessions.`)
   const others = await blog.authors.list()
   if (!others.some(({ role }) => role === 'admin')) {
     terminal.tell('No administrator is left: ringpost author add NAME --role admin')
@@ -93,20 +93,20 @@ export async function authorSessions(
   for (const { startedAt, seenAt, agent } of sessions) {
     terminal.print([startedAt, seenAt, printable(agent)].join('\t'))
   }
-  if (sessions.length === 0) terminal.tell(`${account.name} is signed in nowhere.`)
+  if (sessions.length === 0) terminal.tell(`${account.name} has no active sessions.`)
   if (!end) return
   await blog.sessions.revokeAll(name, operator)
   terminal.tell(
-    `Every session of ${account.name} has ended: at once on this store, within 5 s on every server.`,
+    `Revoked all sessions of ${account.name}. This takes effect on every server within 5 s.`,
   )
 }
 
-/** A browser's name may contain control characters for the terminal. */
+/** A user agent may contain terminal control characters. */
 function printable(text: string): string {
   return text.replace(/\p{C}/gu, ' ')
 }
 
 function assertThere(name: string, account: AuthorView | undefined): AuthorView {
   if (account !== undefined) return account
-  throw new CommandError(`there is no account "${name}": ringpost author list shows all`)
+  throw new CommandError(`there is no account "${name}": see ringpost author list`)
 }

@@ -1,4 +1,4 @@
-/** `ringpost doctor`: checks the configuration, the cluster and what is stored, and says what to do. */
+/** `ringpost doctor`: checks the configuration, the cluster and the stored data, and suggests fixes. */
 
 import { pluralise } from '../kernel/text.ts'
 import { StoreError } from '../kernel/errors.ts'
@@ -24,7 +24,7 @@ import {
 interface DoctorOptions {
   /** One JSON object instead of lines: `{"findings":[{check, state, what, advice?}], "wrong": 0}`. */
   readonly json?: boolean
-  /** Every object and every listing, however long it takes. */
+  /** Checks every object and listing, with no time limit. */
   readonly all?: boolean
 }
 
@@ -47,7 +47,8 @@ export async function examine(request: StoreRequest, options: DoctorOptions): Pr
   await examineOpened(request, options, report)
   const bad = findings.filter(({ state }) => state === 'wrong').length
   if (options.json) terminal.print(JSON.stringify({ findings, wrong: bad }, undefined, 2))
-  if (bad > 0) throw new CommandError(`${pluralise(bad, 'finding needs', 'findings need')} a hand`)
+  if (bad > 0)
+    throw new CommandError(`${pluralise(bad, 'finding needs', 'findings need')} attention`)
 }
 
 async function askAkismet({ environment, machine }: StoreRequest): Promise<KeyAnswer> {
@@ -83,27 +84,27 @@ async function examineOpened(
   }
 }
 
-/** Without the log, which would repeat the findings, unless LOG_LEVEL is set. */
+/** Disables logging, which would duplicate the findings, unless LOG_LEVEL is set. */
 function quietly(request: StoreRequest): StoreRequest {
   if (request.environment.logLevel !== undefined) return request
   return { ...request, machine: { ...request.machine, log: quietLog } }
 }
 
-/** Whether the mail server takes our sign-in. */
+/** Checks that SMTP authentication succeeds. */
 async function judgeMail(account: MailAccount | undefined): Promise<Finding> {
   if (account === undefined) {
-    return note('SMTP_URL is not set: nobody gets mail about new comments')
+    return note('SMTP_URL is not set: email notifications for new comments are disabled')
   }
   try {
     await openMailer(account).verify()
-    return ok(`the mail server takes the sign-in of SMTP_URL; mail comes from ${account.from}`)
+    return ok(`the mail server accepts the credentials in SMTP_URL; the sender is ${account.from}`)
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error)
     return wrong(
-      `no mail can be sent: ${reason}`,
+      `cannot send email: ${reason}`,
       /certificate/i.test(reason)
-        ? 'name the host in SMTP_URL as its certificate does; if the authority is your own, set NODE_EXTRA_CA_CERTS to its file'
-        : 'compare SMTP_URL with what the mail provider says of name, password, host and port',
+        ? 'the host in SMTP_URL must match the certificate; for a private CA, set NODE_EXTRA_CA_CERTS to its file'
+        : 'check the username, password, host and port in SMTP_URL against your email provider’s settings',
     )
   }
 }

@@ -1,4 +1,4 @@
-/** `ringpost erase …`: shows what would be erased, asks, and erases it. Works while a server runs. */
+/** `ringpost erase …`: previews an erasure, asks for confirmation and performs it. Works while a server is running. */
 
 import { createInterface } from 'node:readline/promises'
 import { pluralise } from '../kernel/text.ts'
@@ -15,11 +15,10 @@ import { CommandError } from '../terminal/command-error.ts'
 import { showProgress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 
-/** What is to be typed to go on. */
 const word = 'erase'
 
 interface EraseFlags {
-  /** Nothing is asked. */
+  /** Skips the confirmation prompt. */
   readonly yes?: boolean
   readonly posts?: boolean
 }
@@ -48,7 +47,7 @@ async function erase(
   if (found === undefined) throw new CommandError(nothingFound(target))
   if (!isSure) {
     terminal.tell(described(found))
-    const typed = await readWord(`Type "${word}" to erase this for good: `, terminal)
+    const typed = await readWord(`Type "${word}" to erase this permanently:\x20`, terminal)
     if (typed !== word) throw new CommandError('nothing was erased')
   }
   const progress = showProgress(terminal, machine.clock, 'comments')
@@ -60,8 +59,9 @@ async function erase(
   terminal.print(
     `${done.isPending === true ? 'Erasure pending' : 'Erased'}: ${listed(done.counts)}.`,
   )
-  if (found.postsLeft > 0) terminal.tell(`${pluralise(found.postsLeft, 'post')} of theirs stayed.`)
-  terminal.tell('Exports and backups still have it: see docs/erasing.md.')
+  if (found.postsLeft > 0)
+    terminal.tell(`Not erased: ${pluralise(found.postsLeft, 'post')} by this person.`)
+  terminal.tell('Exports and backups still contain this data: see docs/erasing.md.')
   if (done.isPending === true) {
     terminal.tell(
       'Some nodes are unreachable. A running server completes the erasure when they are back.',
@@ -69,10 +69,13 @@ async function erase(
   }
 }
 
-/** @throws CommandError (2) where nobody is there to be asked. */
+/** @throws CommandError (2) if stdin is not a terminal. */
 async function readWord(question: string, terminal: Terminal): Promise<string> {
   if (!process.stdin.isTTY) {
-    throw new CommandError('nobody can be asked here: add --yes to erase without a question', 2)
+    throw new CommandError(
+      'cannot prompt without a terminal: add --yes to erase without confirmation',
+      2,
+    )
   }
   terminal.ask(question)
   const lines = createInterface({ input: process.stdin })
@@ -88,8 +91,8 @@ export async function eraseAgain({ blog, terminal }: BlogCommand): Promise<void>
   const written = await blog.erasures.reapply()
   terminal.print(
     written === 0
-      ? 'Nothing that was erased has come back.'
-      : `Erased again: ${pluralise(written, 'object')} had come back.`,
+      ? 'No erased data has reappeared.'
+      : `Erased again: ${pluralise(written, 'object')} had reappeared.`,
   )
   await tellIfUnsettled(blog, terminal)
 }
@@ -97,7 +100,7 @@ export async function eraseAgain({ blog, terminal }: BlogCommand): Promise<void>
 export async function listErasures({ blog, terminal }: BlogCommand): Promise<void> {
   const erasures = await blog.erasures.list()
   for (const erasure of erasures) terminal.print(lineOf(erasure))
-  if (erasures.length === 0) terminal.tell('Nothing was erased yet.')
+  if (erasures.length === 0) terminal.tell('No erasures yet.')
 }
 
 function lineOf({ at, by, kind, counts, isPending }: ErasureRecord): string {
@@ -108,14 +111,14 @@ function lineOf({ at, by, kind, counts, isPending }: ErasureRecord): string {
 function described(found: ErasurePreview): string {
   const { kind, title, counts, accounts, postsLeft, isRepeated } = found
   const lines = [
-    isRepeated ? `This ${kind} was erased before. What has come back of it:` : `${kind}: ${title}`,
+    isRepeated ? `This ${kind} was already erased. Data that has reappeared:` : `${kind}: ${title}`,
     `This erases ${listed(counts)}.`,
   ]
   if (found.isPartial === true) lines.push('Some nodes are unreachable, so there may be more.')
   if (accounts.length > 0) lines.push(`Accounts: ${accounts.join(', ')}`)
   if (postsLeft > 0) {
     lines.push(
-      `${pluralise(postsLeft, 'post')} of theirs will stay, with their name (--posts erases them)`,
+      `${pluralise(postsLeft, 'post')} by this person will remain, under their name (--posts erases them)`,
     )
   }
   return lines.join('\n')
@@ -124,15 +127,13 @@ function described(found: ErasurePreview): string {
 async function tellIfUnsettled(blog: Blog, terminal: Terminal): Promise<void> {
   const { isSettled } = await blog.health()
   if (isSettled) return
-  terminal.tell(
-    'A node is away or has just returned: run `ringpost erase again` when all are back.',
-  )
+  terminal.tell('A node is down or recovering: run `ringpost erase again` when all nodes are up.')
 }
 
 const names: Readonly<Record<keyof ErasureCounts, string>> = {
   posts: 'post',
   revisions: 'revision',
-  drafts: 'unsaved text',
+  drafts: 'autosave',
   comments: 'comment',
   files: 'file',
   accounts: 'account',
@@ -148,6 +149,6 @@ function listed(counts: ErasureCounts): string {
 
 function nothingFound({ kind, id }: ErasureTarget): string {
   return kind === 'person'
-    ? `nothing is stored of ${id}: no account, and no comment with this mail address`
+    ? `no data found for ${id}: no account, and no comment with this email address`
     : `there is no ${kind} with the id ${id}`
 }

@@ -17,13 +17,13 @@ export interface ExportFlags {
   readonly format: Layout
   readonly withoutAddresses?: boolean
   readonly replace?: boolean
-  /** The version of this program. */
+  /** The Ringpost version. */
   readonly version: string
 }
 
 /**
- * @param place - a folder, or a file that ends in `.zip`.
- * @throws CommandError (2) if nothing can be written there, (1) if the store fails or something is missing.
+ * @param destination - a folder, or a file that ends in `.zip`.
+ * @throws CommandError (2) if the destination is unusable, (1) if the store fails or the export is incomplete.
  */
 export async function runExport(
   request: StoreRequest,
@@ -64,10 +64,12 @@ async function writeExport(
     })
     .finally(progress.end)
   if (!manifest.complete) return manifest
-  // An export is needed most when the disk takes no writes, and is complete without this note.
+  // Recording the export is optional: an export matters most when the store's disk rejects writes.
   await blog.backups.noteExport(Date.parse(manifest.begunAt)).catch((error: unknown) => {
     if (!(error instanceof StoreError)) throw error
-    terminal.tell(`the export is complete, but the doctor will not know of it: ${error.message}`)
+    terminal.tell(
+      `the export is complete, but could not be recorded for ringpost doctor: ${error.message}`,
+    )
   })
   return manifest
 }
@@ -78,13 +80,13 @@ function inWords(place: string, error: unknown): unknown {
     return new CommandError(`cannot export to ${place}: ${error.message}`, 2, { cause: error })
   }
   if (error instanceof StoreError) {
-    return new CommandError(`the store refused (${error.message}): nothing was exported`, 1, {
+    return new CommandError(`the store failed (${error.message}): nothing was exported`, 1, {
       cause: error,
     })
   }
   if (systemCode(error) === undefined) return error
   if (diskFull.test(error.message)) {
-    const message = `cannot write ${place}: the disk is full. Nothing was changed there; make room, or name another place`
+    const message = `cannot write ${place}: the disk is full. Nothing was changed there; free up space or choose another destination`
     return new CommandError(message, 1, { cause: error })
   }
   return new CommandError(`cannot write ${place}: ${error.message}`, 1, { cause: error })
@@ -98,7 +100,7 @@ function report(place: string, manifest: Manifest, terminal: Terminal): void {
   )
   if (manifest.complete) return
   throw new CommandError(
-    `the export in ${place} is not complete: what is missing is named above and in its manifest. ` +
-      'Look at `ringpost doctor`, and export again',
+    `the export in ${place} is incomplete: missing objects are listed above and in its manifest.\x20` +
+      'Run `ringpost doctor`, then export again',
   )
 }

@@ -21,7 +21,7 @@ import { withBlog, type StoreRequest } from './store/open-store.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { systemCode } from '../kernel/errors.ts'
 
-/** @param place - a file that is not there yet, for CSV a folder; absent: standard output. */
+/** @param destination - a new file, or a new folder for CSV. Defaults to standard output. */
 export async function exportGraph(
   request: StoreRequest,
   place: string | undefined,
@@ -31,7 +31,7 @@ export async function exportGraph(
   const url = publicUrl(environment).replace(/\/+$/, '')
   const missing: string[] = []
   if (format === 'csv' && place === undefined) {
-    throw new CommandError('CSV is two files: name a new folder for them', 2)
+    throw new CommandError('CSV output is two files: specify a new folder for them', 2)
   }
   await withBlog(request, async (blog) => {
     const source: GraphSource = {
@@ -51,13 +51,13 @@ export async function exportGraph(
     const named = missing.slice(0, 10).join(', ')
     throw new CommandError(
       `${pluralise(missing.length, 'post')} could not be read and may be missing: ${named}. ` +
-        'Look at `ringpost doctor`, and export again',
+        'Run `ringpost doctor`, then export again',
     )
   }
-  if (place !== undefined) terminal.tell(`The graph is in ${place}.`)
+  if (place !== undefined) terminal.tell(`Exported the graph to ${place}.`)
 }
 
-/** Fails where the file is there already. */
+/** Fails if the file already exists. */
 async function writeText(text: AsyncIterable<string>, place: string | undefined): Promise<void> {
   const blocks = Readable.from(blocksOf(text))
   if (place === undefined) await pipeline(blocks, process.stdout, { end: false })
@@ -69,7 +69,7 @@ async function writeTables(source: GraphSource, folder: string): Promise<void> {
   const tables = { nodes: openTable(folder, 'nodes'), relations: openTable(folder, 'relations') }
   try {
     for await (const { table, line } of graphTables(source)) {
-      // Waits while the disk is slower than the store.
+      // Respect backpressure from the disk.
       if (!tables[table].write(line)) await once(tables[table], 'drain')
     }
   } finally {
@@ -79,14 +79,14 @@ async function writeTables(source: GraphSource, folder: string): Promise<void> {
 
 function openTable(folder: string, table: GraphTable): WriteStream {
   const file = createWriteStream(join(folder, `${table}.csv`), { flags: 'wx' })
-  // It is thrown by whoever waits for the file.
+  // The error is thrown where the stream is awaited.
   return file.on('error', () => undefined)
 }
 
 function inWords(place: string | undefined, error: unknown): unknown {
   const code = systemCode(error)
   if (code === 'EEXIST') {
-    return new CommandError(`${place ?? ''} is there already: name a new place`, 2, {
+    return new CommandError(`${place ?? ''} already exists: choose a new destination`, 2, {
       cause: error,
     })
   }

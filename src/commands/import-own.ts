@@ -1,4 +1,4 @@
-/** `ringpost import` of an export that Ringpost made. */
+/** `ringpost import` for Ringpost's own exports. */
 
 import { ArchiveError } from '../export/archive.ts'
 import { openExportArchive, type ExportArchive } from '../import/restore/export-archive.ts'
@@ -17,17 +17,17 @@ import type { ImportNews } from '../server/imports.ts'
 import { systemCode } from '../kernel/errors.ts'
 
 export interface ImportRun {
-  /** The list of imports knows the run by this name. */
+  /** The name shown in the list of imports. */
   readonly name: string
   readonly isDryRun: boolean
 }
 
 export function storeRefused(cause: Error, left: string = ''): CommandError {
-  const message = `the store refused (${cause.message}): ${left}run the import again when it answers`
+  const message = `the store failed (${cause.message}): ${left}run the import again when it is available`
   return new CommandError(message, 1, { cause })
 }
 
-/** @throws CommandError (2) where PATH is no export that can be read, (1) where the store refused. */
+/** @throws CommandError (2) if the path is not a readable export, (1) if the store fails. */
 export async function importOwn(
   request: StoreRequest,
   path: string,
@@ -38,10 +38,10 @@ export async function importOwn(
   try {
     const { manifest } = archive
     terminal.tell(
-      `an export of ${manifest.site} of ${manifest.begunAt}, by ringpost ${manifest.program}`,
+      `export of ${manifest.site}, created at ${manifest.begunAt} by ringpost ${manifest.program}`,
     )
     if (!manifest.complete) {
-      terminal.tell('note: it was not complete when it was written; missing are:')
+      terminal.tell('note: the export is incomplete; missing objects:')
       for (const gap of manifest.gaps) terminal.tell(`note: ${gap}`)
     }
 
@@ -65,7 +65,7 @@ async function openPath(path: string): Promise<ExportArchive> {
   try {
     const archive = await openExportArchive(path)
     if (archive !== undefined) return archive
-    throw new ArchiveError('it has no manifest.json of an export: is it whole?')
+    throw new ArchiveError('no export manifest.json found; the archive may be incomplete')
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
     const why = systemCode(error) === 'ENOENT' ? 'there is no such file or folder' : message
@@ -83,7 +83,8 @@ async function bring(archive: ExportArchive, request: StoreRequest, run: ImportR
   const failed = (what: string, reason: string): void => {
     told += 1
     if (told <= limits.corruptItemsListedMax) progress.say(`failed: ${what}: ${reason}`)
-    if (told === limits.corruptItemsListedMax) progress.say('failed: further ones are counted only')
+    if (told === limits.corruptItemsListedMax)
+      progress.say('failed: further failures are counted but not listed')
   }
   const listener = { found: progress.begin, done: progress.reached, failed }
   try {
@@ -105,23 +106,23 @@ function explain({ of, edited, broken, damage }: RestoreReport, terminal: Termin
   tell('older revisions', of.revisions)
   tell('comments', of.comments)
   tell('media', of.media)
-  tell('unsaved drafts', of.drafts)
+  tell('autosaves', of.drafts)
   tell('settings', of.sites)
   tell('subscribers', of.subscribers)
   tell('unreadable objects', of.quarantine)
-  tell('posts changed in their files', edited)
-  if (broken > 0) terminal.tell(`lines that are no records: ${broken}`)
+  tell('posts edited in Markdown files', edited)
+  if (broken > 0) terminal.tell(`invalid records: ${broken}`)
   for (const what of damage) terminal.tell(`damaged: ${what}`)
 }
 
-/** What is lost was named above. */
+/** Prints a summary if the export is damaged. The individual failures have already been printed. */
 function judge(path: string, report: RestoreReport, terminal: Terminal): boolean {
   const { of, edited, broken, damage } = report
   const counted = [...Object.values(of), edited]
   const failed = counted.reduce((sum, counts) => sum + counts.failed, broken)
   if (failed === 0 && damage.length === 0) return false
   terminal.tell(
-    `${path} is not as it was written; what could be read of it was brought (see above), ` +
+    `${path} is damaged or modified; the readable parts were imported (see above),\x20` +
       'and an undamaged copy can be imported over it',
   )
   return true

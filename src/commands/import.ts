@@ -39,21 +39,21 @@ export interface ImportFlags extends Omit<SourceOptions, 'fetchMedia' | 'format'
 
 /** A shorter first pass shows no progress bar. */
 const shortReadingMs = 1_000
-/** If no post was finished for so long, comments are counted. */
+/** If a post takes longer than this, progress is shown in comments instead. */
 const longPostMs = 5_000
 const adminExamplesMax = 200
 
-/** @throws CommandError (2) if there is nothing to import, (1) if a text or the store fails. */
+/** @throws CommandError (2) if there is nothing to import, (1) if a post or the store fails. */
 export async function runImport(
   command: StoreRequest,
   path: string,
   flags: ImportFlags,
 ): Promise<void> {
   try {
-    // It takes minutes: readers' pages come first.
+    // An import can take minutes, so give the server priority.
     setPriority(10)
   } catch {
-    // Not permitted: the system then shares the time evenly.
+    // Continue at normal priority if that is not permitted.
   }
   const { format, dryRun: isDryRun = false } = flags
   const request = { ...command, sync: flags.storageSync === 'on' }
@@ -108,12 +108,12 @@ async function bring(
   explain(report, terminal)
   if (run.isDryRun) terminal.tell('nothing was written: this was a dry run')
   if (opened.brings === 'comments') terminal.tell('these are comments, not posts:')
-  // A server keeps the name of its data folder to itself.
+  // The admin page must not reveal the path of the data folder.
   if (!run.isDryRun && terminal.send === undefined) terminal.tell(`in ${store.where}:`)
   terminal.print(showCounts(report))
   terminal.send?.(newsOfRun(report, opened, stopped !== undefined))
   if (stopped !== undefined) throw storeRefused(stopped, `${opened.brings} left: ${stopped.left}; `)
-  // Each was named when it failed.
+  // Each failure has already been printed.
   if (report.failed + report.commentsRefused > 0) throw new CommandError('', 1)
 }
 
@@ -160,7 +160,7 @@ function showRun(
       if (bar === undefined) terminal.tell(line)
       else bar.say(line)
     },
-    // They are shown at the end, because there may be very many.
+    // Notes are summarised at the end, because there may be very many.
     noted: () => undefined,
     done: ({ created, updated, unchanged, failed }) => {
       movedMs = clock.monotonicMs()
@@ -195,10 +195,10 @@ function explain(report: ImportReport, terminal: Terminal): void {
   }
   if (datesFromPath + datesFromFile > 0) {
     terminal.tell(
-      `dates guessed: ${datesFromPath} from the path, ${datesFromFile} from the time or the first commit of the file`,
+      `dates guessed: ${datesFromPath} from the path, ${datesFromFile} from the file’s modification time or first commit`,
     )
   }
-  if (files > 0) terminal.tell(`pictures and other files: ${files}`)
+  if (files > 0) terminal.tell(`images and other files: ${files}`)
   if (commentsCreated + commentsUnchanged + commentsRefused > 0) {
     terminal.tell(
       `comments: created ${commentsCreated}, unchanged ${commentsUnchanged}, failed ${commentsRefused}`,

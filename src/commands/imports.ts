@@ -6,27 +6,27 @@ import { showProgress } from '../terminal/progress.ts'
 import type { ImportNews } from '../server/imports.ts'
 import type { BlogCommand } from './store/open-store.ts'
 
-/** Titles that are named of the posts that go; those that stay are all named. */
+/** How many deleted or restored posts are listed. Retained posts are always listed. */
 const examplesMax = 10
-/** Posts that stay, of which `/admin/import` lists so many. */
+/** How many retained posts `/admin/import` lists. */
 const stayingMax = 500
 
 const fateWords: Readonly<Record<UndoOutcome, string>> = {
   deleted: 'deleted',
-  restored: 'as before the import',
-  changed: 'stays, changed since',
-  commented: 'stays, has new comments',
+  restored: 'restored',
+  changed: 'kept, edited since the import',
+  commented: 'kept, has new comments',
 }
 
 export async function listImports({ blog, terminal }: BlogCommand): Promise<void> {
   const imports = await blog.importLog.list()
-  if (imports.length === 0) terminal.tell('there is no import that could be taken back')
+  if (imports.length === 0) terminal.tell('there are no imports to undo')
   for (const { id, sinceMs, name } of imports) {
     terminal.print([id, new Date(sinceMs).toISOString(), name].join('\t'))
   }
 }
 
-/** @param id - undefined: the last import. @param flags - without `yes` it only tells what it would do. */
+/** Only previews the result unless `yes` is set. @param id - defaults to the last import. */
 export async function undo(
   { blog, terminal, machine }: BlogCommand,
   id: string | undefined,
@@ -37,7 +37,7 @@ export async function undo(
   const logged = imports.find((each) => id === undefined || each.id === id.toUpperCase())
   if (logged === undefined) {
     const what = id === undefined ? 'no import' : `no import ${id}`
-    throw new CommandError(`there is ${what} to take back: "ringpost imports list" names them`)
+    throw new CommandError(`there is ${what} to undo: see "ringpost imports list`)
   }
   terminal.tell(`the import of ${logged.name} at ${new Date(logged.sinceMs).toISOString()}:`)
   const counts = { deleted: 0, restored: 0, changed: 0, commented: 0 }
@@ -67,10 +67,10 @@ export async function undo(
       `comments: deleted ${comments.deleted}, restored ${comments.restored}, kept ${comments.kept}`,
     )
   }
-  if (settings > 0) terminal.tell(`settings as before: ${settings}`)
+  if (settings > 0) terminal.tell(`settings restored: ${settings}`)
   if (subscribers > 0) terminal.tell(`subscribers removed: ${subscribers}`)
-  terminal.tell('pictures stay; deleted posts keep their comments, and can be restored')
-  if (!isSure) terminal.tell('nothing was written: add --yes to take it back')
+  terminal.tell('images are not removed; deleted posts keep their comments and can be restored')
+  if (!isSure) terminal.tell('nothing was written: add --yes to undo the import')
   terminal.print(`deleted ${deleted}, restored ${restored}, kept ${kept}`)
   terminal.send?.({
     undone: { deleted, restored, kept, staying, comments: comments.deleted, settings, subscribers },

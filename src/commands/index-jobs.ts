@@ -24,14 +24,14 @@ export async function verifyIndexes(command: BlogCommand): Promise<void> {
   }
   if (!isSettled) {
     throw new CommandError(
-      `${pluralise(differences.length, 'difference')}, but a node is away or came back lately, and what it has is not found yet: ` +
-        'verify again five minutes after its return, and rebuild only what is left then',
+      `${pluralise(differences.length, 'difference')}, but a node is down or recovering, so its data may not be visible yet:\x20` +
+        'verify again five minutes after it recovers, and rebuild only if differences remain',
     )
   }
   throw new CommandError(
-    `${pluralise(differences.length, 'difference')} between the lists and the posts and comments: ` +
-      'a running server heals what was just saved within a minute and the rest at night; ' +
-      'at once: ringpost index rebuild',
+    `${pluralise(differences.length, 'difference')} between the indexes and the posts and comments:\x20` +
+      'a running server repairs recent changes within a minute and the rest overnight;\x20' +
+      'to repair now: ringpost index rebuild',
   )
 }
 
@@ -39,7 +39,7 @@ function runJob<T>(
   { terminal, machine }: BlogCommand,
   run: (reached: Progress['reached']) => Promise<T>,
 ): Promise<T> {
-  const progress = showProgress(terminal, machine.clock, 'looked at')
+  const progress = showProgress(terminal, machine.clock, 'checked')
   progress.begin(0)
   return run(progress.reached).finally(progress.end)
 }

@@ -1,4 +1,4 @@
-/** The text on the page of the Lab: a post in the blog's store, saved through the node that the reader chose. */
+/** The editable text on the Lab page: a post in the blog's store, saved through the node that the user selects. */
 
 import { postType } from '../../buckets/bucket-types.ts'
 import { loadBundle } from '../bundler/load.ts'
@@ -37,7 +37,7 @@ export function openLabTexts({ environment, machine }: Opened): LabTexts {
     const file = (await readNodeFiles(dataFolder)).find((each) => each.name === name)
     const riak = file && (await connectTo(file, machine))
     if (file === undefined || riak === undefined)
-      throw new CommandError(`${shortName(name)} is away`)
+      throw new CommandError(`${shortName(name)} is down`)
     const blog = await openBlogOn(riak, { ...environment, site, riakNodes: [] }, machine)
     const close = async (): Promise<void> => {
       await blog.stop()
@@ -71,8 +71,8 @@ export function openLabTexts({ environment, machine }: Opened): LabTexts {
   const begin = async ({ posts }: Blog): Promise<LabText> => {
     const begun = await readText(posts)
     if (begun !== undefined) return begun
-    // If all replicas are behind a cut, the post is created again. Its first revision is the same on each node, so that
-    // later texts merge.
+    // If a partition hides all replicas, the post is created again. Its first revision is identical on every node, so
+    // later edits still merge.
     const input = { title: 'The Lab', body: firstBody } as const
     return savedText(posts, await posts.create(input, { by: 'lab', id: textId }))
   }
@@ -127,13 +127,13 @@ async function readText(posts: Blog['posts']): Promise<LabText | undefined> {
 }
 
 function demandText<T>(text: T | undefined): T {
-  if (text === undefined) throw new CommandError('the text is not there')
+  if (text === undefined) throw new CommandError('the text was not found')
   return text
 }
 
 type PostText = Pick<SaveResult['post'], 'body' | 'revision' | 'conflicts'>
 
-/** Reads conflicts only if there are some, because the page asks twice a second. */
+/** Skips the read if there are no conflicts, because the page polls twice a second. */
 async function conflictsOf(
   posts: Blog['posts'],
   { conflicts }: PostText,
@@ -164,7 +164,7 @@ function clashOf(conflict: ConflictView): LabClash {
 const savedText = (posts: Blog['posts'], { post, merge }: SaveResult): Promise<LabText> =>
   labText(posts, post, merge)
 
-/** The text that two type in at once: a post of its own, reached as the blog's editor reaches one. */
+/** The collaborative editing demo uses a separate post, through the same API as the blog's editor. */
 const togetherId = '01J0000000000000000000TYPE'
 const togetherText = { title: 'Together', body: 'For the picnic\n\nAna brings\n\nBen brings\n' }
 

@@ -1,4 +1,4 @@
-/** What happens between commander and a command: the environment is read, and the command's code is loaded. */
+/** Adapts commands to Commander actions: reads the environment and lazily loads the command's module. */
 
 import type { Command } from 'commander'
 import { mistypedNames, readEnvironment, type Environment } from '../bootstrap/environment.ts'
@@ -12,7 +12,7 @@ export interface Opened {
   readonly machine: Machine
 }
 
-/** @param over - options that replace a variable of the environment. */
+/** @param overrides - values from options, which take precedence over environment variables. */
 export async function open(
   over: Readonly<Record<string, string | undefined>> = {},
   kind: 'server' | 'command' = 'command',
@@ -20,7 +20,7 @@ export async function open(
   const given = Object.entries(over).filter(([, value]) => value !== undefined)
   const environment = readEnvironment({ ...process.env, ...Object.fromEntries(given) })
   for (const [given, meant] of mistypedNames(process.env)) {
-    systemTerminal().tell(`ringpost: ${given} has no effect: the variable is called ${meant}`)
+    systemTerminal().tell(`ringpost: unknown variable ${given}: did you mean ${meant}?`)
   }
   const { systemMachine } = await import('../bootstrap/machine.ts')
   const { defaultLogLevel } = await import('../runtime/system-ports.ts')
@@ -28,13 +28,13 @@ export async function open(
   return { environment, machine: systemMachine(logLevel) }
 }
 
-/** A command gets what it works on, then its arguments and its flags, as commander passes them. */
+/** A command receives its context, followed by the arguments and flags from Commander. */
 type Run<Subject, Given extends unknown[]> = (subject: Subject, ...given: Given) => Promise<void>
 type ActionOf<Code, Subject> = <Given extends unknown[]>(
   choose: (code: Code) => Run<Subject, Given>,
 ) => (this: Command, ...given: Given) => Promise<void>
 
-/** Makes actions of the functions of one file. */
+/** Creates Commander actions from one module's functions. */
 interface Actions<Code> {
   /** For a command that opens the store itself. */
   readonly onStore: ActionOf<Code, StoreRequest>
@@ -45,7 +45,7 @@ interface Actions<Code> {
 export function actionsOf<Code>(terminal: Terminal, load: () => Promise<Code>): Actions<Code> {
   const onStore: Actions<Code>['onStore'] = (choose) =>
     async function (...given) {
-      // `--site` is RINGPOST_SITE for one call.
+      // `--site` overrides RINGPOST_SITE.
       const { site } = this.opts<{ readonly site?: string }>()
       const opened = await open({ RINGPOST_SITE: site })
       const firstSite = site === undefined ? undefined : readEnvironment().site
@@ -62,7 +62,7 @@ export function actionsOf<Code>(terminal: Terminal, load: () => Promise<Code>): 
   return { onStore, onBlog }
 }
 
-/** With the commands above it: `ringpost token list`. */
+/** Includes the parent commands, as in `ringpost token list`. */
 export function fullCommandName(command: Command): string {
   const { parent } = command
   return parent === null ? command.name() : `${fullCommandName(parent)} ${command.name()}`

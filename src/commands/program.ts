@@ -17,7 +17,7 @@ import { addChaos, addSimulate } from './fault-testing.ts'
 import { readEnvironment } from '../bootstrap/environment.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 
-/** For the commands of embedded nodes: they hold the blog. */
+/** Configures the embedded node commands to host the blog. */
 const nodeHost: Host = {
   readEnvironment,
   open,
@@ -28,12 +28,11 @@ const nodeHost: Host = {
   },
 }
 
-/** @param version - of the package. */
 export function createProgram(terminal: Terminal, version: string): Command {
   const program = new Command('ringpost')
     .description('A blog store that stays writable and readable while machines fail.')
     .version(version, '--version')
-    .helpCommand('help [command]', 'the same as --help')
+    .helpCommand('help [command]', 'show help for a command')
     .showHelpAfterError('(ringpost --help lists the commands)')
     .configureOutput({ writeErr: (text) => process.stderr.write(text) })
     .exitOverride()
@@ -51,7 +50,7 @@ export function createProgram(terminal: Terminal, version: string): Command {
   addErase(program, terminal)
   addRiak(program, terminal, nodeHost)
     .command('bucket-types')
-    .description('the bucket types a cluster needs, a line each: name and properties as JSON')
+    .description('print the required bucket types, one per line: name and JSON properties')
     .action(async () => {
       const { bucketTypesForRiakAdmin } = await import('../../buckets/bucket-types.ts')
       for (const { type, json } of bucketTypesForRiakAdmin()) terminal.print(`${type} ${json}`)
@@ -83,7 +82,7 @@ function inherit(command: Command, from: Command): void {
 function addServe(program: Command, terminal: Terminal, version: string): void {
   program
     .command('serve')
-    .description('the blog: pages on PORT, an embedded Riak node unless RIAK_NODES is set')
+    .description('serve the blog on PORT, with an embedded Riak node unless RIAK_NODES is set')
     .addOption(syncOption())
     .addOption(javascriptOption())
     .action(async (options: NodeOptions) => {
@@ -98,24 +97,21 @@ function addImport(program: Command, terminal: Terminal): void {
   program
     .command('import')
     .description(
-      'a blog of another program, comments of Disqus, or a whole blog from an export; safe to run again',
+      'import from another blog platform, Disqus or a Ringpost export; safe to run again',
     )
-    .argument(
-      '<path>',
-      'a folder, also as .zip, or one file: Markdown, or what the other program exports; docs/import.md lists both',
-    )
+    .argument('<path>', 'a folder, .zip or file with Markdown or an export; see docs/import.md')
     .addOption(
       new Option(
         '--format <format>',
-        'the format (default: recognised from the path and the file); json: an export of `ringpost export`, in either of its forms',
+        'source format (default: detected automatically); json means either layout of `ringpost export`',
       ).choices([...importFormats, 'json']),
     )
     .addOption(siteOption())
-    .option('--dry-run', 'reads everything, tells what would be done, and writes nothing')
+    .option('--dry-run', 'preview the import without writing anything')
     .addOption(
       new Option(
         '--html <how>',
-        'WordPress: converts texts to Markdown, with HTML for what it lacks, or keeps all HTML',
+        'WordPress: convert posts to Markdown where possible, or keep all HTML',
       )
         .choices(['markdown', 'keep'])
         .default('markdown'),
@@ -126,20 +122,17 @@ function addImport(program: Command, terminal: Terminal): void {
     )
     .option(
       '--fetch-media',
-      'downloads missing files from the old site, only from public addresses (default: no downloads)',
+      'download missing files from the old site, from public addresses only (default: no downloads)',
     )
     .option(
       '--old-site <address>',
-      'the address of the old site, for --fetch-media where the file does not name it (Ghost, Joomla, Drupal)',
+      'URL of the old site, for --fetch-media if the export omits it (Ghost, Joomla, Drupal)',
     )
     .option(
       '--encoding <name>',
-      'Markdown, Movable Type: the encoding of files that are not UTF-8, such as windows-1252 (default: they are named and left out)',
+      'Markdown, Movable Type: encoding of non-UTF-8 files, such as windows-1252 (default: report and skip them)',
     )
-    .option(
-      '--skip-check',
-      'does not compare the rendered posts with their sources, which is faster',
-    )
+    .option('--skip-check', 'skip comparing rendered posts with their sources (faster)')
     .addOption(syncOption())
     .action(onStore((code) => code.runImport))
 }
@@ -149,19 +142,22 @@ function addExport(program: Command, terminal: Terminal, version: string): void 
   program
     .command('export')
     .description(
-      'the whole blog as files, while it is served: posts with every revision, comments, media, settings',
+      'export posts, revisions, comments, media and settings; works while the server is running',
     )
-    .argument('<path>', 'a folder that is not there yet, or a file that ends in .zip')
+    .argument('<path>', 'a new folder or .zip file')
     .addOption(
-      new Option('--format <format>', 'json: for tools and backups; markdown: for people as well')
+      new Option(
+        '--format <format>',
+        'json for tools and backups; markdown also writes a readable file per post',
+      )
         .choices(['json', 'markdown'])
         .default('json'),
     )
-    .option('--without-addresses', 'leaves out mail addresses, and who sent a comment')
     .option(
-      '--replace',
-      'an older export may stand there: it is replaced when the new one is whole',
+      '--without-addresses',
+      'omit email addresses and commenters’ IP addresses and user agents',
     )
+    .option('--replace', 'replace an existing export once the new one is complete')
     .addOption(siteOption())
     .addHelpText('after', exportHelp)
     .action(
@@ -173,27 +169,26 @@ function addExport(program: Command, terminal: Terminal, version: string): void 
 }
 
 const exportHelp = `
-\`ringpost import PATH\` brings it back: into an empty store the same blog, page for page; into another one
-it is merged, and nothing that is there is lost.
+Restore with \`ringpost import PATH\`. An empty store gets an identical blog;
+an existing blog is merged with the export and loses nothing.
 
-Not in it: accounts, passwords, sessions and tokens; who sent a comment, once nobody needs it any more.
-Each object is as it was at some moment between begin and end; what is written meanwhile may be missing.
+Not exported: accounts, passwords, sessions, tokens, and commenter IP addresses
+that moderation no longer needs. The export is not a point-in-time snapshot:
+writes made while it runs may be missing.
 
-Exit code 1: something is missing, and is named; the export is there all the same. \`sha256sum -c SHA256SUMS\`
-in its folder says whether it is still as it was written.`
+Exit code 1 means that the export was written but lacks the listed objects.
+To verify an export, run \`sha256sum -c SHA256SUMS\` in its folder.`
 
 function addIndex(program: Command, terminal: Terminal): void {
-  const index = program
-    .command('index')
-    .description('the listings of posts: compares them with the posts, or makes them again')
+  const index = program.command('index').description('verify or rebuild the post listings')
   const { onBlog } = actionsOf(terminal, () => import('./index-jobs.ts'))
   index
     .command('rebuild')
-    .description('make every listing again from the posts; loses no write made meanwhile')
+    .description('rebuild all listings from the posts; concurrent writes are preserved')
     .action(onBlog((code) => code.rebuildIndexes))
   index
     .command('verify')
-    .description('compare; prints each difference and exits 1 where there is one')
+    .description('compare listings with posts; print any differences and exit with 1')
     .action(onBlog((code) => code.verifyIndexes))
 }
 
@@ -201,98 +196,101 @@ function addCache(program: Command, terminal: Terminal): void {
   const { onBlog } = actionsOf(terminal, () => import('./cache.ts'))
   program
     .command('cache')
-    .description('the pages, settings and search indexes that servers cache')
+    .description('manage cached pages, settings and search indexes')
     .command('reset')
-    .description('make all servers discard them; run it after a restore from backup')
+    .description('reset the caches of all servers; run this after restoring a backup')
     .action(onBlog((code) => code.resetCaches))
 }
 
 function addToken(program: Command, terminal: Terminal): void {
-  const token = program.command('token').description('tokens for the JSON API')
+  const token = program.command('token').description('manage API tokens')
   const { onBlog } = actionsOf(terminal, () => import('./token.ts'))
   token
     .command('create')
-    .description('prints a new token as its last line; it is not shown again')
-    .requiredOption('--name <name>', 'whose revisions and comments the token makes')
+    .description('create a token and print it on the last line; it is shown only once')
+    .requiredOption(
+      '--name <name>',
+      'author name for revisions and comments created with the token',
+    )
     .addOption(
-      new Option('--scope <scope>', 'what it may do; each includes the one before')
+      new Option('--scope <scope>', 'access level; each includes the previous one')
         .choices(['read', 'write', 'admin'])
         .default('write'),
     )
-    .option('--expires <time>', 'when it ends by itself, such as 2027-01-01 (default: never)')
+    .option('--expires <time>', 'expiry time, such as 2027-01-01 (default: never)')
     .action(onBlog((code) => code.createToken))
   token
     .command('list')
-    .description('prints those that are valid: id, scope, when made, last used and ending, name')
+    .description('list active tokens: id, scope, created, last used, expiry, name')
     .action(onBlog((code) => code.listTokens))
   token
     .command('end')
-    .description('ends a token for good; other servers notice within seconds')
-    .argument('<id>', 'as `ringpost token list` prints it, or the beginning of it')
+    .description('revoke a token; takes effect on all servers within seconds')
+    .argument('<id>', 'an id from `ringpost token list`, or a unique prefix')
     .action(onBlog((code) => code.endToken))
 }
 
 function addSettings(program: Command, terminal: Terminal): void {
   const settings = program
     .command('settings')
-    .description("the site's own words: title, tagline, sidebar, language")
+    .description('manage site settings such as title, tagline, sidebar and language')
   const { onStore } = actionsOf(terminal, () => import('./settings.ts'))
   settings
     .command('get')
-    .description('prints one, or all of them')
-    .argument('[name]', 'such as title')
+    .description('print one setting or all settings')
+    .argument('[name]', 'setting name, such as title')
     .action(onStore((code) => code.getSettings))
   settings
     .command('set')
-    .description('changes one; the others stay')
-    .argument('<name>', 'such as title')
-    .argument('<value>', 'the text; "-": what comes on standard input')
+    .description('change a setting')
+    .argument('<name>', 'setting name, such as title')
+    .argument('<value>', 'the new value, or "-" to read standard input')
     .action(onStore((code) => code.setSetting))
 }
 
 /** Adds `author`. A password may also come from a pipe, as one line. */
 function addAuthor(program: Command, terminal: Terminal): void {
-  const author = program.command('author').description('accounts: who may sign in, and as what')
+  const author = program.command('author').description('manage accounts and roles')
   const { onStore, onBlog } = actionsOf(terminal, () => import('./author.ts'))
   author
     .command('add')
-    .description('a new account, or a closed one opened again; the password on standard input')
-    .argument('<name>', 'by which it signs in')
+    .description('create or reopen an account; reads the password from standard input')
+    .argument('<name>', 'username')
     .addOption(roleOption().makeOptionMandatory())
-    .option('--display-name <name>', 'what readers see (default: the name)')
+    .option('--display-name <name>', 'name shown to readers (default: the username)')
     .action(onStore((code) => code.addAuthor))
   author
     .command('list')
-    .description('name, role, since when, and the name readers see')
+    .description('list accounts: username, role, creation date, display name')
     .action(onBlog((code) => code.listAuthors))
   author
     .command('password')
-    .description('a new password, on standard input; ends every session')
+    .description('set a password from standard input and revoke all sessions')
     .argument('<name>')
     .action(onStore((code) => code.setAuthorPassword))
   author
     .command('role')
-    .description('another role; ends every session')
+    .description('change the role and revoke all sessions')
     .argument('<name>')
     .addOption(roleOption().makeOptionMandatory())
     .action(onBlog((code) => code.setAuthorRole))
   author
     .command('close')
-    .description('nobody signs in with it any more; what it wrote stays')
+    .description('close an account; its posts and comments remain')
     .argument('<name>')
     .action(onBlog((code) => code.closeAuthor))
   author
     .command('sessions')
-    .description('where it is signed in: since, last seen, browser')
+    .description('list sessions: start time, last seen, browser')
     .argument('<name>')
-    .option('--end', 'and end them all')
+    .option('--end', 'also revoke all sessions')
     .action(onBlog((code) => code.authorSessions))
 }
 
 function roleOption(): Option {
   return new Option(
     '--role <role>',
-    'author: own account; editor: moderates; admin: settings as well',
+    'authors manage their own account, editors also moderate, admins also change settings',
   ).choices(['admin', 'editor', 'author'])
 }
 
@@ -301,65 +299,65 @@ function addDoctor(program: Command, terminal: Terminal): void {
   program
     .command('doctor')
     .description(
-      'checks configuration, nodes, clocks, types, siblings and listings; says what to do',
+      'check configuration, nodes, clocks, bucket types, siblings and listings, and suggest fixes',
     )
     .option(
       '--json',
-      'one JSON object: findings (check, state, what, advice), and how many are wrong',
+      'print JSON: findings (check, state, what, advice) and the number of problems',
     )
-    .option('--all', 'looks at every object and listing, however long it takes')
+    .option('--all', 'check every object and listing, with no time limit')
     .action(onStore((code) => code.examine))
 }
 
 function addImports(program: Command, terminal: Terminal): void {
-  const imports = program.command('imports').description('lists imports, and takes one back')
+  const imports = program.command('imports').description('list or undo imports')
   const { onBlog } = actionsOf(terminal, () => import('./imports.ts'))
   imports
     .command('list')
-    .description('the last 20 that wrote posts: id, time and file')
+    .description('list the last 20 imports that wrote posts: id, time, file')
     .action(onBlog((code) => code.listImports))
   imports
     .command('undo')
-    .description('tells what taking an import back would do; posts that were changed since stay')
-    .argument('[id]', 'as the list has it (default: the last import)')
-    .option('--yes', 'takes it back')
+    .description('preview or undo an import; posts edited since are kept')
+    .argument('[id]', 'an id from `ringpost imports list` (default: the last import)')
+    .option('--yes', 'undo the import instead of previewing')
     .action(onBlog((code) => code.undo))
 }
 
 function addSites(program: Command, terminal: Terminal): void {
-  const site = program
-    .command('site')
-    .description('further sites that this server shows, each at an address of its own')
+  const site = program.command('site').description('manage additional sites, each with its own URL')
   const { onBlog } = actionsOf(terminal, () => import('./site.ts'))
   site
     .command('add')
-    .description('shows a site, new or stored already; or gives it another address')
-    .argument('<name>', 'its name in the store, as in RINGPOST_SITE')
-    .requiredOption('--url <address>', 'its public address, such as https://garden.example')
+    .description('serve a new or existing site, or change its URL')
+    .argument('<name>', 'site name, as in RINGPOST_SITE')
+    .requiredOption('--url <address>', 'public URL, such as https://garden.example')
     .action(onBlog((code) => code.addSite))
   site
     .command('list')
-    .description('name and address of each, the first one first')
+    .description('list site names and URLs, starting with the primary site')
     .action(onBlog((code) => code.listSites))
   site
     .command('remove')
-    .description('shows it no more; nothing that it holds is deleted')
+    .description('stop serving a site without deleting its data')
     .argument('<name>')
     .action(onBlog((code) => code.removeSite))
 }
 
 function siteOption(): Option {
-  return new Option('--site <name>', 'the blog it is for (default: RINGPOST_SITE, else "blog")')
+  return new Option('--site <name>', 'site to use (default: RINGPOST_SITE, or "blog")')
 }
 
 function addGraph(program: Command, terminal: Terminal): void {
   const { onStore } = actionsOf(terminal, () => import('./graph.ts'))
   program
     .command('graph')
-    .description('published posts and how they are related')
+    .description('work with published posts and their relations')
     .command('export')
-    .description('all of them for a graph database, while the blog is served')
-    .argument('[place]', 'a new file, of CSV a new folder (default: standard output)')
+    .description(
+      'export posts and relations for a graph database; works while the server is running',
+    )
+    .argument('[place]', 'a new file, or a new folder for CSV (default: standard output)')
     .addOption(
       new Option(
         '--format <format>',
@@ -374,34 +372,34 @@ function addGraph(program: Command, terminal: Terminal): void {
 function addErase(program: Command, terminal: Terminal): void {
   const erase = program
     .command('erase')
-    .description('removes posts, comments or all data of a person for good; cannot be undone')
+    .description('permanently erase a post, a comment or a person’s data; cannot be undone')
   const { onBlog } = actionsOf(terminal, () => import('./erase.ts'))
-  const yes = ['--yes', 'asks nothing, for scripts'] as const
+  const yes = ['--yes', 'skip the confirmation prompt'] as const
   erase
     .command('post')
-    .description('a post with every revision, its comments, addresses, and files of its own')
-    .argument('<id>', 'as in the address of its editor, /admin/posts/ID')
+    .description('erase a post with its revisions, comments, URLs and unshared files')
+    .argument('<id>', 'the id in the editor URL, /admin/posts/ID')
     .option(...yes)
     .action(onBlog((code) => code.erasePost))
   erase
     .command('comment')
-    .description('a comment, with name, mail address and check')
-    .argument('<id>', 'as in its link, /posts/…#comment-ID')
+    .description('erase a comment, including the name, email address and spam check data')
+    .argument('<id>', 'the id in the comment link, /posts/…#comment-ID')
     .option(...yes)
     .action(onBlog((code) => code.eraseComment))
   erase
     .command('person')
-    .description('all comments with a mail address, and the account with its unsaved texts')
-    .argument('<who>', 'a mail address, or the name of an account')
-    .option('--posts', 'and the posts that they began, or that carry their name')
+    .description('erase a person’s comments, account and autosaves')
+    .argument('<who>', 'an email address or username')
+    .option('--posts', 'also erase posts created by or attributed to this person')
     .option(...yes)
     .action(onBlog((code) => code.erasePerson))
   erase
     .command('again')
-    .description('removes again what a node or a backup has brought back')
+    .description('erase data that reappeared from a recovered node or a backup')
     .action(onBlog((code) => code.eraseAgain))
   erase
     .command('list')
-    .description('when, by whom, what kind, and how much; never what')
+    .description('list erasures: time, actor, type and counts, without the erased content')
     .action(onBlog((code) => code.listErasures))
 }

@@ -1,8 +1,7 @@
 /**
- * `ringpost serve`: the blog.
+ * `ringpost serve`: starts the blog server. Components stop in reverse order on Ctrl-C.
  *
- *     listen on PORT ─▶ embedded node (or RIAK_NODES) ─▶ blog ─▶ list of sites ─▶ first site ─▶ all sites ─▶ sweeper, keeper
- *     Ctrl-C: closed in the opposite order
+ *     listen on PORT ─▶ embedded node (or RIAK_NODES) ─▶ blog ─▶ site list ─▶ primary site ─▶ all sites ─▶ maintenance
  */
 
 import { join } from 'node:path'
@@ -34,7 +33,7 @@ import { showFinding } from './checks/finding.ts'
 
 export interface ServeOptions extends Opened {
   readonly terminal: Terminal
-  /** The version of the program. */
+  /** The Ringpost version. */
   readonly version: string
   /** `storage.sync` of the embedded node. */
   readonly sync: boolean
@@ -42,15 +41,15 @@ export interface ServeOptions extends Opened {
   readonly javascript: boolean
 }
 
-/** Ends a part of the server. */
+/** Stops one server component. */
 type Stop = () => unknown
 
 /** Resolves when it was stopped by a signal. @throws CommandError if it cannot start. */
 export async function serve(options: ServeOptions): Promise<void> {
   const ending = listenForEnding(options.terminal)
-  // With its stack, for the log; `run-program.ts` prints one sentence on the terminal.
+  // Log the stack trace. `run-program.ts` prints only the message on the terminal.
   process.on('uncaughtExceptionMonitor', (error) => {
-    options.machine.log.write('error', 'the program ends on an error nobody expected', { error })
+    options.machine.log.write('error', 'exiting after an uncaught exception', { error })
   })
   const stops: Stop[] = []
   try {
@@ -64,16 +63,16 @@ export async function serve(options: ServeOptions): Promise<void> {
 }
 
 /**
- * Returns early if it is stopped meanwhile.
+ * Returns early if shutdown is requested during startup.
  *
- * @param stops - each part is put before those that it uses, and so ends before them.
+ * @param stops - receives each component's stop function ahead of those of its dependencies.
  */
 async function open(options: ServeOptions, stops: Stop[], ending: Ending): Promise<void> {
   const { environment, machine, version, terminal } = options
   const { clock, random, log } = machine
   const { trustProxy } = environment
   const secret = await sessionSecret(environment, random)
-  // First, so that an error about a port in use comes before the disk is changed.
+  // Listen first, so that a port conflict is reported before anything is written to disk.
   const pages = await startPageServer({ host: environment.host, port: environment.port })
   stops.unshift(() => pages.close())
   const node = environment.riakNodes === undefined ? await startOwnNode(options) : undefined
@@ -99,7 +98,7 @@ async function open(options: ServeOptions, stops: Stop[], ending: Ending): Promi
   const { asked } = pages
   const file = atomicFile(join(environment.dataFolder, 'sites.json'))
   const list = await openSiteList(blog.otherSites, file, log)
-  // Pages call back into the sites that are made after them: no request comes before `pages.show`.
+  // These callbacks use `sites`, which is created below. No request is handled before it exists.
   const ask: Library['ask'] = (each, path) => sites.ask(each, path)
   const served: ServedSites = {
     refresh: list.refresh,
@@ -142,7 +141,7 @@ async function open(options: ServeOptions, stops: Stop[], ending: Ending): Promi
   await Promise.all([site.app.start(), sites.start()])
   if (ending.isAsked()) return
   pages.show(sites)
-  // From now on it uses all the others.
+  // The HTTP server now depends on everything else, so it must stop first.
   stops.unshift(() => pages.close())
   blog.sweeper.start()
   blog.indexScheduler.start()
@@ -171,9 +170,9 @@ function printAddresses(
   if (node !== undefined) print(`Data    ${environment.dataFolder}${node.isNew ? ' (new)' : ''}`)
   print(`Pages   ${url}`)
   if (setup === undefined) return
-  // The link is a secret: it is printed on the terminal, and in no log.
+  // The link is secret, so it is printed on the terminal and never logged.
   print(`Set up  ${url}${setup.path}`)
-  print('        makes the first account: once, within an hour')
+  print('        creates the first account (single use, valid for one hour)')
 }
 
 function startOwnNode(options: ServeOptions): Promise<RunningNode> {

@@ -37,13 +37,13 @@ export async function setSetting(
   const text = value === '-' ? await standardInput() : value
   await withBlog(request, async (blog, terminal) => {
     await blog.changeSettings(parseSetting(known, text), request.program)
-    terminal.tell(`${known} is set. A running server shows it within seconds.`)
+    terminal.tell(`${known} is set. Running servers apply it within seconds.`)
   })
 }
 
 function knownName(name: string): SettingName {
   if (isSettingName(name)) return name
-  throw new CommandError(`no setting "${name}": there are ${settingNames.join(', ')}`, 2)
+  throw new CommandError(`no setting "${name}"; available settings: ${settingNames.join(', ')}`, 2)
 }
 
 async function standardInput(): Promise<string> {

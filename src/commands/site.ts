@@ -1,4 +1,4 @@
-/** `ringpost site`: the further sites of a server. */
+/** `ringpost site`: manages a server's additional sites. */
 
 import { systemActors } from '../kernel/reserved-names.ts'
 import { CommandError } from '../terminal/command-error.ts'
@@ -11,14 +11,14 @@ export async function addSite(
 ): Promise<void> {
   const { url: firstUrl, site: first } = environment
   const site = await blog.otherSites.add({ name, url: flags.url }, systemActors.operator, firstUrl)
-  terminal.print(`${site.name} is shown at ${site.url}, by a running server within seconds.`)
+  terminal.print(`${site.name} will be served at ${site.url} within seconds.`)
   terminal.tell(
-    `To make an account there: ringpost author add YOU --role admin --site ${site.name}`,
+    `To create its first account: ringpost author add YOU --role admin --site ${site.name}`,
   )
   if (firstUrl !== undefined) return
   terminal.tell(
-    `From now on a server without RINGPOST_URL shows "${first}" only at loopback and bare IP addresses: ` +
-      'set it there to the address of that site.',
+    `A server without RINGPOST_URL now serves "${first}" only on localhost and IP addresses:\x20` +
+      'set RINGPOST_URL to that site’s public URL.',
   )
 }
 
@@ -29,18 +29,17 @@ export async function listSites({ blog, terminal, environment }: BlogCommand): P
   for (const each of all) terminal.print(`${each.name.padEnd(width)}  ${each.url}`)
 }
 
-/** Says what becomes of it before it is done. */
 export async function removeSite({ blog, terminal }: BlogCommand, name: string): Promise<void> {
   const listed = await blog.otherSites.list()
   const url = listed.find((each) => each.name === name)?.url
   if (url === undefined) {
     const names = listed.map((each) => each.name).join(', ') || 'none'
-    throw new CommandError(`there is no site "${name}" beside the first; those are: ${names}`)
+    throw new CommandError(`there is no additional site "${name}"; additional sites: ${names}`)
   }
   terminal.tell(
-    `${url} is not shown any more. Nothing that ${name} holds is deleted; this brings it back:\n` +
+    `${url} is no longer served. The data of ${name} is not deleted. To serve it again:\n` +
       `ringpost site add ${name} --url ${url}`,
   )
   await blog.otherSites.remove(name, systemActors.operator)
-  terminal.print(`${name} is removed.`)
+  terminal.print(`Removed ${name}.`)
 }

@@ -11,7 +11,7 @@ export async function createToken(
   const input = { name: flags.name, scope: flags.scope, expiresAt: flags.expires ?? null }
   const { name, scope, expiresAt, token } = await blog.tokens.create(input)
   const until = expiresAt === null ? '' : ` until ${expiresAt}`
-  terminal.tell(`A token for "${name}" with scope ${scope}${until}. It is not shown again:`)
+  terminal.tell(`Created a token for "${name}" with scope ${scope}${until}. It is shown only once:`)
   terminal.print(token)
 }
 
@@ -20,10 +20,10 @@ export async function listTokens({ blog, terminal }: BlogCommand): Promise<void>
   const tokens = await blog.tokens.list()
   for (const token of tokens) terminal.print(lineOf(token))
   if (tokens.length === 0) terminal.tell('No tokens: ringpost token create --name NAME')
-  if (!isSettled) terminal.tell('A node is away or has just returned: tokens may be missing.')
+  if (!isSettled) terminal.tell('A node is down or recovering: tokens may be missing.')
 }
 
-/** @param beginning - the first characters of its id, as `list` prints it; they must be unique. */
+/** @param prefix - a unique prefix of the token's id. */
 export async function endToken({ blog, terminal }: BlogCommand, beginning: string): Promise<void> {
   const all = await blog.tokens.list()
   const found = all.filter(({ id }) => id.startsWith(beginning.toLowerCase()))
@@ -35,7 +35,9 @@ export async function endToken({ blog, terminal }: BlogCommand, beginning: strin
     throw new CommandError(`${found.length} tokens begin with ${beginning}: type more of the id`)
   }
   await blog.tokens.revoke(token.id)
-  terminal.print(`The token for "${token.name}" has ended; within seconds on every server.`)
+  terminal.print(
+    `Revoked the token for "${token.name}". This takes effect on every server within seconds.`,
+  )
 }
 
 /** 48 bits: enough to be unique. */

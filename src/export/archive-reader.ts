@@ -1,8 +1,8 @@
 /**
- * Reads the files of an export by name, from a folder or a zip. Nothing is unpacked, and nothing outside is read.
+ * Reads an export's files by name from a folder or zip, without extracting them or reading outside the archive.
  *
- *     folder   links, and everything that is no regular file, are refused
- *     zip      `zip-reader.ts`; one that was packed by hand may have everything in one folder
+ *     folder   symlinks and other non-regular files are rejected
+ *     zip      see `zip-reader.ts`; a repacked zip may have a top-level folder
  */
 
 import { constants } from 'node:fs'
@@ -16,7 +16,7 @@ import { openZip, type ZipReader } from './zip-reader.ts'
 import { systemCode } from '../kernel/errors.ts'
 import { readSmallFile } from './lines.ts'
 
-/** @throws ArchiveError; the system's error where there is nothing at this path. */
+/** @throws ArchiveError, or a system error if the path does not exist. */
 export async function openArchive(path: string): Promise<ArchiveReader> {
   const facts = await stat(path)
   if (facts.isDirectory()) return folderReader(await realpath(path))
@@ -28,16 +28,17 @@ function folderReader(root: string): ArchiveReader {
   return {
     strange: [],
     async read(name) {
-      if (!isSafeName(name)) throw new ArchiveError(`${JSON.stringify(name)} is no name of a file`)
+      if (!isSafeName(name))
+        throw new ArchiveError(`${JSON.stringify(name)} is not a valid file name`)
       const path = join(root, ...name.split('/'))
       const found = await lstat(path).catch(absent)
       if (found === undefined) return undefined
       // defence: links-in-a-folder
       if (!found.isFile()) throw new ArchiveError(`${name} is not a regular file`)
-      // A folder above it may be a link.
+      // A parent folder may be a symlink.
       const real = await realpath(path)
       if (!real.startsWith(root.endsWith(sep) ? root : root + sep) || real !== resolve(path)) {
-        throw new ArchiveError(`${name} is reached by a link`)
+        throw new ArchiveError(`the path to ${name} contains a symbolic link`)
       }
       const handle = await open(path, constants.O_RDONLY | constants.O_NOFOLLOW)
       return chunksOf(handle.createReadStream({ highWaterMark: limits.exportBlockBytes }))
@@ -52,7 +53,7 @@ function absent(error: unknown): undefined {
   throw error
 }
 
-/** An export begins at the top of a zip, or in the one folder that was packed with it. */
+/** The export is at the root of the zip, or in a single top-level folder. */
 function zippedReader(zip: ZipReader): ArchiveReader {
   const folders = zip.files
     .filter(({ name }) => name.endsWith(manifestName))

@@ -15,10 +15,10 @@ import { systemCode } from '../kernel/errors.ts'
 
 export interface ArchiveWriter {
   /**
-   * Call it for one file at a time.
+   * Adds a file. Calls must not overlap.
    *
-   * @param isPacked - the bytes are compressed already, as in pictures.
-   * @throws the system's error (a full disk, no permission), or that of `chunks`.
+   * @param isCompressed - whether the data is already compressed, as images are.
+   * @throws a system error (such as a full disk), or an error from `chunks`.
    */
   add(name: string, chunks: AsyncIterable<Uint8Array>, isPacked: boolean): Promise<void>
   /** Flushes everything to the disk. */
@@ -27,7 +27,7 @@ export interface ArchiveWriter {
   abandon(): Promise<void>
 }
 
-/** Larger files are flushed to the disk at once, smaller ones when the system decides. */
+/** Files of at least this size are synced immediately. Smaller ones are left to the OS. */
 const syncedBytesMin = 1_048_576
 
 /** @param folder - created if missing. */
@@ -59,7 +59,7 @@ export function folderWriter(folder: string): ArchiveWriter {
   }
 }
 
-/** The earliest time in a zip. Files of an export have no time, so that equal exports are equal files. */
+/** The earliest zip timestamp. A fixed time makes exports reproducible. */
 const noTime = new Date(1980, 0, 1)
 
 /** @param path - must not exist. */
@@ -103,7 +103,7 @@ export function zipWriter(path: string): ArchiveWriter {
   }
 }
 
-/** @param flags - `r` for a folder; Windows flushes a file only if it may be written. */
+/** @param flags - `r` for a folder. Windows can only sync a file that is open for writing. */
 async function flush(path: string, flags: 'r' | 'r+'): Promise<void> {
   const handle = await open(path, flags)
   try {

@@ -1,9 +1,9 @@
 /** The interface for reading archives, and their errors. */
 
 export interface ArchiveReader {
-  /** Entries that do not belong into an export and are ignored, in sentences. */
+  /** Messages about entries that were ignored. */
   readonly strange: readonly string[]
-  /** @returns undefined where there is no such file. @throws ArchiveError */
+  /** @returns undefined if the file does not exist. @throws ArchiveError */
   read(name: string): Promise<AsyncIterable<Uint8Array> | undefined>
   close(): Promise<void>
 }
@@ -27,7 +27,7 @@ export function inWords(error: unknown): Error {
   if (error instanceof ArchiveError) return error
   const { message } = error
   if (/central directory|end of file|unexpected EOF|truncated|overflows file/i.test(message)) {
-    return new ArchiveError(`it is no whole zip file (${message}): was it copied to its end?`, {
+    return new ArchiveError(`not a complete zip file (${message}): it may be truncated`, {
       cause: error,
     })
   }

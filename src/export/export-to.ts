@@ -1,15 +1,15 @@
 /**
- * Writes everything of a site into an archive, in a fixed order, with one record at a time in memory.
+ * Writes a site to an archive in a fixed order, holding one record in memory at a time.
  *
  *     blog.copies.walk ──▶ layout (json: one file of records; markdown: a folder a post)
  *                            │ media by name
  *     blog.copies.mediaChunks ──▶ media/…  ──▶ SHA256SUMS ──▶ manifest.json
  *
- * Each object is exported as it was at some moment between begin and end, with everything that it refers to. What is
- * written meanwhile may be missing.
+ * Each object is exported as it was at some point during the export, with everything it references. Concurrent writes
+ * may be missing.
  *
- * Invariant: the manifest is `complete` only if nothing is missing. It names objects that an index lists and that were
- * not found or not readable, and says if nodes were away, as their indexes may have been incomplete.
+ * Invariant: the manifest is `complete` only if nothing is missing. It lists indexed objects that were not found or
+ * unreadable, and records node outages, which can make index results incomplete.
  */
 
 import { appendFileSync, createReadStream } from 'node:fs'
@@ -41,9 +41,9 @@ import { blocksOf, hashed } from './lines.ts'
 import { showIndex } from './index-page.ts'
 import { openWorkspace } from './workspace.ts'
 
-/** A file is exported under each address that texts have for it, up to so many. */
+/** A file is exported under every URL that posts use for it, up to this limit. */
 const exportNamesOfFile = 4
-/** How often an export checks whether nodes are away. */
+/** How often to check for node outages. */
 const exportCheckMs = 5_000
 /** While a server runs, an export pauses after this much work, for as long as it took. */
 const exportTurnMs = 50
@@ -53,21 +53,21 @@ export interface ExportRequest {
   readonly clock: Clock
   /** An older export at the destination may be replaced. */
   readonly replace: boolean
-  /** Whether a process runs: it may be writing an export there. */
+  /** Tests whether a process that may be exporting to the same destination is still running. */
   readonly isAlive: (pid: number) => boolean
   readonly layout: Layout
   readonly addresses: boolean
-  /** Pauses as long as it works, to leave the store to visitors. */
+  /** Throttles the export to a 50 % duty cycle, leaving capacity for visitors. */
   readonly isPaced: boolean
-  /** Version of this program. */
+  /** The Ringpost version. */
   readonly program: string
-  /** Public address of the blog. */
+  /** The blog's public URL. */
   readonly url: string
   readonly listener: ExportListener
 }
 
 export interface ExportListener {
-  /** Before the first post: their number, from the index. */
+  /** Called first, with the number of posts in the index. */
   found(posts: number): void
   done(posts: number): void
   missing(what: string): void
@@ -79,8 +79,8 @@ type Counts = { -readonly [Name in keyof ExportCounts]: ExportCounts[Name] }
 /**
  * Writes an export beside its destination, and moves it there when it is complete.
  *
- * @param place - a folder, or a file that ends in `.zip`.
- * @throws PlaceTakenError; StoreError where the store went away; the system's error where the disk did.
+ * @param destination - a folder, or a file that ends in `.zip`.
+ * @throws DestinationInUseError, StoreError, or a system error from the disk.
  */
 export async function exportTo(place: string, request: ExportRequest): Promise<Manifest> {
   const workspace = await openWorkspace(place, request)
@@ -99,13 +99,13 @@ export async function exportTo(place: string, request: ExportRequest): Promise<M
 class ExportRun {
   readonly #request: ExportRequest
   readonly #writer: ArchiveWriter
-  /** A temporary file with a line for every file of the export. */
+  /** The path of the temporary checksum file. */
   readonly #sums: string
   readonly #counts: Counts = { posts: 0, revisions: 0, drafts: 0, comments: 0, media: 0 }
   readonly #gaps: string[] = []
   #gapCount = 0
   readonly #media: MediaValue[] = []
-  /** Names in the export under which texts look for a file, by its digits. */
+  /** The file names that posts link to, by short media hash. */
   readonly #linked = new Map<string, Set<string>>()
   #turnMs = 0
   #checkedMs = 0
@@ -169,13 +169,13 @@ class ExportRun {
 
   /** @returns the SHA-256 of the file. */
   async #write(name: string, chunks: Chunks, isPacked = false): Promise<string> {
-    assert(isSafeName(name), 'an export names no file that a system could not keep')
+    assert(isSafeName(name), 'export file names must be portable')
     const hash = new Sha256()
     await this.#writer.add(name, hashed(chunks, hash), isPacked)
     return hash.digest()
   }
 
-  /** A text of the export leads to these files of the blog. */
+  /** Records the media files that a post links to. */
   link(text: string): void {
     for (const { mark, path } of findMediaUrls(text)) {
       const name = decodeUri(path.slice(1))
@@ -193,7 +193,7 @@ class ExportRun {
     if (parsed.kind === 'value') this.#media.push(parsed.value)
   }
 
-  /** One file at a time, whole in memory, as its hash must be verified before it is added. */
+  /** Buffers one file at a time, because its hash must be verified before it is added. */
   async #addMedia(): Promise<void> {
     const { blog, layout } = this.#request
     for (const value of this.#media) {
@@ -212,7 +212,7 @@ class ExportRun {
         continue
       }
       const isPacked = !/^(?:text\/|image\/svg|image\/bmp)/.test(value.contentType)
-      // A text may have an older address of the file than the one by which the import finds it.
+      // A post may link to an older URL of the file than the one the import uses.
       const names = new Set([mediaName(value, layout)])
       for (const name of this.#linked.get(toShortHash(value.hash)) ?? []) names.add(name)
       for (const name of names) await this.add(name, [bytes], isPacked)
@@ -225,7 +225,7 @@ class ExportRun {
     this.#request.listener.missing(what)
   }
 
-  /** Pauses if `isPaced`, and checks for missing nodes. */
+  /** Pauses if `isPaced` is set, and checks for node outages. */
   async #giveWay(): Promise<void> {
     const { clock, isPaced } = this.#request
     const nowMs = clock.monotonicMs()
@@ -248,10 +248,10 @@ function showGap({ type, key, kind, reason }: ExportGap): string {
   return `${type}/${key}: ${kind === 'unreadable' ? 'it cannot be read: ' : ''}${reason}`
 }
 
-/** A step of the walk; missing objects are reported by the run. */
+/** A scan step other than a missing object, which `ExportRun` reports itself. */
 type ExportStep = Exclude<ExportScanStep, { kind: 'gap' }>
 
-/** The JSON layout: all records in one file, one a line, with the media beside it. */
+/** The JSON layout: one NDJSON file with all records, plus the media files. */
 async function writeJson(run: ExportRun): Promise<void> {
   const lines = async function* (): AsyncGenerator<string> {
     for await (const step of run.steps()) if (step.kind === 'copy') yield recordLine(step.copy)
@@ -260,7 +260,7 @@ async function writeJson(run: ExportRun): Promise<void> {
 }
 
 /**
- * The Markdown layout: one folder for each post, as Hugo takes it.
+ * The Markdown layout: one folder per post, as Hugo expects.
  *
  *     posts/2014-03-07-notes/index.md        the post, for people (`index-page.ts`)
  *     pages/… drafts/…                       the same
@@ -269,8 +269,8 @@ async function writeJson(run: ExportRun): Promise<void> {
  *     records/deleted/<id>.ndjson            deleted posts have no index.md
  *     blog.ndjson                            settings and what else belongs to no post
  *
- * Invariants: nothing but texts is in the folders that people publish; a record has the addresses of those who comment.
- * Names also differ on file systems that ignore case.
+ * Invariants: publishable folders contain only Markdown, because records include commenters' addresses. Names are
+ * unique even on case-insensitive file systems.
  */
 async function writeMarkdown(run: ExportRun): Promise<void> {
   const steps = peekable(run.steps())
@@ -293,7 +293,7 @@ async function writeMarkdown(run: ExportRun): Promise<void> {
   }
 }
 
-/** Records up to the next other step. */
+/** Yields consecutive records, stopping at any other kind of step. */
 async function* recordsOf(steps: Peekable<ExportStep>): AsyncGenerator<string> {
   for (let step = await steps.peek(); step?.kind === 'copy'; step = await steps.peek()) {
     yield recordLine(step.copy)

@@ -6,8 +6,8 @@
  *     *.ndjson        one stored object a line: {"key":…,"type":…,"value":…}
  *     media/…         files, under the hash of their bytes
  *
- * A version reads every format up to its own, and refuses newer ones. Within a format fields may be added; unknown ones
- * are ignored.
+ * Each version reads all formats up to its own and rejects newer ones. Fields may be added within a format, and unknown
+ * fields are ignored.
  */
 
 import { z } from 'zod'
@@ -18,7 +18,7 @@ import { tryParseJson } from '../kernel/json.ts'
 import type { MediaValue } from '../../buckets/media/bucket.ts'
 import { extensionForType } from '../../buckets/media/file-types.ts'
 
-/** Nested lists and objects in a record; a valid one has at most eight. */
+/** The nesting limit for a record. Valid records have at most eight levels. */
 const exportDepthMax = 64
 
 /** The format that this version writes. */
@@ -26,7 +26,7 @@ export const exportFormat = 1
 
 export const manifestName = 'manifest.json'
 export const sumsName = 'SHA256SUMS'
-/** All records of a JSON export; what belongs to no post of a Markdown export. */
+/** Holds all records of a JSON export, or the site-wide records of a Markdown export. */
 export const recordsName = 'blog.ndjson'
 
 export type Layout = 'json' | 'markdown'
@@ -41,16 +41,16 @@ export interface Manifest {
   /** Version of ringpost that wrote it. */
   readonly program: string
   readonly site: string
-  /** The blog's public address. */
+  /** The blog's public URL. */
   readonly url: string
   /** ISO 8601 UTC. Each object is as it was at some moment between the two. */
   readonly begunAt: string
   readonly endedAt: string
-  /** Includes commenters' mail addresses, and IP addresses of comments that await moderation. */
+  /** Whether the export includes commenters' email addresses, and the IP addresses of pending comments. */
   readonly addresses: boolean
-  /** False: something is missing. */
+  /** False if any object is missing. */
   readonly complete: boolean
-  /** What is missing; only the first ones if there are many. */
+  /** Descriptions of missing objects, truncated if there are many. */
   readonly gaps: readonly string[]
   readonly counts: ExportCounts
   /** SHA-256 (hex) of `SHA256SUMS`. */
@@ -82,7 +82,7 @@ const manifestSchema: z.ZodType<Manifest> = z.looseObject({
 
 export type ReadManifest =
   | { readonly kind: 'manifest'; readonly manifest: Manifest }
-  /** No manifest of ringpost. */
+  /** Not a Ringpost manifest. */
   | { readonly kind: 'other' }
   /** The reason is for users. */
   | { readonly kind: 'refused'; readonly reason: string }
@@ -95,7 +95,7 @@ export function readManifest(text: string): ReadManifest {
   const { ringpostExport: format, program } = marked.data
   if (format > exportFormat) {
     const by = program === undefined ? 'a newer ringpost' : `ringpost ${program}`
-    const reason = `it is of format ${format}, written by ${by}; this program reads formats up to ${exportFormat}: bring ringpost up to date`
+    const reason = `it uses format ${format}, written by ${by}; this version reads formats up to ${exportFormat}: upgrade ringpost`
     return { kind: 'refused', reason }
   }
   const parsed = manifestSchema.safeParse(json)
@@ -127,17 +127,17 @@ const recordSchema = z.looseObject({
   value: z.unknown(),
 })
 
-/** @returns the reason, as a sentence, where it is no valid record or of an unknown type. */
+/** @returns an error message if the record is invalid or has an unknown type. */
 export function readRecord(line: string): ExportRecord | string {
   const json = tryParseJson(line)
-  if (json === undefined) return 'it is no JSON'
+  if (json === undefined) return 'invalid JSON'
   const parsed = recordSchema.safeParse(json)
-  if (!parsed.success) return 'it has not the fields key, type and value'
+  if (!parsed.success) return 'the fields key, type and value are required'
   const { key, type, value } = parsed.data
   // defence: depth-of-records
-  if (isDeeperThan(exportDepthMax, value)) return 'it is nested deeper than any record'
+  if (isDeeperThan(exportDepthMax, value)) return 'the record is nested too deeply'
   const known = types.find((each) => each === type)
-  if (known === undefined) return `records of the type ${JSON.stringify(type)} are not known`
+  if (known === undefined) return `unknown record type ${JSON.stringify(type)}`
   return { key, type: known, json: JSON.stringify(value ?? null) }
 }
 
@@ -159,7 +159,7 @@ export function readSumLine(
   return hash !== undefined && name !== undefined && isSafeName(name) ? { hash, name } : undefined
 }
 
-/** Whether every file system can store the name, and it does not lead out of the folder. */
+/** Whether the name is portable across file systems and cannot escape the folder. */
 export function isSafeName(name: string): boolean {
   const isPlain = (part: string): boolean =>
     part !== '' && !/^\.+$/.test(part) && !/[. ]$/.test(part) && !reserved.test(part)
@@ -170,18 +170,17 @@ export function isSafeName(name: string): boolean {
   )
 }
 
-/** Whether a new export may use the name: file systems take 255 bytes for each part, and some letters may be added. */
+/** Whether a new export may use the name. File systems allow 255 bytes per segment, and a suffix may be added. */
 export function isNewName(name: string): boolean {
   return isSafeName(name) && name.split('/').every((part) => Buffer.byteLength(part) <= 220)
 }
 
-/** Names of devices on Windows, with any ending. */
+/** Windows device names, with any extension. */
 const reserved = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i
 
 /**
- * The name of a media file, unique on every file system.
- * JSON: `media/<hash>.png`. Markdown: as in addresses of the blog (`media/boat-7v3m9g2qf8t4.jpg`, or
- * `media/<hash>/<name>`), so that links differ only in the path to `media`.
+ * The name of a media file, unique on every file system. JSON exports use `media/<hash>.png`. Markdown exports mirror
+ * the blog's URLs (`media/boat-7v3m9g2qf8t4.jpg` or `media/<hash>/<name>`), so links differ only in their prefix.
  */
 export function mediaName(
   value: Pick<MediaValue, 'hash' | 'contentType' | 'names' | 'shortName'>,

@@ -1,6 +1,5 @@
 /**
- * Writes a post as a Markdown file with front matter for Hugo and Jekyll, and reads it again. Links to media lead to the
- * files of the export.
+ * Converts a post to and from Markdown with Hugo and Jekyll front matter. Media links point to the exported files.
  *
  *     ---
  *     title: …                  date, lastmod, slug, draft, type, data, author, tags, summary, aliases, relations
@@ -9,8 +8,8 @@
  *       home: {site, post}             the text is that of a post of another site
  *     ---
  *
- * The file is for people. The import restores the records of the post, and takes from the file only the fields that
- * somebody has changed (`changedFields`).
+ * The file is meant for reading and editing. An import restores the post's records, then applies only the fields that
+ * were edited in the file (`changedFields`).
  */
 
 import { parseDocument, stringify } from 'yaml'
@@ -36,7 +35,7 @@ export type ExportedPost = PostFields & {
   readonly conflicts?: PostView['conflicts']
 }
 
-/** The way from `posts/<name>/index.md` to the media. */
+/** The relative path from `posts/<name>/index.md` to the media folder. */
 const wayToMedia = '../../media/'
 const linkToMedia = mediaUrlStartPattern('/')
 const linkFromFile = mediaUrlStartPattern('\\.\\./\\.\\./')
@@ -84,7 +83,7 @@ const headSchema = z.looseObject({
   title: z.string().optional(),
   date: z
     .string()
-    .refine((text) => !Number.isNaN(Date.parse(text)), 'is no time')
+    .refine((text) => !Number.isNaN(Date.parse(text)), 'is not a valid date')
     .nullable()
     .optional(),
   slug: z.string().optional(),
@@ -100,15 +99,15 @@ const headSchema = z.looseObject({
   ringpost: z.looseObject({ id: z.string(), revision: z.string() }),
 })
 
-/** @returns the reason, as a sentence, where it cannot be read. */
+/** @returns an error message if the file is invalid. */
 export function readIndex(text: string): ReadIndex | string {
   const match = /^---[ \t]*\n([\s\S]*?)\n---[ \t]*(?:\n|$)/.exec(text.replace(/\r\n?/g, '\n'))
-  if (match === null) return 'its front matter has no end'
-  // All values stay text: a title `1.10` is no number.
+  if (match === null) return 'its front matter is not closed'
+  // Parse all values as strings, so that a title such as `1.10` is preserved.
   const document = parseDocument(match[1] ?? '', { schema: 'failsafe' })
   const [error] = document.errors
   if (error !== undefined)
-    return `its front matter is broken: ${error.message.split('\n')[0] ?? ''}`
+    return `its front matter is invalid: ${error.message.split('\n')[0] ?? ''}`
   // Anchors are usually typing mistakes, and can make a small file expand without bound.
   if (/^[^#\n]*:[ \t]+[&*]\w/m.test(match[1] ?? '')) return 'its front matter has anchors'
   const parsed = headSchema.safeParse(document.toJS())
@@ -149,11 +148,11 @@ export function changedFields(read: ReadIndex, base: ExportedPost): Partial<Post
     ...Object.fromEntries(changed.map((name) => [name, read.fields[name]])),
     ...(changed.includes('data') ? { data: likeBefore(read.fields.data, base.data) } : {}),
   }
-  // All tags as written, as otherwise the store would keep the old spelling.
+  // Include the tags as written, or the store would keep their old spelling.
   return changed.includes('tags') ? { ...fields, tagNames: read.fields.tags } : fields
 }
 
-/** All that a file holds is text: a number that somebody has changed is one again. */
+/** Front matter is parsed as strings. This restores the numbers and booleans of the original data. */
 function likeBefore(read: PostData = {}, before: PostData = {}): PostData {
   const typed = Object.entries(read).map(([name, value]): [string, DataValue] => {
     const old = before[name]

@@ -9,7 +9,9 @@ const exportLineCharsMax = 4_194_304
 
 const encoder = new TextEncoder()
 
-/** Joins lines to blocks, as a write for every line would be slow. @param lines - with line feeds. */
+/**
+ * Batches lines into blocks, because one write per line would be slow. @param lines - must include their line feeds.
+ */
 export async function* blocksOf(
   lines: Iterable<string> | AsyncIterable<string>,
 ): AsyncGenerator<Uint8Array> {
@@ -35,13 +37,13 @@ export async function* linesOf(
   let rest = ''
   const checked = (text: string): string => {
     if (text.length <= exportLineCharsMax) return text
-    throw new ArchiveError(`line ${number + 1} is longer than any that an export writes`)
+    throw new ArchiveError(`line ${number + 1} is too long`)
   }
   const decode = (chunk?: Uint8Array): string => {
     try {
       return decoder.decode(chunk, { stream: chunk !== undefined })
     } catch {
-      throw new ArchiveError(`what follows line ${number} is no UTF-8`)
+      throw new ArchiveError(`invalid UTF-8 after line ${number}`)
     }
   }
   for await (const chunk of chunks) {
@@ -53,12 +55,12 @@ export async function* linesOf(
   if (rest !== '') yield { number: ++number, text: checked(rest) }
 }
 
-/** Reads a small file. @throws ArchiveError where it is too large. */
+/** @throws ArchiveError if the file is too large. */
 export async function readSmallFile(chunks: AsyncIterable<Uint8Array>): Promise<string> {
   return new TextDecoder().decode(await bytesOf(chunks, exportLineCharsMax))
 }
 
-/** @throws ArchiveError where there are more. */
+/** @throws ArchiveError if the stream exceeds `bytesMax`. */
 export async function bytesOf(
   chunks: AsyncIterable<Uint8Array>,
   bytesMax: number,

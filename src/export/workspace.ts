@@ -32,12 +32,12 @@ export interface Workspace {
 
 /** The destination is in use; the message says what to do. */
 export class PlaceTakenError extends Error {
-  override readonly name = 'PlaceTakenError'
+  override readonly name = 'DestinationInUseError'
 }
 
 const ownerSchema = z.looseObject({ pid: z.int().min(1) })
 
-/** @param options.replace - an older export there may be replaced. @throws PlaceTakenError; the system's error. */
+/** @param options.replace - allows replacing an existing export. @throws DestinationInUseError or a system error. */
 export async function openWorkspace(
   place: string,
   options: { readonly replace: boolean; readonly isAlive: (pid: number) => boolean },
@@ -68,7 +68,7 @@ export async function openWorkspace(
   }
 }
 
-/** Removes what a killed export has left. */
+/** Cleans up after an interrupted export. */
 async function clearAway(
   folder: string,
   target: string,
@@ -80,20 +80,18 @@ async function clearAway(
   const owner = ownerSchema.safeParse(tryParseJson(mark)).data?.pid
   if (names.length > 0 && !names.includes('owner.json')) {
     throw new PlaceTakenError(
-      `${folder} is in the way, and no export has left it: move it elsewhere`,
+      `${folder} exists but was not created by an export: move it elsewhere`,
     )
   }
   if (owner !== undefined && owner !== process.pid && isAlive(owner)) {
-    throw new PlaceTakenError(
-      `process ${owner} is writing an export there: wait until it has ended`,
-    )
+    throw new PlaceTakenError(`process ${owner} is writing an export there: wait for it to finish`)
   }
   const isTargetGone = (await stat(target).catch(ignoreMissing)) === undefined
   if (names.includes('old') && isTargetGone) await rename(join(folder, 'old'), target)
   await rm(folder, { recursive: true, force: true })
 }
 
-/** @returns whether an export or an empty folder is there. @throws PlaceTakenError where it may not be replaced. */
+/** @returns whether an export or an empty folder exists. @throws DestinationInUseError if it must not be replaced. */
 async function isToReplace(target: string, place: string, replace: boolean): Promise<boolean> {
   const facts = await stat(target).catch(ignoreMissing)
   if (facts === undefined) return false
@@ -102,11 +100,11 @@ async function isToReplace(target: string, place: string, replace: boolean): Pro
     if (!(error instanceof ArchiveError)) throw error
   })
   if (there?.kind !== 'manifest') {
-    throw new PlaceTakenError(`${place} is there and is no export: name another place`)
+    throw new PlaceTakenError(`${place} exists and is not an export: choose another destination`)
   }
   if (!replace) {
     throw new PlaceTakenError(
-      `${place} is an export of ${there.manifest.begunAt}: name another place, or replace it by --replace`,
+      `${place} contains an export from ${there.manifest.begunAt}: choose another destination, or use --replace`,
     )
   }
   return true

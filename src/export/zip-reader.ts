@@ -1,8 +1,8 @@
 /**
  * Reads the files of a zip as streams; nothing is unpacked to disk.
  *
- * `yauzl` reads the directory and checks the length of each file. Added here: names that lead out of the archive are
- * reported and ignored, duplicates, links and encrypted files are refused, and checksums are verified.
+ * `yauzl` reads the directory and checks file lengths. This module also skips and reports path traversal, rejects
+ * duplicates, symlinks and encrypted files, and verifies checksums.
  *
  * Invariant: the unpacked sizes in the directory together are at most `zipUnpackedRatioMax` times the size of the zip,
  * so that a small file cannot cause unbounded work.
@@ -18,11 +18,11 @@ import { pluralise } from '../kernel/text.ts'
 import { limits } from '../kernel/limits.ts'
 import { ArchiveError, chunksOf, inWords, type ArchiveReader } from './archive.ts'
 
-/** So many bytes are allowed for every zip file. */
+/** The uncompressed size allowed regardless of the compression ratio. */
 const zipUnpackedFreeBytes = 1_073_741_824
-/** Unpacked bytes for each byte of a zip file: a post with a hundred revisions has 100, a zip bomb 1,000 and more. */
+/** The maximum compression ratio. A post with a hundred revisions reaches 100, a zip bomb 1,000 or more. */
 const zipUnpackedRatioMax = 200
-/** Invalid names in a zip file that are reported, and their length. */
+/** How many invalid names are reported, and their maximum length. */
 export const zipStrangeNamed = 10
 const zipStrangeChars = 200
 
@@ -31,7 +31,7 @@ export interface ZipEntry {
   readonly byteLength: number
   readonly packedBytes: number
   readonly changedAtMs: number
-  /** The bytes of a name of which the zip does not say how to read it: `name` may be none that people know. */
+  /** The raw name if its encoding is unknown, in which case `name` may be garbled. */
   readonly rawName: Uint8Array | undefined
 }
 
@@ -87,11 +87,11 @@ async function directoryOf(zip: ZipFile): Promise<{
   const refuse = (name: string): void => {
     if (++strangeCount > zipStrangeNamed) return
     const shown = JSON.stringify(name.slice(0, zipStrangeChars))
-    strange.push(`${shown}: a name that leads out of the archive; it was left alone`)
+    strange.push(`${shown}: skipped because the path is outside the archive`)
   }
   // defence: files-of-a-zip
   if (zip.entryCount > limits.exportFilesMax) {
-    throw new ArchiveError(`it holds ${zip.entryCount} files, more than any export`)
+    throw new ArchiveError(`it holds ${zip.entryCount} files, which exceeds the limit`)
   }
   let unpackedBytes = 0
   const unpackedBytesMax = zip.fileSize * zipUnpackedRatioMax + zipUnpackedFreeBytes
@@ -100,11 +100,11 @@ async function directoryOf(zip: ZipFile): Promise<{
     // defence: bytes-of-a-zip
     if (unpackedBytes > unpackedBytesMax) {
       throw new ArchiveError(
-        `it would unpack to more than ${zipUnpackedRatioMax} times its size: no export does`,
+        `it would unpack to more than ${zipUnpackedRatioMax} times its size, which exceeds the limit`,
       )
     }
     const { fileNameRaw, extraFields } = entry
-    // macOS writes names in UTF-8, and does not say so.
+    // macOS writes UTF-8 names without setting the flag.
     const flags = entry.generalPurposeBitFlag | (isUtf8(fileNameRaw) ? saysUtf8 : 0)
     // Turns backslashes, which some programs write, into slashes before the check.
     const name = insideName(getFileNameLowLevel(flags, fileNameRaw, extraFields, false))
@@ -118,7 +118,7 @@ async function directoryOf(zip: ZipFile): Promise<{
   return { entries, strange }
 }
 
-/** `/blog/a.md`, `C:\\blog\\a.md` and `./blog/a.md` are `blog/a.md`: nothing is written where such a name leads. */
+/** Normalises `/blog/a.md`, `C:\\blog\\a.md` and `./blog/a.md` to `blog/a.md`. Nothing is written to these paths. */
 export const insideName = (name: string): string =>
   name.replace(/^(?:[a-z]:)?(?:\.?\/)+/i, '').replace(/\/(?:\.?\/)+/g, '/')
 
@@ -145,7 +145,7 @@ function entryPosition(name: string, entry: Entry, isThere: boolean): EntryPosit
   }
 }
 
-/** Windows writes names in the code page of its language, unless a flag or a further field has them in UTF-8. */
+/** Windows writes names in the local code page, unless a flag or an extra field specifies UTF-8. */
 function isNameless({ fileNameRaw, generalPurposeBitFlag, extraFields }: Entry): boolean {
   const isMarked = (generalPurposeBitFlag & saysUtf8) !== 0
   return !isMarked && !isUtf8(fileNameRaw) && extraFields.every(({ id }) => id !== unicodePath)
@@ -162,9 +162,9 @@ async function readEntry(
   name: string,
   { fault, fields }: EntryPosition,
 ): Promise<AsyncIterable<Uint8Array>> {
-  // Programs differ in which of two equal names they read.
+  // Zip tools disagree about which duplicate to read.
   // defence: doubled-names-of-a-zip
-  if (fault === 'twice') throw new ArchiveError(`${name} is in it more than once`)
+  if (fault === 'twice') throw new ArchiveError(`${name} appears more than once`)
   // defence: links-in-a-zip
   if (fault === 'a link') throw new ArchiveError(`${name} is not a regular file`)
   const entry = Object.assign(new Entry(), fields)
@@ -187,5 +187,5 @@ async function* checked(
     yield chunk
   }
   // defence: checksums-of-a-zip
-  if (sum !== promised) throw new ArchiveError(`${name} is damaged: its checksum is another one`)
+  if (sum !== promised) throw new ArchiveError(`${name} is damaged: CRC mismatch`)
 }

@@ -1,11 +1,11 @@
 /**
- * Tells those who wrote a comment of answers to it, if they asked for that. Every server runs one; one sends for all.
+ * Emails commenters who asked to be notified of replies. Every server polls, and the lease holder sends.
  *
- *     a comment is published ─▶ its writer wants mail, and never said so by a link ─▶ ask, once a day at most
- *                       └─────▶ it answers somebody who said so ──────────────────▶ tell them
+ *     a comment is published ─▶ its author opted in but is unconfirmed ─▶ confirmation email, at most one a day
+ *                       └─────▶ it replies to a confirmed commenter ────▶ notification
  *
- * Invariants: an address whose owner has not confirmed it gets that question and nothing else. A comment is noted as told
- * when the mail server has accepted or refused both letters about it; until then, those that it has not are sent again.
+ * Invariants: an unconfirmed address receives only the confirmation email. A comment leaves the outbox once the mail
+ * server has accepted or rejected both emails. Until then, only the outstanding email is retried.
  */
 
 import { KeyedQueue } from '../kernel/async.ts'
@@ -30,9 +30,9 @@ import {
 import { sendSideBySide } from './side-by-side.ts'
 import { isAboutMailbox } from './smtp-replies.ts'
 
-/** Addresses that are counted. */
+/** How many recipients the rate limiter tracks. */
 const answerReadersMax = 2_000
-/** Mails to one address in an hour; more of them wait. */
+/** The hourly limit per recipient. Further emails are delayed. */
 export const answerMailsAnHour = 10
 export const answerMailHourMs = 3_600_000
 
@@ -42,7 +42,7 @@ export interface AnswerMailOptions extends RoundsOptions {
   readonly mailer: Mailer
 }
 
-/** Whether a published comment is reason to ask its writer to confirm the address. */
+/** Whether to ask the comment's author to confirm their email address. */
 export function mustAsk(
   { wantsAnswers, email }: MailedComment,
   { wants, askedMs }: ReaderChoices,
@@ -52,7 +52,7 @@ export function mustAsk(
   return wantsAnswers && email !== '' && wants === undefined && !wasAsked
 }
 
-/** Whether whoever wrote the answered comment is told of the answer. */
+/** Whether to notify the parent comment's author of a reply. */
 export function mustTell(
   { comment, answered }: Pick<PublishedComment, 'comment' | 'answered'>,
   { wants, stopped }: ReaderChoices,
@@ -60,7 +60,7 @@ export function mustTell(
   if (answered === undefined || !answered.wantsAnswers || answered.email === '') return false
   const isRemoved = answered.status === 'deleted' || answered.status === 'spam'
   const isOwn = comment.reader === answered.reader
-  // Whoever comments again after that, and asks for mail again, gets it.
+  // Opting in on a later comment overrides the opt-out for this post.
   const stoppedMs = stopped.get(comment.postId) ?? -Infinity
   const { seenOptOut = Date.parse(answered.createdAt) - 1 } = answered
   return wants === true && !isRemoved && !isOwn && stoppedMs <= seenOptOut
@@ -68,12 +68,12 @@ export function mustTell(
 
 export function createAnswerMail(options: AnswerMailOptions): MailRounds {
   const { answers, letters, mailer, clock, log } = options
-  /** Addresses that got mail within the last hour, with how much. In memory only: it guards against floods. */
+  /** Emails per recipient in the last hour. This only prevents floods, so it is not persisted. */
   const lately = createLruCache<{ readonly sinceMs: number; count: number }>(answerReadersMax)
-  /** While a question is under way, a second comment with that address waits for it. */
+  /** Serialises confirmation emails per address. */
   const asking = new KeyedQueue()
 
-  /** @returns whether the letter needs not be sent again. @throws Error where the mail server takes no letter. */
+  /** @returns true if no retry is needed. @throws Error if the mail server is unavailable. */
   const isSettled = async (
     { comment }: PublishedComment,
     letter: Letter,
@@ -90,26 +90,26 @@ export function createAnswerMail(options: AnswerMailOptions): MailRounds {
       const isRefused = error instanceof LetterRefused && isAboutMailbox(error.message)
       log.write(
         'warn',
-        `the mail server ${isRefused ? 'refused' : 'deferred'} a mail to a reader`,
+        `the mail server ${isRefused ? 'rejected' : 'deferred'} an email to a reader`,
         about,
       )
       return isRefused
     }
   }
 
-  /** @returns whether the question needs not be sent again. */
+  /** @returns true if no retry is needed. */
   const ask = async (published: PublishedComment, signal: AbortSignal): Promise<boolean> => {
     const { comment } = published
     if (!comment.wantsAnswers) return true
     if (!mustAsk(comment, await answers.choicesOf(comment.reader), clock.nowMs())) return true
     const letter = await letters.question(published)
     if (!(await isSettled(published, letter, comment.email, signal))) return false
-    // Where it was refused, their next comment asks again.
+    // If the email was rejected, their next comment triggers a new one.
     await answers.asked(comment.reader)
     return true
   }
 
-  /** @returns whether the answer needs not be sent again. */
+  /** @returns true if no retry is needed. */
   const tell = async (published: PublishedComment, signal: AbortSignal): Promise<boolean> => {
     const { answered } = published
     if (answered === undefined || !answered.wantsAnswers) return true
@@ -134,7 +134,7 @@ export function createAnswerMail(options: AnswerMailOptions): MailRounds {
       (await asking.run(published.comment.reader, () => ask(published, signal)))
     const isTold = mailed === 'answer' || (await tell(published, signal))
     if (isAsked && isTold) return answers.markSent(key)
-    // Each pause is as long as all that was waited before, also for a slow mail server.
+    // Exponential backoff: each delay equals the time elapsed so far, including time spent sending.
     const atMs = clock.nowMs() + Math.max(limits.mailRetryMs, ageMs())
     await answers.markSent(key, {
       atMs,
@@ -146,21 +146,21 @@ export function createAnswerMail(options: AnswerMailOptions): MailRounds {
     if ((await answers.due()).length === 0) return
     const send = async (key: string): Promise<boolean> => {
       await follow(key, signal).catch((error: unknown) => {
-        // A damaged comment does not keep others waiting.
+        // A corrupt comment must not block the others.
         const isDamaged = error instanceof StoreError && error.code === 'BLOG_UNREADABLE_VALUE'
         if (!isDamaged) throw error
-        log.write('warn', 'a comment cannot be read, so nobody is told of it', { key })
+        log.write('warn', 'skipped notifications for an unreadable comment', { key })
       })
       return false
     }
-    // Asked again: another server may have done it meanwhile.
+    // Query again, because another server may have sent them meanwhile.
     const due = (): Promise<readonly string[]> => answers.due()
     await withLease(answers.work, clock, () =>
       sendSideBySide({ clock, atOnce: () => 1, isOver, due, send }),
     )
   }
 
-  const failure = 'mail to readers about answers waits, and is tried again'
-  // Whoever has just commented finds the question in their mail at once.
+  const failure = 'reply notifications failed and will be retried'
+  // Send the confirmation email immediately after a comment.
   return createRounds({ ...options, onDue: (hurry) => answers.onDue(hurry) }, failure, pass)
 }

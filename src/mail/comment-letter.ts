@@ -1,14 +1,14 @@
-/** What moderators read about new comments. Plain text: what readers wrote stays text. */
+/** The email that notifies moderators of new comments. It is plain text, so comments cannot inject markup. */
 
 import { sha256 } from '../kernel/ids.ts'
 import { pluralise, compareText, quoteForEmail } from '../kernel/text.ts'
 import type { QueuedComment } from '../store/blog/blog.ts'
 import type { Letter } from './letters.ts'
 
-/** Characters of a comment in a mail. */
+/** Longer comments are truncated. */
 const mailTextCharsMax = 600
 
-/** @param news - one comment at least. @param url - public address of the blog. */
+/** @param comments - must not be empty. @param url - the blog's public URL. */
 export function commentLetter(
   news: readonly QueuedComment[],
   { title, url }: { readonly title: string; readonly url: string },
@@ -17,7 +17,7 @@ export function commentLetter(
   const subject =
     waiting === 0
       ? pluralise(news.length, 'new comment')
-      : `${pluralise(waiting, 'comment waits', 'comments wait')} for you`
+      : `${pluralise(waiting, 'comment', 'comments')} awaiting moderation`
   const shown = news.map((comment) => showComment(comment, url)).join('\n\n')
   const ids = news.map(({ id }) => id).sort(compareText)
   return {
@@ -35,6 +35,7 @@ This mail goes to the address of your account: ${url}/admin/account
 function showComment(comment: QueuedComment, url: string): string {
   const { id, postId, author, body, post, status } = comment
   const where = post === undefined ? '' : ` on “${post.title}”`
-  const link = status === 'pending' ? '(waits for you)' : `${url}/posts/${postId}/comments/${id}`
+  const link =
+    status === 'pending' ? '(awaiting moderation)' : `${url}/posts/${postId}/comments/${id}`
   return `${author}${where}:\n${quoteForEmail(body, mailTextCharsMax)}\n${link}`
 }

@@ -1,9 +1,9 @@
 /**
- * Tells moderators of new comments by mail, each in a letter of their own. Every server runs one; one sends for all.
+ * Emails each moderator about new comments. Every server polls, and the lease holder sends.
  *
- *     every minute ─▶ comments since all were told? ─▶ take the lease ─▶ send ─▶ store until when each was told
+ *     every minute ─▶ comments after the watermark? ─▶ acquire the lease ─▶ send ─▶ advance each moderator's watermark
  *
- * Invariant: that time is stored when the mail server has accepted or refused the letter, so it is sent again until then.
+ * Invariant: a watermark advances only after the mail server accepts or rejects the email, which is retried until then.
  */
 
 import { limits } from '../kernel/limits.ts'
@@ -19,11 +19,11 @@ import {
 } from './rounds.ts'
 import { sendSideBySide } from './side-by-side.ts'
 
-/** Comments are told of after this: other servers may still be storing earlier ones. */
+/** Notifications lag by this much, because other servers may still be storing earlier comments. */
 const mailSettleMs = 30_000
-/** Two mails are at least this far apart. */
+/** The minimum interval between emails. */
 export const mailRestMs = 900_000
-/** Comments of each status in a mail. */
+/** The maximum number of comments of each status per email. */
 const mailCommentsMax = 20
 
 export interface CommentMailOptions extends RoundsOptions {
@@ -38,14 +38,14 @@ export interface CommentMailOptions extends RoundsOptions {
     | 'settings'
   >
   readonly mailer: Mailer
-  /** Public address of the blog. */
+  /** The blog's public URL. */
   readonly url: string
 }
 
 interface News {
-  /** Every moderator was told of earlier comments, epoch ms. */
+  /** All moderators have been notified up to this time. */
   readonly sinceMs: number
-  /** Later comments wait for the next letter. */
+  /** Later comments go into the next email. */
   readonly untilMs: number
   readonly news: readonly QueuedComment[]
 }
@@ -60,19 +60,19 @@ export function createCommentMail(options: CommentMailOptions): MailRounds {
       blog.comments.queue({ status: 'pending', limit, sinceMs }),
       blog.comments.queue({ status: 'approved', limit, sinceMs }),
     ])
-    // Somebody has seen what an account wrote or approved.
+    // Skip comments that a signed-in user wrote or approved.
     const unseen = approved.comments.filter(({ decision }) => decision.by === 'check')
     return [...waiting.comments, ...unseen].filter(({ byAccount }) => byAccount !== true)
   }
 
-  /** @returns until when this moderator has been told. */
+  /** @returns the moderator's new watermark. */
   const tellOne = async (
     email: string,
     { sinceMs, untilMs, news, signal }: News & Pick<Round, 'signal'>,
   ): Promise<number> => {
     const known = await replyNotifications.newsOf(email)
     const toldMs = Math.max(sinceMs, known.toldMs)
-    // A letter that is sent again is about the same comments.
+    // A retry covers the same comments as the original email.
     const letterMs = known.letter?.untilMs ?? untilMs
     if (clock.nowMs() < (known.letter?.againMs ?? 0)) return toldMs
     const theirs = writtenBetween(news, toldMs, letterMs)
@@ -80,7 +80,7 @@ export function createCommentMail(options: CommentMailOptions): MailRounds {
       try {
         const { title } = await blog.settings()
         await mailer.send(commentLetter(theirs, { title, url }), email, signal)
-        log.write('info', 'a moderator was told of comments by mail', { comments: theirs.length })
+        log.write('info', 'sent a comment notification to a moderator', { comments: theirs.length })
       } catch (error) {
         const waitedMs = clock.nowMs() - letterMs
         if (error instanceof LetterDeferred && waitedMs < limits.emailRetryPeriodMs) {
@@ -92,7 +92,9 @@ export function createCommentMail(options: CommentMailOptions): MailRounds {
           return toldMs
         }
         if (!(error instanceof LetterRefused || error instanceof LetterDeferred)) throw error
-        log.write('warn', 'the mail server refused a mail to a moderator', { error: error.message })
+        log.write('warn', 'the mail server rejected an email to a moderator', {
+          error: error.message,
+        })
       }
     }
     await replyNotifications.noteNews(email, { toldMs: letterMs })
@@ -106,7 +108,8 @@ export function createCommentMail(options: CommentMailOptions): MailRounds {
     const lagsMs = otherCentres.map(({ ageMs, isSilent }) => (isSilent ? 0 : Math.ceil(ageMs)))
     const untilMs = clock.nowMs() - mailSettleMs - Math.max(0, ...lagsMs)
     if (sinceMs === 0) {
-      // Comments from before the first look are no news. While nodes are away, this may not be the first look.
+      // Comments from before the first poll are not reported. During an outage, the watermark may only appear to be
+      // missing.
       if ((await blog.health()).isSettled) await moderationEmailJob.done(untilMs)
       return
     }
@@ -117,7 +120,7 @@ export function createCommentMail(options: CommentMailOptions): MailRounds {
     )
     if (moderators.length === 0) return
     await withLease(moderationEmailJob, clock, async () => {
-      // Another server may have told them meanwhile.
+      // Another server may have sent the emails meanwhile.
       if ((await moderationEmailJob.doneMs()) !== sinceMs) return
       let allToldMs = untilMs
       const recipients = new Set(moderators.map(({ email }) => email))
@@ -134,7 +137,7 @@ export function createCommentMail(options: CommentMailOptions): MailRounds {
     })
   }
 
-  const failure = 'moderators could not be told of comments by mail; it is tried again'
+  const failure = 'moderator notifications failed and will be retried'
   return createRounds(options, failure, tell)
 }
 

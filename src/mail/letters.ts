@@ -1,30 +1,30 @@
-/** Letters, and who writes them: those to readers are in the language of the blog, so `src/http` does. */
+/** Email messages and their templates. `src/http` implements the templates, because they use the blog's locale. */
 
 import type { PostView, PublishedComment, Subscriber } from '../store/blog/blog.ts'
 
 export interface Letter {
-  /** The same when it is sent again, so that mail programs recognise it. */
+  /** Stable across retries, so that email clients can deduplicate. */
   readonly id: string
   /** Title of the blog. */
   readonly blog: string
   readonly subject: string
   readonly text: string
-  /** The same for programs that show HTML. */
+  /** The HTML alternative. */
   readonly html?: string
-  /** The address that ends such mail: mail programs offer it as a button. Mail to moderators has none. */
+  /** The URL for the `List-Unsubscribe` header. Moderator emails have none. */
   readonly leave?: string
 }
 
 export interface AnswerLetters {
-  /** Asks the writer of a comment to confirm the address. It has no word of theirs: they may be somebody else's. */
+  /** The confirmation email. It omits the comment, because the address may belong to someone else. */
   question(published: PublishedComment): Promise<Letter>
-  /** Shows the answer to whoever is answered. */
+  /** The reply notification for the parent comment's author. */
   answer(published: PublishedComment): Promise<Letter>
 }
 
 export interface SubscriberLetters {
-  /** Asks for the confirmation. It has no word that somebody typed: the address may be a stranger's. */
+  /** The confirmation email. It contains no user input, because the address may belong to someone else. */
   question(subscriber: Subscriber): Promise<Letter>
-  /** One post in full, or a list of several. @returns what makes the letter of each reader. */
+  /** One full post or a digest. @returns a function that personalises the email for a reader. */
   posts(posts: readonly PostView[]): Promise<(reader: string) => Letter>
 }

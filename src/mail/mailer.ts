@@ -1,4 +1,4 @@
-/** Gives letters to the server that SMTP_URL names. */
+/** Sends email through the server in SMTP_URL. */
 
 import type { Transporter } from 'nodemailer'
 
@@ -6,15 +6,15 @@ import { isLoopback } from '../kernel/text.ts'
 import type { Letter } from './letters.ts'
 import { isMailboxMissing } from './smtp-replies.ts'
 
-/** For the greeting of the mail server (RFC 5321 §4.5.3.2.1). */
+/** The SMTP greeting timeout (RFC 5321 §4.5.3.2.1). */
 const mailGreetingMs = 300_000
 /** `ringpost doctor` waits this long for the mail server. */
 const mailVerifyMs = 60_000
-/** Time for each answer of a mail server. After the text it needs the longest, to check it (RFC 5321 §4.5.3.2.6). */
+/** The timeout for each SMTP reply, sized for the reply to the message data (RFC 5321 §4.5.3.2.6). */
 export const mailAnswerMs = 600_000
 
 export interface MailAccount {
-  /** `smtps://NAME:PASSWORD@HOST:PORT`, or `smtp:` where the connection is encrypted later. */
+  /** `smtps://NAME:PASSWORD@HOST:PORT`, or `smtp:` for STARTTLS. */
   readonly url: string
   readonly from: string
   /** Limits the posts that a site sends to its subscribers. */
@@ -33,22 +33,22 @@ export class LetterRefused extends Error {}
 export class AddressRefused extends LetterRefused {}
 
 /**
- * The mail server does not take this letter now (a 4yz reply), or did not say whether it took it. Others need not wait.
+ * A 4yz reply, or an unknown outcome. Other emails can proceed.
  *
- * A connection that ends after the text counts as a 451 reply (RFC 5321 §3.8). The letter may arrive twice then, with the
+ * A disconnect after the message data counts as a 451 reply (RFC 5321 §3.8). The email may then arrive twice, with the
  * same `Message-ID`.
  */
 export class LetterDeferred extends Error {}
 
 export interface Mailer {
   /**
-   * Resolves when the server has accepted the letter.
+   * Resolves when the server has accepted the email.
    *
-   * @param signal - ends the connection when it is aborted.
-   * @throws LetterRefused, LetterDeferred, or another Error where the server takes no letter at all.
+   * @param signal - closes the connection when aborted.
+   * @throws EmailRejected, EmailDeferred, or another Error if the server is unavailable.
    */
   send(letter: Letter, to: string, signal?: AbortSignal): Promise<void>
-  /** Signs in, and sends nothing. @throws Error */
+  /** Authenticates without sending. @throws Error */
   verify(): Promise<void>
 }
 
@@ -66,7 +66,7 @@ export function openMailer(account: MailAccount): Mailer {
   }
 }
 
-/** Keeps its connections from letter to letter: providers limit how often one may sign in. */
+/** Reuses connections, because providers rate-limit authentication. */
 export function openBulkMailer(account: MailAccount): BulkMailer {
   const idle: BulkMailer[] = []
   return {
@@ -80,12 +80,12 @@ export function openBulkMailer(account: MailAccount): BulkMailer {
   }
 }
 
-/** Sends one letter at a time. @param staysOpen - the connection serves the next letter, too. */
+/** Sends one email at a time. @param keepAlive - reuses the connection for the next email. */
 async function openLine({ url, from }: MailAccount, staysOpen: boolean): Promise<BulkMailer> {
   const transporter = await connect(url, mailGreetingMs, mailAnswerMs, staysOpen)
   let isTextSent = false
   transporter.use('stream', ({ message }, done) => {
-    // The text is read once the server has asked for it.
+    // The body stream starts flowing once the server accepts DATA.
     message.processFunc((body) => body.once('resume', () => (isTextSent = true)))
     done()
   })
@@ -101,7 +101,7 @@ async function openLine({ url, from }: MailAccount, staysOpen: boolean): Promise
           text,
           html,
           headers: {
-            // Nobody who is away answers it.
+            // Suppresses out-of-office replies.
             'auto-submitted': 'auto-generated',
             ...(leave === undefined ? {} : leaveHeaders(leave)),
           },
@@ -115,7 +115,7 @@ async function openLine({ url, from }: MailAccount, staysOpen: boolean): Promise
   }
 }
 
-/** RFC 8058: the mail program sends a POST there, without a question. */
+/** One-click unsubscribe (RFC 8058). */
 function leaveHeaders(url: string) {
   return {
     // Not folded: some DKIM signers fail on a line break after the colon (nodemailer#1654). `URL` strips line breaks.
@@ -124,7 +124,7 @@ function leaveHeaders(url: string) {
   }
 }
 
-/** Tells what happened to one letter from a server that is away, or takes nothing from us. */
+/** Distinguishes the failure of one email from an unavailable server or a rejected sender. */
 function letterError(error: unknown, isTextSent: boolean): unknown {
   if (!(error instanceof Error)) return error
   const isReply =
@@ -132,7 +132,7 @@ function letterError(error: unknown, isTextSent: boolean): unknown {
     ['EENVELOPE', 'EMESSAGE'].includes(String(error.code)) &&
     'command' in error &&
     error.command !== 'MAIL FROM'
-  // An address that is none has no reply.
+  // A malformed address fails without an SMTP reply.
   const isPermanent = !('permanent' in error) || error.permanent === true
   const message = withoutAddresses(error.message)
   if (isReply && isPermanent) {
@@ -143,12 +143,12 @@ function letterError(error: unknown, isTextSent: boolean): unknown {
   return isReply || isTextSent ? new LetterDeferred(message) : error
 }
 
-/** The answer of a mail server names the recipient, whom no log must name. */
+/** SMTP replies include the recipient's address, which must not be logged. */
 function withoutAddresses(text: string): string {
   return text.replace(/[^\s<>"@]+@[^\s<>"@]+/g, '…')
 }
 
-/** Nodemailer is loaded with the first letter: most servers send none in their first minute. */
+/** Loads Nodemailer lazily, because most servers send nothing right after startup. */
 async function connect(
   url: string,
   greetingMs: number,
@@ -159,19 +159,19 @@ async function connect(
   const { hostname, port, protocol, username } = new URL(url)
   const isHere = isLoopback(hostname.replace(/^\[|\]$/g, ''))
   const hasName = username !== ''
-  // Elsewhere, a password crosses no network that others can read, and `smtps:` asks for a server that proves its name.
+  // A remote server needs verified TLS if there is a password or the URL is `smtps:`.
   const mustEncrypt = !isHere && (hasName || protocol === 'smtps:')
   return createTransport({
     url,
-    // Port 587, nodemailer's choice, serves only programs that sign in (RFC 6409 §4.3).
+    // Nodemailer defaults to port 587, which requires authentication (RFC 6409 §4.3).
     ...(isHere && !hasName && port === '' && protocol === 'smtp:' ? { port: 25 } : {}),
-    // Whether a letter is sent again is for us to say.
+    // Disable Nodemailer's retries, because the caller handles them.
     ...(staysOpen ? { pool: true, maxConnections: 1, maxRequeues: 0 } : {}),
     requireTLS: mustEncrypt,
-    // Where plain text would do, so does a certificate that nobody knows, such as that of a new Postfix (RFC 7435).
+    // If plain text is acceptable, so is an untrusted certificate, such as Postfix's default one (RFC 7435).
     opportunisticTLS: !mustEncrypt,
     tls: { rejectUnauthorized: mustEncrypt },
-    // The time for the connection includes that for the greeting.
+    // The connection timeout includes the greeting.
     connectionTimeout: greetingMs,
     greetingTimeout: greetingMs,
     socketTimeout: answerMs,

@@ -1,27 +1,27 @@
-/** A duty of mail: every server looks each minute whether there is something to send, and rests after a failure. */
+/** A background worker that polls for something to send every minute, with exponential backoff after failures. */
 
 import { jittered, recurring } from '../kernel/async.ts'
 import { limits } from '../kernel/limits.ts'
 import type { Clock, Random, Log } from '../kernel/ports.ts'
 import type { LeasedJob } from '../store/blog/blog.ts'
 
-/** A letter that is being sent when the server stops may take this long. */
+/** The grace period for an email in flight at shutdown. */
 export const mailStopMs = 5_000
 
 export interface MailRounds {
   /** Idempotent. */
   start(): void
   stop(): Promise<void>
-  /** Does once what is due, instead of `start`. */
+  /** Runs a single round. An alternative to `start`. */
   once(): Promise<void>
 }
 
 export interface Round {
-  /** Asks for a pause until the next round that does something. */
+  /** Skips rounds for the given time. */
   readonly rest: (ms: number) => void
-  /** Whether this server stops: no further letter is begun. */
+  /** Whether the server is stopping, in which case no new email may start. */
   readonly isOver: () => boolean
-  /** Aborted a little later: the letter that is being sent then is given up. */
+  /** Aborts the email in flight when the grace period ends. */
   readonly signal: AbortSignal
 }
 
@@ -31,10 +31,10 @@ export interface RoundsOptions {
   readonly log: Log
 }
 
-/** @param failure - what the log says where the duty throws. */
+/** @param failure - the log message if the task throws. */
 export function createRounds(
   options: RoundsOptions & {
-    /** Tells when there is something to do: the next look is now, except during a rest. @returns what ends that. */
+    /** Subscribes to new work, which triggers a poll unless the worker is paused. @returns the unsubscribe function. */
     readonly onDue?: (hurry: () => void) => () => void
   },
   failure: string,
@@ -61,7 +61,7 @@ export function createRounds(
       log.write('warn', failure, { error: String(error) })
     }
   }
-  /** Something became due since the last look began. */
+  /** Whether new work arrived since the last poll started. */
   let isHurried = false
   const passes = recurring(
     clock,
@@ -78,7 +78,7 @@ export function createRounds(
         isHurried = true
         passes.runNow()
       })
-      // Soon: what is written before the first look is no news.
+      // Poll early, because comments written before the very first poll are not reported.
       passes.start(jittered(random, limits.sweepFirstMs))
     },
     async stop() {
@@ -93,7 +93,7 @@ export function createRounds(
   }
 }
 
-/** Does work that one server does for all, however slow the mail server is. */
+/** Runs `work` if the lease is free, and renews the lease until it finishes. */
 export async function withLease(
   shared: LeasedJob,
   clock: Clock,
@@ -101,7 +101,7 @@ export async function withLease(
 ): Promise<void> {
   if (!(await shared.acquire())) return
   const keepLease = async (): Promise<void> => {
-    // A store that is away now is asked again before the lease ends.
+    // A failed renewal is retried before the lease expires.
     await shared.acquire().catch(() => undefined)
   }
   const renewals = recurring(clock, () => limits.leaseMs / 4, keepLease)

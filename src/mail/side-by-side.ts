@@ -1,28 +1,28 @@
-/** Sends several letters at a time, so that a recipient for whom the mail server takes minutes holds up nobody. */
+/** Sends emails concurrently, so that one slow recipient does not block the others. */
 
 import { waitAtMost } from '../kernel/async.ts'
 import type { Clock } from '../kernel/ports.ts'
 
-/** A letter that takes longer no longer counts among those that are sent at once … */
+/** An email that takes longer than this no longer counts towards the concurrency limit. */
 const slowLetterMs = 3_000
-/** … up to so many connections: Postfix allows a client 50. */
+/** The hard limit, including slow emails. Postfix allows 50 connections per client. */
 export const connectionsMax = 20
 
 export interface Sending {
   readonly clock: Clock
-  /** How many letters are sent at once. */
+  /** How many emails are sent concurrently. */
   readonly atOnce: () => number
   /** A lower limit on connections, slow emails included. */
   readonly connections?: () => number
-  /** Whether no further letter is begun. */
+  /** Whether to stop starting new emails. */
   readonly isOver: () => boolean
-  /** Keys of what is to be sent. It is asked again as long as letters go out, or one is under way. */
+  /** Lists the keys to send. Called repeatedly while emails are being sent or are in flight. */
   readonly due: () => AsyncIterable<string> | Promise<readonly string[]> | readonly string[]
   /** Never runs twice at a time for one key. @returns whether more may be due now. */
   readonly send: (key: string) => Promise<boolean>
 }
 
-/** @throws the first error, once the letters that were under way have ended. */
+/** @throws the first error, after all emails in flight have finished. */
 export async function sendSideBySide(sending: Sending): Promise<void> {
   const { clock, atOnce, due, send, connections = () => connectionsMax } = sending
   const underWay = new Map<string, Promise<void>>()

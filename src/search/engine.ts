@@ -1,10 +1,8 @@
 /**
- * Answers requests to the search index one after another; long work is done in steps between them.
+ * Handles search index requests sequentially, in a worker thread (`src/server/search-worker.ts`).
  *
- *     put ─▶ too many dead numbers, or a post was erased? ─▶ rewrite the index in steps of `searchSliceMs`. Meanwhile
- *                                      searches use the old index, and further puts and saves wait
- *
- * Runs in a thread of its own (`src/server/search-worker.ts`).
+ * When there are too many dead documents or a post is erased, the index is compacted in slices of `searchSliceMs`.
+ * Meanwhile searches use the old index, and puts and saves wait.
  */
 
 import { LRUCache } from 'lru-cache'
@@ -16,28 +14,28 @@ import { SearchIndex, type SearchPost } from './index/search-index.ts'
 import { decodeSnapshot, encodeSnapshot, type SnapshotFacts } from './index/snapshot.ts'
 import type { Clock } from '../kernel/ports.ts'
 
-/** After so much cleaning of the index, waiting searches get a turn. */
+/** Compaction yields to waiting searches after this long. */
 const searchSliceMs = 10
-/** Texts that the search thread keeps for further excerpts; a character takes two to four bytes. */
+/** The size of the text cache for excerpts. A character takes two to four bytes. */
 const searchTextsKeptChars = 25_165_824
 
 /** State of the index, returned with every change. */
 export interface IndexState {
-  /** Posts that can be found. */
+  /** The number of searchable posts. */
   readonly posts: number
-  /** Posts that were read, with drafts and deleted ones. */
+  /** The number of posts read, including drafts and deleted posts. */
   readonly known: number
   readonly bytes: number
-  /** If so, only titles and tags of further posts are indexed. */
+  /** Once the index is full, only titles and tags are indexed. */
   readonly isFull: boolean
 }
 
 export interface FoundIds {
   readonly ids: readonly string[]
-  /** The excerpts of those whose texts were shown lately. */
+  /** Excerpts for the results whose text is cached. */
   readonly excerpts: readonly (VersionExcerpt | undefined)[]
   readonly total: number
-  /** No post has all words of the query; these have some of them. */
+  /** True if no post matches every word, so the results are partial matches. */
   readonly isLoose: boolean
   /** A corrected query to offer. */
   readonly meant: string | undefined
@@ -50,7 +48,7 @@ export interface Excerpt {
   readonly text: readonly Piece[]
 }
 
-/** The excerpt of a post as it was in this version (`versionOf`). */
+/** An excerpt from one version of a post (`hashRevision`). */
 interface VersionExcerpt extends Excerpt {
   readonly version: number
 }
@@ -64,9 +62,9 @@ export interface ExcerptSource {
   readonly text: string
 }
 
-/** The requests, and the answer to each. */
+/** The request and response type of each operation. */
 export interface Exchange {
-  /** Replaces the index by a saved one. `unusable`: why that was not possible. */
+  /** Loads a snapshot. `unusable` gives the reason if that fails. */
   load: {
     request: { readonly bytes: Uint8Array }
     answer: {
@@ -111,15 +109,15 @@ export class SearchEngine {
   readonly #elapsedMs: () => number
   #index: SearchIndex
   #rewriting: Generator<void, SearchIndex> | undefined
-  /** Texts that were shown lately, by the ids of their posts: a search that finds them again need not be sent them. */
+  /** The texts of recent results by post id, so that they need not be sent to the thread again. */
   readonly #texts = new LRUCache<string, CachedText>({
     maxSize: searchTextsKeptChars,
     sizeCalculation: ({ text }) => text.markdown.length + 1,
   })
-  /** Puts and saves that wait for the end of a rewriting. */
+  /** Puts and saves waiting for compaction to finish. */
   #waiting: (() => void)[] = []
 
-  /** @param options.elapsedMs - milliseconds from any origin, never going back. */
+  /** @param options.elapsedMs - a monotonic clock. */
   constructor(options: WorkerSettings & { readonly elapsedMs: () => number }) {
     this.#site = options.site
     this.#bytesMax = options.bytesMax
@@ -132,7 +130,7 @@ export class SearchEngine {
     return this.#rewriting !== undefined
   }
 
-  /** @param answer - called once, before this returns; for a `put` or `save` while the index is rewritten, later. */
+  /** @param respond - called once and synchronously, except for a `put` or `save` during compaction. */
   handle(request: EngineRequest, answer: (value: EngineReply) => void): void {
     if (request.kind === 'load') answer(this.#load(request.bytes))
     else if (request.kind === 'unknown') answer(this.#unknown(request.changes))
@@ -155,7 +153,7 @@ export class SearchEngine {
     })
   }
 
-  /** Does a step of the long work. */
+  /** Runs one slice of compaction. */
   work(): void {
     const untilMs = this.#elapsedMs() + searchSliceMs
     while (this.#rewriting !== undefined && this.#elapsedMs() < untilMs) {
@@ -163,7 +161,7 @@ export class SearchEngine {
       if (step.done !== true) continue
       this.#index = step.value
       this.#rewriting = undefined
-      // One of them may begin the next rewriting: then the others wait for that.
+      // If one of these starts another compaction, the rest are queued again.
       for (const waiting of this.#waiting.splice(0)) waiting()
     }
   }

@@ -1,17 +1,16 @@
 /**
  * Keeps the search index up to date with the store, and saves it.
  *
- *     start            load the saved index, then read everything that changed since its mark. Without one, read all posts
- *                      in pages, resting half of the time while readers come, and save in between
- *     a write          the store passes the post on, also what other servers write while somebody reads: index it
- *     every half hour  read everything that changed since the mark, in case something was missed; save
- *     a cache reset    end the thread, and ignore the saved index
- *     the thread ends  begin from the start
+ *     startup          load the snapshot and read changes since its watermark; without a snapshot, read all posts,
+ *                      throttled to half the time under traffic, saving periodically
+ *     a write          index the post from the change feed, which includes other servers' writes while there is traffic
+ *     every half hour  rescan from the watermark in case a change was missed, then save
+ *     a cache reset    stop the thread and ignore the snapshot
+ *     thread exit      start again
  *
- * Posts are read in the order of their last change, oldest first. So an interrupted first reading continues
- * where it was, and posts that the index has already are not read again.
+ * Posts are read in order of modification, so an interrupted build resumes without rereading indexed posts.
  *
- * Invariant: every change up to the mark is in the index. Not here: searching (`search.ts`).
+ * Invariant: every change up to the watermark is in the index.
  */
 
 import { toBatches, waitAtMost } from '../kernel/async.ts'
@@ -26,14 +25,14 @@ import { startSearchThread, type SearchThread } from './search-thread.ts'
 
 /** How often the index is saved; later changes are read again after a restart. */
 const searchSaveMs = 1_800_000
-/** The same while the index is built for the first time. */
+/** The save interval during the initial build. */
 const searchSaveBuildingMs = 60_000
-/** Pause after an error of the store; doubles with each error. */
+/** The bounds of the exponential backoff after an error. */
 const searchRetryMsMin = 1_000
 const searchRetryMsMax = 60_000
-/** When the store is back, posts are found after this long at most. */
+/** The backoff limit during a store outage, so that indexing resumes soon after recovery. */
 const searchAwayMsMax = 4_000
-/** Changed posts that wait to be indexed; further ones are read again later. */
+/** The queue limit for changed posts. Overflow triggers a rescan. */
 const searchNewsMax = 1_000
 
 export interface KeeperDeps {
@@ -43,33 +42,33 @@ export interface KeeperDeps {
   readonly log: Log
   readonly threads: Threads
   readonly file: AtomicFile
-  /** The program that runs in the thread. */
+  /** The worker script. */
   readonly program: URL
-  /** How many requests readers have made so far: while none come, all posts are read without rests. */
+  /** Returns the server's request count. Indexing is throttled only while it increases. */
   readonly asked?: (() => number) | undefined
   /** Largest size of the index; default `searchIndexBytesMax`. */
   readonly bytesMax?: number | undefined
-  /** Maximum number of changed posts queued for indexing. Default: `searchNewsMax`. */
+  /** Maximum number of changed posts queued for indexing. Default: `defaultPendingChangesMax`. */
   readonly pendingChangesMax?: number | undefined
 }
 
 export interface KeptState extends IndexState {
-  /** All posts have been read: a word that is not found is in no post. */
+  /** Whether all posts have been indexed. */
   readonly isWhole: boolean
-  /** After the first reading: posts that were written since, and cannot be found yet. */
+  /** The number of posts written since the initial build that are not searchable yet. */
   readonly unread: number
-  /** Approximate number of posts in the blog; undefined: not known. */
+  /** The approximate number of posts in the blog, if known. */
   readonly archive: number | undefined
 }
 
-/** A search waits no longer than this for what other servers have written. */
+/** The longest a search waits for other servers' changes. */
 const lookWaitMs = 250
 
 const nothing: IndexState = { posts: 0, known: 0, bytes: 0, isFull: false }
 
 export class SearchKeeper {
   readonly #deps: KeeperDeps
-  /** The thread that runs. `#thread` is the same one after it has loaded the index. */
+  /** The running thread. It is also assigned to `#thread` once the index has loaded. */
   #started: SearchThread | undefined
   #thread: SearchThread | undefined
   #index: IndexState = nothing
@@ -79,7 +78,7 @@ export class SearchKeeper {
   #unread = 0
   #archive: number | undefined
   #markMs = 0
-  /** The last cache reset before the index was built; undefined: it is still empty. */
+  /** The last cache reset before the index was built. Undefined while the index is empty. */
   #resetAtMs: number | undefined
   /** The saved index predates a cache reset. */
   #isFileObsolete = false
@@ -87,14 +86,14 @@ export class SearchKeeper {
   #isSaved = true
   /** Changed posts that wait to be indexed, by id. */
   readonly #news = new Map<string, PostUpdate>()
-  /** Some changes were missed: everything since the mark must be read again. */
+  /** Whether changes were missed, which requires a rescan from the watermark. */
   #isBehind = false
   #pace: StoppablePace | undefined
   #running: Promise<void> | undefined
   #isStopping = false
-  /** Ends a rest. */
+  /** Interrupts the current sleep. */
   #wake: (() => void) | undefined
-  /** Whether a changed post ends it, too. */
+  /** Whether a changed post should interrupt the sleep. */
   #isListening = false
   #unsubscribers: (() => void)[] = []
 
@@ -117,7 +116,7 @@ export class SearchKeeper {
     }
   }
 
-  /** Called before each search: the first one after a while waits until it is known what other servers have written. */
+  /** Called before each search. After an idle period, waits for the change feed to catch up. */
   async prepare(): Promise<void> {
     const { blog, clock } = this.#deps
     const thread = this.#thread
@@ -126,7 +125,7 @@ export class SearchKeeper {
     await waitAtMost(clock, lookWaitMs, taken, () => undefined)
   }
 
-  /** Returns at once. Idempotent. */
+  /** Starts indexing in the background. Idempotent. */
   start(): void {
     if (this.#running !== undefined || this.#isStopping) return
     this.#pace = proportionalPace(this.#deps.clock, this.#deps.asked)
@@ -178,7 +177,7 @@ export class SearchKeeper {
       this.#started = thread
       const startedMs = this.#deps.clock.monotonicMs()
       const ended = thread.over.then((reason) => {
-        if (!this.#isStopping) this.#warn('the search index is made again', reason)
+        if (!this.#isStopping) this.#warn('rebuilding the search index', reason)
         this.#thread = undefined
         this.#isWhole = false
         this.#wake?.()
@@ -187,7 +186,7 @@ export class SearchKeeper {
       if (this.#mustStop()) return
       await thread.end()
       await ended
-      // Wait longer each time if threads end soon after their start.
+      // Back off if threads keep exiting soon after they start.
       const livedMs = this.#deps.clock.monotonicMs() - startedMs
       if (livedMs > searchRetryMsMax) retryMs = searchRetryMsMin
       await this.#rest(retryMs)
@@ -207,9 +206,9 @@ export class SearchKeeper {
       } catch (error) {
         if (error instanceof PaceStopped || thread.hasEnded()) return
         this.#isBehind = true
-        const event = 'the search could not follow the store and tries again'
+        const event = 'search indexing failed and will be retried'
         if (!(error instanceof StoreError)) this.#deps.log.write('error', event, { error })
-        // Log this only once while the store is away.
+        // Log only once per outage.
         else if (retryMs === searchRetryMsMin) this.#warn(event, error)
         await this.#rest(retryMs)
         retryMs = Math.min(retryMs * 2, searchAwayMsMax)
@@ -224,14 +223,14 @@ export class SearchKeeper {
     this.#isBehind = true
     this.#resetAtMs = undefined
     const bytes = await this.#deps.file.read().catch((error: unknown) => {
-      this.#warn('the saved search index cannot be read and is made again', error)
+      this.#warn('cannot read the search snapshot; rebuilding the index', error)
       return undefined
     })
     if (bytes !== undefined && !this.#isFileObsolete) {
       const { facts, unusable, state } = await thread.ask('load', { bytes })
       this.#index = state
       if (unusable !== undefined) {
-        this.#warn('the saved search index is not used and is made again', unusable)
+        this.#warn('the search snapshot is unusable; rebuilding the index', unusable)
       }
       this.#resetAtMs = facts && (facts.resetAtMs ?? 0)
       this.#markMs = facts?.markMs ?? 0
@@ -289,7 +288,7 @@ export class SearchKeeper {
     this.#markMs = Math.max(this.#markMs, Math.min(restoredMs + limits.sweepOverlapMs + 1, begunMs))
     if (this.#isWhole) return
     this.#isWhole = true
-    this.#deps.log.write('info', 'the search has read the whole archive', { ...this.#index })
+    this.#deps.log.write('info', 'finished building the search index', { ...this.#index })
     await this.#save(thread)
   }
 
@@ -300,7 +299,7 @@ export class SearchKeeper {
   ): Promise<void> {
     const unknown = await thread.ask('unknown', { changes })
     this.#unread = unknown.length
-    // The thread indexes a batch while the next one is read: only reading slows pages, so only that is followed by a rest.
+    // The thread indexes one batch while the next is read. Only reads slow down pages, so only reads are throttled.
     let indexing = Promise.resolve()
     try {
       for (const ids of toBatches(unknown, limits.searchBatchPosts)) {
@@ -334,17 +333,17 @@ export class SearchKeeper {
       const wasFull = this.#index.isFull
       this.#index = await thread.ask('put', { posts: batch })
       this.#isSaved = false
-      // The saved index still has its words.
+      // Save now, because the snapshot still contains the erased post's words.
       if (batch.some(({ isErased }) => isErased)) this.#savedAtMs = -Infinity
       if (this.#index.isFull && !wasFull) {
-        this.#warn('the search index is full: of further posts only titles and tags can be found', {
+        this.#warn('the search index is full: only titles and tags of new posts are indexed', {
           bytes: this.#index.bytes,
         })
       }
     }
   }
 
-  /** If the disk is full, this is logged, and the search goes on. */
+  /** A write failure is logged and does not affect searching. */
   async #save(thread: SearchThread): Promise<void> {
     this.#savedAtMs = this.#deps.clock.monotonicMs()
     const bytes = await thread.ask('save', {

@@ -1,4 +1,4 @@
-/** Makes the search index's version of a post. */
+/** Converts posts to search documents. */
 
 import { limits } from '../kernel/limits.ts'
 import type { PostUpdate, PostView } from '../store/blog/blog.ts'
@@ -7,7 +7,7 @@ import type { SearchPost } from './index/search-index.ts'
 
 /** Only the beginning of a longer text is indexed; 99 % of the posts of large blogs are shorter. */
 const searchTextCharsMax = 65_536
-/** Characters of the posts that are indexed together. */
+/** The maximum number of characters per indexing batch. */
 const searchBatchChars = 262_144
 
 export function searchPost({ post, changedMs, isErased }: PostUpdate): SearchPost {
@@ -33,7 +33,7 @@ export function excerptSource(post: PostView): ExcerptSource {
 
 /** The text that is searched, and from which excerpts are taken. */
 function searchedText({ summary, body, data = {} }: PostView): string {
-  // Only texts are taken from the fields of its kind: nobody searches for numbers and the like alone.
+  // Only string values of custom fields are indexed, because numbers alone are not useful search terms.
   const fields = Object.values(data)
     .flat()
     .filter((value) => typeof value === 'string')
@@ -57,13 +57,13 @@ export function* batches(posts: readonly SearchPost[]): Generator<readonly Searc
   if (batch.length > 0) yield batch
 }
 
-/** When the post is published, epoch ms; undefined: it is not public, or only by its link. */
+/** The publication time, or undefined if the post is unpublished or unlisted. */
 function shownFrom(post: PostView): number | undefined {
   if (post.status !== 'published' || post.unlisted === true) return undefined
   return Date.parse(post.publishedAt ?? post.updatedAt)
 }
 
-/** A 48-bit number made from the revision ids: equal for equal texts, and hardly ever for different ones. */
+/** A 48-bit hash of the head revision ids. */
 function versionOf(revision: string): number {
   return revision
     .split('.')

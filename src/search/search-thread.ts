@@ -1,15 +1,12 @@
 /**
- * Sends requests to the thread that has the search index, and returns its answers.
+ * The client of the search worker thread.
  *
- *     ask ─▶ queue ─▶ `searchAskedMax` requests at a time ─▶ thread
- *      ◀── queue too long, too late ──┘             ◀──reply──┘
+ * Searches queue here, and only `searchInFlightMax` are sent at a time, so expired or cancelled searches are never
+ * computed. Excerpt requests take priority over new searches. Once the oldest search has waited `searchQueueWaitMsMax`,
+ * new ones are rejected immediately. Index updates bypass the queue.
  *
- * Searches wait here, not in the thread, so that one that is too late, or was cancelled, is never computed.
- * Excerpts for results that were found already come before new searches. When the oldest search has waited
- * for `searchLineMsMax`, new ones are refused at once. Updates of the index do not wait in the queue.
- *
- * A thread that does not answer for `searchSilenceMsMax` is ended.
- * Invariant: the promise of `ask` is always settled, at the latest when the thread ends.
+ * A thread that does not respond for `searchHangTimeoutMs` is terminated. Invariant: every request settles, at the
+ * latest when the thread exits.
  */
 
 import { limits } from '../kernel/limits.ts'
@@ -24,13 +21,16 @@ import type {
 } from './engine.ts'
 import { OperationError } from '../kernel/errors.ts'
 
-/** Searches that may wait; further ones are refused as overload … */
+/** Searches beyond this queue length are rejected as overload. */
 export const searchQueueMax = 256
-/** … and so are new ones if the first has waited this long. */
+/** New searches are also rejected once the oldest has waited this long. */
 export const searchLineMsMax = 500
-/** Requests that the search thread has at the same time. A busy server starts three searches in a turn, and each may ask twice. */
+/**
+ * Concurrent requests to the thread. A busy server starts three searches per event loop turn, each with up to two
+ * requests.
+ */
 export const searchAskedMax = 6
-/** A search thread that does not answer for this long is restarted. */
+/** A thread that is unresponsive for this long is restarted. */
 export const searchSilenceMsMax = 30_000
 
 /** `BLOG_UNAVAILABLE`: it is starting. `BLOG_OVERLOADED`, `BLOG_TIMEOUT`: it is busy. */
@@ -45,13 +45,13 @@ export interface SearchThread {
   readonly over: Promise<string>
   hasEnded(): boolean
   /**
-   * @throws SearchAwayError `BLOG_OVERLOADED` where the queue is too long, `BLOG_TIMEOUT` where the answer
-   *   takes too long, `BLOG_UNAVAILABLE` where the thread has ended, or `signal` was aborted.
+   * @throws SearchUnavailableError with `BLOG_OVERLOADED` if the queue is too long, `BLOG_TIMEOUT` on timeout, or
+   *   `BLOG_UNAVAILABLE` if the thread has exited or `signal` is aborted.
    */
   ask<K extends keyof Exchange>(
     kind: K,
     request: Exchange[K]['request'],
-    /** Abort it when nobody waits for the answer any more. */
+    /** Cancels the request. */
     signal?: AbortSignal,
   ): Promise<Exchange[K]['answer']>
   /** Idempotent. */
@@ -66,7 +66,7 @@ interface Waiting {
   readonly reject: (error: Error) => void
 }
 
-/** Readers wait for these, so they are answered soon or refused. */
+/** Requests that a reader is waiting for, which must finish or fail quickly. */
 const questions: ReadonlySet<keyof Exchange> = new Set(['find', 'excerpts'])
 
 export function startSearchThread(
@@ -77,9 +77,9 @@ export function startSearchThread(
   const waiting = new Map<number, Waiting>()
   /** Searches that were not sent to the thread yet, in order. */
   let line: Waiting[] = []
-  /** Ids of all requests without a reply, also of cancelled ones. */
+  /** The ids of all requests awaiting a reply, including cancelled ones. */
   const owed = new Set<number>()
-  /** Those of them that are searches. */
+  /** The subset that are searches. */
   const asked = new Set<number>()
   let lastId = 0
   let heardAtMs = clock.monotonicMs()
@@ -104,7 +104,7 @@ export function startSearchThread(
   }
 
   function send(request: ThreadRequest): void {
-    // The thread had nothing to do until now: count its silence from here.
+    // The thread was idle, so its hang timeout starts now.
     if (owed.size === 0) heardAtMs = clock.monotonicMs()
     owed.add(request.id)
     thread.post(request)
@@ -127,9 +127,9 @@ export function startSearchThread(
   }
 
   function expire(id: number): void {
-    take(id)?.reject(new SearchAwayError('BLOG_TIMEOUT', 'The search takes too long just now.'))
+    take(id)?.reject(new SearchAwayError('BLOG_TIMEOUT', 'The search timed out.'))
     if (clock.monotonicMs() - heardAtMs < searchSilenceMsMax) return
-    finish(`nothing was heard of it for ${searchSilenceMsMax} ms`)
+    finish(`no response for ${searchSilenceMsMax} ms`)
     void thread.terminate()
   }
 
@@ -148,10 +148,10 @@ export function startSearchThread(
     over,
     hasEnded: () => isOver,
     ask(kind, request, signal) {
-      if (isOver) return Promise.reject(away('it has ended'))
+      if (isOver) return Promise.reject(away('the thread exited'))
       const isQuestion = questions.has(kind)
       if (isQuestion && isTooBusy(line, kind, clock.monotonicMs())) {
-        const words = 'Too many searches are waiting just now.'
+        const words = 'Too many searches are in progress.'
         return Promise.reject(new SearchAwayError('BLOG_OVERLOADED', words))
       }
       if (signal?.aborted === true) return Promise.reject(unwanted())
@@ -187,7 +187,7 @@ export function startSearchThread(
   }
 }
 
-/** Excerpts belong to a search that has begun: they are refused only if the queue is full. */
+/** Excerpt requests belong to a running search, so they are rejected only if the queue is full. */
 function isTooBusy(line: readonly Waiting[], kind: keyof Exchange, nowMs: number): boolean {
   if (line.length >= searchQueueMax) return true
   if (kind === 'excerpts') return false
@@ -200,8 +200,8 @@ function isFind({ request }: Waiting): boolean {
 }
 
 const unwanted = (): SearchAwayError =>
-  new SearchAwayError('BLOG_UNAVAILABLE', 'Nobody waits for this search any longer.')
+  new SearchAwayError('BLOG_UNAVAILABLE', 'The search was cancelled.')
 
 function away(reason: string): SearchAwayError {
-  return new SearchAwayError('BLOG_UNAVAILABLE', `The search is starting again (${reason}).`)
+  return new SearchAwayError('BLOG_UNAVAILABLE', `Search is restarting (${reason}).`)
 }

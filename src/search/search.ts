@@ -1,10 +1,10 @@
 /**
- * The search, as pages and the API use it.
+ * The search service used by pages and the API.
  *
  *     query ─▶ index (in its thread) ─▶ ids ─▶ read the posts ─▶ leave out hidden ones ─▶ excerpts
  *
- * Invariant: results are read again once the feed of changes has heard of a change, so a post that was deleted on
- * another server a second ago is not shown, even if the index still has it.
+ * Invariant: results are reread after the change feed reports a change, so a post just deleted on another server is not
+ * shown even if it is still indexed.
  */
 
 import { isListed } from '../../buckets/post-fields.ts'
@@ -20,13 +20,13 @@ export interface SearchResult extends Excerpt {
 }
 
 export interface SearchAnswer {
-  /** The best first. Fewer than asked for, where a post is not public any more. */
+  /** Ordered by relevance. Posts that are no longer public are omitted, so a page can be short. */
   readonly results: readonly SearchResult[]
-  /** Number of results on all pages, by the index. */
+  /** The total number of matches in the index. */
   readonly total: number
-  /** No post has all words of the query; these have some of them. */
+  /** True if no post matches every word, so the results are partial matches. */
   readonly isLoose: boolean
-  /** A corrected query to offer; undefined: none. */
+  /** A suggested correction of the query, if any. */
   readonly meant: string | undefined
   readonly state: KeptState
 }
@@ -40,12 +40,12 @@ export interface Search {
   /**
    * @param query - at most `searchQueryCharsMax` characters; only the first `searchWordsMax` words are used.
    * @param at - there are no results beyond `searchResultsMax`.
-   * @throws SearchAwayError `BLOG_UNAVAILABLE`, `BLOG_OVERLOADED`, `BLOG_TIMEOUT`; errors of the store.
+   * @throws SearchUnavailableError `BLOG_UNAVAILABLE`, `BLOG_OVERLOADED`, `BLOG_TIMEOUT`; errors of the store.
    */
   find(
     query: string,
     at: { readonly offset: number; readonly limit: number },
-    /** Abort it when nobody waits for the answer any more: then the search is cancelled. */
+    /** Cancels the search. */
     signal?: AbortSignal,
   ): Promise<SearchAnswer>
 }

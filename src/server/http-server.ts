@@ -1,7 +1,8 @@
 /**
- * The HTTP server of the pages: the Hono app on Node's server, with limits on connections, times and sizes.
+ * Runs the Hono app on Node's HTTP server, with timeouts and connection and size limits.
  *
- * It listens before the app exists, so that a port in use is reported before the disk is changed. Requests wait until then.
+ * It listens before the app exists, so that a port in use is reported before the disk is changed. Requests wait until
+ * then.
  */
 
 import {
@@ -23,22 +24,24 @@ import { createTurns } from './request-scheduler.ts'
 /** After so many requests the connection is closed, so that a load balancer can choose another server. */
 const httpRequestsPerConnectionMax = 10_000
 export const httpHeaderBytesMax = 16_384
-/** Requests that start in one turn of the event loop. Every answer of the store waits for them, and a comment needs ten. */
+/**
+ * How many requests start per event loop turn. Every Riak response waits for them, and posting a comment needs ten
+ * responses.
+ */
 export const httpRequestsPerTurn = 64
 /**
- * So many of them go on if the page cache has no answer. Those take as long as 30 to 80 cached pages: in one queue with
- * them, the slowest of a hundred readers waited twice as long (`load.peak`). A server that stays busy takes more
- * of them, or a comment would wait for seconds.
+ * How many cache misses proceed per turn. A miss costs as much as 30 to 80 hits, and a shared queue doubled p99 latency
+ * (`load.peak`). The limit rises under sustained load, or comments would wait for seconds.
  */
 const uncachedPerTurn = (waitedMs: number): number => (waitedMs < 100 ? 1 : 3)
-/** A server that is stopped waits this long for its requests. */
+/** The grace period for requests in flight at shutdown. */
 const stopMsMax = 10_000
 
 /** Path and query of requests that upload files. */
 const uploadPath = /^\/(?:(?:api|admin)\/media|admin\/import)(?:\?|$)/
-/** Apps upload here; a wrong token in the header is refused at once. */
+/** Micropub uploads. An invalid token in the header is rejected immediately. */
 const appUploadPath = /^\/micropub(?:\/media)?(?:\?|$)/
-/** The answer begins when the whole blog is packed. */
+/** This response starts only after the export is complete. */
 const packingPath = /^\/admin\/export(?:\?|$)/
 
 export interface Fetching {
@@ -47,26 +50,26 @@ export interface Fetching {
 
 export interface PageServer {
   readonly port: number
-  /** How many requests have come so far. */
+  /** The number of requests received so far. */
   readonly asked: () => number
-  /** Passes all requests to `app`, those that waited first. */
+  /** Starts routing requests to `app`, beginning with those already waiting. */
   readonly show: (app: Fetching) => void
-  /** Closes idle connections at once, and others when their request was answered. Idempotent. */
+  /** Closes idle connections immediately, and others after their response. Idempotent. */
   readonly close: () => Promise<void>
 }
 
-/** Timeouts and numbers of connections. */
+/** Timeouts and connection limits. */
 export const usualBounds = {
   httpHeadersMs: limits.httpHeadersMs as number,
   httpRequestMs: limits.httpRequestMs as number,
   httpKeepAliveMs: limits.httpKeepAliveMs as number,
-  /** Further connections to the pages are refused. */
+  /** Connections beyond this limit are refused. */
   httpConnectionsMax: 8_192,
-  /** How often the times of connections are checked. */
+  /** How often connection timeouts are checked. */
   httpCheckEveryMs: 5_000,
-  /** Time for an upload, the largest file at 600 kbit/s, and for packing a blog to download. */
+  /** The timeout for uploads (the largest file at 600 kbit/s) and for preparing an export. */
   httpUploadMs: 900_000,
-  /** A client that reads nothing of its answer for this long is disconnected. */
+  /** A client that stops reading its response for this long is disconnected. */
   httpSilenceMs: 60_000,
 } as const
 export type PageServerBounds = Readonly<Record<keyof typeof usualBounds, number>>
@@ -84,7 +87,7 @@ function optionsOf(bounds: PageServerBounds): ServerOptions {
   }
 }
 
-/** Uploads and packing may take longer than other requests; without a valid session they are refused at once. */
+/** Uploads and exports get longer timeouts. The app rejects them immediately without a valid session. */
 function endWhenLate(incoming: IncomingMessage, bounds: PageServerBounds): void {
   const { method, url = '' } = incoming
   if (method === 'GET' || method === 'HEAD' || uploadPath.test(url)) return
@@ -97,10 +100,10 @@ function endWhenLate(incoming: IncomingMessage, bounds: PageServerBounds): void 
   incoming.once('close', () => clearTimeout(timer))
 }
 
-/** Answers the requests that waited for an app when the server was stopped before there was one. */
+/** Responds to waiting requests if the server stops before the app is ready. */
 const stoppedBeforeStart: Fetching = {
   fetch: () =>
-    new Response('The server was stopped while it started.\n', {
+    new Response('The server was stopped during startup.\n', {
       status: 503,
       headers: { 'content-type': 'text/plain', 'retry-after': '5' },
     }),
@@ -131,7 +134,7 @@ export async function startPageServer(
   )
   const inTurns = createTurns(() => httpRequestsPerTurn)
   let asked = 0
-  /** The last answer on each connection. A listener for each answer would take a third of a cached page's time. */
+  /** The latest response on each connection. A listener per response would cost a third of a cache hit's time. */
   const answers = new Map<Socket, ServerResponse>()
   const server = createServer(optionsOf(bounds), (incoming, outgoing) => {
     asked += 1
@@ -143,7 +146,7 @@ export async function startPageServer(
   server.on('connection', (socket) => socket.once('close', () => answers.delete(socket)))
   // defence: connections
   server.maxConnections = bounds.httpConnectionsMax
-  // Closes the connection of a client that does not read its answer.
+  // Disconnects clients that do not read their response.
   // defence: time-for-answers
   server.timeout = bounds.httpSilenceMs
   server.maxRequestsPerSocket = httpRequestsPerConnectionMax
@@ -156,10 +159,10 @@ export async function startPageServer(
     asked: () => asked,
     show,
     close: () => {
-      // This has no effect once an app was shown.
+      // This has no effect once an app is attached.
       show(stoppedBeforeStart)
       const closed = closeServer(server)
-      // Else the client would send its next request, perhaps a comment, to a connection that is closed meanwhile.
+      // Otherwise the client could send its next request, perhaps a comment, on a closing connection.
       for (const outgoing of answers.values()) outgoing.shouldKeepAlive = false
       return closed
     },
@@ -170,10 +173,10 @@ function whyNotListening(error: unknown, host: string, port: number): string {
   const code = systemCode(error) ?? String(error)
   if (code === 'EADDRINUSE') return `PORT ${port} on ${host} is in use: set PORT to a free one`
   if (code === 'EACCES') {
-    return `PORT ${port} may not be used by this account: set PORT to one above 1023`
+    return `permission denied for PORT ${port}: use a port above 1023`
   }
   if (code === 'EADDRNOTAVAIL' || code === 'ENOTFOUND') {
-    return `HOST ${host} is no address of this machine (${code})`
+    return `HOST ${host} is not an address of this machine (${code})`
   }
   return `cannot listen on HOST ${host}, PORT ${port} (${code})`
 }

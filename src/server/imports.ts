@@ -1,11 +1,12 @@
 /**
- * Imports and exports that are begun in the browser: `ringpost import` and `ringpost export` as processes of their own. They
- * print what they print at a terminal and send values over IPC, and neither their memory nor a crash is the server's.
+ * Runs imports and exports from the admin interface as child processes, which isolates their memory use and crashes.
+ * They print their usual output and send structured updates over IPC.
  *
- *     files ─▶ DATA/import/NAME ─▶ ringpost import ─▶ its lines and news ─▶ /admin/import
+ *     files ─▶ DATA/import/NAME ─▶ ringpost import ─▶ output and updates ─▶ /admin/import
  *     /admin/export ─▶ ringpost export DATA/import.zip ─▶ file
  *
- * Invariant: one of each at a time. The file is removed when it is done with; after a dry run or a crash, by the next one.
+ * Invariant: at most one import and one export run at a time. Files are removed afterwards, or by the next run after a
+ * dry run or crash.
  */
 
 import { spawn, type ChildProcess } from 'node:child_process'
@@ -31,27 +32,27 @@ const importLineCharsMax = 1_000
 const importNameCharsMax = 80
 
 export interface RunningImports extends Imports {
-  /** Ends the import that is running. */
+  /** Stops the running import. */
   stop(): Promise<void>
 }
 
-/** What a command sends to the server, by `terminal.send`. */
+/** The IPC message that a command sends with `terminal.send`. */
 export type ImportNews = Pick<ImportState, 'progress' | 'results' | 'encodings' | 'undone'>
 
 type Mutable = { -readonly [Name in keyof ImportState]: ImportState[Name] } & { lines: string[] }
 
 export function startImports(
   environment: Pick<Environment, 'dataFolder' | 'site'>,
-  /** Within the data folder; no other site's. */
+  /** A subfolder of the data folder that is unique to this site. */
   folderName: string,
 ): RunningImports {
   const folder = join(environment.dataFolder, folderName)
   let last: Mutable | undefined
   const running = new Set<ChildProcess>()
-  /** Two people who ask for the blog at once get it one after the other. */
+  /** Concurrent export requests run one at a time. */
   const inTurn = limitConcurrency(1)
 
-  /** @param signal - ends it. @returns its exit code. */
+  /** @param signal - terminates the process. @returns its exit code. */
   const command = async (
     args: readonly string[],
     listener: Listener,
@@ -86,9 +87,10 @@ export function startImports(
     if (import_.dryRun !== undefined) options.push('--dry-run')
     if (oldSite !== undefined) options.push(`--old-site=${oldSite}`)
     if (encoding !== undefined) options.push(`--encoding=${encoding}`)
-    // Texts that came together link to each other and show each other's pictures.
+    // Documents uploaded together may share links and images, so import them as one folder.
     const areTexts = names.length > 1 && !names.some((name) => ofExport.test(name))
-    // Pictures that came with texts are theirs. An export takes none, and the import says where they go.
+    // Images uploaded with documents belong to them. With an export they are passed to the importer, which explains
+    // where to put them.
     const readable = names.filter((name) => contentTypeFromName(name) === undefined)
     const sources = readable.some((name) => !ofExport.test(name)) ? readable : names
     let isWhole = true
@@ -98,7 +100,7 @@ export function startImports(
       const before = import_.results?.length ?? 0
       const listener = listenerFor(import_, path, name || import_.file)
       await command(['import', path, ...options], listener)
-      // Texts that failed do not end an import: an error does.
+      // Individual failed posts do not fail the import. Only a fatal error does.
       if (import_.results?.[before]?.isStopped !== false) isWhole = false
     }
     import_.state = isWhole ? 'done' : 'failed'
@@ -111,7 +113,7 @@ export function startImports(
     throw new OperationError('BLOG_OVERLOADED', reason('importing', { file: last.file }))
   }
 
-  /** What the last dry run has tried. */
+  /** The last dry run's task, which runs again on confirmation. */
   let tried: ((import_: Mutable) => Promise<void>) | undefined
   const start = (import_: Mutable, work: (import_: Mutable) => Promise<void>): void => {
     last = import_
@@ -177,9 +179,10 @@ export function startImports(
     pack: (signal) =>
       inTurn(async () => {
         const demandAsker = (): void => {
-          if (signal.aborted) throw new OperationError('BLOG_OVERLOADED', 'Nobody waits for it.')
+          if (signal.aborted)
+            throw new OperationError('BLOG_OVERLOADED', 'The export was cancelled.')
         }
-        // Somebody who asked again and again has left all but the last time.
+        // Skip requests that were abandoned while queued, e.g. after repeated clicks.
         demandAsker()
         const path = `${folder}.zip`
         let lastLine = ''
@@ -188,11 +191,11 @@ export function startImports(
           lastLine = line.replaceAll(path, 'the file')
         }
         await command(['export', path, '--format', 'markdown'], { line: keep }, signal)
-        // The export names what could not be read, and is missing in it.
+        // An incomplete export is still returned. Its manifest lists what is missing.
         const file = await open(path).catch(ignoreMissing)
         if (file === undefined) throw new OperationError('BLOG_OVERLOADED', lastLine)
         await rm(path)
-        // Who has left would leave the file open.
+        // A disconnected client would never read the stream, leaking the file handle.
         if (signal.aborted) await file.close()
         demandAsker()
         const { size } = await file.stat()
@@ -214,7 +217,7 @@ interface Listener {
   readonly news?: (news: ImportNews) => void
 }
 
-/** @param name - is shown in place of `path`, which is the server's own. */
+/** @param name - replaces `path` in the output, to hide server paths. */
 function listenerFor(import_: Mutable, path: string, name: string): Listener {
   return {
     line(printed) {
@@ -231,10 +234,13 @@ function listenerFor(import_: Mutable, path: string, name: string): Listener {
   }
 }
 
-/** What other programs export holds a whole blog: several are imported one after another. */
+/** These files each contain a whole blog, so they are imported one at a time. */
 const ofExport = /\.(?:xml|atom|rss|gz|zip|json|sql|csv|tsv)$/i
 
-/** The importers tell formats by the end of the name; texts name their pictures by it. */
+/**
+ * Preserves as much of the name as is safe: importers detect formats by extension, and documents reference images by
+ * name.
+ */
 function fileName(sent: string): string {
   const [name = ''] = /[^/\\]*$/.exec(sent) ?? []
   const plain = name.replace(/\p{Cc}+/gu, '-').replace(/^[ .-]+/, '')

@@ -1,5 +1,5 @@
 /**
- * One site of a server, over its open blog: pages, spam check, search, imports.
+ * Assembles one site from its blog: the app, spam check, search and imports.
  *
  *     blog ─▶ spam check, search, imports ─▶ app ─▶ workers        closed in the opposite order
  */
@@ -33,30 +33,30 @@ import { letterSender, openWorkers, openSpamCheck } from './site-workers.ts'
 import type { SpamCheck } from '../spam/spam-check.ts'
 import type { Machine } from '../bootstrap/machine.ts'
 
-/** What all sites of a server have in common. */
+/** Dependencies shared by all sites on a server. */
 export interface ServerParts {
   readonly environment: Environment
   readonly machine: Machine
-  /** The version of the program. */
+  /** The Ringpost version. */
   readonly version: string
-  /** The server's own. */
+  /** The server's session secret, from which site secrets are derived. */
   readonly secret: string
   readonly library: Library
   /** How many requests the server has had. */
   readonly asked: () => number
-  /** Opens the blog of a further site. */
+  /** Opens the blog of an additional site. */
   readonly openBlog: (environment: Environment) => Promise<Blog>
 }
 
 export interface SiteOptions {
   readonly blog: Blog
-  /** Its `site` is that of the blog. */
+  /** Its `site` must match the blog. */
   readonly environment: Environment
   readonly config: AppDeps['config']
-  /** Where a file is kept while it is imported. */
+  /** The folder for uploaded import files. */
   readonly importFolder: string
   readonly search: Search
-  /** What it has to do with the other sites of the server, and with the cluster. */
+  /** App dependencies that concern other sites and the cluster. */
   readonly more?: Pick<AppDeps, 'cluster' | 'sites' | 'firstApp'>
 }
 
@@ -118,7 +118,7 @@ export function openSite(
   }
 }
 
-/** Carries out all of them, also where one fails. @throws the first error. */
+/** Runs every stop function, even if one fails. @throws the first error. */
 export async function closeAll(stops: readonly (() => unknown)[]): Promise<void> {
   const failures: unknown[] = []
   for (const stop of stops) {
@@ -131,14 +131,14 @@ export async function closeAll(stops: readonly (() => unknown)[]): Promise<void>
   if (failures.length > 0) throw failures[0]
 }
 
-/** How the further sites of a server are opened and looked after. */
+/** Opens and maintains a server's additional sites. */
 export function otherSites(
   server: ServerParts,
   firstApp: BlogApp,
 ): SiteOpener & Pick<ServedSites, 'invite'> {
   const { machine, asked } = server
   const searches = new Searches(machine.clock)
-  /** It costs no read of the store. */
+  /** Opening a site does not read from the store. */
   const open = async ({ name, url }: OtherSite): Promise<RunningSite> => {
     const environment = { ...server.environment, site: name, url }
     const blog = await server.openBlog(environment)
@@ -166,7 +166,7 @@ export function otherSites(
   }
 }
 
-/** What a sleeping site needs done, whoever asks for it: see `sites/maintenance-scheduler.ts`. */
+/** Runs an inactive site's background work once. See `sites/maintenance-scheduler.ts`. */
 async function lookAfter(server: ServerParts, { name, url }: OtherSite, stop: AbortSignal) {
   const { machine } = server
   const environment = { ...server.environment, site: name, url }
@@ -179,7 +179,7 @@ async function lookAfter(server: ServerParts, { name, url }: OtherSite, stop: Ab
   stop.addEventListener('abort', stopWorkers)
   try {
     if (!stop.aborted) await workers.once()
-    // This finishes what a server that died left undone since the round before.
+    // Completes writes that a crash interrupted since the previous round.
     await blog.sweeper.sweepOnce(machine.clock.nowMs() - 2 * limits.siteRoundMs)
   } finally {
     stop.removeEventListener('abort', stopWorkers)

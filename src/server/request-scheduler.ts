@@ -1,8 +1,8 @@
-/** Spreads requests that arrive together over turns of the event loop, in their order. */
+/** Spreads bursts of requests over event loop turns, in FIFO order. */
 
 /**
- * @param perTurn - how many begin in a turn, by how long the first of them has waited.
- * @returns a function that calls `begin` at once, or in a later turn.
+ * @param perTurn - how many requests may start per turn, given the oldest one's waiting time.
+ * @returns a function that calls `begin` immediately or in a later turn.
  */
 export function createTurns(perTurn: (waitedMs: number) => number): (begin: () => void) => void {
   const waiting: { readonly begin: () => void; readonly sinceMs: number }[] = []

@@ -1,4 +1,4 @@
-/** The thread of the search index. */
+/** The entry point of the search worker thread. */
 
 import { parentPort, workerData } from 'node:worker_threads'
 

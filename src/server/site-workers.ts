@@ -1,4 +1,4 @@
-/** What a server sends for a site in the background: reports to Akismet, mail, and Webmentions. */
+/** A site's background workers for Akismet reports, email and webmentions. */
 
 import { type RenderedPosts, createSubscriberLetters, outwardLinks } from '../http/app.tsx'
 import { createAnswerLetters } from '../http/comments/answer-letters.ts'
@@ -30,16 +30,16 @@ import { unsetCheck, type SpamCheck } from '../spam/spam-check.ts'
 
 export interface WorkedSite {
   readonly blog: Blog
-  /** Public address of the blog. */
+  /** The blog's public URL. */
   readonly url: string
-  /** Signs the links in mails. */
+  /** Signs the links in emails. */
   readonly secret: string
   readonly rendered: RenderedPosts
   /** It is stopped with the workers. */
   readonly spamCheck: SpamCheck
 }
 
-/** An open site starts them; for a sleeping one they work `once`. */
+/** An active site calls `start`. Maintenance of an inactive site calls `once`. */
 export function openWorkers(
   environment: Environment,
   machine: Machine,
@@ -91,10 +91,10 @@ function openMail(
   ]
 }
 
-/** Pauses before a letter that somebody waits for is sent again: greylisting commonly asks for five minutes. */
+/** Retry delays for transactional email. Greylisting commonly requires five minutes. */
 const letterPausesMs = [60_000, 300_000]
 
-/** For letters that are worth nothing later, such as a link for a new password: they wait in memory only. */
+/** Sends short-lived emails such as password reset links. Retries are not persisted. */
 export function letterSender(
   account: MailAccount,
   clock: Clock,
@@ -121,7 +121,7 @@ export function letterSender(
 /** Names without a dot, and those that are reserved for private use and tests (RFC 6761, RFC 6762, RFC 8375). */
 const privateName = /^[^.]*$|\.(?:localhost|local|internal|lan|home\.arpa|test|example|invalid)$/
 
-/** @returns undefined for a blog that other sites cannot reach: they could not check what they are told. */
+/** @returns undefined if the blog is not publicly reachable, because receivers could not verify its mentions. */
 export function openMentions(
   machine: Pick<Machine, 'clock' | 'random' | 'log' | 'downloads'>,
   { blog, url, rendered }: Pick<WorkedSite, 'blog' | 'url' | 'rendered'>,
@@ -140,7 +140,7 @@ export function openMentions(
   })
 }
 
-/** @param url - public address of the blog. */
+/** @param url - the blog's public URL. */
 export function openSpamCheck(
   { akismetKey: key, akismetUrl }: Environment,
   { clock, log }: Pick<Machine, 'clock' | 'log'>,

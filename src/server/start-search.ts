@@ -15,14 +15,14 @@ import { SearchAwayError } from '../search/search-thread.ts'
 /** In `dist` it is a JavaScript file, in `src` a TypeScript one. */
 const program = new URL(`./search-worker${extname(import.meta.url)}`, import.meta.url)
 
-/** Returns at once; the index is loaded in the background. @param asked - how many requests the server has had. */
+/** Loads the index in the background. @param asked - returns the server's request count. */
 export function startSearch(
   blog: Blog,
   { site, dataFolder }: Pick<Environment, 'site' | 'dataFolder'>,
   { clock, log, threads }: Pick<Machine, 'clock' | 'log' | 'threads'>,
   asked: () => number,
 ): Search {
-  // It is made again if it is missing, so that backups can leave it out.
+  // The snapshot is rebuilt if missing, so backups can omit it.
   const file = atomicFile(join(dataFolder, 'search', `${site}.index`))
   const search = openSearch({ blog, clock, log, threads, file, program, asked })
   search.start()
@@ -30,12 +30,12 @@ export function startSearch(
 }
 
 /**
- * Search for many sites: a site's thread is started when somebody searches there, and `sitesSearchingMax` run at most. The
- * one that was used least recently ends; its index is on disk.
+ * An LRU pool of at most `sitesSearchingMax` search threads. A site's thread starts on its first search, and saves its
+ * index when evicted.
  */
 export class Searches {
   readonly #clock: Clock
-  /** The one that was used last stands last. */
+  /** Ordered from least to most recently used. */
   readonly #running = new Map<object, Search>()
   #ending: Promise<unknown> = Promise.resolve()
 
@@ -43,7 +43,7 @@ export class Searches {
     this.#clock = clock
   }
 
-  /** @param begin - starts a search of this site. */
+  /** @param begin - starts the site's search service. */
   of(begin: () => Search): Search {
     const site = {}
     let isStopped = false

@@ -1,7 +1,6 @@
 /**
- * Calls Akismet through the package `akismet-api`, and adds what the package lacks: a time limit that closes
- * the connection, the `pro-tip` header of an answer, limits for connections and for the size of an answer,
- * and no redirects, which would send a commenter's address elsewhere.
+ * Wraps `akismet-api` to add a timeout that closes the connection, access to the `pro-tip` header, and connection and
+ * response size limits. Redirects are disabled because they could leak a commenter's address.
  *
  *     call ─▶ akismet-api ─▶ superagent.post ─▶ configured here ─▶ HTTP
  *                                                  │ response: status, text, headers
@@ -27,11 +26,11 @@ import { limits } from '../kernel/limits.ts'
 import type { Clock } from '../kernel/ports.ts'
 import type { Submission } from './spam-check.ts'
 
-/** The time limit of reports to Akismet, for which nobody waits. */
+/** The timeout for background calls. */
 const akismetReportMs = 10_000
-/** Akismet's answers are short; a longer one is invalid. */
+/** Valid responses are much shorter than this. */
 const akismetAnswerBytesMax = 16_384
-/** Without a verdict of Akismet within this time, a comment is held. */
+/** A comment is held if Akismet gives no verdict within this time. */
 export const akismetCheckMs = 3_000
 
 export interface AkismetText {
@@ -39,28 +38,28 @@ export interface AkismetText {
   readonly text: string
   /** The comment is certainly spam. */
   readonly isDiscard: boolean
-  /** Alert code about the account, else empty. */
+  /** The account alert code, or an empty string. */
   readonly alert: string
-  /** An error word; the answer is no result then. Else empty. */
+  /** The error code, or an empty string. If it is set, the body is not a verdict. */
   readonly error: string
-  /** Akismet is not sure yet, and wants to be asked again later. */
+  /** Whether Akismet requested a later recheck. */
   readonly isUnfinished: boolean
 }
 
-/** `why` is for people to read. */
+/** `why` is a human-readable reason. */
 export type AkismetAnswer = AkismetText | { readonly kind: 'failed'; readonly why: string }
 
 export interface AkismetCalls {
   verifyKey(): Promise<AkismetAnswer>
   checkSpam(submission: Submission): Promise<AkismetAnswer>
   submit(kind: 'spam' | 'ham', submission: Submission): Promise<AkismetAnswer>
-  /** Ends running calls, and closes the connections. */
+  /** Aborts running calls and closes the connections. */
   stop(): void
 }
 
 export interface AkismetCallsOptions {
   readonly key: string
-  /** Public address of the blog's front page. */
+  /** The URL of the blog's home page. */
   readonly blog: string
   /** Another endpoint (AKISMET_URL); default: Akismet's own. */
   readonly url?: string | undefined
@@ -72,7 +71,7 @@ interface SuperRequest {
   redirects(max: number): unknown
   set(header: string, value: string): unknown
   buffer(isWhole: boolean): unknown
-  /** @param read - reads every answer, whatever its content type is. */
+  /** @param read - parses every response, regardless of content type. */
   parse(read: (answer: RawAnswer, done: (error: Error | null) => void) => void): unknown
   agent(agent: HttpAgent | HttpsAgent): unknown
   on(event: 'response', listener: (response: SuperResponse) => void): unknown
@@ -108,12 +107,12 @@ const ownEndpoint = 'https://rest.akismet.com/1.1/'
 const userAgent = 'Ringpost | Akismet-api/6.0.0'
 
 export function openAkismetCalls({ key, blog, url, clock }: AkismetCallsOptions): AkismetCalls {
-  // A blog without a key starts without the package: loading it takes a quarter of that time.
+  // Load the package lazily, because it takes a quarter of the startup time.
   const require = createRequire(import.meta.url)
   const { AkismetClient } = require('akismet-api') as {
     AkismetClient: new (options: object) => Client
   }
-  /** The very instance that the package uses. */
+  /** The same superagent instance that the package uses. */
   const superagent = createRequire(require.resolve('akismet-api'))('superagent') as SuperAgent
   const endpoint = endpointOf(url)
   const pool = { keepAlive: true, maxSockets: limits.akismetCallsMax, maxFreeSockets: 2 }
@@ -178,7 +177,7 @@ export function openAkismetCalls({ key, blog, url, clock }: AkismetCallsOptions)
 
     checkSpam(submission) {
       const { isEdit, language = '' } = submission
-      // Akismet takes ISO 639-1: of `pt-BR` the first part, of a language with three letters nothing.
+      // Akismet expects ISO 639-1, so send `pt` for `pt-BR` and omit three-letter codes.
       const code = /^[a-z]{2}(?![a-z])/i.exec(language)?.[0].toLowerCase()
       const client = clientFor({
         ...(isEdit ? { recheck_reason: 'edit' } : {}),
@@ -211,7 +210,7 @@ function endpointOf(url: string | undefined): string {
   return `${origin}${folder === '' ? '/1.1' : folder}/`
 }
 
-/** Reads the answer as text; superagent's own readers would handle some types differently. */
+/** Always reads the body as text. Superagent's parsers vary by content type. */
 function readText(raw: RawAnswer, done: (error: Error | null) => void, tooLong: () => void): void {
   let text = ''
   raw.setEncoding('utf8')

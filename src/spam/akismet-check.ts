@@ -1,8 +1,8 @@
 /**
- * The spam check by Akismet. Translates its answers; a failure gives `unknown`.
+ * The Akismet spam check. Any failure produces the verdict `unknown`.
  *
- * Invariants: never throws. While Akismet is away, comments do not wait for it. Being away, coming back, and
- * refusing the key are logged once each; comments are never logged.
+ * Invariants: it never throws, and comments do not wait during an outage. An outage, a recovery and a rejected key are
+ * each logged once. Comments are never logged.
  */
 
 import { limits } from '../kernel/limits.ts'
@@ -10,18 +10,17 @@ import type { Clock, Log } from '../kernel/ports.ts'
 import type { AkismetAnswer, AkismetCalls, AkismetText } from './akismet-calls.ts'
 import type { KeyAnswer, SpamCheck, Verdict } from './spam-check.ts'
 
-/** After so many failures in a row comments do not wait for Akismet … */
+/** The circuit breaker opens after this many consecutive failures. */
 export const akismetFailuresMax = 3
-/** … except one after this pause, which doubles with each failure up to … */
+/** The bounds of the exponential backoff between probes. */
 export const akismetPauseMsMin = 2_000
 export const akismetPauseMsMax = 60_000
-/** An invalid key is tried again after this. */
+/** The retry delay after a rejected key. */
 export const akismetRefusedMs = 300_000
 
-/** What an answer means for any call. */
 type Meaning =
   | AkismetText
-  /** `failed`: there is no answer. `error`: it names an error. `refused`: somebody must correct the account. */
+  /** `failed` means no response, `error` an error header, and `refused` an account problem. */
   | { readonly kind: 'failed' | 'error' | 'refused'; readonly why: string }
 
 function meaningOf(answer: AkismetAnswer): Meaning {
@@ -42,12 +41,12 @@ export function createAkismetCheck(options: {
   const breaker = new Breaker()
   let running = 0
   let alert = ''
-  /** Why Akismet refused its last call; empty: it did not. */
+  /** Why Akismet rejected the last call, or an empty string. */
   let refusal = ''
 
   const failed = (why: string): void => {
     if (!breaker.failed(clock.monotonicMs())) return
-    log.write('warn', 'Akismet is away: comments are held until it answers', { why })
+    log.write('warn', 'Akismet is unavailable: comments are held until it recovers', { why })
   }
 
   const refused = (why: string): void => {
@@ -61,10 +60,10 @@ export function createAkismetCheck(options: {
 
   const succeeded = (): void => {
     refusal = ''
-    if (breaker.succeeded()) log.write('info', 'Akismet answers again')
+    if (breaker.succeeded()) log.write('info', 'Akismet has recovered')
   }
 
-  /** Notes whether Akismet works. @param valid - matches the valid answers to this call. */
+  /** Updates the circuit breaker. @param valid - matches the valid responses to this call. */
   const noteHealth = (answer: AkismetAnswer, valid: RegExp): Meaning => {
     const meaning = meaningOf(answer)
     if (meaning.kind === 'refused') refused(meaning.why)
@@ -119,10 +118,10 @@ export function createAkismetCheck(options: {
   }
 }
 
-/** Akismet misses a field of one comment; Akismet and the key are all right. */
+/** A problem with one comment, not with the service or the key. */
 const missingField = /^(?:Missing|Invalid) required field\b/
 
-/** An answer with an error, or while Akismet is not sure yet, gives `unknown`. */
+/** An error or a recheck request produces `unknown`. */
 function verdictOf(answer: Meaning): Verdict {
   const unknown = (reason: string): Verdict => ({ kind: 'unknown', reason })
   if (answer.kind !== 'answered') return unknown(answer.why)
@@ -162,15 +161,14 @@ function alertWords(code: string): string {
 const wrongKey = 'Akismet does not take the key'
 
 /**
- * Recognises answers of Akismet that are about the account, not about a comment.
+ * Detects account problems, which have status 200 and look like verdicts.
  *
- * They have status 200, and look like a result: for a suspended key the answer is `false`, as for ham, with
- * the header `X-akismet-error`. `invalid` means a wrong key, an exceeded limit, or a site that was removed
- * from the key's list; only `X-akismet-alert-code` tells which.
+ * A suspended key returns `false`, like ham, with an `X-akismet-error` header. `invalid` can mean a wrong key, an
+ * exceeded limit or a site removed from the key, and only `X-akismet-alert-code` tells them apart.
+ *
  * Source: akismet.com/developers/errors; Akismet's plugin for WordPress and its SDKs for PHP and JavaScript.
  *
- * Why Akismet refuses to check for this site, if somebody must correct that.
- * @returns undefined for other answers.
+ * @returns the reason, or undefined if there is no account problem.
  */
 function refusalOf({ text, alert, error }: AkismetText): string | undefined {
   const isSuspended = text === 'Invalid key' || error === 'suspended'
@@ -183,13 +181,12 @@ function refusalOf({ text, alert, error }: AkismetText): string | undefined {
 type BreakerState = 'well' | 'away' | 'refused'
 
 /**
- * Decides whether to call a service. After some failures in a row it counts as away, and is not called,
- * except for one call at a time after a growing pause.
+ * A circuit breaker. It opens after consecutive failures, then allows one probe at a time with exponential backoff.
  *
  *     well ──failures──▶ away ──pause over──▶ one call ──▶ well, or away for twice as long
  *       └──not accepted──▶ refused ──pause over──▶ one call
  *
- * Invariant: `away` and `refused` end after a pause, also without a call.
+ * Invariant: `away` and `refused` expire even if no call is made.
  */
 class Breaker {
   #failures = 0
@@ -211,7 +208,7 @@ class Breaker {
     return this.#isRefused ? 'refused' : 'away'
   }
 
-  /** @returns whether it was away, or refused calls, until now. */
+  /** @returns whether this success closed the breaker. */
   succeeded(): boolean {
     const wasAway = this.#isRefused || this.#failures >= akismetFailuresMax
     this.#failures = 0
@@ -221,7 +218,7 @@ class Breaker {
     return wasAway
   }
 
-  /** @returns whether it has just become away. */
+  /** @returns whether this failure opened the breaker. */
   failed(nowMs: number): boolean {
     const wasAway = this.#failures >= akismetFailuresMax
     this.#failures++
@@ -234,7 +231,7 @@ class Breaker {
     return !wasAway
   }
 
-  /** @returns whether it has just begun to refuse calls. */
+  /** @returns whether this is the first rejection in a row. */
   refused(nowMs: number): boolean {
     const isNews = !this.#isRefused
     this.#isRefused = true

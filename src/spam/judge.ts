@@ -21,12 +21,12 @@ import type { Clock } from '../kernel/ports.ts'
 import type { Blog, CommentInput } from '../store/blog/blog.ts'
 import type { SpamCheck, Verdict } from './spam-check.ts'
 
-/** The limit for the address, the browser and the referrer of a commenter. */
+/** The length limit for a commenter's IP address, user agent and referrer. */
 export const visitorCharsMax = 500
 
 export interface CommentSender extends CommentVisitor {
   readonly postId: string
-  /** Public address of the post. */
+  /** The post's public URL. */
   readonly permalink: string
   readonly traps: CommentTraps
   /** The text of a stored comment was edited. */
@@ -34,14 +34,14 @@ export interface CommentSender extends CommentVisitor {
 }
 
 export interface Judgement {
-  /** `discard`: store nothing, and answer as usual; it was counted already. */
+  /** For `discard`, store nothing and respond as usual. The comment has already been counted. */
   readonly verdict: CheckRecord['would']
   /** What `comments.add` and `comments.edit` store. */
   readonly check: CheckRecord
 }
 
 export interface SpamJudge {
-  /** Never throws. Takes as long as `akismetCheckMs` at most. */
+  /** Never throws, and resolves within `akismetCheckMs`. */
   judge(input: CommentInput, sender: CommentSender): Promise<Judgement>
   /** See `SpamCheck.refusal`. */
   refusal(): string | undefined

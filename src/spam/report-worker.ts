@@ -1,9 +1,9 @@
 /**
- * Reports decisions of moderators to Akismet, and deletes the personal data of commenters in time. Every
- * server runs one.
+ * Reports moderator decisions to Akismet and deletes expired commenter data. Runs on every server.
  *
- *     a decision on this server, or every 10 s ─▶ reports that are due ─▶ claim ─▶ send ─▶ accepted
- *                                                   └─▶ none while Akismet is away, refuses the key, or is not set up
+ *     a local decision, or every 10 s ─▶ due reports ─▶ claim ─▶ send ─▶ accepted
+ *
+ * Nothing is sent while Akismet is unavailable, rejects the key or is not configured.
  *
  * Invariant: a report stays stored until Akismet has accepted it, so nothing is lost if this worker dies.
  */
@@ -15,16 +15,16 @@ import type { DueReport, SpamReports } from '../store/blog/blog.ts'
 import type { SpamCheck, Submission } from './spam-check.ts'
 import { jittered, recurring } from '../kernel/async.ts'
 
-/** How often a server deletes the addresses and browsers of commenters that are due. */
+/** How often expired IP addresses and user agents are deleted. */
 const visitorForgetEveryMs = 3_600_000
-/** How often a server looks for decisions that other servers have not reported to Akismet. */
+/** How often to poll for reports that other servers have not sent. */
 export const spamReportsEveryMs = 10_000
 
 export interface ReportWorker {
   /** Idempotent. */
   start(): void
   stop(): Promise<void>
-  /** Does once what is due, instead of `start`. */
+  /** Runs a single pass. An alternative to `start`. */
   once(): Promise<void>
 }
 
@@ -50,7 +50,7 @@ export function createReportWorker(options: {
     if (report === undefined) return false
     if ((await check.report(report.want, submissionOf(report))) !== 'accepted') return false
     await reports.accepted(report)
-    log.write('info', 'Akismet was told of a decision', { key, want: report.want })
+    log.write('info', 'reported a moderation decision to Akismet', { key, want: report.want })
     return true
   }
 
@@ -82,7 +82,7 @@ export function createReportWorker(options: {
       } while (known !== announced && mayGoOn())
       await forget()
     } catch (error) {
-      logStoreError(log, 'warn', 'reports to Akismet wait for the store', error)
+      logStoreError(log, 'warn', 'Akismet reports are delayed by a store error', error)
     }
   }
 

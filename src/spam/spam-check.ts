@@ -1,8 +1,6 @@
 /**
- * The interface of a spam check: it judges comments, and gets reports where moderators decided otherwise. It
- * never throws; if the service fails, the result is `unknown`, with a reason for moderators.
- *
- * Not here: what becomes of the comment (`judge.ts`), Akismet (`akismet-check.ts`).
+ * The interface of a spam service, which classifies comments and receives moderators' corrections. It never throws: a
+ * failure produces `unknown`, with a reason for moderators.
  */
 
 import type { CommentText, CommentVisitor } from '../../buckets/comments/schema.ts'
@@ -10,13 +8,13 @@ import type { CommentText, CommentVisitor } from '../../buckets/comments/schema.
 /** A comment as it is sent to the service. */
 export interface Submission extends Omit<CommentText, 'clock'>, CommentVisitor {
   readonly createdAtMs: number
-  /** Public address of its post. */
+  /** The post's public URL. */
   readonly permalink: string
   /** The text of a comment that was checked before was edited. */
   readonly isEdit: boolean
   /** Language of the blog. */
   readonly language?: string | undefined
-  /** A report has the service's answer when the comment was checked; absent: it gave none. */
+  /** In a report, the service's original verdict, if it gave one. */
   readonly said?: 'true' | 'false'
 }
 
@@ -30,7 +28,7 @@ export type Verdict =
 /** `refused`: not accepted until somebody corrects the key. `later`: try again. */
 export type ReportAnswer = 'accepted' | 'refused' | 'later'
 
-/** `unset`: there is no key. `away`: the service does not answer. `refused`: it refuses the key, or this site. */
+/** `well` means healthy, `unset` no key, `away` unreachable, and `refused` that the key or site was rejected. */
 export type CheckState = 'well' | 'unset' | 'away' | 'refused'
 
 export type KeyAnswer =
@@ -47,9 +45,9 @@ export interface SpamCheck {
   verifyKey(): Promise<KeyAnswer>
   /** What the last call showed. `away` and `refused` end after a pause, so that the service is tried again. */
   state(): CheckState
-  /** Why the service refuses calls until somebody corrects that, in words for them; undefined: it does not. */
+  /** Describes the account problem that makes the service reject calls, if there is one. */
   refusal?(): string | undefined
-  /** Ends running calls. Idempotent. */
+  /** Aborts running calls. Idempotent. */
   stop(): void
 }
 

@@ -1,6 +1,6 @@
-/** The error with which a command ends: a sentence for the user, and an exit code. */
+/** An error that ends a command with a message and an exit code. */
 
-/** 1: refused or failed; 2: called wrongly, or configured wrongly. */
+/** 1 for a failure, 2 for invalid usage or configuration. */
 export type ExitCode = 1 | 2
 
 export class CommandError extends Error {

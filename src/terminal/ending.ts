@@ -1,6 +1,6 @@
 /**
- * Ctrl-C and SIGTERM: the first one stops the program in order, the second one at once. The end of a process that
- * started it and passes on no signal, such as npx, stops it, too.
+ * Handles Ctrl-C and SIGTERM. The first signal starts a graceful shutdown, and the second exits immediately. Shutdown
+ * also starts when a parent that does not forward signals, such as npx, exits.
  */
 
 import { constants } from 'node:os'
@@ -10,19 +10,19 @@ import type { Terminal } from './terminal.ts'
 export interface Ending {
   readonly asked: Promise<void>
   isAsked(): boolean
-  /** Stops the program like a signal. */
+  /** Requests shutdown, as a signal would. */
   readonly ask: () => void
   /** Removes the signal handlers. */
   forget(): void
 }
 
 const lookMs = 200
-/** A signal within this time after the first is the same one: a terminal sends Ctrl-C to npm, too, which passes it on. */
+/** Signals within this window count as one, because npm forwards the Ctrl-C that the terminal already delivered. */
 const sameSignalMs = 1_000
 
 let running = 0
 
-/** Whether this program runs until it is ended. */
+/** Whether this process runs until it is stopped, as a server does. */
 export function runsUntilEnded(): boolean {
   return running > 0
 }
@@ -41,13 +41,13 @@ export function listenForEnding(
   const receive = (signal: NodeJS.Signals): void => {
     if (isAsked) {
       if (!canForce || performance.now() - askedAtMs < sameSignalMs) return
-      tell('Ended at once.')
-      // As a shell tells of a program that was ended by a signal.
+      tell('Forced exit.')
+      // The shell convention for termination by a signal.
       process.exit(128 + constants.signals[signal])
     }
     isAsked = true
     askedAtMs = performance.now()
-    tell(`${signal}: stopping.${canForce ? ' Once more ends it at once.' : ''}`)
+    tell(`${signal}: stopping.${canForce ? ' Repeat to exit immediately.' : ''}`)
     resolveAsked()
   }
   const signals: NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP']

@@ -1,12 +1,12 @@
-/** Other processes of this machine: whether they run, and which ones started this one. */
+/** Process liveness checks and parent process discovery. */
 
 import { readFileSync } from 'node:fs'
 import { systemCode } from '../kernel/errors.ts'
 
-/** The process with which a node ends that was started by this program; empty: it runs until it is stopped. */
+/** Holds the PID of the process that a spawned node exits with. If empty, the node runs until stopped. */
 export const starterVariable = 'RINGPOST_STARTER'
 
-/** Whether the process runs, also under another user. */
+/** Whether the process is running, even under another user. */
 export function isAlive(pid: number): boolean {
   try {
     process.kill(pid, 0)
@@ -18,8 +18,8 @@ export function isAlive(pid: number): boolean {
 }
 
 /**
- * Linux lists a process until its parent asks how it ended: in a container perhaps nobody does. While other threads of
- * it are still ending, its files are locked.
+ * Detects a zombie, which may never be reaped in a container. Its files stay locked until its other threads have
+ * exited.
  */
 function hasEnded(pid: number): boolean {
   // After the name: the state, 16 fields, the number of threads.
@@ -27,8 +27,8 @@ function hasEnded(pid: number): boolean {
 }
 
 /**
- * The processes with which this one is to end, though they pass on no signal: `riak start --nodes` for a laboratory's node;
- * else npx, and the shell that some systems leave between it and this program.
+ * The parents that this process must exit with although they forward no signals: `riak start --nodes` for a Lab node,
+ * or npx and any intermediate shell.
  */
 export function startersOfThis(): readonly number[] {
   const { npm_command: command, npm_lifecycle_script: script = '' } = process.env
@@ -41,7 +41,7 @@ export function startersOfThis(): readonly number[] {
   return above === undefined ? [parent] : [parent, Number(above)]
 }
 
-/** Only Linux has them. */
+/** Returns an empty string on systems without /proc. */
 function factsOf(pid: number, name: 'cmdline' | 'stat' | 'status'): string {
   try {
     return readFileSync(`/proc/${pid}/${name}`, 'utf8')

@@ -1,4 +1,4 @@
-/** Shows the progress of a long command: a bar on a terminal, else a line, or values for a server, from time to time. */
+/** Reports progress as a bar on a terminal, and otherwise as periodic lines or IPC messages. */
 
 import { MultiBar, Presets } from 'cli-progress'
 import type { Clock } from '../kernel/ports.ts'
@@ -13,7 +13,7 @@ export interface Progress {
   readonly end: () => void
 }
 
-/** What became of the objects of an import. */
+/** Formats an import's summary line. */
 export function showCounts(
   counts: Readonly<Record<'created' | 'updated' | 'unchanged' | 'failed', number>>,
 ): string {
@@ -24,7 +24,7 @@ export function showCounts(
 /** Time between two lines. */
 const plainEveryMs = 5_000
 
-/** @param what - the noun behind the numbers, e.g. `posts`. */
+/** @param what - the unit, e.g. `posts`. */
 export function showProgress(terminal: Terminal, clock: Clock, what: string): Progress {
   return terminal.isInteractive ? bar(terminal, what) : lines(terminal, clock, what)
 }

@@ -9,10 +9,13 @@ export interface PasswordInput extends AsyncIterable<Buffer | string> {
   setRawMode?(mode: boolean): unknown
 }
 
-/** For input from a pipe. */
+/** The input size limit. */
 const bytesMax = 4_096
 
-/** @param question - e.g. `Password for ana`. @throws CommandError (2) if it is empty, or the two texts differ. */
+/**
+ * @param question - e.g. `Password for ana`. @throws CommandError (2) if the password is empty or the confirmation
+ *   differs.
+ */
 export async function readPassword(
   question: string,
   terminal: Pick<Terminal, 'ask'>,
@@ -21,25 +24,25 @@ export async function readPassword(
   if (input.isTTY !== true) {
     const line = await firstLine(input)
     if (line === '') {
-      throw new CommandError('no password on standard input: one line is expected there', 2)
+      throw new CommandError('no password on standard input: expected one line', 2)
     }
     return line
   }
   const lines = typedLines(input)
   const line = async (): Promise<string> => {
     const { value } = await lines.next()
-    if (value === undefined) throw new CommandError('given up', 1)
+    if (value === undefined) throw new CommandError('cancelled', 1)
     return value
   }
   input.setRawMode?.(true)
   try {
     terminal.ask(`${question}: `)
     const password = await line()
-    terminal.ask('\nOnce more: ')
+    terminal.ask('\nConfirm password:\x20')
     const again = await line()
     terminal.ask('\n')
-    if (password === '') throw new CommandError('nothing was typed', 2)
-    if (password !== again) throw new CommandError('the two passwords are not the same', 2)
+    if (password === '') throw new CommandError('the password is empty', 2)
+    if (password !== again) throw new CommandError('the passwords do not match', 2)
     return password
   } finally {
     input.setRawMode?.(false)
@@ -68,7 +71,7 @@ async function* typedLines(input: PasswordInput): AsyncGenerator<string, undefin
   const decoder = new TextDecoder()
   const typed: string[] = []
   for await (const piece of input) {
-    // A character of several bytes may arrive in two pieces.
+    // A multi-byte character may be split across chunks.
     for (const key of decoder.decode(Buffer.from(piece), { stream: true })) {
       if (key === '\u0003' || key === '\u0004') return undefined
       if (key === '\r' || key === '\n') yield typed.splice(0).join('')

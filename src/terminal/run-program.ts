@@ -1,4 +1,4 @@
-/** Runs a program from its arguments to its exit code, and prints every error as one sentence on stderr. */
+/** Runs a CLI, sets its exit code, and prints errors as one-line messages on stderr. */
 
 import { readFileSync } from 'node:fs'
 import { CommanderError, type Command } from 'commander'
@@ -9,11 +9,11 @@ import { systemTerminal, type Terminal } from './terminal.ts'
 
 export interface Program {
   readonly create: (terminal: Terminal, version: string) => Command
-  /** The command that says what to do about a store that fails. */
+  /** The diagnostic command to suggest after a store error. */
   readonly doctor?: string
 }
 
-/** For what is being written or closed when the command has ended. */
+/** The time allowed for pending writes and closes after a command finishes. */
 const graceMs = 1_000
 
 export async function runProgram(program: Program): Promise<void> {
@@ -21,14 +21,14 @@ export async function runProgram(program: Program): Promise<void> {
   const print = (error: unknown): void => printError(error, terminal, program.doctor)
   guardProcess(print)
   process.exitCode = await runCommand(() => program.create(terminal, packageVersion()), print)
-  // Everything is closed: whatever was left open all the same must not hold the terminal, nor go unnoticed.
+  // Report leaked handles and exit instead of hanging.
   setTimeout(() => {
-    terminal.tell(`ringpost: left open at the end: ${process.getActiveResourcesInfo().join()}`)
+    terminal.tell(`ringpost: handles left open at exit: ${process.getActiveResourcesInfo().join()}`)
     process.exit()
   }, graceMs).unref()
 }
 
-/** @returns 0 done, 1 refused or failed, 2 called or configured wrongly. */
+/** @returns 0 on success, 1 on failure, 2 for invalid usage or configuration. */
 async function runCommand(create: () => Command, print: (error: unknown) => void): Promise<number> {
   // Timers of `Clock` do not keep the process alive: without this, a command that waits for one would end.
   const alive = setInterval(() => undefined, 2 ** 30)
@@ -46,8 +46,8 @@ async function runCommand(create: () => Command, print: (error: unknown) => void
 }
 
 /**
- * Handles output that cannot be written, and uncaught errors. A closed pipe (`| head`) ends a command. A server goes on:
- * what read its output has ended, or the disk with its log is full.
+ * Handles output errors and uncaught exceptions. A closed pipe (`| head`) ends a command, but a server continues if its
+ * log reader exits or its log disk fills.
  */
 function guardProcess(print: (error: unknown) => void): void {
   for (const stream of [process.stdout, process.stderr]) {
@@ -81,12 +81,12 @@ function sentenceOf(error: unknown, doctor: string | undefined): string {
   }
   if (error instanceof StoreError) {
     const advice =
-      doctor !== undefined && knownToDoctor.has(error.code) ? `; what to do: ${doctor}` : ''
+      doctor !== undefined && knownToDoctor.has(error.code) ? `; for advice, run ${doctor}` : ''
     return `ringpost: ${error.message} (${error.code})${advice}`
   }
   const message = error instanceof Error ? error.message : String(error)
-  const hint = 'LOG_LEVEL=debug shows where it happened'
-  return `ringpost: something that should not happen: ${message.split('\n', 1)[0] ?? ''} (${hint})`
+  const hint = 'set LOG_LEVEL=debug for a stack trace'
+  return `ringpost: unexpected error: ${message.split('\n', 1)[0] ?? ''} (${hint})`
 }
 
 /** From package.json, whose relative path differs between `dist` and `src`. */

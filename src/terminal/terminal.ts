@@ -3,22 +3,24 @@
 import { relative } from 'node:path'
 
 export interface Terminal {
-  /** Prints a result. */
+  /** Prints a result on stdout. */
   readonly print: (text: string) => void
-  /** Prints a message. */
+  /** Prints a message on stderr. */
   readonly tell: (text: string) => void
-  /** Prints a question without a line end. */
+  /** Prints a prompt without a newline. */
   readonly ask: (text: string) => void
   /** Whether stderr is a terminal that can overwrite a line. */
   readonly isInteractive: boolean
-  /** Sends values to the server that has started this command. Absent: no server has. */
+  /** Sends an IPC message to the parent server. Absent unless a server started this command. */
   readonly send?: (news: object) => void
 }
 
 /** A server sets it for the commands that it starts with an IPC channel. */
 export const forServerVariable = 'RINGPOST_FOR_SERVER'
 
-/** Replaces control characters but line ends and tabs: strangers' texts may contain commands for the terminal. */
+/**
+ * Escapes control characters except newlines and tabs, because untrusted text may contain terminal escape sequences.
+ */
 function readable(text: string): string {
   return text.replace(/(?![\n\t\u200c\u200d])[\p{Cc}\p{Cf}\u2028\u2029]/gu, (sign) => {
     const code = sign.codePointAt(0) ?? 0
@@ -26,19 +28,19 @@ function readable(text: string): string {
   })
 }
 
-/** A command of this program as it is typed in this folder: `npx ringpost riak heal`. */
+/** Formats a command as the user would type it in the current folder, e.g. `npx ringpost riak heal`. */
 export function ownCommand(words: string): string {
   const isNpm = (process.env['npm_command'] ?? '') !== ''
   return `${isNpm ? 'npx ringpost' : shellWord(shortPath(process.argv[1] ?? ''))} ${words}`
 }
 
-/** As it can be typed in this folder: `./lab`, or the whole path of what is elsewhere. */
+/** Returns a relative path such as `./lab` inside the current folder, and the full path otherwise. */
 export function shortPath(path: string): string {
   const short = relative(process.cwd(), path)
   return short.startsWith('..') ? path : `./${short}`
 }
 
-/** One word for a shell, whatever is in it. */
+/** Quotes text as a single shell argument. */
 export function shellWord(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`
 }
@@ -52,7 +54,7 @@ export function systemTerminal(): Terminal {
     tell: (text) => process.stderr.write(`${readable(text)}\n`),
     ask: (text) => process.stderr.write(readable(text)),
     isInteractive: process.stderr.isTTY,
-    // With a callback, a server that has ended is no error.
+    // The callback suppresses the error if the server has exited.
     ...(forServerVariable in process.env && {
       send: (news) => process.send?.(news, () => undefined),
     }),

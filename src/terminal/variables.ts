@@ -6,7 +6,7 @@
 import { z } from 'zod'
 import { CommandError } from './command-error.ts'
 
-/** Where a blog keeps its data, below the folder in which a command is typed. */
+/** The default data folder, relative to the working directory. */
 export const blogFolder = './data'
 
 /** RINGPOST_DATA, if it is set. */
@@ -60,7 +60,7 @@ export function readVariables<Variables extends z.ZodRawShape>(
   const sentences = new Map<string, string>()
   for (const issue of read.error.issues) {
     const name = String(issue.path[0])
-    const value = secrets.has(name) ? 'not usable' : `"${(given[name] ?? '').slice(0, 100)}"`
+    const value = secrets.has(name) ? 'invalid' : `"${(given[name] ?? '').slice(0, 100)}"`
     if (!sentences.has(name)) sentences.set(name, `${name} is ${value}: expected ${issue.message}`)
   }
   throw new CommandError([...sentences.values()].join('\n'), 2)

@@ -172,7 +172,7 @@ describe('doctor', () => {
       return true
     })
     expect(wrongOnes(await examined(await open([like.address])))).toMatchObject([
-      { check: 'bucket-types', what: 'none of the bucket types exists yet, or is active' },
+      { check: 'bucket-types', what: 'none of the bucket types exists or is active' },
     ])
   })
 
@@ -328,7 +328,7 @@ describe('doctor', () => {
     expect(told.map(({ what }) => what).sort()).toEqual(
       crowded.map(([type, key]) => `${type}/blog/${key} has 50 siblings`).sort(),
     )
-    for (const { advice } of told) expect(advice).toContain('ringpost index rebuild makes them one')
+    for (const { advice } of told) expect(advice).toContain('ringpost index rebuild merges them')
     await blog.jobs.rebuild()
     expect(wrongOnes(await examined(store))).toEqual([])
   })
@@ -396,7 +396,7 @@ describe('a server on a cluster', () => {
     expect(told.filter((text) => text.includes('type slugs'))).toHaveLength(1)
     expect(told.length).toBe(count + 1)
     expect(
-      log.lines.filter(({ event }) => event === 'a check of the cluster').length,
+      log.lines.filter(({ event }) => event === 'cluster check finding').length,
     ).toBeGreaterThan(0)
   })
 })

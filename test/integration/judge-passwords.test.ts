@@ -33,5 +33,7 @@ test('where no thread can be had, a password that is long enough is taken, and t
   }
   const judge = judgePasswords({ threads, clock: realClock(), log })
   expect(await judge('dragon12345', [])).toBeUndefined()
-  expect(log.lines.map(({ event }) => event)).toEqual(['a password was judged by its length alone'])
+  expect(log.lines.map(({ event }) => event)).toEqual([
+    'password strength check failed; only the length was checked',
+  ])
 })

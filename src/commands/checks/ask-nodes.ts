@@ -1,4 +1,4 @@
-/** Asks each address of RIAK_NODES separately, on its own connection. */
+/** Probes each address in RIAK_NODES on a separate connection. */
 
 import { StoreError } from '../../kernel/errors.ts'
 import type { Log } from '../../kernel/ports.ts'
@@ -7,14 +7,14 @@ import type { RiakKv } from '../../riak/riak-kv.ts'
 
 export interface AnsweringNode {
   readonly kind: 'answers'
-  /** As in RIAK_NODES. */
+  /** The address as written in RIAK_NODES. */
   readonly address: string
-  /** Connected only to this node. */
+  /** A client connected only to this node. */
   readonly riak: RiakKv
-  /** Its own name in its cluster, e.g. `riak@10.0.0.1`. */
+  /** The Erlang node name, e.g. `riak@10.0.0.1`. */
   readonly node: string
   readonly version: string
-  /** The best of a few pings, ms. */
+  /** The fastest of a few pings. */
   readonly roundTripMs: number
 }
 
@@ -26,7 +26,7 @@ export interface SilentNode {
 
 export type AddressedNode = AnsweringNode | SilentNode
 
-/** The same without the connection. */
+/** A probe result without its connection. */
 export type NodeFacts = Omit<AnsweringNode, 'riak'> | SilentNode
 
 const pings = 3
@@ -36,12 +36,15 @@ export const quietLog: Log = { write: () => undefined }
 
 type HowToAsk = Pick<ConnectOptions, 'clock' | 'random' | 'login'>
 
-/** Resolves when each has answered or failed: after about 4 s if one is silent. The caller stops their connections. */
+/**
+ * Resolves when every node has responded or failed, which takes about 4 s on a timeout. The caller closes the
+ * connections.
+ */
 export function askNodes(addresses: readonly string[], how: HowToAsk): Promise<AddressedNode[]> {
   return Promise.all(
     addresses.map(async (address) => {
       const node = await askNode(address, how)
-      // A busy machine may leave the first connection unanswered.
+      // Retry once, because the first connection can time out on a busy machine.
       return node.kind === 'silent' ? askNode(address, how) : node
     }),
   )

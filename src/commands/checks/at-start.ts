@@ -1,8 +1,6 @@
 /**
- * Runs the quick checks in the background of a server when its cluster answers, and again whenever it is back. Findings go
- * to the log, and wrong ones also to the terminal.
- *
- *     away ──a node answers──▶ checked ──none answers──▶ away
+ * Runs the quick checks in the background when the cluster first responds, and again after each outage. Findings are
+ * logged, and problems are also printed on the terminal.
  */
 
 import { ignoreStoreError, logStoreError } from '../../kernel/errors.ts'
@@ -12,10 +10,10 @@ import { withProbe, type StoreToExamine, probeAt, probeContent } from './check.t
 import { examineStore } from './examine-store.ts'
 import { showFinding, type NamedFinding } from './finding.ts'
 
-/** How often a server looks whether its cluster is back, to run the checks again. */
+/** How often to poll for the end of an outage. */
 const checkLookMs = 1_000
 
-/** @returns ends it, without waiting for checks that are running. Idempotent. */
+/** @returns an idempotent stop function, which does not wait for running checks. */
 export function startChecks(
   store: StoreToExamine,
   log: Log,
@@ -26,17 +24,17 @@ export function startChecks(
   const told = new Set<string>()
   let timer: Timer | undefined
   let isRunning = false
-  /** Whether the checks ran since the cluster was last away. */
+  /** Whether the checks have run since the last outage. */
   let isChecked = false
 
   const report = (finding: NamedFinding): void => {
     const { check, state, what, advice } = finding
-    // Numbers in it, such as milliseconds, differ each time.
+    // Ignore numbers such as timings, which differ on every run.
     const gist = what.replace(/\d+(?:\.\d+)?/g, '#')
     if (state === 'ok' || told.has(gist)) return
     told.add(gist)
     const isWrong = state === 'wrong'
-    log.write(isWrong ? 'warn' : 'info', 'a check of the cluster', { check, state, what, advice })
+    log.write(isWrong ? 'warn' : 'info', 'cluster check finding', { check, state, what, advice })
     if (isWrong) tell(showFinding(finding))
   }
   const check = async (): Promise<void> => {
@@ -45,9 +43,8 @@ export function startChecks(
     if (ending.signal.aborted) return
     for (const finding of findings) report(finding)
     if (findings.some(({ state }) => state === 'wrong')) return
-    log.write('info', 'the cluster was checked: nothing needs a hand')
+    log.write('info', 'cluster check found no problems')
   }
-  /** Now, and then every `checkLookMs`. */
   const look = (): void => {
     const isUp = store.riak.health().up > 0
     if (!isUp) isChecked = false
@@ -67,8 +64,8 @@ export function startChecks(
 
   const { up, of } = store.riak.health()
   if (up === 0) {
-    const nodes = of === 1 ? 'its node is away' : `all ${of} nodes are away`
-    tell(`the store does not answer yet (${nodes}): pages say so until it does`)
+    const nodes = of === 1 ? 'its node is down' : `all ${of} nodes are down`
+    tell(`the store is not reachable yet (${nodes}): pages show an error until it is`)
   }
   look()
   return () => {
@@ -77,7 +74,10 @@ export function startChecks(
   }
 }
 
-/** The client hears of a disk that takes no writes by a refused write. Without this one, `/readyz` would say `ready` at first. */
+/**
+ * The client detects an unwritable disk only when a write fails. Without this probe, `/readyz` would initially report
+ * `ready`.
+ */
 export async function probeDisk(folder: string, { riak, random }: StoreToExamine): Promise<void> {
   try {
     await assertWritable(folder)

@@ -1,4 +1,4 @@
-/** Checks of the blog itself: its accounts, waiting comments, last export, and further sites. */
+/** Checks the blog's accounts, pending comments, last export and additional sites. */
 
 import { pluralise } from '../../kernel/text.ts'
 import { reservedNames } from '../../kernel/reserved-names.ts'
@@ -8,33 +8,33 @@ import { limits } from '../../kernel/limits.ts'
 import { parseHostName } from '../../kernel/site-names.ts'
 import { note, ok, wrong, type Finding, ago, type Findings } from './finding.ts'
 
-/** Changes of an account with a reserved name look like those of the program. */
+/** Changes by an account with a reserved name are indistinguishable from system actions. */
 export async function checkAccounts({ blog }: Subject): Promise<Findings> {
   const found = await Promise.all(reservedNames.map((name) => blog.authors.read(name)))
   return judgeAccounts(found.filter((account) => account !== undefined))
 }
 
-/** @param reserved - accounts with such names; closed ones do not matter. */
+/** @param reserved - accounts with reserved names. Closed accounts are ignored. */
 export function judgeAccounts(reserved: readonly Pick<AuthorView, 'name' | 'role'>[]): Findings {
   const open = reserved.filter(({ role }) => role !== 'none')
-  if (open.length === 0) return [ok('no account has a name that the program uses for itself')]
+  if (open.length === 0) return [ok('no account uses a reserved name')]
   return open.map(({ name, role }) =>
     wrong(
-      `the account "${name}" has a name that the program uses for itself: its decisions look like those of the program`,
+      `the account "${name}" uses a reserved name: its actions look like system actions`,
       `ringpost author add ANOTHER-NAME --role ${role}, then ringpost author close ${name}`,
     ),
   )
 }
 
-/** With RIAK_NODES no server offers a link for the first account. */
+/** With RIAK_NODES there is no setup link, so the first administrator must be added from the CLI. */
 export async function checkAdministrators({ blog, isEmbedded }: Subject): Promise<Findings> {
   const accounts = await blog.authors.list()
-  // While nodes are away, accounts may not be found.
+  // Accounts may be missing from the list while nodes are down.
   if (accounts.length === 0 && !(await blog.health()).isSettled) return []
   return [judgeAdministrators(accounts, isEmbedded)]
 }
 
-/** @param isEmbedded - then the server prints a link for the first account. */
+/** @param isEmbedded - if true, the server prints a setup link. */
 export function judgeAdministrators(
   accounts: readonly Pick<AuthorView, 'role'>[],
   isEmbedded: boolean,
@@ -43,8 +43,10 @@ export function judgeAdministrators(
   const admins = open.filter(({ role }) => role === 'admin')
   const add = 'ringpost author add NAME --role admin'
   if (open.length === 0) {
-    const link = isEmbedded ? 'the link that npm start prints makes the first account; or ' : ''
-    return note('nobody can sign in yet, so that nobody can approve comments', link + add)
+    const link = isEmbedded
+      ? 'create the first account with the link that npm start prints, or run:\x20'
+      : ''
+    return note('nobody can sign in yet, so comments cannot be approved', link + add)
   }
   if (admins.length === 0) {
     const what = `${pluralise(open.length, 'account')}, none of them an administrator: nobody can change settings`
@@ -69,11 +71,11 @@ export function judgeWaiting({
 }: Record<'held' | 'reports', BoundedCount>): Findings {
   const waiting =
     held.count === 0
-      ? ok('no comment waits for a moderator')
-      : ok(`${some(held, 'comment waits', 'comments wait')} for a moderator`)
+      ? ok('no comments are awaiting moderation')
+      : ok(`${some(held, 'comment is', 'comments are')} awaiting moderation`)
   if (reports.count === 0) return [waiting]
-  const what = `${some(reports, 'decision waits', 'decisions wait')} to be reported to Akismet`
-  const advice = 'a server with AKISMET_KEY reports them, and repeats reports that fail'
+  const what = `${some(reports, 'decision is waiting', 'decisions are waiting')} to be reported to Akismet`
+  const advice = 'a server with AKISMET_KEY sends the reports and retries failures'
   return [waiting, note(what, advice)]
 }
 
@@ -83,7 +85,7 @@ function some({ count: number, isMore }: BoundedCount, one: string, many: string
 
 export interface ExportFacts {
   readonly nowMs: number
-  /** When it began, epoch ms, on any machine; undefined if there is none. */
+  /** When the last complete export started, on any machine, or undefined if there is none. */
   readonly exportedAtMs: number | undefined
   /** Number of posts: a blog without posts needs no export. */
   readonly posts: number
@@ -99,7 +101,7 @@ export async function checkExports({ blog, clock }: Subject): Promise<Findings> 
 }
 
 export function judgeExports({ nowMs, exportedAtMs, posts }: ExportFacts): Findings {
-  const advice = 'ringpost export FILE.zip, to a disk of another machine'
+  const advice = 'run ringpost export FILE.zip and store the file on another machine'
   if (exportedAtMs === undefined) {
     const what = 'there is no complete export of the blog yet'
     return [posts === 0 ? ok(what) : note(what, advice)]
@@ -110,11 +112,11 @@ export function judgeExports({ nowMs, exportedAtMs, posts }: ExportFacts): Findi
 }
 
 export async function checkSites({ blog }: Subject): Promise<Findings> {
-  // Without a list it would not be known whether there is none.
+  // While nodes are down, an empty list of sites is not reliable.
   return blog.ring.state().isSettled ? judgeSites(await blog.otherSites.list()) : []
 }
 
-/** Two servers that cannot see each other may give one address to two sites: the first by name is shown. */
+/** During a partition, two sites can be given the same host name. The first in name order is served. */
 export function judgeSites(others: readonly OtherSite[]): Findings {
   if (others.length === 0) return []
   const byHost = new Map<string, string>()
@@ -125,12 +127,12 @@ export function judgeSites(others: readonly OtherSite[]): Findings {
     return shown === undefined ? [] : [{ name, host, shown }]
   })
   if (hidden.length === 0) {
-    return [ok(`${pluralise(others.length, 'further site')}, each at a name of its own`)]
+    return [ok(`${pluralise(others.length, 'additional site')}, with no host name conflicts`)]
   }
   return hidden.map(({ name, host, shown }) =>
     wrong(
-      `the site "${name}" is not shown: ${host} is the address of "${shown}", too`,
-      `ringpost site add ${name} --url ANOTHER-ADDRESS`,
+      `the site "${name}" is not served: "${shown}" also uses ${host}`,
+      `ringpost site add ${name} --url ANOTHER-URL`,
     ),
   )
 }

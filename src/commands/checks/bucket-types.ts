@@ -1,7 +1,8 @@
 /**
- * Whether the cluster has all bucket types, active and with the right properties.
+ * Checks that every bucket type exists, is active and has the right properties.
  *
- * Protocol Buffers have no field for two of them: three puts test `dvv_enabled`, and a job reads `sync_on_write`.
+ * Protocol Buffers does not expose two of the properties, so three puts test `dvv_enabled` and a MapReduce job reads
+ * `sync_on_write`.
  */
 
 import { bucketTypes } from '../../../buckets/bucket-types.ts'
@@ -26,16 +27,17 @@ interface Difference {
 export type BucketTypeFault =
   | { readonly kind: 'missing'; readonly type: string }
   | ({ readonly kind: 'type'; readonly type: string } & Difference)
-  /** The type is right, but the blog's bucket in it has another value. */
+  /** The type is correct, but the blog's bucket overrides the property. */
   | ({ readonly kind: 'bucket'; readonly type: string; readonly bucket: string } & Difference)
 
 /** The command that creates all types, and shows what differs. */
 export const bucketTypeAdvice = 'npx ringpost riak bucket-types | cluster/bucket-types.sh'
 
 /**
- * @param site - the bucket that the blog has in each type.
- * @returns what is missing or differs.
- * @throws StoreError if the cluster does not answer.
+ * Finds missing types and incorrect properties.
+ *
+ * @param site - the blog's bucket name in each type.
+ * @throws StoreError if the cluster is unreachable.
  */
 export async function bucketTypeFaults(
   riak: RiakKv,
@@ -81,7 +83,7 @@ const fixed = new Set(['n_val', 'datatype'])
 
 export function judgeBucketTypes(faults: readonly BucketTypeFault[], admin: string): Findings {
   if (faults.length === 0) {
-    return [ok(`${bucketTypes.length} bucket types are active, with our properties`)]
+    return [ok(`${bucketTypes.length} bucket types are active, with the required properties`)]
   }
   const missing = faults.flatMap((fault) => (fault.kind === 'missing' ? [fault.type] : []))
   const others = faults.flatMap((fault) => (fault.kind === 'missing' ? [] : differs(fault, admin)))
@@ -89,9 +91,9 @@ export function judgeBucketTypes(faults: readonly BucketTypeFault[], admin: stri
   if (first === undefined) return others
   const what =
     missing.length === bucketTypes.length
-      ? 'none of the bucket types exists yet, or is active'
+      ? 'none of the bucket types exists or is active'
       : `bucket type ${list(missing)} does not exist, or is not active`
-  const status = `${admin} bucket-type status ${first} says whether it was created and not activated`
+  const status = `${admin} bucket-type status ${first} shows whether it was created but not activated`
   return [wrong(what, `${bucketTypeAdvice}\n${status}`), ...others]
 }
 
@@ -100,15 +102,15 @@ function differs(fault: Exclude<BucketTypeFault, { kind: 'missing' }>, admin: st
   const must = `${property} is ${shown}, must be ${String(wanted)}`
   if (fault.kind === 'bucket') {
     return wrong(
-      `bucket ${fault.bucket} of type ${type} has a property of its own: ${must}`,
-      `it is reset to the type’s by: curl -X DELETE http://<node>:8098/types/${type}/buckets/${fault.bucket}/props`,
+      `bucket ${fault.bucket} of type ${type} overrides a property: ${must}`,
+      `reset it with: curl -X DELETE http://<node>:8098/types/${type}/buckets/${fault.bucket}/props`,
     )
   }
   const what = `bucket type ${type}: ${must}`
   if (fixed.has(property)) {
     return wrong(
       what,
-      `${property} cannot be changed where there is data: take another cluster, or one without these types, and move the blog there`,
+      `${property} cannot be changed once there is data: migrate the blog to a cluster that does not have these types yet`,
     )
   }
   const props = JSON.stringify({ props: { [property]: wanted } })
@@ -119,7 +121,7 @@ const sources = bucketTypes.flatMap(({ type, props }) =>
   props.sync_on_write === undefined ? [] : [type],
 )
 
-/** Unless sources are on the disk before Riak acknowledges them, a power cut of all nodes takes what was written last. */
+/** Unless Riak syncs source data before acknowledging it, a power failure on all nodes loses the latest writes. */
 export async function checkSynced({ riak, random, answering }: Subject): Promise<Findings> {
   if (isRiak2(answering[0])) return judgeSynced('riak 2')
   const inputs = sources.map((type) => ({ ...probeAt(type, 'synced', random), keyData: type }))
@@ -130,18 +132,21 @@ export async function checkSynced({ riak, random, answering }: Subject): Promise
 const inRiakConf =
   'in riak.conf of each node, then restart it: leveldb.sync_on_write = on (leveled: leveled.sync_strategy = riak_sync)'
 
-/** @param facts - what each node says of a type (`one` or `all` copies are synced, or `backend`: none), or why none does. */
+/**
+ * @param facts - how many replicas of each type are synced (`one`, `all`, or `backend` for none), or why that is
+ *   unknown.
+ */
 export function judgeSynced(
   facts: readonly { readonly type: string; readonly copies: string }[] | 'riak 2' | 'no job',
 ): Findings {
-  const unknown = 'whether acknowledged posts survive a power cut of all nodes cannot be told'
+  const unknown = 'cannot determine whether acknowledged posts survive a power failure on all nodes'
   if (facts === 'riak 2') return [note(`${unknown} on Riak 2.x`, inRiakConf)]
-  if (facts === 'no job') return [note(unknown, `${bucketTypeAdvice} says it`)]
+  if (facts === 'no job') return [note(unknown, `check with: ${bucketTypeAdvice}`)]
   const unsynced = new Set(facts.flatMap(({ type, copies }) => (copies === 'all' ? [] : [type])))
-  if (unsynced.size === 0) return [ok('acknowledged posts and comments are on the disks')]
+  if (unsynced.size === 0) return [ok('acknowledged posts and comments are synced to disk')]
   return [
     wrong(
-      `${list([...unsynced], 9)}: Riak acknowledges a write before its disks have it (sync_on_write): a power cut of all nodes takes the last ones`,
+      `${list([...unsynced], 9)}: Riak acknowledges writes before syncing them (sync_on_write): a power failure on all nodes loses the latest ones`,
       `${bucketTypeAdvice} --apply\nRiak before 3.0.8: ${inRiakConf}\nan embedded node: --storage-sync on`,
     ),
   ]
@@ -179,7 +184,7 @@ async function tryType(riak: RiakKv, type: string, random: Random): Promise<Dott
   const content = (text: string) => ({ ...probeContent, value: Buffer.from(text) })
   try {
     return await withProbe(riak, at, async () => {
-      // `all`, so that the coordinator of the next put has it.
+      // Use `w=all` so that the coordinator of the next put has this value.
       const first = await riak.put(at, content('x1'), { w: 'all', returnBody: true })
       await riak.put(at, content('y1'), { w: 'all' })
       const context = first === undefined ? {} : { context: first.context }
@@ -211,12 +216,12 @@ export function judgeDotted(facts: readonly DottedFacts[], admin: string): Findi
   if (first !== undefined) {
     findings.push(
       note(
-        `dvv_enabled of ${list(untried.map(({ type }) => type))} could not be tried: ${first.reason}`,
+        `could not test dvv_enabled of ${list(untried.map(({ type }) => type))}: ${first.reason}`,
         `${admin} bucket-type status ${first.type} shows it`,
       ),
     )
   }
   const tried = facts.length - untried.length
   if (findings.length > 0 || tried === 0) return findings
-  return [ok('dvv_enabled is on, as writes that crossed each other showed')]
+  return [ok('dvv_enabled is on (tested with concurrent writes)')]
 }

@@ -1,7 +1,7 @@
 /**
- * What all checks share: their subject, and test objects.
+ * The context and probe objects shared by all checks.
  *
- *     Subject ──▶ check.run asks ──facts──▶ judge…, which is pure and easy to test ──▶ findings
+ *     CheckContext ──▶ check.run ──facts──▶ assess… (pure) ──▶ findings
  */
 
 import type { Clock, Random, AtomicFile } from '../../kernel/ports.ts'
@@ -17,30 +17,29 @@ export interface StoreToExamine {
   readonly site: string
   readonly clock: Clock
   readonly random: Random
-  /** `host:port` each. */
+  /** A list of `host:port`. */
   readonly addresses: readonly string[]
-  /** The store, through all nodes. */
+  /** A client connected to all nodes. */
   readonly riak: RiakKv
   readonly blog: Blog
-  /** The store is an embedded node of this program or of a server. */
+  /** Whether the store is an embedded node, in this process or in a running server. */
   readonly isEmbedded: boolean
   readonly login?: RiakLogin | undefined
   readonly riakAdmin: string | undefined
-  /** As configured: the ring state of a single node has no centre. */
+  /** The configured data centre. A single node's ring state does not include it. */
   readonly centre?: string | undefined
   readonly sendingCentre?: string | undefined
-  /** What the server on this data folder has seen of the site. */
+  /** The writes observed by the server that uses this data folder. */
   readonly stateFile?: AtomicFile
 }
 
-/** What the checks can use. */
 export interface Subject extends StoreToExamine {
-  /** Each address of RIAK_NODES. */
+  /** One probe result per address in RIAK_NODES. */
   readonly nodes: readonly AddressedNode[]
   readonly answering: readonly AnsweringNode[]
-  /** Also run parts that are too slow for the start of a server. */
+  /** Whether to include steps that are too slow for server startup. */
   readonly isThorough: boolean
-  /** Look at every object, however long it takes. */
+  /** Whether to scan every object, with no time limit. */
   readonly isWhole: boolean
   /** The command for Riak's own tool: `riak admin`, `riak-admin` (2.x), or RIAK_ADMIN. */
   readonly admin: string
@@ -48,36 +47,36 @@ export interface Subject extends StoreToExamine {
 
 export interface Check {
   readonly name: CheckName
-  /** Quick enough for every start of a server. */
+  /** Whether the check is fast enough to run at server startup. */
   readonly isQuick: boolean
   /** @throws StoreError, which becomes a finding. */
   readonly run: (subject: Subject) => Findings | Promise<Findings>
 }
 
-/** For test objects. No site can have this name. */
+/** The bucket for probe objects. It is not a valid site name. */
 export const probeBucket = '~doctor'
 export const probeContent: Content = { value: new Uint8Array([49]), contentType: 'text/plain' }
 
-/** The place of a test object. Its key is unique, because several doctors may run at the same time. */
+/** The key is random because several `doctor` processes may run concurrently. */
 export function probeAt(type: string, purpose: string, random: Random): Location {
   const key = `${purpose}/${Buffer.from(random.bytes(9)).toString('base64url')}`
   return { type, bucket: probeBucket, key }
 }
 
-/** Runs `work`, which may store a test object, and deletes the object afterwards. */
+/** Runs `work`, which may store a probe object, and then deletes the object. */
 export async function withProbe<T>(riak: RiakKv, at: Location, work: () => Promise<T>): Promise<T> {
   try {
     return await work()
   } finally {
-    // If this fails, the object stays: it does no harm.
+    // A leftover probe object is harmless.
     await riak.delete(at).catch(() => undefined)
   }
 }
 
 /**
- * Asks the nodes by a job for what Protocol Buffers do not show.
+ * Uses a MapReduce job to read node settings that Protocol Buffers does not expose.
  *
- * @returns the rows of `map_TOPIC` without their tag; undefined if the job is refused, which the check of the jobs reports.
+ * @returns the rows of `map_TOPIC` without their tag, or undefined if the job is rejected (`checkJobs` reports that).
  */
 export async function askByJob(
   riak: RiakKv,

@@ -5,8 +5,8 @@
  *                      a put, which the coordinating node dates
  *     offset = the node's date − the middle of ours, ± half the round trip
  *
- * A node coordinates a put if it has a replica of the key: first such a key is searched. Clocks matter because they decide
- * which of two concurrent edits is the later one.
+ * A node coordinates a put only if it holds a replica, so the check first finds such a key. Clocks matter because they
+ * order concurrent edits.
  */
 
 import { formatMs } from '../../kernel/text.ts'
@@ -17,23 +17,23 @@ import { withProbe, type Subject, probeContent, probeAt } from './check.ts'
 import type { Location } from '../../kernel/location.ts'
 import { list, note, ok, wrong, type Finding, type Findings } from './finding.ts'
 
-/** A larger difference between clocks is reported as a note … */
+/** Clock skew above this is a `note`. */
 const clockSkewNoteMs = 1_000
-/** … and this one as wrong. */
+/** Clock skew above this is `wrong`. */
 const clockSkewWrongMs = 30_000
 
 /** How far a node's clock is ahead of this machine's, ms; negative if it is behind. */
 export interface ClockFacts {
   readonly node: string
   readonly address: string
-  /** How long its shortest write took, ms. */
+  /** The duration of the fastest write. */
   readonly tookMs: number
   readonly offsetMs: number
-  /** The offset may be wrong by this, ms. */
+  /** The uncertainty of the offset. */
   readonly errorMs: number
 }
 
-/** The put with the shortest round trip counts. */
+/** The put with the shortest round trip is used. */
 const puts = 3
 
 export async function checkClocks({
@@ -99,8 +99,8 @@ export function judgeClocks(facts: readonly ClockFacts[]): Findings {
   return off.map((each) => {
     const what = `the clock of ${each.node} (${each.address}) is ${apart(each.offsetMs)} this machine’s`
     const advice =
-      'on its machine: timedatectl (is NTP active, and synchronized?), chronyc tracking. Riak dates values and ' +
-      'prunes clocks by it, and a blog server there would let edits win at the wrong time'
+      'check NTP on that machine with timedatectl and chronyc tracking. Riak uses the clock to timestamp values and\x20' +
+      'prune vector clocks, and a blog server there would order edits incorrectly'
     return judge(what, advice, leastOffsetMs(each))
   })
 }
@@ -110,7 +110,7 @@ function leastOffsetMs({ offsetMs, errorMs }: ClockFacts): number {
   return Math.abs(offsetMs) - errorMs
 }
 
-/** Whether all nodes differ by the same: then this machine's clock is wrong. */
+/** If all nodes have the same offset, the local clock is the one that is wrong. */
 function isOurs(facts: readonly ClockFacts[]): boolean {
   const offsets = facts.map(({ offsetMs }) => offsetMs)
   const errorMs = 2 * Math.max(...facts.map((each) => each.errorMs))
@@ -124,8 +124,8 @@ function judgeOurs(facts: readonly ClockFacts[]): Finding {
   const offsetMs = facts.reduce((sum, each) => sum + each.offsetMs, 0) / facts.length
   const leastMs = Math.min(...facts.map(leastOffsetMs))
   const advice =
-    'timedatectl (is NTP active, and synchronized?), chronyc tracking; until then posts appear, and ' +
-    'edits win, at the wrong time'
+    'check NTP with timedatectl and chronyc tracking; clock skew publishes posts at the wrong time and\x20' +
+    'orders edits incorrectly'
   if (facts.length === 1 && only !== undefined) {
     const what = `the clock of ${only.node} (${only.address}) is ${apart(offsetMs)} this machine’s: one of the two is wrong`
     return judge(what, `on both machines: ${advice}`, leastMs)
@@ -160,7 +160,7 @@ export function judgeWriteTimes(facts: readonly ClockFacts[]): Findings {
     if (tookMs < slowMs || tookMs < timesSlower * quickestMs) return []
     const what = `a write through ${node} (${address}) takes ${formatMs(tookMs)}, through another node ${formatMs(quickestMs)}`
     const advice =
-      'the blog asks the others first, so it is still quick. On that machine: the disk (iostat -x 1), swap (free), ' +
+      'the blog prefers the faster nodes. On that machine, check the disk (iostat -x 1), swap (free)\x20' +
       'and the network to the other nodes (ping)'
     return { check: 'nodes', ...note(what, advice) }
   })

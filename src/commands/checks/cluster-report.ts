@@ -1,11 +1,11 @@
 /**
- * The report for the page /admin/cluster: nodes, owners of partitions, times, and findings of the quick checks.
+ * The report for /admin/cluster: nodes, partition owners, latencies and the findings of the quick checks.
  *
  *     each address ──ping, version──▶ nodes
  *     some keys ──preflist──▶ owners of partitions
  *     HTTP port of each node ──/stats──▶ its counters; this port is often closed
  *
- * A report is used again for some seconds after it is made, because it opens new connections.
+ * A report is cached for a few seconds, because building it opens new connections.
  */
 
 import { StoreError } from '../../kernel/errors.ts'
@@ -20,11 +20,11 @@ import { adminOf, examineStore } from './examine-store.ts'
 import type { StoreToExamine } from './check.ts'
 import type { Finding, Findings } from './finding.ts'
 
-/** Time for a node to answer /stats. */
+/** The timeout for a /stats request. */
 const clusterStatsMs = 500
-/** Looks of `ringKeysMax` keys to show all partitions on a page: enough for a ring of 256. */
+/** How many batches of `ringKeysMax` keys to sample. This covers a ring of 256 partitions. */
 const ringPictureLooks = 12
-/** A report on the cluster is used again for this long. */
+/** How long a report is cached. */
 export const clusterReportMs = 5_000
 
 /**
@@ -77,7 +77,7 @@ async function look(
   }
 }
 
-/** Asks for preflists until all partitions are known, at most `ringPictureLooks` times. */
+/** Samples preflists until every partition's owner is known, for at most `ringSampleRounds` rounds. */
 async function ownersOf(riak: RiakKv, site: string): Promise<readonly (string | undefined)[]> {
   const view = new RingView()
   try {
@@ -142,7 +142,7 @@ async function readStats(address: string, node: string): Promise<NodeNumbers | u
     const gets = stats['node_gets']
     const puts = stats['node_puts']
     const readRepairs = stats['read_repairs']
-    // Another node of this machine may have the port.
+    // The port may belong to another node on the same machine.
     if ((stats['nodename'] ?? node) !== node) return undefined
     if (typeof gets !== 'number' || typeof puts !== 'number') return undefined
     return { gets, puts, readRepairs: typeof readRepairs === 'number' ? readRepairs : 0 }

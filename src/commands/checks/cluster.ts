@@ -1,11 +1,11 @@
 /**
- * Whether the addresses of RIAK_NODES belong to one cluster, whether nodes are missing in RIAK_NODES, and whether any member
- * is away. A node of another cluster is reported only as that.
+ * Checks that the addresses in RIAK_NODES belong to one cluster, that no member is missing from the list, and that none
+ * is down. A foreign node gets no other findings.
  *
  *     each node ──preflist of a key──▶ the owners of its replicas, up or not
- *               ──get, pr=all──▶ refused at once if one of these owners is away
+ *               ──get, pr=all──▶ fails immediately if one of them is down
  *
- * A preflist over Protocol Buffers does not show who is away.
+ * A preflist over Protocol Buffers does not show which nodes are down.
  *
  * Source: basho/riak_core src/riak_core_apl.erl, `get_apl_ann_with_pnum/1`; basho/riak_kv
  * src/riak_kv_get_fsm.erl (`pr_val_unsatisfied`).
@@ -28,26 +28,26 @@ export interface KeyLook {
   readonly isMet: boolean
 }
 
-/** The cluster as one node shows it. */
+/** One node's view of the cluster. */
 export interface ClusterFacts {
   readonly address: string
   readonly node: string
-  /** Undefined if it did not tell them. All nodes are asked about the same keys. */
+  /** Undefined if the node returned no preflists. All nodes are queried for the same keys. */
   readonly looks: readonly KeyLook[] | undefined
-  /** Why not; absent if its version has no preflists. */
+  /** Why the query failed. Absent if the Riak version has no preflists. */
   readonly failure?: string
-  /** Bucket types of the blog that it does not know. */
+  /** Required bucket types that the node does not have. */
   readonly lacks?: readonly string[]
-  /** Whether it finds a post; absent if that is not known. */
+  /** Whether the node finds any post, if known. */
   readonly hasData?: boolean | undefined
 }
 
-/** Keys whose owners each node is asked for: enough to meet each of 20 members. */
+/** How many keys to sample per node. This covers a cluster of 20 members. */
 const checkRingKeys = 48
 
 interface Judged {
   readonly facts: readonly ClusterFacts[]
-  /** Addresses of RIAK_NODES that do not answer. */
+  /** Unreachable addresses in RIAK_NODES. */
   readonly silent: readonly string[]
   /** Whether two addresses whose nodes have the same name lead to the same node. */
   readonly isOne: (a: string, b: string) => boolean
@@ -128,12 +128,15 @@ async function hasPosts(riak: RiakKv, bucket: string): Promise<boolean | undefin
   }
 }
 
-/** The members as one node shows them. */
+/** The cluster members according to one node. */
 function ownersSeenBy({ looks }: ClusterFacts): readonly string[] | undefined {
   return looks && [...new Set(looks.flatMap(({ owners }) => owners))].sort()
 }
 
-/** Nodes that may be away: each of their keys lacks an owner, and no other owner of it is silent towards us. `unseen` ones answer us, but not the node that was asked. */
+/**
+ * Infers which nodes are down from the keys that failed `pr=all`. `unseen` nodes are reachable from here, but not from
+ * the queried node.
+ */
 function suspectsOf({ node, looks = [] }: ClusterFacts, answering: ReadonlySet<string>) {
   const up = new Set(looks.filter(({ isMet }) => isMet).flatMap(({ owners }) => owners))
   const unmet = looks
@@ -154,7 +157,7 @@ function isSameStore(writer: RiakKv, reader: RiakKv, random: Random): Promise<bo
   })
 }
 
-/** Each two addresses whose nodes have the same name. */
+/** All pairs of addresses whose nodes have the same name. */
 function namesakes<T extends { readonly node: string }>(all: readonly T[]): (readonly [T, T])[] {
   return all.flatMap((a, at) =>
     all.slice(at + 1).flatMap((b) => (a.node === b.node ? [[a, b] as const] : [])),
@@ -169,7 +172,7 @@ export function judgeCluster(cluster: Judged): Findings {
   if (members.length === 0) return [...findings, judgeNothing(facts)]
   const answering = new Set(all.map(({ node }) => node))
   const unnamed = members.filter((member) => !answering.has(member))
-  // An address that does not answer is one of them, but does not say which.
+  // Each unreachable address accounts for one of these members, but we cannot tell which.
   const missing = unnamed.length - silent.length
   if (missing > 0 && findings.length === 0) {
     findings.push(
@@ -177,7 +180,7 @@ export function judgeCluster(cluster: Judged): Findings {
         silent.length === 0
           ? `the cluster has members that RIAK_NODES does not name: ${list(unnamed)}`
           : `RIAK_NODES names ${members.length - missing} of the ${members.length} members of the cluster`,
-        'name more of them: those that are named carry all requests, and are all that can be asked when one is lost',
+        'add them to RIAK_NODES: only the listed nodes receive requests and are available for failover',
       ),
     )
   }
@@ -185,8 +188,8 @@ export function judgeCluster(cluster: Judged): Findings {
   if (silent.length === 0 && members.length < membersMin && findings.length === 0) {
     findings.push(
       note(
-        `${members.length === 1 ? 'one node has' : 'two nodes have'} all three replicas of everything: losing a machine loses copies that should be on different ones`,
-        'five nodes lose two machines quietly, three lose one (cluster/README.md, growing)',
+        `${members.length === 1 ? 'one node has' : 'two nodes have'} all three replicas of everything: losing one machine loses several replicas`,
+        'five nodes tolerate the loss of two machines, three nodes the loss of one (see cluster/README.md)',
       ),
     )
   }
@@ -194,17 +197,16 @@ export function judgeCluster(cluster: Judged): Findings {
   return [ok(`one cluster of ${members.length}: ${list(members)}; all are up`)]
 }
 
-/** No node told who owns a key. */
 function judgeNothing(facts: readonly ClusterFacts[]): Finding {
   const failed = facts.find(({ failure }) => failure !== undefined)
   if (failed?.failure === undefined) {
     const what =
-      'the cluster does not show where keys lie (before 2.1): nodes away are noticed late'
+      'the cluster does not support preflists (Riak before 2.1): node failures are detected late'
     return note(what)
   }
   return note(
-    `no node said in time who belongs to the cluster; ${failed.node}: ${failed.failure}`,
-    'ask again when the nodes, or this machine, have less to do',
+    `no node reported the cluster membership in time; ${failed.node}: ${failed.failure}`,
+    'try again when the nodes and this machine are less busy',
   )
 }
 
@@ -213,11 +215,11 @@ function judgeNames(facts: readonly ClusterFacts[], isOne: Judged['isOne']): Fin
     isOne(a.address, b.address)
       ? note(
           `${a.address} and ${b.address} are one node, ${a.node}`,
-          'name each node once in RIAK_NODES: two addresses of one are lost together',
+          'list each node once in RIAK_NODES: a second address adds no redundancy',
         )
       : wrong(
-          `${a.address} and ${b.address} are two nodes of the same name, ${a.node}, that do not know each other`,
-          'nodename in the riak.conf of each must be its own (riak@<its address>), before it has data; then join them: cluster/README.md',
+          `${a.address} and ${b.address} are separate nodes with the same name, ${a.node}, and are not joined`,
+          'give each a unique nodename in riak.conf (riak@<its address>) before it has data, then join them: see cluster/README.md',
         ),
   )
 }
@@ -231,7 +233,7 @@ function judgeIdle(facts: readonly ClusterFacts[], admin: string): Finding[] {
     .map(({ node, address }) =>
       note(
         `${node} (${address}) owns no partition`,
-        `a member that was just joined gets them by: ${admin} cluster plan, then ${admin} cluster commit. One that leaves ends by itself`,
+        `for a joining node, run ${admin} cluster plan, then ${admin} cluster commit. A leaving node stops automatically`,
       ),
     )
 }
@@ -241,7 +243,7 @@ function judgeAway(
   { facts: all, silent, admin }: Judged,
 ): Findings {
   const answering = new Set(all.map(({ node }) => node))
-  // A stranger may have the name of a member: it is reported already.
+  // A foreign node may share a member's name, and has already been reported.
   const hasStranger = all.some(({ node }) => !facts.some((each) => each.node === node))
   const findings: Finding[] = []
   const away = new Set<string>()
@@ -252,8 +254,8 @@ function judgeAway(
       if (hasStranger) continue
       findings.push(
         wrong(
-          `${each.node} counts ${node} as away, though it answers here: it is still starting, or the two do not reach each other`,
-          `${admin} cluster status on both machines; between them the ports of Erlang must be open (epmd 4369, and those of erlang.distribution in riak.conf)`,
+          `${each.node} considers ${node} down, although it is reachable from here: it is still starting, or the two are partitioned`,
+          `run ${admin} cluster status on both machines; the Erlang ports between them must be open (epmd 4369, and erlang.distribution in riak.conf)`,
         ),
       )
     }
@@ -261,13 +263,13 @@ function judgeAway(
   if (away.size === 0) return findings
   const are = `${list([...away])} ${away.size === 1 ? 'is' : 'are'}`
   const until =
-    'until five minutes after the return "not found" is not reliable: pages answer 503 instead of 404'
+    '"not found" is not reliable until five minutes after recovery: pages return 503 instead of 404'
   findings.push(
     silent.length > 0
-      ? note(`${are} away; others stand in, and hand the data over later`, until)
+      ? note(`${are} down; fallback nodes accept writes and hand them off later`, until)
       : wrong(
-          `${are} away, although every address of RIAK_NODES answers; others stand in`,
-          `there: riak ping, riak start; ${admin} cluster status marks it down! (member-status calls even a dead node valid); ${until}`,
+          `${are} down, although every address in RIAK_NODES responds; fallback nodes are in use`,
+          `on that machine: riak ping, riak start; ${admin} cluster status shows it as down! (member-status lists even a dead node as valid); ${until}`,
         ),
   )
   return findings
@@ -278,10 +280,13 @@ export function hasNoPreflists(error: StoreError): boolean {
   return error.code === 'BLOG_REFUSED_BY_RIAK'
 }
 
-/** More than any key has. */
+/** An upper bound on the replicas of a key. */
 const replicasMax = 16
 
-/** Numbers the replicas instead of the partitions: all nodes were asked about the same keys in the same order. */
+/**
+ * Numbers replicas instead of partitions, which works because all nodes were queried for the same keys in the same
+ * order.
+ */
 function reportOf({ node, looks = [], lacks = [], hasData }: ClusterFacts): RingReport {
   const owners = looks.flatMap(({ owners: names }, key) =>
     names.map((name, at) => [key * replicasMax + at, name] as const),
@@ -290,10 +295,10 @@ function reportOf({ node, looks = [], lacks = [], hasData }: ClusterFacts): Ring
 }
 
 /**
- * Finds the nodes that belong to another cluster, and says what to do about each. They get no requests.
+ * Finds nodes that belong to another cluster, which the client excludes, and gives advice for each.
  *
- * A node that came back with an empty disk should join again under its old name: then it also hands over what it stored
- * while it was alone. If it is replaced instead, that is lost.
+ * A node that restarted with an empty disk should rejoin under its old name, so that it hands off what it stored while
+ * isolated. Replacing it loses that data.
  */
 function tellStrangers(facts: readonly ClusterFacts[], admin: string) {
   const verdicts = classifyNodes(facts.map(reportOf))
@@ -312,23 +317,23 @@ function tellStranger(facts: ClusterFacts, members: readonly string[], admin: st
   if (own.length > 0 && !own.some((name) => name !== node)) {
     if (members.includes(node)) {
       return wrong(
-        `${who} is a cluster of its own, though ${list(members)} count it as a member: its disk was emptied, or put back from before it joined; ${kept}, and the others do without it`,
-        `on it: ${admin} cluster join ${member}, and on as cluster/README.md says ("A node that comes back empty"); it is not to be emptied or replaced before: what other programs stored there exists nowhere else`,
+        `${who} is a cluster of its own, though ${list(members)} count it as a member: its disk was wiped, or restored from before it joined; ${kept}, and the cluster runs without it`,
+        `on it: ${admin} cluster join ${member}, then follow "A node that comes back empty" in cluster/README.md; do not wipe or replace it first: data that other clients stored there has no other replica`,
       )
     }
     return wrong(
-      `${who} and ${list(members)} are of different clusters: they were never joined, and never see what the other stores; ${kept}`,
-      `where it is empty, on it: ${admin} cluster join ${member}, and on as cluster/README.md says ("The first time"); else take it out of RIAK_NODES`,
+      `${who} and ${list(members)} belong to different clusters: they were never joined and share no data; ${kept}`,
+      `if it is empty, run on it: ${admin} cluster join ${member}, then follow "The first time" in cluster/README.md; otherwise remove it from RIAK_NODES`,
     )
   }
   if (lacks.length > 0 && own.some((name) => members.includes(name))) {
     return wrong(
       `${who} has lost its bucket types (${list(lacks)}), which the others have; ${kept}`,
-      `the others tell it them within a minute; if not, ${admin} bucket-type list on it, and riak restart`,
+      `it should receive them by gossip within a minute; otherwise run ${admin} bucket-type list and riak restart on it`,
     )
   }
   return wrong(
-    `${who} is of another cluster (${list(own)}) than ${list(members)}: they never see what the other stores; ${kept}`,
-    'correct RIAK_NODES: it may name the nodes of one cluster only',
+    `${who} belongs to another cluster (${list(own)}) than ${list(members)}: they share no data; ${kept}`,
+    'correct RIAK_NODES: all its nodes must belong to one cluster',
   )
 }

@@ -15,12 +15,12 @@ import { named, note, ok, wrong, type Finding, type Findings } from './finding.t
 
 const oldestRuntime = 20
 const endOfLifeRuntime = 20
-/** LevelDB needs room to merge its files. */
+/** LevelDB needs free space for compaction. */
 const freeMbMin = 200
-/** A certificate that ends sooner than this is named. */
+/** Certificates that expire sooner than this are reported. */
 const certificateDaysMin = 14
 
-/** For connections and the files of the store. */
+/** File descriptors needed for connections and storage files. */
 const openFilesMin = 1_024
 
 /** @param version - e.g. `20.19.4`. */
@@ -40,7 +40,7 @@ interface DataFolder {
   readonly mode: number
   readonly freeMb: number
   readonly refusal?: WriteFailure | undefined
-  /** How many files and connections this process may have open; undefined: the system does not say. */
+  /** The file descriptor limit of this process, if known. */
   readonly openFiles?: number | undefined
 }
 
@@ -79,7 +79,7 @@ export function judgeConfiguration(
   ]
 }
 
-/** What a server says of itself: `ringpost doctor` has the rest. */
+/** The configuration problems that a server reports itself. `ringpost doctor` runs all checks. */
 export async function wrongConfiguration(
   environment: Environment,
   nowMs: number,
@@ -93,20 +93,20 @@ function judgeSecrets({ riakNodes, sessionSecret }: Environment): Findings {
   return [
     wrong(
       'SESSION_SECRET is not set: with RIAK_NODES a server does not start without it',
-      'the same on every server: SESSION_SECRET=$(openssl rand -hex 32), kept with the other secrets',
+      'generate it once and use it on every server: SESSION_SECRET=$(openssl rand -hex 32)',
     ),
   ]
 }
 
-/** Riak ends the connection of a certificate that is no longer valid, and does not say why. */
+/** Riak closes the connection without explanation if the client certificate has expired. */
 function judgeCertificate({ riakLogin }: Environment, nowMs: number): Findings {
   const endsAtMs = endOf(riakLogin?.certificate?.cert)
   if (endsAtMs === undefined || endsAtMs - nowMs > certificateDaysMin * dayMs) return []
   const day = new Date(endsAtMs).toISOString().slice(0, 10)
-  const advice = 'make a new one for the same user, and restart one server after the other'
+  const advice = 'issue a new certificate for the same user, then restart the servers one at a time'
   return endsAtMs > nowMs
-    ? [note(`the certificate in RIAK_TLS_CERT ends on ${day}`, advice)]
-    : [wrong(`the certificate in RIAK_TLS_CERT ended on ${day}: Riak refuses it`, advice)]
+    ? [note(`the certificate in RIAK_TLS_CERT expires on ${day}`, advice)]
+    : [wrong(`the certificate in RIAK_TLS_CERT expired on ${day}: Riak rejects it`, advice)]
 }
 
 function endOf(certificate: string | undefined): number | undefined {
@@ -114,7 +114,7 @@ function endOf(certificate: string | undefined): number | undefined {
   try {
     return Date.parse(new X509Certificate(certificate).validTo)
   } catch {
-    // Riak says what is wrong with it.
+    // Riak reports an invalid certificate on connection.
     return undefined
   }
 }
@@ -124,7 +124,7 @@ function judgeFolder({ dataFolder }: Environment, folder: DataFolder | undefined
   if (folder === undefined) return []
   const findings: Finding[] = []
   if ((folder.mode & 0o007) !== 0) {
-    const what = `others on this machine can look into the data folder ${dataFolder}`
+    const what = `other users on this machine can access the data folder ${dataFolder}`
     findings.push(wrong(what, `chmod 700 ${dataFolder}`))
   }
   if (folder.refusal !== undefined) {
@@ -132,11 +132,11 @@ function judgeFolder({ dataFolder }: Environment, folder: DataFolder | undefined
   } else if (folder.freeMb < freeMbMin) {
     const what = `the disk of the data folder ${dataFolder} has ${folder.freeMb} MB left`
     const advice =
-      'make room: a full disk takes no edits and no comments; once it has room, the server goes on by itself'
+      'free up space: edits and comments fail on a full disk; the server recovers automatically'
     findings.push(wrong(what, advice))
   }
   if (folder.openFiles !== undefined && folder.openFiles < openFilesMin) {
-    const what = `a process may open only ${folder.openFiles} files here: further visitors get no answer`
+    const what = `the open file limit is only ${folder.openFiles}: connections beyond it fail`
     findings.push(wrong(what, 'ulimit -n 65536, or LimitNOFILE=65536 in the systemd unit'))
   }
   return findings.length === 0 ? [ok(`data folder ${dataFolder}`)] : findings
@@ -148,15 +148,15 @@ function judgeAddress({ url, host, trustProxy }: Environment): Findings {
   if (url === undefined) {
     findings.push(
       note(
-        'RINGPOST_URL is not set: links, feeds and the sitemap begin with this machine’s own address',
-        'RINGPOST_URL=https://blog.example, as readers reach it',
+        'RINGPOST_URL is not set: links, feeds and the sitemap use this machine’s local address',
+        'set it to the public URL, such as RINGPOST_URL=https://blog.example',
       ),
     )
   } else findings.push(ok(`links begin with ${url}`))
   if (!isLocal && trustProxy > 0) {
     findings.push(
       note(
-        `TRUST_PROXY is ${trustProxy} and HOST is ${host}: who reaches the port directly may claim any address`,
+        `TRUST_PROXY is ${trustProxy} and HOST is ${host}: clients that connect directly can spoof their IP address`,
         'let only the proxy reach the port (HOST=127.0.0.1, or a firewall)',
       ),
     )
@@ -186,11 +186,11 @@ function judgeComments({ akismetKey, akismetMode }: Environment): Findings {
 export function judgeKey(answer: KeyAnswer): Finding {
   switch (answer.kind) {
     case 'valid':
-      return ok('Akismet takes the key in AKISMET_KEY')
+      return ok('Akismet accepts the key in AKISMET_KEY')
     case 'invalid':
       return wrong(
         'Akismet does not accept the key in AKISMET_KEY: every comment is held until somebody approves it',
-        'compare AKISMET_KEY with akismet.com/account, and RINGPOST_URL with the site it was made for',
+        'compare AKISMET_KEY with akismet.com/account, and RINGPOST_URL with the site registered there',
       )
     case 'refused':
       return wrong(
@@ -201,8 +201,8 @@ export function judgeKey(answer: KeyAnswer): Finding {
       return note('AKISMET_KEY is not set: every comment is held until somebody approves it')
     case 'unknown':
       return note(
-        `whether Akismet accepts the key is not known: ${answer.reason}`,
-        'comments are held until it answers; see whether this machine may connect to rest.akismet.com (or AKISMET_URL)',
+        `could not verify the Akismet key: ${answer.reason}`,
+        'comments are held until Akismet responds; check that this machine can connect to rest.akismet.com (or AKISMET_URL)',
       )
   }
 }

@@ -36,9 +36,9 @@ import {
 import { checkRestore } from './restore.ts'
 import { openStateFile } from '../../bootstrap/state-file.ts'
 
-/** The longest time for a check of the store. */
+/** The timeout for one check. */
 export const checkMs = 10_000
-/** A check waits this long for the one before it. */
+/** The longest a check waits for the previous one before starting. */
 export const checkAloneMs = 500
 
 /** These run first, because the load of the others would change the measured times. */
@@ -80,7 +80,7 @@ const then: readonly Check[] = [
   { name: 'sites', isQuick: false, run: checkSites },
 ]
 
-/** `quick`: checks that are quick enough for every start. `whole`: looks at every object, however long it takes. */
+/** `quick` runs only the startup checks. `whole` scans every object, with no time limit. */
 export type Depth = 'quick' | 'usual' | 'whole'
 
 export function storeToExamine(
@@ -107,10 +107,10 @@ export function storeToExamine(
 }
 
 /**
- * If no node answers, only the first checks run.
+ * If no node is reachable, only the node checks run.
  *
  * @param signal - closes the connections, so that running checks fail.
- * @returns the nodes that answered, and those that did not.
+ * @returns the probe result of every node.
  */
 export async function examineStore(
   store: StoreToExamine,
@@ -155,8 +155,8 @@ export function adminOf(riakAdmin: string | undefined, nodes: readonly NodeFacts
 }
 
 /**
- * Runs checks one after another: all at once they would keep a small cluster so busy that "not found" is in doubt. The next
- * one does not wait long for one that is slow. One that fails or takes too long is a finding, and the others go on.
+ * Runs checks sequentially, because running all at once can overload a small cluster and make "not found" unreliable. A
+ * slow check delays the next only briefly. A failure or timeout becomes a finding.
  */
 export async function runChecks(
   checks: readonly Check[],
@@ -170,33 +170,33 @@ export async function runChecks(
     turn = turn.then(() => waitAtMost(subject.clock, checkAloneMs, run, () => undefined))
     return run
   })
-  // In the order of the list: findings of the second check wait for the first one.
+  // Report in list order, whichever check finishes first.
   for (const findings of running) for (const finding of await findings) report(finding)
 }
 
 async function inTime(check: Check, subject: Subject): Promise<Findings> {
   const work = Promise.resolve(check.run(subject)).catch((error: unknown) => failed(check, error))
   if (subject.isWhole) return work
-  // Unexpected errors are thrown by `failed`, also after the timeout.
+  // Unexpected errors are rethrown, even after the timeout.
   const waited = await waitAtMost(subject.clock, checkMs, work, throwLater)
   return waited.kind === 'done' ? waited.value : [late(check)]
 }
 
 function late({ name }: Check): Finding {
   const seconds = Math.round(checkMs / 1_000)
-  const what = `${name}: no answer within ${seconds} s`
-  return wrong(what, 'see what is said of the nodes; ask again when they answer')
+  const what = `${name}: timed out after ${seconds} s`
+  return wrong(what, 'see the node findings, and try again when the nodes respond')
 }
 
 /** @throws `error` unless it is a StoreError. */
 function failed({ name }: Check, error: unknown): Findings {
   if (!(error instanceof StoreError)) throw error
-  // The check of the bucket types reports this, with what to do.
+  // `checkBucketTypes` reports this.
   if (error.code === 'BLOG_NO_BUCKET_TYPE') return []
   if (error.code === 'BLOG_UNSETTLED') {
     const what = `${name}: cannot be checked now, because "not found" is not reliable`
     const why =
-      'a node is away or came back lately (ask again in five minutes), or the cluster is slow to say'
+      'a node is down or recovering (try again in five minutes), or the cluster is responding slowly'
     return [note(what, why)]
   }
   if (error.code === 'BLOG_NO_INDEXES') {
@@ -207,13 +207,13 @@ function failed({ name }: Check, error: unknown): Findings {
 
 const advices: Partial<Record<StoreErrorCode, string>> = {
   BLOG_OVERLOADED:
-    'a node has more to do than it can: see its disk and its load; ask again when imports and transfers are done',
+    'a node is overloaded: check its disk and CPU, and try again when imports and transfers have finished',
   BLOG_UNREADABLE_VALUE:
-    'ringpost index rebuild, where it is a listing; else a newer version of this program wrote it',
+    'for a listing, run ringpost index rebuild; otherwise a newer version of Ringpost wrote the value',
 }
 
 function adviceFor({ code, message }: StoreError): string {
   const setting = enablingSetting(message)
   if (setting !== undefined) return `${setting} in riak.conf of every node, then restart it`
-  return advices[code] ?? 'see what is said of the nodes'
+  return advices[code] ?? 'see the node findings'
 }

@@ -1,4 +1,4 @@
-/** The result of a check, for people and for programs. */
+/** Check results and their formatting. */
 
 import { joinWithAnd } from '../../kernel/text.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -34,9 +34,9 @@ export type CheckName =
   | 'sites'
 
 export interface Finding {
-  /** Absent: the name of the check that found it. */
+  /** Defaults to the check that produced the finding. */
   readonly check?: CheckName
-  /** `ok`: as it should be. `note`: it works, but is worth knowing. `wrong`: `advice` says what must be done. */
+  /** `ok` and `note` need no action. For `wrong`, `advice` says what to do. */
   readonly state: 'ok' | 'note' | 'wrong'
   /** A sentence without a full stop, which names the node, type, key or variable. */
   readonly what: string
@@ -64,7 +64,7 @@ export function wrong(what: string, advice: string): Finding {
   return { state: 'wrong', what, advice }
 }
 
-/** One line, and the lines of the advice. */
+/** Formats a finding as one line, followed by its indented advice. */
 export function showFinding({ state, what, advice }: Finding): string {
   const first = `${state.padEnd(5)}  ${what}`
   return advice === undefined ? first : `${first}\n${advice.replace(/^/gm, '       ')}`
@@ -92,7 +92,7 @@ export function inOneLine(text: string): string {
   return line.length > lineCharsMax ? `${line.slice(0, lineCharsMax)}…` : line
 }
 
-/** The first few of many findings, and a note on the others. @param more - says how many these are. */
+/** Truncates a long list of findings. @param more - formats the note about the omitted ones. */
 export function firstFew(findings: Findings, more: (count: number) => string): Findings {
   const rest = findings.length - limits.checkNamedMax
   return rest > 0 ? [...findings.slice(0, limits.checkNamedMax), note(more(rest))] : findings

@@ -1,11 +1,11 @@
 /**
- * Whether every node can run the MapReduce jobs of the index, and in which language.
+ * Checks that every node can run the MapReduce index jobs, and in which language.
  *
- *     the node that gets the request   refuses an unknown function at once
- *     the node that has the key        runs the map function: fails if it lacks the module
+ *     the coordinating node        rejects an unknown function immediately
+ *     the node that owns the key   runs the map function, and fails if it lacks the module
  *
- * The quick check runs a job on a key that does not exist, at each address. The thorough one stores a test post for each
- * member, which has its first replica, and compares the resulting rows: they differ if the module is of another version.
+ * The quick check runs a job on a missing key through each address. The thorough check stores a probe post on each
+ * member and compares the resulting rows, which reveals a different module version.
  */
 
 import { nextClock } from '../../../buckets/lattice.ts'
@@ -22,7 +22,7 @@ import { withProbe, type Subject, probeAt } from './check.ts'
 import type { Location } from '../../kernel/location.ts'
 import { inOneLine, list, note, ok, wrong, type Finding, type Findings } from './finding.ts'
 
-/** The result of a job. `differs`: its rows are not those that this program expects. */
+/** The result of a job. `differs` means that it returned unexpected rows. */
 export type JobAnswer =
   | { readonly kind: 'runs' }
   | { readonly kind: 'differs' }
@@ -72,7 +72,10 @@ async function askMembers(subject: Subject): Promise<readonly JobFacts[]> {
   })
 }
 
-/** For every member that is up: a key whose first replica it has, and its own connection if it is in RIAK_NODES. */
+/**
+ * For each live member, finds a key whose first replica it owns. Uses the member's own connection if it is in
+ * RIAK_NODES.
+ */
 async function targetsOfAllMembers(subject: Subject): Promise<readonly Target[]> {
   const { answering, random } = subject
   const targets = new Map<string, Target>()
@@ -83,7 +86,7 @@ async function targetsOfAllMembers(subject: Subject): Promise<readonly Target[]>
     const [first] = await any.riak.preflist(at).catch(() => [])
     if (first === undefined || targets.has(first.node)) continue
     const known = answering.find(({ node }) => node === first.node)
-    // If the owner is away, another node would run the job.
+    // If the owner is down, another node would run the job.
     if (known === undefined && !(await isUp(any.riak, at))) continue
     targets.set(first.node, { node: first.node, via: (known ?? any).riak, at })
   }
@@ -163,7 +166,7 @@ function sorted(rows: readonly unknown[]): string {
 }
 
 const install =
-  'cluster/install-module.sh puts it on every node, without a restart (RIAK_ADMIN: how riak admin is called)'
+  'cluster/install-module.sh installs it on every node without a restart (set RIAK_ADMIN to your riak admin command)'
 
 export function judgeJobs(facts: readonly JobFacts[]): Findings {
   if (facts.length === 0) return []
@@ -176,7 +179,7 @@ export function judgeJobs(facts: readonly JobFacts[]): Findings {
   const findings: Finding[] = []
   const others = names((each) => each.erlang.kind === 'differs')
   if (others.length > 0) {
-    const what = `${ringpostModuleName} on ${list(others)} is not the one of this program: it gives other rows`
+    const what = `${ringpostModuleName} on ${list(others)} is a different version: it returns unexpected rows`
     findings.push(wrong(what, install))
   }
   const forbidden = facts.filter((each) => isRefused(each.erlang, 'not-allowed'))
@@ -203,7 +206,7 @@ function judgeLacking(
     const failed = lacking.find((each) => isRefused(each.erlang, 'failed'))
     const why = failed === undefined ? '' : ` (${inOneLine(messageOf(failed.erlang))})`
     return wrong(
-      `${ringpostModuleName} does not run on ${names}${why}, but on ${list(erlang)}: jobs that meet keys there fail, and are read one by one`,
+      `${ringpostModuleName} runs on ${list(erlang)}, but not on ${names}${why}: jobs on keys stored there fail, and the objects are read one by one`,
       install,
     )
   }

@@ -1,6 +1,6 @@
 /**
- * Whether the listings are correct: compares the newest entries with their posts, and all listings with all posts if there
- * is time for it. Also reports when a server last did so.
+ * Compares the newest listing entries with their posts, and all listings if time allows. Also reports when a server
+ * last verified them.
  */
 
 import { pluralise } from '../../kernel/text.ts'
@@ -18,7 +18,7 @@ export interface ListingFacts {
   readonly compared: number
   /** Ids of posts whose entries are wrong. */
   readonly differing: readonly string[]
-  /** The result of a complete verification; undefined if it did not end in time. */
+  /** The result of a full verification, or undefined if it timed out. */
   readonly differences: readonly IndexDifference[] | undefined
 }
 
@@ -33,7 +33,7 @@ const comparedMax = 20
 
 export async function checkListings(subject: Subject): Promise<Findings> {
   const { blog, clock } = subject
-  // At the same time: one after the other would take too long.
+  // Run concurrently to stay within the timeout.
   const [page, differences, verifiedAtMs] = await Promise.all([
     blog.listings.page({ kind: 'all' }, { limit: comparedMax, page: 1 }),
     verify(subject),
@@ -54,7 +54,7 @@ async function isAsListed(blog: Blog, entry: PostEntry): Promise<boolean> {
   return post?.status === 'published' && post.title === entry.title && post.slug === entry.slug
 }
 
-/** @returns undefined if it does not end in time. */
+/** @returns undefined on timeout. */
 async function verify(subject: Subject): Promise<readonly IndexDifference[] | undefined> {
   const { blog, clock, isWhole } = subject
   const work = blog.jobs.verify()
@@ -72,7 +72,7 @@ export function judgeListings(facts: ListingFacts): Findings {
   const { posts, compared: looked, differing, differences } = facts
   const about = `listings: ${pluralise(posts, 'post')}`
   const rebuild =
-    'ringpost index rebuild heals them at once; a running server does so within a minute, or at night'
+    'ringpost index rebuild repairs them now; a running server does so within a minute, or overnight'
   if (differences !== undefined) {
     if (differences.length === 0) return [ok(`${about}, all verified, no differences`)]
     const all = differences.map(({ object, kind, id, detail }) =>
@@ -84,19 +84,20 @@ export function judgeListings(facts: ListingFacts): Findings {
     const what = `${about}, of the newest ${looked} these differ from their posts: ${differing.join(', ')}`
     return [wrong(what, rebuild)]
   }
-  const what = `${about}, the newest ${looked} are as their posts`
-  return [ok(`${what} (all of them: ringpost index verify, or --all)`)]
+  const what = `${about}, the newest ${looked} match their posts`
+  return [ok(`${what} (to check all: ringpost index verify, or --all)`)]
 }
 
 export function judgeVerification(facts: VerificationFacts): Findings {
   const { nowMs, verifiedAtMs, posts } = facts
   if (verifiedAtMs === undefined) {
-    const what = 'no server has verified the listings yet: the first one does in its first night'
+    const what = 'the listings have not been verified yet: a server does so during its first night'
     return [ok(what)]
   }
   const ageMs = Math.max(0, nowMs - verifiedAtMs)
   const what = `a server last verified the listings ${ago(ageMs)}`
   if (ageMs <= limits.verificationOverdueMs + dayMs || posts === 0) return [ok(what)]
-  const advice = 'ringpost index verify; a server that runs for ten minutes does it by itself'
+  const advice =
+    'run ringpost index verify; a server does so automatically after ten minutes of uptime'
   return [note(what, advice)]
 }

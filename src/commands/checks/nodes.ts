@@ -1,4 +1,4 @@
-/** Whether each node of RIAK_NODES answers and runs a known version of Riak, and what to do about one that does not. */
+/** Checks that each node in RIAK_NODES is reachable and runs a supported Riak version. */
 
 import { formatMs } from '../../kernel/text.ts'
 import type { StoreError } from '../../kernel/errors.ts'
@@ -16,7 +16,9 @@ export function judgeNodes(
     if (node.kind === 'answers') {
       const { address, node: name, version, roundTripMs } = node
       const kind = of.isEmbedded ? 'the embedded node' : 'node'
-      return ok(`${kind} ${address}: ${name}, Riak ${version}, answers in ${formatMs(roundTripMs)}`)
+      return ok(
+        `${kind} ${address}: ${name}, Riak ${version}, responds in ${formatMs(roundTripMs)}`,
+      )
     }
     return judgeSilent(node.address, node.error, of)
   })
@@ -28,14 +30,14 @@ function judgeSilent(
   { isEmbedded, admin }: Pick<Subject, 'isEmbedded' | 'admin'>,
 ): Finding {
   if (error.code === 'BLOG_SECURITY_ON' || /Security is enabled/.test(error.message)) {
-    const what = `node ${address}: Riak’s security is on, and it does not let Ringpost in`
+    const what = `node ${address}: Riak security is enabled, and Ringpost is not authenticated`
     const advice =
-      'set RIAK_USER and what belongs to it (docs/cluster.md); or switch it off, on any one ' +
+      'set RIAK_USER and its credentials (docs/cluster.md), or disable security from any\x20' +
       `node: ${admin} security disable`
     return { check: 'security', ...wrong(what, advice) }
   }
   const reason = reasonOf(error, address)
-  const what = `node ${address} does not answer: ${reason}`
+  const what = `node ${address} is unreachable: ${reason}`
   return wrong(what, isEmbedded ? 'start it: npm start' : adviceFor(reason, address))
 }
 
@@ -49,7 +51,7 @@ function reasonOf(error: StoreError, address: string): string {
 
 function adviceFor(reason: string, address: string): string {
   if (/ENOTFOUND|EAI_AGAIN/.test(reason)) {
-    return 'no machine is known by that name here: correct RIAK_NODES, or the name service'
+    return 'the host name does not resolve: correct RIAK_NODES or DNS'
   }
   if (/CERT_HAS_EXPIRED|CERT_NOT_YET_VALID/.test(reason)) {
     return (
@@ -57,11 +59,11 @@ function adviceFor(reason: string, address: string): string {
       'the clock of this machine is wrong: date'
     )
   }
-  // Riak breaks off where it refuses a certificate. With TLS 1.3 it says so before.
+  // Riak drops the connection when it rejects a certificate. With TLS 1.3 it sends an alert first.
   if (/before secure TLS|_ALERT_/.test(reason)) {
     return (
-      'it refuses the certificate in RIAK_TLS_CERT: that must be valid, and signed by an authority that the node ' +
-      'knows (ssl.cacertfile in its riak.conf)'
+      'the node rejects the certificate in RIAK_TLS_CERT: it must be valid and signed by an authority that the node\x20' +
+      'trusts (ssl.cacertfile in its riak.conf)'
     )
   }
   if (/certificate|_CERT|SELF_SIGNED|ERR_TLS/i.test(reason)) {
@@ -78,19 +80,19 @@ function adviceFor(reason: string, address: string): string {
   }
   if (/ECONNREFUSED/.test(reason)) {
     return (
-      `nothing listens there: on that machine, riak ping, and riak start; if it has left the cluster, take ` +
-      `${address} out of RIAK_NODES; else compare it with listener.protobuf.internal of its riak.conf`
+      'nothing is listening: run riak ping and riak start on that machine; if it has left the cluster, remove\x20' +
+      `${address} from RIAK_NODES; otherwise check listener.protobuf.internal in its riak.conf`
     )
   }
   if (reason.includes(connectFailures.otherProtocol)) {
-    return 'name the port of listener.protobuf.internal in its riak.conf: 8087, where HTTP has 8098'
+    return 'use the port of listener.protobuf.internal in its riak.conf: usually 8087, not the HTTP port 8098'
   }
   if (/EHOSTUNREACH|ENETUNREACH/.test(reason)) {
     return 'the machine cannot be reached: is it up, and is there a route from here?'
   }
   return (
-    'it hangs, or something between drops what is sent: on that machine, riak ping; from here, the ' +
-    `port of ${address} (firewall?)`
+    'the node hangs, or packets are being dropped: run riak ping on that machine, and check that no\x20' +
+    `firewall blocks ${address}`
   )
 }
 
@@ -112,12 +114,12 @@ export function judgeVersions(nodes: readonly Pick<AnsweringNode, 'node' | 'vers
     } else if (known[0] < 2 || (known[0] === 2 && known[1] < 1)) {
       findings.push(
         wrong(
-          `${list(names)}: Riak ${version} lacks what Ringpost needs (preference lists, pages of indexes)`,
+          `${list(names)}: Riak ${version} lacks required features (preflists, index pagination)`,
           'upgrade it, one node at a time: OpenRiak KV 3.2 or 3.4 (2.2.3 works)',
         ),
       )
     } else if (known[0] > 3) {
-      findings.push(note(`${list(names)}: Riak ${version} is newer than was tried`))
+      findings.push(note(`${list(names)}: Riak ${version} is newer than the tested versions`))
     }
   }
   if (byVersion.length > 1) {
@@ -136,7 +138,7 @@ export function judgeVersions(nodes: readonly Pick<AnsweringNode, 'node' | 'vers
   return findings
 }
 
-/** Riak 2.x has another tool, and cannot tell whether it syncs. A node that names no version counts as a later one. */
+/** Riak 2.x uses `riak-admin` and cannot report whether it syncs writes. An unknown version counts as 3.x. */
 export function isRiak2(node: Pick<AnsweringNode, 'version'> | undefined): boolean {
   const [major = 3] = majorMinor(node?.version ?? '') ?? []
   return major < 3

@@ -1,4 +1,4 @@
-/** Judges what the looks at the ring have seen (`src/store/ring`). */
+/** Checks based on the ring monitor (`src/store/ring`). */
 
 import { limits } from '../../kernel/limits.ts'
 import type { Subject } from './check.ts'
@@ -16,38 +16,38 @@ export function checkDisks({ blog, isEmbedded }: Subject): Findings {
 interface SettledFacts {
   readonly answers: boolean
   readonly isSettled: boolean
-  /** Time since any server saw a node go away or come back; undefined if none did. */
+  /** The time since any server saw a node fail or recover, if one has. */
   readonly troubleAgeMs?: number | undefined
 }
 
 /** Whether "not found" is reliable: not while a node is away, nor for some minutes afterwards. */
 export function judgeSettled(facts: SettledFacts): Findings {
-  if (!facts.answers) return [wrong('the store does not answer', 'see what is said of the nodes')]
-  if (facts.isSettled) return [ok('the store answers, and "not found" is reliable')]
+  if (!facts.answers) return [wrong('the store is unreachable', 'see the node findings')]
+  if (facts.isSettled) return [ok('the store is reachable, and "not found" is reliable')]
   const { troubleAgeMs: ageMs } = facts
   const seen = ageMs === undefined ? '' : ` (last seen ${Math.round(ageMs / 1_000)} s ago)`
   const minutes = limits.unsettledMs / 60_000
   return [
     note(
-      `the store answers, but a node is away or came back lately${seen}: "not found" is not reliable yet`,
-      `${minutes} minutes after its return this ends by itself`,
+      `the store is reachable, but a node is down or recovering${seen}: "not found" is not reliable yet`,
+      `this clears automatically ${minutes} minutes after the node recovers`,
     ),
   ]
 }
 
-/** @param nodes - they lack what they had stored: put back from an old backup, or on a new disk. */
+/** @param nodes - nodes that lost data because their disk was restored or replaced. */
 export function judgeIncompleteNodes(nodes: readonly string[]): Findings {
-  if (nodes.length === 0) return [ok('every node has what it had stored')]
+  if (nodes.length === 0) return [ok('no node has lost data')]
   const [lacks, its] = nodes.length === 1 ? ['lacks', 'its disk was'] : ['lack', 'their disks were']
   return [
     wrong(
-      `${list(nodes)} ${lacks} what was stored there: ${its} put back from an old backup, or replaced; the others have it, and pages are read from them`,
-      'follow "A node with an old disk" in cluster/README.md now; until that has ended, stop and replace no other node',
+      `${list(nodes)} ${lacks} previously stored data: ${its} restored from an old backup, or replaced; pages are read from the other replicas`,
+      'follow "A node with an old disk" in cluster/README.md now; do not stop or replace another node until that is complete',
     ),
   ]
 }
 
-/** Whether what other data centres write arrives here. */
+/** Checks that writes from other data centres replicate to this one. */
 export function judgeCentres({
   centre,
   otherCentres = [],
@@ -57,21 +57,21 @@ export function judgeCentres({
     const names = list(otherCentres.map(({ name }) => name))
     return [
       wrong(
-        `this cluster replicates with the data centre ${names}, but this server does not know its own`,
-        'set RINGPOST_CENTRE to the name of the data centre here, another one than theirs, on every server',
+        `this cluster replicates with the data centre ${names}, but this server has no data centre name`,
+        'set RINGPOST_CENTRE on every server to a name that is unique to this data centre',
       ),
     ]
   }
   if (otherCentres.length === 0) {
-    const what = `nothing has arrived in ${centre} from another data centre yet`
-    return [note(what, 'docs/data-centres.md says how clusters replicate')]
+    const what = `nothing has replicated to ${centre} from another data centre yet`
+    return [note(what, 'see docs/data-centres.md to set up replication')]
   }
   return otherCentres.map(({ name, ageMs, isSilent }) =>
     isSilent
       ? wrong(
-          `nothing arrives from the data centre ${name}: the last was ${ago(ageMs)}`,
-          'cluster/health.sh, here and there, says where it stops; nothing is lost meanwhile, and it is merged later',
+          `no replication from the data centre ${name}: the last update was ${ago(ageMs)}`,
+          'run cluster/health.sh in both data centres to find the fault; no writes are lost, and they merge when replication resumes',
         )
-      : ok(`what is written in the data centre ${name} arrives`),
+      : ok(`replication from the data centre ${name} is working`),
   )
 }

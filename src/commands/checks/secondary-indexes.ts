@@ -1,6 +1,6 @@
 /**
- * Whether the storage backend has secondary indexes, and every member answers queries of them. bitcask has none: it accepts
- * such a put, and no query.
+ * Checks that the backend supports secondary indexes and that every member serves queries. Bitcask accepts indexed puts
+ * but rejects queries.
  */
 
 import { StoreError } from '../../kernel/errors.ts'
@@ -15,15 +15,15 @@ export interface IndexFacts {
   readonly asked: number
   /** Types whose buckets cannot be queried. */
   readonly refused: readonly string[]
-  /** The line of riak.conf that is missing where queries are switched off. */
+  /** The riak.conf setting to add if queries are disabled. */
   readonly setting?: string | undefined
   /** Whether a query found a new entry; undefined if that was not tried. */
   readonly isFound: boolean | undefined
-  /** Members that answer no queries; undefined if the cluster cannot tell. */
+  /** Members excluded from coverage queries, if known. */
   readonly unqueried?: readonly string[] | undefined
 }
 
-/** The types that the program queries. Each may have another backend. */
+/** The bucket types that Ringpost queries. Each may use a different backend. */
 const queried = [
   'posts',
   'comments',
@@ -95,8 +95,8 @@ export function judgeIndexes(facts: IndexFacts): Findings {
   if (setting !== undefined) {
     return [
       wrong(
-        'queries of secondary indexes are switched off: listings cannot be verified, rebuilt or swept',
-        `${setting} in riak.conf of every node, then restart one after the other`,
+        'secondary index queries are disabled: listings cannot be verified, rebuilt or swept',
+        `set ${setting} in riak.conf on every node, then restart them one at a time`,
       ),
     ]
   }
@@ -106,8 +106,8 @@ export function judgeIndexes(facts: IndexFacts): Findings {
         refused.length === asked
           ? 'the storage backend has no secondary indexes (bitcask or memory?): listings cannot be verified, rebuilt or swept'
           : `the storage backend of ${list(refused)} has no secondary indexes: multi_backend?`,
-        'storage_backend = leveled (3.x) or leveldb in riak.conf of every node. A backend does not take over what another\n' +
-          'one stored: on an empty cluster stop, change and start each node; else replace one node after the other\n' +
+        'set storage_backend = leveled (3.x) or leveldb in riak.conf on every node. Existing data is not converted:\n' +
+          'on an empty cluster, stop, reconfigure and start each node; otherwise replace the nodes one at a time\n' +
           '(cluster/README.md, replacing a node)',
       ),
     ]
@@ -115,20 +115,20 @@ export function judgeIndexes(facts: IndexFacts): Findings {
   if (isFound === false) {
     return [
       wrong(
-        'an index entry that was just put is not found by a query',
-        'if a node is away or has just returned, ask again in five minutes; else look into the log of the nodes (error.log)',
+        'a query did not find a newly written index entry',
+        'if a node is down or recovering, try again in five minutes; otherwise check error.log on the nodes',
       ),
     ]
   }
   if (unqueried.length > 0) {
     const [answer, wait] =
-      unqueried.length === 1 ? ['answers', 'it waits'] : ['answer', 'they wait']
+      unqueried.length === 1 ? ['serves', 'it is waiting'] : ['serve', 'they are waiting']
     return [
       wrong(
-        `${list(unqueried)} ${answer} no index queries: ${wait} to be filled, or that was interrupted. Backups fail, and so do queries when another node is away`,
+        `${list(unqueried)} ${answer} no index queries: ${wait} for a refill, or one was interrupted. Backups fail, and so do queries if another node goes down`,
         unqueried.map((member) => `cluster/refill-node.sh --apply ${member}`).join('\n'),
       ),
     ]
   }
-  return [ok('secondary indexes answer')]
+  return [ok('secondary index queries work')]
 }

@@ -1,10 +1,10 @@
 /**
- * Looks at stored objects of each bucket type, and judges their siblings, tombstones, unreadable values and quarantine.
+ * Scans each bucket type for siblings, tombstones, unreadable values and quarantined objects.
  *
  *     $bucket, pages of keys ──▶ get (head): siblings ──some of them──▶ get: values, parsed
  *
- * Limited in number and time, unless `isWhole`. Types whose objects change come first. It samples the others: half of
- * the sample are the newest objects (ids begin with the time), half random ones. Values are read last.
+ * The scan has count and time limits unless `isWhole` is set. Mutable types come first. Immutable types are sampled:
+ * half the newest objects (ids sort by time), half random ones. Values are read last.
  */
 
 import { authors } from '../../../buckets/authors/bucket.ts'
@@ -42,11 +42,10 @@ import {
   firstFew,
 } from './finding.ts'
 
-/** Objects that are read at the same time. */
 const checkReadsAtOnce = 32
-/** Values that are read and parsed. */
+/** How many values of each type are parsed. */
 const checkValuesMax = 100
-/** Keys that are listed for a bucket type, and objects that are read of types that never change. */
+/** Limits on the keys listed per type, and on the objects read per immutable type. */
 const checkKeysMax = 10_000
 export const checkObjectsMax = 500
 
@@ -66,10 +65,10 @@ export interface TypeFacts {
   failure?: string
 }
 
-/** An object to look at, and where its results go. */
+/** A key to read, and the result record of its type. */
 type Candidate = readonly [key: string, facts: TypeFacts]
 
-/** Types whose objects never change: siblings of them are equal. */
+/** Siblings of these types are always identical. */
 const unchanging: ReadonlySet<string> = new Set(['revisions', 'media', 'quarantine'])
 
 /** All types but counters, which have no siblings. */
@@ -185,7 +184,7 @@ async function listKeys(
   } catch (error) {
     // `runChecks` reports a backend without indexes.
     if (!(error instanceof StoreError) || error.code === 'BLOG_NO_INDEXES') throw error
-    // The check of the bucket types reports this.
+    // `checkBucketTypes` reports this.
     if (error.code === 'BLOG_NO_BUCKET_TYPE') return { keys, isWhole: true }
     return { keys, isWhole: false, failure: error.message }
   }
@@ -200,7 +199,7 @@ function sample(keys: readonly string[], random: Random): readonly string[] {
   return interleaved([newest, drawn])
 }
 
-/** The first of each list, the second of each, …: so that all types get their share if time runs out. */
+/** Merges lists round-robin, so that every type is covered if time runs out. */
 function interleaved<T>(lists: readonly (readonly T[])[]): T[] {
   const longest = Math.max(0, ...lists.map((each) => each.length))
   const all: T[] = []
@@ -225,11 +224,11 @@ function unreadableReason(
   return undefined
 }
 
-/** An object with so many siblings is reported as wrong: Riak refuses it at 100. */
+/** From this count on, the finding warns about Riak's limit of 100 siblings. */
 const siblingsNearMax = 80
 
 export async function checkStored(subject: Subject): Promise<Findings> {
-  // Where clusters replicate, Riak keeps every deletion (`delete_mode`, docs/data-centres.md).
+  // Replicating clusters retain all tombstones (`delete_mode`, docs/data-centres.md).
   const areDeletionsKept = subject.blog.ring.state().centre !== undefined
   return judgeStored(await walkStore(subject), subject.site, areDeletionsKept)
 }
@@ -257,7 +256,7 @@ function judgeSiblings(facts: readonly TypeFacts[], site: string): Findings {
     .filter((each) => each.count > limits.siblingsNote)
     .sort((a, b) => b.count - a.count)
   const looked = facts.reduce((sum, each) => sum + each.looked, 0)
-  const scope = `${pluralise(looked, 'object')} of ${total(facts)} looked at${isAll(facts) ? '' : ' (--all looks at all)'}`
+  const scope = `${pluralise(looked, 'object')} of ${total(facts)} checked${isAll(facts) ? '' : '; --all checks everything'}`
   if (withSiblings.length === 0) {
     if (total(facts) === '0') return [ok('siblings: nothing is stored yet')]
     if (looked === 0) return [note(`siblings: ${scope}`)]
@@ -278,17 +277,15 @@ function judgeObject(
 ): Finding {
   const what = `${type}/${site}/${key} has ${siblings} siblings`
   if (unchanging.has(type)) {
-    return note(`${what}, all equal`, 'nothing is to be done: they cost a little time')
+    return note(`${what}, all equal`, 'no action needed: they only slow reads slightly')
   }
   const near =
     siblings >= siblingsNearMax
-      ? `: Riak refuses a further one at ${limits.siblingsMax}, until a write covers those that are there`
+      ? `: Riak rejects new siblings at ${limits.siblingsMax}, until a write resolves the existing ones`
       : ''
   const advice =
-    (rebuilt.has(type)
-      ? 'ringpost index rebuild makes them one'
-      : 'the next save of it makes them one') +
-    '. Writes while nodes are away leave some; if they come back while all are up, another program writes without a context, or dvv_enabled is off'
+    (rebuilt.has(type) ? 'ringpost index rebuild merges them' : 'the next save merges them') +
+    '. Writes during an outage create siblings; if they recur while all nodes are up, another client writes without a causal context, or dvv_enabled is off'
   return siblings >= limits.siblingsLogThreshold ? wrong(what + near, advice) : note(what, advice)
 }
 
@@ -297,10 +294,10 @@ function judgeValues(facts: readonly TypeFacts[], site: string): Findings {
   const findings = all.map(({ type, key, reason }) => {
     const isNewer = reason.includes(writtenByNewer)
     const advice = isNewer
-      ? 'a newer Ringpost wrote it: run that version on every server (nothing is lost, and nothing is written over it)'
+      ? 'a newer Ringpost wrote it: run that version on every server (the value is not lost or overwritten)'
       : rebuilt.has(type) && type !== 'posts' && type !== 'comments'
-        ? 'ringpost index rebuild makes it again; its bytes are kept in quarantine'
-        : 'its bytes are copied to quarantine before anything is written over it: restore it from a backup, or save it again'
+        ? 'ringpost index rebuild recreates it; the original bytes are quarantined'
+        : 'restore it from a backup, or save it again; the original bytes are quarantined before being overwritten'
     return wrong(`${type}/${site}/${key} cannot be read: ${reason}`, advice)
   })
   return firstFew(findings, (rest) => `${rest} more cannot be read`)
@@ -314,7 +311,7 @@ function judgeTombstones(facts: readonly TypeFacts[], site: string): Findings {
   return [
     note(
       `${pluralise(places.length, 'tombstone')}: ${list(places, limits.checkNamedMax)}`,
-      'Ringpost deletes in Riak only what was erased, and Riak removes these within seconds. Else somebody deleted them by hand: a post stays deleted until it is saved again; what is derived: ringpost index rebuild',
+      'Ringpost deletes only erased objects, and Riak reaps those tombstones within seconds. Others come from manual deletes: save a post again to restore it, or run ringpost index rebuild for derived data',
     ),
   ]
 }
@@ -325,8 +322,8 @@ function judgeQuarantine(facts: readonly TypeFacts[]): Findings {
   const more = kept.isWhole ? '' : 'more than '
   return [
     note(
-      `quarantine keeps ${more}${pluralise(kept.keys, 'value')} that could not be read`,
-      'each was copied there before something was written beside it; the log of that moment names it ("a stored value cannot be read")',
+      `quarantine holds ${more}${pluralise(kept.keys, 'value')} that could not be read`,
+      'each was copied there before its object was updated; the server log from that time has the key',
     ),
   ]
 }
@@ -336,7 +333,7 @@ function judgeFailures(facts: readonly TypeFacts[]): Findings {
   const [first] = failed
   if (first?.failure === undefined) return []
   const types = joinWithAnd(failed.map(({ type }) => type))
-  return [wrong(`not all of ${types} could be looked at: ${inOneLine(first.failure)}`, 'see above')]
+  return [wrong(`could not check all of ${types}: ${inOneLine(first.failure)}`, 'see above')]
 }
 
 function total(facts: readonly TypeFacts[]): string {

@@ -30,18 +30,18 @@ import type { Terminal } from '../../terminal/terminal.ts'
 export interface StoreRequest {
   readonly environment: Environment
   readonly machine: Machine
-  /** The site of RINGPOST_SITE, where `--site` may name another one. */
+  /** The primary site (RINGPOST_SITE). Set when `--site` is given. */
   readonly firstSite?: string | undefined
   /** For example `ringpost import`; shown by other commands that wait for this one. */
   readonly program: string
   /** `storage.sync`, if this command starts a node. */
   readonly sync?: boolean
   readonly terminal: Terminal
-  /** Go on although no node of RIAK_NODES answers; calls fail until one does. Default: throw. */
+  /** Continues instead of throwing if no node in RIAK_NODES is reachable. Calls fail until one is. */
   readonly mayStartDown?: boolean
 }
 
-/** What a command gets for which the blog was opened. */
+/** The context of a command that runs with an open blog. */
 export interface BlogCommand extends StoreRequest {
   readonly blog: Blog
 }
@@ -50,7 +50,7 @@ interface OpenRiak {
   readonly riak: RiakKv
   /** `host:port` of each node that it talks to. */
   readonly addresses: readonly string[]
-  /** Where it is, for people: `the data folder /srv/blog/data`. */
+  /** A description for messages, such as `the data folder /srv/blog/data`. */
   readonly where: string
   /** Others may use it at the same time: a server on this machine, or other users of RIAK_NODES. */
   readonly isShared: boolean
@@ -62,10 +62,10 @@ export interface OpenStore extends OpenRiak {
   readonly blog: Blog
 }
 
-/** How long to wait for a server that has the folder but does not answer: it may be starting, or busy. */
+/** How long to wait for an unresponsive server that has locked the folder. It may be starting or busy. */
 const serverPatienceMs = 10_000
 
-/** @throws CommandError, or StoreError if the store does not answer. */
+/** @throws CommandError, or StoreError if the store is unreachable. */
 export async function openStore(request: StoreRequest): Promise<OpenStore> {
   const open = await openRiak(request)
   try {
@@ -83,7 +83,7 @@ export async function openStore(request: StoreRequest): Promise<OpenStore> {
   }
 }
 
-/** A site that no server shows may be a typing error in `--site`. */
+/** An unlisted site may be a typo in `--site`. */
 async function tellUnlisted(request: StoreRequest, riak: RiakKv, blog: Blog): Promise<void> {
   const { environment, machine, terminal, firstSite = environment.site } = request
   const { site } = environment
@@ -95,18 +95,18 @@ async function tellUnlisted(request: StoreRequest, riak: RiakKv, blog: Blog): Pr
     const names = (await first.otherSites.list()).map(({ name }) => name)
     if (names.includes(site)) return
     terminal.tell(
-      `No server shows the site "${site}" yet (ringpost site add ${site} --url ADDRESS); ` +
-        `there are: ${[firstSite, ...names].join(', ')}`,
+      `The site "${site}" is not served yet (ringpost site add ${site} --url URL);\x20` +
+        `available sites: ${[firstSite, ...names].join(', ')}`,
     )
   } catch (error) {
-    // The command itself says that the store is away.
+    // The command itself reports an unreachable store.
     if (!(error instanceof StoreError)) throw error
   } finally {
     await first.stop()
   }
 }
 
-/** Resolves after the first look at the ring, which shows whether "not found" is reliable. */
+/** Resolves after the first ring poll, which determines whether "not found" is reliable. */
 export async function openBlogOn(
   riak: RiakKv,
   environment: Environment,
@@ -123,7 +123,7 @@ export async function openBlogOn(
     judgePassword,
     site: environment.site,
     url: publicUrl(environment),
-    // The embedded node replicates with nobody.
+    // The embedded node does not replicate.
     centre: isSingleNode ? undefined : environment.centre,
     isSingleNode,
     ...more,
@@ -150,7 +150,7 @@ export function connect(
   return connectRiak({ nodes, clock, random, log, ...more })
 }
 
-/** What all nodes of RIAK_NODES must know. */
+/** The bucket and bucket types that identify this blog's cluster. */
 export function homeOf(site: string): ClusterRequirements {
   return { bucket: site, types: bucketTypes.map(({ type }) => type) }
 }
@@ -162,7 +162,7 @@ async function openFolder(request: StoreRequest): Promise<OpenRiak> {
   const { dataFolder } = request.environment
   const where = `the data folder ${dataFolder}`
   const there = await readNodeFile(dataFolder)
-  // A file with this process's own number was left by an earlier container.
+  // A file with our own PID was left by a previous container.
   if (there?.lifetime === 'server' && there.pid !== process.pid) {
     const riak = await connectTo(there, machine)
     const addresses = [addressOf(there)]
@@ -198,12 +198,12 @@ async function openFolder(request: StoreRequest): Promise<OpenRiak> {
 /** Printed for a new data folder, in case the user expected an existing one. */
 function newBlog(dataFolder: string): string {
   return (
-    `A new blog begins in ${dataFolder}: there was none. ` +
-    'For one that exists, run this where its data folder is, or set RINGPOST_DATA to it.'
+    `Created a new blog in ${dataFolder}.\x20` +
+    'To use an existing blog, run this command next to its data folder or set RINGPOST_DATA.'
   )
 }
 
-/** @returns undefined if the node does not run any more, and something else listens there. */
+/** @returns undefined if the node has stopped, or another node now uses its port. */
 export async function connectTo(file: NodeFile, machine: Machine): Promise<RiakKv | undefined> {
   const riak = await connect(machine, [addressOf(file)]).catch(ignoreStoreError)
   if (riak === undefined) return undefined

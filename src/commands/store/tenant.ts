@@ -17,7 +17,7 @@ export const blogTenant: Tenant = {
       map_synced: ({ keyData = null }: MapInput) => [
         ['synced', keyData, sync ? 'all' : 'backend', name],
       ],
-      // Every embedded node answers index queries.
+      // Every embedded node serves index queries.
       map_unqueried: () => [],
     }
     return new Map([[ringpostModuleName, { ...ringpostModule, map }]])
@@ -31,8 +31,8 @@ export const blogTenant: Tenant = {
 }
 
 /**
- * The command for a shell that starts a blog on these Riak nodes (`host:port`), while another blog runs: with a port of its
- * own, and a folder below that of the nodes.
+ * The shell command that starts a blog on these Riak nodes (`host:port`). It uses its own port and data subfolder, so
+ * it can run next to another blog.
  */
 function blogCommand(nodes: readonly string[], dataFolder: string): string {
   const place = `PORT=3001 RINGPOST_DATA=${shellWord(shortPath(join(dataFolder, 'blog')))}`

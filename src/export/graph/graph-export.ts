@@ -1,4 +1,4 @@
-/** The relations of a blog as texts for graph databases and tools, piece by piece. */
+/** Streams a blog's posts and relations as Cypher, GraphML or CSV. */
 
 import { upperFirst } from '../../kernel/text.ts'
 import { isListed } from '../../../buckets/post-fields.ts'
@@ -30,7 +30,7 @@ export async function* graphText(
 
 export type GraphTable = 'nodes' | 'relations'
 
-/** Gives the lines of two tables: all nodes come first. */
+/** Yields the rows of both tables, nodes first. */
 export async function* graphTables(
   source: GraphSource,
 ): AsyncGenerator<{ readonly table: GraphTable; readonly line: string }> {
@@ -60,7 +60,7 @@ function row(cells: readonly (string | number | undefined)[]): string {
   return `${cells.map(cell).join(',')}\n`
 }
 
-/** A spreadsheet would take a text that begins with one of these for a formula. */
+/** Prefixes text that a spreadsheet would interpret as a formula. */
 function cell(value: string | number | undefined): string {
   if (typeof value !== 'string') return value === undefined ? '' : String(value)
   const text = /^[=+\-@\t\r]/.test(value) ? `'${value}` : value
@@ -68,9 +68,9 @@ function cell(value: string | number | undefined): string {
 }
 
 /*
- * Statements for Neo4j, one a line. They can be run again: nodes and relations are merged.
+ * Cypher statements for Neo4j, one per line. They use MERGE, so they are idempotent.
  *
- * Users' text stays text: it stands in quotes, and names of types keep only letters, digits and `_`.
+ * To prevent injection, user text is quoted and type names are reduced to letters, digits and `_`.
  */
 
 const cypherBegin =
@@ -182,12 +182,12 @@ function escaped(text: string): string {
 }
 
 /*
- * All published posts, what they are related to, and how: for graph databases.
+ * Collects all published posts and their relations.
  *
- *     first pass:  posts ─▶ nodes of posts, tags, people, pages elsewhere
- *     second pass: posts ─▶ relations, now that each address is known to lead to a post or to none
+ *     first pass:  posts ─▶ nodes for posts, tags, people and external pages
+ *     second pass: posts ─▶ relations, now that every slug can be resolved
  *
- * Held in memory: ids and addresses, some 100 bytes a post.
+ * Only ids and slugs are held in memory, about 100 bytes per post.
  */
 
 export interface NodeItem {
@@ -196,7 +196,7 @@ export interface NodeItem {
   readonly title: string
   /** Only posts have it; ISO 8601 UTC. */
   readonly publishedAt?: string
-  /** The whole address of its page; absent: it has none. */
+  /** The absolute URL of the node's page, if it has one. */
   readonly url?: string
 }
 
@@ -209,7 +209,7 @@ export type GraphItem = { readonly node: NodeItem } | { readonly relation: Relat
 export interface GraphSource {
   readonly blog: Pick<Blog, 'postScan'>
   readonly nowMs: number
-  /** The blog's address, without a slash at its end. */
+  /** The blog's URL, without a trailing slash. */
   readonly url: string
   /** Called with the id of a post that cannot be read now. */
   readonly missing: (id: string) => void
@@ -234,11 +234,11 @@ async function* graphItems(source: GraphSource): AsyncGenerator<GraphItem> {
   }
   for (const node of others.values()) if (idOf(node.id) === node.id) yield { node }
   for await (const post of publishedPosts(source, () => undefined)) {
-    // Published since the first pass, or met a second time.
+    // Skip duplicates and posts published since the first pass.
     if (!ids.delete(post.id)) continue
     for (const relation of relationsOfPost(source, post)) {
       const { type, to, properties } = relation
-      // One that appeared since the first pass has no node.
+      // A target added since the first pass has no node.
       if (!others.has(to)) continue
       const item = { from: `post:${post.id}`, type, to: idOf(to) }
       yield { relation: properties === undefined ? item : { ...item, properties } }
@@ -246,7 +246,7 @@ async function* graphItems(source: GraphSource): AsyncGenerator<GraphItem> {
   }
 }
 
-/** A post that is saved meanwhile may come twice. */
+/** Deduplicates posts, because the scan can return a concurrently saved post twice. */
 async function* publishedPosts(
   { blog, nowMs }: GraphSource,
   missing: (id: string) => void,
@@ -255,7 +255,7 @@ async function* publishedPosts(
   for await (const page of blog.postScan.changedSince(0)) {
     const ids = page.map(({ id }) => id).filter((id) => !seen.has(id))
     for (const id of ids) seen.add(id)
-    // Some at a time: a page of whole texts may be a gigabyte.
+    // Read in small batches, because a full page of posts can take a gigabyte.
     for (const part of toBatches(ids, postsAtOnce)) {
       const found = await blog.postScan.readMany(part)
       for (const id of part) {
@@ -281,7 +281,7 @@ function nodeOfPost({ url }: GraphSource, post: PostView): NodeItem {
   return publishedAt === null ? node : { ...node, publishedAt }
 }
 
-/** @param by - a post that names it, which knows how tags and people are written. */
+/** @param by - a post that references the target, which supplies the display name of a tag or person. */
 function nodeOfTarget({ url }: GraphSource, to: string, by: PostView): NodeItem {
   const kind = kindOfTarget(to)
   if (kind === 'web') return { id: to, kind, title: to, url: to }

@@ -1,10 +1,10 @@
 /**
- * Sends webmentions. Every server runs one; one sends for all.
+ * Sends webmentions. Every server polls, and the lease holder sends.
  *
- *     each minute ─▶ posts that changed, or are due ─▶ their links, and those they had ─▶ stored as waiting ─▶ told
+ *     each minute ─▶ changed or due posts ─▶ current and former links ─▶ stored as pending ─▶ sent
  *
- * Invariant: what waits is stored before the first request, so a server that dies leaves it to the next. A page may then be
- * told twice, which Webmention allows.
+ * Invariant: pending targets are stored before the first request, so another server can resume after a crash. A target
+ * may then be notified twice, which Webmention allows.
  */
 
 import { toBatches, mapConcurrent } from '../../kernel/async.ts'
@@ -17,13 +17,13 @@ import { createRounds, withLease, type MailRounds } from '../rounds.ts'
 import type { Round, RoundsOptions } from '../rounds.ts'
 import type { Blog, MentionProgress, PostView } from '../../store/blog/blog.ts'
 
-/** Pages that one post tells; as many again may wait that it no longer links to. */
+/** The maximum number of targets per post. As many removed links may also be pending. */
 const linksMax = 100
-/** After the first try: five minutes, an hour, six hours. */
+/** Retry delays: five minutes, an hour, six hours. */
 const pausesMs = [300_000, 3_600_000, 21_600_000]
-/** Changes are met again for this long: clocks differ, and a write takes its time. */
+/** Scans overlap by this much to allow for clock skew and slow writes. */
 const overlapMs = 120_000
-/** The first round of a blog looks no further back: its posts may have come from a backup. */
+/** The first scan goes back only this far, because older posts may come from a backup. */
 const firstLookMs = 600_000
 
 export interface MentionOptions extends RoundsOptions {
@@ -31,7 +31,7 @@ export interface MentionOptions extends RoundsOptions {
   readonly web: PublicWeb
   /** Whether readers can open the post at this time. */
   readonly isPublic: (post: PostView, nowMs: number) => boolean
-  /** The address of a post, and those of other sites' pages that it links to. */
+  /** Returns a post's URL and its external links. */
   readonly linksOf: (post: PostView) => Promise<{ source: string; links: readonly string[] }>
 }
 
@@ -55,9 +55,9 @@ export function createMentionSender(options: MentionOptions): MailRounds {
     return isScheduled ? Date.parse(post.publishedAt ?? '') : undefined
   }
 
-  /** What waits after the last change of the post. */
+  /** Computes the pending targets after the post's latest change. */
   const planned = async (post: PostView, before: MentionProgress): Promise<MentionProgress> => {
-    // A mention would publish its address.
+    // A mention would reveal the unlisted URL.
     if (post.unlisted === true && post.status === 'published') {
       return withDue({ ...before, waiting: [] }, undefined)
     }
@@ -71,13 +71,13 @@ export function createMentionSender(options: MentionOptions): MailRounds {
     const links = now.links.slice(0, linksMax)
     const former = [...before.links, ...before.waiting]
     const waiting = unique([...links, ...former]).slice(0, 2 * linksMax)
-    // The former address of a post leads on to it, and is the one that the others have stored.
+    // Keep the post's old URL: it redirects, and receivers have stored it.
     const source = former.length > 0 ? before.source : now.source
     const dueMs = waiting.length > 0 ? nowMs : scheduledMs(post, nowMs)
     return withDue({ source, version, links, waiting, tries: 0 }, dueMs)
   }
 
-  /** @returns the pages that are worth another try. */
+  /** @returns the targets to retry. */
   const send = async (progress: MentionProgress, round: Round): Promise<readonly string[]> => {
     const { tell } = await import('./tell.ts')
     const { source, waiting, tries } = progress
@@ -138,7 +138,7 @@ export function createMentionSender(options: MentionOptions): MailRounds {
     const ids = await postsToFollow(sinceMs)
     if (ids.length === 0) return
     await withLease(mentions.work, clock, async () => {
-      // While nodes are away an index may miss changes: they are looked for again.
+      // An index query may miss changes during an outage, so the watermark must not advance then.
       const { isSettled } = await blog.health()
       for (const batch of toBatches(ids, limits.storeConcurrency)) {
         for (const { post, isErased } of (await blog.postScan.readMany(batch)).values()) {
@@ -150,5 +150,5 @@ export function createMentionSender(options: MentionOptions): MailRounds {
     })
   }
 
-  return createRounds(options, 'webmentions wait, and are tried again', pass)
+  return createRounds(options, 'sending webmentions failed and will be retried', pass)
 }

@@ -1,5 +1,5 @@
 /**
- * Tells one page of another site that a post links to it, has changed, or is gone.
+ * Notifies an external page that a post linking to it was published, changed or deleted.
  *
  * Source: W3C Recommendation "Webmention", 12 January 2017, §3.1.2, §3.1.3.
  */
@@ -22,7 +22,7 @@ function endpointInHeader(header: string): string | undefined {
   try {
     return LinkHeader.parse(header).refs.find(({ rel }) => isWebmention(rel))?.uri
   } catch {
-    // The page may name it, too.
+    // Fall back to the endpoint in the HTML.
     return undefined
   }
 }
@@ -38,7 +38,7 @@ function endpointInPage(html: string): string | undefined {
   return endpoint
 }
 
-/** @returns undefined where the page takes no webmentions. */
+/** @returns undefined if the page has no Webmention endpoint. */
 async function discover(
   web: PublicWeb,
   target: string,
@@ -52,7 +52,7 @@ async function discover(
   })
   const isRead = bytes instanceof Uint8Array
   const isHtml = isRead && /html|^$/i.test(page.type)
-  // The header counts also where the page is too long to be read.
+  // The header applies even if the body is too large to read.
   const written =
     endpointInHeader(page.links) ??
     (isHtml ? endpointInPage(new TextDecoder().decode(bytes)) : undefined)
@@ -64,7 +64,7 @@ function askingAs(signal: AbortSignal) {
   return { signal, wholeMs: limits.mentionMsMax, agent: 'Ringpost (Webmention)' }
 }
 
-/** @returns `told`; `none` for a page that takes no webmentions; or why it failed. */
+/** @returns `told` on success, `none` if the page has no endpoint, or the failure. */
 export async function tell(
   web: PublicWeb,
   { source, target }: Mention,

@@ -15,9 +15,9 @@ import { sendSideBySide } from '../side-by-side.ts'
 import { isAboutMailbox } from '../smtp-replies.ts'
 
 const lettersAtOnce = 4
-/** This many failures in a row are about the sender. */
+/** This many consecutive failures indicate a problem with the sender. */
 export const failuresInRowMax = 5
-/** So much of a mail server's reply is stored. */
+/** SMTP replies are truncated to this length for storage. */
 const replyCharsMax = 300
 
 export interface SubscriberMailOptions extends RoundsOptions {
@@ -41,7 +41,7 @@ export type Deliver = (letter: Letter, to: string) => Promise<Failure | undefine
 
 export interface Duty {
   readonly connections: () => number
-  /** Readers. */
+  /** Lists the ids of the subscribers who are due. */
   readonly due: () => AsyncIterable<string>
   /** @returns whether more may be due. */
   readonly send: (subscriber: Subscriber, deliver: Deliver) => Promise<boolean>
@@ -51,7 +51,7 @@ export async function isAnyDue({ due }: Pick<Duty, 'due'>): Promise<boolean> {
   return (await due()[Symbol.asyncIterator]().next()).done !== true
 }
 
-/** Without what Nodemailer says around it. */
+/** Strips Nodemailer's prefixes from the SMTP reply. */
 function replyOf(error: unknown): string {
   return (error instanceof Error ? error.message : String(error))
     .replace(/^Can't send mail - all recipients were rejected: /, '')
@@ -81,7 +81,7 @@ export async function deliverAll(
 ): Promise<void> {
   const mailer = openMailer()
   const counts = { taken: 0, deferred: 0, refused: 0 }
-  /** Of the last failure. */
+  /** The SMTP reply of the last failure. */
   let reply = ''
 
   const deliver: Deliver = async (letter, to) => {
@@ -108,7 +108,7 @@ export async function deliverAll(
     } catch (error) {
       const code = error instanceof StoreError ? error.code : undefined
       if (code !== 'BLOG_UNREADABLE_VALUE' && code !== 'BLOG_UNSETTLED') throw error
-      log.write('warn', 'a subscriber cannot be read, and is left for later', { code })
+      log.write('warn', 'postponed an unreadable subscriber', { code })
       return false
     }
   }

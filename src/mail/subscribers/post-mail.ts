@@ -85,5 +85,5 @@ export function createPostMail(options: SubscriberMailOptions): MailRounds {
     }
   }
 
-  return createRounds(options, 'new posts wait to be mailed, and are tried again', pass)
+  return createRounds(options, 'newsletter delivery failed and will be retried', pass)
 }

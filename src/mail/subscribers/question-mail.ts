@@ -1,4 +1,4 @@
-/** Asks the owners of addresses that were typed into the form whether they want new posts by mail. */
+/** Sends subscription confirmation emails (double opt-in). */
 
 import { limits } from '../../kernel/limits.ts'
 import { createRounds, withLease, type MailRounds, type Round } from '../rounds.ts'
@@ -12,7 +12,7 @@ import {
   type SubscriberMailOptions,
 } from './delivering.ts'
 
-/** How often addresses that nobody has confirmed are looked for. */
+/** How often expired unconfirmed addresses are purged. */
 const forgetEveryMs = 3_600_000
 
 export function createQuestionMail(options: SubscriberMailOptions): MailRounds {
@@ -67,6 +67,6 @@ export function createQuestionMail(options: SubscriberMailOptions): MailRounds {
     await subscribers.forgetUnconfirmed()
   }
 
-  const failure = 'mail that confirms subscriptions waits, and is tried again'
+  const failure = 'subscription confirmation emails failed and will be retried'
   return createRounds({ ...options, onDue: (hurry) => subscribers.onAsked(hurry) }, failure, pass)
 }

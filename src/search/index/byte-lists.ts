@@ -18,7 +18,7 @@ const largestSlice = 4_096
 const addressBytes = 4
 const noBytes = new Uint8Array(0)
 
-/** Plain data, which is saved as it is. */
+/** Plain data, serialised directly into the snapshot. */
 export interface ByteLists {
   readonly blocks: Uint8Array[]
   /** Bytes in use; the next slice begins here. */
@@ -35,7 +35,7 @@ export function noLists(): ByteLists {
   return { blocks: [], used: 0, head: [], tail: [], end: [], size: [] }
 }
 
-/** @param value - a whole number from 0 to 2^53. */
+/** @param value - an integer from 0 to 2^53. */
 export function append(lists: ByteLists, list: number, value: number): void {
   lists.head[list] ??= addSlice(lists, list, firstSlice)
   let rest = value
@@ -69,7 +69,7 @@ export const bytesOfLists = ({ blocks, head }: ByteLists): number =>
 const blockAt = ({ blocks }: ByteLists, address: number): Uint8Array =>
   blocks[address >>> blockBits] ?? noBytes
 
-/** Gives the next free bytes to a list. A slice is never in two blocks. @returns its address. */
+/** Allocates a slice for a list. A slice never spans two blocks. @returns its address. */
 function addSlice(lists: ByteLists, list: number, size: number): number {
   const room = blockBytes - (lists.used & inBlock)
   const address = lists.used + (room < size ? room : 0)

@@ -22,15 +22,15 @@ export const inText = 4
 export interface Posting {
   readonly fields: number
   readonly times: number
-  /** Places begin at 1; successive words have successive places. */
+  /** Word positions, starting at 1. */
   readonly places: readonly number[]
 }
 
-/** Plain data, which is saved as it is. */
+/** Plain data, serialised directly into the snapshot. */
 export interface Postings {
   readonly documents: ByteLists
   readonly places: ByteLists
-  /** For each term its last document, and how many documents have it, with dead ones. */
+  /** Each term's last document and document count, including dead documents. */
   readonly last: number[]
   readonly count: number[]
 }
@@ -44,29 +44,29 @@ export function addPosting(
 ): void {
   const { fields, times, places } = posting
   const last = postings.last[term] ?? -1
-  assert(document > last, 'documents of a term ascend')
+  assert(document > last, 'documents must be added in ascending order')
   append(postings.documents, term, (document - last) * 8 + fields)
   if ((fields & inText) !== 0) append(postings.documents, term, times)
   if (places.length === 0) append(postings.places, term, 0)
   for (const [index, place] of places.entries()) {
     const step = place - (places[index - 1] ?? 0)
-    assert(step > 0, 'places of a document ascend')
+    assert(step > 0, 'positions must be in ascending order')
     append(postings.places, term, step * 2 + (index + 1 < places.length ? 1 : 0))
   }
   postings.last[term] = document
   postings.count[term] = (postings.count[term] ?? 0) + 1
 }
 
-/** Reads the documents of a term in order, and the places in them if they are asked for. */
+/** Iterates over a term's documents, decoding positions on demand. */
 export class Cursor {
-  /** The current document; -1: before the first. */
+  /** The current document, or -1 before the first. */
   document = -1
   fields = 0
   times = 0
   #left: number
   readonly #documents: () => number
   readonly #places: () => number
-  /** Documents up to the current one whose places were not read. */
+  /** How many documents' positions have not been decoded yet. */
   #unread = 0
 
   constructor({ count, documents, places }: Postings, term: number) {
@@ -93,7 +93,7 @@ export class Cursor {
     return this.document === document
   }
 
-  /** The places in `document`. Call it once for each document. */
+  /** The positions in the current document. Call at most once per document. */
   places(): readonly number[] {
     for (; this.#unread > 1; this.#unread -= 1) while ((this.#places() & 1) === 1);
     this.#unread = 0

@@ -1,14 +1,13 @@
 /**
- * The search index, in memory: words and the posts that have them.
+ * The in-memory inverted index.
  *
  *     post ─▶ tokens ─▶ vocabulary (word ─▶ term) ─▶ postings (term ─▶ documents, fields, times, places)
  *
  * A post that changes is added again under a new number, and its old number is marked as dead. When
  * `searchStalePercent` of all numbers are dead, `rewrite` builds the index without them.
  *
- * Invariant: unless the index is full, results depend only on the posts as they are now, not on the order in
- * which they were added. An older version of a post, read from a replica that was away, is ignored.
- * Not here: the thread (`../search-thread.ts`), saving (`snapshot.ts`), queries (`../query`). Pure.
+ * Invariant: unless the index is full, results depend only on the current posts, not on insertion order. An older
+ * version read from a stale replica is ignored.
  */
 
 import { inTags, inText, inTitle, addPosting, Cursor, type Postings } from './postings.ts'
@@ -28,7 +27,7 @@ export interface SearchPost {
   readonly version: number
   /** Its `changed_int`, epoch ms. */
   readonly changedMs: number
-  /** When it is published, epoch ms; undefined: it is not public, and its texts are not indexed. */
+  /** The publication time. Undefined for a non-public post, whose content is not indexed. */
   readonly shownFromMs: number | undefined
   readonly title: string
   readonly tags: readonly string[]
@@ -38,7 +37,7 @@ export interface SearchPost {
   readonly isErased?: true
 }
 
-/** A post in the index. One that is not public is there without its words, so that it is not read again. */
+/** A post in the index. Non-public posts are recorded without their words, so that they are not read again. */
 export interface Document extends Pick<SearchPost, 'id' | 'version' | 'shownFromMs'> {
   changedMs: number
   readonly titleWords: number
@@ -53,11 +52,11 @@ export interface SavedIndex {
 }
 
 export class SearchIndex {
-  /** A post's place here is its number; undefined: that number is dead. */
+  /** Indexed by document number. Dead documents are undefined. */
   readonly documents: (Document | undefined)[] = []
   readonly vocabulary: Vocabulary
   readonly postings: Postings
-  /** Posts that are public, now or later, and the words of their texts. */
+  /** The number of public or scheduled posts, and their total word count. */
   shown = 0
   textWords = 0
   readonly #numbers = new Map<string, number>()
@@ -78,7 +77,7 @@ export class SearchIndex {
     }
   }
 
-  /** All posts, with those that are not public. */
+  /** The number of posts, including non-public ones. */
   get known(): number {
     return this.#numbers.size
   }
@@ -89,7 +88,7 @@ export class SearchIndex {
     return lists + this.documents.length * 240 + this.vocabulary.words.length * 104
   }
 
-  /** If so, only titles and tags of further posts are indexed. */
+  /** Once the index is full, only titles and tags are indexed. */
   get isFull(): boolean {
     return this.bytes > this.#bytesMax
   }
@@ -103,7 +102,7 @@ export class SearchIndex {
     return this.documents[this.#numbers.get(id) ?? -1]
   }
 
-  /** How many documents have the term, with dead ones. */
+  /** The term's document frequency, including dead documents. */
   count(term: number): number {
     return this.postings.count[term] ?? 0
   }
@@ -130,7 +129,7 @@ export class SearchIndex {
     return true
   }
 
-  /** Builds the index without dead numbers, in small steps. This one can be used meanwhile. */
+  /** Incrementally builds a compacted copy. This index remains usable meanwhile. */
   *rewrite(): Generator<void, SearchIndex> {
     const next = new SearchIndex(this.#bytesMax)
     const numbers: (number | undefined)[] = []
@@ -149,7 +148,7 @@ export class SearchIndex {
     return next
   }
 
-  /** @returns its number. An older number of the same post is dead from now on. */
+  /** Marks the post's previous document as dead. @returns the new document number. */
   #add(document: Document): number {
     const before = this.#numbers.get(document.id)
     if (before !== undefined) {
@@ -168,7 +167,7 @@ export class SearchIndex {
   }
 }
 
-/** More words than a text can have: titles and tags have positions above it. */
+/** The position range of each field, which exceeds any post's word count. */
 const fieldPlaces = 131_072
 
 /**

@@ -10,17 +10,16 @@ import { deserialize, serialize } from 'node:v8'
 import { crc32 } from 'node:zlib'
 import { type SearchIndex, type SavedIndex } from './search-index.ts'
 
-/** Raise it whenever a saved index would give other results, e.g. after a change of `tokens.ts`. */
+/** Increment this whenever an old snapshot would give different results, e.g. after changing `tokens.ts`. */
 const format = 5
 const magic = 'RPSEARCH'
 const preambleBytes = 16
 
-/** What is stored beside the index. */
 export interface SnapshotFacts {
   readonly site: string
-  /** Every change up to here (epoch ms) is in it. */
+  /** The watermark: every change up to this time is indexed. */
   readonly markMs: number
-  /** False: not all posts were read yet. */
+  /** Whether the initial build has finished. */
   readonly isWhole: boolean
   /** The last cache reset before it was built, epoch ms. */
   readonly resetAtMs?: number | undefined
@@ -41,19 +40,19 @@ export function encodeSnapshot(index: SearchIndex, facts: SnapshotFacts): Uint8A
   return new Uint8Array(bytes.buffer)
 }
 
-/** Never throws. @returns why it cannot be used, for anything but an undamaged index of this site and format. */
+/** Never throws. @returns an error message unless the snapshot is intact and matches this site and format. */
 export function decodeSnapshot(saved: Uint8Array, site: string): Snapshot | string {
-  // The index goes on writing in these bytes, so they are copied.
+  // Copy the bytes, because the index mutates them.
   const bytes = Buffer.from(saved)
   const body = bytes.subarray(preambleBytes)
-  if (body.length === 0 || bytes.toString('latin1', 0, 8) !== magic) return 'it is no search index'
+  if (body.length === 0 || bytes.toString('latin1', 0, 8) !== magic) return 'not a search index'
   const found = bytes.readUInt32LE(8)
   if (found !== format) return `it has format ${found}, this version reads ${format}`
   if (bytes.readUInt32LE(12) !== crc32(body)) return 'it is damaged'
   try {
     const snapshot = deserialize(body) as Snapshot
-    return snapshot.facts.site === site ? snapshot : `it is of the site ${snapshot.facts.site}`
+    return snapshot.facts.site === site ? snapshot : `it belongs to the site ${snapshot.facts.site}`
   } catch {
-    return 'a newer Node.js has written it'
+    return 'it was written by a newer Node.js'
   }
 }

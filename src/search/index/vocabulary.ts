@@ -1,5 +1,5 @@
 /**
- * All words of the index. Finds words exactly, by their beginning, and with typing errors.
+ * The index's term dictionary, with exact, prefix and fuzzy lookup.
  *
  *     by beginning   re: receive, recent …      ri: ring …
  *     by length      7: ceirv …  4: ginr …      which letters each word has, in 26 bits
@@ -18,7 +18,7 @@ export interface Near {
 }
 
 export class Vocabulary {
-  /** A word's place here is its number, the "term". */
+  /** Indexed by term number. */
   readonly words: string[] = []
   readonly #terms = new Map<string, number>()
   readonly #byBeginning = new Map<string, number[]>()
@@ -28,7 +28,7 @@ export class Vocabulary {
     for (const word of words) this.number(word)
   }
 
-  /** @returns undefined where no post has ever had the word. */
+  /** @returns undefined if the word has never been indexed. */
   find(word: string): number | undefined {
     return this.#terms.get(word)
   }
@@ -53,7 +53,7 @@ export class Vocabulary {
     return term
   }
 
-  /** Longer words with this beginning. */
+  /** Finds longer words with this prefix. */
   beginning(start: string): readonly number[] {
     const terms = this.#byBeginning.get(keyOf(start)) ?? []
     return terms.filter((term) => this.word(term).startsWith(start) && this.word(term) !== start)
@@ -77,10 +77,12 @@ export class Vocabulary {
   }
 }
 
-/** The shortest beginning that is searched for: three letters of Latin script, one of others. */
+/** The minimum searchable prefix: three characters in Latin script, otherwise one. */
 const keyOf = (word: string): string => word.slice(0, word.charCodeAt(0) <= 0x24f ? 3 : 1)
 
-/** No two typing errors lead to such a word. In a blog of release notes most words are: ids of commits. */
+/**
+ * Words with three digits are over two edits from any fuzzy query. In release notes, most words are such commit ids.
+ */
 const threeDigits = /\d\D*\d\D*\d/
 
 const kinds = 26

@@ -1,5 +1,5 @@
 /**
- * Makes excerpts: the part of a text with most words of the query, and these words marked.
+ * Builds an excerpt from the part of a text with the most query words, and highlights them.
  *
  *     passages ─▶ the first that may have every word, or else those with most ─▶ read it ─▶ choose a part of it
  *
@@ -12,7 +12,7 @@ import type { PreparedPassage, PreparedText, SoughtWords, ReadablePassage } from
 import { readableText } from '../words/readable-text.ts'
 import { termsOf, tokens, type Token } from '../words/tokens.ts'
 
-/** The best pieces of a text that are compared for an excerpt. */
+/** How many candidate passages are compared. */
 const searchPassagesReadMax = 6
 
 /** A piece of plain text: never HTML. */
@@ -55,7 +55,7 @@ function numbersOf(
   return [whole.map((term) => words.get(term)).find((number) => number !== undefined)]
 }
 
-/** Leaves out words in quotes where they do not follow each other. */
+/** Drops matches of quoted words that are not part of the full phrase. */
 function withinPhrases(
   matches: readonly Match[],
   inOrder: readonly (Match | undefined)[],
@@ -72,7 +72,7 @@ function withinPhrases(
   return matches.filter(({ at, queryWord }) => !quoted.has(queryWord) || starts.has(at))
 }
 
-/** The whole text, with matches marked: for titles. */
+/** Highlights matches without truncating. Used for titles. */
 export function marked(text: string, query: PreparedQuery): readonly Piece[] {
   return pieces(text, 0, text.length, matchesIn(text, query))
 }
@@ -186,7 +186,7 @@ function lastWordEnd(text: string, from: number, chars: number): number {
   return space > from + chars * 0.7 ? space : wholeLetter(text, end)
 }
 
-/** Moves a position out of a character of two code units. */
+/** Moves an offset out of the middle of a surrogate pair. */
 function wholeLetter(text: string, at: number): number {
   const code = text.charCodeAt(at)
   return code >= 0xdc00 && code <= 0xdfff ? at + 1 : at

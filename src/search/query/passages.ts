@@ -3,9 +3,8 @@
  *
  *     Markdown ─▶ passages of some 1,000 characters ─▶ those that contain the letters of the words
  *
- * Splitting a text into words takes forty times as long as searching it for some letters. The result may
- * include passages without a real match, where the letters are in a link address or in another word, but it
- * never misses one. Pure.
+ * Tokenising is forty times slower than a substring search. This prefilter can give false positives, such as a match
+ * inside a URL or another word, but no false negatives.
  */
 
 import { limits } from '../../kernel/limits.ts'
@@ -58,7 +57,7 @@ export class PreparedPassage {
     this.#at = at
   }
 
-  /** Comparable, without the signs within words. */
+  /** The case-folded text without intra-word punctuation. */
   get letters(): string {
     const { from, to } = this.#at
     return (this.#letters ??= fold(this.#markdown.slice(from, to)).replace(signs, ''))
@@ -76,7 +75,7 @@ export class PreparedPassage {
 function* passages(text: string): Generator<Passage> {
   const chars = limits.searchPassageChars
   let from = 0
-  // A short rest is added to the last passage.
+  // A short remainder joins the last passage.
   while (text.length - from > chars * 1.5) {
     const to = from + cutOf(text.slice(from, from + chars))
     yield { from, to }
@@ -99,14 +98,14 @@ function withSurroundings(text: string, { from, to }: Passage): Passage {
   const chars = limits.searchExcerptChars
   const lineBefore = from <= chars ? 0 : text.indexOf('\n', from - chars) + 1
   const start = lineBefore > from || (lineBefore === 0 && from > chars) ? from : lineBefore
-  // Twice as much, because link addresses take more than half of many lines.
+  // Take twice as much, because URLs fill over half of many lines.
   const after = text.slice(to, to + chars * 2)
   if (to + after.length === text.length) return { from: start, to: text.length }
   const lineEnd = after.lastIndexOf('\n')
   return { from: start, to: to + (lineEnd === -1 ? Math.max(0, after.lastIndexOf(' ')) : lineEnd) }
 }
 
-/** Signs within words, and before or after them. Without them `Node.js` is `nodejs`. */
+/** Punctuation in and around words. Removing it turns `Node.js` into `nodejs`. */
 const sign = "[.'’_\\-*`~\\\\]"
 const signs = new RegExp(`${sign}+`, 'g')
 
@@ -119,7 +118,7 @@ export class PreparedQuery {
   /** A pattern for each query word or phrase, with the number of its words. */
   readonly #patterns: readonly (readonly [pattern: RegExp, queryWords: number])[]
 
-  /** Finds the letters of any word, with signs between them, and whatever must be folded before it can be compared. */
+  /** Matches any query word with optional punctuation, and any non-ASCII character, which must be folded first. */
   readonly #hint: RegExp
 
   constructor({ words, phrases }: SoughtWords) {
@@ -176,7 +175,7 @@ export class PreparedQuery {
   }
 }
 
-/** A small maximum, so that no text makes the search slow. */
+/** The gap is bounded to prevent slow backtracking. */
 const betweenWords = '[^\\p{L}\\p{N}]{0,40}'
 
 /** Leaves out words that begin with another word of the list. */

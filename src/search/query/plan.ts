@@ -13,7 +13,7 @@ import type { SearchIndex } from '../index/search-index.ts'
 import { tokens, type Token } from '../words/tokens.ts'
 import type { Near } from '../index/vocabulary.ts'
 
-/** Words of the index that match a word of a query: those that begin with it, and those with a similar spelling. */
+/** Limits on the prefix and fuzzy expansions of one query word. */
 const searchPrefixesMax = 64
 const searchTyposMax = 16
 /** Further words of a query are ignored. */
@@ -28,7 +28,6 @@ export interface Choice {
 /** A post matches if it has at least one word of each list. */
 export type Alternative = readonly (readonly Choice[])[]
 
-/** A translated query. */
 export interface Plan {
   readonly queryWords: readonly QueryWord[]
   readonly phrases: readonly Phrase[]
@@ -38,7 +37,7 @@ export interface Plan {
 export type Phrase = readonly {
   /** Index in `queryWords`. */
   readonly queryWord: number
-  /** One position may lie before it: the last letter of a script without spaces is a word of its own. */
+  /** Allows a gap of one position, because the last character of an unspaced run is a separate token. */
   readonly mayFollowLetter: boolean
 }[]
 
@@ -55,7 +54,7 @@ const stemWeight = 0.8
 const beginningWeight = 0.75
 /** The weights of 0, 1 and 2 typing errors. */
 const typoWeights = [1, 0.5, 0.3] as const
-/** If no more posts than this have a word, they may have the same misspelling. */
+/** A word in this few posts may itself be a typo, so it still gets fuzzy matches. */
 const rareMax = 2
 
 export function planQuery(index: SearchIndex, query: string): Plan {
@@ -83,15 +82,15 @@ export function planQuery(index: SearchIndex, query: string): Plan {
   return { queryWords, phrases: phrases.filter(({ length }) => length > 1) }
 }
 
-/** The sign within a Hebrew abbreviation, such as `צה"ל`. */
+/** The quotation mark inside a Hebrew abbreviation, such as `צה"ל`. */
 const inWord = String.raw`(?<=\p{sc=Hebrew})"(?=\p{sc=Hebrew})`
-/** Languages differ in which of them begins and which one ends: `„de“`, `”sv”`, `»da«`, `「ja」`. */
+/** Opening and closing quotes vary by language: `„de“`, `”sv”`, `»da«`, `「ja」`. */
 const quotes = new RegExp(
   `(?!${inWord})["“”„«»「『]((?:[^"“”„«»「」『』]|${inWord})*)["“”«»」』]`,
   'gu',
 )
 
-/** @returns undefined where there are none. */
+/** @returns undefined if the query has no quotes. */
 export function withoutQuotes(query: string): string | undefined {
   const bare = query.replace(quotes, ' $1 ').replace(/\s+/g, ' ').trim()
   return bare === query ? undefined : bare
@@ -164,12 +163,12 @@ function typosOf(index: SearchIndex, word: string): readonly Near[] {
 const byFrequency = (index: SearchIndex, a: number, b: number): number =>
   index.count(b) - index.count(a) || compareText(index.vocabulary.word(a), index.vocabulary.word(b))
 
-/** From this length on, longer words with the same beginning match. A Korean syllable says more than a letter. */
+/** The minimum length for prefix matching. It is lower outside Latin script, where a character can be a syllable. */
 function beginningLength(word: string): number {
   return /[\u0000-\u024f]/.test(word) ? 3 : 2
 }
 
-/** The query with corrections; undefined where there are none. */
+/** The corrected query, or undefined if there are no corrections. */
 export function correctedQuery(
   query: string,
   queryWords: readonly QueryWord[],

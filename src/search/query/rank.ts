@@ -23,7 +23,7 @@ const tagWorth = 3.5
 const textWorth = 2.2
 const saturation = 1.2
 const lengthShare = 0.75
-/** A word is not required if more than this share of all posts has it; only checked from `commonAmong` posts on. */
+/** Words in more than this share of posts are optional, once there are `commonPostsMin` posts. */
 const commonShare = 0.5
 const commonAmong = 20
 
@@ -34,7 +34,7 @@ export interface Ranked {
   readonly isLoose: boolean
 }
 
-/** Matching documents, and the score of every document; 0: no match. */
+/** The matching documents, and a score per document (0 if it does not match). */
 interface Hits {
   readonly documents: readonly number[]
   readonly scores: Float32Array
@@ -144,7 +144,7 @@ function hitsOf(index: SearchIndex, choices: readonly Choice[], nowMs: number): 
   return { documents, scores }
 }
 
-/** The best of its alternatives counts, and the fewer posts have the word, the more. */
+/** Scores a word by its best alternative, weighted by inverse document frequency. */
 function hitsOfWord(index: SearchIndex, queryWord: QueryWord, nowMs: number): Hits {
   const [first, ...others] = queryWord.alternatives.map((each) => hitsOfAll(index, each, nowMs))
   const scores = first?.scores ?? new Float32Array(index.documents.length)
@@ -182,7 +182,7 @@ function best(index: SearchIndex, { documents, scores }: Hits): Omit<Ranked, 'is
   return { best: order.slice(0, limits.searchResultsMax).map(id), total: documents.length }
 }
 
-/** Ascending. */
+/** Word positions in ascending order. */
 type Places = readonly number[]
 
 interface Step {

@@ -1,4 +1,4 @@
-/** Removes the markup and the link addresses of a Markdown text, in linear time. */
+/** Strips markup and link URLs from Markdown, in linear time. */
 
 const elements =
   'a|abbr|article|aside|audio|b|blockquote|body|br|button|caption|center|cite|code|col|dd|del|details|div|' +
@@ -12,9 +12,9 @@ const comment = /<!--[^<>]*-->/g
 const link = /!?\[([^[\]\n]{0,1000})\]\([^()\n]*(?:\([^()\n]*\)[^()\n]*)*\)/g
 const reference = /(?<![\p{L}\p{N}_])!?\[([^[\]\n]{1,1000})\] ?\[[^[\]\n]{0,200}\]/gu
 const definition = /^ ?\[[^[\]\n]{1,200}\]: .*$/gm
-/** Keys, signatures and embedded pictures. The lookbehind keeps this fast: it matches only at the start of a run. */
+/** Keys, signatures and embedded images. The lookbehind keeps this fast by matching only at the start of a run. */
 const encoded = /(?<![A-Za-z0-9+/])[A-Za-z0-9+/]{40,}={0,2}/g
-/** Blanks other than a single space. */
+/** Whitespace other than a single space. */
 const blanks = /(?:[^\S\n ]| (?=[^\S\n]))[^\S\n]*/g
 const blanksAndLines = /(?:[^\S ]| (?=\s))\s*/g
 const escape = /\\([!-/:-@[-`{-~])/g

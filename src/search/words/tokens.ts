@@ -14,16 +14,16 @@ import { fold } from '../../kernel/text.ts'
 /** Longer words, such as checksums, are not indexed. */
 const searchTermCharsMax = 39
 
-/** A word of the text. An ordinary one is a single term; one with signs in it, such as `Node.js`, has several. */
+/** A word in the text. A plain word is one term, and a word with punctuation, such as `Node.js`, is several. */
 export interface Token {
   /** UTF-16 offsets in the text, `end` exclusive. */
   readonly at: number
   readonly end: number
-  /** The parts between the signs. */
+  /** The segments between punctuation marks. */
   readonly parts: readonly string[]
-  /** All parts together, e.g. `nodejs`; undefined where there is one part. */
+  /** The concatenated parts, e.g. `nodejs`. Undefined if there is only one part. */
   readonly joined: string | undefined
-  /** The word with its sign, e.g. `c++`, `$bigcms`. */
+  /** The word with its leading or trailing symbol, e.g. `c++` or `$bigcms`. */
   readonly signed: string | undefined
   /** A pair of letters, or the last letter, of a script without spaces. */
   readonly isDense: boolean
@@ -38,20 +38,20 @@ const outsideAscii = /[^\u0000-\u007f]/
 const dense =
   /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{scx=Thai}\p{scx=Lao}\p{scx=Khmer}\p{scx=Myanmar}]+/u
 const denseSplit = new RegExp(`(${dense.source})`, 'u')
-/** Arabic and Hebrew write "the" in one word with what follows, and "and", "in" or "for" before it. */
+/** Arabic and Hebrew attach the article, and prefixes such as "and", "in" or "for", to the following word. */
 const article = /^(?:[وفبك]?ال|لل)(?=\p{sc=Arabic}{3,}$)|^ו?ה(?=\p{sc=Hebrew}{3,}$)/u
-/** With more parts it is an address or a list, not a name, and `joined` is left out. */
+/** A token with more parts is probably a URL or a list, and gets no `joined` term. */
 const partsJoinedMax = 4
 
-/** Whether it is of a script without spaces. */
+/** Whether the term is in a script written without spaces. */
 export function isDense(term: string): boolean {
   return outsideAscii.test(term) && dense.test(term)
 }
 
-/** Most words: nothing to take apart, no accents. */
+/** The fast path for words without punctuation or accents. */
 const plain = /^[A-Za-z]+$/
 
-/** @param from - is added to all offsets: where the text begins in a longer one. */
+/** @param from - the text's offset within a longer text, added to all token offsets. */
 export function* tokens(text: string, from = 0): Generator<Token> {
   for (const { 0: whole, index } of text.matchAll(word)) {
     if (plain.test(whole)) yield plainToken(whole, from + index)
@@ -98,7 +98,7 @@ function spaced(whole: string, at: number): Token {
   return { at, end, parts, joined, signed, isDense: false }
 }
 
-/** Longer ones are checksums, keys or addresses, not words. */
+/** Longer terms are checksums, keys or URLs. */
 function fit(term: string): string | undefined {
   return term === '' || term.length > searchTermCharsMax ? undefined : term
 }

@@ -1,12 +1,11 @@
 /**
- * The sites that are open now, besides the first one.
+ * An LRU pool of the additional sites that are currently open.
  *
- *     a request ─▶ open? ─ yes ─▶ its pages
- *                    └ no ─▶ wait for a place ─▶ open it ─▶ its pages
- *     idle for `siteIdleMs`, or its place is needed ─▶ closed: no timer, cache or thread is left
+ * A request opens its site on demand. A site is closed after `siteIdleMs` or on eviction, which releases its timers,
+ * caches and threads.
  *
- * Invariant: each site is open at most once, and at most `sitesAwakeMax` sites are, so that their caches are bounded
- * together. A site with a request under way, or an import, stays open.
+ * Invariant: each site is open at most once, and at most `activeSitesMax` are open, which bounds total cache size. A
+ * site with a request or import in progress stays open.
  */
 
 import { sleep } from '../../kernel/async.ts'
@@ -15,15 +14,15 @@ import type { Clock, Log } from '../../kernel/ports.ts'
 import type { OtherSite } from '../../store/blog/blog.ts'
 import type { Fetching } from '../http-server.ts'
 
-/** Sites that are open at the same time, besides the first. */
+/** The maximum number of open sites, excluding the primary site. */
 export const sitesAwakeMax = 32
-/** A site that nobody asked for this long is closed. Longer than `keeperFirstMs`, so that its listings are verified, too. */
+/** The idle timeout. It exceeds the delay before the first listing verification, so that verification can run. */
 export const siteIdleMs = 900_000
-/** If no more sites can be opened, a request for another one waits this long. */
+/** How long a request waits for a free slot when the pool is full. */
 export const siteRoomMs = 2_000
 
 export interface OpenSite extends Fetching {
-  /** Something runs that must not be cut off. */
+  /** Whether work is in progress that must not be interrupted. */
   isBusy(): boolean
   close(): Promise<void>
 }
@@ -32,9 +31,9 @@ interface Awake {
   readonly site: OtherSite
   opened?: OpenSite
   readonly opening: Promise<OpenSite>
-  /** Requests that are under way. */
+  /** The number of requests in flight. */
   requests: number
-  /** When it was last asked for, monotonic ms. */
+  /** The monotonic time of the last request. */
   usedMs: number
 }
 
@@ -61,7 +60,7 @@ export class AwakeSites {
     return this.#awake.has(name)
   }
 
-  /** @throws OperationError BLOG_OVERLOADED where every place is taken by a site that answers somebody. */
+  /** @throws OperationError BLOG_OVERLOADED if the pool is full of busy sites. */
   fetch(site: OtherSite, request: Request, bindings: object): Response | Promise<Response> {
     const awake = this.#awakeAs(site)
     awake.usedMs = this.#options.clock.monotonicMs()
@@ -71,7 +70,7 @@ export class AwakeSites {
     return answer instanceof Promise ? this.#counted(awake, answer) : answer
   }
 
-  /** Closes those that nobody has asked for lately, and those that are listed no more. */
+  /** Closes idle and removed sites. */
   async rest(listed: readonly OtherSite[]): Promise<void> {
     const urls = new Map(listed.map(({ name, url }) => [name, url]))
     const sinceMs = this.#options.clock.monotonicMs() - siteIdleMs
@@ -99,7 +98,7 @@ export class AwakeSites {
     const { name, url } = site
     const before = this.#awake.get(name)
     if (before?.site.url === url) return before
-    // Its links and cookies belong to its address.
+    // Reopen the site if its URL changed, because links and cookies depend on it.
     if (before !== undefined) void this.#sleep(before)
     const opening = this.#open(site)
     const awake: Awake = { site, opening, requests: 0, usedMs: 0 }
@@ -121,7 +120,7 @@ export class AwakeSites {
     return this.#options.open(site)
   }
 
-  /** Closes the sites that were used least recently, until there is a place for the one that is being opened. */
+  /** Evicts least recently used sites until a slot is free. */
   async #makeRoom(): Promise<void> {
     const { clock } = this.#options
     const patientUntilMs = clock.monotonicMs() + siteRoomMs
@@ -131,7 +130,7 @@ export class AwakeSites {
         .sort((one, other) => one.usedMs - other.usedMs)
       if (oldest !== undefined) await this.#sleep(oldest)
       else if (clock.monotonicMs() >= patientUntilMs) {
-        throw new OperationError('BLOG_OVERLOADED', 'too many sites are asked for at the same time')
+        throw new OperationError('BLOG_OVERLOADED', 'too many sites are active')
       } else await sleep(clock, 20)
     }
   }
@@ -153,7 +152,7 @@ export class AwakeSites {
     try {
       await opened?.close()
     } catch (error) {
-      const event = 'a site was closed before all was written'
+      const event = 'a site closed with unfinished writes'
       logStoreError(this.#options.log, 'warn', event, error, { site: site.name })
     }
   }

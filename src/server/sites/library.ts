@@ -1,10 +1,8 @@
 /**
  * Lets the sites of a server read each other's posts.
  *
- *     a site that crossposts ─▶ its home: a blog that is only read ─▶ Riak
- *
- * A site that somebody visits has a `Blog` of its own besides: what it writes is told here, so that the other sites show it
- * at once. What other servers write is seen within seconds, as everywhere.
+ * A crossposting site reads the source site through a read-only `Blog`. An active site has a separate `Blog` and
+ * reports its writes here, so other sites show them immediately. Writes on other servers appear within seconds.
  */
 
 import { OperationError } from '../../kernel/errors.ts'
@@ -15,17 +13,17 @@ import type { Clock } from '../../kernel/ports.ts'
 import type { Library } from '../../http/app.tsx'
 import type { Blog, OtherSite, PostView } from '../../store/blog/blog.ts'
 
-/** Where somebody has a role is asked once in this time, of so many people. */
+/** The lifetime and size of the cache of each account's sites. */
 const rolesFreshMs = 10_000
 const rolesReadLately = 1_000
-/** Each may be as large as an object. */
+/** The post cache is small because each entry can reach the object size limit. */
 const postsReadLately = 32
 
 export interface LibraryOptions {
   readonly first: OtherSite
-  /** Undefined: the list was not read yet. */
+  /** Returns undefined until the list has loaded. */
   readonly others: () => readonly OtherSite[] | undefined
-  /** Opens the blog of a site; nothing of it runs in the background. */
+  /** Opens a site's blog without starting background work. */
   readonly open: (site: OtherSite) => Promise<Blog>
   readonly rolesAt: Blog['authors']['sitesOf']
   readonly ask: Library['ask']
@@ -48,7 +46,7 @@ export function openLibrary(options: LibraryOptions): Library {
   const sites = (): readonly OtherSite[] => {
     const listed = others()
     if (listed !== undefined) return [first, ...listed]
-    throw new OperationError('BLOG_UNSETTLED', 'the list of sites was not read yet')
+    throw new OperationError('BLOG_UNSETTLED', 'the list of sites has not loaded yet')
   }
 
   const blogOf = async (name: string): Promise<Blog> => {

@@ -1,8 +1,7 @@
 /**
- * Looks after sleeping sites: one after another, each once an hour, however many there are.
+ * Runs maintenance on each inactive site once an hour, one site at a time.
  *
- * What nobody waits for happens here: decisions are reported to Akismet, personal data of commenters is deleted in time,
- * and what a server that died left undone is completed.
+ * Maintenance sends Akismet reports, deletes expired commenter data and completes interrupted writes.
  */
 
 import { logStoreError } from '../../kernel/errors.ts'
@@ -10,7 +9,7 @@ import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
 import type { OtherSite } from '../../store/blog/blog.ts'
 
-/** From the start of the server to the first visit. */
+/** The delay between startup and the first run. */
 const siteRoundFirstMs = 60_000
 
 export interface RoundsOptions {
@@ -22,7 +21,7 @@ export interface RoundsOptions {
 
 export class Rounds {
   readonly #options: RoundsOptions
-  /** The site that was visited last: the next one comes after it by name. */
+  /** The last site maintained. Sites are processed in name order. */
   #last = ''
   #nextMs: number
   #visiting: Promise<void> | undefined
@@ -33,7 +32,7 @@ export class Rounds {
     this.#nextMs = options.clock.monotonicMs() + siteRoundFirstMs
   }
 
-  /** Begins the visits that are due. @param sleeping - by name. @param count - of all sites. */
+  /** Starts the runs that are due. @param inactive - sorted by name. @param count - the total number of sites. */
   step(sleeping: readonly OtherSite[], count: number): void {
     const lateMs = this.#options.clock.monotonicMs() - this.#nextMs
     if (this.#visiting !== undefined || lateMs < 0 || sleeping.length === 0) return
@@ -50,7 +49,7 @@ export class Rounds {
     })
   }
 
-  /** Resolves when no visit is under way; no other begins. */
+  /** Cancels further runs and waits for the current one. */
   async stop(): Promise<void> {
     this.#stopping.abort()
     await this.#visiting
@@ -62,7 +61,7 @@ export class Rounds {
       if (this.#stopping.signal.aborted) return
       this.#last = site.name
       await visit(site, this.#stopping.signal).catch((error: unknown) => {
-        const event = 'a sleeping site was not looked after, and is in the next round'
+        const event = 'maintenance of an inactive site failed and will be retried in the next round'
         logStoreError(log, 'warn', event, error, { site: site.name })
       })
     }

@@ -1,12 +1,12 @@
 /**
- * Stands before the sites of a server, and gives each request to the one that it is for.
+ * Routes each request to its site by host name.
  *
- *     one site       ─▶ its app, whatever the host is called: nothing is looked up
- *     several sites  ─▶ hostChoice ─▶ the first site's app, awake-sites.ts, or 421
+ *     one site       ─▶ its app, for any host, with no lookup
+ *     several sites  ─▶ host router ─▶ the primary site's app, active-sites.ts, or 421
  *
- * One timer for all: it reads the list, closes idle sites (`active-sites.ts`), and looks after sleeping ones (`maintenance-scheduler.ts`).
+ * A single timer refreshes the site list, closes idle sites and schedules maintenance.
  *
- * Invariant: a name that is no site's gets no page of any site, also while the store is away: the list is kept on disk.
+ * Invariant: an unknown host never gets a site's pages, even during a store outage, because the list is cached on disk.
  */
 
 import type { IncomingMessage } from 'node:http'
@@ -23,14 +23,14 @@ import type { Fetching } from '../http-server.ts'
 import { AwakeSites, type OpenSite } from './active-sites.ts'
 import { Rounds, type RoundsOptions } from './maintenance-scheduler.ts'
 
-/** A start waits this long for the list of sites. */
+/** How long startup waits for the site list. */
 const sitesFirstMs = 1_000
 /** How often the list of sites is read. */
 export const sitesLookMs = 5_000
 
 export interface SiteOpener {
   readonly open: (site: OtherSite) => Promise<OpenSite>
-  /** Does what a sleeping site needs done. */
+  /** Runs maintenance on an inactive site. */
   readonly visit: RoundsOptions['visit']
 }
 
@@ -38,7 +38,7 @@ export interface SitesOptions extends SiteOpener {
   readonly list: SiteList
   /** Called regularly with the sites that are not open. */
   readonly discardPageCopies?: (closed: readonly OtherSite[]) => Promise<void>
-  /** The app of the first site, and its address. */
+  /** The primary site's app and URL. */
   readonly first: Fetching
   readonly firstUrl: string
   readonly trustProxy: number
@@ -46,7 +46,7 @@ export interface SitesOptions extends SiteOpener {
   readonly log: Log
 }
 
-/** What a server itself is asked, whatever it is called. */
+/** Server-level endpoints, available under any host name. */
 const serversOwn = /^\/(?:healthz|readyz|metrics)(?:\?|$)/
 
 export class Sites implements Fetching {
@@ -54,7 +54,7 @@ export class Sites implements Fetching {
   readonly #awake: AwakeSites
   readonly #rounds: Rounds
   readonly #turns: Recurring
-  /** Made for the first request after a change of the list. */
+  /** Rebuilt on the first request after the list changes. */
   #choice: { readonly others: readonly OtherSite[]; readonly find: HostChoice } | undefined
   #isStopped = false
 
@@ -74,14 +74,14 @@ export class Sites implements Fetching {
     return { listed: this.#others.length + 1, awake: this.#awake.count + 1 }
   }
 
-  /** Resolves when it is known which sites there are, as far as the store answers. */
+  /** Resolves when the site list has loaded or timed out. */
   async start(): Promise<void> {
     const { clock, list } = this.#options
     await waitAtMost(clock, sitesFirstMs, list.refresh(), () => undefined)
     if (!this.#isStopped) this.#turns.start()
   }
 
-  /** As a reader on this machine does. @param path - with its query. */
+  /** Makes an in-process request to a site as an anonymous reader. @param path - includes the query string. */
   async ask({ url }: OtherSite, path: string): Promise<Response> {
     const incoming = { headers: { host: new URL(url).host }, url: path, socket: {} }
     return this.fetch(new Request(url + path), { incoming })
@@ -97,7 +97,7 @@ export class Sites implements Fetching {
   async #turn(): Promise<void> {
     await this.#options.list.refresh()
     const others = this.#others
-    // Closing one may take its time: the list is read again meanwhile.
+    // Not awaited, so that a slow close does not delay the next refresh.
     if (this.#awake.count > 0) void this.#awake.rest(others)
     if (others.length === 0 || this.#isStopped) return
     const sleeping = others.filter(({ name }) => !this.#awake.has(name))
@@ -121,15 +121,15 @@ export class Sites implements Fetching {
       return first.fetch(request, bindings)
     }
     // RFC 9110 §15.5.20.
-    if (choice === 'unknown') return plain(421, 'This server has no site of this name.\n')
+    if (choice === 'unknown') return plain(421, 'No site is configured for this host name.\n')
     const answer = this.#awake.fetch(choice, request, bindings)
     return answer instanceof Promise ? answer.catch((error: unknown) => this.#away(error)) : answer
   }
 
-  /** A site could not be opened. Errors of its pages are answered by its app. */
+  /** Handles a failure to open a site. The site's app handles all other errors. */
   #away(error: unknown): Response {
     logStoreError(this.#options.log, 'warn', 'a site could not be opened', error)
-    return plain(503, 'This site cannot be shown just now. Try again in a moment.\n', {
+    return plain(503, 'This site is temporarily unavailable. Try again in a moment.\n', {
       'retry-after': '5',
     })
   }
@@ -154,20 +154,20 @@ type Choice = OtherSite | 'first' | 'unknown'
 type HostChoice = (host: string | undefined, forwarded: string | undefined) => Choice
 
 /**
- * Which site a request is for, by the host name that it was sent to.
+ * Selects a site by the request's host name.
  *
  *     a site's own name            ─▶ that site
  *     loopback, an IP, no name     ─▶ the first site; behind a proxy: the name in `X-Forwarded-Host`
  *     any other name               ─▶ none: never another site
  *
- * `Host` comes before `X-Forwarded-Host`, which many proxies pass on as the visitor sent it: a forged one must not bring a
- * page of one site into the cache of another.
+ * `Host` takes precedence over `X-Forwarded-Host`, which many proxies pass through unchanged. A forged header must not
+ * poison one site's cache with another's page.
  */
 export function hostChoice(options: {
   readonly firstUrl: string
-  /** The first of two with one host name is shown: two servers may add them at once. */
+  /** Concurrent additions can give two sites the same host name. The first one wins. */
   readonly others: readonly OtherSite[]
-  /** Proxies whose headers are believed. */
+  /** The number of trusted proxies. */
   readonly trustProxy: number
 }): HostChoice {
   const { firstUrl, others, trustProxy } = options
@@ -179,9 +179,9 @@ export function hostChoice(options: {
   add(firstUrl, 'first')
   for (const site of others) add(site.url, site)
 
-  /** @returns `bare`: no site can be told by it; undefined: a name that no site has. */
+  /** @returns `bare` for localhost or an IP address, and undefined for an unknown name. */
   const find = (host: string): Choice | 'bare' | undefined => {
-    // As it stands in most requests: nothing to parse.
+    // Fast path: most hosts match without parsing.
     const known = byName.get(host)
     if (known !== undefined) return known
     const name = parseHostName(host)
@@ -199,7 +199,7 @@ export function hostChoice(options: {
   }
 }
 
-/** Each proxy appends the name that it was asked for, so a forged one stands left of it. */
+/** Each proxy appends the host it received, so forged values are to the left. */
 function forwardedHost(header: string, hops: number): string | undefined {
   const names = trimmedParts(header, ',')
   return names[Math.max(0, names.length - hops)]
@@ -209,13 +209,13 @@ const schema = z.array(z.object({ name: z.string(), url: z.string() }))
 
 /** Neither method throws. */
 export interface SiteList {
-  /** All sites but the first one; undefined: it is not known yet whether there are any. */
+  /** The additional sites, or undefined until the list has loaded. */
   readonly others: () => readonly OtherSite[] | undefined
   /** Reads the list from the store. */
   readonly refresh: () => Promise<void>
 }
 
-/** @param file - where the list outlives the server. */
+/** @param file - caches the list across restarts. */
 export async function openSiteList(
   store: Pick<OtherSites, 'list'>,
   file: AtomicFile,
@@ -229,14 +229,14 @@ export async function openSiteList(
     if (kept.length > 0) others = kept
     written = text
   } catch (error) {
-    log.write('warn', 'the kept list of sites cannot be read', { error: String(error) })
+    log.write('warn', 'cannot read the cached list of sites', { error: String(error) })
   }
   const keep = async (text: string): Promise<void> => {
     try {
       if (text !== written) await file.replace(Buffer.from(text))
       written = text
     } catch (error) {
-      log.write('warn', 'the list of sites could not be kept on disk', { error: String(error) })
+      log.write('warn', 'cannot save the list of sites to disk', { error: String(error) })
     }
   }
   return {

@@ -83,7 +83,7 @@ describe('the environment', () => {
     ['RINGPOST_URL', 'https://blog.example/path', 'without a path'],
     ['RINGPOST_URL', 'ftp://blog.example', 'https://blog.example'],
     ['TRUST_PROXY', 'true', 'a number of proxies'],
-    ['AKISMET_URL', 'nope', 'an http or https address'],
+    ['AKISMET_URL', 'nope', 'an http or https URL'],
     ['AKISMET_MODE', 'maybe', 'act or log'],
     ['LOG_LEVEL', 'loud', 'debug, info, warn, error'],
     ['HOST', 'http://x', 'a host name'],

@@ -54,7 +54,7 @@ describe('a password typed at a terminal', () => {
   })
 
   test.each([
-    ['differs the second time', 'secret\rsecert\r', 'the two passwords are not the same'],
+    ['differs the second time', 'secret\rsecert\r', 'the passwords do not match'],
     ['is nothing', '\r\r', 'nothing was typed'],
     ['is given up with Ctrl-C', 'sec\u0003', 'given up'],
     ['ends with the terminal', 'sec', 'given up'],

@@ -132,7 +132,7 @@ describe('a fresh index', () => {
     await whole(on)
     expect(on.search.state().posts).toBe(5)
     expect(on.lines.map(({ event }) => event)).toContain(
-      'the search could not follow the store and tries again',
+      'search indexing failed and will be retried',
     )
   })
 
@@ -322,7 +322,7 @@ describe('after a restart', () => {
     await whole(on)
     expect(on.search.state().posts).toBe(10)
     expect(on.lines.map(({ event }) => event)).toContain(
-      'the saved search index is not used and is made again',
+      'the search snapshot is unusable; rebuilding the index',
     )
     await until('it is saved', 10_000, () => file.replacements > 0)
   })

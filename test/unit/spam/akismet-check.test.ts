@@ -303,7 +303,7 @@ describe('Akismet, when it misbehaves', () => {
     akismet.behave('well')
     expect(await check.check(submission)).toEqual({ kind: 'ham' })
     expect(log.lines.map(({ event }) => event)).toEqual([
-      'Akismet is away: comments are held until it answers',
+      'Akismet is unavailable: comments are held until it recovers',
       'Akismet answers again',
     ])
   })

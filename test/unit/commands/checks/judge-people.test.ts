@@ -61,7 +61,7 @@ describe('what waits', () => {
 
   test('nothing, many and decisions on their way are told in numbers', () => {
     expect(judgeWaiting({ held: none, reports: none })).toMatchObject([
-      { state: 'ok', what: 'no comment waits for a moderator' },
+      { state: 'ok', what: 'no comments are awaiting moderation' },
     ])
     const many = judgeWaiting({
       held: { count: 500, isMore: true },

@@ -218,10 +218,7 @@ describe('/search', () => {
   test('where too many ask at once it is 503 in plain words, with the words kept', async () => {
     const on = stage()
     await started(on)
-    const refused = new SearchAwayError(
-      'BLOG_OVERLOADED',
-      'Too many searches are waiting just now.',
-    )
+    const refused = new SearchAwayError('BLOG_OVERLOADED', 'Too many searches are in progress.')
     on.search.find = () => Promise.reject(refused)
     const { status, html, response } = await on.page('?q=otter')
     expect(status).toBe(503)
