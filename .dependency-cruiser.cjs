@@ -17,7 +17,7 @@ const mayImport = {
   'src/search': ['src/kernel', 'src/store', 'buckets'],
   'src/mail': ['src/kernel', 'src/store'],
   // The editor takes HTML from the clipboard as an import takes it from a file. Formulas are escaped as imports do it.
-  // It writes the letters to readers that `src/mail/letters.ts` asks for.
+  // It writes the letters to readers that `src/mail/email-message.ts` asks for.
   'src/http': [
     'src/bundler',
     'src/browser',
@@ -229,7 +229,7 @@ const folders = {
 /** What the other layers may import of one. */
 const doors = {
   'src/export': [
-    '(archive|archive-reader|format|index-page|lines|media-name|zip-reader)\\.ts',
+    '(archive|archive-reader|format|post-file|lines|media-name|zip-reader)\\.ts',
     '(export-to|workspace|graph/graph-export)\\.ts',
   ],
   'src/import': [
@@ -355,7 +355,7 @@ module.exports = {
       name: 'pages know of mail only what a letter is',
       severity: 'error',
       from: { path: '^src/http/' },
-      to: { path: '^src/mail/(?!letters\\.ts)' },
+      to: { path: '^src/mail/(?!email-message\\.ts)' },
     },
     {
       name: "the simulator's model shares no code with the product",

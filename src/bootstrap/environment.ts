@@ -13,7 +13,7 @@ import type { MailAccount, MailRate } from '../mail/mailer.ts'
 import type { RiakLogin } from '../riak/riak-kv.ts'
 import { distanceWithin } from '../search/index/edit-distance.ts'
 import { CommandError } from '../terminal/command-error.ts'
-import { nodeVariables, port, readVariables, wholeNumber } from '../terminal/variables.ts'
+import { nodeVariables, port, readVariables, integerVariable } from '../terminal/variables.ts'
 
 export interface Environment {
   /** The HTTP port. 0 selects any free port. */
@@ -53,13 +53,16 @@ export interface Environment {
 const secrets = new Set(['SESSION_SECRET', 'AKISMET_KEY', 'RIAK_PASSWORD', 'SMTP_URL'])
 const secretCharsMin = 32
 /** Only these are checked for typing errors: other names may belong to other programs. */
-const ownNames = /^(?:RINGPOST|RIAK|AKISMET)_/
+const ownPrefixes = /^(?:RINGPOST|RIAK|AKISMET)_/
 
 /** Angle brackets are rejected because they delimit the address in an email header. */
 const isSender = (text: string): boolean => isEmailAddress(text) && !/[<>]/.test(text)
 
 /** @param parse - returns undefined for invalid input. */
-function parsed<T>(expected: string, parse: (text: string) => T | undefined): z.ZodType<T, string> {
+function schemaFromParser<T>(
+  expected: string,
+  parse: (text: string) => T | undefined,
+): z.ZodType<T, string> {
   return z.string().transform((text, context) => {
     let message = expected
     try {
@@ -74,18 +77,18 @@ function parsed<T>(expected: string, parse: (text: string) => T | undefined): z.
   })
 }
 
-const origin = parsed('a URL such as https://blog.example, without a path', (text) => {
+const origin = schemaFromParser('a URL such as https://blog.example, without a path', (text) => {
   const url = parseUrl(text)
   if (url === undefined || !/^https?:$/.test(url.protocol) || url.pathname !== '/') return undefined
   return `${url.search}${url.hash}${url.username}` === '' ? url.origin : undefined
 })
 
-const nodes = parsed('addresses such as riak1:8087,riak2:8087', (text) =>
+const nodes = schemaFromParser('addresses such as riak1:8087,riak2:8087', (text) =>
   parseAddresses(trimmedParts(text, /[\s,]/)).map(formatAddress),
 )
 
 /** Reads the file that the variable points to. */
-const pemFile = parsed('the path of a readable file in PEM format', (path) => {
+const pemFile = schemaFromParser('the path of a readable file in PEM format', (path) => {
   const text = readFileSync(path, 'utf8')
   return text.includes('-----BEGIN ') ? text : undefined
 })
@@ -94,7 +97,7 @@ const ratePeriodsMs: ReadonlyMap<string, number> = new Map(
   Object.entries({ second: 1_000, minute: 60_000, hour: 3_600_000, day: 86_400_000 }),
 )
 
-const mailRate = parsed<MailRate>(
+const mailRate = schemaFromParser<MailRate>(
   'a number of emails per second, minute, hour or day, such as 100/hour',
   (text) => {
     const [, count, period = ''] = /^([1-9]\d{0,8}) ?\/ ?(\w+)$/.exec(text) ?? []
@@ -133,7 +136,7 @@ const variables = {
   RINGPOST_CENTRE: siteName.optional(),
   RINGPOST_SENDING_CENTRE: siteName.optional(),
   RINGPOST_URL: origin.optional(),
-  TRUST_PROXY: wholeNumber(0, 32, 'a number of proxies from 0 to 32').default(0),
+  TRUST_PROXY: integerVariable(0, 32, 'a number of proxies from 0 to 32').default(0),
   AKISMET_KEY: z.string().optional(),
   AKISMET_URL: z
     .string()
@@ -162,14 +165,16 @@ const variables = {
 export const environmentVariables: Readonly<Record<string, z.ZodType>> = variables
 
 /** Finds likely misspellings of variable names, and pairs each with the correct name. */
-export function mistypedNames(
+export function findMistypedVariables(
   from: Readonly<Record<string, string | undefined>>,
 ): readonly (readonly [string, string])[] {
-  const names = Object.keys(variables).filter((name) => ownNames.test(name))
-  return Object.keys(from).flatMap((given) => {
-    if (!ownNames.test(given) || names.includes(given)) return []
-    const meant = names.find((name) => distanceWithin(2, given, name) <= 2)
-    return meant === undefined || from[meant] !== undefined ? [] : [[given, meant] as const]
+  const names = Object.keys(variables).filter((name) => ownPrefixes.test(name))
+  return Object.keys(from).flatMap((actual) => {
+    if (!ownPrefixes.test(actual) || names.includes(actual)) return []
+    const suggestion = names.find((name) => distanceWithin(2, actual, name) <= 2)
+    return suggestion === undefined || from[suggestion] !== undefined
+      ? []
+      : [[actual, suggestion] as const]
   })
 }
 
@@ -188,7 +193,7 @@ export function readEnvironment(
     port: data.PORT,
     host: data.HOST,
     riakNodes: data.RIAK_NODES,
-    riakLogin: riakLogin(data),
+    riakLogin: readRiakLogin(data),
     riakAdmin: data.RIAK_ADMIN,
     dataFolder: resolve(data.RINGPOST_DATA),
     pbPort: data.RINGPOST_PB_PORT,
@@ -201,7 +206,7 @@ export function readEnvironment(
     akismetKey: data.AKISMET_KEY,
     akismetUrl: data.AKISMET_URL,
     akismetMode: data.AKISMET_MODE,
-    mail: mailAccount(data),
+    mail: readMailAccount(data),
     sessionSecret: data.SESSION_SECRET,
     logLevel: data.LOG_LEVEL,
   }
@@ -210,7 +215,7 @@ export function readEnvironment(
 type Variables = z.infer<z.ZodObject<typeof variables>>
 
 /** @throws CommandError (2) if a variable is missing that another one needs. */
-function riakLogin(data: Variables): RiakLogin | undefined {
+function readRiakLogin(data: Variables): RiakLogin | undefined {
   const { RIAK_USER: user, RIAK_TLS_CA: ca, RIAK_TLS_CERT: cert, RIAK_TLS_KEY: key } = data
   if (user === undefined) {
     for (const name of ['RIAK_PASSWORD', 'RIAK_TLS_CA', 'RIAK_TLS_CERT', 'RIAK_TLS_KEY'] as const) {
@@ -226,10 +231,10 @@ function riakLogin(data: Variables): RiakLogin | undefined {
   try {
     createSecureContext({ cert, key, ca })
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error)
+    const reason = error instanceof Error ? error.message : String(error)
     const files =
       'RIAK_TLS_CERT must be a certificate, RIAK_TLS_KEY its own key, and RIAK_TLS_CA a list of CA certificates'
-    throw new CommandError(`${files} (${why})`, 2)
+    throw new CommandError(`${files} (${reason})`, 2)
   }
   return {
     user,
@@ -241,7 +246,7 @@ function riakLogin(data: Variables): RiakLogin | undefined {
 }
 
 /** @throws CommandError (2) if there is no sender address. */
-function mailAccount({
+function readMailAccount({
   SMTP_URL: url,
   MAIL_FROM,
   MAIL_RATE: rate,

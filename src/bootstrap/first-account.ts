@@ -24,13 +24,13 @@ import { sha256 } from '../kernel/ids.ts'
 /** The lifetime of the link. */
 export const setupLinkMs = 3_600_000
 
-const hashOf = (token: string): Buffer => Buffer.from(sha256(token), 'hex')
-const fileOf = (dataFolder: string): string => join(dataFolder, 'no-account-yet')
+const hashToken = (token: string): Buffer => Buffer.from(sha256(token), 'hex')
+const markerPath = (dataFolder: string): string => join(dataFolder, 'no-account-yet')
 
 /** Call this before creating a store in the folder. */
 export async function markNewStore(dataFolder: string): Promise<void> {
   await mkdir(dataFolder, { recursive: true, mode: 0o700 })
-  await writeFile(fileOf(dataFolder), '', { mode: 0o600 })
+  await writeFile(markerPath(dataFolder), '', { mode: 0o600 })
 }
 
 export interface SetupLink {
@@ -40,14 +40,15 @@ export interface SetupLink {
 }
 
 /** @returns undefined unless it is certain that no account exists. */
-export async function setupLink(
+export async function createSetupLink(
   blog: Blog,
   { dataFolder, riakNodes }: Pick<Environment, 'dataFolder' | 'riakNodes'>,
   { clock, random }: Pick<Machine, 'clock' | 'random'>,
 ): Promise<SetupLink | undefined> {
-  if (riakNodes !== undefined || !existsSync(fileOf(dataFolder))) return undefined
+  if (riakNodes !== undefined || !existsSync(markerPath(dataFolder))) return undefined
   // If the disk is read-only, a later startup removes the file.
-  const onDone = (): Promise<void> => rm(fileOf(dataFolder), { force: true }).catch(() => undefined)
+  const onDone = (): Promise<void> =>
+    rm(markerPath(dataFolder), { force: true }).catch(() => undefined)
   const accounts = await blog.authors.list().catch(ignoreStoreError)
   if (accounts === undefined) return undefined
   if (accounts.length > 0) return onDone().then(() => undefined)
@@ -64,24 +65,24 @@ export function openSetup(options: {
 }): { readonly offer: SetupOffer; readonly token: string } {
   const { clock, random, onDone } = options
   const token = Buffer.from(random.bytes(16)).toString('base64url')
-  const hash = hashOf(token)
+  const hash = hashToken(token)
   const untilMs = clock.monotonicMs() + setupLinkMs
   let isUsed = false
   const offer: SetupOffer = {
     isOpen: () => !isUsed && clock.monotonicMs() < untilMs,
-    stateOf(given) {
-      if (!timingSafeEqual(hashOf(given), hash)) return 'wrong'
+    stateOf(candidate) {
+      if (!timingSafeEqual(hashToken(candidate), hash)) return 'wrong'
       if (isUsed) return 'used'
       return clock.monotonicMs() < untilMs ? 'open' : 'expired'
     },
-    async use(make) {
+    async use(createAccount) {
       // defence: first-link-once
       if (isUsed) return 'used'
       isUsed = true
       try {
-        const made = await make()
+        const account = await createAccount()
         await onDone()
-        return made
+        return account
       } catch (error) {
         isUsed = false
         throw error

@@ -28,49 +28,49 @@ export function systemMachine(logLevel: LogLevel): Machine {
     downloads: publicDownloads(),
     passwords: scryptPasswords(ports.random),
     pictures: sharpImageScaler(ports.log),
-    judgePassword: judgePasswords(ports),
+    judgePassword: createPasswordChecker(ports),
   }
 }
 
 /** The heap limit of the password strength worker. */
-const passwordJudgeHeapMiB = 256
-const passwordJudgeMs = 30_000
+const passwordWorkerHeapMiB = 256
+const passwordCheckTimeoutMs = 30_000
 
-const program = new URL(`./password-worker${extname(import.meta.url)}`, import.meta.url)
+const workerUrl = new URL(`./password-worker${extname(import.meta.url)}`, import.meta.url)
 
 /** Checks each password in a new thread, so that the 100 MB of dictionaries are freed when it exits. */
-export function judgePasswords({
+export function createPasswordChecker({
   threads,
   clock,
   log,
 }: Pick<SystemPorts, 'threads' | 'clock' | 'log'>): CheckPasswordStrength {
   /** Checks run one at a time to limit memory use. */
-  const inTurn = limitConcurrency(1)
+  const serialise = limitConcurrency(1)
 
-  const ask: CheckPasswordStrength = (password, known) =>
-    new Promise((answer) => {
-      const thread = threads.start(program, {
+  const runWorker: CheckPasswordStrength = (password, userInputs) =>
+    new Promise((resolve) => {
+      const thread = threads.start(workerUrl, {
         stackMiB: 4,
-        heapMiB: passwordJudgeHeapMiB,
-        data: { password, known },
+        heapMiB: passwordWorkerHeapMiB,
+        data: { password, known: userInputs },
       })
-      let isOver = false
+      let isFinished = false
       const end = (weakness: string | undefined): void => {
-        isOver = true
+        isFinished = true
         timer.cancel()
-        answer(weakness)
+        resolve(weakness)
         void thread.terminate()
       }
       // If the check itself fails, any password that is long enough is accepted.
       const giveUp = (reason: string): void => {
-        if (isOver) return
+        if (isFinished) return
         log.write('warn', 'password strength check failed; only the length was checked', { reason })
         end(undefined)
       }
-      const timer = clock.after(passwordJudgeMs, () => giveUp('timed out'))
+      const timer = clock.after(passwordCheckTimeoutMs, () => giveUp('timed out'))
       thread.onMessage((message) => end((message as { readonly weakness?: string }).weakness))
       thread.onEnd(giveUp)
     })
 
-  return (password, known) => inTurn(() => ask(password, known))
+  return (password, userInputs) => serialise(() => runWorker(password, userInputs))
 }

@@ -18,11 +18,11 @@ export async function addAuthor(
   await withBlog(request, async (blog, terminal) => {
     const { isSettled } = await blog.health()
     const profile = displayName === undefined ? {} : { displayName }
-    const made = await blog.authors.add({ name, role, ...profile, password }, operator)
-    terminal.print(`Added ${made.name} with the role ${made.role}.`)
+    const account = await blog.authors.add({ name, role, ...profile, password }, operator)
+    terminal.print(`Added ${account.name} with the role ${account.role}.`)
     if (!isSettled) {
       terminal.tell(
-        'A node is down or recovering. If an account with this name already exists,\x20' +
+        'A node is down or recovering. If an account with this name already exists, ' +
           'it takes precedence and this one is ignored. See: ringpost author list',
       )
     }
@@ -32,29 +32,29 @@ export async function addAuthor(
 export async function listAuthors({ blog, terminal, environment }: BlogCommand): Promise<void> {
   const { isSettled } = await blog.health()
   const accounts = await blog.authors.list()
-  for (const account of accounts) terminal.print(lineOf(account))
+  for (const account of accounts) terminal.print(formatAccount(account))
   if (!isSettled) terminal.tell('A node is down or recovering: accounts may be missing.')
   if (accounts.length === 0) {
     const { site } = environment
     terminal.tell(`No accounts yet: ringpost author add NAME --role admin --site ${site}`)
   }
-  for (const { name, setAside } of accounts.filter((each) => each.setAside.length > 0)) {
+  for (const { name, setAside } of accounts.filter((account) => account.setAside.length > 0)) {
     const times = setAside.map(({ createdAt }) => createdAt).join(', ')
     terminal.tell(
-      `${name} was added more than once during a network partition. The first account\x20` +
+      `${name} was added more than once during a network partition. The first account ` +
         `is used, and those created at ${times} are ignored: give these users different names.`,
     )
   }
 }
 
-function lineOf({ name, role, displayName, createdAt }: AuthorView): string {
+function formatAccount({ name, role, displayName, createdAt }: AuthorView): string {
   return [name, role === 'none' ? 'closed' : role, createdAt.slice(0, 10), displayName].join('\t')
 }
 
 export async function setAuthorPassword(request: StoreRequest, name: string): Promise<void> {
   const password = await readPassword(`New password for ${name}`, request.terminal)
   await withBlog(request, async (blog, terminal) => {
-    const account = assertThere(name, await blog.authors.setPassword(name, password, operator))
+    const account = requireAccount(name, await blog.authors.setPassword(name, password, operator))
     terminal.print(`Changed the password of ${account.name} and revoked all sessions.`)
     if (account.role === 'none') {
       terminal.tell('The account is closed. To reopen it: ringpost author add NAME --role ROLE')
@@ -67,15 +67,15 @@ export async function setAuthorRole(
   name: string,
   { role }: { readonly role: Role },
 ): Promise<void> {
-  if (assertThere(name, await blog.authors.read(name)).role === 'none') {
+  if (requireAccount(name, await blog.authors.read(name)).role === 'none') {
     throw new CommandError(`"${name}" is closed: reopen it with ringpost author add`)
   }
-  const account = assertThere(name, await blog.authors.setRole(name, role, operator))
+  const account = requireAccount(name, await blog.authors.setRole(name, role, operator))
   terminal.print(`Changed the role of ${account.name} to ${account.role} and revoked all sessions.`)
 }
 
 export async function closeAuthor({ blog, terminal }: BlogCommand, name: string): Promise<void> {
-  const account = assertThere(name, await blog.authors.close(name, operator))
+  const account = requireAccount(name, await blog.authors.close(name, operator))
   terminal.print(`Closed the account ${account.name} and revoked all sessions.`)
   const others = await blog.authors.list()
   if (!others.some(({ role }) => role === 'admin')) {
@@ -88,10 +88,10 @@ export async function authorSessions(
   name: string,
   { end = false }: { readonly end?: boolean },
 ): Promise<void> {
-  const account = assertThere(name, await blog.authors.read(name))
+  const account = requireAccount(name, await blog.authors.read(name))
   const sessions = await blog.sessions.list(account)
   for (const { startedAt, seenAt, agent } of sessions) {
-    terminal.print([startedAt, seenAt, printable(agent)].join('\t'))
+    terminal.print([startedAt, seenAt, stripControlCharacters(agent)].join('\t'))
   }
   if (sessions.length === 0) terminal.tell(`${account.name} has no active sessions.`)
   if (!end) return
@@ -102,11 +102,11 @@ export async function authorSessions(
 }
 
 /** A user agent may contain terminal control characters. */
-function printable(text: string): string {
+function stripControlCharacters(text: string): string {
   return text.replace(/\p{C}/gu, ' ')
 }
 
-function assertThere(name: string, account: AuthorView | undefined): AuthorView {
+function requireAccount(name: string, account: AuthorView | undefined): AuthorView {
   if (account !== undefined) return account
   throw new CommandError(`there is no account "${name}": see ringpost author list`)
 }

@@ -2,9 +2,14 @@
 
 import { pluralise } from '../kernel/text.ts'
 import { StoreError } from '../kernel/errors.ts'
-import type { KeyAnswer } from '../spam/spam-check.ts'
-import { judgeKey, lookAtFolder, judgeConfiguration, judgeRuntime } from './checks/configuration.ts'
-import { quietLog } from './checks/ask-nodes.ts'
+import type { KeyVerification } from '../spam/spam-check.ts'
+import {
+  assessAkismetKey,
+  inspectDataFolder,
+  assessConfiguration,
+  assessRuntime,
+} from './checks/configuration.ts'
+import { quietLog } from './checks/probe-nodes.ts'
 import { examineStore, storeToExamine } from './checks/examine-store.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { publicUrl } from '../bootstrap/environment.ts'
@@ -12,8 +17,8 @@ import { openStore, type StoreRequest } from './store/open-store.ts'
 import { openSpamCheck } from '../server/site-workers.ts'
 import { type MailAccount, openMailer } from '../mail/mailer.ts'
 import {
-  named,
-  showFinding,
+  withCheckName,
+  formatFinding,
   wrong,
   type NamedFinding,
   type Finding,
@@ -34,24 +39,24 @@ export async function examine(request: StoreRequest, options: DoctorOptions): Pr
   const findings: NamedFinding[] = []
   const report = (finding: NamedFinding): void => {
     findings.push(finding)
-    if (!options.json) terminal.print(showFinding(finding))
+    if (!options.json) terminal.print(formatFinding(finding))
   }
-  report({ check: 'runtime', ...judgeRuntime(process.versions.node) })
-  const folder = await lookAtFolder(environment.dataFolder)
-  const configuration = judgeConfiguration(environment, folder, machine.clock.nowMs())
-  named('configuration', configuration).forEach(report)
+  report({ check: 'runtime', ...assessRuntime(process.versions.node) })
+  const folder = await inspectDataFolder(environment.dataFolder)
+  const configuration = assessConfiguration(environment, folder, machine.clock.nowMs())
+  withCheckName('configuration', configuration).forEach(report)
   if (environment.akismetKey !== undefined) {
-    report({ check: 'akismet', ...judgeKey(await askAkismet(request)) })
+    report({ check: 'akismet', ...assessAkismetKey(await verifyAkismetKey(request)) })
   }
-  report({ check: 'mail', ...(await judgeMail(environment.mail)) })
-  await examineOpened(request, options, report)
-  const bad = findings.filter(({ state }) => state === 'wrong').length
-  if (options.json) terminal.print(JSON.stringify({ findings, wrong: bad }, undefined, 2))
-  if (bad > 0)
-    throw new CommandError(`${pluralise(bad, 'finding needs', 'findings need')} attention`)
+  report({ check: 'mail', ...(await checkMail(environment.mail)) })
+  await openAndExamineStore(request, options, report)
+  const problemCount = findings.filter(({ state }) => state === 'wrong').length
+  if (options.json) terminal.print(JSON.stringify({ findings, wrong: problemCount }, undefined, 2))
+  if (problemCount > 0)
+    throw new CommandError(`${pluralise(problemCount, 'finding needs', 'findings need')} attention`)
 }
 
-async function askAkismet({ environment, machine }: StoreRequest): Promise<KeyAnswer> {
+async function verifyAkismetKey({ environment, machine }: StoreRequest): Promise<KeyVerification> {
   const url = publicUrl(environment)
   const check = openSpamCheck(environment, { clock: machine.clock, log: quietLog }, url)
   try {
@@ -61,7 +66,7 @@ async function askAkismet({ environment, machine }: StoreRequest): Promise<KeyAn
   }
 }
 
-async function examineOpened(
+async function openAndExamineStore(
   request: StoreRequest,
   { all }: DoctorOptions,
   report: (finding: NamedFinding) => void,
@@ -69,11 +74,11 @@ async function examineOpened(
   const { environment, machine } = request
   let store
   try {
-    store = await openStore({ ...quietly(request), mayStartDown: true })
+    store = await openStore({ ...withoutLogging(request), mayStartDown: true })
   } catch (error) {
     if (!(error instanceof StoreError) && !(error instanceof CommandError)) throw error
-    const what = `the store cannot be opened: ${error.message}`
-    report({ check: 'nodes', ...wrong(what, 'see above') })
+    const message = `the store cannot be opened: ${error.message}`
+    report({ check: 'nodes', ...wrong(message, 'see above') })
     return
   }
   try {
@@ -85,13 +90,13 @@ async function examineOpened(
 }
 
 /** Disables logging, which would duplicate the findings, unless LOG_LEVEL is set. */
-function quietly(request: StoreRequest): StoreRequest {
+function withoutLogging(request: StoreRequest): StoreRequest {
   if (request.environment.logLevel !== undefined) return request
   return { ...request, machine: { ...request.machine, log: quietLog } }
 }
 
 /** Checks that SMTP authentication succeeds. */
-async function judgeMail(account: MailAccount | undefined): Promise<Finding> {
+async function checkMail(account: MailAccount | undefined): Promise<Finding> {
   if (account === undefined) {
     return note('SMTP_URL is not set: email notifications for new comments are disabled')
   }

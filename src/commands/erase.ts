@@ -15,7 +15,7 @@ import { CommandError } from '../terminal/command-error.ts'
 import { showProgress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 
-const word = 'erase'
+const confirmationWord = 'erase'
 
 interface EraseFlags {
   /** Skips the confirmation prompt. */
@@ -25,7 +25,7 @@ interface EraseFlags {
 
 type Erase = (command: BlogCommand, id: string, flags: EraseFlags) => Promise<void>
 
-const eraseOne =
+const createEraseCommand =
   (kind: ErasureTarget['kind']): Erase =>
   (command, id, { yes = false, posts: withPosts = false }) =>
     erase(
@@ -34,35 +34,38 @@ const eraseOne =
       yes,
     )
 
-export const erasePost: Erase = eraseOne('post')
-export const eraseComment: Erase = eraseOne('comment')
-export const erasePerson: Erase = eraseOne('person')
+export const erasePost: Erase = createEraseCommand('post')
+export const eraseComment: Erase = createEraseCommand('comment')
+export const erasePerson: Erase = createEraseCommand('person')
 
 async function erase(
   { blog, terminal, machine }: BlogCommand,
   target: ErasureTarget,
-  isSure: boolean,
+  isConfirmed: boolean,
 ) {
-  const found = await blog.erasures.preview(target)
-  if (found === undefined) throw new CommandError(nothingFound(target))
-  if (!isSure) {
-    terminal.tell(described(found))
-    const typed = await readWord(`Type "${word}" to erase this permanently:\x20`, terminal)
-    if (typed !== word) throw new CommandError('nothing was erased')
+  const preview = await blog.erasures.preview(target)
+  if (preview === undefined) throw new CommandError(formatNotFound(target))
+  if (!isConfirmed) {
+    terminal.tell(formatPreview(preview))
+    const typed = await promptLine(
+      `Type "${confirmationWord}" to erase this permanently: `,
+      terminal,
+    )
+    if (typed !== confirmationWord) throw new CommandError('nothing was erased')
   }
   const progress = showProgress(terminal, machine.clock, 'comments')
-  progress.begin(found.counts.comments)
-  const done = await blog.erasures
+  progress.begin(preview.counts.comments)
+  const result = await blog.erasures
     .erase(target, systemActors.operator, progress.reached)
     .finally(progress.end)
-  if (done === undefined) throw new CommandError(nothingFound(target))
+  if (result === undefined) throw new CommandError(formatNotFound(target))
   terminal.print(
-    `${done.isPending === true ? 'Erasure pending' : 'Erased'}: ${listed(done.counts)}.`,
+    `${result.isPending === true ? 'Erasure pending' : 'Erased'}: ${formatErasureCounts(result.counts)}.`,
   )
-  if (found.postsLeft > 0)
-    terminal.tell(`Not erased: ${pluralise(found.postsLeft, 'post')} by this person.`)
+  if (preview.postsLeft > 0)
+    terminal.tell(`Not erased: ${pluralise(preview.postsLeft, 'post')} by this person.`)
   terminal.tell('Exports and backups still contain this data: see docs/erasing.md.')
-  if (done.isPending === true) {
+  if (result.isPending === true) {
     terminal.tell(
       'Some nodes are unreachable. A running server completes the erasure when they are back.',
     )
@@ -70,7 +73,7 @@ async function erase(
 }
 
 /** @throws CommandError (2) if stdin is not a terminal. */
-async function readWord(question: string, terminal: Terminal): Promise<string> {
+async function promptLine(question: string, terminal: Terminal): Promise<string> {
   if (!process.stdin.isTTY) {
     throw new CommandError(
       'cannot prompt without a terminal: add --yes to erase without confirmation',
@@ -94,27 +97,29 @@ export async function eraseAgain({ blog, terminal }: BlogCommand): Promise<void>
       ? 'No erased data has reappeared.'
       : `Erased again: ${pluralise(written, 'object')} had reappeared.`,
   )
-  await tellIfUnsettled(blog, terminal)
+  await warnIfUnsettled(blog, terminal)
 }
 
 export async function listErasures({ blog, terminal }: BlogCommand): Promise<void> {
   const erasures = await blog.erasures.list()
-  for (const erasure of erasures) terminal.print(lineOf(erasure))
+  for (const erasure of erasures) terminal.print(formatErasure(erasure))
   if (erasures.length === 0) terminal.tell('No erasures yet.')
 }
 
-function lineOf({ at, by, kind, counts, isPending }: ErasureRecord): string {
+function formatErasure({ at, by, kind, counts, isPending }: ErasureRecord): string {
   const status = isPending === true ? ['pending'] : []
-  return [at.slice(0, 16).replace('T', ' '), by, kind, listed(counts), ...status].join('\t')
+  return [at.slice(0, 16).replace('T', ' '), by, kind, formatErasureCounts(counts), ...status].join(
+    '\t',
+  )
 }
 
-function described(found: ErasurePreview): string {
-  const { kind, title, counts, accounts, postsLeft, isRepeated } = found
+function formatPreview(preview: ErasurePreview): string {
+  const { kind, title, counts, accounts, postsLeft, isRepeated } = preview
   const lines = [
     isRepeated ? `This ${kind} was already erased. Data that has reappeared:` : `${kind}: ${title}`,
-    `This erases ${listed(counts)}.`,
+    `This erases ${formatErasureCounts(counts)}.`,
   ]
-  if (found.isPartial === true) lines.push('Some nodes are unreachable, so there may be more.')
+  if (preview.isPartial === true) lines.push('Some nodes are unreachable, so there may be more.')
   if (accounts.length > 0) lines.push(`Accounts: ${accounts.join(', ')}`)
   if (postsLeft > 0) {
     lines.push(
@@ -124,7 +129,7 @@ function described(found: ErasurePreview): string {
   return lines.join('\n')
 }
 
-async function tellIfUnsettled(blog: Blog, terminal: Terminal): Promise<void> {
+async function warnIfUnsettled(blog: Blog, terminal: Terminal): Promise<void> {
   const { isSettled } = await blog.health()
   if (isSettled) return
   terminal.tell('A node is down or recovering: run `ringpost erase again` when all nodes are up.')
@@ -140,14 +145,14 @@ const names: Readonly<Record<keyof ErasureCounts, string>> = {
   subscriptions: 'subscription',
 }
 
-function listed(counts: ErasureCounts): string {
+function formatErasureCounts(counts: ErasureCounts): string {
   const parts = (Object.keys(names) as (keyof ErasureCounts)[])
     .filter((name) => (counts[name] ?? 0) > 0)
     .map((name) => pluralise(counts[name] ?? 0, names[name]))
   return parts.length === 0 ? 'nothing more' : parts.join(', ')
 }
 
-function nothingFound({ kind, id }: ErasureTarget): string {
+function formatNotFound({ kind, id }: ErasureTarget): string {
   return kind === 'person'
     ? `no data found for ${id}: no account, and no comment with this email address`
     : `there is no ${kind} with the id ${id}`

@@ -3,7 +3,7 @@
 import { pluralise } from '../kernel/text.ts'
 import { exportTo } from '../export/export-to.ts'
 import type { Layout, Manifest } from '../export/format.ts'
-import { PlaceTakenError } from '../export/workspace.ts'
+import { DestinationInUseError } from '../export/workspace.ts'
 import { diskFull, StoreError, systemCode } from '../kernel/errors.ts'
 import { limits } from '../kernel/limits.ts'
 import { CommandError } from '../terminal/command-error.ts'
@@ -27,27 +27,29 @@ export interface ExportFlags {
  */
 export async function runExport(
   request: StoreRequest,
-  place: string,
+  destination: string,
   flags: ExportFlags,
 ): Promise<void> {
   const store = await openStore(request)
-  const manifest = await writeExport(request, store, place, flags).finally(() => store.close())
-  report(place, manifest, request.terminal)
+  const manifest = await writeExport(request, store, destination, flags).finally(() =>
+    store.close(),
+  )
+  printSummary(destination, manifest, request.terminal)
 }
 
 async function writeExport(
   { environment, machine, terminal }: StoreRequest,
   { blog, isShared }: OpenStore,
-  place: string,
+  destination: string,
   { format, withoutAddresses = false, replace = false, version }: ExportFlags,
 ): Promise<Manifest> {
   const progress = showProgress(terminal, machine.clock, 'posts')
-  let told = 0
+  let missingCount = 0
   const missing = (what: string): void => {
-    told += 1
-    if (told <= limits.exportMissingListedMax) progress.say(`missing: ${what}`)
+    missingCount += 1
+    if (missingCount <= limits.exportMissingListedMax) progress.say(`missing: ${what}`)
   }
-  const manifest = await exportTo(place, {
+  const manifest = await exportTo(destination, {
     layout: format,
     replace,
     addresses: !withoutAddresses,
@@ -60,7 +62,7 @@ async function writeExport(
     listener: { found: progress.begin, done: progress.reached, missing },
   })
     .catch((error: unknown) => {
-      throw inWords(place, error)
+      throw toCommandError(destination, error)
     })
     .finally(progress.end)
   if (!manifest.complete) return manifest
@@ -74,10 +76,12 @@ async function writeExport(
   return manifest
 }
 
-function inWords(place: string, error: unknown): unknown {
+function toCommandError(destination: string, error: unknown): unknown {
   if (!(error instanceof Error)) return error
-  if (error instanceof PlaceTakenError) {
-    return new CommandError(`cannot export to ${place}: ${error.message}`, 2, { cause: error })
+  if (error instanceof DestinationInUseError) {
+    return new CommandError(`cannot export to ${destination}: ${error.message}`, 2, {
+      cause: error,
+    })
   }
   if (error instanceof StoreError) {
     return new CommandError(`the store failed (${error.message}): nothing was exported`, 1, {
@@ -86,13 +90,13 @@ function inWords(place: string, error: unknown): unknown {
   }
   if (systemCode(error) === undefined) return error
   if (diskFull.test(error.message)) {
-    const message = `cannot write ${place}: the disk is full. Nothing was changed there; free up space or choose another destination`
+    const message = `cannot write ${destination}: the disk is full. Nothing was changed there; free up space or choose another destination`
     return new CommandError(message, 1, { cause: error })
   }
-  return new CommandError(`cannot write ${place}: ${error.message}`, 1, { cause: error })
+  return new CommandError(`cannot write ${destination}: ${error.message}`, 1, { cause: error })
 }
 
-function report(place: string, manifest: Manifest, terminal: Terminal): void {
+function printSummary(destination: string, manifest: Manifest, terminal: Terminal): void {
   const { posts, revisions, comments, media } = manifest.counts
   terminal.print(
     `exported ${pluralise(posts, 'post')}, ${pluralise(revisions, 'older revision')}, ` +
@@ -100,7 +104,7 @@ function report(place: string, manifest: Manifest, terminal: Terminal): void {
   )
   if (manifest.complete) return
   throw new CommandError(
-    `the export in ${place} is incomplete: missing objects are listed above and in its manifest.\x20` +
+    `the export in ${destination} is incomplete: missing objects are listed above and in its manifest. ` +
       'Run `ringpost doctor`, then export again',
   )
 }

@@ -14,7 +14,7 @@ import {
   type GraphSource,
   type GraphTable,
 } from '../export/graph/graph-export.ts'
-import { blocksOf } from '../export/lines.ts'
+import { encodeLines } from '../export/lines.ts'
 import { pluralise } from '../kernel/text.ts'
 import { publicUrl } from '../bootstrap/environment.ts'
 import { withBlog, type StoreRequest } from './store/open-store.ts'
@@ -24,13 +24,13 @@ import { systemCode } from '../kernel/errors.ts'
 /** @param destination - a new file, or a new folder for CSV. Defaults to standard output. */
 export async function exportGraph(
   request: StoreRequest,
-  place: string | undefined,
+  destination: string | undefined,
   { format }: { readonly format: GraphFormat },
 ): Promise<void> {
   const { environment, machine, terminal } = request
   const url = publicUrl(environment).replace(/\/+$/, '')
   const missing: string[] = []
-  if (format === 'csv' && place === undefined) {
+  if (format === 'csv' && destination === undefined) {
     throw new CommandError('CSV output is two files: specify a new folder for them', 2)
   }
   await withBlog(request, async (blog) => {
@@ -41,27 +41,30 @@ export async function exportGraph(
       missing: (id) => missing.push(id),
     }
     try {
-      if (format === 'csv') await writeTables(source, place ?? '')
-      else await writeText(graphText(source, format), place)
+      if (format === 'csv') await writeTables(source, destination ?? '')
+      else await writeText(graphText(source, format), destination)
     } catch (error) {
-      throw inWords(place, error)
+      throw toCommandError(destination, error)
     }
   })
   if (missing.length > 0) {
-    const named = missing.slice(0, 10).join(', ')
+    const examples = missing.slice(0, 10).join(', ')
     throw new CommandError(
-      `${pluralise(missing.length, 'post')} could not be read and may be missing: ${named}. ` +
+      `${pluralise(missing.length, 'post')} could not be read and may be missing: ${examples}. ` +
         'Run `ringpost doctor`, then export again',
     )
   }
-  if (place !== undefined) terminal.tell(`Exported the graph to ${place}.`)
+  if (destination !== undefined) terminal.tell(`Exported the graph to ${destination}.`)
 }
 
 /** Fails if the file already exists. */
-async function writeText(text: AsyncIterable<string>, place: string | undefined): Promise<void> {
-  const blocks = Readable.from(blocksOf(text))
-  if (place === undefined) await pipeline(blocks, process.stdout, { end: false })
-  else await pipeline(blocks, createWriteStream(place, { flags: 'wx' }))
+async function writeText(
+  text: AsyncIterable<string>,
+  destination: string | undefined,
+): Promise<void> {
+  const blocks = Readable.from(encodeLines(text))
+  if (destination === undefined) await pipeline(blocks, process.stdout, { end: false })
+  else await pipeline(blocks, createWriteStream(destination, { flags: 'wx' }))
 }
 
 async function writeTables(source: GraphSource, folder: string): Promise<void> {
@@ -83,16 +86,16 @@ function openTable(folder: string, table: GraphTable): WriteStream {
   return file.on('error', () => undefined)
 }
 
-function inWords(place: string | undefined, error: unknown): unknown {
+function toCommandError(destination: string | undefined, error: unknown): unknown {
   const code = systemCode(error)
   if (code === 'EEXIST') {
-    return new CommandError(`${place ?? ''} already exists: choose a new destination`, 2, {
+    return new CommandError(`${destination ?? ''} already exists: choose a new destination`, 2, {
       cause: error,
     })
   }
   const isDisk = /^E[A-Z]+$/.test(code ?? '')
   if (!isDisk || !(error instanceof Error)) return error
-  return new CommandError(`cannot write ${place ?? 'the graph'}: ${error.message}`, 1, {
+  return new CommandError(`cannot write ${destination ?? 'the graph'}: ${error.message}`, 1, {
     cause: error,
   })
 }

@@ -24,10 +24,10 @@ import {
 import type { Clock } from '../kernel/ports.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { openStore, type StoreRequest } from './store/open-store.ts'
-import { showCounts, showProgress, type Progress } from '../terminal/progress.ts'
+import { formatImportCounts, showProgress, type Progress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
-import type { ImportNews } from '../server/imports.ts'
-import { importOwn, type ImportRun, storeRefused } from './import-own.ts'
+import type { ImportUpdate } from '../server/imports.ts'
+import { importRingpostExport, type ImportRun, createStoreFailure } from './restore-export.ts'
 
 export interface ImportFlags extends Omit<SourceOptions, 'fetchMedia' | 'format'>, SyncOption {
   readonly format?: ImportFormat | 'json'
@@ -58,20 +58,21 @@ export async function runImport(
   const { format, dryRun: isDryRun = false } = flags
   const request = { ...command, sync: flags.storageSync === 'on' }
   const run = { name: basename(resolve(path)), isDryRun }
-  if (format === 'json' || (await isRingpostExport(path))) return importOwn(request, path, run)
+  if (format === 'json' || (await isRingpostExport(path)))
+    return importRingpostExport(request, path, run)
   const downloads = isDryRun ? 'tell' : request.machine.downloads
   const fetchMedia = flags.fetchMedia === true ? downloads : undefined
   try {
     const opened = await openImport(path, { ...flags, format, fetchMedia })
-    await bring(opened, request, run, flags).finally(() => opened.close())
+    await importSource(opened, request, run, flags).finally(() => opened.close())
   } catch (error) {
     if (!(error instanceof SourceError)) throw error
-    request.terminal.send?.({ encodings: error.encodings } satisfies ImportNews)
+    request.terminal.send?.({ encodings: error.encodings } satisfies ImportUpdate)
     throw new CommandError(error.message, 2, { cause: error })
   }
 }
 
-async function bring(
+async function importSource(
   opened: OpenedImport,
   request: StoreRequest,
   run: ImportRun,
@@ -80,7 +81,7 @@ async function bring(
   const { terminal, machine } = request
   const { clock } = machine
   const store = await openStore(request)
-  const { listener, end } = showRun(opened, terminal, clock)
+  const { listener, end } = showImportProgress(opened, terminal, clock)
   const worker = createRenderWorker(machine)
   const render = async (body: string): Promise<string> =>
     isHeavy(body) ? worker.render(body) : renderPostMarkdown(body)
@@ -105,22 +106,27 @@ async function bring(
     await worker.close()
     await store.close()
   }
-  explain(report, terminal)
+  printReport(report, terminal)
   if (run.isDryRun) terminal.tell('nothing was written: this was a dry run')
   if (opened.brings === 'comments') terminal.tell('these are comments, not posts:')
   // The admin page must not reveal the path of the data folder.
   if (!run.isDryRun && terminal.send === undefined) terminal.tell(`in ${store.where}:`)
-  terminal.print(showCounts(report))
-  terminal.send?.(newsOfRun(report, opened, stopped !== undefined))
-  if (stopped !== undefined) throw storeRefused(stopped, `${opened.brings} left: ${stopped.left}; `)
+  terminal.print(formatImportCounts(report))
+  terminal.send?.(toImportUpdate(report, opened, stopped !== undefined))
+  if (stopped !== undefined)
+    throw createStoreFailure(stopped, `${opened.brings} left: ${stopped.left}; `)
   // Each failure has already been printed.
   if (report.failed + report.commentsRefused > 0) throw new CommandError('', 1)
 }
 
-function newsOfRun(report: ImportReport, { brings }: OpenedImport, isStopped: boolean): ImportNews {
+function toImportUpdate(
+  report: ImportReport,
+  { brings }: OpenedImport,
+  isStopped: boolean,
+): ImportUpdate {
   const { created, updated, unchanged, failed, noted } = report
   const count = (kinds: readonly string[]): number =>
-    noted.reduce((sum, each) => sum + (kinds.includes(each.kind) ? each.count : 0), 0)
+    noted.reduce((sum, note) => sum + (kinds.includes(note.kind) ? note.count : 0), 0)
   const notes = {
     closed: count([closedPosts]),
     incomplete: count([incompletePosts]),
@@ -130,7 +136,7 @@ function newsOfRun(report: ImportReport, { brings }: OpenedImport, isStopped: bo
 }
 
 /** Shows two progress bars, one after the other: files read, then posts stored. */
-function showRun(
+function showImportProgress(
   { readsIn, brings }: OpenedImport,
   terminal: Terminal,
   clock: Clock,
@@ -146,7 +152,7 @@ function showRun(
     return bar
   }
   let reading: Progress | undefined
-  let movedMs = beganMs
+  let lastProgressMs = beganMs
   const listener: ImportListener = {
     read: (done, total) => {
       if (reading === undefined && clock.monotonicMs() - beganMs < shortReadingMs) return
@@ -155,7 +161,7 @@ function showRun(
     },
     found: (count) => begin(brings, count),
     failed: (origin, reason, { encodings } = {}) => {
-      if (encodings !== undefined) terminal.send?.({ encodings } satisfies ImportNews)
+      if (encodings !== undefined) terminal.send?.({ encodings } satisfies ImportUpdate)
       const line = `failed: ${origin}: ${reason}`
       if (bar === undefined) terminal.tell(line)
       else bar.say(line)
@@ -163,15 +169,15 @@ function showRun(
     // Notes are summarised at the end, because there may be very many.
     noted: () => undefined,
     done: ({ created, updated, unchanged, failed }) => {
-      movedMs = clock.monotonicMs()
+      lastProgressMs = clock.monotonicMs()
       bar?.reached(created + updated + unchanged + failed)
     },
     commented: (comments) => {
-      if (clock.monotonicMs() - movedMs < longPostMs) return
-      movedMs = clock.monotonicMs()
+      if (clock.monotonicMs() - lastProgressMs < longPostMs) return
+      lastProgressMs = clock.monotonicMs()
       const progress = { done: comments, total: 0, what: 'comments' }
       if (terminal.send === undefined) bar?.say(`${comments} comments`)
-      else terminal.send({ progress } satisfies ImportNews)
+      else terminal.send({ progress } satisfies ImportUpdate)
     },
   }
   return {
@@ -180,7 +186,7 @@ function showRun(
   }
 }
 
-function explain(report: ImportReport, terminal: Terminal): void {
+function printReport(report: ImportReport, terminal: Terminal): void {
   const { datesFromPath, datesFromFile, files } = report
   const { commentsCreated, commentsUnchanged, commentsRefused } = report
   // Incomplete posts come last, next to the summary: the admin page keeps only the end of a long report.

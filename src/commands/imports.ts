@@ -3,15 +3,15 @@
 import { undoImport, type UndoOutcome } from '../import/run/import-run.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { showProgress } from '../terminal/progress.ts'
-import type { ImportNews } from '../server/imports.ts'
+import type { ImportUpdate } from '../server/imports.ts'
 import type { BlogCommand } from './store/open-store.ts'
 
 /** How many deleted or restored posts are listed. Retained posts are always listed. */
 const examplesMax = 10
 /** How many retained posts `/admin/import` lists. */
-const stayingMax = 500
+const retainedListedMax = 500
 
-const fateWords: Readonly<Record<UndoOutcome, string>> = {
+const outcomeLabels: Readonly<Record<UndoOutcome, string>> = {
   deleted: 'deleted',
   restored: 'restored',
   changed: 'kept, edited since the import',
@@ -30,11 +30,11 @@ export async function listImports({ blog, terminal }: BlogCommand): Promise<void
 export async function undo(
   { blog, terminal, machine }: BlogCommand,
   id: string | undefined,
-  { yes: isSure = false }: { readonly yes?: boolean },
+  { yes: isConfirmed = false }: { readonly yes?: boolean },
 ): Promise<void> {
   const { clock } = machine
   const imports = await blog.importLog.list()
-  const logged = imports.find((each) => id === undefined || each.id === id.toUpperCase())
+  const logged = imports.find((entry) => id === undefined || entry.id === id.toUpperCase())
   if (logged === undefined) {
     const what = id === undefined ? 'no import' : `no import ${id}`
     throw new CommandError(`there is ${what} to undo: see "ringpost imports list`)
@@ -43,20 +43,20 @@ export async function undo(
   const counts = { deleted: 0, restored: 0, changed: 0, commented: 0 }
   const progress = showProgress(terminal, clock, 'posts')
   const staying: { id: string; title: string }[] = []
-  let isBegun = false
+  let hasStarted = false
   const { comments, settings, subscribers } = await undoImport(logged, {
     blog,
     clock,
-    isDryRun: !isSure,
-    onPost(fate, post) {
-      const isGoing = fate === 'deleted' || fate === 'restored'
-      if (!isGoing && staying.length < stayingMax) staying.push(post)
-      if (++counts[fate] > examplesMax && isGoing) return
-      progress.say(`${fateWords[fate]}: "${post.title}" (${post.id})`)
+    isDryRun: !isConfirmed,
+    onPost(outcome, post) {
+      const isReverted = outcome === 'deleted' || outcome === 'restored'
+      if (!isReverted && staying.length < retainedListedMax) staying.push(post)
+      if (++counts[outcome] > examplesMax && isReverted) return
+      progress.say(`${outcomeLabels[outcome]}: "${post.title}" (${post.id})`)
     },
     onProgress(done, total) {
-      if (!isBegun) progress.begin(total)
-      isBegun = true
+      if (!hasStarted) progress.begin(total)
+      hasStarted = true
       progress.reached(done)
     },
   }).finally(progress.end)
@@ -70,9 +70,9 @@ export async function undo(
   if (settings > 0) terminal.tell(`settings restored: ${settings}`)
   if (subscribers > 0) terminal.tell(`subscribers removed: ${subscribers}`)
   terminal.tell('images are not removed; deleted posts keep their comments and can be restored')
-  if (!isSure) terminal.tell('nothing was written: add --yes to undo the import')
+  if (!isConfirmed) terminal.tell('nothing was written: add --yes to undo the import')
   terminal.print(`deleted ${deleted}, restored ${restored}, kept ${kept}`)
   terminal.send?.({
     undone: { deleted, restored, kept, staying, comments: comments.deleted, settings, subscribers },
-  } satisfies ImportNews)
+  } satisfies ImportUpdate)
 }

@@ -15,7 +15,7 @@ import { limitConcurrency } from '../kernel/async.ts'
 import { ignoreUnsettled } from '../kernel/errors.ts'
 import type { Blog, ConflictView, SaveResult } from '../store/blog/blog.ts'
 import { CommandError } from '../terminal/command-error.ts'
-import type { Opened } from './program-options.ts'
+import type { CommandRuntime } from './program-options.ts'
 import { connectTo, openBlogOn } from './store/open-store.ts'
 import { readSyncRequest } from '../http/admin/editor/sync-request.ts'
 import { loadCollaborationScript } from '../http/files/assets.ts'
@@ -29,7 +29,7 @@ interface OpenBlog {
   readonly close: () => Promise<void>
 }
 
-export function openLabTexts({ environment, machine }: Opened): LabTexts {
+export function openLabTexts({ environment, machine }: CommandRuntime): LabTexts {
   const { dataFolder } = environment
   const blogs = new Map<string, Promise<OpenBlog>>()
 
@@ -56,10 +56,10 @@ export function openLabTexts({ environment, machine }: Opened): LabTexts {
 
   /** The store as seen through one node. If the node was restarted, the old connection is closed. */
   const blogAt = async (name: string): Promise<Blog> => {
-    const known = blogs.get(name) ?? openBlog(name)
-    blogs.set(name, known)
+    const opening = blogs.get(name) ?? openBlog(name)
+    blogs.set(name, opening)
     try {
-      return (await known).blog
+      return (await opening).blog
     } catch (error) {
       blogs.delete(name)
       throw error
@@ -67,14 +67,14 @@ export function openLabTexts({ environment, machine }: Opened): LabTexts {
   }
 
   // One at a time: two pages that open at the same time must not both create the post.
-  const inTurn = limitConcurrency(1)
-  const begin = async ({ posts }: Blog): Promise<LabText> => {
-    const begun = await readText(posts)
-    if (begun !== undefined) return begun
+  const serialise = limitConcurrency(1)
+  const readOrCreate = async ({ posts }: Blog): Promise<LabText> => {
+    const existing = await readText(posts)
+    if (existing !== undefined) return existing
     // If a partition hides all replicas, the post is created again. Its first revision is identical on every node, so
     // later edits still merge.
     const input = { title: 'The Lab', body: firstBody } as const
-    return savedText(posts, await posts.create(input, { by: 'lab', id: textId }))
+    return toSavedText(posts, await posts.create(input, { by: 'lab', id: textId }))
   }
 
   let merging: Promise<unknown> = Promise.resolve()
@@ -82,7 +82,7 @@ export function openLabTexts({ environment, machine }: Opened): LabTexts {
     at: { type: postType.type, bucket: site, key: textId },
     forget,
     script: findScript,
-    together: openLabTogether(blogAt),
+    together: openLabCollaboration(blogAt),
     merge: async (name) => {
       merging = (await blogAt(name)).sweeper.sweepOnce(0)
       await merging
@@ -91,25 +91,25 @@ export function openLabTexts({ environment, machine }: Opened): LabTexts {
       const blog = await blogAt(name)
       const text = await readText(blog.posts)
       if (text !== undefined) return text
-      return inTurn(() => begin(blog))
+      return serialise(() => readOrCreate(blog))
     },
     write: async (name, body, revision, by) => {
       const { posts } = await blogAt(name)
       const ifMatch = revision === '' ? '*' : revision.split('.')
-      return savedText(
+      return toSavedText(
         posts,
-        demandText(await posts.save(textId, { body }, { ifMatch, mode: 'change', by })),
+        requireText(await posts.save(textId, { body }, { ifMatch, mode: 'change', by })),
       )
     },
-    settle: async (name, clash, answer) => {
+    settle: async (name, conflictId, answer) => {
       const { posts } = await blogAt(name)
-      const post = demandText(await posts.read(textId))
-      const choices = new Map([[clash, { answer, own: '' }]])
-      const { input, resolves } = applyResolutions(post, await conflictsOf(posts, post), choices)
-      if (resolves.length === 0) return labText(posts, post, 'none')
+      const post = requireText(await posts.read(textId))
+      const choices = new Map([[conflictId, { answer, own: '' }]])
+      const { input, resolves } = applyResolutions(post, await readConflicts(posts, post), choices)
+      if (resolves.length === 0) return toLabText(posts, post, 'none')
       const ifMatch = post.revision.split('.')
-      const how = { ifMatch, mode: 'change', by: 'lab', resolves } as const
-      return savedText(posts, demandText(await posts.save(textId, input, how)))
+      const options = { ifMatch, mode: 'change', by: 'lab', resolves } as const
+      return toSavedText(posts, requireText(await posts.save(textId, input, options)))
     },
     close: async () => {
       await merging.catch(() => undefined)
@@ -123,10 +123,10 @@ export function openLabTexts({ environment, machine }: Opened): LabTexts {
 /** @returns undefined if it does not exist, or no replica can be reached. */
 async function readText(posts: Blog['posts']): Promise<LabText | undefined> {
   const post = await posts.read(textId).catch(ignoreUnsettled)
-  return post && labText(posts, post, 'none')
+  return post && toLabText(posts, post, 'none')
 }
 
-function demandText<T>(text: T | undefined): T {
+function requireText<T>(text: T | undefined): T {
   if (text === undefined) throw new CommandError('the text was not found')
   return text
 }
@@ -134,51 +134,54 @@ function demandText<T>(text: T | undefined): T {
 type PostText = Pick<SaveResult['post'], 'body' | 'revision' | 'conflicts'>
 
 /** Skips the read if there are no conflicts, because the page polls twice a second. */
-async function conflictsOf(
+async function readConflicts(
   posts: Blog['posts'],
   { conflicts }: PostText,
 ): Promise<readonly ConflictView[]> {
   return conflicts.length === 0 ? [] : ((await posts.conflicts(textId)) ?? [])
 }
 
-async function labText(posts: Blog['posts'], post: PostText, merge: string): Promise<LabText> {
+async function toLabText(posts: Blog['posts'], post: PostText, merge: string): Promise<LabText> {
   const { body, revision } = post
-  return { body, revision, merge, clashes: (await conflictsOf(posts, post)).map(clashOf) }
+  return { body, revision, merge, clashes: (await readConflicts(posts, post)).map(toLabConflict) }
 }
 
-function clashOf(conflict: ConflictView): LabClash {
+function toLabConflict(conflict: ConflictView): LabClash {
   const { id, shown, hidden } = conflict
-  const isHere = isInPlace(conflict)
+  const isApplicable = isInPlace(conflict)
   return {
     id,
     shown: { by: shown.by, text: shown.text },
     hidden: { by: hidden.by, text: hidden.text },
     choices: [
       'shown',
-      ...(isHere ? (['hidden'] as const) : []),
-      ...(isHere && canKeepBoth(conflict) ? (['both'] as const) : []),
+      ...(isApplicable ? (['hidden'] as const) : []),
+      ...(isApplicable && canKeepBoth(conflict) ? (['both'] as const) : []),
     ],
   }
 }
 
-const savedText = (posts: Blog['posts'], { post, merge }: SaveResult): Promise<LabText> =>
-  labText(posts, post, merge)
+const toSavedText = (posts: Blog['posts'], { post, merge }: SaveResult): Promise<LabText> =>
+  toLabText(posts, post, merge)
 
 /** The collaborative editing demo uses a separate post, through the same API as the blog's editor. */
-const togetherId = '01J0000000000000000000TYPE'
-const togetherText = { title: 'Together', body: 'For the picnic\n\nAna brings\n\nBen brings\n' }
+const collaborationId = '01J0000000000000000000TYPE'
+const collaborationPost = {
+  title: 'Together',
+  body: 'For the picnic\n\nAna brings\n\nBen brings\n',
+}
 
-function openLabTogether(blogAt: (node: string) => Promise<Blog>): LabTogether {
+function openLabCollaboration(blogAt: (node: string) => Promise<Blog>): LabTogether {
   return {
     async meet(node, by, fields) {
       const { collaboration, posts } = await blogAt(node)
       const report = readSyncRequest(new URLSearchParams(fields), by)
-      const meet = () => collaboration.sync(togetherId, report, () => undefined)
+      const meet = () => collaboration.sync(collaborationId, report, () => undefined)
       // Its first revision is the same through every node.
       const meeting =
         (await meet().catch(ignoreUnsettled)) ??
-        (await posts.create(togetherText, { by: 'lab', id: togetherId }).then(meet))
-      const { post, others, shared } = demandText(meeting)
+        (await posts.create(collaborationPost, { by: 'lab', id: collaborationId }).then(meet))
+      const { post, others, shared } = requireText(meeting)
       return { revision: post.revision, others, shared, script: loadCollaborationScript().path }
     },
   }

@@ -1,26 +1,30 @@
 /** Adapts commands to Commander actions: reads the environment and lazily loads the command's module. */
 
 import type { Command } from 'commander'
-import { mistypedNames, readEnvironment, type Environment } from '../bootstrap/environment.ts'
+import {
+  findMistypedVariables,
+  readEnvironment,
+  type Environment,
+} from '../bootstrap/environment.ts'
 import type { Machine } from '../bootstrap/machine.ts'
 import { tuneV8 } from '../bootstrap/tune-v8.ts'
 import type { StoreRequest, BlogCommand } from './store/open-store.ts'
 import { systemTerminal, type Terminal } from '../terminal/terminal.ts'
 
-export interface Opened {
+export interface CommandRuntime {
   readonly environment: Environment
   readonly machine: Machine
 }
 
 /** @param overrides - values from options, which take precedence over environment variables. */
 export async function open(
-  over: Readonly<Record<string, string | undefined>> = {},
+  overrides: Readonly<Record<string, string | undefined>> = {},
   kind: 'server' | 'command' = 'command',
-): Promise<Opened> {
-  const given = Object.entries(over).filter(([, value]) => value !== undefined)
+): Promise<CommandRuntime> {
+  const given = Object.entries(overrides).filter(([, value]) => value !== undefined)
   const environment = readEnvironment({ ...process.env, ...Object.fromEntries(given) })
-  for (const [given, meant] of mistypedNames(process.env)) {
-    systemTerminal().tell(`ringpost: unknown variable ${given}: did you mean ${meant}?`)
+  for (const [given, suggestion] of findMistypedVariables(process.env)) {
+    systemTerminal().tell(`ringpost: unknown variable ${given}: did you mean ${suggestion}?`)
   }
   const { systemMachine } = await import('../bootstrap/machine.ts')
   const { defaultLogLevel } = await import('../runtime/system-ports.ts')
@@ -29,22 +33,22 @@ export async function open(
 }
 
 /** A command receives its context, followed by the arguments and flags from Commander. */
-type Run<Subject, Given extends unknown[]> = (subject: Subject, ...given: Given) => Promise<void>
-type ActionOf<Code, Subject> = <Given extends unknown[]>(
-  choose: (code: Code) => Run<Subject, Given>,
-) => (this: Command, ...given: Given) => Promise<void>
+type Run<Context, Args extends unknown[]> = (context: Context, ...given: Args) => Promise<void>
+type ActionFactory<Code, Subject> = <Args extends unknown[]>(
+  choose: (code: Code) => Run<Subject, Args>,
+) => (this: Command, ...given: Args) => Promise<void>
 
 /** Creates Commander actions from one module's functions. */
 interface Actions<Code> {
   /** For a command that opens the store itself. */
-  readonly onStore: ActionOf<Code, StoreRequest>
+  readonly onStore: ActionFactory<Code, StoreRequest>
   /** The blog is open while this command runs. */
-  readonly onBlog: ActionOf<Code, BlogCommand>
+  readonly onBlog: ActionFactory<Code, BlogCommand>
 }
 
-export function actionsOf<Code>(terminal: Terminal, load: () => Promise<Code>): Actions<Code> {
+export function createActions<Code>(terminal: Terminal, load: () => Promise<Code>): Actions<Code> {
   const onStore: Actions<Code>['onStore'] = (choose) =>
-    async function (...given) {
+    async function (...args) {
       // `--site` overrides RINGPOST_SITE.
       const { site } = this.opts<{ readonly site?: string }>()
       const opened = await open({ RINGPOST_SITE: site })
@@ -52,12 +56,12 @@ export function actionsOf<Code>(terminal: Terminal, load: () => Promise<Code>): 
       const request = { ...opened, firstSite, program: fullCommandName(this), terminal }
       const code = await load()
       tuneV8('command')
-      await choose(code)(request, ...given)
+      await choose(code)(request, ...args)
     }
   const onBlog: Actions<Code>['onBlog'] = (choose) =>
-    onStore((code) => async (request, ...given) => {
+    onStore((code) => async (request, ...args) => {
       const { withBlog } = await import('./store/open-store.ts')
-      await withBlog(request, (blog) => choose(code)({ ...request, blog }, ...given))
+      await withBlog(request, (blog) => choose(code)({ ...request, blog }, ...args))
     })
   return { onStore, onBlog }
 }

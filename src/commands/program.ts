@@ -2,7 +2,7 @@
 
 import { Command, Option } from 'commander'
 import { importFormats } from '../import/source/import-source.ts'
-import { fullCommandName, open, actionsOf } from './program-options.ts'
+import { fullCommandName, open, createActions } from './program-options.ts'
 import {
   addRiak,
   addRiakAdmin,
@@ -59,24 +59,27 @@ export function createProgram(terminal: Terminal, version: string): Command {
   addDoctor(program, terminal)
   addSimulate(program, terminal)
   addChaos(program, terminal)
-  for (const command of program.commands) if (ofAnySite.has(command.name())) addSiteOption(command)
-  for (const command of program.commands) inherit(command, program)
+  for (const command of program.commands)
+    if (perSiteCommands.has(command.name())) addSiteOption(command)
+  for (const command of program.commands) inheritSettings(command, program)
   return program
 }
 
-const ofAnySite = new Set('imports index cache graph token author settings erase doctor'.split(' '))
+const perSiteCommands = new Set(
+  'imports index cache graph token author settings erase doctor'.split(' '),
+)
 
 function addSiteOption(command: Command): void {
   if (command.commands.length === 0) command.addOption(siteOption())
   for (const sub of command.commands) addSiteOption(sub)
 }
 
-function inherit(command: Command, from: Command): void {
+function inheritSettings(command: Command, from: Command): void {
   command
     .copyInheritedSettings(from)
     .helpCommand(false)
     .showHelpAfterError(`(see ${fullCommandName(command)} --help)`)
-  for (const sub of command.commands) inherit(sub, command)
+  for (const sub of command.commands) inheritSettings(sub, command)
 }
 
 function addServe(program: Command, terminal: Terminal, version: string): void {
@@ -93,7 +96,7 @@ function addServe(program: Command, terminal: Terminal, version: string): void {
 }
 
 function addImport(program: Command, terminal: Terminal): void {
-  const { onStore } = actionsOf(terminal, () => import('./import.ts'))
+  const { onStore } = createActions(terminal, () => import('./import.ts'))
   program
     .command('import')
     .description(
@@ -134,11 +137,11 @@ function addImport(program: Command, terminal: Terminal): void {
     )
     .option('--skip-check', 'skip comparing rendered posts with their sources (faster)')
     .addOption(syncOption())
-    .action(onStore((code) => code.runImport))
+    .action(onStore((commands) => commands.runImport))
 }
 
 function addExport(program: Command, terminal: Terminal, version: string): void {
-  const { onStore } = actionsOf(terminal, () => import('./export.ts'))
+  const { onStore } = createActions(terminal, () => import('./export.ts'))
   program
     .command('export')
     .description(
@@ -162,8 +165,8 @@ function addExport(program: Command, terminal: Terminal, version: string): void 
     .addHelpText('after', exportHelp)
     .action(
       onStore(
-        (code) => (request, place: string, flags: ExportFlags) =>
-          code.runExport(request, place, { ...flags, version }),
+        (commands) => (request, destination: string, flags: ExportFlags) =>
+          commands.runExport(request, destination, { ...flags, version }),
       ),
     )
 }
@@ -181,30 +184,30 @@ To verify an export, run \`sha256sum -c SHA256SUMS\` in its folder.`
 
 function addIndex(program: Command, terminal: Terminal): void {
   const index = program.command('index').description('verify or rebuild the post listings')
-  const { onBlog } = actionsOf(terminal, () => import('./index-jobs.ts'))
+  const { onBlog } = createActions(terminal, () => import('./index-jobs.ts'))
   index
     .command('rebuild')
     .description('rebuild all listings from the posts; concurrent writes are preserved')
-    .action(onBlog((code) => code.rebuildIndexes))
+    .action(onBlog((commands) => commands.rebuildIndexes))
   index
     .command('verify')
     .description('compare listings with posts; print any differences and exit with 1')
-    .action(onBlog((code) => code.verifyIndexes))
+    .action(onBlog((commands) => commands.verifyIndexes))
 }
 
 function addCache(program: Command, terminal: Terminal): void {
-  const { onBlog } = actionsOf(terminal, () => import('./cache.ts'))
+  const { onBlog } = createActions(terminal, () => import('./cache.ts'))
   program
     .command('cache')
     .description('manage cached pages, settings and search indexes')
     .command('reset')
     .description('reset the caches of all servers; run this after restoring a backup')
-    .action(onBlog((code) => code.resetCaches))
+    .action(onBlog((commands) => commands.resetCaches))
 }
 
 function addToken(program: Command, terminal: Terminal): void {
   const token = program.command('token').description('manage API tokens')
-  const { onBlog } = actionsOf(terminal, () => import('./token.ts'))
+  const { onBlog } = createActions(terminal, () => import('./token.ts'))
   token
     .command('create')
     .description('create a token and print it on the last line; it is shown only once')
@@ -218,73 +221,73 @@ function addToken(program: Command, terminal: Terminal): void {
         .default('write'),
     )
     .option('--expires <time>', 'expiry time, such as 2027-01-01 (default: never)')
-    .action(onBlog((code) => code.createToken))
+    .action(onBlog((commands) => commands.createToken))
   token
     .command('list')
     .description('list active tokens: id, scope, created, last used, expiry, name')
-    .action(onBlog((code) => code.listTokens))
+    .action(onBlog((commands) => commands.listTokens))
   token
     .command('end')
     .description('revoke a token; takes effect on all servers within seconds')
     .argument('<id>', 'an id from `ringpost token list`, or a unique prefix')
-    .action(onBlog((code) => code.endToken))
+    .action(onBlog((commands) => commands.revokeToken))
 }
 
 function addSettings(program: Command, terminal: Terminal): void {
   const settings = program
     .command('settings')
     .description('manage site settings such as title, tagline, sidebar and language')
-  const { onStore } = actionsOf(terminal, () => import('./settings.ts'))
+  const { onStore } = createActions(terminal, () => import('./settings.ts'))
   settings
     .command('get')
     .description('print one setting or all settings')
     .argument('[name]', 'setting name, such as title')
-    .action(onStore((code) => code.getSettings))
+    .action(onStore((commands) => commands.getSettings))
   settings
     .command('set')
     .description('change a setting')
     .argument('<name>', 'setting name, such as title')
     .argument('<value>', 'the new value, or "-" to read standard input')
-    .action(onStore((code) => code.setSetting))
+    .action(onStore((commands) => commands.setSetting))
 }
 
 /** Adds `author`. A password may also come from a pipe, as one line. */
 function addAuthor(program: Command, terminal: Terminal): void {
   const author = program.command('author').description('manage accounts and roles')
-  const { onStore, onBlog } = actionsOf(terminal, () => import('./author.ts'))
+  const { onStore, onBlog } = createActions(terminal, () => import('./author.ts'))
   author
     .command('add')
     .description('create or reopen an account; reads the password from standard input')
     .argument('<name>', 'username')
     .addOption(roleOption().makeOptionMandatory())
     .option('--display-name <name>', 'name shown to readers (default: the username)')
-    .action(onStore((code) => code.addAuthor))
+    .action(onStore((commands) => commands.addAuthor))
   author
     .command('list')
     .description('list accounts: username, role, creation date, display name')
-    .action(onBlog((code) => code.listAuthors))
+    .action(onBlog((commands) => commands.listAuthors))
   author
     .command('password')
     .description('set a password from standard input and revoke all sessions')
     .argument('<name>')
-    .action(onStore((code) => code.setAuthorPassword))
+    .action(onStore((commands) => commands.setAuthorPassword))
   author
     .command('role')
     .description('change the role and revoke all sessions')
     .argument('<name>')
     .addOption(roleOption().makeOptionMandatory())
-    .action(onBlog((code) => code.setAuthorRole))
+    .action(onBlog((commands) => commands.setAuthorRole))
   author
     .command('close')
     .description('close an account; its posts and comments remain')
     .argument('<name>')
-    .action(onBlog((code) => code.closeAuthor))
+    .action(onBlog((commands) => commands.closeAuthor))
   author
     .command('sessions')
     .description('list sessions: start time, last seen, browser')
     .argument('<name>')
     .option('--end', 'also revoke all sessions')
-    .action(onBlog((code) => code.authorSessions))
+    .action(onBlog((commands) => commands.authorSessions))
 }
 
 function roleOption(): Option {
@@ -295,7 +298,7 @@ function roleOption(): Option {
 }
 
 function addDoctor(program: Command, terminal: Terminal): void {
-  const { onStore } = actionsOf(terminal, () => import('./doctor.ts'))
+  const { onStore } = createActions(terminal, () => import('./doctor.ts'))
   program
     .command('doctor')
     .description(
@@ -306,42 +309,42 @@ function addDoctor(program: Command, terminal: Terminal): void {
       'print JSON: findings (check, state, what, advice) and the number of problems',
     )
     .option('--all', 'check every object and listing, with no time limit')
-    .action(onStore((code) => code.examine))
+    .action(onStore((commands) => commands.examine))
 }
 
 function addImports(program: Command, terminal: Terminal): void {
   const imports = program.command('imports').description('list or undo imports')
-  const { onBlog } = actionsOf(terminal, () => import('./imports.ts'))
+  const { onBlog } = createActions(terminal, () => import('./imports.ts'))
   imports
     .command('list')
     .description('list the last 20 imports that wrote posts: id, time, file')
-    .action(onBlog((code) => code.listImports))
+    .action(onBlog((commands) => commands.listImports))
   imports
     .command('undo')
     .description('preview or undo an import; posts edited since are kept')
     .argument('[id]', 'an id from `ringpost imports list` (default: the last import)')
     .option('--yes', 'undo the import instead of previewing')
-    .action(onBlog((code) => code.undo))
+    .action(onBlog((commands) => commands.undo))
 }
 
 function addSites(program: Command, terminal: Terminal): void {
   const site = program.command('site').description('manage additional sites, each with its own URL')
-  const { onBlog } = actionsOf(terminal, () => import('./site.ts'))
+  const { onBlog } = createActions(terminal, () => import('./site.ts'))
   site
     .command('add')
     .description('serve a new or existing site, or change its URL')
     .argument('<name>', 'site name, as in RINGPOST_SITE')
     .requiredOption('--url <address>', 'public URL, such as https://garden.example')
-    .action(onBlog((code) => code.addSite))
+    .action(onBlog((commands) => commands.addSite))
   site
     .command('list')
     .description('list site names and URLs, starting with the primary site')
-    .action(onBlog((code) => code.listSites))
+    .action(onBlog((commands) => commands.listSites))
   site
     .command('remove')
     .description('stop serving a site without deleting its data')
     .argument('<name>')
-    .action(onBlog((code) => code.removeSite))
+    .action(onBlog((commands) => commands.removeSite))
 }
 
 function siteOption(): Option {
@@ -349,7 +352,7 @@ function siteOption(): Option {
 }
 
 function addGraph(program: Command, terminal: Terminal): void {
-  const { onStore } = actionsOf(terminal, () => import('./graph.ts'))
+  const { onStore } = createActions(terminal, () => import('./graph.ts'))
   program
     .command('graph')
     .description('work with published posts and their relations')
@@ -366,40 +369,40 @@ function addGraph(program: Command, terminal: Terminal): void {
         .choices(['cypher', 'graphml', 'csv'])
         .makeOptionMandatory(),
     )
-    .action(onStore((code) => code.exportGraph))
+    .action(onStore((commands) => commands.exportGraph))
 }
 
 function addErase(program: Command, terminal: Terminal): void {
   const erase = program
     .command('erase')
     .description('permanently erase a post, a comment or a person’s data; cannot be undone')
-  const { onBlog } = actionsOf(terminal, () => import('./erase.ts'))
+  const { onBlog } = createActions(terminal, () => import('./erase.ts'))
   const yes = ['--yes', 'skip the confirmation prompt'] as const
   erase
     .command('post')
     .description('erase a post with its revisions, comments, URLs and unshared files')
     .argument('<id>', 'the id in the editor URL, /admin/posts/ID')
     .option(...yes)
-    .action(onBlog((code) => code.erasePost))
+    .action(onBlog((commands) => commands.erasePost))
   erase
     .command('comment')
     .description('erase a comment, including the name, email address and spam check data')
     .argument('<id>', 'the id in the comment link, /posts/…#comment-ID')
     .option(...yes)
-    .action(onBlog((code) => code.eraseComment))
+    .action(onBlog((commands) => commands.eraseComment))
   erase
     .command('person')
     .description('erase a person’s comments, account and autosaves')
     .argument('<who>', 'an email address or username')
     .option('--posts', 'also erase posts created by or attributed to this person')
     .option(...yes)
-    .action(onBlog((code) => code.erasePerson))
+    .action(onBlog((commands) => commands.erasePerson))
   erase
     .command('again')
     .description('erase data that reappeared from a recovered node or a backup')
-    .action(onBlog((code) => code.eraseAgain))
+    .action(onBlog((commands) => commands.eraseAgain))
   erase
     .command('list')
     .description('list erasures: time, actor, type and counts, without the erased content')
-    .action(onBlog((code) => code.listErasures))
+    .action(onBlog((commands) => commands.listErasures))
 }

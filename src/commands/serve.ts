@@ -8,20 +8,25 @@ import { join } from 'node:path'
 
 import type { Library, ServedSites } from '../http/app.tsx'
 import { atomicFile } from '../runtime/atomic-file.ts'
-import { probeDisk, startChecks } from './checks/at-start.ts'
+import { probeDisk, startChecks } from './checks/startup-checks.ts'
 import { storeToExamine } from './checks/examine-store.ts'
-import { wrongConfiguration, judgeKey } from './checks/configuration.ts'
-import { clusterReports } from './checks/cluster-report.ts'
+import { findConfigurationProblems, assessAkismetKey } from './checks/configuration.ts'
+import { createClusterReporter } from './checks/cluster-report.ts'
 import { startNode, whenFolderIsFree, type RunningNode } from '../embedded/index.ts'
 import { blogTenant } from './store/tenant.ts'
-import { setupLink, type SetupLink } from '../bootstrap/first-account.ts'
-import { listenForEnding, type Ending } from '../terminal/ending.ts'
+import { createSetupLink, type SetupLink } from '../bootstrap/first-account.ts'
+import { listenForShutdown, type Shutdown } from '../terminal/shutdown.ts'
 import { publicUrl, type Environment } from '../bootstrap/environment.ts'
-import { homeOf, openBlogOn, connect, addressOf } from './store/open-store.ts'
-import { closeAll, openSite, otherSites } from '../server/open-site.ts'
-import type { Opened } from './program-options.ts'
+import {
+  getClusterRequirements,
+  openBlogOn,
+  connect,
+  formatNodeAddress,
+} from './store/open-store.ts'
+import { closeAll, openSite, createSiteOpener } from '../server/open-site.ts'
+import type { CommandRuntime } from './program-options.ts'
 import { startPageServer } from '../server/http-server.ts'
-import { sessionSecret } from '../bootstrap/session-secret.ts'
+import { loadSessionSecret } from '../bootstrap/session-secret.ts'
 import { tuneV8 } from '../bootstrap/tune-v8.ts'
 import { openLibrary } from '../server/sites/library.ts'
 import { discardPageCopies } from '../server/sites/page-cache-files.ts'
@@ -29,9 +34,9 @@ import { openSiteList, Sites } from '../server/sites/sites.ts'
 import { startSearch } from '../server/start-search.ts'
 import type { Terminal } from '../terminal/terminal.ts'
 import type { SpamCheck } from '../spam/spam-check.ts'
-import { showFinding } from './checks/finding.ts'
+import { formatFinding } from './checks/finding.ts'
 
-export interface ServeOptions extends Opened {
+export interface ServeOptions extends CommandRuntime {
   readonly terminal: Terminal
   /** The Ringpost version. */
   readonly version: string
@@ -46,19 +51,19 @@ type Stop = () => unknown
 
 /** Resolves when it was stopped by a signal. @throws CommandError if it cannot start. */
 export async function serve(options: ServeOptions): Promise<void> {
-  const ending = listenForEnding(options.terminal)
+  const shutdown = listenForShutdown(options.terminal)
   // Log the stack trace. `run-program.ts` prints only the message on the terminal.
   process.on('uncaughtExceptionMonitor', (error) => {
     options.machine.log.write('error', 'exiting after an uncaught exception', { error })
   })
   const stops: Stop[] = []
   try {
-    await open(options, stops, ending)
+    await startServer(options, stops, shutdown)
     tuneV8('server')
-    await ending.asked
+    await shutdown.requested
   } finally {
     await closeAll(stops)
-    ending.forget()
+    shutdown.dispose()
   }
 }
 
@@ -67,45 +72,50 @@ export async function serve(options: ServeOptions): Promise<void> {
  *
  * @param stops - receives each component's stop function ahead of those of its dependencies.
  */
-async function open(options: ServeOptions, stops: Stop[], ending: Ending): Promise<void> {
+async function startServer(
+  options: ServeOptions,
+  stops: Stop[],
+  shutdown: Shutdown,
+): Promise<void> {
   const { environment, machine, version, terminal } = options
   const { clock, random, log } = machine
   const { trustProxy } = environment
-  const secret = await sessionSecret(environment, random)
+  const secret = await loadSessionSecret(environment, random)
   // Listen first, so that a port conflict is reported before anything is written to disk.
-  const pages = await startPageServer({ host: environment.host, port: environment.port })
-  stops.unshift(() => pages.close())
-  const node = environment.riakNodes === undefined ? await startOwnNode(options) : undefined
+  const httpServer = await startPageServer({ host: environment.host, port: environment.port })
+  stops.unshift(() => httpServer.close())
+  const node = environment.riakNodes === undefined ? await startEmbeddedNode(options) : undefined
   stops.unshift(() => node?.stop())
-  if (ending.isAsked()) return
+  if (shutdown.isRequested()) return
   const nodes = nodeAddresses(environment, node)
   const riak = await connect(machine, nodes, {
     login: environment.riakLogin,
-    home: homeOf(environment.site),
+    home: getClusterRequirements(environment.site),
     mayStartDown: true,
     isInProcess: node !== undefined,
   })
   stops.unshift(() => riak.stop())
-  if (ending.isAsked()) return
+  if (shutdown.isRequested()) return
   const blog = await openBlogOn(riak, environment, machine)
   stops.unshift(() => blog.stop())
-  if (ending.isAsked()) return
-  const url = publicUrl(environment, pages.port)
-  const setup = await setupLink(blog, environment, machine)
+  if (shutdown.isRequested()) return
+  const url = publicUrl(environment, httpServer.port)
+  const setup = await createSetupLink(blog, environment, machine)
   const store = storeToExamine(environment, machine, { riak, blog }, nodes)
   if (node !== undefined) await probeDisk(environment.dataFolder, store)
-  const itsFaults = () => wrongConfiguration(environment, clock.nowMs())
-  const { asked } = pages
+  const findProblems = () => findConfigurationProblems(environment, clock.nowMs())
+  const { requestCount } = httpServer
   const file = atomicFile(join(environment.dataFolder, 'sites.json'))
   const list = await openSiteList(blog.otherSites, file, log)
   // These callbacks use `sites`, which is created below. No request is handled before it exists.
-  const ask: Library['ask'] = (each, path) => sites.ask(each, path)
+  const ask: Library['ask'] = (target, path) => sites.ask(target, path)
   const served: ServedSites = {
     refresh: list.refresh,
     counts: () => sites.counts(),
-    invite: (each, account, by) => others.invite(each, account, by),
+    invite: (target, account, by) => others.invite(target, account, by),
   }
-  const openBlog = (of: Environment) => openBlogOn(riak, of, machine, { firstBlog: blog })
+  const openBlog = (siteEnvironment: Environment) =>
+    openBlogOn(riak, siteEnvironment, machine, { firstBlog: blog })
   const library = openLibrary({
     first: { name: environment.site, url },
     others: list.others,
@@ -114,19 +124,19 @@ async function open(options: ServeOptions, stops: Stop[], ending: Ending): Promi
     ask,
     clock,
   })
-  const server = { environment, machine, version, secret, library, asked, openBlog }
+  const server = { environment, machine, version, secret, library, requestCount, openBlog }
   const site = openSite(server, {
     blog,
     environment,
     config: { publicUrl: url, trustProxy, secret, setup: setup?.offer },
     importFolder: 'import',
-    search: startSearch(blog, environment, machine, asked),
-    more: { cluster: clusterReports(store, node?.http?.port, itsFaults), sites: served },
+    search: startSearch(blog, environment, machine, requestCount),
+    more: { cluster: createClusterReporter(store, node?.http?.port, findProblems), sites: served },
   })
   stops.unshift(() => site.close())
-  if (site.spamCheck.state() !== 'unset') void tellWrongKey(site.spamCheck, terminal)
+  if (site.spamCheck.state() !== 'unset') void warnIfKeyRejected(site.spamCheck, terminal)
 
-  const others = otherSites(server, site.app)
+  const others = createSiteOpener(server, site.app)
   const first = { first: site, firstUrl: url }
   const sites = new Sites({
     ...first,
@@ -139,22 +149,22 @@ async function open(options: ServeOptions, stops: Stop[], ending: Ending): Promi
   })
   stops.unshift(() => sites.close())
   await Promise.all([site.app.start(), sites.start()])
-  if (ending.isAsked()) return
-  pages.show(sites)
+  if (shutdown.isRequested()) return
+  httpServer.attach(sites)
   // The HTTP server now depends on everything else, so it must stop first.
-  stops.unshift(() => pages.close())
+  stops.unshift(() => httpServer.close())
   blog.sweeper.start()
   blog.indexScheduler.start()
   printAddresses(options, node, url, setup)
-  for (const finding of await itsFaults()) terminal.tell(showFinding(finding))
+  for (const finding of await findProblems()) terminal.tell(formatFinding(finding))
   // Checks a cluster in the background; the embedded node needs no check.
   if (node === undefined) stops.unshift(startChecks(store, log, terminal.tell))
 }
 
 /** Checks the key in the background, so that a wrong one is reported before the first comment. */
-async function tellWrongKey(check: SpamCheck, { tell }: Terminal): Promise<void> {
-  const finding = judgeKey(await check.verifyKey())
-  if (finding.state === 'wrong') tell(showFinding(finding))
+async function warnIfKeyRejected(check: SpamCheck, { tell }: Terminal): Promise<void> {
+  const finding = assessAkismetKey(await check.verifyKey())
+  if (finding.state === 'wrong') tell(formatFinding(finding))
 }
 
 function printAddresses(
@@ -175,7 +185,7 @@ function printAddresses(
   print('        creates the first account (single use, valid for one hour)')
 }
 
-function startOwnNode(options: ServeOptions): Promise<RunningNode> {
+function startEmbeddedNode(options: ServeOptions): Promise<RunningNode> {
   const { environment, machine, sync, javascript } = options
   const { dataFolder, pbPort, riakHttpPort: httpPort } = environment
   return whenFolderIsFree(options, () =>
@@ -195,5 +205,5 @@ function startOwnNode(options: ServeOptions): Promise<RunningNode> {
 
 function nodeAddresses(environment: Environment, node: RunningNode | undefined) {
   if (environment.riakNodes !== undefined) return environment.riakNodes
-  return node === undefined ? [] : [addressOf(node)]
+  return node === undefined ? [] : [formatNodeAddress(node)]
 }

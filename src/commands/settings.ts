@@ -13,16 +13,16 @@ import { withBlog, type StoreRequest } from './store/open-store.ts'
 
 /** Prints one setting; without a name all of them, each indented below its name. */
 export async function getSettings(request: StoreRequest, name: string | undefined): Promise<void> {
-  const wanted = name === undefined ? undefined : knownName(name)
+  const wanted = name === undefined ? undefined : parseSettingName(name)
   await withBlog(request, async (blog, terminal) => {
     const settings = await blog.settings()
     if (wanted !== undefined) {
       terminal.print(formatSetting(settings, wanted))
       return
     }
-    for (const each of settingNames) {
-      const text = formatSetting(settings, each)
-      terminal.print(text === '' ? each : `${each}\n${text.replace(/^/gm, '  ')}`)
+    for (const setting of settingNames) {
+      const text = formatSetting(settings, setting)
+      terminal.print(text === '' ? setting : `${setting}\n${text.replace(/^/gm, '  ')}`)
     }
   })
 }
@@ -33,20 +33,20 @@ export async function setSetting(
   name: string,
   value: string,
 ): Promise<void> {
-  const known = knownName(name)
-  const text = value === '-' ? await standardInput() : value
+  const setting = parseSettingName(name)
+  const text = value === '-' ? await readStandardInput() : value
   await withBlog(request, async (blog, terminal) => {
-    await blog.changeSettings(parseSetting(known, text), request.program)
-    terminal.tell(`${known} is set. Running servers apply it within seconds.`)
+    await blog.changeSettings(parseSetting(setting, text), request.program)
+    terminal.tell(`${setting} is set. Running servers apply it within seconds.`)
   })
 }
 
-function knownName(name: string): SettingName {
+function parseSettingName(name: string): SettingName {
   if (isSettingName(name)) return name
   throw new CommandError(`no setting "${name}"; available settings: ${settingNames.join(', ')}`, 2)
 }
 
-async function standardInput(): Promise<string> {
+async function readStandardInput(): Promise<string> {
   let text = ''
   process.stdin.setEncoding('utf8')
   for await (const chunk of process.stdin) {

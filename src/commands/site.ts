@@ -17,7 +17,7 @@ export async function addSite(
   )
   if (firstUrl !== undefined) return
   terminal.tell(
-    `A server without RINGPOST_URL now serves "${first}" only on localhost and IP addresses:\x20` +
+    `A server without RINGPOST_URL now serves "${first}" only on localhost and IP addresses: ` +
       'set RINGPOST_URL to that site’s public URL.',
   )
 }
@@ -26,14 +26,14 @@ export async function listSites({ blog, terminal, environment }: BlogCommand): P
   const { url = 'the RINGPOST_URL of the server', site } = environment
   const all = [{ name: site, url: `${url} (the first)` }, ...(await blog.otherSites.list())]
   const width = Math.max(...all.map(({ name }) => name.length))
-  for (const each of all) terminal.print(`${each.name.padEnd(width)}  ${each.url}`)
+  for (const entry of all) terminal.print(`${entry.name.padEnd(width)}  ${entry.url}`)
 }
 
 export async function removeSite({ blog, terminal }: BlogCommand, name: string): Promise<void> {
   const listed = await blog.otherSites.list()
-  const url = listed.find((each) => each.name === name)?.url
+  const url = listed.find((entry) => entry.name === name)?.url
   if (url === undefined) {
-    const names = listed.map((each) => each.name).join(', ') || 'none'
+    const names = listed.map((entry) => entry.name).join(', ') || 'none'
     throw new CommandError(`there is no additional site "${name}"; additional sites: ${names}`)
   }
   terminal.tell(

@@ -18,21 +18,21 @@ export async function createToken(
 export async function listTokens({ blog, terminal }: BlogCommand): Promise<void> {
   const { isSettled } = await blog.health()
   const tokens = await blog.tokens.list()
-  for (const token of tokens) terminal.print(lineOf(token))
+  for (const token of tokens) terminal.print(formatToken(token))
   if (tokens.length === 0) terminal.tell('No tokens: ringpost token create --name NAME')
   if (!isSettled) terminal.tell('A node is down or recovering: tokens may be missing.')
 }
 
 /** @param prefix - a unique prefix of the token's id. */
-export async function endToken({ blog, terminal }: BlogCommand, beginning: string): Promise<void> {
+export async function revokeToken({ blog, terminal }: BlogCommand, prefix: string): Promise<void> {
   const all = await blog.tokens.list()
-  const found = all.filter(({ id }) => id.startsWith(beginning.toLowerCase()))
+  const found = all.filter(({ id }) => id.startsWith(prefix.toLowerCase()))
   const [token] = found
-  if (token === undefined || beginning === '') {
-    throw new CommandError(`no token has the id ${beginning}. See: ringpost token list`)
+  if (token === undefined || prefix === '') {
+    throw new CommandError(`no token has the id ${prefix}. See: ringpost token list`)
   }
   if (found.length > 1) {
-    throw new CommandError(`${found.length} tokens begin with ${beginning}: type more of the id`)
+    throw new CommandError(`${found.length} tokens begin with ${prefix}: type more of the id`)
   }
   await blog.tokens.revoke(token.id)
   terminal.print(
@@ -43,10 +43,17 @@ export async function endToken({ blog, terminal }: BlogCommand, beginning: strin
 /** 48 bits: enough to be unique. */
 const idCharsShown = 12
 
-function lineOf({ id, scope, createdAt, usedAt, expiresAt, name, app }: TokenView): string {
-  const day = (time: string | null): string => time?.slice(0, 10) ?? 'never'
-  const used = `used ${day(usedAt)}`
-  const ends = `ends ${day(expiresAt)}`
+function formatToken({ id, scope, createdAt, usedAt, expiresAt, name, app }: TokenView): string {
+  const formatDay = (time: string | null): string => time?.slice(0, 10) ?? 'never'
+  const used = `used ${formatDay(usedAt)}`
+  const ends = `ends ${formatDay(expiresAt)}`
   const holder = app === undefined ? name : `${name}, in ${app}`
-  return [id.slice(0, idCharsShown), scope, `made ${day(createdAt)}`, used, ends, holder].join('\t')
+  return [
+    id.slice(0, idCharsShown),
+    scope,
+    `made ${formatDay(createdAt)}`,
+    used,
+    ends,
+    holder,
+  ].join('\t')
 }

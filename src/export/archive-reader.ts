@@ -10,7 +10,7 @@ import { lstat, open, realpath, stat } from 'node:fs/promises'
 import { join, resolve, sep } from 'node:path'
 
 import { limits } from '../kernel/limits.ts'
-import { ArchiveError, chunksOf, type ArchiveReader } from './archive.ts'
+import { ArchiveError, readArchiveChunks, type ArchiveReader } from './archive.ts'
 import { isSafeName, manifestName, readManifest, type ReadManifest } from './format.ts'
 import { openZip, type ZipReader } from './zip-reader.ts'
 import { systemCode } from '../kernel/errors.ts'
@@ -18,20 +18,20 @@ import { readSmallFile } from './lines.ts'
 
 /** @throws ArchiveError, or a system error if the path does not exist. */
 export async function openArchive(path: string): Promise<ArchiveReader> {
-  const facts = await stat(path)
-  if (facts.isDirectory()) return folderReader(await realpath(path))
-  if (facts.isFile()) return zippedReader(await openZip(path))
+  const stats = await stat(path)
+  if (stats.isDirectory()) return createFolderReader(await realpath(path))
+  if (stats.isFile()) return createZipReader(await openZip(path))
   throw new ArchiveError('it is neither a folder nor a file')
 }
 
-function folderReader(root: string): ArchiveReader {
+function createFolderReader(root: string): ArchiveReader {
   return {
-    strange: [],
+    warnings: [],
     async read(name) {
       if (!isSafeName(name))
         throw new ArchiveError(`${JSON.stringify(name)} is not a valid file name`)
       const path = join(root, ...name.split('/'))
-      const found = await lstat(path).catch(absent)
+      const found = await lstat(path).catch(ignoreNotFound)
       if (found === undefined) return undefined
       // defence: links-in-a-folder
       if (!found.isFile()) throw new ArchiveError(`${name} is not a regular file`)
@@ -41,20 +41,20 @@ function folderReader(root: string): ArchiveReader {
         throw new ArchiveError(`the path to ${name} contains a symbolic link`)
       }
       const handle = await open(path, constants.O_RDONLY | constants.O_NOFOLLOW)
-      return chunksOf(handle.createReadStream({ highWaterMark: limits.exportBlockBytes }))
+      return readArchiveChunks(handle.createReadStream({ highWaterMark: limits.exportBlockBytes }))
     },
     close: () => Promise.resolve(),
   }
 }
 
-function absent(error: unknown): undefined {
+function ignoreNotFound(error: unknown): undefined {
   const code = systemCode(error)
   if (code === 'ENOENT' || code === 'ENOTDIR') return undefined
   throw error
 }
 
 /** The export is at the root of the zip, or in a single top-level folder. */
-function zippedReader(zip: ZipReader): ArchiveReader {
+function createZipReader(zip: ZipReader): ArchiveReader {
   const folders = zip.files
     .filter(({ name }) => name.endsWith(manifestName))
     .map(({ name }) => name.slice(0, -manifestName.length))
@@ -64,13 +64,13 @@ function zippedReader(zip: ZipReader): ArchiveReader {
 }
 
 /** Reads the manifest of an archive. @throws ArchiveError */
-export async function manifestIn(archive: ArchiveReader): Promise<ReadManifest> {
+export async function readArchiveManifest(archive: ArchiveReader): Promise<ReadManifest> {
   const chunks = await archive.read(manifestName)
   return chunks === undefined ? { kind: 'other' } : readManifest(await readSmallFile(chunks))
 }
 
 /** Reads the manifest of a folder or zip. @throws as `openArchive` does. */
-export async function manifestAt(path: string): Promise<ReadManifest> {
+export async function readManifestAt(path: string): Promise<ReadManifest> {
   const archive = await openArchive(path)
-  return manifestIn(archive).finally(() => archive.close())
+  return readArchiveManifest(archive).finally(() => archive.close())
 }

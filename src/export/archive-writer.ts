@@ -20,7 +20,7 @@ export interface ArchiveWriter {
    * @param isCompressed - whether the data is already compressed, as images are.
    * @throws a system error (such as a full disk), or an error from `chunks`.
    */
-  add(name: string, chunks: AsyncIterable<Uint8Array>, isPacked: boolean): Promise<void>
+  add(name: string, chunks: AsyncIterable<Uint8Array>, isCompressed: boolean): Promise<void>
   /** Flushes everything to the disk. */
   finish(): Promise<void>
   /** Closes open files and leaves the export incomplete. Idempotent. */
@@ -31,15 +31,16 @@ export interface ArchiveWriter {
 const syncedBytesMin = 1_048_576
 
 /** @param folder - created if missing. */
-export function folderWriter(folder: string): ArchiveWriter {
-  const made = new Set<string>()
-  let last = ''
+export function createFolderWriter(folder: string): ArchiveWriter {
+  const createdFolders = new Set<string>()
+  let lastPath = ''
   return {
     async add(name, chunks) {
-      last = join(folder, ...name.split('/'))
-      if (!made.has(dirname(last))) await mkdir(dirname(last), { recursive: true, mode: 0o700 })
-      made.add(dirname(last))
-      const handle = await open(last, 'wx', 0o600)
+      lastPath = join(folder, ...name.split('/'))
+      if (!createdFolders.has(dirname(lastPath)))
+        await mkdir(dirname(lastPath), { recursive: true, mode: 0o700 })
+      createdFolders.add(dirname(lastPath))
+      const handle = await open(lastPath, 'wx', 0o600)
       let bytes = 0
       try {
         for await (const chunk of chunks) {
@@ -52,18 +53,18 @@ export function folderWriter(folder: string): ArchiveWriter {
       }
     },
     finish: async () => {
-      await flush(last, 'r+')
-      for (const path of made) await flush(path, 'r')
+      await flush(lastPath, 'r+')
+      for (const path of createdFolders) await flush(path, 'r')
     },
     abandon: () => Promise.resolve(),
   }
 }
 
 /** The earliest zip timestamp. A fixed time makes exports reproducible. */
-const noTime = new Date(1980, 0, 1)
+const fixedTimestamp = new Date(1980, 0, 1)
 
 /** @param path - must not exist. */
-export function zipWriter(path: string): ArchiveWriter {
+export function createZipWriter(path: string): ArchiveWriter {
   const zip = new ZipFile()
   const file = createWriteStream(path, { flags: 'wx', mode: 0o600 })
   let failure: { readonly error: unknown } | undefined
@@ -72,13 +73,13 @@ export function zipWriter(path: string): ArchiveWriter {
     failure = { error }
     fail(error)
   })
-  const add: ArchiveWriter['add'] = async (name, chunks, isPacked) => {
+  const add: ArchiveWriter['add'] = async (name, chunks, isCompressed) => {
     if (failure !== undefined) throw failure.error
     const through = new PassThrough()
     zip.addReadStream(through, name, {
-      mtime: noTime,
+      mtime: fixedTimestamp,
       mode: 0o100644,
-      compress: !isPacked,
+      compress: !isCompressed,
       forceDosTimestamp: true,
     })
     const feeding = pipeline(Readable.from(chunks, { objectMode: false }), through)

@@ -2,7 +2,7 @@
 
 export interface ArchiveReader {
   /** Messages about entries that were ignored. */
-  readonly strange: readonly string[]
+  readonly warnings: readonly string[]
   /** @returns undefined if the file does not exist. @throws ArchiveError */
   read(name: string): Promise<AsyncIterable<Uint8Array> | undefined>
   close(): Promise<void>
@@ -14,15 +14,17 @@ export class ArchiveError extends Error {
 }
 
 /** Turns errors while reading into ArchiveErrors. */
-export async function* chunksOf(stream: AsyncIterable<unknown>): AsyncGenerator<Uint8Array> {
+export async function* readArchiveChunks(
+  stream: AsyncIterable<unknown>,
+): AsyncGenerator<Uint8Array> {
   try {
     for await (const chunk of stream) yield chunk as Uint8Array
   } catch (error) {
-    throw inWords(error)
+    throw toArchiveError(error)
   }
 }
 
-export function inWords(error: unknown): Error {
+export function toArchiveError(error: unknown): Error {
   if (!(error instanceof Error)) return new ArchiveError(String(error))
   if (error instanceof ArchiveError) return error
   const { message } = error

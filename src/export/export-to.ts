@@ -23,30 +23,30 @@ import { limits } from '../kernel/limits.ts'
 import type { Clock } from '../kernel/ports.ts'
 import { decodeUri } from '../kernel/text.ts'
 import type { Blog, ExportRecord, ExportGap, ExportScanStep, PostView } from '../store/blog/blog.ts'
-import { zipWriter, folderWriter, type ArchiveWriter } from './archive-writer.ts'
+import { createZipWriter, createFolderWriter, type ArchiveWriter } from './archive-writer.ts'
 import {
   exportFormat,
   isSafeName,
   manifestName,
-  sumLine,
+  formatChecksumLine,
   sumsName,
   mediaName,
-  recordLine,
+  formatRecordLine,
   recordsName,
-  isNewName,
+  isExportableName,
 } from './format.ts'
 import type { ExportCounts, Layout, Manifest } from './format.ts'
 import { sleep, peekable, type Peekable } from '../kernel/async.ts'
-import { blocksOf, hashed } from './lines.ts'
-import { showIndex } from './index-page.ts'
+import { encodeLines, hashChunks } from './lines.ts'
+import { formatPostFile } from './post-file.ts'
 import { openWorkspace } from './workspace.ts'
 
 /** A file is exported under every URL that posts use for it, up to this limit. */
-const exportNamesOfFile = 4
+const namesPerFileMax = 4
 /** How often to check for node outages. */
 const exportCheckMs = 5_000
 /** While a server runs, an export pauses after this much work, for as long as it took. */
-const exportTurnMs = 50
+const workSliceMs = 50
 
 export interface ExportRequest {
   readonly blog: Blog
@@ -82,11 +82,13 @@ type Counts = { -readonly [Name in keyof ExportCounts]: ExportCounts[Name] }
  * @param destination - a folder, or a file that ends in `.zip`.
  * @throws DestinationInUseError, StoreError, or a system error from the disk.
  */
-export async function exportTo(place: string, request: ExportRequest): Promise<Manifest> {
-  const workspace = await openWorkspace(place, request)
-  const writer = (/\.zip$/i.test(place) ? zipWriter : folderWriter)(workspace.whole)
+export async function exportTo(destination: string, request: ExportRequest): Promise<Manifest> {
+  const workspace = await openWorkspace(destination, request)
+  const writer = (/\.zip$/i.test(destination) ? createZipWriter : createFolderWriter)(
+    workspace.outputPath,
+  )
   try {
-    const manifest = await new ExportRun(request, writer, join(workspace.folder, 'sums')).toEnd()
+    const manifest = await new ExportRun(request, writer, join(workspace.folder, 'sums')).execute()
     await writer.finish()
     await workspace.publish()
     return manifest
@@ -100,36 +102,38 @@ class ExportRun {
   readonly #request: ExportRequest
   readonly #writer: ArchiveWriter
   /** The path of the temporary checksum file. */
-  readonly #sums: string
+  readonly #checksumsPath: string
   readonly #counts: Counts = { posts: 0, revisions: 0, drafts: 0, comments: 0, media: 0 }
   readonly #gaps: string[] = []
   #gapCount = 0
   readonly #media: MediaValue[] = []
   /** The file names that posts link to, by short media hash. */
   readonly #linked = new Map<string, Set<string>>()
-  #turnMs = 0
+  #sliceStartMs = 0
   #checkedMs = 0
   #wasUnsettled = false
 
   constructor(request: ExportRequest, writer: ArchiveWriter, sums: string) {
     this.#writer = writer
-    this.#sums = sums
+    this.#checksumsPath = sums
     this.#request = request
   }
 
-  async toEnd(): Promise<Manifest> {
+  async execute(): Promise<Manifest> {
     const { blog, clock, layout, listener, addresses, program, url } = this.#request
     const begunMs = clock.nowMs()
-    this.#turnMs = clock.monotonicMs()
+    this.#sliceStartMs = clock.monotonicMs()
     listener.found(await blog.backups.count())
     await this.#checkNodes()
     await (layout === 'json' ? writeJson(this) : writeMarkdown(this))
     await this.#addMedia()
     await this.#checkNodes()
     if (this.#wasUnsettled) {
-      this.#noteGap('nodes were away or had just returned: an index may have named too little')
+      this.#recordMissing(
+        'nodes were away or had just returned: an index may have named too little',
+      )
     }
-    const sums = await this.#write(sumsName, createReadStream(this.#sums))
+    const sums = await this.#write(sumsName, createReadStream(this.#checksumsPath))
     const manifest: Manifest = {
       ringpostExport: exportFormat,
       layout,
@@ -144,16 +148,16 @@ class ExportRun {
       counts: { ...this.#counts },
       sums,
     }
-    await this.#write(manifestName, blocksOf([`${JSON.stringify(manifest, undefined, 2)}\n`]))
+    await this.#write(manifestName, encodeLines([`${JSON.stringify(manifest, undefined, 2)}\n`]))
     return manifest
   }
 
   async *steps(): AsyncGenerator<ExportStep> {
     const { blog, addresses, listener } = this.#request
     for await (const step of blog.backups.walk({ addresses })) {
-      await this.#giveWay()
+      await this.#throttle()
       if (step.kind === 'gap') {
-        this.#noteGap(showGap(step.gap))
+        this.#recordMissing(formatMissing(step.gap))
         continue
       }
       if (step.kind === 'copy') this.#count(step.copy)
@@ -163,15 +167,18 @@ class ExportRun {
     listener.done(this.#counts.posts)
   }
 
-  async add(name: string, chunks: Chunks, isPacked = false): Promise<void> {
-    appendFileSync(this.#sums, sumLine(await this.#write(name, chunks, isPacked), name))
+  async add(name: string, chunks: Chunks, isCompressed = false): Promise<void> {
+    appendFileSync(
+      this.#checksumsPath,
+      formatChecksumLine(await this.#write(name, chunks, isCompressed), name),
+    )
   }
 
   /** @returns the SHA-256 of the file. */
-  async #write(name: string, chunks: Chunks, isPacked = false): Promise<string> {
+  async #write(name: string, chunks: Chunks, isCompressed = false): Promise<string> {
     assert(isSafeName(name), 'export file names must be portable')
     const hash = new Sha256()
-    await this.#writer.add(name, hashed(chunks, hash), isPacked)
+    await this.#writer.add(name, hashChunks(chunks, hash), isCompressed)
     return hash.digest()
   }
 
@@ -180,16 +187,16 @@ class ExportRun {
     for (const { mark, path } of findMediaUrls(text)) {
       const name = decodeUri(path.slice(1))
       if (!isSafeName(name)) continue
-      const digits = toShortHash(mark)
-      const names = this.#linked.get(digits) ?? new Set()
-      if (names.size < exportNamesOfFile) this.#linked.set(digits, names.add(name))
+      const shortHash = toShortHash(mark)
+      const names = this.#linked.get(shortHash) ?? new Set()
+      if (names.size < namesPerFileMax) this.#linked.set(shortHash, names.add(name))
     }
   }
 
-  #count(copy: ExportRecord): void {
-    if (copy.type in this.#counts) this.#counts[copy.type as keyof Counts] += 1
-    if (copy.type !== 'media') return
-    const parsed = mediaBucket.parse(new TextEncoder().encode(copy.json))
+  #count(record: ExportRecord): void {
+    if (record.type in this.#counts) this.#counts[record.type as keyof Counts] += 1
+    if (record.type !== 'media') return
+    const parsed = mediaBucket.parse(new TextEncoder().encode(record.json))
     if (parsed.kind === 'value') this.#media.push(parsed.value)
   }
 
@@ -197,43 +204,43 @@ class ExportRun {
   async #addMedia(): Promise<void> {
     const { blog, layout } = this.#request
     for (const value of this.#media) {
-      await this.#giveWay()
+      await this.#throttle()
       const chunks: Uint8Array[] = []
       try {
         for await (const chunk of blog.backups.mediaChunks(value)) chunks.push(chunk)
       } catch (error) {
         if (!(error instanceof StoreError)) throw error
-        this.#noteGap(`media/${value.hash}: ${error.message}`)
+        this.#recordMissing(`media/${value.hash}: ${error.message}`)
         continue
       }
       const bytes = Buffer.concat(chunks)
       if (sha256(bytes) !== value.hash) {
-        this.#noteGap(`media/${value.hash}: its bytes are damaged`)
+        this.#recordMissing(`media/${value.hash}: its bytes are damaged`)
         continue
       }
-      const isPacked = !/^(?:text\/|image\/svg|image\/bmp)/.test(value.contentType)
+      const isCompressed = !/^(?:text\/|image\/svg|image\/bmp)/.test(value.contentType)
       // A post may link to an older URL of the file than the one the import uses.
       const names = new Set([mediaName(value, layout)])
       for (const name of this.#linked.get(toShortHash(value.hash)) ?? []) names.add(name)
-      for (const name of names) await this.add(name, [bytes], isPacked)
+      for (const name of names) await this.add(name, [bytes], isCompressed)
     }
   }
 
-  #noteGap(what: string): void {
+  #recordMissing(what: string): void {
     this.#gapCount += 1
     if (this.#gapCount <= limits.exportMissingListedMax) this.#gaps.push(what)
     this.#request.listener.missing(what)
   }
 
   /** Pauses if `isPaced` is set, and checks for node outages. */
-  async #giveWay(): Promise<void> {
+  async #throttle(): Promise<void> {
     const { clock, isPaced } = this.#request
     const nowMs = clock.monotonicMs()
     if (nowMs - this.#checkedMs >= exportCheckMs) await this.#checkNodes()
-    const workedMs = nowMs - this.#turnMs
-    if (!isPaced || workedMs < exportTurnMs) return
+    const workedMs = nowMs - this.#sliceStartMs
+    if (!isPaced || workedMs < workSliceMs) return
     await sleep(clock, Math.min(workedMs, limits.sweepPauseMsMax))
-    this.#turnMs = clock.monotonicMs()
+    this.#sliceStartMs = clock.monotonicMs()
   }
 
   async #checkNodes(): Promise<void> {
@@ -244,7 +251,7 @@ class ExportRun {
   }
 }
 
-function showGap({ type, key, kind, reason }: ExportGap): string {
+function formatMissing({ type, key, kind, reason }: ExportGap): string {
   return `${type}/${key}: ${kind === 'unreadable' ? 'it cannot be read: ' : ''}${reason}`
 }
 
@@ -254,15 +261,16 @@ type ExportStep = Exclude<ExportScanStep, { kind: 'gap' }>
 /** The JSON layout: one NDJSON file with all records, plus the media files. */
 async function writeJson(run: ExportRun): Promise<void> {
   const lines = async function* (): AsyncGenerator<string> {
-    for await (const step of run.steps()) if (step.kind === 'copy') yield recordLine(step.copy)
+    for await (const step of run.steps())
+      if (step.kind === 'copy') yield formatRecordLine(step.copy)
   }
-  await run.add(recordsName, blocksOf(lines()))
+  await run.add(recordsName, encodeLines(lines()))
 }
 
 /**
  * The Markdown layout: one folder per post, as Hugo expects.
  *
- *     posts/2014-03-07-notes/index.md        the post, for people (`index-page.ts`)
+ *     posts/2014-03-07-notes/index.md        the post, for people (`post-file.ts`)
  *     pages/… drafts/…                       the same
  *     media/boat-7v3m9g2qf8t4.jpg            where links in index.md lead
  *     records/posts/2014-03-07-notes.ndjson  the post with revisions, drafts and comments, for the import
@@ -280,35 +288,35 @@ async function writeMarkdown(run: ExportRun): Promise<void> {
       if (step.kind === 'copy') break
       steps.take()
       if (step.kind === 'rest') break
-      const folder = folderOfPost(step.id, step.view, folders)
+      const folder = choosePostFolder(step.id, step.view, folders)
       if (step.view !== undefined && step.view.status !== 'deleted') {
         run.link(step.view.body)
-        await run.add(`${folder}/index.md`, blocksOf([showIndex(step.view)]))
+        await run.add(`${folder}/index.md`, encodeLines([formatPostFile(step.view)]))
       }
-      await run.add(`records/${folder}.ndjson`, blocksOf(recordsOf(steps)))
+      await run.add(`records/${folder}.ndjson`, encodeLines(takeRecords(steps)))
     }
-    await run.add(recordsName, blocksOf(recordsOf(steps)))
+    await run.add(recordsName, encodeLines(takeRecords(steps)))
   } finally {
     await steps.end()
   }
 }
 
 /** Yields consecutive records, stopping at any other kind of step. */
-async function* recordsOf(steps: Peekable<ExportStep>): AsyncGenerator<string> {
+async function* takeRecords(steps: Peekable<ExportStep>): AsyncGenerator<string> {
   for (let step = await steps.peek(); step?.kind === 'copy'; step = await steps.peek()) {
-    yield recordLine(step.copy)
+    yield formatRecordLine(step.copy)
     steps.take()
   }
 }
 
 /** @param taken - the folders so far, in lower case; this one is added. */
-function folderOfPost(id: string, view: PostView | undefined, taken: Set<string>): string {
+function choosePostFolder(id: string, view: PostView | undefined, taken: Set<string>): string {
   if (view === undefined) return `unseen/${id}`
   const { kind, status, slug, publishedAt } = view
   if (status === 'deleted') return `deleted/${id}`
   const isDated = kind === 'post' && status === 'published' && publishedAt !== null
   const name = isDated ? `${publishedAt.slice(0, 10)}-${slug}` : slug
-  const folder = `${status === 'draft' ? 'drafts' : `${kind}s`}/${isNewName(name) ? name : id}`
+  const folder = `${status === 'draft' ? 'drafts' : `${kind}s`}/${isExportableName(name) ? name : id}`
   const key = folder.normalize('NFC').toLowerCase()
   if (taken.has(key)) return `${folder}-${id}`
   taken.add(key)

@@ -89,10 +89,13 @@ export type ReadManifest =
 
 export function readManifest(text: string): ReadManifest {
   const json = tryParseJson(text)
-  const mark = z.looseObject({ ringpostExport: z.int().min(1), program: z.string().optional() })
-  const marked = mark.safeParse(json)
-  if (!marked.success) return { kind: 'other' }
-  const { ringpostExport: format, program } = marked.data
+  const headerSchema = z.looseObject({
+    ringpostExport: z.int().min(1),
+    program: z.string().optional(),
+  })
+  const header = headerSchema.safeParse(json)
+  if (!header.success) return { kind: 'other' }
+  const { ringpostExport: format, program } = header.data
   if (format > exportFormat) {
     const by = program === undefined ? 'a newer ringpost' : `ringpost ${program}`
     const reason = `it uses format ${format}, written by ${by}; this version reads formats up to ${exportFormat}: upgrade ringpost`
@@ -106,7 +109,7 @@ export function readManifest(text: string): ReadManifest {
 }
 
 /** A record's line, with its line feed. The value is written as in the store. */
-export function recordLine({ key, type, json }: ExportRecord): string {
+export function formatRecordLine({ key, type, json }: ExportRecord): string {
   return `{"key":${JSON.stringify(key)},"type":"${type}","value":${json}}\n`
 }
 
@@ -146,12 +149,12 @@ function isDeeperThan(levels: number, value: unknown): boolean {
   return levels === 0 || Object.values(value).some((each) => isDeeperThan(levels - 1, each))
 }
 
-export function sumLine(hash: string, name: string): string {
+export function formatChecksumLine(hash: string, name: string): string {
   return `${hash}  ${name}\n`
 }
 
 /** @returns undefined for an invalid line, or an unsafe name. */
-export function readSumLine(
+export function parseChecksumLine(
   line: string,
 ): { readonly hash: string; readonly name: string } | undefined {
   const match = /^([0-9a-f]{64}) [ *](.+)$/.exec(line)
@@ -171,7 +174,7 @@ export function isSafeName(name: string): boolean {
 }
 
 /** Whether a new export may use the name. File systems allow 255 bytes per segment, and a suffix may be added. */
-export function isNewName(name: string): boolean {
+export function isExportableName(name: string): boolean {
   return isSafeName(name) && name.split('/').every((part) => Buffer.byteLength(part) <= 220)
 }
 
@@ -186,12 +189,12 @@ export function mediaName(
   value: Pick<MediaValue, 'hash' | 'contentType' | 'names' | 'shortName'>,
   layout: Layout,
 ): string {
-  const ending = extensionForType(value.contentType)
-  const plain = `media/${value.hash}${ending === undefined ? '' : `.${ending}`}`
+  const extension = extensionForType(value.contentType)
+  const plain = `media/${value.hash}${extension === undefined ? '' : `.${extension}`}`
   if (layout === 'json') return plain
   const { names, shortName } = value
-  if (shortName !== undefined && isNewName(`media/${shortName}`)) return `media/${shortName}`
+  if (shortName !== undefined && isExportableName(`media/${shortName}`)) return `media/${shortName}`
   const [name] = names
   const named = `media/${value.hash}/${name ?? ''}`
-  return name !== undefined && !name.includes('/') && isNewName(named) ? named : plain
+  return name !== undefined && !name.includes('/') && isExportableName(named) ? named : plain
 }

@@ -12,30 +12,30 @@ const encoder = new TextEncoder()
 /**
  * Batches lines into blocks, because one write per line would be slow. @param lines - must include their line feeds.
  */
-export async function* blocksOf(
+export async function* encodeLines(
   lines: Iterable<string> | AsyncIterable<string>,
 ): AsyncGenerator<Uint8Array> {
-  let held: string[] = []
+  let buffered: string[] = []
   let chars = 0
   for await (const line of lines) {
-    held.push(line)
+    buffered.push(line)
     chars += line.length
     if (chars < limits.exportBlockBytes) continue
-    yield encoder.encode(held.join(''))
-    held = []
+    yield encoder.encode(buffered.join(''))
+    buffered = []
     chars = 0
   }
-  if (chars > 0) yield encoder.encode(held.join(''))
+  if (chars > 0) yield encoder.encode(buffered.join(''))
 }
 
 /** Splits into lines, without their line feeds; the first has the number 1. @throws ArchiveError for a line that is too long, or not UTF-8. */
-export async function* linesOf(
+export async function* decodeLines(
   chunks: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<{ number: number; text: string }> {
   const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
   let number = 0
   let rest = ''
-  const checked = (text: string): string => {
+  const checkLength = (text: string): string => {
     if (text.length <= exportLineCharsMax) return text
     throw new ArchiveError(`line ${number + 1} is too long`)
   }
@@ -48,20 +48,20 @@ export async function* linesOf(
   }
   for await (const chunk of chunks) {
     const pieces = (rest + decode(chunk)).split('\n')
-    rest = checked(pieces.pop() ?? '')
-    for (const piece of pieces) yield { number: ++number, text: checked(piece) }
+    rest = checkLength(pieces.pop() ?? '')
+    for (const piece of pieces) yield { number: ++number, text: checkLength(piece) }
   }
   rest += decode()
-  if (rest !== '') yield { number: ++number, text: checked(rest) }
+  if (rest !== '') yield { number: ++number, text: checkLength(rest) }
 }
 
 /** @throws ArchiveError if the file is too large. */
 export async function readSmallFile(chunks: AsyncIterable<Uint8Array>): Promise<string> {
-  return new TextDecoder().decode(await bytesOf(chunks, exportLineCharsMax))
+  return new TextDecoder().decode(await collectBytes(chunks, exportLineCharsMax))
 }
 
 /** @throws ArchiveError if the stream exceeds `bytesMax`. */
-export async function bytesOf(
+export async function collectBytes(
   chunks: AsyncIterable<Uint8Array>,
   bytesMax: number,
 ): Promise<Uint8Array> {
@@ -76,7 +76,7 @@ export async function bytesOf(
 }
 
 /** Passes chunks on, and adds them to a hash. */
-export async function* hashed(
+export async function* hashChunks(
   chunks: Iterable<Uint8Array> | AsyncIterable<Uint8Array>,
   hash: Sha256,
 ): AsyncGenerator<Uint8Array> {

@@ -15,13 +15,13 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { z } from 'zod'
 
 import { ArchiveError } from './archive.ts'
-import { manifestAt } from './archive-reader.ts'
+import { readManifestAt } from './archive-reader.ts'
 import { ignoreMissing } from '../kernel/errors.ts'
 import { tryParseJson } from '../kernel/json.ts'
 
 export interface Workspace {
   /** Path to write the export to; does not exist yet. */
-  readonly whole: string
+  readonly outputPath: string
   /** A folder for temporary files. */
   readonly folder: string
   /** Moves the complete export to the destination. */
@@ -31,7 +31,7 @@ export interface Workspace {
 }
 
 /** The destination is in use; the message says what to do. */
-export class PlaceTakenError extends Error {
+export class DestinationInUseError extends Error {
   override readonly name = 'DestinationInUseError'
 }
 
@@ -39,15 +39,15 @@ const ownerSchema = z.looseObject({ pid: z.int().min(1) })
 
 /** @param options.replace - allows replacing an existing export. @throws DestinationInUseError or a system error. */
 export async function openWorkspace(
-  place: string,
+  destination: string,
   options: { readonly replace: boolean; readonly isAlive: (pid: number) => boolean },
 ): Promise<Workspace> {
-  const target = resolve(place)
+  const target = resolve(destination)
   const folder = join(dirname(target), `${basename(target)}.partial`)
-  const whole = join(folder, 'whole')
+  const outputPath = join(folder, 'whole')
   const old = join(folder, 'old')
-  await clearAway(folder, target, options.isAlive)
-  const isReplacing = await isToReplace(target, place, options.replace)
+  await removeStaleWorkspace(folder, target, options.isAlive)
+  const isReplacing = await checkDestination(target, destination, options.replace)
   await mkdir(dirname(target), { recursive: true })
   await mkdir(folder, { mode: 0o700 })
   const discard = (): Promise<void> => rm(folder, { recursive: true, force: true })
@@ -58,33 +58,35 @@ export async function openWorkspace(
     throw error
   }
   return {
-    whole,
+    outputPath,
     folder,
     discard,
     publish: async () => {
       if (isReplacing) await rename(target, old)
-      await rename(whole, target)
+      await rename(outputPath, target)
     },
   }
 }
 
 /** Cleans up after an interrupted export. */
-async function clearAway(
+async function removeStaleWorkspace(
   folder: string,
   target: string,
   isAlive: (pid: number) => boolean,
 ): Promise<void> {
   const names = await readdir(folder).catch(ignoreMissing)
   if (names === undefined) return
-  const mark = await readFile(join(folder, 'owner.json'), 'utf8').catch(() => '')
-  const owner = ownerSchema.safeParse(tryParseJson(mark)).data?.pid
+  const ownerJson = await readFile(join(folder, 'owner.json'), 'utf8').catch(() => '')
+  const owner = ownerSchema.safeParse(tryParseJson(ownerJson)).data?.pid
   if (names.length > 0 && !names.includes('owner.json')) {
-    throw new PlaceTakenError(
+    throw new DestinationInUseError(
       `${folder} exists but was not created by an export: move it elsewhere`,
     )
   }
   if (owner !== undefined && owner !== process.pid && isAlive(owner)) {
-    throw new PlaceTakenError(`process ${owner} is writing an export there: wait for it to finish`)
+    throw new DestinationInUseError(
+      `process ${owner} is writing an export there: wait for it to finish`,
+    )
   }
   const isTargetGone = (await stat(target).catch(ignoreMissing)) === undefined
   if (names.includes('old') && isTargetGone) await rename(join(folder, 'old'), target)
@@ -92,19 +94,25 @@ async function clearAway(
 }
 
 /** @returns whether an export or an empty folder exists. @throws DestinationInUseError if it must not be replaced. */
-async function isToReplace(target: string, place: string, replace: boolean): Promise<boolean> {
-  const facts = await stat(target).catch(ignoreMissing)
-  if (facts === undefined) return false
-  if (facts.isDirectory() && (await readdir(target)).length === 0) return true
-  const there = await manifestAt(target).catch((error: unknown) => {
+async function checkDestination(
+  target: string,
+  destination: string,
+  replace: boolean,
+): Promise<boolean> {
+  const stats = await stat(target).catch(ignoreMissing)
+  if (stats === undefined) return false
+  if (stats.isDirectory() && (await readdir(target)).length === 0) return true
+  const existing = await readManifestAt(target).catch((error: unknown) => {
     if (!(error instanceof ArchiveError)) throw error
   })
-  if (there?.kind !== 'manifest') {
-    throw new PlaceTakenError(`${place} exists and is not an export: choose another destination`)
+  if (existing?.kind !== 'manifest') {
+    throw new DestinationInUseError(
+      `${destination} exists and is not an export: choose another destination`,
+    )
   }
   if (!replace) {
-    throw new PlaceTakenError(
-      `${place} contains an export from ${there.manifest.begunAt}: choose another destination, or use --replace`,
+    throw new DestinationInUseError(
+      `${destination} contains an export from ${existing.manifest.begunAt}: choose another destination, or use --replace`,
     )
   }
   return true

@@ -16,15 +16,15 @@ import { Entry, getFileNameLowLevel, openPromise, validateFileName, type ZipFile
 
 import { pluralise } from '../kernel/text.ts'
 import { limits } from '../kernel/limits.ts'
-import { ArchiveError, chunksOf, inWords, type ArchiveReader } from './archive.ts'
+import { ArchiveError, readArchiveChunks, toArchiveError, type ArchiveReader } from './archive.ts'
 
 /** The uncompressed size allowed regardless of the compression ratio. */
 const zipUnpackedFreeBytes = 1_073_741_824
 /** The maximum compression ratio. A post with a hundred revisions reaches 100, a zip bomb 1,000 or more. */
 const zipUnpackedRatioMax = 200
 /** How many invalid names are reported, and their maximum length. */
-export const zipStrangeNamed = 10
-const zipStrangeChars = 200
+export const zipWarningsMax = 10
+const warningNameCharsMax = 200
 
 export interface ZipEntry {
   readonly name: string
@@ -44,12 +44,12 @@ export interface ZipReader extends ArchiveReader {
 export async function openZip(path: string): Promise<ZipReader> {
   const options = { lazyEntries: true, autoClose: false, decodeStrings: false }
   const zip = await openPromise(path, options).catch((error: unknown) => {
-    throw inWords(error)
+    throw toArchiveError(error)
   })
   try {
-    const { entries, strange } = await directoryOf(zip)
+    const { entries, warnings } = await readDirectory(zip)
     return {
-      strange,
+      warnings,
       files: Array.from(entries.values(), ({ file }) => file),
       read: async (name) => {
         const entry = entries.get(name)
@@ -62,11 +62,11 @@ export async function openZip(path: string): Promise<ZipReader> {
     }
   } catch (error) {
     zip.close()
-    throw inWords(error)
+    throw toArchiveError(error)
   }
 }
 
-const saysUtf8 = 0x800
+const utf8Flag = 0x800
 /** An extra field with the name in UTF-8. */
 const unicodePath = 0x7075
 
@@ -77,17 +77,17 @@ interface EntryPosition {
   readonly fields: Partial<Entry>
 }
 
-async function directoryOf(zip: ZipFile): Promise<{
+async function readDirectory(zip: ZipFile): Promise<{
   readonly entries: ReadonlyMap<string, EntryPosition>
-  readonly strange: readonly string[]
+  readonly warnings: readonly string[]
 }> {
   const entries = new Map<string, EntryPosition>()
-  const strange: string[] = []
-  let strangeCount = 0
-  const refuse = (name: string): void => {
-    if (++strangeCount > zipStrangeNamed) return
-    const shown = JSON.stringify(name.slice(0, zipStrangeChars))
-    strange.push(`${shown}: skipped because the path is outside the archive`)
+  const warnings: string[] = []
+  let invalidCount = 0
+  const reportInvalidName = (name: string): void => {
+    if (++invalidCount > zipWarningsMax) return
+    const shown = JSON.stringify(name.slice(0, warningNameCharsMax))
+    warnings.push(`${shown}: skipped because the path is outside the archive`)
   }
   // defence: files-of-a-zip
   if (zip.entryCount > limits.exportFilesMax) {
@@ -105,24 +105,24 @@ async function directoryOf(zip: ZipFile): Promise<{
     }
     const { fileNameRaw, extraFields } = entry
     // macOS writes UTF-8 names without setting the flag.
-    const flags = entry.generalPurposeBitFlag | (isUtf8(fileNameRaw) ? saysUtf8 : 0)
+    const flags = entry.generalPurposeBitFlag | (isUtf8(fileNameRaw) ? utf8Flag : 0)
     // Turns backslashes, which some programs write, into slashes before the check.
-    const name = insideName(getFileNameLowLevel(flags, fileNameRaw, extraFields, false))
+    const name = toRelativeEntryName(getFileNameLowLevel(flags, fileNameRaw, extraFields, false))
     if (name.endsWith('/')) continue
     // defence: names-of-a-zip
-    if (validateFileName(name) !== null) refuse(name)
+    if (validateFileName(name) !== null) reportInvalidName(name)
     else entries.set(name, entryPosition(name, entry, entries.has(name)))
   }
-  const more = strangeCount - strange.length
-  if (more > 0) strange.push(`${pluralise(more, 'more name')} of this kind`)
-  return { entries, strange }
+  const more = invalidCount - warnings.length
+  if (more > 0) warnings.push(`${pluralise(more, 'more name')} of this kind`)
+  return { entries, warnings }
 }
 
 /** Normalises `/blog/a.md`, `C:\\blog\\a.md` and `./blog/a.md` to `blog/a.md`. Nothing is written to these paths. */
-export const insideName = (name: string): string =>
+export const toRelativeEntryName = (name: string): string =>
   name.replace(/^(?:[a-z]:)?(?:\.?\/)+/i, '').replace(/\/(?:\.?\/)+/g, '/')
 
-function entryPosition(name: string, entry: Entry, isThere: boolean): EntryPosition {
+function entryPosition(name: string, entry: Entry, isDuplicate: boolean): EntryPosition {
   const { compressedSize, uncompressedSize, compressionMethod, crc32 } = entry
   const { generalPurposeBitFlag, relativeOffsetOfLocalHeader } = entry
   return {
@@ -131,9 +131,9 @@ function entryPosition(name: string, entry: Entry, isThere: boolean): EntryPosit
       byteLength: uncompressedSize,
       packedBytes: compressedSize,
       changedAtMs: entry.getLastModDate().getTime(),
-      rawName: isNameless(entry) ? Buffer.from(entry.fileNameRaw) : undefined,
+      rawName: hasUnknownEncoding(entry) ? Buffer.from(entry.fileNameRaw) : undefined,
     },
-    fault: isThere ? 'twice' : isRegular(entry) ? undefined : 'a link',
+    fault: isDuplicate ? 'twice' : isRegular(entry) ? undefined : 'a link',
     fields: {
       compressedSize,
       uncompressedSize,
@@ -146,8 +146,8 @@ function entryPosition(name: string, entry: Entry, isThere: boolean): EntryPosit
 }
 
 /** Windows writes names in the local code page, unless a flag or an extra field specifies UTF-8. */
-function isNameless({ fileNameRaw, generalPurposeBitFlag, extraFields }: Entry): boolean {
-  const isMarked = (generalPurposeBitFlag & saysUtf8) !== 0
+function hasUnknownEncoding({ fileNameRaw, generalPurposeBitFlag, extraFields }: Entry): boolean {
+  const isMarked = (generalPurposeBitFlag & utf8Flag) !== 0
   return !isMarked && !isUtf8(fileNameRaw) && extraFields.every(({ id }) => id !== unicodePath)
 }
 
@@ -170,15 +170,19 @@ async function readEntry(
   const entry = Object.assign(new Entry(), fields)
   if (entry.isEncrypted()) throw new ArchiveError(`${name} is encrypted`)
   try {
-    return checked(name, entry.crc32, chunksOf(await zip.openReadStreamPromise(entry)))
+    return verifyChecksum(
+      name,
+      entry.crc32,
+      readArchiveChunks(await zip.openReadStreamPromise(entry)),
+    )
   } catch (error) {
-    throw inWords(error)
+    throw toArchiveError(error)
   }
 }
 
-async function* checked(
+async function* verifyChecksum(
   name: string,
-  promised: number,
+  expectedCrc: number,
   chunks: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<Uint8Array> {
   let sum = 0
@@ -187,5 +191,5 @@ async function* checked(
     yield chunk
   }
   // defence: checksums-of-a-zip
-  if (sum !== promised) throw new ArchiveError(`${name} is damaged: CRC mismatch`)
+  if (sum !== expectedCrc) throw new ArchiveError(`${name} is damaged: CRC mismatch`)
 }

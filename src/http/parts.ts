@@ -1,7 +1,7 @@
 /** Creates the services of one site's app, and invalidates their caches when the store changes. */
 
 import type { AtomicFile } from '../kernel/ports.ts'
-import { createSpamJudge } from '../spam/judge.ts'
+import { createSpamClassifier } from '../spam/classifier.ts'
 import { unsetCheck, type SpamCheck } from '../spam/spam-check.ts'
 import type { StoreChange } from '../store/blog/blog.ts'
 import { readSession } from './admin/common/signed-in.ts'
@@ -159,7 +159,7 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
     related,
     made: createMadeLately(deps.clock, share),
     uploads: firstSite?.web.uploads ?? createUploads(),
-    spam: createSpamJudge({
+    spam: createSpamClassifier({
       check: spam?.check ?? unsetCheck,
       mode: spam?.mode ?? 'act',
       clock: deps.clock,
@@ -167,7 +167,7 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
       language: () => frames.known().settings.language,
       // Comments may be closed site-wide.
       mustHold: () => !frames.hasSettings(),
-      onAsked: (said, tookMs) => metrics.spamAsked(said, tookMs, firstSite !== undefined),
+      onChecked: (said, tookMs) => metrics.spamAsked(said, tookMs, firstSite !== undefined),
     }),
   }
   return { web, cache, metrics, ownRequest, detach }

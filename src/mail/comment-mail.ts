@@ -8,25 +8,25 @@
 
 import { limits } from '../kernel/limits.ts'
 import type { Blog, QueuedComment } from '../store/blog/blog.ts'
-import { commentLetter } from './comment-letter.ts'
-import { LetterDeferred, LetterRefused, type Mailer } from './mailer.ts'
+import { composeModeratorEmail } from './moderator-email.ts'
+import { EmailDeferred, EmailRejected, type Mailer } from './mailer.ts'
 import {
-  createRounds,
+  createMailWorker,
   withLease,
-  type MailRounds,
+  type MailWorker,
   type Round,
-  type RoundsOptions,
-} from './rounds.ts'
-import { sendSideBySide } from './side-by-side.ts'
+  type MailWorkerOptions,
+} from './mail-worker.ts'
+import { sendConcurrently } from './concurrent-send.ts'
 
 /** Notifications lag by this much, because other servers may still be storing earlier comments. */
 const mailSettleMs = 30_000
 /** The minimum interval between emails. */
-export const mailRestMs = 900_000
+export const moderatorEmailIntervalMs = 900_000
 /** The maximum number of comments of each status per email. */
 const mailCommentsMax = 20
 
-export interface CommentMailOptions extends RoundsOptions {
+export interface CommentMailOptions extends MailWorkerOptions {
   readonly blog: Pick<
     Blog,
     | 'replyNotifications'
@@ -42,19 +42,19 @@ export interface CommentMailOptions extends RoundsOptions {
   readonly url: string
 }
 
-interface News {
+interface CommentBatch {
   /** All moderators have been notified up to this time. */
   readonly sinceMs: number
   /** Later comments go into the next email. */
   readonly untilMs: number
-  readonly news: readonly QueuedComment[]
+  readonly comments: readonly QueuedComment[]
 }
 
-export function createCommentMail(options: CommentMailOptions): MailRounds {
+export function createCommentMail(options: CommentMailOptions): MailWorker {
   const { blog, mailer, url, clock, log } = options
   const { replyNotifications, moderationEmailJob } = blog
 
-  const newsSince = async (sinceMs: number): Promise<readonly QueuedComment[]> => {
+  const listCommentsSince = async (sinceMs: number): Promise<readonly QueuedComment[]> => {
     const limit = mailCommentsMax
     const [waiting, approved] = await Promise.all([
       blog.comments.queue({ status: 'pending', limit, sinceMs }),
@@ -66,42 +66,42 @@ export function createCommentMail(options: CommentMailOptions): MailRounds {
   }
 
   /** @returns the moderator's new watermark. */
-  const tellOne = async (
+  const notifyModerator = async (
     email: string,
-    { sinceMs, untilMs, news, signal }: News & Pick<Round, 'signal'>,
+    { sinceMs, untilMs, comments, signal }: CommentBatch & Pick<Round, 'signal'>,
   ): Promise<number> => {
-    const known = await replyNotifications.newsOf(email)
-    const toldMs = Math.max(sinceMs, known.toldMs)
+    const progress = await replyNotifications.newsOf(email)
+    const toldMs = Math.max(sinceMs, progress.toldMs)
     // A retry covers the same comments as the original email.
-    const letterMs = known.letter?.untilMs ?? untilMs
-    if (clock.nowMs() < (known.letter?.againMs ?? 0)) return toldMs
-    const theirs = writtenBetween(news, toldMs, letterMs)
-    if (theirs.length > 0) {
+    const batchEndMs = progress.letter?.untilMs ?? untilMs
+    if (clock.nowMs() < (progress.letter?.againMs ?? 0)) return toldMs
+    const unsent = writtenBetween(comments, toldMs, batchEndMs)
+    if (unsent.length > 0) {
       try {
         const { title } = await blog.settings()
-        await mailer.send(commentLetter(theirs, { title, url }), email, signal)
-        log.write('info', 'sent a comment notification to a moderator', { comments: theirs.length })
+        await mailer.send(composeModeratorEmail(unsent, { title, url }), email, signal)
+        log.write('info', 'sent a comment notification to a moderator', { comments: unsent.length })
       } catch (error) {
-        const waitedMs = clock.nowMs() - letterMs
-        if (error instanceof LetterDeferred && waitedMs < limits.emailRetryPeriodMs) {
+        const waitedMs = clock.nowMs() - batchEndMs
+        if (error instanceof EmailDeferred && waitedMs < limits.emailRetryPeriodMs) {
           const againMs = clock.nowMs() + Math.max(limits.mailRetryMs, waitedMs)
           await replyNotifications.noteNews(email, {
             toldMs,
-            letter: { untilMs: letterMs, againMs },
+            letter: { untilMs: batchEndMs, againMs },
           })
           return toldMs
         }
-        if (!(error instanceof LetterRefused || error instanceof LetterDeferred)) throw error
+        if (!(error instanceof EmailRejected || error instanceof EmailDeferred)) throw error
         log.write('warn', 'the mail server rejected an email to a moderator', {
           error: error.message,
         })
       }
     }
-    await replyNotifications.noteNews(email, { toldMs: letterMs })
-    return letterMs
+    await replyNotifications.noteNews(email, { toldMs: batchEndMs })
+    return batchEndMs
   }
 
-  const tell = async ({ rest, isOver, signal }: Round): Promise<void> => {
+  const notifyModerators = async ({ rest, isOver, signal }: Round): Promise<void> => {
     const sinceMs = await moderationEmailJob.doneMs()
     // Waits for the comments of another data centre, unless it is unreachable.
     const { otherCentres = [] } = blog.ring.state()
@@ -113,8 +113,8 @@ export function createCommentMail(options: CommentMailOptions): MailRounds {
       if ((await blog.health()).isSettled) await moderationEmailJob.done(untilMs)
       return
     }
-    const news = await newsSince(sinceMs)
-    if (writtenBetween(news, sinceMs, untilMs).length === 0) return
+    const comments = await listCommentsSince(sinceMs)
+    if (writtenBetween(comments, sinceMs, untilMs).length === 0) return
     const moderators = (await blog.authors.list()).filter(
       ({ role, email }) => (role === 'admin' || role === 'editor') && email !== '',
     )
@@ -122,23 +122,29 @@ export function createCommentMail(options: CommentMailOptions): MailRounds {
     await withLease(moderationEmailJob, clock, async () => {
       // Another server may have sent the emails meanwhile.
       if ((await moderationEmailJob.doneMs()) !== sinceMs) return
-      let allToldMs = untilMs
+      let watermarkMs = untilMs
       const recipients = new Set(moderators.map(({ email }) => email))
       const send = async (email: string): Promise<boolean> => {
         recipients.delete(email)
-        const toldMs = await tellOne(email, { sinceMs, untilMs, news, signal })
-        allToldMs = Math.min(allToldMs, toldMs)
+        const toldMs = await notifyModerator(email, { sinceMs, untilMs, comments, signal })
+        watermarkMs = Math.min(watermarkMs, toldMs)
         return false
       }
-      await sendSideBySide({ clock, atOnce: () => 1, isOver, due: () => [...recipients], send })
+      await sendConcurrently({
+        clock,
+        concurrency: () => 1,
+        isOver,
+        due: () => [...recipients],
+        send,
+      })
       if (recipients.size > 0) return
-      if (allToldMs > sinceMs) await moderationEmailJob.done(allToldMs)
-      rest(allToldMs === untilMs ? mailRestMs : limits.mailRetryMs)
+      if (watermarkMs > sinceMs) await moderationEmailJob.done(watermarkMs)
+      rest(watermarkMs === untilMs ? moderatorEmailIntervalMs : limits.mailRetryMs)
     })
   }
 
   const failure = 'moderator notifications failed and will be retried'
-  return createRounds(options, failure, tell)
+  return createMailWorker(options, failure, notifyModerators)
 }
 
 function writtenBetween(

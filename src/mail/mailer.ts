@@ -3,7 +3,7 @@
 import type { Transporter } from 'nodemailer'
 
 import { isLoopback } from '../kernel/text.ts'
-import type { Letter } from './letters.ts'
+import type { EmailMessage } from './email-message.ts'
 import { isMailboxMissing } from './smtp-replies.ts'
 
 /** The SMTP greeting timeout (RFC 5321 §4.5.3.2.1). */
@@ -11,7 +11,7 @@ const mailGreetingMs = 300_000
 /** `ringpost doctor` waits this long for the mail server. */
 const mailVerifyMs = 60_000
 /** The timeout for each SMTP reply, sized for the reply to the message data (RFC 5321 §4.5.3.2.6). */
-export const mailAnswerMs = 600_000
+export const smtpReplyTimeoutMs = 600_000
 
 export interface MailAccount {
   /** `smtps://NAME:PASSWORD@HOST:PORT`, or `smtp:` for STARTTLS. */
@@ -27,10 +27,10 @@ export interface MailRate {
 }
 
 /** A 5yz reply. It may be about the recipient, the message or the sender's quota. */
-export class LetterRefused extends Error {}
+export class EmailRejected extends Error {}
 
 /** The reply says that the recipient's mailbox does not exist. */
-export class AddressRefused extends LetterRefused {}
+export class MailboxMissing extends EmailRejected {}
 
 /**
  * A 4yz reply, or an unknown outcome. Other emails can proceed.
@@ -38,7 +38,7 @@ export class AddressRefused extends LetterRefused {}
  * A disconnect after the message data counts as a 451 reply (RFC 5321 §3.8). The email may then arrive twice, with the
  * same `Message-ID`.
  */
-export class LetterDeferred extends Error {}
+export class EmailDeferred extends Error {}
 
 export interface Mailer {
   /**
@@ -47,7 +47,7 @@ export interface Mailer {
    * @param signal - closes the connection when aborted.
    * @throws EmailRejected, EmailDeferred, or another Error if the server is unavailable.
    */
-  send(letter: Letter, to: string, signal?: AbortSignal): Promise<void>
+  send(email: EmailMessage, to: string, signal?: AbortSignal): Promise<void>
   /** Authenticates without sending. @throws Error */
   verify(): Promise<void>
 }
@@ -59,7 +59,7 @@ export interface BulkMailer extends Pick<Mailer, 'send'> {
 
 export function openMailer(account: MailAccount): Mailer {
   return {
-    send: async (...letter) => (await openLine(account, false)).send(...letter),
+    send: async (...email) => (await openConnection(account, false)).send(...email),
     async verify() {
       await (await connect(account.url, mailVerifyMs, mailVerifyMs)).verify()
     },
@@ -70,28 +70,28 @@ export function openMailer(account: MailAccount): Mailer {
 export function openBulkMailer(account: MailAccount): BulkMailer {
   const idle: BulkMailer[] = []
   return {
-    async send(...letter) {
-      const line = idle.pop() ?? (await openLine(account, true))
-      await line.send(...letter).finally(() => idle.push(line))
+    async send(...email) {
+      const connection = idle.pop() ?? (await openConnection(account, true))
+      await connection.send(...email).finally(() => idle.push(connection))
     },
     close() {
-      for (const line of idle.splice(0)) line.close()
+      for (const connection of idle.splice(0)) connection.close()
     },
   }
 }
 
 /** Sends one email at a time. @param keepAlive - reuses the connection for the next email. */
-async function openLine({ url, from }: MailAccount, staysOpen: boolean): Promise<BulkMailer> {
-  const transporter = await connect(url, mailGreetingMs, mailAnswerMs, staysOpen)
-  let isTextSent = false
+async function openConnection({ url, from }: MailAccount, keepAlive: boolean): Promise<BulkMailer> {
+  const transporter = await connect(url, mailGreetingMs, smtpReplyTimeoutMs, keepAlive)
+  let isBodySent = false
   transporter.use('stream', ({ message }, done) => {
     // The body stream starts flowing once the server accepts DATA.
-    message.processFunc((body) => body.once('resume', () => (isTextSent = true)))
+    message.processFunc((body) => body.once('resume', () => (isBodySent = true)))
     done()
   })
   return {
     async send({ id, blog, subject, text, html, leave }, to, signal) {
-      isTextSent = false
+      isBodySent = false
       try {
         await transporter.sendMail({
           from: { name: blog, address: from },
@@ -103,12 +103,12 @@ async function openLine({ url, from }: MailAccount, staysOpen: boolean): Promise
           headers: {
             // Suppresses out-of-office replies.
             'auto-submitted': 'auto-generated',
-            ...(leave === undefined ? {} : leaveHeaders(leave)),
+            ...(leave === undefined ? {} : buildUnsubscribeHeaders(leave)),
           },
           signal,
         })
       } catch (error) {
-        throw letterError(error, isTextSent)
+        throw classifySendError(error, isBodySent)
       }
     },
     close: () => transporter.close(),
@@ -116,7 +116,7 @@ async function openLine({ url, from }: MailAccount, staysOpen: boolean): Promise
 }
 
 /** One-click unsubscribe (RFC 8058). */
-function leaveHeaders(url: string) {
+function buildUnsubscribeHeaders(url: string) {
   return {
     // Not folded: some DKIM signers fail on a line break after the colon (nodemailer#1654). `URL` strips line breaks.
     'list-unsubscribe': { prepared: true, value: `<${new URL(url).href}>` },
@@ -125,7 +125,7 @@ function leaveHeaders(url: string) {
 }
 
 /** Distinguishes the failure of one email from an unavailable server or a rejected sender. */
-function letterError(error: unknown, isTextSent: boolean): unknown {
+function classifySendError(error: unknown, isBodySent: boolean): unknown {
   if (!(error instanceof Error)) return error
   const isReply =
     'code' in error &&
@@ -134,17 +134,17 @@ function letterError(error: unknown, isTextSent: boolean): unknown {
     error.command !== 'MAIL FROM'
   // A malformed address fails without an SMTP reply.
   const isPermanent = !('permanent' in error) || error.permanent === true
-  const message = withoutAddresses(error.message)
+  const message = redactAddresses(error.message)
   if (isReply && isPermanent) {
-    const reply = 'response' in error ? withoutAddresses(String(error.response)) : ''
+    const reply = 'response' in error ? redactAddresses(String(error.response)) : ''
     const isGone = error.command === 'RCPT TO' && isMailboxMissing(reply)
-    return isGone ? new AddressRefused(message) : new LetterRefused(message)
+    return isGone ? new MailboxMissing(message) : new EmailRejected(message)
   }
-  return isReply || isTextSent ? new LetterDeferred(message) : error
+  return isReply || isBodySent ? new EmailDeferred(message) : error
 }
 
 /** SMTP replies include the recipient's address, which must not be logged. */
-function withoutAddresses(text: string): string {
+function redactAddresses(text: string): string {
   return text.replace(/[^\s<>"@]+@[^\s<>"@]+/g, '…')
 }
 
@@ -152,21 +152,21 @@ function withoutAddresses(text: string): string {
 async function connect(
   url: string,
   greetingMs: number,
-  answerMs: number,
-  staysOpen = false,
+  replyMs: number,
+  keepAlive = false,
 ): Promise<Transporter> {
   const { createTransport } = await import('nodemailer')
   const { hostname, port, protocol, username } = new URL(url)
-  const isHere = isLoopback(hostname.replace(/^\[|\]$/g, ''))
-  const hasName = username !== ''
+  const isLocal = isLoopback(hostname.replace(/^\[|\]$/g, ''))
+  const hasUsername = username !== ''
   // A remote server needs verified TLS if there is a password or the URL is `smtps:`.
-  const mustEncrypt = !isHere && (hasName || protocol === 'smtps:')
+  const mustEncrypt = !isLocal && (hasUsername || protocol === 'smtps:')
   return createTransport({
     url,
     // Nodemailer defaults to port 587, which requires authentication (RFC 6409 §4.3).
-    ...(isHere && !hasName && port === '' && protocol === 'smtp:' ? { port: 25 } : {}),
+    ...(isLocal && !hasUsername && port === '' && protocol === 'smtp:' ? { port: 25 } : {}),
     // Disable Nodemailer's retries, because the caller handles them.
-    ...(staysOpen ? { pool: true, maxConnections: 1, maxRequeues: 0 } : {}),
+    ...(keepAlive ? { pool: true, maxConnections: 1, maxRequeues: 0 } : {}),
     requireTLS: mustEncrypt,
     // If plain text is acceptable, so is an untrusted certificate, such as Postfix's default one (RFC 7435).
     opportunisticTLS: !mustEncrypt,
@@ -174,7 +174,7 @@ async function connect(
     // The connection timeout includes the greeting.
     connectionTimeout: greetingMs,
     greetingTimeout: greetingMs,
-    socketTimeout: answerMs,
+    socketTimeout: replyMs,
     disableFileAccess: true,
     disableUrlAccess: true,
   })

@@ -6,18 +6,18 @@
  */
 
 import { LRUCache } from 'lru-cache'
-import { excerptOf, marked, type Piece } from './query/excerpt.ts'
-import { PreparedQuery, PreparedText, type SoughtWords } from './query/passages.ts'
+import { buildExcerpt, highlight, type Piece } from './query/excerpt.ts'
+import { PreparedQuery, PreparedText, type HighlightTerms } from './query/passages.ts'
 import { correctedQuery, planQuery, withoutQuotes, type Plan } from './query/plan.ts'
 import { rank } from './query/rank.ts'
 import { SearchIndex, type SearchPost } from './index/search-index.ts'
-import { decodeSnapshot, encodeSnapshot, type SnapshotFacts } from './index/snapshot.ts'
+import { decodeSnapshot, encodeSnapshot, type SnapshotMetadata } from './index/snapshot.ts'
 import type { Clock } from '../kernel/ports.ts'
 
 /** Compaction yields to waiting searches after this long. */
 const searchSliceMs = 10
 /** The size of the text cache for excerpts. A character takes two to four bytes. */
-const searchTextsKeptChars = 25_165_824
+const textCacheCharsMax = 25_165_824
 
 /** State of the index, returned with every change. */
 export interface IndexState {
@@ -40,7 +40,7 @@ export interface FoundIds {
   /** A corrected query to offer. */
   readonly meant: string | undefined
   /** Words of the query, to highlight them in excerpts. */
-  readonly sought: SoughtWords
+  readonly sought: HighlightTerms
 }
 
 export interface Excerpt {
@@ -63,12 +63,12 @@ export interface ExcerptSource {
 }
 
 /** The request and response type of each operation. */
-export interface Exchange {
+export interface SearchProtocol {
   /** Loads a snapshot. `unusable` gives the reason if that fails. */
   load: {
     request: { readonly bytes: Uint8Array }
     answer: {
-      readonly facts?: SnapshotFacts
+      readonly facts?: SnapshotMetadata
       readonly unusable?: string
       readonly state: IndexState
     }
@@ -90,28 +90,28 @@ export interface Exchange {
   }
   excerpts: {
     request: {
-      readonly sought: SoughtWords
+      readonly sought: HighlightTerms
       readonly texts: readonly ExcerptSource[]
     }
     answer: readonly VersionExcerpt[]
   }
-  save: { request: Omit<SnapshotFacts, 'site'>; answer: Uint8Array }
+  save: { request: Omit<SnapshotMetadata, 'site'>; answer: Uint8Array }
 }
 
 export type EngineRequest = {
-  [K in keyof Exchange]: { readonly kind: K } & Exchange[K]['request']
-}[keyof Exchange]
-export type EngineReply = Exchange[keyof Exchange]['answer']
+  [K in keyof SearchProtocol]: { readonly kind: K } & SearchProtocol[K]['request']
+}[keyof SearchProtocol]
+export type EngineReply = SearchProtocol[keyof SearchProtocol]['answer']
 
 export class SearchEngine {
   readonly #site: string
   readonly #bytesMax: number | undefined
   readonly #elapsedMs: () => number
   #index: SearchIndex
-  #rewriting: Generator<void, SearchIndex> | undefined
+  #compaction: Generator<void, SearchIndex> | undefined
   /** The texts of recent results by post id, so that they need not be sent to the thread again. */
   readonly #texts = new LRUCache<string, CachedText>({
-    maxSize: searchTextsKeptChars,
+    maxSize: textCacheCharsMax,
     sizeCalculation: ({ text }) => text.markdown.length + 1,
   })
   /** Puts and saves waiting for compaction to finish. */
@@ -127,24 +127,24 @@ export class SearchEngine {
 
   /** Whether `work` must be called. */
   get isWorking(): boolean {
-    return this.#rewriting !== undefined
+    return this.#compaction !== undefined
   }
 
   /** @param respond - called once and synchronously, except for a `put` or `save` during compaction. */
-  handle(request: EngineRequest, answer: (value: EngineReply) => void): void {
-    if (request.kind === 'load') answer(this.#load(request.bytes))
-    else if (request.kind === 'unknown') answer(this.#unknown(request.changes))
-    else if (request.kind === 'find') answer(this.#find(request))
-    else if (request.kind === 'excerpts') answer(this.#excerpts(request))
-    else if (this.#rewriting !== undefined) this.#waiting.push(() => this.handle(request, answer))
-    else if (request.kind === 'put') answer(this.#put(request.posts))
+  handle(request: EngineRequest, respond: (value: EngineReply) => void): void {
+    if (request.kind === 'load') respond(this.#load(request.bytes))
+    else if (request.kind === 'unknown') respond(this.#unknown(request.changes))
+    else if (request.kind === 'find') respond(this.#find(request))
+    else if (request.kind === 'excerpts') respond(this.#excerpts(request))
+    else if (this.#compaction !== undefined) this.#waiting.push(() => this.handle(request, respond))
+    else if (request.kind === 'put') respond(this.#put(request.posts))
     else {
       const { markMs, isWhole, resetAtMs } = request
-      answer(encodeSnapshot(this.#index, { site: this.#site, markMs, isWhole, resetAtMs }))
+      respond(encodeSnapshot(this.#index, { site: this.#site, markMs, isWhole, resetAtMs }))
     }
   }
 
-  #excerpts({ sought, texts }: Exchange['excerpts']['request']): readonly VersionExcerpt[] {
+  #excerpts({ sought, texts }: SearchProtocol['excerpts']['request']): readonly VersionExcerpt[] {
     const query = new PreparedQuery(sought)
     return texts.map(({ id, version, title, text }) => {
       const cached = { version, title, text: new PreparedText(text) }
@@ -156,11 +156,11 @@ export class SearchEngine {
   /** Runs one slice of compaction. */
   work(): void {
     const untilMs = this.#elapsedMs() + searchSliceMs
-    while (this.#rewriting !== undefined && this.#elapsedMs() < untilMs) {
-      const step = this.#rewriting.next()
+    while (this.#compaction !== undefined && this.#elapsedMs() < untilMs) {
+      const step = this.#compaction.next()
       if (step.done !== true) continue
       this.#index = step.value
-      this.#rewriting = undefined
+      this.#compaction = undefined
       // If one of these starts another compaction, the rest are queued again.
       for (const waiting of this.#waiting.splice(0)) waiting()
     }
@@ -171,7 +171,7 @@ export class SearchEngine {
     return { posts: shown, known, bytes, isFull }
   }
 
-  #load(bytes: Uint8Array): Exchange['load']['answer'] {
+  #load(bytes: Uint8Array): SearchProtocol['load']['answer'] {
     const snapshot = decodeSnapshot(bytes, this.#site)
     if (typeof snapshot === 'string') return { unusable: snapshot, state: this.#state() }
     this.#index = new SearchIndex(this.#bytesMax, snapshot)
@@ -185,22 +185,22 @@ export class SearchEngine {
       isErased ||= isChanged && post.isErased === true
       if (isChanged) this.#texts.delete(post.id)
     }
-    if (isErased || this.#index.isStale) this.#rewriting ??= this.#index.rewrite()
+    if (isErased || this.#index.isStale) this.#compaction ??= this.#index.rewrite()
     return this.#state()
   }
 
-  #unknown(changes: Exchange['unknown']['request']['changes']): readonly string[] {
+  #unknown(changes: SearchProtocol['unknown']['request']['changes']): readonly string[] {
     const unknown = changes.filter(
       ({ id, changedMs }) => (this.#index.find(id)?.changedMs ?? -Infinity) < changedMs,
     )
     return [...new Set(unknown.map(({ id }) => id))]
   }
 
-  #find({ query, nowMs, offset, limit }: Exchange['find']['request']): FoundIds {
+  #find({ query, nowMs, offset, limit }: SearchProtocol['find']['request']): FoundIds {
     const index = this.#index
     const plan = planQuery(index, query)
     const { best, total, isLoose } = rank(index, plan, nowMs)
-    const sought = soughtOf(index, plan)
+    const sought = collectHighlightTerms(index, plan)
     const ids = best.slice(offset, offset + limit)
     const prepared = new PreparedQuery(sought)
     return {
@@ -213,7 +213,7 @@ export class SearchEngine {
       isLoose,
       meant:
         correctedQuery(query, plan.queryWords) ??
-        (total === 0 ? looser(index, query, nowMs) : undefined),
+        (total === 0 ? suggestUnquoted(index, query, nowMs) : undefined),
       sought,
     }
   }
@@ -226,20 +226,20 @@ interface CachedText {
 }
 
 function excerptFrom({ version, title, text }: CachedText, query: PreparedQuery): VersionExcerpt {
-  return { version, title: marked(title, query), text: excerptOf(text, query) }
+  return { version, title: highlight(title, query), text: buildExcerpt(text, query) }
 }
 
 /** The query without its quotes, if that finds something. */
-function looser(index: SearchIndex, query: string, nowMs: number): string | undefined {
-  const bare = withoutQuotes(query)
-  if (bare === undefined) return undefined
-  const plan = planQuery(index, bare)
+function suggestUnquoted(index: SearchIndex, query: string, nowMs: number): string | undefined {
+  const unquoted = withoutQuotes(query)
+  if (unquoted === undefined) return undefined
+  const plan = planQuery(index, unquoted)
   return rank(index, plan, nowMs).total === 0
     ? undefined
-    : (correctedQuery(bare, plan.queryWords) ?? bare)
+    : (correctedQuery(unquoted, plan.queryWords) ?? unquoted)
 }
 
-function soughtOf(index: SearchIndex, { queryWords, phrases }: Plan): SoughtWords {
+function collectHighlightTerms(index: SearchIndex, { queryWords, phrases }: Plan): HighlightTerms {
   const words = new Map<string, number>()
   for (const [number, { alternatives }] of queryWords.entries()) {
     for (const { term } of alternatives.flat(2)) {
@@ -247,18 +247,18 @@ function soughtOf(index: SearchIndex, { queryWords, phrases }: Plan): SoughtWord
     }
   }
   // A word that occurs twice in the query gets the same number.
-  const numberOf = (queryWord: number): number => {
+  const canonicalIndex = (queryWord: number): number => {
     const term = queryWords[queryWord]?.alternatives[0]?.[0]?.[0]?.term
     return (term === undefined ? undefined : words.get(index.vocabulary.word(term))) ?? queryWord
   }
   return {
     words: [...words],
-    phrases: phrases.map((phrase) => phrase.map(({ queryWord }) => numberOf(queryWord))),
+    phrases: phrases.map((phrase) => phrase.map(({ queryWord }) => canonicalIndex(queryWord))),
   }
 }
 
 /** The thread's side of `search-thread.ts`. @returns the function to call with each request. */
-export function answerRequests(
+export function createSearchHandler(
   settings: WorkerSettings,
   clock: Clock,
   post: (reply: Reply) => void,

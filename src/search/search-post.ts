@@ -10,25 +10,25 @@ const searchTextCharsMax = 65_536
 /** The maximum number of characters per indexing batch. */
 const searchBatchChars = 262_144
 
-export function searchPost({ post, changedMs, isErased }: PostUpdate): SearchPost {
-  const shownFromMs = shownFrom(post)
+export function toSearchPost({ post, changedMs, isErased }: PostUpdate): SearchPost {
+  const shownFromMs = getPublishedMs(post)
   // No text of a post that is not public gets into the index.
-  const isShown = shownFromMs !== undefined
+  const isPublic = shownFromMs !== undefined
   return {
     id: post.id,
-    version: versionOf(post.revision),
+    version: hashRevision(post.revision),
     changedMs,
     shownFromMs,
-    title: isShown ? post.title : '',
-    tags: isShown ? post.tags : [],
-    text: isShown ? searchedText(post) : '',
+    title: isPublic ? post.title : '',
+    tags: isPublic ? post.tags : [],
+    text: isPublic ? searchedText(post) : '',
     ...(isErased === undefined ? {} : { isErased }),
   }
 }
 
-export function excerptSource(post: PostView): ExcerptSource {
+export function toExcerptSource(post: PostView): ExcerptSource {
   const text = searchedText(post)
-  return { id: post.id, version: versionOf(post.revision), title: post.title, text }
+  return { id: post.id, version: hashRevision(post.revision), title: post.title, text }
 }
 
 /** The text that is searched, and from which excerpts are taken. */
@@ -41,7 +41,7 @@ function searchedText({ summary, body, data = {} }: PostView): string {
 }
 
 /** Groups posts so that searches do not wait long behind a `put`. */
-export function* batches(posts: readonly SearchPost[]): Generator<readonly SearchPost[]> {
+export function* batchSearchPosts(posts: readonly SearchPost[]): Generator<readonly SearchPost[]> {
   let batch: SearchPost[] = []
   let chars = 0
   for (const post of posts) {
@@ -58,13 +58,13 @@ export function* batches(posts: readonly SearchPost[]): Generator<readonly Searc
 }
 
 /** The publication time, or undefined if the post is unpublished or unlisted. */
-function shownFrom(post: PostView): number | undefined {
+function getPublishedMs(post: PostView): number | undefined {
   if (post.status !== 'published' || post.unlisted === true) return undefined
   return Date.parse(post.publishedAt ?? post.updatedAt)
 }
 
 /** A 48-bit hash of the head revision ids. */
-function versionOf(revision: string): number {
+function hashRevision(revision: string): number {
   return revision
     .split('.')
     .reduce(

@@ -14,7 +14,7 @@ import type { Clock, Thread, Threads } from '../kernel/ports.ts'
 import type {
   EngineReply,
   EngineRequest,
-  Exchange,
+  SearchProtocol,
   ThreadRequest,
   WorkerSettings,
   Reply,
@@ -24,17 +24,17 @@ import { OperationError } from '../kernel/errors.ts'
 /** Searches beyond this queue length are rejected as overload. */
 export const searchQueueMax = 256
 /** New searches are also rejected once the oldest has waited this long. */
-export const searchLineMsMax = 500
+export const searchQueueWaitMsMax = 500
 /**
  * Concurrent requests to the thread. A busy server starts three searches per event loop turn, each with up to two
  * requests.
  */
-export const searchAskedMax = 6
+export const searchInFlightMax = 6
 /** A thread that is unresponsive for this long is restarted. */
-export const searchSilenceMsMax = 30_000
+export const searchHangTimeoutMs = 30_000
 
 /** `BLOG_UNAVAILABLE`: it is starting. `BLOG_OVERLOADED`, `BLOG_TIMEOUT`: it is busy. */
-export class SearchAwayError extends OperationError {}
+export class SearchUnavailableError extends OperationError {}
 
 /** Heap of the search thread; 50,000 posts need some 60 MiB. */
 const searchThreadHeapMiB = 512
@@ -48,17 +48,17 @@ export interface SearchThread {
    * @throws SearchUnavailableError with `BLOG_OVERLOADED` if the queue is too long, `BLOG_TIMEOUT` on timeout, or
    *   `BLOG_UNAVAILABLE` if the thread has exited or `signal` is aborted.
    */
-  ask<K extends keyof Exchange>(
+  request<K extends keyof SearchProtocol>(
     kind: K,
-    request: Exchange[K]['request'],
+    request: SearchProtocol[K]['request'],
     /** Cancels the request. */
     signal?: AbortSignal,
-  ): Promise<Exchange[K]['answer']>
+  ): Promise<SearchProtocol[K]['answer']>
   /** Idempotent. */
   end(): Promise<void>
 }
 
-interface Waiting {
+interface PendingRequest {
   readonly request: ThreadRequest
   readonly sinceMs: number
   readonly forget: () => void
@@ -67,26 +67,26 @@ interface Waiting {
 }
 
 /** Requests that a reader is waiting for, which must finish or fail quickly. */
-const questions: ReadonlySet<keyof Exchange> = new Set(['find', 'excerpts'])
+const interactiveKinds: ReadonlySet<keyof SearchProtocol> = new Set(['find', 'excerpts'])
 
 export function startSearchThread(
   deps: { readonly clock: Clock; readonly threads: Threads; readonly program: URL },
   settings: WorkerSettings,
 ): SearchThread {
   const { clock } = deps
-  const waiting = new Map<number, Waiting>()
+  const waiting = new Map<number, PendingRequest>()
   /** Searches that were not sent to the thread yet, in order. */
-  let line: Waiting[] = []
+  let queue: PendingRequest[] = []
   /** The ids of all requests awaiting a reply, including cancelled ones. */
-  const owed = new Set<number>()
+  const outstanding = new Set<number>()
   /** The subset that are searches. */
-  const asked = new Set<number>()
+  const inFlightSearches = new Set<number>()
   let lastId = 0
-  let heardAtMs = clock.monotonicMs()
-  let isOver = false
-  let tellOver: (reason: string) => void = () => undefined
+  let lastReplyMs = clock.monotonicMs()
+  let hasExited = false
+  let resolveExit: (reason: string) => void = () => undefined
   const over = new Promise<string>((resolve) => {
-    tellOver = resolve
+    resolveExit = resolve
   })
   const thread: Thread = deps.threads.start(deps.program, {
     stackMiB: searchThreadStackMiB,
@@ -94,50 +94,50 @@ export function startSearchThread(
     data: settings,
   })
 
-  function take(id: number): Waiting | undefined {
+  function take(id: number): PendingRequest | undefined {
     const entry = waiting.get(id)
     if (entry === undefined) return undefined
     waiting.delete(id)
     entry.forget()
-    if (!owed.has(id)) line = line.filter((each) => each !== entry)
+    if (!outstanding.has(id)) queue = queue.filter((each) => each !== entry)
     return entry
   }
 
   function send(request: ThreadRequest): void {
     // The thread was idle, so its hang timeout starts now.
-    if (owed.size === 0) heardAtMs = clock.monotonicMs()
-    owed.add(request.id)
+    if (outstanding.size === 0) lastReplyMs = clock.monotonicMs()
+    outstanding.add(request.id)
     thread.post(request)
   }
 
   function sendNext(): void {
-    while (asked.size < searchAskedMax) {
-      const next = line.shift()
+    while (inFlightSearches.size < searchInFlightMax) {
+      const next = queue.shift()
       if (next === undefined) return
-      asked.add(next.request.id)
+      inFlightSearches.add(next.request.id)
       send(next.request)
     }
   }
 
   function finish(reason: string): void {
-    if (isOver) return
-    isOver = true
-    for (const id of [...waiting.keys()]) take(id)?.reject(away(reason))
-    tellOver(reason)
+    if (hasExited) return
+    hasExited = true
+    for (const id of [...waiting.keys()]) take(id)?.reject(restartingError(reason))
+    resolveExit(reason)
   }
 
   function expire(id: number): void {
-    take(id)?.reject(new SearchAwayError('BLOG_TIMEOUT', 'The search timed out.'))
-    if (clock.monotonicMs() - heardAtMs < searchSilenceMsMax) return
-    finish(`no response for ${searchSilenceMsMax} ms`)
+    take(id)?.reject(new SearchUnavailableError('BLOG_TIMEOUT', 'The search timed out.'))
+    if (clock.monotonicMs() - lastReplyMs < searchHangTimeoutMs) return
+    finish(`no response for ${searchHangTimeoutMs} ms`)
     void thread.terminate()
   }
 
   thread.onMessage((message) => {
-    heardAtMs = clock.monotonicMs()
+    lastReplyMs = clock.monotonicMs()
     const reply = message as Reply
-    owed.delete(reply.id)
-    if (asked.delete(reply.id)) sendNext()
+    outstanding.delete(reply.id)
+    if (inFlightSearches.delete(reply.id)) sendNext()
     const entry = take(reply.id)
     if ('value' in reply) entry?.resolve(reply.value)
     else entry?.reject(new Error(`the search failed: ${reply.error}`))
@@ -146,37 +146,37 @@ export function startSearchThread(
 
   return {
     over,
-    hasEnded: () => isOver,
-    ask(kind, request, signal) {
-      if (isOver) return Promise.reject(away('the thread exited'))
-      const isQuestion = questions.has(kind)
-      if (isQuestion && isTooBusy(line, kind, clock.monotonicMs())) {
-        const words = 'Too many searches are in progress.'
-        return Promise.reject(new SearchAwayError('BLOG_OVERLOADED', words))
+    hasEnded: () => hasExited,
+    request(kind, request, signal) {
+      if (hasExited) return Promise.reject(restartingError('the thread exited'))
+      const isInteractive = interactiveKinds.has(kind)
+      if (isInteractive && isTooBusy(queue, kind, clock.monotonicMs())) {
+        const reason = 'Too many searches are in progress.'
+        return Promise.reject(new SearchUnavailableError('BLOG_OVERLOADED', reason))
       }
-      if (signal?.aborted === true) return Promise.reject(unwanted())
+      if (signal?.aborted === true) return Promise.reject(cancelledError())
       const id = ++lastId
       return new Promise<EngineReply>((resolve, reject) => {
-        const msMax = isQuestion ? limits.searchTimeoutMs : searchSilenceMsMax
+        const msMax = isInteractive ? limits.searchTimeoutMs : searchHangTimeoutMs
         const timer = clock.after(msMax, () => expire(id))
-        const leave = (): void => {
-          take(id)?.reject(unwanted())
+        const onAbort = (): void => {
+          take(id)?.reject(cancelledError())
         }
-        signal?.addEventListener('abort', leave, { once: true })
+        signal?.addEventListener('abort', onAbort, { once: true })
         const forget = (): void => {
           timer.cancel()
-          signal?.removeEventListener('abort', leave)
+          signal?.removeEventListener('abort', onAbort)
         }
         const message: ThreadRequest = { id, asked: { kind, ...request } as EngineRequest }
         const sinceMs = clock.monotonicMs()
         const entry = { request: message, sinceMs, forget, resolve, reject }
         waiting.set(id, entry)
-        if (!isQuestion) {
+        if (!isInteractive) {
           send(message)
           return
         }
-        const before = kind === 'excerpts' ? line.findIndex(isFind) : -1
-        line.splice(before === -1 ? line.length : before, 0, entry)
+        const before = kind === 'excerpts' ? queue.findIndex(isFind) : -1
+        queue.splice(before === -1 ? queue.length : before, 0, entry)
         sendNext()
       })
     },
@@ -188,20 +188,24 @@ export function startSearchThread(
 }
 
 /** Excerpt requests belong to a running search, so they are rejected only if the queue is full. */
-function isTooBusy(line: readonly Waiting[], kind: keyof Exchange, nowMs: number): boolean {
-  if (line.length >= searchQueueMax) return true
+function isTooBusy(
+  queue: readonly PendingRequest[],
+  kind: keyof SearchProtocol,
+  nowMs: number,
+): boolean {
+  if (queue.length >= searchQueueMax) return true
   if (kind === 'excerpts') return false
-  const oldest = line.find(isFind)
-  return oldest !== undefined && nowMs - oldest.sinceMs >= searchLineMsMax
+  const oldest = queue.find(isFind)
+  return oldest !== undefined && nowMs - oldest.sinceMs >= searchQueueWaitMsMax
 }
 
-function isFind({ request }: Waiting): boolean {
+function isFind({ request }: PendingRequest): boolean {
   return request.asked.kind === 'find'
 }
 
-const unwanted = (): SearchAwayError =>
-  new SearchAwayError('BLOG_UNAVAILABLE', 'The search was cancelled.')
+const cancelledError = (): SearchUnavailableError =>
+  new SearchUnavailableError('BLOG_UNAVAILABLE', 'The search was cancelled.')
 
-function away(reason: string): SearchAwayError {
-  return new SearchAwayError('BLOG_UNAVAILABLE', `Search is restarting (${reason}).`)
+function restartingError(reason: string): SearchUnavailableError {
+  return new SearchUnavailableError('BLOG_UNAVAILABLE', `Search is restarting (${reason}).`)
 }

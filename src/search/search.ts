@@ -11,15 +11,15 @@ import { isListed } from '../../buckets/post-fields.ts'
 import { limits } from '../kernel/limits.ts'
 import type { PostView } from '../store/blog/blog.ts'
 import type { Excerpt } from './engine.ts'
-import { SearchAwayError } from './search-thread.ts'
-import { SearchKeeper, type KeeperDeps, type KeptState } from './search-keeper.ts'
-import { excerptSource } from './search-post.ts'
+import { SearchUnavailableError } from './search-thread.ts'
+import { SearchIndexer, type SearchIndexerDeps, type SearchIndexerState } from './search-indexer.ts'
+import { toExcerptSource } from './search-post.ts'
 
 export interface SearchResult extends Excerpt {
   readonly post: PostView
 }
 
-export interface SearchAnswer {
+export interface SearchResponse {
   /** Ordered by relevance. Posts that are no longer public are omitted, so a page can be short. */
   readonly results: readonly SearchResult[]
   /** The total number of matches in the index. */
@@ -28,7 +28,7 @@ export interface SearchAnswer {
   readonly isLoose: boolean
   /** A suggested correction of the query, if any. */
   readonly meant: string | undefined
-  readonly state: KeptState
+  readonly state: SearchIndexerState
 }
 
 export interface Search {
@@ -36,7 +36,7 @@ export interface Search {
   start(): void
   /** Saves the index. Idempotent. */
   stop(): Promise<void>
-  state(): KeptState
+  state(): SearchIndexerState
   /**
    * @param query - at most `searchQueryCharsMax` characters; only the first `searchWordsMax` words are used.
    * @param at - there are no results beyond `searchResultsMax`.
@@ -47,48 +47,52 @@ export interface Search {
     at: { readonly offset: number; readonly limit: number },
     /** Cancels the search. */
     signal?: AbortSignal,
-  ): Promise<SearchAnswer>
+  ): Promise<SearchResponse>
 }
 
 /** Nothing is read before `start`. */
-export function openSearch(options: KeeperDeps): Search {
+export function openSearch(options: SearchIndexerDeps): Search {
   const { blog, clock } = options
-  const keeper = new SearchKeeper(options)
+  const indexer = new SearchIndexer(options)
 
   return {
-    start: () => keeper.start(),
-    stop: () => keeper.stop(),
-    state: () => keeper.state(),
+    start: () => indexer.start(),
+    stop: () => indexer.stop(),
+    state: () => indexer.state(),
 
     async find(query, { offset, limit }, signal) {
-      await keeper.prepare()
-      const { thread } = keeper
+      await indexer.prepare()
+      const { thread } = indexer
       if (thread === undefined) {
-        throw new SearchAwayError('BLOG_UNAVAILABLE', 'The search is starting.')
+        throw new SearchUnavailableError('BLOG_UNAVAILABLE', 'The search is starting.')
       }
       const nowMs = clock.nowMs()
-      const asked = Math.max(0, Math.min(limit, limits.searchResultsMax - offset))
-      const found = await thread.ask('find', { query, nowMs, offset, limit: asked }, signal)
+      const pageSize = Math.max(0, Math.min(limit, limits.searchResultsMax - offset))
+      const found = await thread.request('find', { query, nowMs, offset, limit: pageSize }, signal)
       const tuning = { unchangedSinceMs: blog.changes.unchangedSinceMs('post') }
-      const news = await blog.postScan.readMany(found.ids, tuning)
+      const current = await blog.postScan.readMany(found.ids, tuning)
       const posts = found.ids
-        .map((id) => news.get(id)?.post)
+        .map((id) => current.get(id)?.post)
         .filter((post) => post !== undefined)
         .filter((post) => isListed(post, nowMs))
       const excerpts = new Map(found.ids.map((id, at) => [id, found.excerpts[at]]))
       const missing = posts
-        .map(excerptSource)
+        .map(toExcerptSource)
         .filter(({ id, version }) => excerpts.get(id)?.version !== version)
       if (missing.length > 0) {
-        const made = await thread.ask('excerpts', { sought: found.sought, texts: missing }, signal)
-        for (const [at, { id }] of missing.entries()) excerpts.set(id, made[at])
+        const built = await thread.request(
+          'excerpts',
+          { sought: found.sought, texts: missing },
+          signal,
+        )
+        for (const [at, { id }] of missing.entries()) excerpts.set(id, built[at])
       }
       const results = posts.map((post) => {
         const { title = [], text = [] } = excerpts.get(post.id) ?? {}
         return { post, title, text }
       })
       const { total, isLoose, meant } = found
-      return { results, total, isLoose, meant, state: keeper.state() }
+      return { results, total, isLoose, meant, state: indexer.state() }
     },
   }
 }

@@ -19,7 +19,7 @@ import { listenAt } from '../runtime/listen-at.ts'
 import { limits } from '../kernel/limits.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { systemCode } from '../kernel/errors.ts'
-import { createTurns } from './request-scheduler.ts'
+import { createRequestScheduler } from './request-scheduler.ts'
 
 /** After so many requests the connection is closed, so that a load balancer can choose another server. */
 const httpRequestsPerConnectionMax = 10_000
@@ -42,24 +42,24 @@ const uploadPath = /^\/(?:(?:api|admin)\/media|admin\/import)(?:\?|$)/
 /** Micropub uploads. An invalid token in the header is rejected immediately. */
 const appUploadPath = /^\/micropub(?:\/media)?(?:\?|$)/
 /** This response starts only after the export is complete. */
-const packingPath = /^\/admin\/export(?:\?|$)/
+const exportPath = /^\/admin\/export(?:\?|$)/
 
-export interface Fetching {
+export interface FetchHandler {
   fetch(request: Request, bindings: object): Response | Promise<Response>
 }
 
 export interface PageServer {
   readonly port: number
   /** The number of requests received so far. */
-  readonly asked: () => number
+  readonly requestCount: () => number
   /** Starts routing requests to `app`, beginning with those already waiting. */
-  readonly show: (app: Fetching) => void
+  readonly attach: (app: FetchHandler) => void
   /** Closes idle connections immediately, and others after their response. Idempotent. */
   readonly close: () => Promise<void>
 }
 
 /** Timeouts and connection limits. */
-export const usualBounds = {
+export const defaultHttpLimits = {
   httpHeadersMs: limits.httpHeadersMs as number,
   httpRequestMs: limits.httpRequestMs as number,
   httpKeepAliveMs: limits.httpKeepAliveMs as number,
@@ -72,9 +72,9 @@ export const usualBounds = {
   /** A client that stops reading its response for this long is disconnected. */
   httpSilenceMs: 60_000,
 } as const
-export type PageServerBounds = Readonly<Record<keyof typeof usualBounds, number>>
+export type PageServerBounds = Readonly<Record<keyof typeof defaultHttpLimits, number>>
 
-function optionsOf(bounds: PageServerBounds): ServerOptions {
+function toServerOptions(bounds: PageServerBounds): ServerOptions {
   return {
     // defence: time-for-heads
     headersTimeout: bounds.httpHeadersMs,
@@ -88,11 +88,11 @@ function optionsOf(bounds: PageServerBounds): ServerOptions {
 }
 
 /** Uploads and exports get longer timeouts. The app rejects them immediately without a valid session. */
-function endWhenLate(incoming: IncomingMessage, bounds: PageServerBounds): void {
+function enforceBodyTimeout(incoming: IncomingMessage, bounds: PageServerBounds): void {
   const { method, url = '' } = incoming
   if (method === 'GET' || method === 'HEAD' || uploadPath.test(url)) return
   if (appUploadPath.test(url) && /^Bearer +\S+$/i.test(incoming.headers.authorization ?? '')) return
-  if (packingPath.test(url)) incoming.setTimeout(bounds.httpUploadMs)
+  if (exportPath.test(url)) incoming.setTimeout(bounds.httpUploadMs)
   const timer = setTimeout(() => {
     // defence: time-for-bodies
     if (!incoming.complete) incoming.socket.destroy()
@@ -101,7 +101,7 @@ function endWhenLate(incoming: IncomingMessage, bounds: PageServerBounds): void 
 }
 
 /** Responds to waiting requests if the server stops before the app is ready. */
-const stoppedBeforeStart: Fetching = {
+const stoppedBeforeStart: FetchHandler = {
   fetch: () =>
     new Response('The server was stopped during startup.\n', {
       status: 503,
@@ -112,38 +112,41 @@ const stoppedBeforeStart: Fetching = {
 /** @throws CommandError that names PORT or HOST if the address cannot be used. */
 export async function startPageServer(
   at: { readonly host: string; readonly port: number },
-  bounds: PageServerBounds = usualBounds,
+  bounds: PageServerBounds = defaultHttpLimits,
 ): Promise<PageServer> {
-  let app: Fetching | undefined
-  let release: (app: Fetching) => void = () => undefined
-  const shown = new Promise<Fetching>((resolve) => {
+  let app: FetchHandler | undefined
+  let release: (app: FetchHandler) => void = () => undefined
+  const appReady = new Promise<FetchHandler>((resolve) => {
     release = resolve
   })
-  const show = (given: Fetching): void => release((app ??= given))
-  const inUncachedTurns = createTurns(uncachedPerTurn)
-  const uncachedTurn = (): Promise<void> => new Promise(inUncachedTurns)
+  const attach = (handler: FetchHandler): void => release((app ??= handler))
+  const scheduleUncached = createRequestScheduler(uncachedPerTurn)
+  const uncachedTurn = (): Promise<void> => new Promise(scheduleUncached)
   // This replaces the globals `Request` and `Response`: their bodies are Buffers instead of streams, which takes a
   // quarter of the time.
-  const answer = getRequestListener(
+  const handleRequest = getRequestListener(
     (request, { incoming, outgoing }) => {
       const bindings = { incoming, outgoing, uncachedTurn }
-      return app?.fetch(request, bindings) ?? shown.then((given) => given.fetch(request, bindings))
+      return (
+        app?.fetch(request, bindings) ??
+        appReady.then((handler) => handler.fetch(request, bindings))
+      )
     },
     // For requests without `Host`, such as HTTP/1.0 checks of proxies. It never appears in links.
     { hostname: 'localhost' },
   )
-  const inTurns = createTurns(() => httpRequestsPerTurn)
-  let asked = 0
+  const schedule = createRequestScheduler(() => httpRequestsPerTurn)
+  let requestCount = 0
   /** The latest response on each connection. A listener per response would cost a third of a cache hit's time. */
-  const answers = new Map<Socket, ServerResponse>()
-  const server = createServer(optionsOf(bounds), (incoming, outgoing) => {
-    asked += 1
-    answers.set(incoming.socket, outgoing)
+  const responses = new Map<Socket, ServerResponse>()
+  const server = createServer(toServerOptions(bounds), (incoming, outgoing) => {
+    requestCount += 1
+    responses.set(incoming.socket, outgoing)
     if (!server.listening) outgoing.shouldKeepAlive = false
-    endWhenLate(incoming, bounds)
-    inTurns(() => void answer(incoming, outgoing))
+    enforceBodyTimeout(incoming, bounds)
+    schedule(() => void handleRequest(incoming, outgoing))
   })
-  server.on('connection', (socket) => socket.once('close', () => answers.delete(socket)))
+  server.on('connection', (socket) => socket.once('close', () => responses.delete(socket)))
   // defence: connections
   server.maxConnections = bounds.httpConnectionsMax
   // Disconnects clients that do not read their response.
@@ -152,24 +155,24 @@ export async function startPageServer(
   server.maxRequestsPerSocket = httpRequestsPerConnectionMax
   const { port } = await listenAt(server, at, 1_024).catch((error: unknown) => {
     const { cause } = error as Error
-    throw new CommandError(whyNotListening(cause, at.host, at.port), 1, { cause })
+    throw new CommandError(describeListenError(cause, at.host, at.port), 1, { cause })
   })
   return {
     port,
-    asked: () => asked,
-    show,
+    requestCount: () => requestCount,
+    attach,
     close: () => {
       // This has no effect once an app is attached.
-      show(stoppedBeforeStart)
+      attach(stoppedBeforeStart)
       const closed = closeServer(server)
       // Otherwise the client could send its next request, perhaps a comment, on a closing connection.
-      for (const outgoing of answers.values()) outgoing.shouldKeepAlive = false
+      for (const outgoing of responses.values()) outgoing.shouldKeepAlive = false
       return closed
     },
   }
 }
 
-function whyNotListening(error: unknown, host: string, port: number): string {
+function describeListenError(error: unknown, host: string, port: number): string {
   const code = systemCode(error) ?? String(error)
   if (code === 'EADDRINUSE') return `PORT ${port} on ${host} is in use: set PORT to a free one`
   if (code === 'EACCES') {
@@ -186,8 +189,8 @@ async function closeServer(server: Server): Promise<void> {
   const closed = new Promise((resolve) => server.close(resolve))
   // Connections become idle one by one, as their requests end.
   const sweep = setInterval(() => server.closeIdleConnections(), 20)
-  const patience = setTimeout(() => server.closeAllConnections(), stopMsMax)
+  const deadline = setTimeout(() => server.closeAllConnections(), stopMsMax)
   await closed
   clearInterval(sweep)
-  clearTimeout(patience)
+  clearTimeout(deadline)
 }

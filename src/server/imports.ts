@@ -37,9 +37,11 @@ export interface RunningImports extends Imports {
 }
 
 /** The IPC message that a command sends with `terminal.send`. */
-export type ImportNews = Pick<ImportState, 'progress' | 'results' | 'encodings' | 'undone'>
+export type ImportUpdate = Pick<ImportState, 'progress' | 'results' | 'encodings' | 'undone'>
 
-type Mutable = { -readonly [Name in keyof ImportState]: ImportState[Name] } & { lines: string[] }
+type MutableImportState = { -readonly [Name in keyof ImportState]: ImportState[Name] } & {
+  lines: string[]
+}
 
 export function startImports(
   environment: Pick<Environment, 'dataFolder' | 'site'>,
@@ -47,13 +49,13 @@ export function startImports(
   folderName: string,
 ): RunningImports {
   const folder = join(environment.dataFolder, folderName)
-  let last: Mutable | undefined
+  let last: MutableImportState | undefined
   const running = new Set<ChildProcess>()
   /** Concurrent export requests run one at a time. */
-  const inTurn = limitConcurrency(1)
+  const serialise = limitConcurrency(1)
 
   /** @param signal - terminates the process. @returns its exit code. */
-  const command = async (
+  const runCommand = async (
     args: readonly string[],
     listener: Listener,
     signal?: AbortSignal,
@@ -71,7 +73,7 @@ export function startImports(
     signal?.addEventListener('abort', () => child.kill('SIGTERM'))
     for (const input of [child.stdout, child.stderr])
       if (input !== null) createInterface({ input }).on('line', listener.line)
-    child.on('message', (news: ImportNews) => listener.news?.(news))
+    child.on('message', (update: ImportUpdate) => listener.update?.(update))
     const [code] = (await once(child, 'close').finally(() => running.delete(child))) as [
       number | null,
     ]
@@ -79,125 +81,131 @@ export function startImports(
   }
 
   const run = async (
-    import_: Mutable,
+    job: MutableImportState,
     names: readonly string[],
     { isFetching, oldSite, encoding }: Omit<FileToImport, 'name' | 'bytes'>,
   ): Promise<void> => {
     const options = isFetching ? ['--fetch-media'] : []
-    if (import_.dryRun !== undefined) options.push('--dry-run')
+    if (job.dryRun !== undefined) options.push('--dry-run')
     if (oldSite !== undefined) options.push(`--old-site=${oldSite}`)
     if (encoding !== undefined) options.push(`--encoding=${encoding}`)
     // Documents uploaded together may share links and images, so import them as one folder.
-    const areTexts = names.length > 1 && !names.some((name) => ofExport.test(name))
+    const areDocuments = names.length > 1 && !names.some((name) => exportExtension.test(name))
     // Images uploaded with documents belong to them. With an export they are passed to the importer, which explains
     // where to put them.
     const readable = names.filter((name) => contentTypeFromName(name) === undefined)
-    const sources = readable.some((name) => !ofExport.test(name)) ? readable : names
-    let isWhole = true
-    for (const name of areTexts ? [''] : sources) {
-      if (sources.length > 1 && name !== '') import_.lines.push(`${name}:`)
+    const sources = readable.some((name) => !exportExtension.test(name)) ? readable : names
+    let isComplete = true
+    for (const name of areDocuments ? [''] : sources) {
+      if (sources.length > 1 && name !== '') job.lines.push(`${name}:`)
       const path = join(folder, name)
-      const before = import_.results?.length ?? 0
-      const listener = listenerFor(import_, path, name || import_.file)
-      await command(['import', path, ...options], listener)
+      const before = job.results?.length ?? 0
+      const listener = listenerFor(job, path, name || job.file)
+      await runCommand(['import', path, ...options], listener)
       // Individual failed posts do not fail the import. Only a fatal error does.
-      if (import_.results?.[before]?.isStopped !== false) isWhole = false
+      if (job.results?.[before]?.isStopped !== false) isComplete = false
     }
-    import_.state = isWhole ? 'done' : 'failed'
+    job.state = isComplete ? 'done' : 'failed'
   }
 
   const clean = (): Promise<void> => rm(folder, { recursive: true, force: true })
 
-  const demandIdle = (): void => {
+  const assertIdle = (): void => {
     if (last?.state !== 'arriving' && last?.state !== 'running') return
     throw new OperationError('BLOG_OVERLOADED', reason('importing', { file: last.file }))
   }
 
   /** The last dry run's task, which runs again on confirmation. */
-  let tried: ((import_: Mutable) => Promise<void>) | undefined
-  const start = (import_: Mutable, work: (import_: Mutable) => Promise<void>): void => {
-    last = import_
-    tried = work
-    import_.state = 'running'
-    void work(import_).catch((error: unknown) => {
-      import_.lines.push(`the import could not be started: ${String(error)}`)
-      import_.state = 'failed'
+  let lastTask: ((job: MutableImportState) => Promise<void>) | undefined
+  const start = (
+    job: MutableImportState,
+    work: (job: MutableImportState) => Promise<void>,
+  ): void => {
+    last = job
+    lastTask = work
+    job.state = 'running'
+    void work(job).catch((error: unknown) => {
+      job.lines.push(`the import could not be started: ${String(error)}`)
+      job.state = 'failed'
     })
   }
 
   return {
     last: () => last,
     undo({ id, name: file }) {
-      demandIdle()
+      assertIdle()
       start(
         { file, state: 'running', lines: [], isUndo: true, dryRun: randomUUID() },
         async (undo) => {
           await clean()
           const args = ['imports', 'undo', id, ...(undo.dryRun === undefined ? ['--yes'] : [])]
-          const code = await command(args, listenerFor(undo, folder, file))
+          const code = await runCommand(args, listenerFor(undo, folder, file))
           undo.state = code === 0 ? 'done' : 'failed'
         },
       )
     },
     confirm(dryRun) {
-      if (last?.state !== 'done' || last.dryRun !== dryRun || tried === undefined) return
+      if (last?.state !== 'done' || last.dryRun !== dryRun || lastTask === undefined) return
       const { file, isUndo } = last
-      start({ file, state: 'running', lines: [], ...(isUndo && { isUndo }) }, tried)
+      start({ file, state: 'running', lines: [], ...(isUndo && { isUndo }) }, lastTask)
     },
-    async begin({ name, bytes, others, isDryRun, ...how }: FileToImport) {
-      demandIdle()
+    async begin({ name, bytes, others, isDryRun, ...options }: FileToImport) {
+      assertIdle()
       const before = last
-      const import_: Mutable = { file: fileName(name), state: 'arriving', lines: [] }
-      last = import_
+      const job: MutableImportState = { file: sanitiseFileName(name), state: 'arriving', lines: [] }
+      last = job
       const names: string[] = []
-      const keep = async (sent: string, content: AsyncIterable<Uint8Array>): Promise<void> => {
-        const plain = fileName(sent)
-        const own = names.includes(plain) ? `${names.length + 1}-${plain}` : plain
-        names.push(own)
-        import_.file = names.join(', ').slice(0, importLineCharsMax)
-        await pipeline(content, createWriteStream(join(folder, own), { mode: 0o600 }))
+      const saveUpload = async (
+        uploadedName: string,
+        content: AsyncIterable<Uint8Array>,
+      ): Promise<void> => {
+        const plain = sanitiseFileName(uploadedName)
+        const uniqueName = names.includes(plain) ? `${names.length + 1}-${plain}` : plain
+        names.push(uniqueName)
+        job.file = names.join(', ').slice(0, importLineCharsMax)
+        await pipeline(content, createWriteStream(join(folder, uniqueName), { mode: 0o600 }))
       }
       try {
         await clean()
         await mkdir(folder, { recursive: true, mode: 0o700 })
-        await keep(name, bytes)
-        for await (const other of others ?? []) await keep(other.name, other.bytes)
+        await saveUpload(name, bytes)
+        for await (const other of others ?? []) await saveUpload(other.name, other.bytes)
       } catch (error) {
         // The files of a dry run are gone.
         last = before?.dryRun === undefined ? before : undefined
         await clean().catch(() => undefined)
         throw error
       }
-      if (isDryRun) import_.dryRun = randomUUID()
-      start(import_, (each) =>
-        run(each, names, how).finally(async () => {
-          if (each.dryRun === undefined || each.state !== 'done')
+      if (isDryRun) job.dryRun = randomUUID()
+      start(job, (current) =>
+        run(current, names, options).finally(async () => {
+          if (current.dryRun === undefined || current.state !== 'done')
             await clean().catch(() => undefined)
         }),
       )
     },
     pack: (signal) =>
-      inTurn(async () => {
-        const demandAsker = (): void => {
+      serialise(async () => {
+        const throwIfCancelled = (): void => {
           if (signal.aborted)
             throw new OperationError('BLOG_OVERLOADED', 'The export was cancelled.')
         }
         // Skip requests that were abandoned while queued, e.g. after repeated clicks.
-        demandAsker()
+        throwIfCancelled()
         const path = `${folder}.zip`
         let lastLine = ''
         await rm(path, { force: true })
         const keep = (line: string): void => {
           lastLine = line.replaceAll(path, 'the file')
         }
-        await command(['export', path, '--format', 'markdown'], { line: keep }, signal)
+        await runCommand(['export', path, '--format', 'markdown'], { line: keep }, signal)
         // An incomplete export is still returned. Its manifest lists what is missing.
         const file = await open(path).catch(ignoreMissing)
         if (file === undefined) throw new OperationError('BLOG_OVERLOADED', lastLine)
         await rm(path)
         // A disconnected client would never read the stream, leaking the file handle.
         if (signal.aborted) await file.close()
-        demandAsker()
+        throwIfCancelled()
         const { size } = await file.stat()
         return { bytes: file.createReadStream(), byteLength: size }
       }),
@@ -214,35 +222,35 @@ export function startImports(
 
 interface Listener {
   readonly line: (printed: string) => void
-  readonly news?: (news: ImportNews) => void
+  readonly update?: (update: ImportUpdate) => void
 }
 
 /** @param name - replaces `path` in the output, to hide server paths. */
-function listenerFor(import_: Mutable, path: string, name: string): Listener {
+function listenerFor(job: MutableImportState, path: string, name: string): Listener {
   return {
     line(printed) {
-      import_.lines.push(printed.replaceAll(path, name).slice(0, importLineCharsMax))
+      job.lines.push(printed.replaceAll(path, name).slice(0, importLineCharsMax))
       // The summary comes last.
-      if (import_.lines.length > importLinesMax) import_.lines.shift()
+      if (job.lines.length > importLinesMax) job.lines.shift()
     },
-    news({ progress, undone, results = [], encodings = [] }) {
-      if (progress !== undefined) import_.progress = progress
-      if (undone !== undefined) import_.undone = undone
-      import_.results = [...(import_.results ?? []), ...results]
-      import_.encodings = [...new Set([...(import_.encodings ?? []), ...encodings])]
+    update({ progress, undone, results = [], encodings = [] }) {
+      if (progress !== undefined) job.progress = progress
+      if (undone !== undefined) job.undone = undone
+      job.results = [...(job.results ?? []), ...results]
+      job.encodings = [...new Set([...(job.encodings ?? []), ...encodings])]
     },
   }
 }
 
 /** These files each contain a whole blog, so they are imported one at a time. */
-const ofExport = /\.(?:xml|atom|rss|gz|zip|json|sql|csv|tsv)$/i
+const exportExtension = /\.(?:xml|atom|rss|gz|zip|json|sql|csv|tsv)$/i
 
 /**
  * Preserves as much of the name as is safe: importers detect formats by extension, and documents reference images by
  * name.
  */
-function fileName(sent: string): string {
-  const [name = ''] = /[^/\\]*$/.exec(sent) ?? []
+function sanitiseFileName(uploadedName: string): string {
+  const [name = ''] = /[^/\\]*$/.exec(uploadedName) ?? []
   const plain = name.replace(/\p{Cc}+/gu, '-').replace(/^[ .-]+/, '')
   return plain.slice(-importNameCharsMax) || 'file'
 }

@@ -25,11 +25,11 @@ import type { Environment } from '../bootstrap/environment.ts'
 import { siteSecret } from '../bootstrap/session-secret.ts'
 import { openStateFile } from '../bootstrap/state-file.ts'
 import { startImports } from './imports.ts'
-import { startSearch, Searches } from './start-search.ts'
+import { startSearch, SearchPool } from './start-search.ts'
 import type { OpenSite } from './sites/active-sites.ts'
 import { pageCopiesPath } from './sites/page-cache-files.ts'
 import type { SiteOpener } from './sites/sites.ts'
-import { letterSender, openWorkers, openSpamCheck } from './site-workers.ts'
+import { createTransactionalSender, openWorkers, openSpamCheck } from './site-workers.ts'
 import type { SpamCheck } from '../spam/spam-check.ts'
 import type { Machine } from '../bootstrap/machine.ts'
 
@@ -43,7 +43,7 @@ export interface ServerParts {
   readonly secret: string
   readonly library: Library
   /** How many requests the server has had. */
-  readonly asked: () => number
+  readonly requestCount: () => number
   /** Opens the blog of an additional site. */
   readonly openBlog: (environment: Environment) => Promise<Blog>
 }
@@ -74,7 +74,7 @@ export function openSite(
   const { clock, log, pictures, downloads } = machine
   const { publicUrl: url, secret } = config
   const spamCheck = openSpamCheck(environment, machine, url)
-  const sender = environment.mail && letterSender(environment.mail, clock)
+  const sender = environment.mail && createTransactionalSender(environment.mail, clock)
   const imports = startImports(environment, importFolder)
   const file = atomicFile(pageCopiesPath(environment.dataFolder, environment.site))
   blog.views.useJournals(fileJournals(join(environment.dataFolder, 'views', environment.site), log))
@@ -132,12 +132,12 @@ export async function closeAll(stops: readonly (() => unknown)[]): Promise<void>
 }
 
 /** Opens and maintains a server's additional sites. */
-export function otherSites(
+export function createSiteOpener(
   server: ServerParts,
   firstApp: BlogApp,
 ): SiteOpener & Pick<ServedSites, 'invite'> {
-  const { machine, asked } = server
-  const searches = new Searches(machine.clock)
+  const { machine, requestCount } = server
+  const searches = new SearchPool(machine.clock)
   /** Opening a site does not read from the store. */
   const open = async ({ name, url }: OtherSite): Promise<RunningSite> => {
     const environment = { ...server.environment, site: name, url }
@@ -148,7 +148,7 @@ export function otherSites(
       environment,
       config: { publicUrl: url, trustProxy: environment.trustProxy, secret },
       importFolder: `import-${name}`,
-      search: searches.of(() => startSearch(blog, environment, machine, asked)),
+      search: searches.of(() => startSearch(blog, environment, machine, requestCount)),
       more: { firstApp },
     })
     await site.app.start()
@@ -158,7 +158,7 @@ export function otherSites(
   }
   return {
     open,
-    visit: (site, stop) => lookAfter(server, site, stop),
+    visit: (site, stop) => maintainSite(server, site, stop),
     async invite(site, account, by) {
       const opened = await open(site)
       return inviteFirst(opened.app, account, by).finally(() => opened.close())
@@ -167,7 +167,7 @@ export function otherSites(
 }
 
 /** Runs an inactive site's background work once. See `sites/maintenance-scheduler.ts`. */
-async function lookAfter(server: ServerParts, { name, url }: OtherSite, stop: AbortSignal) {
+async function maintainSite(server: ServerParts, { name, url }: OtherSite, stop: AbortSignal) {
   const { machine } = server
   const environment = { ...server.environment, site: name, url }
   const blog = await server.openBlog(environment)

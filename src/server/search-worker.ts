@@ -3,12 +3,16 @@
 import { parentPort, workerData } from 'node:worker_threads'
 
 import { systemClock } from '../runtime/system-clock.ts'
-import { answerRequests, type ThreadRequest, type WorkerSettings } from '../search/engine.ts'
+import { createSearchHandler, type ThreadRequest, type WorkerSettings } from '../search/engine.ts'
 
 const port = parentPort
 if (port !== null) {
-  const answer = answerRequests(workerData as WorkerSettings, systemClock(), (reply) => {
-    port.postMessage(reply)
-  })
-  port.on('message', (request: ThreadRequest) => answer(request))
+  const handleRequest = createSearchHandler(
+    workerData as WorkerSettings,
+    systemClock(),
+    (reply) => {
+      port.postMessage(reply)
+    },
+  )
+  port.on('message', (request: ThreadRequest) => handleRequest(request))
 }

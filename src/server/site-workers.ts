@@ -4,18 +4,18 @@ import { type RenderedPosts, createSubscriberLetters, outwardLinks } from '../ht
 import { createAnswerLetters } from '../http/comments/answer-letters.ts'
 import { sleep } from '../kernel/async.ts'
 import type { Clock } from '../kernel/ports.ts'
-import { createAnswerMail } from '../mail/answer-mail.ts'
+import { createReplyMail } from '../mail/reply-mail.ts'
 import { createCommentMail } from '../mail/comment-mail.ts'
 import {
-  LetterRefused,
+  EmailRejected,
   openBulkMailer,
   openMailer,
   type MailAccount,
   type Mailer,
 } from '../mail/mailer.ts'
-import type { MailRounds } from '../mail/rounds.ts'
+import type { MailWorker } from '../mail/mail-worker.ts'
 import { createPostMail } from '../mail/subscribers/post-mail.ts'
-import { createQuestionMail } from '../mail/subscribers/question-mail.ts'
+import { createConfirmationMail } from '../mail/subscribers/confirmation-mail.ts'
 import type { Blog } from '../store/blog/blog.ts'
 import type { Environment } from '../bootstrap/environment.ts'
 import type { Machine } from '../bootstrap/machine.ts'
@@ -28,7 +28,7 @@ import { openAkismetCalls } from '../spam/akismet-calls.ts'
 import { createReportWorker } from '../spam/report-worker.ts'
 import { unsetCheck, type SpamCheck } from '../spam/spam-check.ts'
 
-export interface WorkedSite {
+export interface WorkerSite {
   readonly blog: Blog
   /** The blog's public URL. */
   readonly url: string
@@ -43,8 +43,8 @@ export interface WorkedSite {
 export function openWorkers(
   environment: Environment,
   machine: Machine,
-  site: WorkedSite,
-): MailRounds {
+  site: WorkerSite,
+): MailWorker {
   const { clock, random, log } = machine
   const { blog, spamCheck: check } = site
   const { mail, centre, sendingCentre = centre } = environment
@@ -72,49 +72,56 @@ export function openWorkers(
 function openMail(
   mail: MailAccount,
   { clock, random, log }: Machine,
-  site: WorkedSite,
-): MailRounds[] {
+  site: WorkerSite,
+): MailWorker[] {
   const { blog, url } = site
   const { replyNotifications } = blog
   const shared = { mailer: openMailer(mail), clock, random, log }
-  const letters = createSubscriberLetters(site)
-  const bulk = { blog, letters, openMailer: () => openBulkMailer(mail), clock, random, log }
+  const templates = createSubscriberLetters(site)
+  const bulk = {
+    blog,
+    letters: templates,
+    openMailer: () => openBulkMailer(mail),
+    clock,
+    random,
+    log,
+  }
   return [
     createCommentMail({ ...shared, blog, url }),
-    createAnswerMail({
+    createReplyMail({
       ...shared,
       answers: replyNotifications,
       letters: createAnswerLetters(site),
     }),
-    createQuestionMail(bulk),
+    createConfirmationMail(bulk),
     createPostMail({ ...bulk, rate: mail.rate }),
   ]
 }
 
 /** Retry delays for transactional email. Greylisting commonly requires five minutes. */
-const letterPausesMs = [60_000, 300_000]
+const retryDelaysMs = [60_000, 300_000]
 
 /** Sends short-lived emails such as password reset links. Retries are not persisted. */
-export function letterSender(
+export function createTransactionalSender(
   account: MailAccount,
   clock: Clock,
 ): { readonly send: Mailer['send']; stop(): void } {
   const mailer = openMailer(account)
-  const ending = new AbortController()
+  const controller = new AbortController()
   return {
-    async send(letter, to) {
-      for (const pauseMs of [...letterPausesMs, undefined]) {
+    async send(email, to) {
+      for (const pauseMs of [...retryDelaysMs, undefined]) {
         try {
-          await mailer.send(letter, to, ending.signal)
+          await mailer.send(email, to, controller.signal)
           return
         } catch (error) {
-          if (pauseMs === undefined || error instanceof LetterRefused) throw error
+          if (pauseMs === undefined || error instanceof EmailRejected) throw error
           await sleep(clock, pauseMs)
-          ending.signal.throwIfAborted()
+          controller.signal.throwIfAborted()
         }
       }
     },
-    stop: () => ending.abort(),
+    stop: () => controller.abort(),
   }
 }
 
@@ -124,8 +131,8 @@ const privateName = /^[^.]*$|\.(?:localhost|local|internal|lan|home\.arpa|test|e
 /** @returns undefined if the blog is not publicly reachable, because receivers could not verify its mentions. */
 export function openMentions(
   machine: Pick<Machine, 'clock' | 'random' | 'log' | 'downloads'>,
-  { blog, url, rendered }: Pick<WorkedSite, 'blog' | 'url' | 'rendered'>,
-): MailRounds | undefined {
+  { blog, url, rendered }: Pick<WorkerSite, 'blog' | 'url' | 'rendered'>,
+): MailWorker | undefined {
   const host = new URL(url).hostname.replace(/^\[|[\].]$/g, '')
   if (isIP(host) === 0 ? privateName.test(host) : !isPublicAddress(host)) return undefined
   const { clock, random, log, downloads: web } = machine
@@ -133,7 +140,7 @@ export function openMentions(
     blog,
     web,
     isPublic,
-    linksOf: (post) => outwardLinks(rendered, url, post),
+    findLinks: (post) => outwardLinks(rendered, url, post),
     clock,
     random,
     log,

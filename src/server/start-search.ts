@@ -10,7 +10,7 @@ import type { Machine } from '../bootstrap/machine.ts'
 import { sleep } from '../kernel/async.ts'
 import { limits } from '../kernel/limits.ts'
 import type { Clock } from '../kernel/ports.ts'
-import { SearchAwayError } from '../search/search-thread.ts'
+import { SearchUnavailableError } from '../search/search-thread.ts'
 
 /** In `dist` it is a JavaScript file, in `src` a TypeScript one. */
 const program = new URL(`./search-worker${extname(import.meta.url)}`, import.meta.url)
@@ -33,11 +33,11 @@ export function startSearch(
  * An LRU pool of at most `sitesSearchingMax` search threads. A site's thread starts on its first search, and saves its
  * index when evicted.
  */
-export class Searches {
+export class SearchPool {
   readonly #clock: Clock
   /** Ordered from least to most recently used. */
   readonly #running = new Map<object, Search>()
-  #ending: Promise<unknown> = Promise.resolve()
+  #stopping: Promise<unknown> = Promise.resolve()
 
   constructor(clock: Clock) {
     this.#clock = clock
@@ -51,18 +51,20 @@ export class Searches {
       start: () => undefined,
       stop: async () => {
         isStopped = true
-        await this.#end(site)
-        await this.#ending
+        await this.#stop(site)
+        await this.#stopping
       },
-      state: () => this.#running.get(site)?.state() ?? asleep,
-      find: async (...asked) => {
+      state: () => this.#running.get(site)?.state() ?? inactiveState,
+      find: async (...args) => {
         const untilMs = this.#clock.monotonicMs() + limits.searchTimeoutMs
         for (;;) {
-          if (isStopped) throw new SearchAwayError('BLOG_UNAVAILABLE', 'The site is being closed.')
+          if (isStopped)
+            throw new SearchUnavailableError('BLOG_UNAVAILABLE', 'The site is being closed.')
           try {
-            return await this.#use(site, begin).find(...asked)
+            return await this.#use(site, begin).find(...args)
           } catch (error) {
-            const isStarting = error instanceof SearchAwayError && error.code === 'BLOG_UNAVAILABLE'
+            const isStarting =
+              error instanceof SearchUnavailableError && error.code === 'BLOG_UNAVAILABLE'
             if (!isStarting || this.#clock.monotonicMs() >= untilMs) throw error
             await sleep(this.#clock, 50)
           }
@@ -77,19 +79,19 @@ export class Searches {
     this.#running.set(site, search)
     const [oldest] = this.#running.keys()
     if (this.#running.size > limits.sitesSearchingMax && oldest !== undefined) {
-      this.#ending = Promise.all([this.#ending, this.#end(oldest)])
+      this.#stopping = Promise.all([this.#stopping, this.#stop(oldest)])
     }
     return search
   }
 
-  async #end(site: object): Promise<void> {
+  async #stop(site: object): Promise<void> {
     const search = this.#running.get(site)
     this.#running.delete(site)
     await search?.stop()
   }
 }
 
-const asleep: ReturnType<Search['state']> = {
+const inactiveState: ReturnType<Search['state']> = {
   posts: 0,
   known: 0,
   bytes: 0,

@@ -29,7 +29,7 @@ import type { Submission } from './spam-check.ts'
 /** The timeout for background calls. */
 const akismetReportMs = 10_000
 /** Valid responses are much shorter than this. */
-const akismetAnswerBytesMax = 16_384
+const responseBytesMax = 16_384
 /** A comment is held if Akismet gives no verdict within this time. */
 export const akismetCheckMs = 3_000
 
@@ -47,12 +47,12 @@ export interface AkismetText {
 }
 
 /** `why` is a human-readable reason. */
-export type AkismetAnswer = AkismetText | { readonly kind: 'failed'; readonly why: string }
+export type AkismetResponse = AkismetText | { readonly kind: 'failed'; readonly why: string }
 
 export interface AkismetCalls {
-  verifyKey(): Promise<AkismetAnswer>
-  checkSpam(submission: Submission): Promise<AkismetAnswer>
-  submit(kind: 'spam' | 'ham', submission: Submission): Promise<AkismetAnswer>
+  verifyKey(): Promise<AkismetResponse>
+  checkSpam(submission: Submission): Promise<AkismetResponse>
+  submit(kind: 'spam' | 'ham', submission: Submission): Promise<AkismetResponse>
   /** Aborts running calls and closes the connections. */
   stop(): void
 }
@@ -70,14 +70,14 @@ export interface AkismetCallsOptions {
 interface SuperRequest {
   redirects(max: number): unknown
   set(header: string, value: string): unknown
-  buffer(isWhole: boolean): unknown
+  buffer(enabled: boolean): unknown
   /** @param read - parses every response, regardless of content type. */
-  parse(read: (answer: RawAnswer, done: (error: Error | null) => void) => void): unknown
+  parse(read: (received: RawResponse, done: (error: Error | null) => void) => void): unknown
   agent(agent: HttpAgent | HttpsAgent): unknown
   on(event: 'response', listener: (response: SuperResponse) => void): unknown
   abort(): unknown
 }
-interface RawAnswer {
+interface RawResponse {
   text?: string
   setEncoding(encoding: 'utf8'): unknown
   on(event: 'data', listener: (text: string) => void): unknown
@@ -103,7 +103,7 @@ interface Client {
   submitHam(comment: object): PromiseLike<unknown>
 }
 
-const ownEndpoint = 'https://rest.akismet.com/1.1/'
+const defaultEndpoint = 'https://rest.akismet.com/1.1/'
 const userAgent = 'Ringpost | Akismet-api/6.0.0'
 
 export function openAkismetCalls({ key, blog, url, clock }: AkismetCallsOptions): AkismetCalls {
@@ -114,25 +114,30 @@ export function openAkismetCalls({ key, blog, url, clock }: AkismetCallsOptions)
   }
   /** The same superagent instance that the package uses. */
   const superagent = createRequire(require.resolve('akismet-api'))('superagent') as SuperAgent
-  const endpoint = endpointOf(url)
+  const endpoint = resolveEndpoint(url)
   const pool = { keepAlive: true, maxSockets: limits.akismetCallsMax, maxFreeSockets: 2 }
   const agent = endpoint.startsWith('https:') ? new HttpsAgent(pool) : new HttpAgent(pool)
   const running = new Set<() => void>()
 
-  const clientFor = (more: Readonly<Record<string, string>>): Client => {
+  const clientFor = (extraFields: Readonly<Record<string, string>>): Client => {
     const client = new AkismetClient({ key, blog, userAgent })
     client.rootEndpoint = endpoint
     client.endpoint = endpoint
     // These fields are sent with every call. The package would drop them from a comment.
-    client.requestOpts = { ...client.requestOpts, blog_charset: 'UTF-8', api_key: key, ...more }
+    client.requestOpts = {
+      ...client.requestOpts,
+      blog_charset: 'UTF-8',
+      api_key: key,
+      ...extraFields,
+    }
     return client
   }
 
-  const run = (deadlineMs: number, call: () => PromiseLike<unknown>): Promise<AkismetAnswer> =>
+  const run = (deadlineMs: number, call: () => PromiseLike<unknown>): Promise<AkismetResponse> =>
     new Promise((settle) => {
       let request: SuperRequest | undefined
-      let answer: SuperResponse | undefined
-      const end = (result: AkismetAnswer): void => {
+      let received: SuperResponse | undefined
+      const end = (result: AkismetResponse): void => {
         timer.cancel()
         running.delete(stop)
         settle(result)
@@ -145,21 +150,27 @@ export function openAkismetCalls({ key, blog, url, clock }: AkismetCallsOptions)
       const seconds = Math.round(deadlineMs / 1_000)
       const timer = clock.after(deadlineMs, failWith(`Akismet did not answer within ${seconds} s`))
       running.add(stop)
-      const configure = (made: SuperRequest): SuperRequest => {
-        request = made
-        made.redirects(0)
-        made.agent(agent)
-        made.set('Accept-Encoding', 'identity')
-        made.buffer(true)
-        made.parse((raw, done) => readText(raw, done, failWith('Akismet’s answer makes no sense')))
-        made.on('response', (response) => {
-          answer = response
+      const configure = (created: SuperRequest): SuperRequest => {
+        request = created
+        created.redirects(0)
+        created.agent(agent)
+        created.set('Accept-Encoding', 'identity')
+        created.buffer(true)
+        created.parse((raw, done) =>
+          readText(raw, done, failWith('Akismet’s answer makes no sense')),
+        )
+        created.on('response', (response) => {
+          received = response
         })
-        return made
+        return created
       }
       // Ignore the package's result, which lacks the headers.
       const done = (error?: unknown): void => {
-        end(answer === undefined ? { kind: 'failed', why: whyOf(error) } : parseResponse(answer))
+        end(
+          received === undefined
+            ? { kind: 'failed', why: describeError(error) }
+            : parseResponse(received),
+        )
       }
       // `call` is synchronous, so no other request is affected.
       const { post } = superagent
@@ -183,13 +194,13 @@ export function openAkismetCalls({ key, blog, url, clock }: AkismetCallsOptions)
         ...(isEdit ? { recheck_reason: 'edit' } : {}),
         ...(code === undefined ? {} : { blog_lang: code }),
       })
-      return run(akismetCheckMs, () => client.checkSpam(commentOf(submission)))
+      return run(akismetCheckMs, () => client.checkSpam(toAkismetFields(submission)))
     },
 
     submit(kind, submission) {
       const { said } = submission
       const client = clientFor(said === undefined ? {} : { comment_check_response: said })
-      const comment = commentOf(submission)
+      const comment = toAkismetFields(submission)
       return run(akismetReportMs, () =>
         kind === 'spam' ? client.submitSpam(comment) : client.submitHam(comment),
       )
@@ -203,20 +214,24 @@ export function openAkismetCalls({ key, blog, url, clock }: AkismetCallsOptions)
 }
 
 /** @param url - with a path, it is used as it is; without, `/1.1` is added. */
-function endpointOf(url: string | undefined): string {
-  if (url === undefined) return ownEndpoint
+function resolveEndpoint(url: string | undefined): string {
+  if (url === undefined) return defaultEndpoint
   const { origin, pathname } = new URL(url)
   const folder = pathname.replace(/\/+$/, '')
   return `${origin}${folder === '' ? '/1.1' : folder}/`
 }
 
 /** Always reads the body as text. Superagent's parsers vary by content type. */
-function readText(raw: RawAnswer, done: (error: Error | null) => void, tooLong: () => void): void {
+function readText(
+  raw: RawResponse,
+  done: (error: Error | null) => void,
+  tooLong: () => void,
+): void {
   let text = ''
   raw.setEncoding('utf8')
   raw.on('data', (piece) => {
     text += piece
-    if (text.length > akismetAnswerBytesMax) tooLong()
+    if (text.length > responseBytesMax) tooLong()
   })
   raw.on('end', () => {
     raw.text = text
@@ -224,7 +239,7 @@ function readText(raw: RawAnswer, done: (error: Error | null) => void, tooLong: 
   })
 }
 
-function parseResponse({ status, text, headers }: SuperResponse): AkismetAnswer {
+function parseResponse({ status, text, headers }: SuperResponse): AkismetResponse {
   if (status !== 200) return { kind: 'failed', why: `Akismet answered with status ${status}` }
   const alert = headers['x-akismet-alert-code'] ?? ''
   const error = headers['x-akismet-error'] ?? ''
@@ -239,13 +254,13 @@ function parseResponse({ status, text, headers }: SuperResponse): AkismetAnswer 
 }
 
 /** Never returns the error itself: it contains the request with everything that was sent. */
-function whyOf(error: unknown): string {
+function describeError(error: unknown): string {
   const code = systemCode(error) ?? ''
   const isCode = /^[A-Z_]{2,40}$/.test(code)
   return isCode ? `Akismet cannot be reached (${code})` : 'Akismet gave no answer that can be read'
 }
 
-function commentOf(submission: Submission): Readonly<Record<string, string>> {
+function toAkismetFields(submission: Submission): Readonly<Record<string, string>> {
   const { author, email, url, body, createdAtMs, permalink, address, userAgent, referrer } =
     submission
   const fields = {

@@ -7,8 +7,8 @@
 
 import { limits } from '../kernel/limits.ts'
 import type { Clock, Log } from '../kernel/ports.ts'
-import type { AkismetAnswer, AkismetCalls, AkismetText } from './akismet-calls.ts'
-import type { KeyAnswer, SpamCheck, Verdict } from './spam-check.ts'
+import type { AkismetResponse, AkismetCalls, AkismetText } from './akismet-calls.ts'
+import type { KeyVerification, SpamCheck, Verdict } from './spam-check.ts'
 
 /** The circuit breaker opens after this many consecutive failures. */
 export const akismetFailuresMax = 3
@@ -18,18 +18,18 @@ export const akismetPauseMsMax = 60_000
 /** The retry delay after a rejected key. */
 export const akismetRefusedMs = 300_000
 
-type Meaning =
+type ClassifiedResponse =
   | AkismetText
   /** `failed` means no response, `error` an error header, and `refused` an account problem. */
   | { readonly kind: 'failed' | 'error' | 'refused'; readonly why: string }
 
-function meaningOf(answer: AkismetAnswer): Meaning {
-  if (answer.kind === 'failed') return answer
-  const why = refusalOf(answer)
+function classifyResponse(response: AkismetResponse): ClassifiedResponse {
+  if (response.kind === 'failed') return response
+  const why = findAccountProblem(response)
   if (why !== undefined) return { kind: 'refused', why }
-  return answer.error === ''
-    ? answer
-    : { kind: 'error', why: `Akismet reports an error (${answer.error})` }
+  return response.error === ''
+    ? response
+    : { kind: 'error', why: `Akismet reports an error (${response.error})` }
 }
 
 export function createAkismetCheck(options: {
@@ -44,69 +44,74 @@ export function createAkismetCheck(options: {
   /** Why Akismet rejected the last call, or an empty string. */
   let refusal = ''
 
-  const failed = (why: string): void => {
+  const onFailure = (why: string): void => {
     if (!breaker.failed(clock.monotonicMs())) return
     log.write('warn', 'Akismet is unavailable: comments are held until it recovers', { why })
   }
 
-  const refused = (why: string): void => {
-    const isNews = breaker.refused(clock.monotonicMs())
-    if (!isNews && why === refusal) return
+  const onRejection = (why: string): void => {
+    const isFirst = breaker.refused(clock.monotonicMs())
+    if (!isFirst && why === refusal) return
     refusal = why
     log.write('error', `${why}: every comment is held until somebody approves it`, {
       see: 'AKISMET_KEY, akismet.com/account',
     })
   }
 
-  const succeeded = (): void => {
+  const onSuccess = (): void => {
     refusal = ''
     if (breaker.succeeded()) log.write('info', 'Akismet has recovered')
   }
 
   /** Updates the circuit breaker. @param valid - matches the valid responses to this call. */
-  const noteHealth = (answer: AkismetAnswer, valid: RegExp): Meaning => {
-    const meaning = meaningOf(answer)
-    if (meaning.kind === 'refused') refused(meaning.why)
-    else if (meaning.kind !== 'answered') failed(meaning.why)
-    else if (valid.test(meaning.text) || missingField.test(meaning.text)) succeeded()
-    else failed('its answer makes no sense')
-    if (answer.kind === 'failed' || answer.alert === alert) return meaning
-    alert = answer.alert
-    if (alert !== '' && meaning.kind !== 'refused') {
-      log.write('warn', `${alertWords(alert)}: see akismet.com/account`, { alert })
+  const recordHealth = (response: AkismetResponse, valid: RegExp): ClassifiedResponse => {
+    const classified = classifyResponse(response)
+    if (classified.kind === 'refused') onRejection(classified.why)
+    else if (classified.kind !== 'answered') onFailure(classified.why)
+    else if (valid.test(classified.text) || missingField.test(classified.text)) onSuccess()
+    else onFailure('its answer makes no sense')
+    if (response.kind === 'failed' || response.alert === alert) return classified
+    alert = response.alert
+    if (alert !== '' && classified.kind !== 'refused') {
+      log.write('warn', `${describeAlert(alert)}: see akismet.com/account`, { alert })
     }
-    return meaning
+    return classified
   }
 
-  const ask = async (call: () => Promise<AkismetAnswer>, valid: RegExp): Promise<Meaning> => {
+  const callWithBreaker = async (
+    call: () => Promise<AkismetResponse>,
+    valid: RegExp,
+  ): Promise<ClassifiedResponse> => {
     if (running >= limits.akismetCallsMax)
       return { kind: 'failed', why: 'too many comments at once' }
     const state = breaker.enter(clock.monotonicMs())
     if (state === 'away') return { kind: 'failed', why: 'Akismet is away' }
     if (state === 'refused') return { kind: 'refused', why: refusal }
     running++
-    return noteHealth(await call().finally(() => running--), valid)
+    return recordHealth(await call().finally(() => running--), valid)
   }
 
   return {
     check: async (submission) =>
-      verdictOf(await ask(() => calls.checkSpam(submission), /^(?:true|false)$/)),
+      toVerdict(await callWithBreaker(() => calls.checkSpam(submission), /^(?:true|false)$/)),
 
     async report(kind, submission) {
-      const answer = await ask(() => calls.submit(kind, submission), /^Thanks/)
-      if (answer.kind === 'refused') return 'refused'
-      return answer.kind === 'answered' && answer.text.startsWith('Thanks') ? 'accepted' : 'later'
+      const response = await callWithBreaker(() => calls.submit(kind, submission), /^Thanks/)
+      if (response.kind === 'refused') return 'refused'
+      return response.kind === 'answered' && response.text.startsWith('Thanks')
+        ? 'accepted'
+        : 'later'
     },
 
-    async verifyKey(): Promise<KeyAnswer> {
-      const answer = noteHealth(await calls.verifyKey(), /^valid$/)
-      if (answer.kind === 'failed') return { kind: 'unknown', reason: answer.why }
-      if (answer.kind === 'refused') {
-        return answer.why === wrongKey
+    async verifyKey(): Promise<KeyVerification> {
+      const response = recordHealth(await calls.verifyKey(), /^valid$/)
+      if (response.kind === 'failed') return { kind: 'unknown', reason: response.why }
+      if (response.kind === 'refused') {
+        return response.why === wrongKey
           ? { kind: 'invalid' }
-          : { kind: 'refused', reason: answer.why }
+          : { kind: 'refused', reason: response.why }
       }
-      const isValid = answer.kind === 'answered' && answer.text === 'valid'
+      const isValid = response.kind === 'answered' && response.text === 'valid'
       return isValid ? { kind: 'valid' } : { kind: 'unknown', reason: 'its answer makes no sense' }
     },
 
@@ -122,13 +127,13 @@ export function createAkismetCheck(options: {
 const missingField = /^(?:Missing|Invalid) required field\b/
 
 /** An error or a recheck request produces `unknown`. */
-function verdictOf(answer: Meaning): Verdict {
+function toVerdict(response: ClassifiedResponse): Verdict {
   const unknown = (reason: string): Verdict => ({ kind: 'unknown', reason })
-  if (answer.kind !== 'answered') return unknown(answer.why)
-  if (answer.text === 'true') return { kind: answer.isDiscard ? 'discard' : 'spam' }
-  if (answer.text === 'false')
-    return answer.isUnfinished ? unknown('Akismet is not sure yet') : { kind: 'ham' }
-  if (missingField.test(answer.text))
+  if (response.kind !== 'answered') return unknown(response.why)
+  if (response.text === 'true') return { kind: response.isDiscard ? 'discard' : 'spam' }
+  if (response.text === 'false')
+    return response.isUnfinished ? unknown('Akismet is not sure yet') : { kind: 'ham' }
+  if (missingField.test(response.text))
     return unknown('Akismet misses something that came with the comment')
   return unknown('Akismet’s answer makes no sense')
 }
@@ -154,7 +159,7 @@ const alerts: Readonly<Record<string, string>> = {
 }
 
 /** @param code - the alert code, as text. */
-function alertWords(code: string): string {
+function describeAlert(code: string): string {
   return `Akismet says that ${alerts[code] ?? `something is wrong with the account (alert ${code})`}`
 }
 
@@ -170,11 +175,11 @@ const wrongKey = 'Akismet does not take the key'
  *
  * @returns the reason, or undefined if there is no account problem.
  */
-function refusalOf({ text, alert, error }: AkismetText): string | undefined {
+function findAccountProblem({ text, alert, error }: AkismetText): string | undefined {
   const isSuspended = text === 'Invalid key' || error === 'suspended'
   const isRefused = isSuspended || text === 'invalid' || (error !== '' && alert !== '')
   if (!isRefused) return undefined
-  if (alert !== '') return alertWords(alert)
+  if (alert !== '') return describeAlert(alert)
   return isSuspended ? 'Akismet has suspended the key' : wrongKey
 }
 
@@ -192,14 +197,14 @@ class Breaker {
   #failures = 0
   #blockedUntilMs = 0
   #isRefused = false
-  #isTrying = false
+  #isProbing = false
 
   /** @returns `well` if a call may be made. After the call, `succeeded`, `failed` or `refused` must be called. */
   enter(nowMs: number): BreakerState {
     const state = this.state(nowMs)
     if (state !== 'well') return state
-    if (this.#isTrying) return this.#isRefused ? 'refused' : 'away'
-    this.#isTrying = this.#isRefused || this.#failures >= akismetFailuresMax
+    if (this.#isProbing) return this.#isRefused ? 'refused' : 'away'
+    this.#isProbing = this.#isRefused || this.#failures >= akismetFailuresMax
     return 'well'
   }
 
@@ -210,34 +215,34 @@ class Breaker {
 
   /** @returns whether this success closed the breaker. */
   succeeded(): boolean {
-    const wasAway = this.#isRefused || this.#failures >= akismetFailuresMax
+    const wasOpen = this.#isRefused || this.#failures >= akismetFailuresMax
     this.#failures = 0
     this.#blockedUntilMs = 0
     this.#isRefused = false
-    this.#isTrying = false
-    return wasAway
+    this.#isProbing = false
+    return wasOpen
   }
 
   /** @returns whether this failure opened the breaker. */
   failed(nowMs: number): boolean {
-    const wasAway = this.#failures >= akismetFailuresMax
+    const wasOpen = this.#failures >= akismetFailuresMax
     this.#failures++
-    this.#isTrying = false
+    this.#isProbing = false
     this.#isRefused = false
-    const over = this.#failures - akismetFailuresMax
-    if (over < 0) return false
-    const pauseMs = akismetPauseMsMin * 2 ** Math.min(over, 20)
+    const excess = this.#failures - akismetFailuresMax
+    if (excess < 0) return false
+    const pauseMs = akismetPauseMsMin * 2 ** Math.min(excess, 20)
     this.#blockedUntilMs = nowMs + Math.min(pauseMs, akismetPauseMsMax)
-    return !wasAway
+    return !wasOpen
   }
 
   /** @returns whether this is the first rejection in a row. */
   refused(nowMs: number): boolean {
-    const isNews = !this.#isRefused
+    const isFirst = !this.#isRefused
     this.#isRefused = true
-    this.#isTrying = false
+    this.#isProbing = false
     this.#failures = 0
     this.#blockedUntilMs = nowMs + akismetRefusedMs
-    return isNews
+    return isFirst
   }
 }

@@ -16,7 +16,7 @@ import type { SpamCheck, Submission } from './spam-check.ts'
 import { jittered, recurring } from '../kernel/async.ts'
 
 /** How often expired IP addresses and user agents are deleted. */
-const visitorForgetEveryMs = 3_600_000
+const purgeIntervalMs = 3_600_000
 /** How often to poll for reports that other servers have not sent. */
 export const spamReportsEveryMs = 10_000
 
@@ -39,16 +39,16 @@ export function createReportWorker(options: {
   let isStarted = false
   /** How many decisions were announced. If it grows during a pass, another one follows. */
   let announced = 0
-  let forgetAtMs = 0
+  let purgeAtMs = 0
   let unsubscribe: (() => void) | undefined
 
-  const mayGoOn = (): boolean => isStarted && check.state() === 'well'
+  const canSend = (): boolean => isStarted && check.state() === 'well'
 
   /** @returns whether Akismet has accepted it. */
   const send = async (key: string): Promise<boolean> => {
     const report = await reports.claim(key)
     if (report === undefined) return false
-    if ((await check.report(report.want, submissionOf(report))) !== 'accepted') return false
+    if ((await check.report(report.want, toSubmission(report))) !== 'accepted') return false
     await reports.accepted(report)
     log.write('info', 'reported a moderation decision to Akismet', { key, want: report.want })
     return true
@@ -60,17 +60,17 @@ export function createReportWorker(options: {
       const { due, isMore } = await reports.waiting()
       let accepted = 0
       for (const key of due) {
-        if (!mayGoOn()) return
+        if (!canSend()) return
         if (await send(key)) accepted++
       }
       if (!isMore || accepted === 0) return
     }
   }
 
-  const forget = async (): Promise<void> => {
-    if (clock.monotonicMs() < forgetAtMs) return
+  const purgeVisitors = async (): Promise<void> => {
+    if (clock.monotonicMs() < purgeAtMs) return
     while (isStarted && (await reports.forget()) > 0);
-    forgetAtMs = clock.monotonicMs() + visitorForgetEveryMs
+    purgeAtMs = clock.monotonicMs() + purgeIntervalMs
   }
 
   const pass = async (): Promise<void> => {
@@ -79,8 +79,8 @@ export function createReportWorker(options: {
       do {
         known = announced
         await sendDue()
-      } while (known !== announced && mayGoOn())
-      await forget()
+      } while (known !== announced && canSend())
+      await purgeVisitors()
     } catch (error) {
       logStoreError(log, 'warn', 'Akismet reports are delayed by a store error', error)
     }
@@ -113,9 +113,20 @@ export function createReportWorker(options: {
   }
 }
 
-function submissionOf(report: DueReport): Submission {
+function toSubmission(report: DueReport): Submission {
   const { comment, createdAtMs, permalink, visitor, said } = report
   const { author, email, url, body } = comment
-  const first = said === 'unknown' ? {} : ({ said: said === 'ham' ? 'false' : 'true' } as const)
-  return { author, email, url, body, createdAtMs, permalink, isEdit: false, ...visitor, ...first }
+  const originalVerdict =
+    said === 'unknown' ? {} : ({ said: said === 'ham' ? 'false' : 'true' } as const)
+  return {
+    author,
+    email,
+    url,
+    body,
+    createdAtMs,
+    permalink,
+    isEdit: false,
+    ...visitor,
+    ...originalVerdict,
+  }
 }

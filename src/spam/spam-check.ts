@@ -26,12 +26,12 @@ export type Verdict =
   | { readonly kind: 'unknown'; readonly reason: string }
 
 /** `refused`: not accepted until somebody corrects the key. `later`: try again. */
-export type ReportAnswer = 'accepted' | 'refused' | 'later'
+export type SpamReportResult = 'accepted' | 'refused' | 'later'
 
 /** `well` means healthy, `unset` no key, `away` unreachable, and `refused` that the key or site was rejected. */
 export type CheckState = 'well' | 'unset' | 'away' | 'refused'
 
-export type KeyAnswer =
+export type KeyVerification =
   | { readonly kind: 'valid' }
   | { readonly kind: 'invalid' }
   /** The key exists, but cannot be used here, because of its plan, its limit or its list of sites. */
@@ -41,8 +41,8 @@ export type KeyAnswer =
 
 export interface SpamCheck {
   check(submission: Submission): Promise<Verdict>
-  report(kind: 'spam' | 'ham', submission: Submission): Promise<ReportAnswer>
-  verifyKey(): Promise<KeyAnswer>
+  report(kind: 'spam' | 'ham', submission: Submission): Promise<SpamReportResult>
+  verifyKey(): Promise<KeyVerification>
   /** What the last call showed. `away` and `refused` end after a pause, so that the service is tried again. */
   state(): CheckState
   /** Describes the account problem that makes the service reject calls, if there is one. */

@@ -10,7 +10,7 @@ export const starterVariable = 'RINGPOST_STARTER'
 export function isAlive(pid: number): boolean {
   try {
     process.kill(pid, 0)
-    return !hasEnded(pid)
+    return !isZombie(pid)
   } catch (error) {
     // It belongs to another user.
     return systemCode(error) === 'EPERM'
@@ -21,28 +21,30 @@ export function isAlive(pid: number): boolean {
  * Detects a zombie, which may never be reaped in a container. Its files stay locked until its other threads have
  * exited.
  */
-function hasEnded(pid: number): boolean {
+function isZombie(pid: number): boolean {
   // After the name: the state, 16 fields, the number of threads.
-  return /.*\) Z( \S+){16} [01] /s.test(factsOf(pid, 'stat'))
+  return /.*\) Z( \S+){16} [01] /s.test(readProcFile(pid, 'stat'))
 }
 
 /**
  * The parents that this process must exit with although they forward no signals: `riak start --nodes` for a Lab node,
  * or npx and any intermediate shell.
  */
-export function startersOfThis(): readonly number[] {
+export function findParentPids(): readonly number[] {
   const { npm_command: command, npm_lifecycle_script: script = '' } = process.env
   const starter = process.env[starterVariable]
   if (starter !== undefined) return starter === '' ? [] : [Number(starter)]
   if (command !== 'exec' || !script.includes('ringpost')) return []
   const parent = process.ppid
-  const isShell = /^\S*sh\0-c\0/.test(factsOf(parent, 'cmdline'))
-  const above = isShell ? /^PPid:\s*(\d+)$/m.exec(factsOf(parent, 'status'))?.[1] : undefined
-  return above === undefined ? [parent] : [parent, Number(above)]
+  const isShell = /^\S*sh\0-c\0/.test(readProcFile(parent, 'cmdline'))
+  const grandparent = isShell
+    ? /^PPid:\s*(\d+)$/m.exec(readProcFile(parent, 'status'))?.[1]
+    : undefined
+  return grandparent === undefined ? [parent] : [parent, Number(grandparent)]
 }
 
 /** Returns an empty string on systems without /proc. */
-function factsOf(pid: number, name: 'cmdline' | 'stat' | 'status'): string {
+function readProcFile(pid: number, name: 'cmdline' | 'stat' | 'status'): string {
   try {
     return readFileSync(`/proc/${pid}/${name}`, 'utf8')
   } catch {

@@ -14,7 +14,7 @@ export interface Progress {
 }
 
 /** Formats an import's summary line. */
-export function showCounts(
+export function formatImportCounts(
   counts: Readonly<Record<'created' | 'updated' | 'unchanged' | 'failed', number>>,
 ): string {
   const { created, updated, unchanged, failed } = counts
@@ -22,14 +22,16 @@ export function showCounts(
 }
 
 /** Time between two lines. */
-const plainEveryMs = 5_000
+const lineIntervalMs = 5_000
 
 /** @param what - the unit, e.g. `posts`. */
 export function showProgress(terminal: Terminal, clock: Clock, what: string): Progress {
-  return terminal.isInteractive ? bar(terminal, what) : lines(terminal, clock, what)
+  return terminal.isInteractive
+    ? createBarProgress(terminal, what)
+    : createLineProgress(terminal, clock, what)
 }
 
-function bar(terminal: Terminal, what: string): Progress {
+function createBarProgress(terminal: Terminal, what: string): Progress {
   const bars = new MultiBar(
     {
       stream: process.stderr,
@@ -55,29 +57,29 @@ function bar(terminal: Terminal, what: string): Progress {
   }
 }
 
-function lines(terminal: Terminal, clock: Clock, what: string): Progress {
+function createLineProgress(terminal: Terminal, clock: Clock, what: string): Progress {
   let total = 0
   let done = 0
-  let saidAtMs = 0
-  let saidDone = -1
-  const say = (): void => {
-    saidAtMs = clock.monotonicMs()
-    saidDone = done
+  let reportedAtMs = 0
+  let reportedCount = -1
+  const report = (): void => {
+    reportedAtMs = clock.monotonicMs()
+    reportedCount = done
     if (terminal.send !== undefined) terminal.send({ progress: { done, total, what } })
     else terminal.tell(total > 0 ? `${done} of ${total} ${what}` : `${done} ${what}`)
   }
   return {
     begin: (count) => {
       total = count
-      saidAtMs = clock.monotonicMs()
+      reportedAtMs = clock.monotonicMs()
     },
     reached: (count) => {
       done = count
-      if (clock.monotonicMs() - saidAtMs >= plainEveryMs) say()
+      if (clock.monotonicMs() - reportedAtMs >= lineIntervalMs) report()
     },
     say: (text) => terminal.tell(text),
     end: () => {
-      if (done !== saidDone) say()
+      if (done !== reportedCount) report()
     },
   }
 }

@@ -22,13 +22,13 @@ export async function readPassword(
   input: PasswordInput = process.stdin,
 ): Promise<string> {
   if (input.isTTY !== true) {
-    const line = await firstLine(input)
+    const line = await readFirstLine(input)
     if (line === '') {
       throw new CommandError('no password on standard input: expected one line', 2)
     }
     return line
   }
-  const lines = typedLines(input)
+  const lines = readTypedLines(input)
   const line = async (): Promise<string> => {
     const { value } = await lines.next()
     if (value === undefined) throw new CommandError('cancelled', 1)
@@ -38,11 +38,11 @@ export async function readPassword(
   try {
     terminal.ask(`${question}: `)
     const password = await line()
-    terminal.ask('\nConfirm password:\x20')
-    const again = await line()
+    terminal.ask('\nConfirm password: ')
+    const confirmation = await line()
     terminal.ask('\n')
     if (password === '') throw new CommandError('the password is empty', 2)
-    if (password !== again) throw new CommandError('the passwords do not match', 2)
+    if (password !== confirmation) throw new CommandError('the passwords do not match', 2)
     return password
   } finally {
     input.setRawMode?.(false)
@@ -50,7 +50,7 @@ export async function readPassword(
   }
 }
 
-async function firstLine(input: PasswordInput): Promise<string> {
+async function readFirstLine(input: PasswordInput): Promise<string> {
   const chunks: Buffer[] = []
   let bytes = 0
   for await (const chunk of input) {
@@ -67,7 +67,7 @@ async function firstLine(input: PasswordInput): Promise<string> {
 }
 
 /** Handles backspace and Ctrl-U, because the terminal is in raw mode. It ends at Ctrl-C and Ctrl-D. */
-async function* typedLines(input: PasswordInput): AsyncGenerator<string, undefined> {
+async function* readTypedLines(input: PasswordInput): AsyncGenerator<string, undefined> {
   const decoder = new TextDecoder()
   const typed: string[] = []
   for await (const piece of input) {

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { CommanderError, type Command } from 'commander'
 import { StoreError } from '../kernel/errors.ts'
 import { CommandError } from './command-error.ts'
-import { runsUntilEnded } from './ending.ts'
+import { isLongRunning } from './shutdown.ts'
 import { systemTerminal, type Terminal } from './terminal.ts'
 
 export interface Program {
@@ -31,7 +31,7 @@ export async function runProgram(program: Program): Promise<void> {
 /** @returns 0 on success, 1 on failure, 2 for invalid usage or configuration. */
 async function runCommand(create: () => Command, print: (error: unknown) => void): Promise<number> {
   // Timers of `Clock` do not keep the process alive: without this, a command that waits for one would end.
-  const alive = setInterval(() => undefined, 2 ** 30)
+  const keepAlive = setInterval(() => undefined, 2 ** 30)
   try {
     await create().parseAsync(process.argv.slice(2), { from: 'user' })
     return 0
@@ -41,7 +41,7 @@ async function runCommand(create: () => Command, print: (error: unknown) => void
     if (!(error instanceof CommandError && error.message === '')) print(error)
     return error instanceof CommandError ? error.exitCode : 1
   } finally {
-    clearInterval(alive)
+    clearInterval(keepAlive)
   }
 }
 
@@ -52,7 +52,7 @@ async function runCommand(create: () => Command, print: (error: unknown) => void
 function guardProcess(print: (error: unknown) => void): void {
   for (const stream of [process.stdout, process.stderr]) {
     stream.on('error', (error: NodeJS.ErrnoException) => {
-      if (runsUntilEnded()) return
+      if (isLongRunning()) return
       if (error.code !== 'EPIPE') throw error
       process.exit(0)
     })
@@ -64,7 +64,7 @@ function guardProcess(print: (error: unknown) => void): void {
 }
 
 function printError(error: unknown, terminal: Terminal, doctor: string | undefined): void {
-  terminal.tell(sentenceOf(error, doctor))
+  terminal.tell(formatError(error, doctor))
   if (process.env['LOG_LEVEL'] === 'debug' && error instanceof Error) {
     terminal.tell(error.stack ?? '')
   }
@@ -72,7 +72,7 @@ function printError(error: unknown, terminal: Terminal, doctor: string | undefin
 
 const knownToDoctor: ReadonlySet<string> = new Set(['BLOG_NO_BUCKET_TYPE', 'BLOG_UNAVAILABLE'])
 
-function sentenceOf(error: unknown, doctor: string | undefined): string {
+function formatError(error: unknown, doctor: string | undefined): string {
   if (error instanceof CommandError) {
     return error.message
       .split('\n')
@@ -91,11 +91,11 @@ function sentenceOf(error: unknown, doctor: string | undefined): string {
 
 /** From package.json, whose relative path differs between `dist` and `src`. */
 function packageVersion(): string {
-  for (const up of ['../../package.json', '../../../package.json']) {
+  for (const path of ['../../package.json', '../../../package.json']) {
     try {
-      const read: unknown = JSON.parse(readFileSync(new URL(up, import.meta.url), 'utf8'))
-      if (typeof read === 'object' && read !== null && 'version' in read) {
-        return String(read.version)
+      const manifest: unknown = JSON.parse(readFileSync(new URL(path, import.meta.url), 'utf8'))
+      if (typeof manifest === 'object' && manifest !== null && 'version' in manifest) {
+        return String(manifest.version)
       }
     } catch {
       // Try the next one.

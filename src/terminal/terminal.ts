@@ -12,7 +12,7 @@ export interface Terminal {
   /** Whether stderr is a terminal that can overwrite a line. */
   readonly isInteractive: boolean
   /** Sends an IPC message to the parent server. Absent unless a server started this command. */
-  readonly send?: (news: object) => void
+  readonly send?: (message: object) => void
 }
 
 /** A server sets it for the commands that it starts with an IPC channel. */
@@ -21,17 +21,17 @@ export const forServerVariable = 'RINGPOST_FOR_SERVER'
 /**
  * Escapes control characters except newlines and tabs, because untrusted text may contain terminal escape sequences.
  */
-function readable(text: string): string {
-  return text.replace(/(?![\n\t\u200c\u200d])[\p{Cc}\p{Cf}\u2028\u2029]/gu, (sign) => {
-    const code = sign.codePointAt(0) ?? 0
+function escapeControls(text: string): string {
+  return text.replace(/(?![\n\t\u200c\u200d])[\p{Cc}\p{Cf}\u2028\u2029]/gu, (character) => {
+    const code = character.codePointAt(0) ?? 0
     return `\\u{${code.toString(16)}}`
   })
 }
 
 /** Formats a command as the user would type it in the current folder, e.g. `npx ringpost riak heal`. */
-export function ownCommand(words: string): string {
+export function formatCliCommand(args: string): string {
   const isNpm = (process.env['npm_command'] ?? '') !== ''
-  return `${isNpm ? 'npx ringpost' : shellWord(shortPath(process.argv[1] ?? ''))} ${words}`
+  return `${isNpm ? 'npx ringpost' : quoteShellArgument(shortPath(process.argv[1] ?? ''))} ${args}`
 }
 
 /** Returns a relative path such as `./lab` inside the current folder, and the full path otherwise. */
@@ -41,7 +41,7 @@ export function shortPath(path: string): string {
 }
 
 /** Quotes text as a single shell argument. */
-export function shellWord(text: string): string {
+export function quoteShellArgument(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`
 }
 
@@ -49,14 +49,14 @@ export function systemTerminal(): Terminal {
   return {
     print: (text) => {
       // defence: signs-for-a-terminal
-      process.stdout.write(`${readable(text)}\n`)
+      process.stdout.write(`${escapeControls(text)}\n`)
     },
-    tell: (text) => process.stderr.write(`${readable(text)}\n`),
-    ask: (text) => process.stderr.write(readable(text)),
+    tell: (text) => process.stderr.write(`${escapeControls(text)}\n`),
+    ask: (text) => process.stderr.write(escapeControls(text)),
     isInteractive: process.stderr.isTTY,
     // The callback suppresses the error if the server has exited.
     ...(forServerVariable in process.env && {
-      send: (news) => process.send?.(news, () => undefined),
+      send: (message) => process.send?.(message, () => undefined),
     }),
   }
 }

@@ -7,22 +7,26 @@ import { z } from 'zod'
 import { CommandError } from './command-error.ts'
 
 /** The default data folder, relative to the working directory. */
-export const blogFolder = './data'
+export const defaultDataFolder = './data'
 
 /** RINGPOST_DATA, if it is set. */
-export function namedFolder(): string | undefined {
+export function getConfiguredDataFolder(): string | undefined {
   const text = process.env['RINGPOST_DATA']?.trim() ?? ''
   return text === '' ? undefined : text
 }
 
-export const wholeNumber = (from: number, to: number, what: string): z.ZodType<number, string> =>
+export const integerVariable = (
+  from: number,
+  to: number,
+  expected: string,
+): z.ZodType<number, string> =>
   z
     .string()
-    .regex(/^\d{1,6}$/, what)
+    .regex(/^\d{1,6}$/, expected)
     .transform(Number)
-    .refine((number) => number >= from && number <= to, what)
+    .refine((number) => number >= from && number <= to, expected)
 
-export const port: z.ZodType<number, string> = wholeNumber(
+export const port: z.ZodType<number, string> = integerVariable(
   0,
   65_535,
   'a port number from 0 to 65535',
@@ -37,7 +41,7 @@ export const nodeVariables: {
   readonly RINGPOST_RIAK_HTTP_PORT: z.ZodDefault<typeof port>
   readonly LOG_LEVEL: z.ZodOptional<z.ZodType<(typeof logLevels)[number], string>>
 } = {
-  RINGPOST_DATA: z.string().default(blogFolder),
+  RINGPOST_DATA: z.string().default(defaultDataFolder),
   RINGPOST_PB_PORT: port.default(8087),
   RINGPOST_RIAK_HTTP_PORT: port.default(8098),
   LOG_LEVEL: z.enum(logLevels, 'one of debug, info, warn, error').optional(),
@@ -49,19 +53,19 @@ export function readVariables<Variables extends z.ZodRawShape>(
   from: Readonly<Record<string, string | undefined>>,
   secrets: ReadonlySet<string> = new Set(),
 ): z.infer<z.ZodObject<Variables>> {
-  const given = Object.fromEntries(
+  const values = Object.fromEntries(
     Object.keys(variables).flatMap((name) => {
       const text = from[name]?.trim() ?? ''
       return text === '' ? [] : [[name, text]]
     }),
   )
-  const read = z.object(variables).safeParse(given)
-  if (read.success) return read.data
-  const sentences = new Map<string, string>()
-  for (const issue of read.error.issues) {
+  const result = z.object(variables).safeParse(values)
+  if (result.success) return result.data
+  const messages = new Map<string, string>()
+  for (const issue of result.error.issues) {
     const name = String(issue.path[0])
-    const value = secrets.has(name) ? 'invalid' : `"${(given[name] ?? '').slice(0, 100)}"`
-    if (!sentences.has(name)) sentences.set(name, `${name} is ${value}: expected ${issue.message}`)
+    const value = secrets.has(name) ? 'invalid' : `"${(values[name] ?? '').slice(0, 100)}"`
+    if (!messages.has(name)) messages.set(name, `${name} is ${value}: expected ${issue.message}`)
   }
-  throw new CommandError([...sentences.values()].join('\n'), 2)
+  throw new CommandError([...messages.values()].join('\n'), 2)
 }

@@ -1,9 +1,9 @@
 /** What `ringpost doctor` and a starting server say of a store: on each that is well, and each that is not. */
 import { describe, expect, onTestFinished, test } from 'vitest'
 
-import { askNodes } from '../../src/commands/checks/ask-nodes.ts'
-import { startChecks } from '../../src/commands/checks/at-start.ts'
-import { clusterReports, clusterReportMs } from '../../src/commands/checks/cluster-report.ts'
+import { probeNodes } from '../../src/commands/checks/probe-nodes.ts'
+import { startChecks } from '../../src/commands/checks/startup-checks.ts'
+import { createClusterReporter, clusterReportMs } from '../../src/commands/checks/cluster-report.ts'
 import { examineStore, type Depth } from '../../src/commands/checks/examine-store.ts'
 import type { StoreToExamine } from '../../src/commands/checks/check.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
@@ -144,7 +144,7 @@ describe('doctor', () => {
     node.onConnection((socket) => {
       if (++opened === 1) socket.destroy()
     })
-    const [asked] = await askNodes([node.address], {
+    const [asked] = await probeNodes([node.address], {
       clock: systemClock(),
       random: seededRandom(9),
     })
@@ -410,7 +410,7 @@ describe('what the cluster’s page shows', () => {
     for (let n = 0; n < 20; n++) await store.riak.get(at)
     let laterMs = 0
     const clock = { ...store.clock, monotonicMs: () => store.clock.monotonicMs() + laterMs }
-    const look = clusterReports({ ...store, clock })
+    const look = createClusterReporter({ ...store, clock })
     const looking = look()
     // A long look is no reason to look again at once.
     laterMs = 2 * clusterReportMs
@@ -428,7 +428,7 @@ describe('what the cluster’s page shows', () => {
   test('what is wrong with the server itself, as the doctor says it', async () => {
     const store = await open([await openClusterNode()])
     const full = { state: 'wrong', what: 'the disk has 0 MB left', advice: 'make room' } as const
-    const report = await clusterReports(store, undefined, () => Promise.resolve([full]))()
+    const report = await createClusterReporter(store, undefined, () => Promise.resolve([full]))()
     const { what, advice } = full
     expect(report.findings[0]).toEqual({ isWrong: true, what, advice })
   })
@@ -437,10 +437,10 @@ describe('what the cluster’s page shows', () => {
     const node = await openHttpNode()
     onTestFinished(() => node.close())
     const store = await open([`127.0.0.1:${node.pbPort}`])
-    const report = await clusterReports(store, node.httpPort)()
+    const report = await createClusterReporter(store, node.httpPort)()
     expect(report.nodes[0]?.numbers).toMatchObject({ readRepairs: 0 })
     const other = await open([await openClusterNode()])
-    const itsReport = await clusterReports(other, node.httpPort)()
+    const itsReport = await createClusterReporter(other, node.httpPort)()
     expect(itsReport.nodes[0]).toMatchObject({ numbers: undefined })
   })
 })

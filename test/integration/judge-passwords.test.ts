@@ -2,14 +2,14 @@
 
 import { expect, test } from 'vitest'
 
-import { judgePasswords } from '../../src/bootstrap/machine.ts'
+import { createPasswordChecker } from '../../src/bootstrap/machine.ts'
 import { workerThreads } from '../../src/runtime/worker-threads.ts'
 import { recordingLog } from '../support/open-blog.ts'
 import { realClock } from '../support/real-clock.ts'
 
 test('passwords are judged in a thread, one after the other, and nothing is said of it in the log', async () => {
   const log = recordingLog()
-  const judge = judgePasswords({ threads: workerThreads(), clock: realClock(), log })
+  const judge = createPasswordChecker({ threads: workerThreads(), clock: realClock(), log })
   const said = await Promise.all([
     judge('dragon12345', []),
     judge('seven quiet herons at dawn', []),
@@ -31,7 +31,7 @@ test('where no thread can be had, a password that is long enough is taken, and t
       terminate: () => Promise.resolve(),
     }),
   }
-  const judge = judgePasswords({ threads, clock: realClock(), log })
+  const judge = createPasswordChecker({ threads, clock: realClock(), log })
   expect(await judge('dragon12345', [])).toBeUndefined()
   expect(log.lines.map(({ event }) => event)).toEqual([
     'password strength check failed; only the length was checked',

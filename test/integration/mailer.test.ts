@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers'
 import { SMTPServer, type SMTPServerOptions } from 'smtp-server'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
-import { LetterDeferred, LetterRefused, openMailer, type Mailer } from '../../src/mail/mailer.ts'
+import { EmailDeferred, EmailRejected, openMailer, type Mailer } from '../../src/mail/mailer.ts'
 
 let server: SMTPServer
 let port: number
@@ -67,10 +67,10 @@ test('a reader is written to by name, and can end such mail by a button', async 
 
 test('a refused address is told from a mail server that is away, and not named', async () => {
   const refused = mailerAs('me%40blog.example:a%3Ab%40c').send(letter, 'gone@a.example')
-  await expect(refused).rejects.toThrow(LetterRefused)
+  await expect(refused).rejects.toThrow(EmailRejected)
   await expect(refused).rejects.toThrow(/550 no … here/)
   const away = mailerAs('me%40blog.example:wrong').send(letter, 'ann@a.example')
-  await expect(away).rejects.not.toThrow(LetterRefused)
+  await expect(away).rejects.not.toThrow(EmailRejected)
 })
 
 test('a title with line breaks adds no header', async () => {
@@ -142,19 +142,19 @@ describe('a mail server without a password', () => {
         stream.resume().once('end', () => stop.abort())
       },
     })
-    await expect(mailer.send(letter, 'ann@a.example', stop.signal)).rejects.toThrow(LetterDeferred)
+    await expect(mailer.send(letter, 'ann@a.example', stop.signal)).rejects.toThrow(EmailDeferred)
   })
 
   test.each([
     [
       '450 to the recipient',
       { onRcptTo: (_to, _session, done) => done(reply(450)) },
-      LetterDeferred,
+      EmailDeferred,
     ],
     [
       '550 to the recipient',
       { onRcptTo: (_to, _session, done) => done(reply(550)) },
-      LetterRefused,
+      EmailRejected,
     ],
     [
       '451 to the text',
@@ -162,7 +162,7 @@ describe('a mail server without a password', () => {
         onData: (stream, _session, done) =>
           void stream.resume().once('end', () => done(reply(451))),
       },
-      LetterDeferred,
+      EmailDeferred,
     ],
     [
       '554 to the text',
@@ -170,9 +170,9 @@ describe('a mail server without a password', () => {
         onData: (stream, _session, done) =>
           void stream.resume().once('end', () => done(reply(554))),
       },
-      LetterRefused,
+      EmailRejected,
     ],
-  ] satisfies [string, SMTPServerOptions, typeof LetterRefused][])(
+  ] satisfies [string, SMTPServerOptions, typeof EmailRejected][])(
     'says %s, and others get their mail',
     async (_reply, options, expected) => {
       const mailer = await start(options)
@@ -188,14 +188,14 @@ describe('a mail server without a password', () => {
       },
     })
     own?.server.on('connection', (socket: Socket) => sockets.push(socket))
-    await expect(mailer.send(letter, 'ann@a.example')).rejects.toThrow(LetterDeferred)
+    await expect(mailer.send(letter, 'ann@a.example')).rejects.toThrow(EmailDeferred)
   })
 
   test('hangs up before the text, or takes nothing from this blog: all letters wait', async () => {
     const refusing = await start({ onMailFrom: (_from, _session, done) => done(reply(550)) })
-    expect(await failureOf(refusing)).not.toBeInstanceOf(LetterRefused)
+    expect(await failureOf(refusing)).not.toBeInstanceOf(EmailRejected)
     own?.server.on('connection', (socket: Socket) => socket.destroy())
-    expect(await failureOf(refusing)).not.toBeInstanceOf(LetterDeferred)
+    expect(await failureOf(refusing)).not.toBeInstanceOf(EmailDeferred)
   })
 })
 

@@ -7,7 +7,7 @@ import { text } from 'node:stream/consumers'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
 import { limits } from '../../src/kernel/limits.ts'
-import { tell } from '../../src/mail/mentions/tell.ts'
+import { sendWebmention } from '../../src/mail/mentions/send-webmention.ts'
 import { publicDownloads } from '../../src/runtime/public-downloads.ts'
 
 const source = 'https://blog.example/posts/boats'
@@ -45,10 +45,10 @@ function tellOf(
   served: typeof page,
   path = '/notes/page',
   web = loopback,
-): ReturnType<typeof tell> {
+): ReturnType<typeof sendWebmention> {
   page = served
   posted = []
-  return tell(web, { source, target: origin + path }, new AbortController().signal)
+  return sendWebmention(web, { source, target: origin + path }, new AbortController().signal)
 }
 
 const link = (href: string, rel = 'webmention'): string => `<link rel="${rel}" href="${href}">`

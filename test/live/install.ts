@@ -3,7 +3,7 @@
 import { fileURLToPath } from 'node:url'
 import {
   bucketTypeAdvice,
-  bucketTypeFaults,
+  findBucketTypeFaults,
   type BucketTypeFault,
 } from '../../src/commands/checks/bucket-types.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
@@ -58,7 +58,7 @@ export async function assertTypes(
   site: string,
   riakAdmin: string | undefined,
 ): Promise<void> {
-  const wrong = (await bucketTypeFaults(riak, site)).map(sayFault)
+  const wrong = (await findBucketTypeFaults(riak, site)).map(sayFault)
   if (wrong.length === 0) return
   const how =
     riakAdmin === undefined

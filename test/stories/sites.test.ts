@@ -2,7 +2,7 @@
 import { request } from 'node:http'
 import { describe, expect, test } from 'vitest'
 
-import { sitesAwakeMax } from '../../src/server/sites/active-sites.ts'
+import { activeSitesMax } from '../../src/server/sites/active-sites.ts'
 import { FormBrowser } from '../support/form-browser.ts'
 import { blogOn } from '../support/open-blog.ts'
 import { connect } from '../support/riak-client.ts'
@@ -78,7 +78,7 @@ describe('several sites on one server', () => {
     // More sites than can be awake: the first ones are put to sleep, and wake as they were.
     const riak = await connect([`127.0.0.1:${server.pbPort}`])
     const { otherSites } = await blogOn(riak)
-    const names = Array.from({ length: sitesAwakeMax + 3 }, (_, at) => `s${at}`)
+    const names = Array.from({ length: activeSitesMax + 3 }, (_, at) => `s${at}`)
     for (const name of names) await otherSites.add({ name, url: `http://${name}.test` }, 'ada')
     await until('the last one is shown', 20_000, async () => {
       return (await ask(server, `${names.at(-1)}.test`)).status === 200
@@ -88,7 +88,7 @@ describe('several sites on one server', () => {
     }
     const measured = await (await fetch(`${server.url}/metrics`)).text()
     expect(measured).toContain(`\nringpost_sites ${names.length + 2}\n`)
-    expect(measured).toContain(`\nringpost_sites_awake ${sitesAwakeMax + 1}\n`)
+    expect(measured).toContain(`\nringpost_sites_awake ${activeSitesMax + 1}\n`)
     expect((await ask(server, 'garden.test', '/posts/roses')).text).toContain('The garden')
     expect((await at('garden.test').get('/admin')).status).toBe(200)
 

@@ -8,8 +8,8 @@ import { previewLink } from '../../src/http/pages/preview-link.ts'
 import { commentBurstMax, previewBurstMax } from '../../src/http/request/sender.ts'
 import { OperationError } from '../../src/kernel/errors.ts'
 import { limits } from '../../src/kernel/limits.ts'
-import { SearchAwayError } from '../../src/search/search-thread.ts'
-import type { Search, SearchAnswer } from '../../src/search/search.ts'
+import { SearchUnavailableError } from '../../src/search/search-thread.ts'
+import type { Search, SearchResponse } from '../../src/search/search.ts'
 import type { PostInput, PostView, SiteSettings } from '../../src/store/blog/blog.ts'
 import { scriptedCheck } from './spam-checks.ts'
 import { openTestApp, type TestApp } from './test-app.ts'
@@ -52,7 +52,7 @@ const settings: Partial<SiteSettings> = {
 interface Stage {
   readonly app: TestApp
   /** What the search answers next, or fails with. */
-  found: Partial<SearchAnswer> | Error
+  found: Partial<SearchResponse> | Error
   /** The posts, by slug. */
   readonly posts: Map<string, PostView>
   readonly pages: Map<string, string>
@@ -72,12 +72,12 @@ export async function readerStates(language: string): Promise<ReadonlyMap<string
 
 function openStage(language: string): Stage {
   const stage: { found: Stage['found'] } = { found: {} }
-  const answer: SearchAnswer = {
+  const answer: SearchResponse = {
     results: [],
     total: 0,
     isLoose: false,
     meant: undefined,
-    state: { isWhole: true, known: 0, archive: 0, unread: 0 } as SearchAnswer['state'],
+    state: { isWhole: true, known: 0, archive: 0, unread: 0 } as SearchResponse['state'],
   }
   const search: Search = {
     start: () => undefined,
@@ -211,9 +211,9 @@ async function readPages(stage: Stage): Promise<void> {
 async function readSearch(stage: Stage): Promise<void> {
   const post = stage.posts.get('two')!
   const piece = [{ text: 'Λέξη', isMatch: true }]
-  const results = [{ post, title: piece, text: piece }] as unknown as SearchAnswer['results']
+  const results = [{ post, title: piece, text: piece }] as unknown as SearchResponse['results']
   const state = (more: object) =>
-    ({ isWhole: false, known: 3, unread: 0, ...more }) as SearchAnswer['state']
+    ({ isWhole: false, known: 3, unread: 0, ...more }) as SearchResponse['state']
   const answers: Record<string, Stage['found']> = {
     nothing: {},
     one: { results, total: 1 },
@@ -222,8 +222,8 @@ async function readSearch(stage: Stage): Promise<void> {
     unread: { state: state({ unread: 2 }) },
     reading: { state: state({ archive: 2 }) },
     'reading-of': { state: state({ archive: 20 }) },
-    starting: new SearchAwayError('BLOG_UNAVAILABLE', 'ω'),
-    busy: new SearchAwayError('BLOG_OVERLOADED', 'ω'),
+    starting: new SearchUnavailableError('BLOG_UNAVAILABLE', 'ω'),
+    busy: new SearchUnavailableError('BLOG_OVERLOADED', 'ω'),
     away,
   }
   await read(stage, '/search')

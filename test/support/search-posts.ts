@@ -1,7 +1,12 @@
 /** Posts for an index, and questions to it. */
 
 import { SearchEngine } from '../../src/search/engine.ts'
-import type { EngineReply, EngineRequest, Exchange, FoundIds } from '../../src/search/engine.ts'
+import type {
+  EngineReply,
+  EngineRequest,
+  SearchProtocol,
+  FoundIds,
+} from '../../src/search/engine.ts'
 import type { SearchPost } from '../../src/search/index/search-index.ts'
 
 let version = 0
@@ -15,12 +20,12 @@ export function searchable(id: string, post: Partial<SearchPost> = {}): SearchPo
 
 export interface AskedEngine {
   readonly engine: SearchEngine
-  readonly put: (...posts: readonly SearchPost[]) => Exchange['put']['answer']
+  readonly put: (...posts: readonly SearchPost[]) => SearchProtocol['put']['answer']
   readonly find: (query: string, nowMs?: number) => FoundIds
-  readonly ask: <K extends keyof Exchange>(
+  readonly ask: <K extends keyof SearchProtocol>(
     kind: K,
-    request: Exchange[K]['request'],
-  ) => Exchange[K]['answer']
+    request: SearchProtocol[K]['request'],
+  ) => SearchProtocol[K]['answer']
 }
 
 export function engineOf(...posts: readonly SearchPost[]): AskedEngine {

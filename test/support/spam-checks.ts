@@ -3,7 +3,7 @@
 import type { CheckRecord } from '../../buckets/comments/schema.ts'
 import type {
   CheckState,
-  ReportAnswer,
+  SpamReportResult,
   SpamCheck,
   Submission,
   Verdict,
@@ -25,7 +25,7 @@ export function uncheckedRecord(atMs: number): CheckRecord {
 
 export interface ScriptedCheck extends SpamCheck {
   verdict: Verdict
-  answer: ReportAnswer
+  answer: SpamReportResult
   is: CheckState
   /** `check`, `spam` or `ham` with what was sent, in order. */
   readonly asked: { readonly call: 'check' | 'spam' | 'ham'; readonly of: Submission }[]

@@ -3,19 +3,19 @@
 import { pluralise } from '../../kernel/text.ts'
 import { reservedNames } from '../../kernel/reserved-names.ts'
 import type { AuthorView, BoundedCount, OtherSite } from '../../store/blog/blog.ts'
-import type { Subject } from './check.ts'
+import type { CheckContext } from './check.ts'
 import { limits } from '../../kernel/limits.ts'
 import { parseHostName } from '../../kernel/site-names.ts'
-import { note, ok, wrong, type Finding, ago, type Findings } from './finding.ts'
+import { note, ok, wrong, type Finding, formatAge, type Findings } from './finding.ts'
 
 /** Changes by an account with a reserved name are indistinguishable from system actions. */
-export async function checkAccounts({ blog }: Subject): Promise<Findings> {
+export async function checkAccounts({ blog }: CheckContext): Promise<Findings> {
   const found = await Promise.all(reservedNames.map((name) => blog.authors.read(name)))
-  return judgeAccounts(found.filter((account) => account !== undefined))
+  return assessAccounts(found.filter((account) => account !== undefined))
 }
 
 /** @param reserved - accounts with reserved names. Closed accounts are ignored. */
-export function judgeAccounts(reserved: readonly Pick<AuthorView, 'name' | 'role'>[]): Findings {
+export function assessAccounts(reserved: readonly Pick<AuthorView, 'name' | 'role'>[]): Findings {
   const open = reserved.filter(({ role }) => role !== 'none')
   if (open.length === 0) return [ok('no account uses a reserved name')]
   return open.map(({ name, role }) =>
@@ -27,15 +27,15 @@ export function judgeAccounts(reserved: readonly Pick<AuthorView, 'name' | 'role
 }
 
 /** With RIAK_NODES there is no setup link, so the first administrator must be added from the CLI. */
-export async function checkAdministrators({ blog, isEmbedded }: Subject): Promise<Findings> {
+export async function checkAdministrators({ blog, isEmbedded }: CheckContext): Promise<Findings> {
   const accounts = await blog.authors.list()
   // Accounts may be missing from the list while nodes are down.
   if (accounts.length === 0 && !(await blog.health()).isSettled) return []
-  return [judgeAdministrators(accounts, isEmbedded)]
+  return [assessAdministrators(accounts, isEmbedded)]
 }
 
 /** @param isEmbedded - if true, the server prints a setup link. */
-export function judgeAdministrators(
+export function assessAdministrators(
   accounts: readonly Pick<AuthorView, 'role'>[],
   isEmbedded: boolean,
 ): Finding {
@@ -44,42 +44,42 @@ export function judgeAdministrators(
   const add = 'ringpost author add NAME --role admin'
   if (open.length === 0) {
     const link = isEmbedded
-      ? 'create the first account with the link that npm start prints, or run:\x20'
+      ? 'create the first account with the link that npm start prints, or run: '
       : ''
     return note('nobody can sign in yet, so comments cannot be approved', link + add)
   }
   if (admins.length === 0) {
-    const what = `${pluralise(open.length, 'account')}, none of them an administrator: nobody can change settings`
-    return note(what, add)
+    const message = `${pluralise(open.length, 'account')}, none of them an administrator: nobody can change settings`
+    return note(message, add)
   }
   const others = open.length - admins.length
   const more = others === 0 ? '' : ` and ${pluralise(others, 'other account')}`
   return ok(`${pluralise(admins.length, 'administrator')}${more} may sign in`)
 }
 
-export async function checkWaiting({ blog }: Subject): Promise<Findings> {
+export async function checkQueues({ blog }: CheckContext): Promise<Findings> {
   const [held, reports] = await Promise.all([
     blog.comments.queueCount('pending'),
     blog.reports.waiting(),
   ])
-  return judgeWaiting({ held, reports })
+  return assessQueues({ held, reports })
 }
 
-export function judgeWaiting({
+export function assessQueues({
   held,
   reports,
 }: Record<'held' | 'reports', BoundedCount>): Findings {
   const waiting =
     held.count === 0
       ? ok('no comments are awaiting moderation')
-      : ok(`${some(held, 'comment is', 'comments are')} awaiting moderation`)
+      : ok(`${formatCount(held, 'comment is', 'comments are')} awaiting moderation`)
   if (reports.count === 0) return [waiting]
-  const what = `${some(reports, 'decision is waiting', 'decisions are waiting')} to be reported to Akismet`
+  const message = `${formatCount(reports, 'decision is waiting', 'decisions are waiting')} to be reported to Akismet`
   const advice = 'a server with AKISMET_KEY sends the reports and retries failures'
-  return [waiting, note(what, advice)]
+  return [waiting, note(message, advice)]
 }
 
-function some({ count: number, isMore }: BoundedCount, one: string, many: string): string {
+function formatCount({ count: number, isMore }: BoundedCount, one: string, many: string): string {
   return isMore ? `more than ${number} ${many}` : pluralise(number, one, many)
 }
 
@@ -92,32 +92,32 @@ export interface ExportFacts {
 }
 
 /** Replicas do not protect from mistakes, or from the loss of all machines. */
-export async function checkExports({ blog, clock }: Subject): Promise<Findings> {
+export async function checkExports({ blog, clock }: CheckContext): Promise<Findings> {
   const [exportedAtMs, { total: posts }] = await Promise.all([
     blog.backups.exportedAtMs(),
     blog.listings.page({ kind: 'all' }, { limit: 1, page: 1 }),
   ])
-  return judgeExports({ nowMs: clock.nowMs(), exportedAtMs, posts })
+  return assessExports({ nowMs: clock.nowMs(), exportedAtMs, posts })
 }
 
-export function judgeExports({ nowMs, exportedAtMs, posts }: ExportFacts): Findings {
+export function assessExports({ nowMs, exportedAtMs, posts }: ExportFacts): Findings {
   const advice = 'run ringpost export FILE.zip and store the file on another machine'
   if (exportedAtMs === undefined) {
-    const what = 'there is no complete export of the blog yet'
-    return [posts === 0 ? ok(what) : note(what, advice)]
+    const message = 'there is no complete export of the blog yet'
+    return [posts === 0 ? ok(message) : note(message, advice)]
   }
   const ageMs = Math.max(0, nowMs - exportedAtMs)
-  const what = `the last complete export was made ${ago(ageMs)}`
-  return [ageMs > limits.exportAgeNoteMs ? note(what, advice) : ok(what)]
+  const message = `the last complete export was made ${formatAge(ageMs)}`
+  return [ageMs > limits.exportAgeNoteMs ? note(message, advice) : ok(message)]
 }
 
-export async function checkSites({ blog }: Subject): Promise<Findings> {
+export async function checkSites({ blog }: CheckContext): Promise<Findings> {
   // While nodes are down, an empty list of sites is not reliable.
-  return blog.ring.state().isSettled ? judgeSites(await blog.otherSites.list()) : []
+  return blog.ring.state().isSettled ? assessSites(await blog.otherSites.list()) : []
 }
 
 /** During a partition, two sites can be given the same host name. The first in name order is served. */
-export function judgeSites(others: readonly OtherSite[]): Findings {
+export function assessSites(others: readonly OtherSite[]): Findings {
   if (others.length === 0) return []
   const byHost = new Map<string, string>()
   const hidden = others.flatMap(({ name, url }) => {

@@ -9,9 +9,15 @@ import { bucketTypes } from '../../../buckets/bucket-types.ts'
 import type { BucketTypeProps, BucketType } from '../../../buckets/bucket.ts'
 import { StoreError } from '../../kernel/errors.ts'
 import type { BucketProps, RiakKv } from '../../riak/riak-kv.ts'
-import { type Subject, probeAt, askByJob, withProbe, probeContent } from './check.ts'
+import {
+  type CheckContext,
+  createProbeLocation,
+  queryByJob,
+  withProbe,
+  probeContent,
+} from './check.ts'
 import { isRiak2 } from './nodes.ts'
-import { list, ok, wrong, type Finding, note, type Findings } from './finding.ts'
+import { formatNames, ok, wrong, type Finding, note, type Findings } from './finding.ts'
 import type { Random } from '../../kernel/ports.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 
@@ -39,115 +45,128 @@ export const bucketTypeAdvice = 'npx ringpost riak bucket-types | cluster/bucket
  * @param site - the blog's bucket name in each type.
  * @throws StoreError if the cluster is unreachable.
  */
-export async function bucketTypeFaults(
+export async function findBucketTypeFaults(
   riak: RiakKv,
   site: string,
 ): Promise<readonly BucketTypeFault[]> {
-  const found = await Promise.all(bucketTypes.map((bucket) => faultsOf(riak, bucket, site)))
+  const found = await Promise.all(bucketTypes.map((bucket) => findTypeFaults(riak, bucket, site)))
   return found.flat()
 }
 
-async function faultsOf(
+async function findTypeFaults(
   riak: RiakKv,
   { type, props: wanted }: BucketType,
   bucket: string,
 ): Promise<readonly BucketTypeFault[]> {
   try {
-    const ofType = differences(await riak.typeProps(type), wanted)
-    if (ofType.length > 0) return ofType.map((each) => ({ kind: 'type', type, ...each }))
-    const ofBucket = differences(await riak.bucketProps({ type, bucket }), wanted)
-    return ofBucket.map((each) => ({ kind: 'bucket', type, bucket, ...each }))
+    const typeDifferences = compareProps(await riak.typeProps(type), wanted)
+    if (typeDifferences.length > 0)
+      return typeDifferences.map((result) => ({ kind: 'type', type, ...result }))
+    const bucketDifferences = compareProps(await riak.bucketProps({ type, bucket }), wanted)
+    return bucketDifferences.map((result) => ({ kind: 'bucket', type, bucket, ...result }))
   } catch (error) {
     if (!(error instanceof StoreError) || error.code !== 'BLOG_NO_BUCKET_TYPE') throw error
     return [{ kind: 'missing', type }]
   }
 }
 
-function differences(props: BucketProps, wanted: BucketTypeProps): readonly Difference[] {
-  const there = new Map(Object.entries(props) as [string, PropertyValue][])
+function compareProps(props: BucketProps, wanted: BucketTypeProps): readonly Difference[] {
+  const actual = new Map(Object.entries(props) as [string, PropertyValue][])
   const entries = Object.entries(wanted) as [keyof BucketTypeProps, PropertyValue][]
   return entries.flatMap(([property, value]) => {
-    const isShown = there.has(property) || property === 'datatype'
-    const found = there.get(property)
-    if (!isShown || found === value) return []
+    const isExposed = actual.has(property) || property === 'datatype'
+    const found = actual.get(property)
+    if (!isExposed || found === value) return []
     return [{ property, shown: found === undefined ? 'not set' : String(found), wanted: value }]
   })
 }
 
-export async function checkBucketTypes({ riak, site, admin }: Subject): Promise<Findings> {
-  return judgeBucketTypes(await bucketTypeFaults(riak, site), admin)
+export async function checkBucketTypes({ riak, site, admin }: CheckContext): Promise<Findings> {
+  return assessBucketTypes(await findBucketTypeFaults(riak, site), admin)
 }
 
 /** Properties that must not be changed once there is data. */
-const fixed = new Set(['n_val', 'datatype'])
+const immutableProps = new Set(['n_val', 'datatype'])
 
-export function judgeBucketTypes(faults: readonly BucketTypeFault[], admin: string): Findings {
+export function assessBucketTypes(faults: readonly BucketTypeFault[], admin: string): Findings {
   if (faults.length === 0) {
     return [ok(`${bucketTypes.length} bucket types are active, with the required properties`)]
   }
   const missing = faults.flatMap((fault) => (fault.kind === 'missing' ? [fault.type] : []))
-  const others = faults.flatMap((fault) => (fault.kind === 'missing' ? [] : differs(fault, admin)))
+  const others = faults.flatMap((fault) =>
+    fault.kind === 'missing' ? [] : describeFault(fault, admin),
+  )
   const [first] = missing
   if (first === undefined) return others
-  const what =
+  const message =
     missing.length === bucketTypes.length
       ? 'none of the bucket types exists or is active'
-      : `bucket type ${list(missing)} does not exist, or is not active`
+      : `bucket type ${formatNames(missing)} does not exist, or is not active`
   const status = `${admin} bucket-type status ${first} shows whether it was created but not activated`
-  return [wrong(what, `${bucketTypeAdvice}\n${status}`), ...others]
+  return [wrong(message, `${bucketTypeAdvice}\n${status}`), ...others]
 }
 
-function differs(fault: Exclude<BucketTypeFault, { kind: 'missing' }>, admin: string): Finding {
+function describeFault(
+  fault: Exclude<BucketTypeFault, { kind: 'missing' }>,
+  admin: string,
+): Finding {
   const { type, property, shown, wanted } = fault
-  const must = `${property} is ${shown}, must be ${String(wanted)}`
+  const mismatch = `${property} is ${shown}, must be ${String(wanted)}`
   if (fault.kind === 'bucket') {
     return wrong(
-      `bucket ${fault.bucket} of type ${type} overrides a property: ${must}`,
+      `bucket ${fault.bucket} of type ${type} overrides a property: ${mismatch}`,
       `reset it with: curl -X DELETE http://<node>:8098/types/${type}/buckets/${fault.bucket}/props`,
     )
   }
-  const what = `bucket type ${type}: ${must}`
-  if (fixed.has(property)) {
+  const message = `bucket type ${type}: ${mismatch}`
+  if (immutableProps.has(property)) {
     return wrong(
-      what,
+      message,
       `${property} cannot be changed once there is data: migrate the blog to a cluster that does not have these types yet`,
     )
   }
   const props = JSON.stringify({ props: { [property]: wanted } })
-  return wrong(what, `${admin} bucket-type update ${type} '${props}'`)
+  return wrong(message, `${admin} bucket-type update ${type} '${props}'`)
 }
 
-const sources = bucketTypes.flatMap(({ type, props }) =>
+const syncedTypes = bucketTypes.flatMap(({ type, props }) =>
   props.sync_on_write === undefined ? [] : [type],
 )
 
 /** Unless Riak syncs source data before acknowledging it, a power failure on all nodes loses the latest writes. */
-export async function checkSynced({ riak, random, answering }: Subject): Promise<Findings> {
-  if (isRiak2(answering[0])) return judgeSynced('riak 2')
-  const inputs = sources.map((type) => ({ ...probeAt(type, 'synced', random), keyData: type }))
-  const rows = await askByJob(riak, 'synced', inputs)
-  return judgeSynced(rows?.map(([type = '', copies = '']) => ({ type, copies })) ?? 'no job')
+export async function checkSyncOnWrite({
+  riak,
+  random,
+  reachable,
+}: CheckContext): Promise<Findings> {
+  if (isRiak2(reachable[0])) return assessSyncOnWrite('riak 2')
+  const inputs = syncedTypes.map((type) => ({
+    ...createProbeLocation(type, 'synced', random),
+    keyData: type,
+  }))
+  const rows = await queryByJob(riak, 'synced', inputs)
+  return assessSyncOnWrite(rows?.map(([type = '', copies = '']) => ({ type, copies })) ?? 'no job')
 }
 
-const inRiakConf =
+const syncConfigAdvice =
   'in riak.conf of each node, then restart it: leveldb.sync_on_write = on (leveled: leveled.sync_strategy = riak_sync)'
 
 /**
  * @param facts - how many replicas of each type are synced (`one`, `all`, or `backend` for none), or why that is
  *   unknown.
  */
-export function judgeSynced(
+export function assessSyncOnWrite(
   facts: readonly { readonly type: string; readonly copies: string }[] | 'riak 2' | 'no job',
 ): Findings {
   const unknown = 'cannot determine whether acknowledged posts survive a power failure on all nodes'
-  if (facts === 'riak 2') return [note(`${unknown} on Riak 2.x`, inRiakConf)]
+  if (facts === 'riak 2') return [note(`${unknown} on Riak 2.x`, syncConfigAdvice)]
   if (facts === 'no job') return [note(unknown, `check with: ${bucketTypeAdvice}`)]
   const unsynced = new Set(facts.flatMap(({ type, copies }) => (copies === 'all' ? [] : [type])))
   if (unsynced.size === 0) return [ok('acknowledged posts and comments are synced to disk')]
   return [
     wrong(
-      `${list([...unsynced], 9)}: Riak acknowledges writes before syncing them (sync_on_write): a power failure on all nodes loses the latest ones`,
-      `${bucketTypeAdvice} --apply\nRiak before 3.0.8: ${inRiakConf}\nan embedded node: --storage-sync on`,
+      `${formatNames([...unsynced], 9)}: Riak acknowledges writes before syncing them (sync_on_write): a power failure on all nodes loses the latest ones`,
+      `${bucketTypeAdvice} --apply\nRiak before 3.0.8: ${syncConfigAdvice}\nan embedded node: --storage-sync on`,
     ),
   ]
 }
@@ -165,31 +184,31 @@ export function judgeSynced(
  * Source: basho/riak_kv src/riak_object.erl, `syntactic_merge/2` and `drop_causal_dupes`.
  */
 
-export type DottedFacts =
+export type DvvFacts =
   | { readonly type: string; readonly siblings: number }
   /** The test failed. */
   | { readonly type: string; readonly reason: string }
 
-const typesAtOnce = 4
+const typeConcurrency = 4
 
-export async function checkDotted({ riak, random, admin }: Subject): Promise<Findings> {
+export async function checkDvv({ riak, random, admin }: CheckContext): Promise<Findings> {
   const types = bucketTypes.flatMap(({ type, props }) => (props.dvv_enabled === true ? [type] : []))
-  const facts = await mapConcurrent(types, typesAtOnce, (type) => tryType(riak, type, random))
-  return judgeDotted(facts.flat(), admin)
+  const facts = await mapConcurrent(types, typeConcurrency, (type) => probeDvv(riak, type, random))
+  return assessDvv(facts.flat(), admin)
 }
 
 /** @returns nothing if the type does not exist. */
-async function tryType(riak: RiakKv, type: string, random: Random): Promise<DottedFacts[]> {
-  const at = probeAt(type, 'dvv', random)
+async function probeDvv(riak: RiakKv, type: string, random: Random): Promise<DvvFacts[]> {
+  const location = createProbeLocation(type, 'dvv', random)
   const content = (text: string) => ({ ...probeContent, value: Buffer.from(text) })
   try {
-    return await withProbe(riak, at, async () => {
+    return await withProbe(riak, location, async () => {
       // Use `w=all` so that the coordinator of the next put has this value.
-      const first = await riak.put(at, content('x1'), { w: 'all', returnBody: true })
-      await riak.put(at, content('y1'), { w: 'all' })
+      const first = await riak.put(location, content('x1'), { w: 'all', returnBody: true })
+      await riak.put(location, content('y1'), { w: 'all' })
       const context = first === undefined ? {} : { context: first.context }
-      await riak.put(at, content('x2'), { w: 'all', ...context })
-      const found = await riak.get(at, { r: 'quorum' })
+      await riak.put(location, content('x2'), { w: 'all', ...context })
+      const found = await riak.get(location, { r: 'quorum' })
       return [{ type, siblings: found?.siblings.length ?? 0 }]
     })
   } catch (error) {
@@ -199,13 +218,13 @@ async function tryType(riak: RiakKv, type: string, random: Random): Promise<Dott
 }
 
 /** With dvv two siblings remain, without it three. */
-const siblingsWith = 2
+const siblingsWithDvv = 2
 
-export function judgeDotted(facts: readonly DottedFacts[], admin: string): Findings {
-  const off = facts.flatMap((each) =>
-    'siblings' in each && each.siblings > siblingsWith ? [each.type] : [],
+export function assessDvv(facts: readonly DvvFacts[], admin: string): Findings {
+  const off = facts.flatMap((result) =>
+    'siblings' in result && result.siblings > siblingsWithDvv ? [result.type] : [],
   )
-  const untried = facts.flatMap((each) => ('reason' in each ? [each] : []))
+  const untried = facts.flatMap((result) => ('reason' in result ? [result] : []))
   const findings: Finding[] = off.map((type) =>
     wrong(
       `bucket type ${type}: dvv_enabled is off: siblings multiply under concurrent writes`,
@@ -216,7 +235,7 @@ export function judgeDotted(facts: readonly DottedFacts[], admin: string): Findi
   if (first !== undefined) {
     findings.push(
       note(
-        `could not test dvv_enabled of ${list(untried.map(({ type }) => type))}: ${first.reason}`,
+        `could not test dvv_enabled of ${formatNames(untried.map(({ type }) => type))}: ${first.reason}`,
         `${admin} bucket-type status ${first.type} shows it`,
       ),
     )

@@ -8,7 +8,7 @@ import type { Clock, Random, AtomicFile } from '../../kernel/ports.ts'
 import type { Location } from '../../kernel/location.ts'
 import type { Content, RiakKv, RiakLogin } from '../../riak/riak-kv.ts'
 import type { Blog } from '../../store/blog/blog.ts'
-import type { AnsweringNode, AddressedNode } from './ask-nodes.ts'
+import type { ReachableNode, ProbedNode } from './probe-nodes.ts'
 import { ringpostModuleName } from '../../../mapreduce/ringpost-mapreduce.ts'
 import { JobRefusedError } from '../../kernel/errors.ts'
 import type { CheckName, Findings } from './finding.ts'
@@ -33,10 +33,10 @@ export interface StoreToExamine {
   readonly stateFile?: AtomicFile
 }
 
-export interface Subject extends StoreToExamine {
+export interface CheckContext extends StoreToExamine {
   /** One probe result per address in RIAK_NODES. */
-  readonly nodes: readonly AddressedNode[]
-  readonly answering: readonly AnsweringNode[]
+  readonly nodes: readonly ProbedNode[]
+  readonly reachable: readonly ReachableNode[]
   /** Whether to include steps that are too slow for server startup. */
   readonly isThorough: boolean
   /** Whether to scan every object, with no time limit. */
@@ -50,7 +50,7 @@ export interface Check {
   /** Whether the check is fast enough to run at server startup. */
   readonly isQuick: boolean
   /** @throws StoreError, which becomes a finding. */
-  readonly run: (subject: Subject) => Findings | Promise<Findings>
+  readonly run: (subject: CheckContext) => Findings | Promise<Findings>
 }
 
 /** The bucket for probe objects. It is not a valid site name. */
@@ -58,18 +58,22 @@ export const probeBucket = '~doctor'
 export const probeContent: Content = { value: new Uint8Array([49]), contentType: 'text/plain' }
 
 /** The key is random because several `doctor` processes may run concurrently. */
-export function probeAt(type: string, purpose: string, random: Random): Location {
+export function createProbeLocation(type: string, purpose: string, random: Random): Location {
   const key = `${purpose}/${Buffer.from(random.bytes(9)).toString('base64url')}`
   return { type, bucket: probeBucket, key }
 }
 
 /** Runs `work`, which may store a probe object, and then deletes the object. */
-export async function withProbe<T>(riak: RiakKv, at: Location, work: () => Promise<T>): Promise<T> {
+export async function withProbe<T>(
+  riak: RiakKv,
+  location: Location,
+  work: () => Promise<T>,
+): Promise<T> {
   try {
     return await work()
   } finally {
     // A leftover probe object is harmless.
-    await riak.delete(at).catch(() => undefined)
+    await riak.delete(location).catch(() => undefined)
   }
 }
 
@@ -78,7 +82,7 @@ export async function withProbe<T>(riak: RiakKv, at: Location, work: () => Promi
  *
  * @returns the rows of `map_TOPIC` without their tag, or undefined if the job is rejected (`checkJobs` reports that).
  */
-export async function askByJob(
+export async function queryByJob(
   riak: RiakKv,
   topic: 'synced' | 'unqueried',
   inputs: readonly Location[],

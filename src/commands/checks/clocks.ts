@@ -12,10 +12,10 @@
 import { formatMs } from '../../kernel/text.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Random } from '../../kernel/ports.ts'
-import type { AnsweringNode } from './ask-nodes.ts'
-import { withProbe, type Subject, probeContent, probeAt } from './check.ts'
+import type { ReachableNode } from './probe-nodes.ts'
+import { withProbe, type CheckContext, probeContent, createProbeLocation } from './check.ts'
 import type { Location } from '../../kernel/location.ts'
-import { list, note, ok, wrong, type Finding, type Findings } from './finding.ts'
+import { formatNames, note, ok, wrong, type Finding, type Findings } from './finding.ts'
 
 /** Clock skew above this is a `note`. */
 const clockSkewNoteMs = 1_000
@@ -37,71 +37,75 @@ export interface ClockFacts {
 const puts = 3
 
 export async function checkClocks({
-  answering,
+  reachable,
   clock,
   random,
   isEmbedded,
-}: Subject): Promise<Findings> {
+}: CheckContext): Promise<Findings> {
   // An embedded node uses the same clock.
   if (isEmbedded) return []
-  const facts = await Promise.all(answering.map((node) => askClock(node, clock, random)))
-  return [...judgeClocks(facts), ...judgeWriteTimes(facts)]
+  const facts = await Promise.all(reachable.map((node) => measureClock(node, clock, random)))
+  return [...assessClocks(facts), ...assessWriteTimes(facts)]
 }
 
-async function askClock(
-  { riak, node, address }: AnsweringNode,
+async function measureClock(
+  { riak, node, address }: ReachableNode,
   clock: Clock,
   random: Random,
 ): Promise<ClockFacts> {
-  const at = await ownPlace({ riak, node }, random)
-  return withProbe(riak, at, async () => {
+  const location = await findOwnedKey({ riak, node }, random)
+  return withProbe(riak, location, async () => {
     let best: ClockFacts | undefined
-    for (let nth = 0; nth < puts; nth++) {
+    for (let attempt = 0; attempt < puts; attempt++) {
       const sentMs = clock.nowMs()
-      const stored = await riak.put(at, probeContent, { returnBody: true })
+      const stored = await riak.put(location, probeContent, { returnBody: true })
       const receivedMs = clock.nowMs()
       // If there are siblings, the latest one is from this put.
-      const datedMs = Math.max(...(stored?.siblings ?? []).map((each) => each.lastModifiedMs))
+      const timestampMs = Math.max(
+        ...(stored?.siblings ?? []).map((sample) => sample.lastModifiedMs),
+      )
       // Plus 1, because both clocks were read in whole milliseconds.
       const tookMs = receivedMs - sentMs
       const errorMs = tookMs / 2 + 1
       if (best !== undefined && best.errorMs <= errorMs) continue
-      best = { node, address, offsetMs: datedMs - (sentMs + receivedMs) / 2, errorMs, tookMs }
+      best = { node, address, offsetMs: timestampMs - (sentMs + receivedMs) / 2, errorMs, tookMs }
     }
     return best ?? { node, address, offsetMs: 0, errorMs: Infinity, tookMs: 0 }
   })
 }
 
 /** @returns a key of which the node has a replica; any key if the node shows no preflists. */
-async function ownPlace(
-  { riak, node }: Pick<AnsweringNode, 'riak' | 'node'>,
+async function findOwnedKey(
+  { riak, node }: Pick<ReachableNode, 'riak' | 'node'>,
   random: Random,
 ): Promise<Location> {
   for (let tried = 0; ; tried++) {
-    const at = probeAt('default', 'clock', random)
-    const preflist = await riak.preflist(at).catch(() => undefined)
+    const location = createProbeLocation('default', 'clock', random)
+    const preflist = await riak.preflist(location).catch(() => undefined)
     const isOwn = preflist?.some((entry) => entry.node === node) ?? true
-    if (isOwn || tried === limits.checkKeysTried) return at
+    if (isOwn || tried === limits.checkKeysTried) return location
   }
 }
 
-export function judgeClocks(facts: readonly ClockFacts[]): Findings {
+export function assessClocks(facts: readonly ClockFacts[]): Findings {
   if (facts.length === 0) return []
-  const off = facts.filter((each) => leastOffsetMs(each) > clockSkewNoteMs)
-  if (off.length === 0) {
-    const farthestMs = Math.max(...facts.map((each) => Math.abs(each.offsetMs)))
+  const skewed = facts.filter((sample) => leastOffsetMs(sample) > clockSkewNoteMs)
+  if (skewed.length === 0) {
+    const farthestMs = Math.max(...facts.map((sample) => Math.abs(sample.offsetMs)))
     const within = Math.max(1, Math.ceil(farthestMs))
     return [
-      ok(`clocks: ${list(facts.map(({ node }) => node))} within ${within} ms of this machine’s`),
+      ok(
+        `clocks: ${formatNames(facts.map(({ node }) => node))} within ${within} ms of this machine’s`,
+      ),
     ]
   }
-  if (isOurs(facts)) return [judgeOurs(facts)]
-  return off.map((each) => {
-    const what = `the clock of ${each.node} (${each.address}) is ${apart(each.offsetMs)} this machine’s`
+  if (isLocalClockSkewed(facts)) return [assessLocalClock(facts)]
+  return skewed.map((sample) => {
+    const message = `the clock of ${sample.node} (${sample.address}) is ${formatOffset(sample.offsetMs)} this machine’s`
     const advice =
-      'check NTP on that machine with timedatectl and chronyc tracking. Riak uses the clock to timestamp values and\x20' +
+      'check NTP on that machine with timedatectl and chronyc tracking. Riak uses the clock to timestamp values and ' +
       'prune vector clocks, and a blog server there would order edits incorrectly'
-    return judge(what, advice, leastOffsetMs(each))
+    return createSkewFinding(message, advice, leastOffsetMs(sample))
   })
 }
 
@@ -111,57 +115,57 @@ function leastOffsetMs({ offsetMs, errorMs }: ClockFacts): number {
 }
 
 /** If all nodes have the same offset, the local clock is the one that is wrong. */
-function isOurs(facts: readonly ClockFacts[]): boolean {
+function isLocalClockSkewed(facts: readonly ClockFacts[]): boolean {
   const offsets = facts.map(({ offsetMs }) => offsetMs)
-  const errorMs = 2 * Math.max(...facts.map((each) => each.errorMs))
+  const errorMs = 2 * Math.max(...facts.map((sample) => sample.errorMs))
   const spreadMs = Math.max(...offsets) - Math.min(...offsets)
-  const isAllOff = facts.every((each) => leastOffsetMs(each) > clockSkewNoteMs)
+  const isAllOff = facts.every((sample) => leastOffsetMs(sample) > clockSkewNoteMs)
   return isAllOff && spreadMs <= clockSkewNoteMs + errorMs
 }
 
-function judgeOurs(facts: readonly ClockFacts[]): Finding {
+function assessLocalClock(facts: readonly ClockFacts[]): Finding {
   const [only] = facts
-  const offsetMs = facts.reduce((sum, each) => sum + each.offsetMs, 0) / facts.length
+  const offsetMs = facts.reduce((sum, sample) => sum + sample.offsetMs, 0) / facts.length
   const leastMs = Math.min(...facts.map(leastOffsetMs))
   const advice =
-    'check NTP with timedatectl and chronyc tracking; clock skew publishes posts at the wrong time and\x20' +
+    'check NTP with timedatectl and chronyc tracking; clock skew publishes posts at the wrong time and ' +
     'orders edits incorrectly'
   if (facts.length === 1 && only !== undefined) {
-    const what = `the clock of ${only.node} (${only.address}) is ${apart(offsetMs)} this machine’s: one of the two is wrong`
-    return judge(what, `on both machines: ${advice}`, leastMs)
+    const message = `the clock of ${only.node} (${only.address}) is ${formatOffset(offsetMs)} this machine’s: one of the two is wrong`
+    return createSkewFinding(message, `on both machines: ${advice}`, leastMs)
   }
-  const what = `this machine’s own clock is ${apart(-offsetMs)} those of all nodes, which agree`
-  return judge(what, `here: ${advice}`, leastMs)
+  const message = `this machine’s own clock is ${formatOffset(-offsetMs)} those of all nodes, which agree`
+  return createSkewFinding(message, `here: ${advice}`, leastMs)
 }
 
-function judge(what: string, advice: string, leastMs: number): Finding {
-  return leastMs > clockSkewWrongMs ? wrong(what, advice) : note(what, advice)
+function createSkewFinding(message: string, advice: string, leastMs: number): Finding {
+  return leastMs > clockSkewWrongMs ? wrong(message, advice) : note(message, advice)
 }
 
 /** `2.0 s ahead of`, `10 min behind`. */
-function apart(offsetMs: number): string {
+function formatOffset(offsetMs: number): string {
   const seconds = Math.abs(offsetMs) / 1_000
-  const long =
+  const duration =
     seconds < 120
       ? `${seconds.toFixed(1)} s`
       : seconds < 7_200
         ? `${Math.round(seconds / 60)} min`
         : `${(seconds / 3_600).toFixed(1)} h`
-  return `${long} ${offsetMs > 0 ? 'ahead of' : 'behind'}`
+  return `${duration} ${offsetMs > 0 ? 'ahead of' : 'behind'}`
 }
 
 const slowMs = 100
 const timesSlower = 5
 
 /** Finds a node through which the same puts take much longer than through the others. */
-export function judgeWriteTimes(facts: readonly ClockFacts[]): Findings {
+export function assessWriteTimes(facts: readonly ClockFacts[]): Findings {
   const quickestMs = Math.min(...facts.map(({ tookMs }) => tookMs))
   return facts.flatMap(({ node, address, tookMs }) => {
     if (tookMs < slowMs || tookMs < timesSlower * quickestMs) return []
-    const what = `a write through ${node} (${address}) takes ${formatMs(tookMs)}, through another node ${formatMs(quickestMs)}`
+    const message = `a write through ${node} (${address}) takes ${formatMs(tookMs)}, through another node ${formatMs(quickestMs)}`
     const advice =
-      'the blog prefers the faster nodes. On that machine, check the disk (iostat -x 1), swap (free)\x20' +
+      'the blog prefers the faster nodes. On that machine, check the disk (iostat -x 1), swap (free) ' +
       'and the network to the other nodes (ping)'
-    return { check: 'nodes', ...note(what, advice) }
+    return { check: 'nodes', ...note(message, advice) }
   })
 }

@@ -14,16 +14,16 @@ import type { ClusterReport, NodeNumbers, ReportedNode } from '../../http/app.ts
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { RingView } from '../../store/ring/ring-view.ts'
-import type { AnsweringNode, NodeFacts } from './ask-nodes.ts'
+import type { ReachableNode, NodeFacts } from './probe-nodes.ts'
 import { hasNoPreflists } from './cluster.ts'
-import { adminOf, examineStore } from './examine-store.ts'
+import { chooseAdminCommand, examineStore } from './examine-store.ts'
 import type { StoreToExamine } from './check.ts'
 import type { Finding, Findings } from './finding.ts'
 
 /** The timeout for a /stats request. */
 const clusterStatsMs = 500
 /** How many batches of `ringKeysMax` keys to sample. This covers a ring of 256 partitions. */
-const ringPictureLooks = 12
+const ringSampleRounds = 12
 /** How long a report is cached. */
 export const clusterReportMs = 5_000
 
@@ -31,7 +31,7 @@ export const clusterReportMs = 5_000
  * @param statsPort - the HTTP port of the embedded node.
  * @param serverFindings - what is wrong with the server itself, such as a full disk.
  */
-export function clusterReports(
+export function createClusterReporter(
   store: StoreToExamine,
   statsPort?: number,
   serverFindings: () => Promise<Findings> = () => Promise.resolve([]),
@@ -39,21 +39,21 @@ export function clusterReports(
   let last: { readonly report: Promise<ClusterReport>; untilMs: number } | undefined
   return () => {
     if (last !== undefined && store.clock.monotonicMs() < last.untilMs) return last.report
-    const made = { report: look(store, statsPort, serverFindings), untilMs: Infinity }
-    last = made
-    made.report.then(
+    const entry = { report: buildReport(store, statsPort, serverFindings), untilMs: Infinity }
+    last = entry
+    entry.report.then(
       () => {
-        made.untilMs = store.clock.monotonicMs() + clusterReportMs
+        entry.untilMs = store.clock.monotonicMs() + clusterReportMs
       },
       () => {
         last = undefined
       },
     )
-    return made.report
+    return entry.report
   }
 }
 
-async function look(
+async function buildReport(
   store: StoreToExamine,
   statsPort: number | undefined,
   serverFindings: () => Promise<Findings>,
@@ -61,32 +61,38 @@ async function look(
   const findings = [...(await serverFindings())]
   const [nodes, owners] = await Promise.all([
     examineStore(store, 'quick', (finding) => findings.push(finding)),
-    ownersOf(store.riak, store.site),
+    findPartitionOwners(store.riak, store.site),
   ])
-  const ofState = (wanted: Finding['state']) => findings.filter(({ state }) => state === wanted)
+  const filterByState = (wanted: Finding['state']) =>
+    findings.filter(({ state }) => state === wanted)
   return {
     isEmbedded: store.isEmbedded,
-    nodes: await Promise.all(nodes.map((node) => reported(store.riak, node, statsPort))),
+    nodes: await Promise.all(nodes.map((node) => describeNode(store.riak, node, statsPort))),
     owners,
-    findings: [...ofState('wrong'), ...ofState('note')].map(({ state, what, advice }) => ({
-      isWrong: state === 'wrong',
-      what,
-      advice,
-    })),
-    admin: adminOf(store.riakAdmin, nodes),
+    findings: [...filterByState('wrong'), ...filterByState('note')].map(
+      ({ state, what, advice }) => ({
+        isWrong: state === 'wrong',
+        what,
+        advice,
+      }),
+    ),
+    admin: chooseAdminCommand(store.riakAdmin, nodes),
   }
 }
 
 /** Samples preflists until every partition's owner is known, for at most `ringSampleRounds` rounds. */
-async function ownersOf(riak: RiakKv, site: string): Promise<readonly (string | undefined)[]> {
+async function findPartitionOwners(
+  riak: RiakKv,
+  site: string,
+): Promise<readonly (string | undefined)[]> {
   const view = new RingView()
   try {
-    for (let round = 0; round < ringPictureLooks; round++) {
+    for (let round = 0; round < ringSampleRounds; round++) {
       const keys = view.nextKeys(limits.ringKeysMax)
-      const told = await mapConcurrent(keys, limits.storeConcurrency, (key) =>
+      const preflists = await mapConcurrent(keys, limits.storeConcurrency, (key) =>
         riak.preflist({ type: 'default', bucket: site, key }),
       )
-      for (const [index, key] of keys.entries()) view.recordOwners(key, told[index] ?? [])
+      for (const [index, key] of keys.entries()) view.recordOwners(key, preflists[index] ?? [])
       if (round > 0 && !view.owners().includes(undefined)) break
     }
     return view.owners()
@@ -96,7 +102,7 @@ async function ownersOf(riak: RiakKv, site: string): Promise<readonly (string | 
   }
 }
 
-async function reported(
+async function describeNode(
   riak: RiakKv,
   node: NodeFacts,
   statsPort: number | undefined,
@@ -106,39 +112,39 @@ async function reported(
     const nothing = { name: undefined, reads: undefined, writes: undefined, numbers: undefined }
     return { address, version: '', roundTripMs: 0, ...nothing }
   }
-  const times = riak.times?.().find((each) => each.address === address)
+  const times = riak.times?.().find((candidate) => candidate.address === address)
   const { node: name, version, roundTripMs } = node
-  const numbers = await numbersOf(node, statsPort)
-  const health = riak.health().nodes?.find((each) => each.address === address)
-  const kept = health?.isStranger === true ? { isStranger: true } : {}
-  const about = { address, name, version, roundTripMs, numbers, ...kept }
-  return { ...about, reads: times?.reads, writes: times?.writes }
+  const numbers = await fetchNodeStats(node, statsPort)
+  const health = riak.health().nodes?.find((candidate) => candidate.address === address)
+  const foreignFlag = health?.isStranger === true ? { isStranger: true } : {}
+  const details = { address, name, version, roundTripMs, numbers, ...foreignFlag }
+  return { ...details, reads: times?.reads, writes: times?.writes }
 }
 
 /** Riak's HTTP port is 8098; with several nodes on one machine, usually the one after the Protocol Buffers port. */
-async function numbersOf(
-  { address, node }: Omit<AnsweringNode, 'riak'>,
+async function fetchNodeStats(
+  { address, node }: Omit<ReachableNode, 'riak'>,
   statsPort: number | undefined,
 ): Promise<NodeNumbers | undefined> {
   const colon = address.lastIndexOf(':')
   const host = address.slice(0, colon)
   const port = Number(address.slice(colon + 1))
   const ports = statsPort === undefined ? [...new Set([port + 1, 8098])] : [statsPort]
-  for (const each of ports) {
-    const numbers = await readStats(`http://${host}:${each}/stats`, node)
+  for (const candidate of ports) {
+    const numbers = await readStats(`http://${host}:${candidate}/stats`, node)
     if (numbers !== undefined) return numbers
   }
   return undefined
 }
 
-async function readStats(address: string, node: string): Promise<NodeNumbers | undefined> {
+async function readStats(url: string, node: string): Promise<NodeNumbers | undefined> {
   try {
-    const answer = await fetch(address, {
+    const response = await fetch(url, {
       headers: { accept: 'application/json' },
       redirect: 'error',
       signal: AbortSignal.timeout(clusterStatsMs),
     })
-    const stats = (answer.ok ? await answer.json() : {}) as Readonly<Record<string, unknown>>
+    const stats = (response.ok ? await response.json() : {}) as Readonly<Record<string, unknown>>
     const gets = stats['node_gets']
     const puts = stats['node_puts']
     const readRepairs = stats['read_repairs']

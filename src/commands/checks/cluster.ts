@@ -18,12 +18,26 @@ import type { Random } from '../../kernel/ports.ts'
 import { classifyNodes, ringMembers, type RingReport } from '../../riak/cluster-identity.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
-import type { AnsweringNode } from './ask-nodes.ts'
-import { probeBucket, withProbe, type Subject, probeAt, probeContent } from './check.ts'
-import { inOneLine, list, note, ok, wrong, type Finding, type Findings } from './finding.ts'
+import type { ReachableNode } from './probe-nodes.ts'
+import {
+  probeBucket,
+  withProbe,
+  type CheckContext,
+  createProbeLocation,
+  probeContent,
+} from './check.ts'
+import {
+  toSingleLine,
+  formatNames,
+  note,
+  ok,
+  wrong,
+  type Finding,
+  type Findings,
+} from './finding.ts'
 
 /** The owners of a key, and whether all of them are up. */
-export interface KeyLook {
+export interface KeyProbe {
   readonly owners: readonly string[]
   readonly isMet: boolean
 }
@@ -33,7 +47,7 @@ export interface ClusterFacts {
   readonly address: string
   readonly node: string
   /** Undefined if the node returned no preflists. All nodes are queried for the same keys. */
-  readonly looks: readonly KeyLook[] | undefined
+  readonly looks: readonly KeyProbe[] | undefined
   /** Why the query failed. Absent if the Riak version has no preflists. */
   readonly failure?: string
   /** Required bucket types that the node does not have. */
@@ -45,7 +59,7 @@ export interface ClusterFacts {
 /** How many keys to sample per node. This covers a cluster of 20 members. */
 const checkRingKeys = 48
 
-interface Judged {
+interface ClusterObservations {
   readonly facts: readonly ClusterFacts[]
   /** Unreachable addresses in RIAK_NODES. */
   readonly silent: readonly string[]
@@ -58,39 +72,44 @@ interface Judged {
 const membersMin = 3
 
 export async function checkCluster({
-  answering,
+  reachable,
   nodes,
   isEmbedded,
   admin,
   random,
   site,
-}: Subject): Promise<Findings> {
-  if (isEmbedded || answering.length === 0) return []
-  const facts = await Promise.all(answering.map((node) => lookAt(node, site)))
-  const twins = new Set<string>()
-  for (const [a, b] of namesakes(answering)) {
-    if (await isSameStore(a.riak, b.riak, random)) twins.add(`${a.address} ${b.address}`)
+}: CheckContext): Promise<Findings> {
+  if (isEmbedded || reachable.length === 0) return []
+  const facts = await Promise.all(reachable.map((node) => inspectNode(node, site)))
+  const aliases = new Set<string>()
+  for (const [a, b] of findSameNamePairs(reachable)) {
+    if (await isSameStore(a.riak, b.riak, random)) aliases.add(`${a.address} ${b.address}`)
   }
   const silent = nodes.flatMap((node) => (node.kind === 'silent' ? [node.address] : []))
-  return judgeCluster({ facts, silent, isOne: (a, b) => twins.has(`${a} ${b}`), admin })
+  return assessCluster({ facts, silent, isOne: (a, b) => aliases.has(`${a} ${b}`), admin })
 }
 
-const lookKeys: readonly string[] = Array.from({ length: checkRingKeys }, (_, at) => `ring-${at}`)
+const probeKeys: readonly string[] = Array.from({ length: checkRingKeys }, (_, at) => `ring-${at}`)
 
-async function lookAt({ address, node, riak }: AnsweringNode, site: string): Promise<ClusterFacts> {
+async function inspectNode(
+  { address, node, riak }: ReachableNode,
+  site: string,
+): Promise<ClusterFacts> {
   try {
-    const looks = await mapConcurrent(lookKeys, limits.storeConcurrency, (key) => lookUp(riak, key))
-    const lacks = await lackingOf(riak)
+    const looks = await mapConcurrent(probeKeys, limits.storeConcurrency, (key) =>
+      probeKey(riak, key),
+    )
+    const lacks = await findMissingTypes(riak)
     const hasData = lacks.length > 0 ? false : await hasPosts(riak, site)
     return { address, node, looks, lacks, hasData }
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
-    const why = hasNoPreflists(error) ? {} : { failure: inOneLine(error.message) }
+    const why = hasNoPreflists(error) ? {} : { failure: toSingleLine(error.message) }
     return { address, node, looks: undefined, ...why }
   }
 }
 
-async function lookUp(riak: RiakKv, key: string): Promise<KeyLook> {
+async function probeKey(riak: RiakKv, key: string): Promise<KeyProbe> {
   const at = { type: 'default', bucket: probeBucket, key }
   const preflist = await riak.preflist(at)
   const owners = [...new Set(preflist.map(({ node }) => node))]
@@ -105,7 +124,7 @@ async function lookUp(riak: RiakKv, key: string): Promise<KeyLook> {
   }
 }
 
-async function lackingOf(riak: RiakKv): Promise<readonly string[]> {
+async function findMissingTypes(riak: RiakKv): Promise<readonly string[]> {
   const lacks = await mapConcurrent(bucketTypes, limits.storeConcurrency, async ({ type }) => {
     try {
       await riak.typeProps(type)
@@ -137,12 +156,12 @@ function ownersSeenBy({ looks }: ClusterFacts): readonly string[] | undefined {
  * Infers which nodes are down from the keys that failed `pr=all`. `unseen` nodes are reachable from here, but not from
  * the queried node.
  */
-function suspectsOf({ node, looks = [] }: ClusterFacts, answering: ReadonlySet<string>) {
+function findSuspectNodes({ node, looks = [] }: ClusterFacts, reachable: ReadonlySet<string>) {
   const up = new Set(looks.filter(({ isMet }) => isMet).flatMap(({ owners }) => owners))
   const unmet = looks
     .filter(({ isMet }) => !isMet)
     .map(({ owners }) => owners.filter((owner) => !up.has(owner)))
-  const away = new Set(unmet.flat().filter((owner) => !answering.has(owner)))
+  const away = new Set(unmet.flat().filter((owner) => !reachable.has(owner)))
   const unexplained = unmet.filter((owners) => !owners.some((owner) => away.has(owner)))
   const unseen = new Set(unexplained.flat().filter((owner) => owner !== node))
   return { away: [...away].sort(), unseen: [...unseen].sort() }
@@ -150,7 +169,7 @@ function suspectsOf({ node, looks = [] }: ClusterFacts, answering: ReadonlySet<s
 
 /** Stores an object through one address and reads it through the other: in Docker, different nodes may have the same name. */
 function isSameStore(writer: RiakKv, reader: RiakKv, random: Random): Promise<boolean> {
-  const at = probeAt('default', 'twin', random)
+  const at = createProbeLocation('default', 'twin', random)
   return withProbe(writer, at, async () => {
     await writer.put(at, probeContent)
     return (await reader.get(at, { r: 1, notFoundOk: false })) !== undefined
@@ -158,33 +177,35 @@ function isSameStore(writer: RiakKv, reader: RiakKv, random: Random): Promise<bo
 }
 
 /** All pairs of addresses whose nodes have the same name. */
-function namesakes<T extends { readonly node: string }>(all: readonly T[]): (readonly [T, T])[] {
+function findSameNamePairs<T extends { readonly node: string }>(
+  all: readonly T[],
+): (readonly [T, T])[] {
   return all.flatMap((a, at) =>
     all.slice(at + 1).flatMap((b) => (a.node === b.node ? [[a, b] as const] : [])),
   )
 }
 
-export function judgeCluster(cluster: Judged): Findings {
+export function assessCluster(cluster: ClusterObservations): Findings {
   const { facts: all, silent, isOne, admin } = cluster
-  const { strangers, ours: facts } = tellStrangers(all, admin)
-  const findings = [...judgeNames(all, isOne), ...strangers, ...judgeIdle(facts, admin)]
-  const members = [...new Set(facts.flatMap((each) => ownersSeenBy(each) ?? []))]
-  if (members.length === 0) return [...findings, judgeNothing(facts)]
-  const answering = new Set(all.map(({ node }) => node))
-  const unnamed = members.filter((member) => !answering.has(member))
+  const { strangers, ours: facts } = findForeignNodes(all, admin)
+  const findings = [...assessNames(all, isOne), ...strangers, ...assessIdleNodes(facts, admin)]
+  const members = [...new Set(facts.flatMap((view) => ownersSeenBy(view) ?? []))]
+  if (members.length === 0) return [...findings, reportUnknownMembership(facts)]
+  const reachable = new Set(all.map(({ node }) => node))
+  const unnamed = members.filter((member) => !reachable.has(member))
   // Each unreachable address accounts for one of these members, but we cannot tell which.
   const missing = unnamed.length - silent.length
   if (missing > 0 && findings.length === 0) {
     findings.push(
       note(
         silent.length === 0
-          ? `the cluster has members that RIAK_NODES does not name: ${list(unnamed)}`
+          ? `the cluster has members that RIAK_NODES does not name: ${formatNames(unnamed)}`
           : `RIAK_NODES names ${members.length - missing} of the ${members.length} members of the cluster`,
         'add them to RIAK_NODES: only the listed nodes receive requests and are available for failover',
       ),
     )
   }
-  findings.push(...judgeAway(facts, cluster))
+  findings.push(...assessDownNodes(facts, cluster))
   if (silent.length === 0 && members.length < membersMin && findings.length === 0) {
     findings.push(
       note(
@@ -194,15 +215,15 @@ export function judgeCluster(cluster: Judged): Findings {
     )
   }
   if (findings.length > 0) return findings
-  return [ok(`one cluster of ${members.length}: ${list(members)}; all are up`)]
+  return [ok(`one cluster of ${members.length}: ${formatNames(members)}; all are up`)]
 }
 
-function judgeNothing(facts: readonly ClusterFacts[]): Finding {
+function reportUnknownMembership(facts: readonly ClusterFacts[]): Finding {
   const failed = facts.find(({ failure }) => failure !== undefined)
   if (failed?.failure === undefined) {
-    const what =
+    const message =
       'the cluster does not support preflists (Riak before 2.1): node failures are detected late'
-    return note(what)
+    return note(message)
   }
   return note(
     `no node reported the cluster membership in time; ${failed.node}: ${failed.failure}`,
@@ -210,8 +231,11 @@ function judgeNothing(facts: readonly ClusterFacts[]): Finding {
   )
 }
 
-function judgeNames(facts: readonly ClusterFacts[], isOne: Judged['isOne']): Finding[] {
-  return namesakes(facts).map(([a, b]) =>
+function assessNames(
+  facts: readonly ClusterFacts[],
+  isOne: ClusterObservations['isOne'],
+): Finding[] {
+  return findSameNamePairs(facts).map(([a, b]) =>
     isOne(a.address, b.address)
       ? note(
           `${a.address} and ${b.address} are one node, ${a.node}`,
@@ -225,8 +249,8 @@ function judgeNames(facts: readonly ClusterFacts[], isOne: Judged['isOne']): Fin
 }
 
 /** Nodes that have joined, but own no partitions yet, or that are leaving and own none any more. */
-function judgeIdle(facts: readonly ClusterFacts[], admin: string): Finding[] {
-  const owners = new Set(facts.flatMap((each) => ownersSeenBy(each) ?? []))
+function assessIdleNodes(facts: readonly ClusterFacts[], admin: string): Finding[] {
+  const owners = new Set(facts.flatMap((view) => ownersSeenBy(view) ?? []))
   if (owners.size === 0) return []
   return facts
     .filter(({ node }) => !owners.has(node))
@@ -238,37 +262,37 @@ function judgeIdle(facts: readonly ClusterFacts[], admin: string): Finding[] {
     )
 }
 
-function judgeAway(
+function assessDownNodes(
   facts: readonly ClusterFacts[],
-  { facts: all, silent, admin }: Judged,
+  { facts: all, silent, admin }: ClusterObservations,
 ): Findings {
-  const answering = new Set(all.map(({ node }) => node))
+  const reachable = new Set(all.map(({ node }) => node))
   // A foreign node may share a member's name, and has already been reported.
-  const hasStranger = all.some(({ node }) => !facts.some((each) => each.node === node))
+  const hasForeignNode = all.some(({ node }) => !facts.some((view) => view.node === node))
   const findings: Finding[] = []
-  const away = new Set<string>()
-  for (const each of facts) {
-    const suspects = suspectsOf(each, answering)
-    for (const node of suspects.away) away.add(node)
+  const down = new Set<string>()
+  for (const view of facts) {
+    const suspects = findSuspectNodes(view, reachable)
+    for (const node of suspects.away) down.add(node)
     for (const node of suspects.unseen) {
-      if (hasStranger) continue
+      if (hasForeignNode) continue
       findings.push(
         wrong(
-          `${each.node} considers ${node} down, although it is reachable from here: it is still starting, or the two are partitioned`,
+          `${view.node} considers ${node} down, although it is reachable from here: it is still starting, or the two are partitioned`,
           `run ${admin} cluster status on both machines; the Erlang ports between them must be open (epmd 4369, and erlang.distribution in riak.conf)`,
         ),
       )
     }
   }
-  if (away.size === 0) return findings
-  const are = `${list([...away])} ${away.size === 1 ? 'is' : 'are'}`
+  if (down.size === 0) return findings
+  const subject = `${formatNames([...down])} ${down.size === 1 ? 'is' : 'are'}`
   const until =
     '"not found" is not reliable until five minutes after recovery: pages return 503 instead of 404'
   findings.push(
     silent.length > 0
-      ? note(`${are} down; fallback nodes accept writes and hand them off later`, until)
+      ? note(`${subject} down; fallback nodes accept writes and hand them off later`, until)
       : wrong(
-          `${are} down, although every address in RIAK_NODES responds; fallback nodes are in use`,
+          `${subject} down, although every address in RIAK_NODES responds; fallback nodes are in use`,
           `on that machine: riak ping, riak start; ${admin} cluster status shows it as down! (member-status lists even a dead node as valid); ${until}`,
         ),
   )
@@ -287,7 +311,7 @@ const replicasMax = 16
  * Numbers replicas instead of partitions, which works because all nodes were queried for the same keys in the same
  * order.
  */
-function reportOf({ node, looks = [], lacks = [], hasData }: ClusterFacts): RingReport {
+function toRingReport({ node, looks = [], lacks = [], hasData }: ClusterFacts): RingReport {
   const owners = looks.flatMap(({ owners: names }, key) =>
     names.map((name, at) => [key * replicasMax + at, name] as const),
   )
@@ -300,40 +324,44 @@ function reportOf({ node, looks = [], lacks = [], hasData }: ClusterFacts): Ring
  * A node that restarted with an empty disk should rejoin under its old name, so that it hands off what it stored while
  * isolated. Replacing it loses that data.
  */
-function tellStrangers(facts: readonly ClusterFacts[], admin: string) {
-  const verdicts = classifyNodes(facts.map(reportOf))
+function findForeignNodes(facts: readonly ClusterFacts[], admin: string) {
+  const verdicts = classifyNodes(facts.map(toRingReport))
   const ours = facts.filter((_, at) => verdicts[at] === undefined)
-  const members = [...new Set(ours.flatMap((each) => ringMembers(reportOf(each))))].sort()
+  const members = [...new Set(ours.flatMap((view) => ringMembers(toRingReport(view))))].sort()
   const strangers = facts.filter((_, at) => verdicts[at] !== undefined)
-  return { ours, strangers: strangers.map((each) => tellStranger(each, members, admin)) }
+  return { ours, strangers: strangers.map((view) => reportForeignNode(view, members, admin)) }
 }
 
-function tellStranger(facts: ClusterFacts, members: readonly string[], admin: string): Finding {
+function reportForeignNode(
+  facts: ClusterFacts,
+  members: readonly string[],
+  admin: string,
+): Finding {
   const { node, address, lacks = [] } = facts
-  const own = ringMembers(reportOf(facts))
-  const who = `${node} (${address})`
-  const kept = `the blog sends ${node} no requests`
+  const peers = ringMembers(toRingReport(facts))
+  const label = `${node} (${address})`
+  const exclusionNote = `the blog sends ${node} no requests`
   const [member = 'another node'] = members.filter((name) => name !== node)
-  if (own.length > 0 && !own.some((name) => name !== node)) {
+  if (peers.length > 0 && !peers.some((name) => name !== node)) {
     if (members.includes(node)) {
       return wrong(
-        `${who} is a cluster of its own, though ${list(members)} count it as a member: its disk was wiped, or restored from before it joined; ${kept}, and the cluster runs without it`,
+        `${label} is a cluster of its own, though ${formatNames(members)} count it as a member: its disk was wiped, or restored from before it joined; ${exclusionNote}, and the cluster runs without it`,
         `on it: ${admin} cluster join ${member}, then follow "A node that comes back empty" in cluster/README.md; do not wipe or replace it first: data that other clients stored there has no other replica`,
       )
     }
     return wrong(
-      `${who} and ${list(members)} belong to different clusters: they were never joined and share no data; ${kept}`,
+      `${label} and ${formatNames(members)} belong to different clusters: they were never joined and share no data; ${exclusionNote}`,
       `if it is empty, run on it: ${admin} cluster join ${member}, then follow "The first time" in cluster/README.md; otherwise remove it from RIAK_NODES`,
     )
   }
-  if (lacks.length > 0 && own.some((name) => members.includes(name))) {
+  if (lacks.length > 0 && peers.some((name) => members.includes(name))) {
     return wrong(
-      `${who} has lost its bucket types (${list(lacks)}), which the others have; ${kept}`,
+      `${label} has lost its bucket types (${formatNames(lacks)}), which the others have; ${exclusionNote}`,
       `it should receive them by gossip within a minute; otherwise run ${admin} bucket-type list and riak restart on it`,
     )
   }
   return wrong(
-    `${who} belongs to another cluster (${list(own)}) than ${list(members)}: they share no data; ${kept}`,
+    `${label} belongs to another cluster (${formatNames(peers)}) than ${formatNames(members)}: they share no data; ${exclusionNote}`,
     'correct RIAK_NODES: all its nodes must belong to one cluster',
   )
 }

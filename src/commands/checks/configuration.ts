@@ -10,8 +10,8 @@ import {
   type WriteFailure,
 } from '../../runtime/open-level.ts'
 import type { Environment } from '../../bootstrap/environment.ts'
-import type { KeyAnswer } from '../../spam/spam-check.ts'
-import { named, note, ok, wrong, type Finding, type Findings } from './finding.ts'
+import type { KeyVerification } from '../../spam/spam-check.ts'
+import { withCheckName, note, ok, wrong, type Finding, type Findings } from './finding.ts'
 
 const oldestRuntime = 20
 const endOfLifeRuntime = 20
@@ -24,16 +24,16 @@ const certificateDaysMin = 14
 const openFilesMin = 1_024
 
 /** @param version - e.g. `20.19.4`. */
-export function judgeRuntime(version: string): Finding {
+export function assessRuntime(version: string): Finding {
   const major = Number(version.split('.', 1)[0])
-  const what = `Node.js ${version}`
+  const message = `Node.js ${version}`
   if (major < oldestRuntime) {
-    return wrong(`${what} is too old`, `install Node.js ${oldestRuntime} or later`)
+    return wrong(`${message} is too old`, `install Node.js ${oldestRuntime} or later`)
   }
   if (major === endOfLifeRuntime) {
-    return note(`${what} is past its end of life`, 'plan for Node.js 24 or 26')
+    return note(`${message} is past its end of life`, 'plan for Node.js 24 or 26')
   }
-  return ok(what)
+  return ok(message)
 }
 
 interface DataFolder {
@@ -45,15 +45,15 @@ interface DataFolder {
 }
 
 /** @returns undefined if it does not exist yet. */
-export async function lookAtFolder(folder: string): Promise<DataFolder | undefined> {
+export async function inspectDataFolder(folder: string): Promise<DataFolder | undefined> {
   try {
     const [{ mode }, { bavail, bsize }] = await Promise.all([stat(folder), statfs(folder)])
     const refusal = await assertWritable(folder).then(
       () => undefined,
       (error: unknown) => diagnoseWriteFailure(folder, error),
     )
-    const ownLimits = await readFile('/proc/self/limits', 'utf8').catch(() => '')
-    const openFiles = /^Max open files +(\d+)/m.exec(ownLimits)?.[1]
+    const processLimits = await readFile('/proc/self/limits', 'utf8').catch(() => '')
+    const openFiles = /^Max open files +(\d+)/m.exec(processLimits)?.[1]
     return {
       mode,
       refusal,
@@ -65,30 +65,30 @@ export async function lookAtFolder(folder: string): Promise<DataFolder | undefin
   }
 }
 
-export function judgeConfiguration(
+export function assessConfiguration(
   environment: Environment,
   folder: DataFolder | undefined,
   nowMs: number,
 ): Findings {
   return [
-    ...judgeSecrets(environment),
-    ...judgeCertificate(environment, nowMs),
-    ...judgeFolder(environment, folder),
-    ...judgeAddress(environment),
-    ...named('akismet', judgeComments(environment)),
+    ...assessSecrets(environment),
+    ...assessCertificate(environment, nowMs),
+    ...assessFolder(environment, folder),
+    ...assessPublicUrl(environment),
+    ...withCheckName('akismet', assessAkismetMode(environment)),
   ]
 }
 
 /** The configuration problems that a server reports itself. `ringpost doctor` runs all checks. */
-export async function wrongConfiguration(
+export async function findConfigurationProblems(
   environment: Environment,
   nowMs: number,
 ): Promise<Findings> {
-  const folder = await lookAtFolder(environment.dataFolder)
-  return judgeConfiguration(environment, folder, nowMs).filter(({ state }) => state === 'wrong')
+  const folder = await inspectDataFolder(environment.dataFolder)
+  return assessConfiguration(environment, folder, nowMs).filter(({ state }) => state === 'wrong')
 }
 
-function judgeSecrets({ riakNodes, sessionSecret }: Environment): Findings {
+function assessSecrets({ riakNodes, sessionSecret }: Environment): Findings {
   if (riakNodes === undefined || sessionSecret !== undefined) return []
   return [
     wrong(
@@ -99,17 +99,17 @@ function judgeSecrets({ riakNodes, sessionSecret }: Environment): Findings {
 }
 
 /** Riak closes the connection without explanation if the client certificate has expired. */
-function judgeCertificate({ riakLogin }: Environment, nowMs: number): Findings {
-  const endsAtMs = endOf(riakLogin?.certificate?.cert)
-  if (endsAtMs === undefined || endsAtMs - nowMs > certificateDaysMin * dayMs) return []
-  const day = new Date(endsAtMs).toISOString().slice(0, 10)
+function assessCertificate({ riakLogin }: Environment, nowMs: number): Findings {
+  const expiresAtMs = readExpiryMs(riakLogin?.certificate?.cert)
+  if (expiresAtMs === undefined || expiresAtMs - nowMs > certificateDaysMin * dayMs) return []
+  const day = new Date(expiresAtMs).toISOString().slice(0, 10)
   const advice = 'issue a new certificate for the same user, then restart the servers one at a time'
-  return endsAtMs > nowMs
+  return expiresAtMs > nowMs
     ? [note(`the certificate in RIAK_TLS_CERT expires on ${day}`, advice)]
     : [wrong(`the certificate in RIAK_TLS_CERT expired on ${day}: Riak rejects it`, advice)]
 }
 
-function endOf(certificate: string | undefined): number | undefined {
+function readExpiryMs(certificate: string | undefined): number | undefined {
   if (certificate === undefined) return undefined
   try {
     return Date.parse(new X509Certificate(certificate).validTo)
@@ -119,30 +119,30 @@ function endOf(certificate: string | undefined): number | undefined {
   }
 }
 
-function judgeFolder({ dataFolder }: Environment, folder: DataFolder | undefined): Findings {
+function assessFolder({ dataFolder }: Environment, folder: DataFolder | undefined): Findings {
   // It is created at the first start, with the right mode.
   if (folder === undefined) return []
   const findings: Finding[] = []
   if ((folder.mode & 0o007) !== 0) {
-    const what = `other users on this machine can access the data folder ${dataFolder}`
-    findings.push(wrong(what, `chmod 700 ${dataFolder}`))
+    const message = `other users on this machine can access the data folder ${dataFolder}`
+    findings.push(wrong(message, `chmod 700 ${dataFolder}`))
   }
   if (folder.refusal !== undefined) {
     findings.push(wrong(folder.refusal.what, folder.refusal.advice))
   } else if (folder.freeMb < freeMbMin) {
-    const what = `the disk of the data folder ${dataFolder} has ${folder.freeMb} MB left`
+    const message = `the disk of the data folder ${dataFolder} has ${folder.freeMb} MB left`
     const advice =
       'free up space: edits and comments fail on a full disk; the server recovers automatically'
-    findings.push(wrong(what, advice))
+    findings.push(wrong(message, advice))
   }
   if (folder.openFiles !== undefined && folder.openFiles < openFilesMin) {
-    const what = `the open file limit is only ${folder.openFiles}: connections beyond it fail`
-    findings.push(wrong(what, 'ulimit -n 65536, or LimitNOFILE=65536 in the systemd unit'))
+    const message = `the open file limit is only ${folder.openFiles}: connections beyond it fail`
+    findings.push(wrong(message, 'ulimit -n 65536, or LimitNOFILE=65536 in the systemd unit'))
   }
   return findings.length === 0 ? [ok(`data folder ${dataFolder}`)] : findings
 }
 
-function judgeAddress({ url, host, trustProxy }: Environment): Findings {
+function assessPublicUrl({ url, host, trustProxy }: Environment): Findings {
   const findings: Finding[] = []
   const isLocal = isLoopback(host)
   if (url === undefined) {
@@ -172,8 +172,8 @@ function judgeAddress({ url, host, trustProxy }: Environment): Findings {
   return findings
 }
 
-function judgeComments({ akismetKey, akismetMode }: Environment): Findings {
-  if (akismetKey === undefined) return [judgeKey({ kind: 'unset' })]
+function assessAkismetMode({ akismetKey, akismetMode }: Environment): Findings {
+  if (akismetKey === undefined) return [assessAkismetKey({ kind: 'unset' })]
   if (akismetMode === 'act') return []
   return [
     note(
@@ -183,8 +183,8 @@ function judgeComments({ akismetKey, akismetMode }: Environment): Findings {
   ]
 }
 
-export function judgeKey(answer: KeyAnswer): Finding {
-  switch (answer.kind) {
+export function assessAkismetKey(result: KeyVerification): Finding {
+  switch (result.kind) {
     case 'valid':
       return ok('Akismet accepts the key in AKISMET_KEY')
     case 'invalid':
@@ -194,14 +194,14 @@ export function judgeKey(answer: KeyAnswer): Finding {
       )
     case 'refused':
       return wrong(
-        `${answer.reason}: every comment is held until somebody approves it`,
+        `${result.reason}: every comment is held until somebody approves it`,
         'see akismet.com/account',
       )
     case 'unset':
       return note('AKISMET_KEY is not set: every comment is held until somebody approves it')
     case 'unknown':
       return note(
-        `could not verify the Akismet key: ${answer.reason}`,
+        `could not verify the Akismet key: ${result.reason}`,
         'comments are held until Akismet responds; check that this machine can connect to rest.akismet.com (or AKISMET_URL)',
       )
   }

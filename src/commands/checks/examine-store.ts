@@ -8,25 +8,25 @@ import type { Machine } from '../../bootstrap/machine.ts'
 import {
   checkAdministrators,
   checkAccounts,
-  checkWaiting,
+  checkQueues,
   checkExports,
   checkSites,
 } from './blog.ts'
-import { askNodes, type NodeFacts } from './ask-nodes.ts'
-import { checkBucketTypes, checkSynced, checkDotted } from './bucket-types.ts'
-import { checkSettled, checkDisks, judgeCentres } from './ring.ts'
-import type { Check, Subject, StoreToExamine } from './check.ts'
+import { probeNodes, type NodeFacts } from './probe-nodes.ts'
+import { checkBucketTypes, checkSyncOnWrite, checkDvv } from './bucket-types.ts'
+import { checkSettled, checkDisks, assessCentres } from './ring.ts'
+import type { Check, CheckContext, StoreToExamine } from './check.ts'
 import { checkClocks } from './clocks.ts'
 import { checkCluster } from './cluster.ts'
 import { checkJobs } from './jobs.ts'
 import { checkListings } from './listings.ts'
-import { judgeNodes, judgeVersions, isRiak2 } from './nodes.ts'
+import { assessNodes, assessVersions, isRiak2 } from './nodes.ts'
 import { checkIndexes } from './secondary-indexes.ts'
 import { checkSendingCentre } from './sending-centre.ts'
-import { checkStored } from './walk.ts'
+import { checkStored } from './scan-store.ts'
 import {
-  inOneLine,
-  named,
+  toSingleLine,
+  withCheckName,
   note,
   wrong,
   type Finding,
@@ -37,30 +37,30 @@ import { checkRestore } from './restore.ts'
 import { openStateFile } from '../../bootstrap/state-file.ts'
 
 /** The timeout for one check. */
-export const checkMs = 10_000
+export const checkTimeoutMs = 10_000
 /** The longest a check waits for the previous one before starting. */
-export const checkAloneMs = 500
+export const checkStaggerMs = 500
 
 /** These run first, because the load of the others would change the measured times. */
-const first: readonly Check[] = [
-  { name: 'nodes', isQuick: true, run: (subject) => judgeNodes(subject.nodes, subject) },
+const nodeChecks: readonly Check[] = [
+  { name: 'nodes', isQuick: true, run: (context) => assessNodes(context.nodes, context) },
   { name: 'cluster', isQuick: true, run: checkCluster },
   {
     name: 'versions',
     isQuick: true,
-    run: (of) => (of.isEmbedded ? [] : judgeVersions(of.answering)),
+    run: (context) => (context.isEmbedded ? [] : assessVersions(context.reachable)),
   },
   { name: 'clocks', isQuick: true, run: checkClocks },
 ]
-const then: readonly Check[] = [
+const storeChecks: readonly Check[] = [
   { name: 'bucket-types', isQuick: true, run: checkBucketTypes },
-  { name: 'synced-writes', isQuick: true, run: checkSynced },
-  { name: 'dotted-versions', isQuick: false, run: checkDotted },
+  { name: 'synced-writes', isQuick: true, run: checkSyncOnWrite },
+  { name: 'dotted-versions', isQuick: false, run: checkDvv },
   { name: 'secondary-indexes', isQuick: true, run: checkIndexes },
   { name: 'jobs', isQuick: true, run: checkJobs },
   { name: 'settled', isQuick: false, run: checkSettled },
   { name: 'disks', isQuick: true, run: checkDisks },
-  { name: 'centres', isQuick: true, run: ({ blog }) => judgeCentres(blog.ring.state()) },
+  { name: 'centres', isQuick: true, run: ({ blog }) => assessCentres(blog.ring.state()) },
   { name: 'restore', isQuick: false, run: checkRestore },
   {
     name: 'centres',
@@ -73,7 +73,7 @@ const then: readonly Check[] = [
   },
   { name: 'accounts', isQuick: true, run: checkAdministrators },
   { name: 'accounts', isQuick: false, run: checkAccounts },
-  { name: 'comments', isQuick: false, run: checkWaiting },
+  { name: 'comments', isQuick: false, run: checkQueues },
   { name: 'siblings', isQuick: false, run: checkStored },
   { name: 'listings', isQuick: false, run: checkListings },
   { name: 'export', isQuick: false, run: checkExports },
@@ -118,27 +118,27 @@ export async function examineStore(
   report: (finding: NamedFinding) => void,
   signal?: AbortSignal,
 ): Promise<readonly NodeFacts[]> {
-  const nodes = await askNodes(store.addresses, store)
-  const answering = nodes.filter((node) => node.kind === 'answers')
-  const disconnect = () => Promise.all(answering.map(({ riak }) => riak.stop()))
+  const nodes = await probeNodes(store.addresses, store)
+  const reachable = nodes.filter((node) => node.kind === 'answers')
+  const disconnect = () => Promise.all(reachable.map(({ riak }) => riak.stop()))
   const close = (): void => void disconnect()
   signal?.addEventListener('abort', close)
   try {
     if (signal?.aborted === true) return nodes
-    const subject = {
+    const context = {
       ...store,
       nodes,
-      answering,
+      reachable,
       isThorough: depth !== 'quick',
       isWhole: depth === 'whole',
-      admin: adminOf(store.riakAdmin, nodes),
+      admin: chooseAdminCommand(store.riakAdmin, nodes),
     }
-    const wanted = (check: Check): boolean => check.isQuick || subject.isThorough
-    await runChecks(first.filter(wanted), subject, report)
-    if (answering.length === 0) return nodes
+    const isSelected = (check: Check): boolean => check.isQuick || context.isThorough
+    await runChecks(nodeChecks.filter(isSelected), context, report)
+    if (reachable.length === 0) return nodes
     // In a server the ring is watched already. Without it, "not found" is not reliable.
-    if (subject.isThorough) await store.blog.ring.start()
-    await runChecks(then.filter(wanted), subject, report)
+    if (context.isThorough) await store.blog.ring.start()
+    await runChecks(storeChecks.filter(isSelected), context, report)
     return nodes
   } finally {
     signal?.removeEventListener('abort', close)
@@ -147,7 +147,10 @@ export async function examineStore(
 }
 
 /** `riak admin` since 3.0, `riak-admin` before. */
-export function adminOf(riakAdmin: string | undefined, nodes: readonly NodeFacts[]): string {
+export function chooseAdminCommand(
+  riakAdmin: string | undefined,
+  nodes: readonly NodeFacts[],
+): string {
   return (
     riakAdmin ??
     (isRiak2(nodes.find((node) => node.kind === 'answers')) ? 'riak-admin' : 'riak admin')
@@ -160,52 +163,56 @@ export function adminOf(riakAdmin: string | undefined, nodes: readonly NodeFacts
  */
 export async function runChecks(
   checks: readonly Check[],
-  subject: Subject,
+  context: CheckContext,
   report: (finding: NamedFinding) => void,
 ): Promise<void> {
   let turn: Promise<unknown> = Promise.resolve()
   const running = checks.map((check) => {
-    const run = turn.then(async () => named(check.name, await inTime(check, subject)))
+    const run = turn.then(async () =>
+      withCheckName(check.name, await runWithTimeout(check, context)),
+    )
     // Its errors are thrown below.
-    turn = turn.then(() => waitAtMost(subject.clock, checkAloneMs, run, () => undefined))
+    turn = turn.then(() => waitAtMost(context.clock, checkStaggerMs, run, () => undefined))
     return run
   })
   // Report in list order, whichever check finishes first.
   for (const findings of running) for (const finding of await findings) report(finding)
 }
 
-async function inTime(check: Check, subject: Subject): Promise<Findings> {
-  const work = Promise.resolve(check.run(subject)).catch((error: unknown) => failed(check, error))
-  if (subject.isWhole) return work
+async function runWithTimeout(check: Check, context: CheckContext): Promise<Findings> {
+  const work = Promise.resolve(check.run(context)).catch((error: unknown) =>
+    reportFailure(check, error),
+  )
+  if (context.isWhole) return work
   // Unexpected errors are rethrown, even after the timeout.
-  const waited = await waitAtMost(subject.clock, checkMs, work, throwLater)
-  return waited.kind === 'done' ? waited.value : [late(check)]
+  const waited = await waitAtMost(context.clock, checkTimeoutMs, work, throwLater)
+  return waited.kind === 'done' ? waited.value : [reportTimeout(check)]
 }
 
-function late({ name }: Check): Finding {
-  const seconds = Math.round(checkMs / 1_000)
-  const what = `${name}: timed out after ${seconds} s`
-  return wrong(what, 'see the node findings, and try again when the nodes respond')
+function reportTimeout({ name }: Check): Finding {
+  const seconds = Math.round(checkTimeoutMs / 1_000)
+  const message = `${name}: timed out after ${seconds} s`
+  return wrong(message, 'see the node findings, and try again when the nodes respond')
 }
 
 /** @throws `error` unless it is a StoreError. */
-function failed({ name }: Check, error: unknown): Findings {
+function reportFailure({ name }: Check, error: unknown): Findings {
   if (!(error instanceof StoreError)) throw error
   // `checkBucketTypes` reports this.
   if (error.code === 'BLOG_NO_BUCKET_TYPE') return []
   if (error.code === 'BLOG_UNSETTLED') {
-    const what = `${name}: cannot be checked now, because "not found" is not reliable`
-    const why =
+    const message = `${name}: cannot be checked now, because "not found" is not reliable`
+    const advice =
       'a node is down or recovering (try again in five minutes), or the cluster is responding slowly'
-    return [note(what, why)]
+    return [note(message, advice)]
   }
   if (error.code === 'BLOG_NO_INDEXES') {
     return [note(`${name}: cannot be checked without secondary indexes`)]
   }
-  return [wrong(`${name}: ${inOneLine(error.message)}`, adviceFor(error))]
+  return [wrong(`${name}: ${toSingleLine(error.message)}`, adviceFor(error))]
 }
 
-const advices: Partial<Record<StoreErrorCode, string>> = {
+const adviceByCode: Partial<Record<StoreErrorCode, string>> = {
   BLOG_OVERLOADED:
     'a node is overloaded: check its disk and CPU, and try again when imports and transfers have finished',
   BLOG_UNREADABLE_VALUE:
@@ -215,5 +222,5 @@ const advices: Partial<Record<StoreErrorCode, string>> = {
 function adviceFor({ code, message }: StoreError): string {
   const setting = enablingSetting(message)
   if (setting !== undefined) return `${setting} in riak.conf of every node, then restart it`
-  return advices[code] ?? 'see the node findings'
+  return adviceByCode[code] ?? 'see the node findings'
 }

@@ -48,7 +48,7 @@ export type Findings = readonly Finding[]
 
 export type NamedFinding = Finding & { readonly check: CheckName }
 
-export function named(check: CheckName, findings: Findings): readonly NamedFinding[] {
+export function withCheckName(check: CheckName, findings: Findings): readonly NamedFinding[] {
   return findings.map((finding) => ({ check, ...finding }))
 }
 
@@ -65,20 +65,20 @@ export function wrong(what: string, advice: string): Finding {
 }
 
 /** Formats a finding as one line, followed by its indented advice. */
-export function showFinding({ state, what, advice }: Finding): string {
+export function formatFinding({ state, what, advice }: Finding): string {
   const first = `${state.padEnd(5)}  ${what}`
   return advice === undefined ? first : `${first}\n${advice.replace(/^/gm, '       ')}`
 }
 
 /** `a`, `a and b`, `a, b and c`; more than `namedMax` end in `and 4 more`. */
-export function list(names: readonly string[], namedMax = 5): string {
-  const named = names.slice(0, namedMax)
-  const rest = names.length - named.length
-  return joinWithAnd(rest > 0 ? [...named, `${rest} more`] : named)
+export function formatNames(names: readonly string[], namedMax = 5): string {
+  const shown = names.slice(0, namedMax)
+  const rest = names.length - shown.length
+  return joinWithAnd(rest > 0 ? [...shown, `${rest} more`] : shown)
 }
 
 /** `5 min ago`, `3 h ago`, `12 days ago`. */
-export function ago(ms: number): string {
+export function formatAge(ms: number): string {
   const hours = ms / 3_600_000
   if (hours < 1) return `${Math.round(ms / 60_000)} min ago`
   return hours < 48 ? `${Math.round(hours)} h ago` : `${Math.round(hours / 24)} days ago`
@@ -87,13 +87,13 @@ export function ago(ms: number): string {
 const lineCharsMax = 160
 
 /** Shortens a text to one line: Riak's errors may be Erlang terms of many lines. */
-export function inOneLine(text: string): string {
+export function toSingleLine(text: string): string {
   const line = text.replace(/\s+/g, ' ').trim()
   return line.length > lineCharsMax ? `${line.slice(0, lineCharsMax)}…` : line
 }
 
 /** Truncates a long list of findings. @param more - formats the note about the omitted ones. */
-export function firstFew(findings: Findings, more: (count: number) => string): Findings {
+export function truncateFindings(findings: Findings, more: (count: number) => string): Findings {
   const rest = findings.length - limits.checkNamedMax
   return rest > 0 ? [...findings.slice(0, limits.checkNamedMax), note(more(rest))] : findings
 }

@@ -18,12 +18,20 @@ import { mapConcurrent } from '../../kernel/async.ts'
 import { JobRefusedError, StoreError, type JobFailureReason } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
-import { withProbe, type Subject, probeAt } from './check.ts'
+import { withProbe, type CheckContext, createProbeLocation } from './check.ts'
 import type { Location } from '../../kernel/location.ts'
-import { inOneLine, list, note, ok, wrong, type Finding, type Findings } from './finding.ts'
+import {
+  toSingleLine,
+  formatNames,
+  note,
+  ok,
+  wrong,
+  type Finding,
+  type Findings,
+} from './finding.ts'
 
 /** The result of a job. `differs` means that it returned unexpected rows. */
-export type JobAnswer =
+export type JobResult =
   | { readonly kind: 'runs' }
   | { readonly kind: 'differs' }
   | { readonly kind: 'refused'; readonly reason: JobFailureReason; readonly message: string }
@@ -31,9 +39,9 @@ export type JobAnswer =
 /** The results at one member. */
 export interface JobFacts {
   readonly node: string
-  readonly erlang: JobAnswer
+  readonly erlang: JobResult
   /** Only tried if Erlang does not work. */
-  readonly javascript: JobAnswer | undefined
+  readonly javascript: JobResult | undefined
 }
 
 /** A key for a job, and the connection to use. */
@@ -43,31 +51,37 @@ interface Target {
   readonly at: Location
 }
 
-export async function checkJobs(subject: Subject): Promise<Findings> {
-  return judgeJobs(await (subject.isThorough ? askMembers(subject) : askAddresses(subject)))
+export async function checkJobs(context: CheckContext): Promise<Findings> {
+  return assessJobs(await (context.isThorough ? probeMembers(context) : probeAddresses(context)))
 }
 
 const { type } = postBucket
 
-function targetsOfAddresses({ answering, random }: Subject): readonly Target[] {
-  return answering.map(({ node, riak }) => ({ node, via: riak, at: probeAt(type, 'job', random) }))
+function listAddressTargets({ reachable, random }: CheckContext): readonly Target[] {
+  return reachable.map(({ node, riak }) => ({
+    node,
+    via: riak,
+    at: createProbeLocation(type, 'job', random),
+  }))
 }
 
-function askAddresses(subject: Subject): Promise<readonly JobFacts[]> {
-  const isRight = (rows: readonly unknown[]): boolean => parsePostRows(rows).unknown.length === 0
-  return Promise.all(targetsOfAddresses(subject).map((target) => askNode(target, isRight)))
+function probeAddresses(context: CheckContext): Promise<readonly JobFacts[]> {
+  const isExpected = (rows: readonly unknown[]): boolean => parsePostRows(rows).unknown.length === 0
+  return Promise.all(
+    listAddressTargets(context).map((target) => probeLanguages(target, isExpected)),
+  )
 }
 
-async function askMembers(subject: Subject): Promise<readonly JobFacts[]> {
-  const targets = await targetsOfAllMembers(subject)
-  const bytes = samplePost(subject.clock.nowMs())
+async function probeMembers(context: CheckContext): Promise<readonly JobFacts[]> {
+  const targets = await findMemberTargets(context)
+  const bytes = samplePost(context.clock.nowMs())
   return mapConcurrent(targets, limits.storeConcurrency, (target) => {
     const { at } = target
     const values = [{ value: bytes, isTombstone: false }]
-    const wanted = sorted(ringpostModule.map.map_posts({ ...at, values }))
+    const expected = serialiseRows(ringpostModule.map.map_posts({ ...at, values }))
     return withProbe(target.via, at, async () => {
       await target.via.put(at, { value: bytes, contentType: 'application/json' }, { w: 'all' })
-      return askNode(target, (rows) => sorted(rows) === wanted)
+      return probeLanguages(target, (rows) => serialiseRows(rows) === expected)
     })
   })
 }
@@ -76,21 +90,21 @@ async function askMembers(subject: Subject): Promise<readonly JobFacts[]> {
  * For each live member, finds a key whose first replica it owns. Uses the member's own connection if it is in
  * RIAK_NODES.
  */
-async function targetsOfAllMembers(subject: Subject): Promise<readonly Target[]> {
-  const { answering, random } = subject
+async function findMemberTargets(context: CheckContext): Promise<readonly Target[]> {
+  const { reachable, random } = context
   const targets = new Map<string, Target>()
-  const [any] = answering
+  const [any] = reachable
   if (any === undefined) return []
   for (let tried = 0; tried < limits.checkKeysTried; tried++) {
-    const at = probeAt(type, 'job', random)
+    const at = createProbeLocation(type, 'job', random)
     const [first] = await any.riak.preflist(at).catch(() => [])
     if (first === undefined || targets.has(first.node)) continue
-    const known = answering.find(({ node }) => node === first.node)
+    const known = reachable.find(({ node }) => node === first.node)
     // If the owner is down, another node would run the job.
     if (known === undefined && !(await isUp(any.riak, at))) continue
     targets.set(first.node, { node: first.node, via: (known ?? any).riak, at })
   }
-  return targets.size > 0 ? [...targets.values()] : targetsOfAddresses(subject)
+  return targets.size > 0 ? [...targets.values()] : listAddressTargets(context)
 }
 
 /** Whether all owners of a key are up. */
@@ -101,27 +115,28 @@ function isUp(riak: RiakKv, at: Location): Promise<boolean> {
   )
 }
 
-async function askNode(
+async function probeLanguages(
   target: Target,
-  isRight: (rows: readonly unknown[]) => boolean,
+  isExpected: (rows: readonly unknown[]) => boolean,
 ): Promise<JobFacts> {
-  const erlang = await ask(target, 'erlang', isRight)
-  const javascript = erlang.kind === 'runs' ? undefined : await ask(target, 'javascript', isRight)
+  const erlang = await runJob(target, 'erlang', isExpected)
+  const javascript =
+    erlang.kind === 'runs' ? undefined : await runJob(target, 'javascript', isExpected)
   return { node: target.node, erlang, javascript }
 }
 
-async function ask(
-  { via, at: { key, ...of } }: Target,
+async function runJob(
+  { via, at: { key, ...bucket } }: Target,
   language: JobLanguage,
-  isRight: (rows: readonly unknown[]) => boolean,
-): Promise<JobAnswer> {
+  isExpected: (rows: readonly unknown[]) => boolean,
+): Promise<JobResult> {
   try {
     const rows = await via.mapReduce({
-      inputs: jobInputs(of, [key]),
-      query: jobPhases(language, 'map_posts', of),
+      inputs: jobInputs(bucket, [key]),
+      query: jobPhases(language, 'map_posts', bucket),
       timeoutMs: limits.riakTimeoutMsDefault,
     })
-    return { kind: isRight(rows) ? 'runs' : 'differs' }
+    return { kind: isExpected(rows) ? 'runs' : 'differs' }
   } catch (error) {
     if (!(error instanceof StoreError) || error.code === 'BLOG_NO_BUCKET_TYPE') throw error
     const reason = error instanceof JobRefusedError ? error.reason : 'failed'
@@ -158,78 +173,80 @@ function samplePost(nowMs: number): Uint8Array {
   })
 }
 
-function sorted(rows: readonly unknown[]): string {
+function serialiseRows(rows: readonly unknown[]): string {
   return rows
     .map((row) => JSON.stringify(row))
     .sort()
     .join('\n')
 }
 
-const install =
+const installAdvice =
   'cluster/install-module.sh installs it on every node without a restart (set RIAK_ADMIN to your riak admin command)'
 
-export function judgeJobs(facts: readonly JobFacts[]): Findings {
+export function assessJobs(facts: readonly JobFacts[]): Findings {
   if (facts.length === 0) return []
-  const names = (kind: (each: JobFacts) => boolean): readonly string[] =>
+  const names = (kind: (member: JobFacts) => boolean): readonly string[] =>
     facts.filter(kind).map(({ node }) => node)
-  const erlang = names((each) => each.erlang.kind === 'runs')
+  const erlang = names((member) => member.erlang.kind === 'runs')
   if (erlang.length === facts.length) {
-    return [ok(`index jobs run in Erlang on ${list(erlang)} (${ringpostModuleName})`)]
+    return [ok(`index jobs run in Erlang on ${formatNames(erlang)} (${ringpostModuleName})`)]
   }
   const findings: Finding[] = []
-  const others = names((each) => each.erlang.kind === 'differs')
+  const others = names((member) => member.erlang.kind === 'differs')
   if (others.length > 0) {
-    const what = `${ringpostModuleName} on ${list(others)} is a different version: it returns unexpected rows`
-    findings.push(wrong(what, install))
+    const message = `${ringpostModuleName} on ${formatNames(others)} is a different version: it returns unexpected rows`
+    findings.push(wrong(message, installAdvice))
   }
-  const forbidden = facts.filter((each) => isRefused(each.erlang, 'not-allowed'))
+  const forbidden = facts.filter((member) => isRejected(member.erlang, 'not-allowed'))
   if (forbidden.length > 0) {
-    const what = `index jobs are not allowed on ${list(forbidden.map(({ node }) => node))}: objects are read one by one`
+    const message = `index jobs are not allowed on ${formatNames(forbidden.map(({ node }) => node))}: objects are read one by one`
     const advice =
       'cluster.job.riak_kv.map_reduce = enabled in riak.conf; with add_paths in advanced.config (mapreduce/README.md)'
-    findings.push(wrong(what, advice))
+    findings.push(wrong(message, advice))
   }
   const lacking = facts.filter(
-    ({ erlang: answer }) => answer.kind === 'refused' && answer.reason !== 'not-allowed',
+    ({ erlang: result }) => result.kind === 'refused' && result.reason !== 'not-allowed',
   )
-  return lacking.length === 0 ? findings : [...findings, judgeLacking(lacking, erlang, facts)]
+  return lacking.length === 0
+    ? findings
+    : [...findings, assessMissingModule(lacking, erlang, facts)]
 }
 
 /** Members without the module, or on which it fails. */
-function judgeLacking(
+function assessMissingModule(
   lacking: readonly JobFacts[],
   erlang: readonly string[],
   facts: readonly JobFacts[],
 ): Finding {
-  const names = list(lacking.map(({ node }) => node))
+  const names = formatNames(lacking.map(({ node }) => node))
   if (erlang.length > 0) {
-    const failed = lacking.find((each) => isRefused(each.erlang, 'failed'))
-    const why = failed === undefined ? '' : ` (${inOneLine(messageOf(failed.erlang))})`
+    const failed = lacking.find((member) => isRejected(member.erlang, 'failed'))
+    const why = failed === undefined ? '' : ` (${toSingleLine(getErrorMessage(failed.erlang))})`
     return wrong(
-      `${ringpostModuleName} runs on ${list(erlang)}, but not on ${names}${why}: jobs on keys stored there fail, and the objects are read one by one`,
-      install,
+      `${ringpostModuleName} runs on ${formatNames(erlang)}, but not on ${names}${why}: jobs on keys stored there fail, and the objects are read one by one`,
+      installAdvice,
     )
   }
-  if (facts.every((each) => each.javascript?.kind === 'runs')) {
+  if (facts.every((member) => member.javascript?.kind === 'runs')) {
     return ok('index jobs run in JavaScript (Riak 2.x): nothing needs to be installed')
   }
-  const strange = facts.find(
-    (each) => isRefused(each.erlang, 'failed') && each.javascript?.kind !== 'runs',
+  const failing = facts.find(
+    (member) => isRejected(member.erlang, 'failed') && member.javascript?.kind !== 'runs',
   )
-  if (strange !== undefined) {
-    const what = `index jobs fail on ${strange.node}: ${inOneLine(messageOf(strange.erlang))}`
-    return wrong(what, install)
+  if (failing !== undefined) {
+    const message = `index jobs fail on ${failing.node}: ${toSingleLine(getErrorMessage(failing.erlang))}`
+    return wrong(message, installAdvice)
   }
   return note(
     `index jobs do not run on this cluster (no ${ringpostModuleName}, no JavaScript): verify and rebuild read every object instead, which costs three times the work and the traffic; pages do not need them`,
-    install,
+    installAdvice,
   )
 }
 
-function isRefused(answer: JobAnswer, reason: JobFailureReason): boolean {
-  return answer.kind === 'refused' && answer.reason === reason
+function isRejected(result: JobResult, reason: JobFailureReason): boolean {
+  return result.kind === 'refused' && result.reason === reason
 }
 
-function messageOf(answer: JobAnswer): string {
-  return answer.kind === 'refused' ? answer.message : ''
+function getErrorMessage(result: JobResult): string {
+  return result.kind === 'refused' ? result.message : ''
 }

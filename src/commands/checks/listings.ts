@@ -8,9 +8,17 @@ import { StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Blog, IndexDifference, PostEntry } from '../../store/blog/blog.ts'
 import { mapConcurrent, waitAtMost } from '../../kernel/async.ts'
-import type { Subject } from './check.ts'
+import type { CheckContext } from './check.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
-import { ago, named, note, ok, wrong, type Findings, firstFew } from './finding.ts'
+import {
+  formatAge,
+  withCheckName,
+  note,
+  ok,
+  wrong,
+  type Findings,
+  truncateFindings,
+} from './finding.ts'
 
 export interface ListingFacts {
   /** Number of posts, and how many of the newest were compared. */
@@ -31,32 +39,35 @@ export interface VerificationFacts {
 
 const comparedMax = 20
 
-export async function checkListings(subject: Subject): Promise<Findings> {
-  const { blog, clock } = subject
+export async function checkListings(context: CheckContext): Promise<Findings> {
+  const { blog, clock } = context
   // Run concurrently to stay within the timeout.
   const [page, differences, verifiedAtMs] = await Promise.all([
     blog.listings.page({ kind: 'all' }, { limit: comparedMax, page: 1 }),
-    verify(subject),
+    verify(context),
     blog.indexScheduler.verifiedAtMs(),
   ])
   const { entries, total: posts } = page
   const ids = await mapConcurrent(entries, limits.storeConcurrency, async (entry) =>
-    (await isAsListed(blog, entry)) ? [] : [entry.id],
+    (await matchesPost(blog, entry)) ? [] : [entry.id],
   )
   return [
-    ...judgeListings({ posts, compared: entries.length, differing: ids.flat(), differences }),
-    ...named('verification', judgeVerification({ nowMs: clock.nowMs(), verifiedAtMs, posts })),
+    ...assessListings({ posts, compared: entries.length, differing: ids.flat(), differences }),
+    ...withCheckName(
+      'verification',
+      assessVerification({ nowMs: clock.nowMs(), verifiedAtMs, posts }),
+    ),
   ]
 }
 
-async function isAsListed(blog: Blog, entry: PostEntry): Promise<boolean> {
+async function matchesPost(blog: Blog, entry: PostEntry): Promise<boolean> {
   const post = await blog.posts.read(entry.id)
   return post?.status === 'published' && post.title === entry.title && post.slug === entry.slug
 }
 
 /** @returns undefined on timeout. */
-async function verify(subject: Subject): Promise<readonly IndexDifference[] | undefined> {
-  const { blog, clock, isWhole } = subject
+async function verify(context: CheckContext): Promise<readonly IndexDifference[] | undefined> {
+  const { blog, clock, isWhole } = context
   const work = blog.jobs.verify()
   if (isWhole) return work
   let failure: unknown
@@ -68,36 +79,40 @@ async function verify(subject: Subject): Promise<readonly IndexDifference[] | un
   return undefined
 }
 
-export function judgeListings(facts: ListingFacts): Findings {
-  const { posts, compared: looked, differing, differences } = facts
-  const about = `listings: ${pluralise(posts, 'post')}`
+export function assessListings(facts: ListingFacts): Findings {
+  const { posts, compared: comparedCount, differing, differences } = facts
+  const prefix = `listings: ${pluralise(posts, 'post')}`
   const rebuild =
     'ringpost index rebuild repairs them now; a running server does so within a minute, or overnight'
   if (differences !== undefined) {
-    if (differences.length === 0) return [ok(`${about}, all verified, no differences`)]
+    if (differences.length === 0) return [ok(`${prefix}, all verified, no differences`)]
     const all = differences.map(({ object, kind, id, detail }) =>
       wrong(`${object} is ${kind} for ${id}: ${detail}`, rebuild),
     )
-    return firstFew(all, (rest) => `${pluralise(rest, 'more difference')}: ringpost index verify`)
+    return truncateFindings(
+      all,
+      (rest) => `${pluralise(rest, 'more difference')}: ringpost index verify`,
+    )
   }
   if (differing.length > 0) {
-    const what = `${about}, of the newest ${looked} these differ from their posts: ${differing.join(', ')}`
-    return [wrong(what, rebuild)]
+    const message = `${prefix}, of the newest ${comparedCount} these differ from their posts: ${differing.join(', ')}`
+    return [wrong(message, rebuild)]
   }
-  const what = `${about}, the newest ${looked} match their posts`
-  return [ok(`${what} (to check all: ringpost index verify, or --all)`)]
+  const message = `${prefix}, the newest ${comparedCount} match their posts`
+  return [ok(`${message} (to check all: ringpost index verify, or --all)`)]
 }
 
-export function judgeVerification(facts: VerificationFacts): Findings {
+export function assessVerification(facts: VerificationFacts): Findings {
   const { nowMs, verifiedAtMs, posts } = facts
   if (verifiedAtMs === undefined) {
-    const what = 'the listings have not been verified yet: a server does so during its first night'
-    return [ok(what)]
+    const message =
+      'the listings have not been verified yet: a server does so during its first night'
+    return [ok(message)]
   }
   const ageMs = Math.max(0, nowMs - verifiedAtMs)
-  const what = `a server last verified the listings ${ago(ageMs)}`
-  if (ageMs <= limits.verificationOverdueMs + dayMs || posts === 0) return [ok(what)]
+  const message = `a server last verified the listings ${formatAge(ageMs)}`
+  if (ageMs <= limits.verificationOverdueMs + dayMs || posts === 0) return [ok(message)]
   const advice =
     'run ringpost index verify; a server does so automatically after ten minutes of uptime'
-  return [note(what, advice)]
+  return [note(message, advice)]
 }

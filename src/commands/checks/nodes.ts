@@ -3,50 +3,50 @@
 import { formatMs } from '../../kernel/text.ts'
 import type { StoreError } from '../../kernel/errors.ts'
 import { connectFailures } from '../../riak/riak-kv.ts'
-import type { NodeFacts, AnsweringNode } from './ask-nodes.ts'
-import type { Subject } from './check.ts'
+import type { NodeFacts, ReachableNode } from './probe-nodes.ts'
+import type { CheckContext } from './check.ts'
 import { groupBy } from '../../kernel/group-by.ts'
-import { ok, wrong, type Finding, list, note, type Findings } from './finding.ts'
+import { ok, wrong, type Finding, formatNames, note, type Findings } from './finding.ts'
 
-export function judgeNodes(
+export function assessNodes(
   nodes: readonly NodeFacts[],
-  of: Pick<Subject, 'isEmbedded' | 'admin'>,
+  context: Pick<CheckContext, 'isEmbedded' | 'admin'>,
 ): Findings {
   return nodes.map((node) => {
     if (node.kind === 'answers') {
       const { address, node: name, version, roundTripMs } = node
-      const kind = of.isEmbedded ? 'the embedded node' : 'node'
+      const kind = context.isEmbedded ? 'the embedded node' : 'node'
       return ok(
         `${kind} ${address}: ${name}, Riak ${version}, responds in ${formatMs(roundTripMs)}`,
       )
     }
-    return judgeSilent(node.address, node.error, of)
+    return reportUnreachable(node.address, node.error, context)
   })
 }
 
-function judgeSilent(
+function reportUnreachable(
   address: string,
   error: StoreError,
-  { isEmbedded, admin }: Pick<Subject, 'isEmbedded' | 'admin'>,
+  { isEmbedded, admin }: Pick<CheckContext, 'isEmbedded' | 'admin'>,
 ): Finding {
   if (error.code === 'BLOG_SECURITY_ON' || /Security is enabled/.test(error.message)) {
-    const what = `node ${address}: Riak security is enabled, and Ringpost is not authenticated`
+    const message = `node ${address}: Riak security is enabled, and Ringpost is not authenticated`
     const advice =
-      'set RIAK_USER and its credentials (docs/cluster.md), or disable security from any\x20' +
+      'set RIAK_USER and its credentials (docs/cluster.md), or disable security from any ' +
       `node: ${admin} security disable`
-    return { check: 'security', ...wrong(what, advice) }
+    return { check: 'security', ...wrong(message, advice) }
   }
-  const reason = reasonOf(error, address)
-  const what = `node ${address} is unreachable: ${reason}`
-  return wrong(what, isEmbedded ? 'start it: npm start' : adviceFor(reason, address))
+  const reason = extractReason(error, address)
+  const message = `node ${address} is unreachable: ${reason}`
+  return wrong(message, isEmbedded ? 'start it: npm start' : adviceFor(reason, address))
 }
 
 /** The message of the error contains the reason for each address. */
-function reasonOf(error: StoreError, address: string): string {
+function extractReason(error: StoreError, address: string): string {
   const { message } = error
-  const named = `${address} (`
-  const from = message.indexOf(named)
-  return from < 0 ? message : message.slice(from + named.length).replace(/\)$/, '')
+  const prefix = `${address} (`
+  const from = message.indexOf(prefix)
+  return from < 0 ? message : message.slice(from + prefix.length).replace(/\)$/, '')
 }
 
 function adviceFor(reason: string, address: string): string {
@@ -62,7 +62,7 @@ function adviceFor(reason: string, address: string): string {
   // Riak drops the connection when it rejects a certificate. With TLS 1.3 it sends an alert first.
   if (/before secure TLS|_ALERT_/.test(reason)) {
     return (
-      'the node rejects the certificate in RIAK_TLS_CERT: it must be valid and signed by an authority that the node\x20' +
+      'the node rejects the certificate in RIAK_TLS_CERT: it must be valid and signed by an authority that the node ' +
       'trusts (ssl.cacertfile in its riak.conf)'
     )
   }
@@ -80,7 +80,7 @@ function adviceFor(reason: string, address: string): string {
   }
   if (/ECONNREFUSED/.test(reason)) {
     return (
-      'nothing is listening: run riak ping and riak start on that machine; if it has left the cluster, remove\x20' +
+      'nothing is listening: run riak ping and riak start on that machine; if it has left the cluster, remove ' +
       `${address} from RIAK_NODES; otherwise check listener.protobuf.internal in its riak.conf`
     )
   }
@@ -91,39 +91,43 @@ function adviceFor(reason: string, address: string): string {
     return 'the machine cannot be reached: is it up, and is there a route from here?'
   }
   return (
-    'the node hangs, or packets are being dropped: run riak ping on that machine, and check that no\x20' +
+    'the node hangs, or packets are being dropped: run riak ping on that machine, and check that no ' +
     `firewall blocks ${address}`
   )
 }
 
 /** @returns `[2, 2]` for `2.2.3`; undefined if it is not a version. */
-function majorMinor(version: string): readonly [number, number] | undefined {
+function parseVersion(version: string): readonly [number, number] | undefined {
   const found = /^\D{0,8}(\d{1,4})\.(\d{1,4})/.exec(version)
   return found === null ? undefined : [Number(found[1]), Number(found[2])]
 }
 
-export function judgeVersions(nodes: readonly Pick<AnsweringNode, 'node' | 'version'>[]): Findings {
+export function assessVersions(
+  nodes: readonly Pick<ReachableNode, 'node' | 'version'>[],
+): Findings {
   const findings: Finding[] = []
   const byVersion = [...groupBy(nodes, ({ version }) => version)].map(
     ([version, facts]) => [version, facts.map(({ node }) => node)] as const,
   )
   for (const [version, names] of byVersion) {
-    const known = majorMinor(version)
-    if (known === undefined) {
-      findings.push(note(`${list(names)}: an unknown version of Riak ("${version}")`))
-    } else if (known[0] < 2 || (known[0] === 2 && known[1] < 1)) {
+    const parsed = parseVersion(version)
+    if (parsed === undefined) {
+      findings.push(note(`${formatNames(names)}: an unknown version of Riak ("${version}")`))
+    } else if (parsed[0] < 2 || (parsed[0] === 2 && parsed[1] < 1)) {
       findings.push(
         wrong(
-          `${list(names)}: Riak ${version} lacks required features (preflists, index pagination)`,
+          `${formatNames(names)}: Riak ${version} lacks required features (preflists, index pagination)`,
           'upgrade it, one node at a time: OpenRiak KV 3.2 or 3.4 (2.2.3 works)',
         ),
       )
-    } else if (known[0] > 3) {
-      findings.push(note(`${list(names)}: Riak ${version} is newer than the tested versions`))
+    } else if (parsed[0] > 3) {
+      findings.push(
+        note(`${formatNames(names)}: Riak ${version} is newer than the tested versions`),
+      )
     }
   }
   if (byVersion.length > 1) {
-    const mixed = byVersion.map(([version, names]) => `${version} on ${list(names)}`)
+    const mixed = byVersion.map(([version, names]) => `${version} on ${formatNames(names)}`)
     findings.push(
       note(
         `the nodes run different versions: ${mixed.join('; ')}`,
@@ -139,7 +143,7 @@ export function judgeVersions(nodes: readonly Pick<AnsweringNode, 'node' | 'vers
 }
 
 /** Riak 2.x uses `riak-admin` and cannot report whether it syncs writes. An unknown version counts as 3.x. */
-export function isRiak2(node: Pick<AnsweringNode, 'version'> | undefined): boolean {
-  const [major = 3] = majorMinor(node?.version ?? '') ?? []
+export function isRiak2(node: Pick<ReachableNode, 'version'> | undefined): boolean {
+  const [major = 3] = parseVersion(node?.version ?? '') ?? []
   return major < 3
 }

@@ -1,16 +1,16 @@
 /** Checks based on the ring monitor (`src/store/ring`). */
 
 import { limits } from '../../kernel/limits.ts'
-import type { Subject } from './check.ts'
+import type { CheckContext } from './check.ts'
 import type { RingState } from '../../store/blog/blog.ts'
-import { note, ok, wrong, list, ago, type Findings } from './finding.ts'
+import { note, ok, wrong, formatNames, formatAge, type Findings } from './finding.ts'
 
-export async function checkSettled({ blog }: Subject): Promise<Findings> {
-  return judgeSettled({ ...(await blog.health()), troubleAgeMs: blog.ring.state().troubleAgeMs })
+export async function checkSettled({ blog }: CheckContext): Promise<Findings> {
+  return assessSettled({ ...(await blog.health()), troubleAgeMs: blog.ring.state().troubleAgeMs })
 }
 
-export function checkDisks({ blog, isEmbedded }: Subject): Findings {
-  return isEmbedded ? [] : judgeIncompleteNodes(blog.ring.state().incompleteNodes ?? [])
+export function checkDisks({ blog, isEmbedded }: CheckContext): Findings {
+  return isEmbedded ? [] : assessIncompleteNodes(blog.ring.state().incompleteNodes ?? [])
 }
 
 interface SettledFacts {
@@ -21,7 +21,7 @@ interface SettledFacts {
 }
 
 /** Whether "not found" is reliable: not while a node is away, nor for some minutes afterwards. */
-export function judgeSettled(facts: SettledFacts): Findings {
+export function assessSettled(facts: SettledFacts): Findings {
   if (!facts.answers) return [wrong('the store is unreachable', 'see the node findings')]
   if (facts.isSettled) return [ok('the store is reachable, and "not found" is reliable')]
   const { troubleAgeMs: ageMs } = facts
@@ -36,25 +36,26 @@ export function judgeSettled(facts: SettledFacts): Findings {
 }
 
 /** @param nodes - nodes that lost data because their disk was restored or replaced. */
-export function judgeIncompleteNodes(nodes: readonly string[]): Findings {
+export function assessIncompleteNodes(nodes: readonly string[]): Findings {
   if (nodes.length === 0) return [ok('no node has lost data')]
-  const [lacks, its] = nodes.length === 1 ? ['lacks', 'its disk was'] : ['lack', 'their disks were']
+  const [lacks, disks] =
+    nodes.length === 1 ? ['lacks', 'its disk was'] : ['lack', 'their disks were']
   return [
     wrong(
-      `${list(nodes)} ${lacks} previously stored data: ${its} restored from an old backup, or replaced; pages are read from the other replicas`,
+      `${formatNames(nodes)} ${lacks} previously stored data: ${disks} restored from an old backup, or replaced; pages are read from the other replicas`,
       'follow "A node with an old disk" in cluster/README.md now; do not stop or replace another node until that is complete',
     ),
   ]
 }
 
 /** Checks that writes from other data centres replicate to this one. */
-export function judgeCentres({
+export function assessCentres({
   centre,
   otherCentres = [],
 }: Pick<RingState, 'centre' | 'otherCentres'>): Findings {
   if (centre === undefined) {
     if (otherCentres.length === 0) return []
-    const names = list(otherCentres.map(({ name }) => name))
+    const names = formatNames(otherCentres.map(({ name }) => name))
     return [
       wrong(
         `this cluster replicates with the data centre ${names}, but this server has no data centre name`,
@@ -63,13 +64,13 @@ export function judgeCentres({
     ]
   }
   if (otherCentres.length === 0) {
-    const what = `nothing has replicated to ${centre} from another data centre yet`
-    return [note(what, 'see docs/data-centres.md to set up replication')]
+    const message = `nothing has replicated to ${centre} from another data centre yet`
+    return [note(message, 'see docs/data-centres.md to set up replication')]
   }
   return otherCentres.map(({ name, ageMs, isSilent }) =>
     isSilent
       ? wrong(
-          `no replication from the data centre ${name}: the last update was ${ago(ageMs)}`,
+          `no replication from the data centre ${name}: the last update was ${formatAge(ageMs)}`,
           'run cluster/health.sh in both data centres to find the fault; no writes are lost, and they merge when replication resumes',
         )
       : ok(`replication from the data centre ${name} is working`),

@@ -8,8 +8,14 @@ import type { Random } from '../../kernel/ports.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import { enablingSetting } from '../../riak/to-store-error.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
-import { withProbe, type Subject, askByJob, probeAt, probeContent } from './check.ts'
-import { list, ok, wrong, type Findings } from './finding.ts'
+import {
+  withProbe,
+  type CheckContext,
+  queryByJob,
+  createProbeLocation,
+  probeContent,
+} from './check.ts'
+import { formatNames, ok, wrong, type Findings } from './finding.ts'
 
 export interface IndexFacts {
   readonly asked: number
@@ -24,7 +30,7 @@ export interface IndexFacts {
 }
 
 /** The bucket types that Ringpost queries. Each may use a different backend. */
-const queried = [
+const queriedTypes = [
   'posts',
   'comments',
   'indexes',
@@ -33,18 +39,25 @@ const queried = [
   'authors',
   'tokens',
 ] as const
-const typesAtOnce = 5
+const typeConcurrency = 5
 
-export async function checkIndexes({ riak, site, random, isThorough }: Subject): Promise<Findings> {
-  const answers = await mapConcurrent(queried, typesAtOnce, (type) => query(riak, type, site))
-  const off = answers.find((answer) => typeof answer === 'object')
-  if (off !== undefined) {
-    return judgeIndexes({ asked: answers.length, refused: [], isFound: undefined, ...off })
+export async function checkIndexes({
+  riak,
+  site,
+  random,
+  isThorough,
+}: CheckContext): Promise<Findings> {
+  const results = await mapConcurrent(queriedTypes, typeConcurrency, (type) =>
+    query(riak, type, site),
+  )
+  const disabled = results.find((result) => typeof result === 'object')
+  if (disabled !== undefined) {
+    return assessIndexes({ asked: results.length, refused: [], isFound: undefined, ...disabled })
   }
-  const refused = queried.filter((_, at) => answers[at] === 'refused')
-  const mayPut = refused.length === 0 && answers[0] === 'answered'
-  return judgeIndexes({
-    asked: answers.filter((answer) => answer !== 'no type').length,
+  const refused = queriedTypes.filter((_, at) => results[at] === 'refused')
+  const mayPut = refused.length === 0 && results[0] === 'answered'
+  return assessIndexes({
+    asked: results.filter((result) => result !== 'no type').length,
     refused,
     isFound: mayPut && isThorough ? await isEntryFound(riak, random) : undefined,
     unqueried: mayPut ? await findUnqueried(riak, random) : undefined,
@@ -70,13 +83,13 @@ async function query(
 }
 
 async function findUnqueried(riak: RiakKv, random: Random): Promise<readonly string[] | undefined> {
-  return (await askByJob(riak, 'unqueried', [probeAt('posts', 'unqueried', random)]))?.map(
-    ([member = '']) => member,
-  )
+  return (
+    await queryByJob(riak, 'unqueried', [createProbeLocation('posts', 'unqueried', random)])
+  )?.map(([member = '']) => member)
 }
 
 function isEntryFound(riak: RiakKv, random: Random): Promise<boolean> {
-  const at = probeAt('posts', 'index', random)
+  const at = createProbeLocation('posts', 'index', random)
   const value = String(random.uint32())
   return withProbe(riak, at, async () => {
     const indexes = [{ field: 'changed_int', value }]
@@ -89,7 +102,7 @@ function isEntryFound(riak: RiakKv, random: Random): Promise<boolean> {
   })
 }
 
-export function judgeIndexes(facts: IndexFacts): Findings {
+export function assessIndexes(facts: IndexFacts): Findings {
   const { asked, refused, isFound, setting, unqueried = [] } = facts
   if (asked === 0) return []
   if (setting !== undefined) {
@@ -105,7 +118,7 @@ export function judgeIndexes(facts: IndexFacts): Findings {
       wrong(
         refused.length === asked
           ? 'the storage backend has no secondary indexes (bitcask or memory?): listings cannot be verified, rebuilt or swept'
-          : `the storage backend of ${list(refused)} has no secondary indexes: multi_backend?`,
+          : `the storage backend of ${formatNames(refused)} has no secondary indexes: multi_backend?`,
         'set storage_backend = leveled (3.x) or leveldb in riak.conf on every node. Existing data is not converted:\n' +
           'on an empty cluster, stop, reconfigure and start each node; otherwise replace the nodes one at a time\n' +
           '(cluster/README.md, replacing a node)',
@@ -121,11 +134,11 @@ export function judgeIndexes(facts: IndexFacts): Findings {
     ]
   }
   if (unqueried.length > 0) {
-    const [answer, wait] =
+    const [serve, wait] =
       unqueried.length === 1 ? ['serves', 'it is waiting'] : ['serve', 'they are waiting']
     return [
       wrong(
-        `${list(unqueried)} ${answer} no index queries: ${wait} for a refill, or one was interrupted. Backups fail, and so do queries if another node goes down`,
+        `${formatNames(unqueried)} ${serve} no index queries: ${wait} for a refill, or one was interrupted. Backups fail, and so do queries if another node goes down`,
         unqueried.map((member) => `cluster/refill-node.sh --apply ${member}`).join('\n'),
       ),
     ]

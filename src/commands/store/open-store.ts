@@ -63,7 +63,7 @@ export interface OpenStore extends OpenRiak {
 }
 
 /** How long to wait for an unresponsive server that has locked the folder. It may be starting or busy. */
-const serverPatienceMs = 10_000
+const serverWaitMs = 10_000
 
 /** @throws CommandError, or StoreError if the store is unreachable. */
 export async function openStore(request: StoreRequest): Promise<OpenStore> {
@@ -71,7 +71,7 @@ export async function openStore(request: StoreRequest): Promise<OpenStore> {
   try {
     const { environment, machine } = request
     const blog = await openBlogOn(open.riak, environment, machine, { isAlone: !open.isShared })
-    await tellUnlisted(request, open.riak, blog)
+    await warnIfSiteUnlisted(request, open.riak, blog)
     const close = async (): Promise<void> => {
       await blog.stop()
       await open.close()
@@ -84,7 +84,7 @@ export async function openStore(request: StoreRequest): Promise<OpenStore> {
 }
 
 /** An unlisted site may be a typo in `--site`. */
-async function tellUnlisted(request: StoreRequest, riak: RiakKv, blog: Blog): Promise<void> {
+async function warnIfSiteUnlisted(request: StoreRequest, riak: RiakKv, blog: Blog): Promise<void> {
   const { environment, machine, terminal, firstSite = environment.site } = request
   const { site } = environment
   if (site === firstSite) return
@@ -95,7 +95,7 @@ async function tellUnlisted(request: StoreRequest, riak: RiakKv, blog: Blog): Pr
     const names = (await first.otherSites.list()).map(({ name }) => name)
     if (names.includes(site)) return
     terminal.tell(
-      `The site "${site}" is not served yet (ringpost site add ${site} --url URL);\x20` +
+      `The site "${site}" is not served yet (ringpost site add ${site} --url URL); ` +
         `available sites: ${[firstSite, ...names].join(', ')}`,
     )
   } catch (error) {
@@ -111,7 +111,7 @@ export async function openBlogOn(
   riak: RiakKv,
   environment: Environment,
   { clock, random, log, passwords, judgePassword }: Machine,
-  more: Pick<BlogOptions, 'isAlone' | 'firstBlog'> = {},
+  options: Pick<BlogOptions, 'isAlone' | 'firstBlog'> = {},
 ): Promise<Blog> {
   const isSingleNode = environment.riakNodes === undefined
   const blog = await openBlog({
@@ -126,7 +126,7 @@ export async function openBlogOn(
     // The embedded node does not replicate.
     centre: isSingleNode ? undefined : environment.centre,
     isSingleNode,
-    ...more,
+    ...options,
   })
   await blog.ring.start()
   return blog
@@ -136,8 +136,12 @@ async function openRiak(request: StoreRequest): Promise<OpenRiak> {
   const { environment, machine, mayStartDown = false } = request
   const { riakNodes: addresses, riakLogin: login, site } = environment
   if (addresses === undefined)
-    return whenFolderIsFree(request, () => openFolder(request), serverPatienceMs)
-  const riak = await connect(machine, addresses, { mayStartDown, home: homeOf(site), login })
+    return whenFolderIsFree(request, () => openFolder(request), serverWaitMs)
+  const riak = await connect(machine, addresses, {
+    mayStartDown,
+    home: getClusterRequirements(site),
+    login,
+  })
   const where = `the Riak nodes ${addresses.join(', ')}`
   return { riak, addresses, where, isShared: true, close: () => riak.stop() }
 }
@@ -145,27 +149,27 @@ async function openRiak(request: StoreRequest): Promise<OpenRiak> {
 export function connect(
   { clock, random, log }: Machine,
   nodes: readonly string[],
-  more: Pick<ConnectOptions, 'mayStartDown' | 'home' | 'login' | 'isInProcess'> = {},
+  options: Pick<ConnectOptions, 'mayStartDown' | 'home' | 'login' | 'isInProcess'> = {},
 ): Promise<RiakKv> {
-  return connectRiak({ nodes, clock, random, log, ...more })
+  return connectRiak({ nodes, clock, random, log, ...options })
 }
 
 /** The bucket and bucket types that identify this blog's cluster. */
-export function homeOf(site: string): ClusterRequirements {
+export function getClusterRequirements(site: string): ClusterRequirements {
   return { bucket: site, types: bucketTypes.map(({ type }) => type) }
 }
 
-export const addressOf = ({ pb }: Pick<NodeFile, 'pb'>): string => `${pb.host}:${pb.port}`
+export const formatNodeAddress = ({ pb }: Pick<NodeFile, 'pb'>): string => `${pb.host}:${pb.port}`
 
 async function openFolder(request: StoreRequest): Promise<OpenRiak> {
   const { machine, program, sync = true, terminal } = request
   const { dataFolder } = request.environment
   const where = `the data folder ${dataFolder}`
-  const there = await readNodeFile(dataFolder)
+  const nodeFile = await readNodeFile(dataFolder)
   // A file with our own PID was left by a previous container.
-  if (there?.lifetime === 'server' && there.pid !== process.pid) {
-    const riak = await connectTo(there, machine)
-    const addresses = [addressOf(there)]
+  if (nodeFile?.lifetime === 'server' && nodeFile.pid !== process.pid) {
+    const riak = await connectTo(nodeFile, machine)
+    const addresses = [formatNodeAddress(nodeFile)]
     if (riak) return { riak, addresses, where, isShared: true, close: () => riak.stop() }
   }
   const node = await startNode({
@@ -178,8 +182,8 @@ async function openFolder(request: StoreRequest): Promise<OpenRiak> {
     lifetime: 'command',
     program,
   })
-  if (node.isNew) terminal.tell(newBlog(dataFolder))
-  const addresses = [addressOf(node)]
+  if (node.isNew) terminal.tell(formatNewBlogNotice(dataFolder))
+  const addresses = [formatNodeAddress(node)]
   const riak = await connect(machine, addresses, { isInProcess: true }).catch(
     async (error: unknown) => {
       await node.stop()
@@ -196,16 +200,16 @@ async function openFolder(request: StoreRequest): Promise<OpenRiak> {
 }
 
 /** Printed for a new data folder, in case the user expected an existing one. */
-function newBlog(dataFolder: string): string {
+function formatNewBlogNotice(dataFolder: string): string {
   return (
-    `Created a new blog in ${dataFolder}.\x20` +
+    `Created a new blog in ${dataFolder}. ` +
     'To use an existing blog, run this command next to its data folder or set RINGPOST_DATA.'
   )
 }
 
 /** @returns undefined if the node has stopped, or another node now uses its port. */
 export async function connectTo(file: NodeFile, machine: Machine): Promise<RiakKv | undefined> {
-  const riak = await connect(machine, [addressOf(file)]).catch(ignoreStoreError)
+  const riak = await connect(machine, [formatNodeAddress(file)]).catch(ignoreStoreError)
   if (riak === undefined) return undefined
   const info = await riak.serverInfo().catch(() => undefined)
   if (info?.node === file.name) return riak
@@ -223,8 +227,8 @@ export async function withBlog<T>(
     return await work(store.blog, request.terminal)
   } catch (error) {
     if (!(error instanceof InvalidInputError)) throw error
-    const wrong = error.issues.map(({ field, message }) => `${field}: ${message}`)
-    throw new CommandError(wrong.join('\n'), 2, { cause: error })
+    const problems = error.issues.map(({ field, message }) => `${field}: ${message}`)
+    throw new CommandError(problems.join('\n'), 2, { cause: error })
   } finally {
     await store.close()
   }

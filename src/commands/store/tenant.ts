@@ -3,7 +3,7 @@
 import { bucketTypes } from '../../../buckets/bucket-types.ts'
 import { ringpostModule, ringpostModuleName } from '../../../mapreduce/ringpost-mapreduce.ts'
 import type { MapInput, Tenant } from '../../embedded/index.ts'
-import { shellWord, shortPath, ownCommand } from '../../terminal/terminal.ts'
+import { quoteShellArgument, shortPath, formatCliCommand } from '../../terminal/terminal.ts'
 import { markNewStore } from '../../bootstrap/first-account.ts'
 import { join } from 'node:path'
 
@@ -26,7 +26,7 @@ export const blogTenant: Tenant = {
   files: ['session-secret', 'no-account-yet'],
   startCommand: (dataFolder, nodes) =>
     nodes === undefined
-      ? `RINGPOST_DATA=${shellWord(dataFolder)} ringpost serve`
+      ? `RINGPOST_DATA=${quoteShellArgument(dataFolder)} ringpost serve`
       : blogCommand(nodes, dataFolder),
 }
 
@@ -35,7 +35,7 @@ export const blogTenant: Tenant = {
  * it can run next to another blog.
  */
 function blogCommand(nodes: readonly string[], dataFolder: string): string {
-  const place = `PORT=3001 RINGPOST_DATA=${shellWord(shortPath(join(dataFolder, 'blog')))}`
+  const variables = `PORT=3001 RINGPOST_DATA=${quoteShellArgument(shortPath(join(dataFolder, 'blog')))}`
   const secret = 'SESSION_SECRET=$(openssl rand -hex 32)'
-  return `${place} RIAK_NODES=${nodes.join(',')} ${secret} ${ownCommand('serve')}`
+  return `${variables} RIAK_NODES=${nodes.join(',')} ${secret} ${formatCliCommand('serve')}`
 }

@@ -23,9 +23,9 @@ import { StoreError } from '../../kernel/errors.ts'
 import { backupAnswers } from './backup.ts'
 import { checkpointAnswer } from './checkpoint.ts'
 import { CommandError } from '../../terminal/command-error.ts'
-import { folderTrouble } from '../../terminal/folder-trouble.ts'
+import { explainFolderError } from '../../terminal/folder-errors.ts'
 import type { Tenant } from './host.ts'
-import { ownCommand, shellWord, shortPath } from '../../terminal/terminal.ts'
+import { formatCliCommand, quoteShellArgument, shortPath } from '../../terminal/terminal.ts'
 import type { SystemPorts } from '../../runtime/system-ports.ts'
 import { laboratoryAnswers } from './node-report.ts'
 import {
@@ -166,7 +166,7 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
     return { name: node.name, isNew, ...at, stop }
   } catch (error) {
     await stop()
-    throw folderTrouble(dataFolder, error)
+    throw explainFolderError(dataFolder, error)
   }
 }
 
@@ -200,7 +200,7 @@ function assertWhole(node: EmbeddedRiakNode, { cluster, dataFolder }: EmbeddedNo
   if (cluster !== undefined || members.length < 2) return
   throw new CommandError(
     `the data folder ${dataFolder} holds a cluster of ${members.length} nodes, as \`riak start --nodes\` makes it. ` +
-      `The way back: ${ownCommand(`riak start --nodes 1 --data ${shellWord(shortPath(dataFolder))}`)} ` +
+      `The way back: ${formatCliCommand(`riak start --nodes 1 --data ${quoteShellArgument(shortPath(dataFolder))}`)} ` +
       'brings everything to one node; end it, and begin again here',
   )
 }

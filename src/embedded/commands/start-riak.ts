@@ -4,7 +4,7 @@ import { laboratoryTimers, riakTimers } from '../ring/cluster-timers.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 import { whenFolderIsFree } from './data-folder.ts'
 import { startEmbeddedNode } from './embedded-node.ts'
-import { listenForEnding } from '../../terminal/ending.ts'
+import { listenForShutdown } from '../../terminal/shutdown.ts'
 import { clusterCookie } from '../laboratory/place.ts'
 import { nodeNamed, portsOf, firstNode } from './node-file.ts'
 import type { Laboratory } from './host.ts'
@@ -37,7 +37,7 @@ export async function startRiak(options: RiakStartOptions): Promise<void> {
   }
   const cookie = await clusterCookie(environment.dataFolder, options.cookieFile, machine.random)
   const listen = listenAt(options.listen, ports?.peers ?? 0)
-  const ending = listenForEnding(terminal)
+  const ending = listenForShutdown(terminal)
   const node = await whenFolderIsFree({ ...options, node: name }, () =>
     startEmbeddedNode({
       machine,
@@ -52,7 +52,7 @@ export async function startRiak(options: RiakStartOptions): Promise<void> {
         timers: options.timers === 'laboratory' ? laboratoryTimers : riakTimers,
         isAlone: options.isAlone,
         onRemoved: () => {
-          machine.clock.after(options.timers === 'laboratory' ? lastAnswersMs : 0, ending.ask)
+          machine.clock.after(options.timers === 'laboratory' ? lastAnswersMs : 0, ending.request)
         },
       },
       ...(basePort !== undefined && { portsFrom: `--base-port ${basePort}` }),
@@ -71,10 +71,10 @@ export async function startRiak(options: RiakStartOptions): Promise<void> {
       const nodes = [`${node.pb.host}:${node.pb.port}`]
       terminal.print(`A blog on it: ${tenant.startCommand(environment.dataFolder, nodes)}`)
     }
-    await ending.asked
+    await ending.requested
   } finally {
     await node.stop()
-    ending.forget()
+    ending.dispose()
   }
 }
 

@@ -13,11 +13,11 @@ import { openTestRiak, type RiakOptions } from '../testing/start-riak.ts'
 import type { UserOptions } from '../testing/test-security.ts'
 import { isLoopback } from '../../kernel/text.ts'
 import type { Laboratory, NodeEnvironment } from './host.ts'
-import { folderTrouble } from '../../terminal/folder-trouble.ts'
+import { explainFolderError } from '../../terminal/folder-errors.ts'
 import { readNodeFileAt, removeNodeFileAt, riakFolder, writeWhole } from './node-file.ts'
 import { askAt } from './riak-admin.ts'
 import { CommandError } from '../../terminal/command-error.ts'
-import { listenForEnding } from '../../terminal/ending.ts'
+import { listenForShutdown } from '../../terminal/shutdown.ts'
 import type { Terminal } from '../../terminal/terminal.ts'
 
 export interface TestRiakOptions extends Laboratory {
@@ -52,7 +52,7 @@ export async function runTestRiak(options: TestRiakOptions): Promise<void> {
     const who = `${other.program} (process ${other.pid})`
     throw new CommandError(`${place} is the file of ${who}: choose another --ready-file`)
   }
-  const ending = listenForEnding(terminal)
+  const ending = listenForShutdown(terminal)
   const ca = `${place.replace(/\.json$/, '')}.ca.pem`
   const writeCa = async ({ ca: text }: TlsIdentity): Promise<void> => {
     await mkdir(dirname(ca), { recursive: true, mode: 0o700 })
@@ -60,7 +60,7 @@ export async function runTestRiak(options: TestRiakOptions): Promise<void> {
   }
   const settings = { ...settingsOf(options), ...(await securityOf(options)) }
   const { riak, node } = await openTestRiak(settings, writeCa).catch((error: unknown) => {
-    throw folderTrouble(environment.dataFolder, error)
+    throw explainFolderError(environment.dataFolder, error)
   })
   const secret = Buffer.from(machine.random.bytes(24)).toString('base64url')
   const reset = async () => {
@@ -91,13 +91,13 @@ export async function runTestRiak(options: TestRiakOptions): Promise<void> {
     else if (!isLoopback(host)) {
       terminal.tell(`Warning: whoever reaches ${host} can read and change everything: no password.`)
     }
-    await ending.asked
+    await ending.requested
   } finally {
     await removeNodeFileAt(place, process.pid)
     await rm(ca, { force: true })
     await control.close()
     await riak.stop()
-    ending.forget()
+    ending.dispose()
   }
 }
 

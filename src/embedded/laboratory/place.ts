@@ -17,11 +17,11 @@ import {
   writeWhole,
 } from '../commands/node-file.ts'
 import { CommandError } from '../../terminal/command-error.ts'
-import { blogFolder, namedFolder } from '../../terminal/variables.ts'
-import { ownCommand, shellWord, shortPath } from '../../terminal/terminal.ts'
+import { defaultDataFolder, getConfiguredDataFolder } from '../../terminal/variables.ts'
+import { formatCliCommand, quoteShellArgument, shortPath } from '../../terminal/terminal.ts'
 import { readFile, rm, mkdir, writeFile } from 'node:fs/promises'
 import { z } from 'zod'
-import { folderTrouble } from '../../terminal/folder-trouble.ts'
+import { explainFolderError } from '../../terminal/folder-errors.ts'
 import type { Random } from '../../kernel/ports.ts'
 import { tryParseJson } from '../../kernel/json.ts'
 
@@ -29,8 +29,10 @@ const ownFolder = './lab'
 
 /** For `riak start --nodes`. @returns undefined: RINGPOST_DATA names it. */
 export async function folderToStart(): Promise<string | undefined> {
-  if (namedFolder() !== undefined) return undefined
-  return (await readSettings(resolve(blogFolder))) === undefined ? ownFolder : blogFolder
+  if (getConfiguredDataFolder() !== undefined) return undefined
+  return (await readSettings(resolve(defaultDataFolder))) === undefined
+    ? ownFolder
+    : defaultDataFolder
 }
 
 /**
@@ -43,9 +45,9 @@ export async function folderOfNodes(
   isMeant: (file: NodeFile) => boolean = () => true,
 ): Promise<string | undefined> {
   const folder = await folderToStart()
-  if (folder !== ownFolder || !existsSync(riakFolder(ownFolder))) return folder && blogFolder
-  const isOwn = (await runsIn(ownFolder)) || !(await runsIn(blogFolder, isMeant))
-  return isOwn ? ownFolder : blogFolder
+  if (folder !== ownFolder || !existsSync(riakFolder(ownFolder))) return folder && defaultDataFolder
+  const isOwn = (await runsIn(ownFolder)) || !(await runsIn(defaultDataFolder, isMeant))
+  return isOwn ? ownFolder : defaultDataFolder
 }
 
 async function runsIn(
@@ -67,10 +69,10 @@ export async function adminEnvironment(
   if (environment.riakNodes !== undefined || argv[0] === '--ready-file') return environment
   const folder = await folderOfNodes()
   if (folder === undefined) return environment
-  if (folder === ownFolder && (await runsIn(blogFolder))) {
+  if (folder === ownFolder && (await runsIn(defaultDataFolder))) {
     throw new CommandError(
-      `a blog runs on ${blogFolder} and a laboratory on ${ownFolder}: ` +
-        `write RINGPOST_DATA=${ownFolder} before the command, or RINGPOST_DATA=${blogFolder}`,
+      `a blog runs on ${defaultDataFolder} and a laboratory on ${ownFolder}: ` +
+        `write RINGPOST_DATA=${ownFolder} before the command, or RINGPOST_DATA=${defaultDataFolder}`,
       2,
     )
   }
@@ -79,27 +81,27 @@ export async function adminEnvironment(
 
 /** A server of a blog has run on it. */
 export function isOfBlog(dataFolder: string): boolean {
-  return existsSync(join(dataFolder, 'session-secret')) || dataFolder === resolve(blogFolder)
+  return existsSync(join(dataFolder, 'session-secret')) || dataFolder === resolve(defaultDataFolder)
 }
 
 /** @throws CommandError (1) if RINGPOST_DATA, which says where the blog is, would have its store become a laboratory. */
 export async function assertNoBlog(): Promise<void> {
-  const folder = resolve(namedFolder() ?? ownFolder)
-  if (namedFolder() === undefined || !existsSync(levelFolder(folder))) return
+  const folder = resolve(getConfiguredDataFolder() ?? ownFolder)
+  if (getConfiguredDataFolder() === undefined || !existsSync(levelFolder(folder))) return
   if ((await readSettings(folder)) !== undefined) return
   throw new CommandError(
     `RINGPOST_DATA is ${folder}, where a blog has its store, and a laboratory is there to be broken: ` +
       `give it a folder of its own with --data ${ownFolder}. ` +
-      `With --data ${shellWord(shortPath(folder))} the blog's store becomes the cluster`,
+      `With --data ${quoteShellArgument(shortPath(folder))} the blog's store becomes the cluster`,
   )
 }
 
 /** A command for these nodes, as it is typed in this folder: `npx ringpost riak heal`. */
 export function nodeCommand(dataFolder: string, words: string): string {
-  const isKnown = [ownFolder, blogFolder].some((folder) => resolve(folder) === dataFolder)
-  const command = ownCommand(`riak ${words}`)
-  if (namedFolder() === undefined && isKnown) return command
-  return `RINGPOST_DATA=${shellWord(shortPath(dataFolder))} ${command}`
+  const isKnown = [ownFolder, defaultDataFolder].some((folder) => resolve(folder) === dataFolder)
+  const command = formatCliCommand(`riak ${words}`)
+  if (getConfiguredDataFolder() === undefined && isKnown) return command
+  return `RINGPOST_DATA=${quoteShellArgument(shortPath(dataFolder))} ${command}`
 }
 
 // `<RINGPOST_DATA>/riak/laboratory.json`: the options of `riak start --nodes`, for starting a single node again.
@@ -144,7 +146,7 @@ export async function writeSettings(
   try {
     await writeWhole(fileOf(dataFolder), settings)
   } catch (error) {
-    throw folderTrouble(dataFolder, error)
+    throw explainFolderError(dataFolder, error)
   }
 }
 
@@ -167,7 +169,7 @@ export async function clusterCookie(
   if (file === undefined) {
     await mkdir(riakFolder(dataFolder), { recursive: true, mode: 0o700 }).catch(
       (error: unknown) => {
-        throw folderTrouble(dataFolder, error)
+        throw explainFolderError(dataFolder, error)
       },
     )
     const made = Buffer.from(random.bytes(24)).toString('base64url')

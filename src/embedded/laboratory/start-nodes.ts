@@ -13,7 +13,7 @@ import { setTimeout } from 'node:timers/promises'
 import { pluralise } from '../../kernel/text.ts'
 import { openLab } from './lab-app.ts'
 import { CommandError } from '../../terminal/command-error.ts'
-import { listenForEnding, type Ending } from '../../terminal/ending.ts'
+import { listenForShutdown, type Shutdown } from '../../terminal/shutdown.ts'
 import {
   firstNode,
   readNodeFiles,
@@ -22,7 +22,7 @@ import {
   nodeNamed,
 } from '../commands/node-file.ts'
 import { askNode } from '../commands/riak-admin.ts'
-import { shellWord } from '../../terminal/terminal.ts'
+import { quoteShellArgument } from '../../terminal/terminal.ts'
 import {
   clusterCookie,
   isOfBlog,
@@ -55,7 +55,7 @@ export async function startNodes(options: StartNodesOptions): Promise<void> {
     const names = running.map(({ name, pid }) => `${shortName(name)} (process ${pid})`).join(', ')
     throw new CommandError(`on the data folder ${dataFolder} nodes run already: ${names}`)
   }
-  const ending = listenForEnding(terminal)
+  const ending = listenForShutdown(terminal)
   const names = Array.from({ length: settings.nodes }, (_, n) => nodeNamed(String(n + 1)))
   const beganMs = performance.now()
   let lab: { readonly close: () => Promise<void> } | undefined
@@ -68,13 +68,13 @@ export async function startNodes(options: StartNodesOptions): Promise<void> {
     watch(children, options, ending)
     await sendOthersAway({ ...options, settings }, children, ending)
     await formCluster(options, children, ending)
-    if (!ending.isAsked()) {
+    if (!ending.isRequested()) {
       tellReady(options, await readNodeFiles(dataFolder), performance.now() - beganMs)
       lab = await openLabPage(options)
       tellWords(options)
       if (isOfBlog(dataFolder)) await tellWayBack(options)
     }
-    await ending.asked
+    await ending.requested
   } finally {
     await lab?.close()
     const left = await readNodeFiles(dataFolder)
@@ -82,7 +82,7 @@ export async function startNodes(options: StartNodesOptions): Promise<void> {
     if ((await readSettings(dataFolder)) !== undefined) {
       await writeSettings(dataFolder, options.settings)
     }
-    ending.forget()
+    ending.dispose()
   }
 }
 
@@ -138,7 +138,7 @@ export async function reportOf(dataFolder: string, name: string): Promise<NodeRe
 async function sendOthersAway(
   options: StartNodesOptions,
   children: ReadonlyMap<string, ChildProcess>,
-  ending: Ending,
+  ending: Shutdown,
 ): Promise<void> {
   const { dataFolder } = options.environment
   const [first = firstNode] = namesOf(children, isRunning)
@@ -157,13 +157,13 @@ async function sendOthersAway(
     if (answer?.exitCode !== 0) throw refused(`${shortName(name)} cannot leave`, answer?.stdout)
   }
   await commitPlan(dataFolder, new Map([...children, ...leaving]), ending)
-  while (!ending.isAsked() && namesOf(leaving, isRunning).length > 0) await setTimeout(lookMs)
+  while (!ending.isRequested() && namesOf(leaving, isRunning).length > 0) await setTimeout(lookMs)
 }
 
 async function formCluster(
   { environment, terminal }: StartNodesOptions,
   children: ReadonlyMap<string, ChildProcess>,
-  ending: Ending,
+  ending: Shutdown,
 ): Promise<void> {
   const { dataFolder } = environment
   const alive = (): readonly string[] => namesOf(children, isRunning)
@@ -181,7 +181,7 @@ async function formCluster(
     await commitPlan(dataFolder, children, ending)
     terminal.tell('the partitions are shared out')
   }
-  while (!ending.isAsked() && !(await isSettled(dataFolder, alive(), children.size))) {
+  while (!ending.isRequested() && !(await isSettled(dataFolder, alive(), children.size))) {
     await setTimeout(lookMs)
   }
 }
@@ -207,9 +207,9 @@ function namesOf(
 async function commitPlan(
   dataFolder: string,
   children: ReadonlyMap<string, ChildProcess>,
-  ending: Ending,
+  ending: Shutdown,
 ): Promise<void> {
-  while (!ending.isAsked()) {
+  while (!ending.isRequested()) {
     const [node] = namesOf(children, isRunning)
     // The others wait for a member that has ended, until it is marked as down.
     for (const name of namesOf(children, (child) => !isRunning(child))) {
@@ -268,7 +268,7 @@ function tellWords({ environment, terminal, settings }: StartNodesOptions): void
   const side = settings.nodes > 3 ? '1,2' : '1'
   const cut = settings.nodes > 1 ? [`partition ${side}`, 'heal'] : []
   terminal.print('To break it and to heal it, in another terminal:')
-  terminal.print(`  cd ${shellWord(process.cwd())}`)
+  terminal.print(`  cd ${quoteShellArgument(process.cwd())}`)
   for (const words of [`kill ${one}`, `start ${one}`, ...cut, 'status']) {
     terminal.print(`  ${nodeCommand(environment.dataFolder, words)}`)
   }
@@ -295,11 +295,11 @@ async function tellWayBack({ environment, terminal, settings }: StartNodesOption
 function watch(
   children: ReadonlyMap<string, ChildProcess>,
   { environment: { dataFolder }, terminal }: StartNodesOptions,
-  ending: Ending,
+  ending: Shutdown,
 ): void {
   for (const [name, child] of children) {
     const tell = async (): Promise<void> => {
-      if (ending.isAsked()) return
+      if (ending.isRequested()) return
       const [other] = (await readNodeFiles(dataFolder)).filter((file) => file.name !== name)
       const report = other && (await askReport(dataFolder, other.name))
       const short = shortName(name)

@@ -20,7 +20,7 @@ import {
   nodeNamed,
 } from '../commands/node-file.ts'
 import { askNode } from '../commands/riak-admin.ts'
-import { ownCommand } from '../../terminal/terminal.ts'
+import { formatCliCommand } from '../../terminal/terminal.ts'
 import {
   endNode,
   findNode,
@@ -71,7 +71,7 @@ export async function startNode(
   const settings = await readSettings(dataFolder)
   if (settings === undefined) {
     throw new CommandError(
-      `no laboratory was started on ${dataFolder}: ${ownCommand('riak start --nodes 5')}`,
+      `no laboratory was started on ${dataFolder}: ${formatCliCommand('riak start --nodes 5')}`,
     )
   }
   await startWith(lab, name, { ...settings, ...how })

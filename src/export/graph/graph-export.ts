@@ -21,7 +21,7 @@ export async function* graphText(
 ): AsyncGenerator<string> {
   const isCypher = format === 'cypher'
   const [node, relation] = isCypher ? [cypherNode, cypherRelation] : [graphmlNode, graphmlRelation]
-  yield isCypher ? cypherBegin : graphmlBegin
+  yield isCypher ? cypherHeader : graphmlHeader
   for await (const item of graphItems(source)) {
     yield 'node' in item ? node(item.node) : relation(item.relation)
   }
@@ -48,20 +48,20 @@ const nodeHeader = 'id:ID,title,url,publishedAt:datetime,:LABEL\n'
 const relationHeader = ':START_ID,:END_ID,:TYPE,place:long,language,note,properties\n'
 
 function csvNode({ id, kind, title, url, publishedAt }: NodeItem): string {
-  return row([id, title, url, publishedAt, `Node;${upperFirst(kind)}`])
+  return formatRow([id, title, url, publishedAt, `Node;${upperFirst(kind)}`])
 }
 
 function csvRelation({ from, to, type, properties }: RelationItem): string {
-  const { place, language, note, properties: others } = columnsOf(properties)
-  return row([from, to, neo4jType(type), place, language, note, others])
+  const { place, language, note, properties: others } = toColumns(properties)
+  return formatRow([from, to, neo4jType(type), place, language, note, others])
 }
 
-function row(cells: readonly (string | number | undefined)[]): string {
-  return `${cells.map(cell).join(',')}\n`
+function formatRow(cells: readonly (string | number | undefined)[]): string {
+  return `${cells.map(formatCell).join(',')}\n`
 }
 
 /** Prefixes text that a spreadsheet would interpret as a formula. */
-function cell(value: string | number | undefined): string {
+function formatCell(value: string | number | undefined): string {
   if (typeof value !== 'string') return value === undefined ? '' : String(value)
   const text = /^[=+\-@\t\r]/.test(value) ? `'${value}` : value
   return `"${text.replaceAll('"', '""')}"`
@@ -73,25 +73,25 @@ function cell(value: string | number | undefined): string {
  * To prevent injection, user text is quoted and type names are reduced to letters, digits and `_`.
  */
 
-const cypherBegin =
+const cypherHeader =
   'CREATE CONSTRAINT ringpost_node IF NOT EXISTS FOR (n:Node) REQUIRE n.id IS UNIQUE;\n'
 
 export function cypherNode({ id, kind, title, publishedAt, url }: NodeItem): string {
   const properties = [
-    `title: ${quoted(title)}`,
-    ...(url === undefined ? [] : [`url: ${quoted(url)}`]),
-    ...(publishedAt === undefined ? [] : [`publishedAt: datetime(${quoted(publishedAt)})`]),
+    `title: ${quoteCypher(title)}`,
+    ...(url === undefined ? [] : [`url: ${quoteCypher(url)}`]),
+    ...(publishedAt === undefined ? [] : [`publishedAt: datetime(${quoteCypher(publishedAt)})`]),
   ]
-  return `MERGE (n:Node {id: ${quoted(id)}}) SET n:${upperFirst(kind)}, n += {${properties.join(', ')}};\n`
+  return `MERGE (n:Node {id: ${quoteCypher(id)}}) SET n:${upperFirst(kind)}, n += {${properties.join(', ')}};\n`
 }
 
 export function cypherRelation({ from, to, type, properties = {} }: RelationItem): string {
   const pairs = Object.entries(properties).map(([name, value]) => {
-    return `${identifier(name)}: ${typeof value === 'number' ? String(value) : quoted(value)}`
+    return `${identifier(name)}: ${typeof value === 'number' ? String(value) : quoteCypher(value)}`
   })
   const set = pairs.length === 0 ? '' : ` SET r += {${pairs.join(', ')}}`
   return (
-    `MATCH (a:Node {id: ${quoted(from)}}) MATCH (b:Node {id: ${quoted(to)}}) ` +
+    `MATCH (a:Node {id: ${quoteCypher(from)}}) MATCH (b:Node {id: ${quoteCypher(to)}}) ` +
     `MERGE (a)-[r:${identifier(neo4jType(type))}]->(b)${set};\n`
   )
 }
@@ -105,15 +105,15 @@ function identifier(text: string): string {
   return `\`${text.replace(/[^\p{L}\p{N}_-]+/gu, '_')}\``
 }
 
-function quoted(text: string): string {
-  const escaped = text
+function quoteCypher(text: string): string {
+  const content = text
     .replaceAll('\\', '\\\\')
     .replaceAll("'", "\\'")
     .replaceAll('\n', '\\n')
     .replaceAll('\r', '\\r')
     // Some versions of Neo4j read `\u0027` as a quotation mark before they read anything else.
     .replaceAll('\\\\u', "\\\\' + 'u")
-  return `'${escaped}'`
+  return `'${content}'`
 }
 
 /* GraphML, which Gephi, yEd, NetworkX and others open. Properties without a column of their own are one JSON text. */
@@ -130,7 +130,7 @@ const keys = [
   ['edge', 'properties', 'string'],
 ] as const
 
-const graphmlBegin: string =
+const graphmlHeader: string =
   '<?xml version="1.0" encoding="UTF-8"?>\n' +
   '<graphml xmlns="http://graphdrawing.org/xmlns">\n' +
   keys
@@ -142,18 +142,18 @@ const graphmlBegin: string =
   '<graph id="blog" edgedefault="directed">\n'
 
 function graphmlNode({ id, kind, title, url, publishedAt }: NodeItem): string {
-  return `<node id="${escaped(id)}">${data({ kind, title, url, publishedAt })}</node>\n`
+  return `<node id="${escapeXml(id)}">${formatDataElements({ kind, title, url, publishedAt })}</node>\n`
 }
 
 function graphmlRelation({ from, to, type, properties }: RelationItem): string {
-  const ends = `source="${escaped(from)}" target="${escaped(to)}"`
-  return `<edge ${ends}>${data({ type, ...columnsOf(properties) })}</edge>\n`
+  const ends = `source="${escapeXml(from)}" target="${escapeXml(to)}"`
+  return `<edge ${ends}>${formatDataElements({ type, ...toColumns(properties) })}</edge>\n`
 }
 
 /** `properties`: all others, as JSON. */
 type Columns = Record<'place' | 'language' | 'note' | 'properties', string | number | undefined>
 
-function columnsOf(properties: RelationItem['properties'] = {}): Columns {
+function toColumns(properties: RelationItem['properties'] = {}): Columns {
   const { place, language, note, ...others } = properties
   const rest = typeof place === 'string' ? { ...others, place } : others
   return {
@@ -164,15 +164,15 @@ function columnsOf(properties: RelationItem['properties'] = {}): Columns {
   }
 }
 
-function data(values: Readonly<Record<string, string | number | undefined>>): string {
+function formatDataElements(values: Readonly<Record<string, string | number | undefined>>): string {
   return Object.entries(values)
     .map(([key, value]) =>
-      value === undefined ? '' : `<data key="${key}">${escaped(String(value))}</data>`,
+      value === undefined ? '' : `<data key="${key}">${escapeXml(String(value))}</data>`,
     )
     .join('')
 }
 
-function escaped(text: string): string {
+function escapeXml(text: string): string {
   return text
     .replace(/[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, '\ufffd')
     .replaceAll('&', '&amp;')
@@ -223,24 +223,24 @@ async function* graphItems(source: GraphSource): AsyncGenerator<GraphItem> {
     ids.add(post.id)
     for (const slug of post.formerSlugs ?? []) if (!bySlug.has(slug)) bySlug.set(slug, post.id)
     for (const slug of [post.slug, post.id.toLowerCase()]) bySlug.set(slug, post.id)
-    for (const { to } of relationsOfPost(source, post)) {
-      if (!others.has(to)) others.set(to, nodeOfTarget(source, to, post))
+    for (const { to } of listRelations(source, post)) {
+      if (!others.has(to)) others.set(to, toTargetNode(source, to, post))
     }
-    yield { node: nodeOfPost(source, post) }
+    yield { node: toPostNode(source, post) }
   }
-  const idOf = (to: string): string => {
+  const resolveTarget = (to: string): string => {
     const id = bySlug.get(slugOfTarget(to) ?? '')
     return id === undefined ? to : `post:${id}`
   }
-  for (const node of others.values()) if (idOf(node.id) === node.id) yield { node }
+  for (const node of others.values()) if (resolveTarget(node.id) === node.id) yield { node }
   for await (const post of publishedPosts(source, () => undefined)) {
     // Skip duplicates and posts published since the first pass.
     if (!ids.delete(post.id)) continue
-    for (const relation of relationsOfPost(source, post)) {
+    for (const relation of listRelations(source, post)) {
       const { type, to, properties } = relation
       // A target added since the first pass has no node.
       if (!others.has(to)) continue
-      const item = { from: `post:${post.id}`, type, to: idOf(to) }
+      const item = { from: `post:${post.id}`, type, to: resolveTarget(to) }
       yield { relation: properties === undefined ? item : { ...item, properties } }
     }
   }
@@ -256,25 +256,25 @@ async function* publishedPosts(
     const ids = page.map(({ id }) => id).filter((id) => !seen.has(id))
     for (const id of ids) seen.add(id)
     // Read in small batches, because a full page of posts can take a gigabyte.
-    for (const part of toBatches(ids, postsAtOnce)) {
+    for (const part of toBatches(ids, batchSize)) {
       const found = await blog.postScan.readMany(part)
       for (const id of part) {
-        const news = found.get(id)
-        if (news === undefined) missing(id)
-        else if (news.isErased !== true && isListed(news.post, nowMs)) yield news.post
+        const update = found.get(id)
+        if (update === undefined) missing(id)
+        else if (update.isErased !== true && isListed(update.post, nowMs)) yield update.post
       }
     }
   }
 }
 
-const postsAtOnce = 32
+const batchSize = 32
 
-function relationsOfPost({ url }: GraphSource, post: PostView): readonly Relation[] {
-  const own = new URL(url).host
-  return collectAllRelations(post, (host) => host === own)
+function listRelations({ url }: GraphSource, post: PostView): readonly Relation[] {
+  const ownHost = new URL(url).host
+  return collectAllRelations(post, (host) => host === ownHost)
 }
 
-function nodeOfPost({ url }: GraphSource, post: PostView): NodeItem {
+function toPostNode({ url }: GraphSource, post: PostView): NodeItem {
   const { id, kind, slug, title, publishedAt } = post
   const page = `${url}/${kind}s/${encodeURIComponent(slug)}`
   const node = { id: `post:${id}`, kind: 'post', title, url: page } as const
@@ -282,7 +282,7 @@ function nodeOfPost({ url }: GraphSource, post: PostView): NodeItem {
 }
 
 /** @param by - a post that references the target, which supplies the display name of a tag or person. */
-function nodeOfTarget({ url }: GraphSource, to: string, by: PostView): NodeItem {
+function toTargetNode({ url }: GraphSource, to: string, by: PostView): NodeItem {
   const kind = kindOfTarget(to)
   if (kind === 'web') return { id: to, kind, title: to, url: to }
   const name = to.slice(kind.length + 1)

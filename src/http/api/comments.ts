@@ -165,7 +165,7 @@ async function addComment(
     if (!isTrusted) await demandOpen(web, post)
     const { verdict, ...checked } = isTrusted
       ? { verdict: 'approved' as const }
-      : await web.spam.judge(input, {
+      : await web.spam.classify(input, {
           ...sender,
           postId,
           permalink: web.links.absolute(post === undefined ? '/' : postPath(post)),

@@ -1,7 +1,7 @@
 /** What readers are written about answers to their comments. Plain text: what others wrote stays text. */
 
 import { quoteForEmail } from '../../kernel/text.ts'
-import type { AnswerLetters } from '../../mail/letters.ts'
+import type { ReplyTemplates } from '../../mail/email-message.ts'
 import type { Blog, MailedComment } from '../../store/blog/blog.ts'
 import { commentPath } from '../urls/links.ts'
 import { speechFor } from '../words/speech.ts'
@@ -18,7 +18,7 @@ export function createAnswerLetters(options: {
   readonly url: string
   /** Signs the links. */
   readonly secret: string
-}): AnswerLetters {
+}): ReplyTemplates {
   const { blog, url, secret } = options
 
   const blogWords = async (): Promise<{ readonly title: string; readonly words: Words }> => {

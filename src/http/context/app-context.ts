@@ -3,7 +3,7 @@
 import type { ImportCounts } from '../../import/run/import-run.ts'
 import type { Clock, Downloads, Log, ImageScaler } from '../../kernel/ports.ts'
 import type { Search } from '../../search/search.ts'
-import type { SpamJudge } from '../../spam/judge.ts'
+import type { SpamClassifier } from '../../spam/classifier.ts'
 import type { Blog, OtherSite } from '../../store/blog/blog.ts'
 import type { PageServer } from '../cache/serve-page.ts'
 import type { Assets } from '../files/assets.ts'
@@ -84,7 +84,7 @@ export interface Web {
   readonly made: MadeLately
   readonly uploads: Uploads
   /** Judges a comment; ask it before `blog.comments.add` and `edit`. */
-  readonly spam: SpamJudge
+  readonly spam: SpamClassifier
 }
 
 // Imports and exports that are begun in the browser. Run by `src/server/imports.ts`.

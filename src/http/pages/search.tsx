@@ -3,9 +3,9 @@
 import type { Child } from 'hono/jsx'
 
 import { limits } from '../../kernel/limits.ts'
-import { SearchAwayError } from '../../search/search-thread.ts'
+import { SearchUnavailableError } from '../../search/search-thread.ts'
 import type { Piece } from '../../search/query/excerpt.ts'
-import type { Search, SearchAnswer, SearchResult } from '../../search/search.ts'
+import type { Search, SearchResponse, SearchResult } from '../../search/search.ts'
 import { withHeaders, type Page } from '../cache/cached-page.ts'
 import { isoSeconds, useDates, counted, useSpeech, useWords, type Speech } from '../words/speech.ts'
 import { postPath } from '../urls/links.ts'
@@ -40,7 +40,7 @@ export async function searchPage(
     const found = <SearchOutcome {...asked} answer={answer} />
     const { isWhole, unread } = answer.state
     if (answer.total === 0 && !isWhole && unread === 0) {
-      const early = new SearchAwayError('BLOG_UNAVAILABLE', 'The search is still reading.')
+      const early = new SearchUnavailableError('BLOG_UNAVAILABLE', 'The search is still reading.')
       return await notNow(web, asked, found, early)
     }
     return await loadResults(web, asked, found, {
@@ -48,7 +48,7 @@ export async function searchPage(
       isUnbounded: true,
     })
   } catch (error) {
-    if (!(error instanceof SearchAwayError)) throw error
+    if (!(error instanceof SearchUnavailableError)) throw error
     return notNow(web, asked, <NotNow error={error} />, error)
   }
 }
@@ -62,7 +62,8 @@ export async function searchFailed(web: Web, words: string, error: unknown): Pro
 /** @throws SearchAwayError where no search runs on this server. */
 export function searchOf(web: Web): Pick<Search, 'find'> {
   const { search, crossposts } = web
-  if (search === undefined) throw new SearchAwayError('BLOG_UNAVAILABLE', 'No search runs here.')
+  if (search === undefined)
+    throw new SearchUnavailableError('BLOG_UNAVAILABLE', 'No search runs here.')
   return {
     async find(words, at, signal) {
       const answer = await search.find(words, at, signal)
@@ -122,7 +123,7 @@ async function loadResults(
 function SearchOutcome(props: {
   readonly words: string
   readonly page: number
-  readonly answer: SearchAnswer
+  readonly answer: SearchResponse
 }): Child {
   const { words, page, answer } = props
   const { results, total, isLoose, meant } = answer
@@ -167,7 +168,7 @@ function SearchOutcome(props: {
   )
 }
 
-function StillReading({ answer }: { readonly answer: SearchAnswer }): Child {
+function StillReading({ answer }: { readonly answer: SearchResponse }): Child {
   const speech = useSpeech()
   return answer.state.isWhole ? null : (
     <p class="notice" role="status">
@@ -176,7 +177,7 @@ function StillReading({ answer }: { readonly answer: SearchAnswer }): Child {
   )
 }
 
-function progressOf({ state }: SearchAnswer, speech: Speech): string {
+function progressOf({ state }: SearchResponse, speech: Speech): string {
   const { known, archive, unread } = state
   const { search } = speech.words
   if (unread > 0) return counted(speech, search.unread, unread)
@@ -248,6 +249,6 @@ function NotNow({ error }: { readonly error: unknown }): Child {
 }
 
 function whyNot(error: unknown, { search }: Words): string {
-  if (!(error instanceof SearchAwayError)) return search.storeAway
+  if (!(error instanceof SearchUnavailableError)) return search.storeAway
   return error.code === 'BLOG_UNAVAILABLE' ? search.starting : search.busy
 }

@@ -88,7 +88,7 @@ async function save(edit: Edit, form: Form, budgets: CommentBudgets): Promise<Re
     const stamp = judgeStamp(typed.stamp, postId, web.clock.nowMs(), web.config.secret)
     const { verdict, ...said } =
       writer === undefined || comment.byAccount !== true
-        ? await web.spam.judge(changed, {
+        ? await web.spam.classify(changed, {
             ...sender,
             postId,
             permalink: web.links.absolute(path),

@@ -155,7 +155,7 @@ async function takeComment(sent: CommentSubmission, postId: string, senders: Sen
   const stamp = judgeStamp(draft.stamp, postId, web.clock.nowMs(), web.config.secret)
   const { verdict, ...judged } =
     sent.writer === undefined
-      ? await web.spam.judge(input, {
+      ? await web.spam.classify(input, {
           ...sent.sender,
           postId,
           permalink: web.links.absolute(path),

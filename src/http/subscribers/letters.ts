@@ -1,7 +1,7 @@
 /** What subscribers are written, as HTML and as plain text. Nothing in a letter tells whether it is read. */
 
 import { sha256 } from '../../kernel/ids.ts'
-import type { SubscriberLetters } from '../../mail/letters.ts'
+import type { SubscriberTemplates } from '../../mail/email-message.ts'
 import type { Blog, PostView, SiteSettings } from '../../store/blog/blog.ts'
 import { subscriptionLink } from '../comments/mail-link.ts'
 import { postPath } from '../urls/links.ts'
@@ -48,7 +48,7 @@ export function createSubscriberLetters(options: {
   readonly url: string
   /** Signs the links. */
   readonly secret: string
-}): SubscriberLetters {
+}): SubscriberTemplates {
   const { blog, url, secret } = options
 
   const blogVoice = async (): Promise<Voice> => {

@@ -6,9 +6,9 @@
 
 import { stat } from 'node:fs/promises'
 import { ArchiveError, type ArchiveReader } from '../../export/archive.ts'
-import { openArchive, manifestIn, manifestAt } from '../../export/archive-reader.ts'
-import { readSumLine, sumsName, type Manifest } from '../../export/format.ts'
-import { linesOf, hashed } from '../../export/lines.ts'
+import { openArchive, readArchiveManifest, readManifestAt } from '../../export/archive-reader.ts'
+import { parseChecksumLine, sumsName, type Manifest } from '../../export/format.ts'
+import { decodeLines, hashChunks } from '../../export/lines.ts'
 import { openZip } from '../../export/zip-reader.ts'
 import { pluralise } from '../../kernel/text.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -32,7 +32,7 @@ export interface ExportArchive extends ArchiveReader {
 export async function openExportArchive(path: string): Promise<ExportArchive | undefined> {
   const archive = await openArchive(path)
   try {
-    const read = await manifestIn(archive)
+    const read = await readArchiveManifest(archive)
     if (read.kind === 'refused') throw new ArchiveError(read.reason)
     if (read.kind === 'manifest') {
       return {
@@ -61,7 +61,7 @@ export async function isRingpostExport(path: string): Promise<boolean> {
       if (names.length === 0 || names.some((name) => name.endsWith('.ndjson'))) return true
     }
     // Check the manifest's content, because web apps use the same file name.
-    return (await manifestAt(path)).kind !== 'other'
+    return (await readManifestAt(path)).kind !== 'other'
   } catch {
     // Opening it as another format reports the error.
     return false
@@ -73,7 +73,7 @@ async function verifyChecksums(
   archive: ArchiveReader,
   manifest: Manifest,
 ): Promise<Pick<ExportArchive, 'damage' | 'records' | 'edited'>> {
-  const damage = [...archive.strange]
+  const damage = [...archive.warnings]
   let unlisted = 0
   const report = (message: string): void => {
     if (damage.length < limits.corruptItemsListedMax) damage.push(message)
@@ -85,8 +85,8 @@ async function verifyChecksums(
   const sums = await archive.read(sumsName)
   if (sums === undefined) throw new ArchiveError(`its ${sumsName} is missing`)
   const hash = new Sha256()
-  for await (const { number, text } of linesOf(hashed(sums, hash))) {
-    const sum = readSumLine(text)
+  for await (const { number, text } of decodeLines(hashChunks(sums, hash))) {
+    const sum = parseChecksumLine(text)
     if (sum === undefined) {
       report(`${sumsName}, line ${number}: not a valid checksum entry`)
       continue

@@ -15,7 +15,7 @@ import { media as mediaBucket } from '../../../buckets/media/bucket.ts'
 import { subscribersPrefix } from '../../../buckets/subscribers/subscriber.ts'
 import { ArchiveError } from '../../export/archive.ts'
 import { readRecord, mediaName } from '../../export/format.ts'
-import { bytesOf, linesOf, readSmallFile } from '../../export/lines.ts'
+import { collectBytes, decodeLines, readSmallFile } from '../../export/lines.ts'
 import { limitConcurrency, retryWhileBusy } from '../../kernel/async.ts'
 import { InvalidInputError, StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -24,7 +24,7 @@ import type { Blog, RestoreOutcome, ExportRecord, ExportRecordType } from '../..
 import { isItemError, createLogEntry, type LogEntry } from '../run/import-target.ts'
 import type { ExportArchive } from './export-archive.ts'
 import type { ImportOptions } from '../run/import-run.ts'
-import { changedFields, readIndex } from '../../export/index-page.ts'
+import { changedFields, parsePostFile } from '../../export/post-file.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 
 /** The maximum number of records in flight. */
@@ -141,7 +141,7 @@ class RestoreRun {
     try {
       const chunks = await this.#archive.read(name)
       if (chunks === undefined) return
-      for await (const { number, text } of linesOf(chunks)) {
+      for await (const { number, text } of decodeLines(chunks)) {
         const record = readRecord(text)
         if (typeof record === 'string') {
           this.#broken += 1
@@ -208,7 +208,7 @@ class RestoreRun {
     const name = mediaName(parsed.value, this.#archive.manifest.layout)
     const chunks = await this.#archive.read(name)
     if (chunks === undefined) throw new ArchiveError(`${name} is missing`)
-    const bytes = await bytesOf(chunks, limits.mediaBytesMax)
+    const bytes = await collectBytes(chunks, limits.mediaBytesMax)
     return retryWhileBusy(this.#clock, () => this.#blog.backups.restoreMedia(record, bytes))
   }
 
@@ -272,7 +272,7 @@ async function saveEditedPage(
   entry: LogEntry,
   text: string,
 ): Promise<RestoreOutcome> {
-  const read = readIndex(text)
+  const read = parsePostFile(text)
   if (typeof read === 'string') throw new ArchiveError(read)
   const { id, revision } = read
   const fields = await backups.fieldsAt(id, revision.split('.'))

@@ -9,7 +9,7 @@ import { createReadStream, type ReadStream } from 'node:fs'
 import { open, readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { createGunzip, type Gunzip } from 'node:zlib'
-import { inWords } from '../../export/archive.ts'
+import { toArchiveError } from '../../export/archive.ts'
 import { openZip, type ZipReader } from '../../export/zip-reader.ts'
 import { limits } from '../../kernel/limits.ts'
 import { compareText } from '../../kernel/text.ts'
@@ -150,11 +150,11 @@ async function* limitExpansion(
 async function filesInZip(path: string, extension: RegExp): Promise<readonly XmlFile[]> {
   const openArchive = (): Promise<ZipReader> =>
     openZip(path).catch((error: unknown) => {
-      throw new SourceError(`${path}: ${inWords(error).message}`, { cause: error })
+      throw new SourceError(`${path}: ${toArchiveError(error).message}`, { cause: error })
     })
   const zip = await openArchive()
   await zip.close()
-  const [problem] = zip.strange
+  const [problem] = zip.warnings
   if (problem !== undefined) throw new SourceError(`${path}: ${problem}`)
   const wanted = zip.files
     .filter(({ name }) => extension.test(name) && !/(?:^|\/)(?:__MACOSX\/|\.)/.test(name))

@@ -7,8 +7,13 @@
 
 import { basename, join } from 'node:path'
 import { sha256 } from '../../kernel/ids.ts'
-import { inWords, ArchiveError } from '../../export/archive.ts'
-import { insideName, openZip, type ZipReader, type ZipEntry } from '../../export/zip-reader.ts'
+import { toArchiveError, ArchiveError } from '../../export/archive.ts'
+import {
+  toRelativeEntryName,
+  openZip,
+  type ZipReader,
+  type ZipEntry,
+} from '../../export/zip-reader.ts'
 import { decodeText } from './decode-text.ts'
 import { SourceError } from './import-source.ts'
 import { isIgnoredName, classifyFiles, isTextName } from './file-names.ts'
@@ -46,7 +51,7 @@ async function openZipFolder(path: string, codePage?: string): Promise<SourceFol
   return {
     ...classifyFiles(
       [...files.keys()].filter((name) => !name.split('/').some(isIgnoredName)),
-      zip.strange.map((problem) => ({ path: basename(path), problem })),
+      zip.warnings.map((problem) => ({ path: basename(path), problem })),
     ),
     async readText(name) {
       const file = files.get(name)
@@ -55,7 +60,7 @@ async function openZipFolder(path: string, codePage?: string): Promise<SourceFol
       try {
         return decodeFile(await readEntry(file), { changedAtMs: file.changedAtMs }, codePage)
       } catch (error) {
-        return { kind: 'unreadable', reason: inWords(error).message }
+        return { kind: 'unreadable', reason: toArchiveError(error).message }
       }
     },
     async readData(name) {
@@ -68,7 +73,7 @@ async function openZipFolder(path: string, codePage?: string): Promise<SourceFol
       if (file === undefined) return Promise.resolve(undefined)
       const bytes = (): Promise<Uint8Array> =>
         readEntry(file).catch((error: unknown) => {
-          throw new SourceError(`${name} cannot be read: ${inWords(error).message}`, {
+          throw new SourceError(`${name} cannot be read: ${toArchiveError(error).message}`, {
             cause: error,
           })
         })
@@ -87,7 +92,7 @@ function indexEntries(
 ): ReadonlyMap<string, ZipEntry> {
   const named = files.map((file) => {
     const name = file.rawName && decode?.(file.rawName).replaceAll('\\', '/')
-    return [name === undefined ? file.name : insideName(name), file] as const
+    return [name === undefined ? file.name : toRelativeEntryName(name), file] as const
   })
   const [top = ''] = /^[^/]+\//.exec(named[0]?.[0] ?? '') ?? []
   const hasTopFolder = named.every(([name]) => name.startsWith(top))
@@ -168,7 +173,7 @@ async function openNestedZips(path: string): Promise<ZipReader> {
     throw error
   }
   return {
-    strange: opened.flatMap((part) => part.zip.strange),
+    warnings: opened.flatMap((part) => part.zip.warnings),
     files: opened
       .flatMap(({ zip: part, start }) =>
         listContentFiles(part).map((file) => ({

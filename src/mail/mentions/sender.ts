@@ -13,31 +13,31 @@ import { systemActors } from '../../kernel/reserved-names.ts'
 import type { FetchFailure, PublicWeb } from '../../kernel/ports.ts'
 import { sha256 } from '../../kernel/ids.ts'
 import { unique } from '../../kernel/text.ts'
-import { createRounds, withLease, type MailRounds } from '../rounds.ts'
-import type { Round, RoundsOptions } from '../rounds.ts'
+import { createMailWorker, withLease, type MailWorker } from '../mail-worker.ts'
+import type { Round, MailWorkerOptions } from '../mail-worker.ts'
 import type { Blog, MentionProgress, PostView } from '../../store/blog/blog.ts'
 
 /** The maximum number of targets per post. As many removed links may also be pending. */
 const linksMax = 100
 /** Retry delays: five minutes, an hour, six hours. */
-const pausesMs = [300_000, 3_600_000, 21_600_000]
+const retryDelaysMs = [300_000, 3_600_000, 21_600_000]
 /** Scans overlap by this much to allow for clock skew and slow writes. */
 const overlapMs = 120_000
 /** The first scan goes back only this far, because older posts may come from a backup. */
-const firstLookMs = 600_000
+const initialLookbackMs = 600_000
 
-export interface MentionOptions extends RoundsOptions {
+export interface MentionOptions extends MailWorkerOptions {
   readonly blog: Pick<Blog, 'mentions' | 'postScan' | 'health' | 'ring'>
   readonly web: PublicWeb
   /** Whether readers can open the post at this time. */
   readonly isPublic: (post: PostView, nowMs: number) => boolean
   /** Returns a post's URL and its external links. */
-  readonly linksOf: (post: PostView) => Promise<{ source: string; links: readonly string[] }>
+  readonly findLinks: (post: PostView) => Promise<{ source: string; links: readonly string[] }>
 }
 
 const nothingSent: MentionProgress = { source: '', version: '', links: [], waiting: [], tries: 0 }
 
-const mayPass = ({ isUnreachable, status = 0 }: FetchFailure): boolean =>
+const isTransient = ({ isUnreachable, status = 0 }: FetchFailure): boolean =>
   isUnreachable || status === 408 || status === 429 || status >= 500
 
 function withDue(progress: MentionProgress, dueMs: number | undefined): MentionProgress {
@@ -45,8 +45,8 @@ function withDue(progress: MentionProgress, dueMs: number | undefined): MentionP
   return { source, version, links, waiting, tries, ...(dueMs === undefined ? {} : { dueMs }) }
 }
 
-export function createMentionSender(options: MentionOptions): MailRounds {
-  const { blog, web, isPublic, linksOf, clock, log } = options
+export function createMentionSender(options: MentionOptions): MailWorker {
+  const { blog, web, isPublic, findLinks, clock, log } = options
   const { mentions } = blog
 
   /** When a scheduled post will be public. */
@@ -56,7 +56,10 @@ export function createMentionSender(options: MentionOptions): MailRounds {
   }
 
   /** Computes the pending targets after the post's latest change. */
-  const planned = async (post: PostView, before: MentionProgress): Promise<MentionProgress> => {
+  const planMentions = async (
+    post: PostView,
+    before: MentionProgress,
+  ): Promise<MentionProgress> => {
     // A mention would reveal the unlisted URL.
     if (post.unlisted === true && post.status === 'published') {
       return withDue({ ...before, waiting: [] }, undefined)
@@ -67,58 +70,62 @@ export function createMentionSender(options: MentionOptions): MailRounds {
     const isSame = version === before.version
     if (isSame && before.waiting.length > 0) return before
     if (isSame) return withDue(before, scheduledMs(post, nowMs))
-    const now = isShown ? await linksOf(post) : nothingSent
-    const links = now.links.slice(0, linksMax)
+    const current = isShown ? await findLinks(post) : nothingSent
+    const links = current.links.slice(0, linksMax)
     const former = [...before.links, ...before.waiting]
     const waiting = unique([...links, ...former]).slice(0, 2 * linksMax)
     // Keep the post's old URL: it redirects, and receivers have stored it.
-    const source = former.length > 0 ? before.source : now.source
+    const source = former.length > 0 ? before.source : current.source
     const dueMs = waiting.length > 0 ? nowMs : scheduledMs(post, nowMs)
     return withDue({ source, version, links, waiting, tries: 0 }, dueMs)
   }
 
   /** @returns the targets to retry. */
   const send = async (progress: MentionProgress, round: Round): Promise<readonly string[]> => {
-    const { tell } = await import('./tell.ts')
+    const { sendWebmention } = await import('./send-webmention.ts')
     const { source, waiting, tries } = progress
-    const left = await mapConcurrent(waiting, limits.mentionConcurrency, async (target) => {
+    const remaining = await mapConcurrent(waiting, limits.mentionConcurrency, async (target) => {
       if (round.isOver()) return [target]
-      const outcome = await tell(web, { source, target }, round.signal)
+      const outcome = await sendWebmention(web, { source, target }, round.signal)
       if (outcome === 'told') log.write('info', 'a webmention was sent', { source, target })
       if (typeof outcome === 'string') return []
-      if (mayPass(outcome) && tries < pausesMs.length) return [target]
+      if (isTransient(outcome) && tries < retryDelaysMs.length) return [target]
       log.write('info', 'a webmention was not sent', { source, target, reason: outcome.reason })
       return []
     })
-    return left.flat()
+    return remaining.flat()
   }
 
-  const follow = async (post: PostView, sinceMs: number, round: Round): Promise<void> => {
+  const processPost = async (post: PostView, sinceMs: number, round: Round): Promise<void> => {
     if (post.startedBy === systemActors.importer || post.carries !== undefined) return
     const stored = await mentions.read(post.id)
     const isNew = post.status === 'published' && Date.parse(post.publishedAt ?? '') >= sinceMs
     if (stored === undefined && !isNew) return
     const before = stored ?? nothingSent
-    const progress = await planned(post, before)
+    const progress = await planMentions(post, before)
     const { version, dueMs, waiting } = progress
     if (version !== before.version || dueMs !== before.dueMs)
       await mentions.write(post.id, progress)
     if (waiting.length === 0 || (dueMs ?? 0) > clock.nowMs()) return
-    const left = await send(progress, round)
+    const remaining = await send(progress, round)
     const nowMs = clock.nowMs()
-    const isCutShort = round.isOver()
-    const againMs = isCutShort ? nowMs : nowMs + (pausesMs[progress.tries] ?? 0)
-    const next = { ...progress, waiting: left, tries: progress.tries + (isCutShort ? 0 : 1) }
+    const isInterrupted = round.isOver()
+    const retryAtMs = isInterrupted ? nowMs : nowMs + (retryDelaysMs[progress.tries] ?? 0)
+    const next = {
+      ...progress,
+      waiting: remaining,
+      tries: progress.tries + (isInterrupted ? 0 : 1),
+    }
     await mentions.write(
       post.id,
-      withDue(next, left.length > 0 ? againMs : scheduledMs(post, nowMs)),
+      withDue(next, remaining.length > 0 ? retryAtMs : scheduledMs(post, nowMs)),
     )
   }
 
-  const postsToFollow = async (sinceMs: number): Promise<readonly string[]> => {
+  const findPostsToProcess = async (sinceMs: number): Promise<readonly string[]> => {
     let doneMs = await mentions.work.doneMs()
     if (doneMs === 0) {
-      doneMs = clock.nowMs() - firstLookMs
+      doneMs = clock.nowMs() - initialLookbackMs
       await mentions.work.done(doneMs)
     }
     const fromMs = Math.min(doneMs - overlapMs, blog.ring.state().lateSinceMs ?? Infinity)
@@ -135,7 +142,7 @@ export function createMentionSender(options: MentionOptions): MailRounds {
     // Changes from another data centre arrive late, with their original times.
     const lagsMs = (blog.ring.state().otherCentres ?? []).map(({ ageMs }) => Math.ceil(ageMs))
     const completeMs = clock.nowMs() - Math.min(Math.max(0, ...lagsMs), limits.emailRetryPeriodMs)
-    const ids = await postsToFollow(sinceMs)
+    const ids = await findPostsToProcess(sinceMs)
     if (ids.length === 0) return
     await withLease(mentions.work, clock, async () => {
       // An index query may miss changes during an outage, so the watermark must not advance then.
@@ -143,12 +150,12 @@ export function createMentionSender(options: MentionOptions): MailRounds {
       for (const batch of toBatches(ids, limits.storeConcurrency)) {
         for (const { post, isErased } of (await blog.postScan.readMany(batch)).values()) {
           if (round.isOver()) return
-          if (isErased !== true) await follow(post, sinceMs, round)
+          if (isErased !== true) await processPost(post, sinceMs, round)
         }
       }
       if (isSettled) await mentions.work.done(completeMs)
     })
   }
 
-  return createRounds(options, 'sending webmentions failed and will be retried', pass)
+  return createMailWorker(options, 'sending webmentions failed and will be retried', pass)
 }

@@ -10,9 +10,9 @@
 import { limits } from '../../kernel/limits.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { SendingState } from '../../store/blog/blog.ts'
-import { connectionsMax } from '../side-by-side.ts'
+import { connectionsMax } from '../concurrent-send.ts'
 import { areSimilar } from '../smtp-replies.ts'
-import { failuresInRowMax, type Failure } from './delivering.ts'
+import { failuresInRowMax, type Failure } from './deliver.ts'
 
 const acceptedPerConnection = 100
 /** Without a later accepted email, this many missing mailboxes in a row are not believed. */

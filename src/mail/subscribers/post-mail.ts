@@ -9,16 +9,16 @@
 import { StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { NodeWait, SendingState } from '../../store/blog/blog.ts'
-import { createRounds, withLease, type MailRounds, type Round } from '../rounds.ts'
+import { createMailWorker, withLease, type MailWorker, type Round } from '../mail-worker.ts'
 import { maySend } from './circuit-breaker.ts'
-import { isAnyDue, type SubscriberMailOptions } from './delivering.ts'
+import { isAnyDue, type SubscriberMailOptions } from './deliver.ts'
 import { PostRound } from './post-round.ts'
 import { newestDueMs, readSchedule, waitingReaders, type Schedule } from './schedule.ts'
 
 /** While nodes are down, emails wait this long: a server on the other side of a partition would send them too. */
 const nodeWaitMs = 3_600_000
 
-export function createPostMail(options: SubscriberMailOptions): MailRounds {
+export function createPostMail(options: SubscriberMailOptions): MailWorker {
   const { blog, clock, log } = options
   const { subscribers, newsletter } = blog
 
@@ -85,5 +85,5 @@ export function createPostMail(options: SubscriberMailOptions): MailRounds {
     }
   }
 
-  return createRounds(options, 'newsletter delivery failed and will be retried', pass)
+  return createMailWorker(options, 'newsletter delivery failed and will be retried', pass)
 }

@@ -12,10 +12,10 @@ import type {
   SendingState,
   Subscriber,
 } from '../../store/blog/blog.ts'
-import type { Letter } from '../letters.ts'
-import type { Round } from '../rounds.ts'
+import type { EmailMessage } from '../email-message.ts'
+import type { Round } from '../mail-worker.ts'
 import { CircuitBreaker } from './circuit-breaker.ts'
-import { deliverAll, type Deliver, type Failure, type SubscriberMailOptions } from './delivering.ts'
+import { deliverAll, type Deliver, type Failure, type SubscriberMailOptions } from './deliver.ts'
 import { planEmail, type EmailPlan } from './email-plan.ts'
 import { countEmail, rateWaitMs } from './rate-limit.ts'
 import {
@@ -43,7 +43,7 @@ export class PostRound {
   readonly #breaker: CircuitBreaker
   readonly #schedules: PromiseCache<Schedule>
   readonly #posts: PromiseCache<PostView | undefined>
-  readonly #templates: PromiseCache<(reader: string) => Letter>
+  readonly #templates: PromiseCache<(reader: string) => EmailMessage>
   /** What this round has stored: while nodes are down, a read may not show it. By reader, and by `reader/post`. */
   readonly #watermarks = new Map<string, number>()
   readonly #missed = new Map<string, MissedPost>()
@@ -78,7 +78,7 @@ export class PostRound {
         { ...this.#round, isOver: () => this.#isOver() },
         {
           due: () => this.#due(),
-          send: (subscriber, deliver) => this.#serve(subscriber, deliver),
+          send: (subscriber, deliver) => this.#sendTo(subscriber, deliver),
           connections: () => this.#breaker.connections,
         },
       )
@@ -129,7 +129,7 @@ export class PostRound {
     yield* waitingReaders(blog.subscribers, schedule, clock.nowMs())
   }
 
-  #note(reader: string, progress: DeliveryProgress): Promise<void> {
+  #saveProgress(reader: string, progress: DeliveryProgress): Promise<void> {
     const { blog, clock } = this.#options
     if (progress.toldMs !== undefined) this.#watermarks.set(reader, progress.toldMs)
     for (const post of progress.missed ?? []) this.#missed.set(`${reader}/${post.id}`, post)
@@ -156,13 +156,13 @@ export class PostRound {
   }
 
   /** @returns whether more may be due. */
-  async #serve(subscriber: Subscriber, deliver: Deliver): Promise<boolean> {
+  async #sendTo(subscriber: Subscriber, deliver: Deliver): Promise<boolean> {
     const { blog, clock, letters, rate } = this.#options
     const { reader, email, state, delivery } = subscriber
     const schedule = await this.#schedule()
     if ((state !== 'each' && state !== 'weekly') || (delivery.againMs ?? 0) > clock.nowMs()) {
       // The write removes the index entries of siblings.
-      await this.#note(reader, {})
+      await this.#saveProgress(reader, {})
       return false
     }
     const plan = this.#plan(subscriber, schedule[state])
@@ -172,7 +172,7 @@ export class PostRound {
     const posts = found.filter((post) => post !== undefined)
     if (posts.length === 0) {
       const withdrawn = plan.posts.map((post) => ({ ...post, retryMs: null }))
-      await this.#note(reader, {
+      await this.#saveProgress(reader, {
         toldMs: plan.toldMs,
         missed: [...plan.skipped, ...withdrawn],
         ...(delivery.againMs !== null && { delivery: { ...delivery, againMs: null } }),
@@ -211,7 +211,7 @@ export class PostRound {
     const isSent = failure === undefined
     const retryMs = isSent ? null : this.#options.clock.nowMs() + limits.mailRetryMs
     const recorded = isSent && !plan.isRetry ? [] : plan.posts
-    return this.#note(reader, {
+    return this.#saveProgress(reader, {
       toldMs: plan.toldMs,
       missed: [...plan.skipped, ...recorded.map((post) => ({ ...post, isSent, retryMs }))],
       delivery: { againMs: null, reply: failure?.reply ?? '' },
@@ -232,7 +232,7 @@ export class PostRound {
     const backoffMs = Math.min(limits.mailRetryMs * 2 ** (failures - 1), longestMs)
     const retryMs = isDropped ? null : this.#options.clock.nowMs() + backoffMs
     const missed = plan.posts.map((post) => ({ ...post, failures, retryMs }))
-    await this.#note(reader, { missed, isDropped })
+    await this.#saveProgress(reader, { missed, isDropped })
   }
 
   async #renew(sent: EmailPlan, due: readonly DuePost[]): Promise<void> {

@@ -3,7 +3,7 @@
 import { limits } from '../../kernel/limits.ts'
 import { wallMs } from '../../kernel/time-zone.ts'
 import type { Announcement, Frequency, Subscribers } from '../../store/blog/blog.ts'
-import type { SubscriberMailOptions } from './delivering.ts'
+import type { SubscriberMailOptions } from './deliver.ts'
 
 const hourMs = 3_600_000
 const weekMs = 168 * hourMs

@@ -12,7 +12,7 @@
 
 const blockBits = 20
 const blockBytes = 1 << blockBits
-const inBlock = blockBytes - 1
+const offsetMask = blockBytes - 1
 const firstSlice = 8
 const largestSlice = 4_096
 const addressBytes = 4
@@ -31,7 +31,7 @@ export interface ByteLists {
   readonly size: number[]
 }
 
-export function noLists(): ByteLists {
+export function createByteLists(): ByteLists {
   return { blocks: [], used: 0, head: [], tail: [], end: [], size: [] }
 }
 
@@ -51,19 +51,19 @@ export function listReader(lists: ByteLists, list: number): () => number {
   let block = blockAt(lists, address)
   const next = (): number => {
     if (address === end - addressBytes) {
-      address = readAddress(block, address & inBlock)
+      address = readAddress(block, address & offsetMask)
       size = Math.min(size * 2, largestSlice)
       end = address + size
       block = blockAt(lists, address)
     }
-    const byte = block[address++ & inBlock] ?? 0
+    const byte = block[address++ & offsetMask] ?? 0
     return byte < 128 ? byte : byte - 128 + next() * 128
   }
   return next
 }
 
 /** The size in memory. */
-export const bytesOfLists = ({ blocks, head }: ByteLists): number =>
+export const measureByteLists = ({ blocks, head }: ByteLists): number =>
   blocks.length * blockBytes + head.length * 32
 
 const blockAt = ({ blocks }: ByteLists, address: number): Uint8Array =>
@@ -71,8 +71,8 @@ const blockAt = ({ blocks }: ByteLists, address: number): Uint8Array =>
 
 /** Allocates a slice for a list. A slice never spans two blocks. @returns its address. */
 function addSlice(lists: ByteLists, list: number, size: number): number {
-  const room = blockBytes - (lists.used & inBlock)
-  const address = lists.used + (room < size ? room : 0)
+  const remaining = blockBytes - (lists.used & offsetMask)
+  const address = lists.used + (remaining < size ? remaining : 0)
   lists.blocks[address >>> blockBits] ??= new Uint8Array(blockBytes)
   lists.tail[list] = address
   lists.size[list] = size
@@ -84,10 +84,10 @@ function appendByte(lists: ByteLists, list: number, value: number): void {
   let tail = lists.tail[list] ?? 0
   if (tail + addressBytes === lists.end[list]) {
     const next = addSlice(lists, list, Math.min((lists.size[list] ?? 0) * 2, largestSlice))
-    blockAt(lists, tail).set([next >>> 24, next >>> 16, next >>> 8, next], tail & inBlock)
+    blockAt(lists, tail).set([next >>> 24, next >>> 16, next >>> 8, next], tail & offsetMask)
     tail = next
   }
-  blockAt(lists, tail)[tail & inBlock] = value
+  blockAt(lists, tail)[tail & offsetMask] = value
   lists.tail[list] = tail + 1
 }
 

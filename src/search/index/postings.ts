@@ -48,8 +48,8 @@ export function addPosting(
   append(postings.documents, term, (document - last) * 8 + fields)
   if ((fields & inText) !== 0) append(postings.documents, term, times)
   if (places.length === 0) append(postings.places, term, 0)
-  for (const [index, place] of places.entries()) {
-    const step = place - (places[index - 1] ?? 0)
+  for (const [index, position] of places.entries()) {
+    const step = position - (places[index - 1] ?? 0)
     assert(step > 0, 'positions must be in ascending order')
     append(postings.places, term, step * 2 + (index + 1 < places.length ? 1 : 0))
   }
@@ -63,26 +63,26 @@ export class Cursor {
   document = -1
   fields = 0
   times = 0
-  #left: number
+  #remaining: number
   readonly #documents: () => number
-  readonly #places: () => number
+  readonly #positions: () => number
   /** How many documents' positions have not been decoded yet. */
   #unread = 0
 
   constructor({ count, documents, places }: Postings, term: number) {
-    this.#left = count[term] ?? 0
+    this.#remaining = count[term] ?? 0
     this.#documents = listReader(documents, term)
-    this.#places = listReader(places, term)
+    this.#positions = listReader(places, term)
   }
 
   /** @returns false at the end. */
   next(): boolean {
-    if (this.#left === 0) return false
+    if (this.#remaining === 0) return false
     const head = this.#documents()
     this.fields = head & 7
     this.document += head >>> 3
     this.times = (this.fields & inText) === 0 ? 0 : this.#documents()
-    this.#left -= 1
+    this.#remaining -= 1
     this.#unread += 1
     return true
   }
@@ -95,13 +95,13 @@ export class Cursor {
 
   /** The positions in the current document. Call at most once per document. */
   places(): readonly number[] {
-    for (; this.#unread > 1; this.#unread -= 1) while ((this.#places() & 1) === 1);
+    for (; this.#unread > 1; this.#unread -= 1) while ((this.#positions() & 1) === 1);
     this.#unread = 0
     const found: number[] = []
-    let place = 0
+    let position = 0
     for (;;) {
-      const head = this.#places()
-      if (head > 1) found.push((place += head >>> 1))
+      const head = this.#positions()
+      if (head > 1) found.push((position += head >>> 1))
       if ((head & 1) === 0) return found
     }
   }

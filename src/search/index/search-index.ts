@@ -13,8 +13,8 @@
 import { inTags, inText, inTitle, addPosting, Cursor, type Postings } from './postings.ts'
 import { readableText } from '../words/readable-text.ts'
 import { Vocabulary } from './vocabulary.ts'
-import { termsOf, tokens, type Token } from '../words/tokens.ts'
-import { noLists, bytesOfLists } from './byte-lists.ts'
+import { listTerms, tokens, type Token } from '../words/tokens.ts'
+import { createByteLists, measureByteLists } from './byte-lists.ts'
 
 /** If the index is larger, only titles and tags of further posts are added. */
 const searchIndexBytesMax = 402_653_184
@@ -66,8 +66,8 @@ export class SearchIndex {
     this.#bytesMax = bytesMax
     this.vocabulary = new Vocabulary(saved?.words)
     this.postings = saved?.postings ?? {
-      documents: noLists(),
-      places: noLists(),
+      documents: createByteLists(),
+      places: createByteLists(),
       last: [],
       count: [],
     }
@@ -84,7 +84,7 @@ export class SearchIndex {
 
   /** Approximate size in memory, with the strings of words and ids, and their entries in maps. */
   get bytes(): number {
-    const lists = bytesOfLists(this.postings.documents) + bytesOfLists(this.postings.places)
+    const lists = measureByteLists(this.postings.documents) + measureByteLists(this.postings.places)
     return lists + this.documents.length * 240 + this.vocabulary.words.length * 104
   }
 
@@ -110,18 +110,18 @@ export class SearchIndex {
   /** @returns whether anything has changed. */
   put(post: SearchPost): boolean {
     const { id, version, changedMs, shownFromMs } = post
-    const known = this.find(id)
-    if (known !== undefined && changedMs < known.changedMs) return false
-    if (known?.version === version) {
-      if (known.changedMs === changedMs) return false
-      known.changedMs = changedMs
+    const existing = this.find(id)
+    if (existing !== undefined && changedMs < existing.changedMs) return false
+    if (existing?.version === version) {
+      if (existing.changedMs === changedMs) return false
+      existing.changedMs = changedMs
       return true
     }
-    const found = new FoundTerms()
-    const isShown = shownFromMs !== undefined
-    const textWords = isShown && !this.isFull ? found.read(readableText(post.text), inText) : 0
-    const titleWords = isShown ? found.read(post.title, inTitle) : 0
-    if (isShown) for (const tag of post.tags) found.read(tag, inTags)
+    const found = new TermCollector()
+    const isPublic = shownFromMs !== undefined
+    const textWords = isPublic && !this.isFull ? found.read(readableText(post.text), inText) : 0
+    const titleWords = isPublic ? found.read(post.title, inTitle) : 0
+    if (isPublic) for (const tag of post.tags) found.read(tag, inTags)
     const number = this.#add({ id, version, changedMs, shownFromMs, titleWords, textWords })
     for (const [word, posting] of found.terms) {
       addPosting(this.postings, this.vocabulary.number(word), number, posting)
@@ -168,7 +168,7 @@ export class SearchIndex {
 }
 
 /** The position range of each field, which exceeds any post's word count. */
-const fieldPlaces = 131_072
+const positionsPerField = 131_072
 
 /**
  * Collects the words of one post: in which fields they are, how often, and at which positions.
@@ -179,15 +179,16 @@ const fieldPlaces = 131_072
  *
  * Successive words of a text, a title or a tag have successive positions ("places").
  */
-class FoundTerms {
+class TermCollector {
   readonly terms: Map<string, { fields: number; times: number; places: number[] }> = new Map()
-  #place = 0
+  #position = 0
 
   /** Call it with the text, then the title, then each tag: positions must ascend. @returns the number of words. */
   read(text: string, field: number): number {
-    const first = field === inText ? 0 : field === inTitle ? fieldPlaces : fieldPlaces * 2
+    const first =
+      field === inText ? 0 : field === inTitle ? positionsPerField : positionsPerField * 2
     // Leave a gap, so that two tags are not successive words.
-    this.#place = Math.max(first, this.#place + 1)
+    this.#position = Math.max(first, this.#position + 1)
     let words = 0
     for (const token of tokens(text)) {
       words += 1
@@ -198,13 +199,13 @@ class FoundTerms {
 
   #add(token: Token, field: number): void {
     const { parts } = token
-    const first = this.#place + 1
-    const last = this.#place + Math.max(1, parts.length)
+    const first = this.#position + 1
+    const last = this.#position + Math.max(1, parts.length)
     for (const [index, part] of parts.entries()) this.#addTerm(part, field, first + index)
-    for (const whole of termsOf(token).slice(parts.length)) {
-      this.#addTerm(whole, field, first, last)
+    for (const compound of listTerms(token).slice(parts.length)) {
+      this.#addTerm(compound, field, first, last)
     }
-    this.#place = last
+    this.#position = last
   }
 
   #addTerm(term: string, field: number, first: number, last = first): void {

@@ -15,7 +15,7 @@ const format = 5
 const magic = 'RPSEARCH'
 const preambleBytes = 16
 
-export interface SnapshotFacts {
+export interface SnapshotMetadata {
   readonly site: string
   /** The watermark: every change up to this time is indexed. */
   readonly markMs: number
@@ -26,10 +26,10 @@ export interface SnapshotFacts {
 }
 
 export interface Snapshot extends SavedIndex {
-  readonly facts: SnapshotFacts
+  readonly facts: SnapshotMetadata
 }
 
-export function encodeSnapshot(index: SearchIndex, facts: SnapshotFacts): Uint8Array {
+export function encodeSnapshot(index: SearchIndex, facts: SnapshotMetadata): Uint8Array {
   const { documents, vocabulary, postings } = index
   const body = serialize({ facts, documents, words: vocabulary.words, postings } satisfies Snapshot)
   const bytes = Buffer.from(new SharedArrayBuffer(preambleBytes + body.length))

@@ -11,7 +11,7 @@
 import { distanceWithin } from './edit-distance.ts'
 
 /** A word of the index that differs from a query word by `distance` typing errors. */
-export interface Near {
+export interface FuzzyMatch {
   readonly term: number
   readonly word: string
   readonly distance: number
@@ -21,7 +21,7 @@ export class Vocabulary {
   /** Indexed by term number. */
   readonly words: string[] = []
   readonly #terms = new Map<string, number>()
-  readonly #byBeginning = new Map<string, number[]>()
+  readonly #byPrefix = new Map<string, number[]>()
   readonly #byLength: { readonly terms: number[]; readonly letters: number[] }[] = []
 
   constructor(words: readonly string[] = []) {
@@ -42,27 +42,27 @@ export class Vocabulary {
     const known = this.#terms.get(word)
     if (known !== undefined) return known
     const term = this.words.push(word) - 1
-    const sameBeginning = this.#byBeginning.get(keyOf(word)) ?? []
-    sameBeginning.push(term)
-    this.#byBeginning.set(keyOf(word), sameBeginning)
+    const samePrefix = this.#byPrefix.get(prefixKey(word)) ?? []
+    samePrefix.push(term)
+    this.#byPrefix.set(prefixKey(word), samePrefix)
     this.#terms.set(word, term)
     if (threeDigits.test(word)) return term
     const sameLength = (this.#byLength[word.length] ??= { terms: [], letters: [] })
     sameLength.terms.push(term)
-    sameLength.letters.push(lettersOf(word))
+    sameLength.letters.push(letterMask(word))
     return term
   }
 
   /** Finds longer words with this prefix. */
   beginning(start: string): readonly number[] {
-    const terms = this.#byBeginning.get(keyOf(start)) ?? []
+    const terms = this.#byPrefix.get(prefixKey(start)) ?? []
     return terms.filter((term) => this.word(term).startsWith(start) && this.word(term) !== start)
   }
 
   /** Other words with at most `distanceMax` typing errors. @param word - without digits. @param distanceMax - 1 or 2. */
-  near(word: string, distanceMax: number): readonly Near[] {
-    const wanted = lettersOf(word)
-    const found: Near[] = []
+  near(word: string, distanceMax: number): readonly FuzzyMatch[] {
+    const wanted = letterMask(word)
+    const found: FuzzyMatch[] = []
     for (let length = word.length - distanceMax; length <= word.length + distanceMax; length++) {
       const { terms = [], letters = [] } = this.#byLength[length] ?? {}
       for (let at = 0; at < letters.length; at++) {
@@ -78,19 +78,19 @@ export class Vocabulary {
 }
 
 /** The minimum searchable prefix: three characters in Latin script, otherwise one. */
-const keyOf = (word: string): string => word.slice(0, word.charCodeAt(0) <= 0x24f ? 3 : 1)
+const prefixKey = (word: string): string => word.slice(0, word.charCodeAt(0) <= 0x24f ? 3 : 1)
 
 /**
  * Words with three digits are over two edits from any fuzzy query. In release notes, most words are such commit ids.
  */
 const threeDigits = /\d\D*\d\D*\d/
 
-const kinds = 26
+const maskBits = 26
 
 /** Has a bit for each letter of the word, `a` to `z`; other letters share these bits. */
-function lettersOf(word: string): number {
+function letterMask(word: string): number {
   let letters = 0
-  for (let at = 0; at < word.length; at++) letters |= 1 << (word.charCodeAt(at) % kinds)
+  for (let at = 0; at < word.length; at++) letters |= 1 << (word.charCodeAt(at) % maskBits)
   return letters
 }
 

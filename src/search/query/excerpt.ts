@@ -8,9 +8,9 @@
 
 import { limits } from '../../kernel/limits.ts'
 import type { PreparedQuery } from './passages.ts'
-import type { PreparedPassage, PreparedText, SoughtWords, ReadablePassage } from './passages.ts'
+import type { PreparedPassage, PreparedText, HighlightTerms, ReadablePassage } from './passages.ts'
 import { readableText } from '../words/readable-text.ts'
-import { termsOf, tokens, type Token } from '../words/tokens.ts'
+import { listTerms, tokens, type Token } from '../words/tokens.ts'
 
 /** How many candidate passages are compared. */
 const searchPassagesReadMax = 6
@@ -27,14 +27,14 @@ interface Match {
   readonly queryWord: number
 }
 
-function matchesIn(text: string, query: PreparedQuery): readonly Match[] {
+function findMatches(text: string, query: PreparedQuery): readonly Match[] {
   const { words, phrases } = query
   const matches: Match[] = []
   /** For each word of the text its match, if there is one; to find phrases. */
   const inOrder: (Match | undefined)[] = []
   // Phrases need all words, in their order.
   for (const token of phrases.length === 0 ? query.likelyTokens(text) : tokens(text)) {
-    const numbers = numbersOf(token, words)
+    const numbers = matchToken(token, words)
     const queryWord = numbers.find((number) => number !== undefined)
     const match = queryWord === undefined ? undefined : { at: token.at, end: token.end, queryWord }
     if (match !== undefined) matches.push(match)
@@ -45,21 +45,21 @@ function matchesIn(text: string, query: PreparedQuery): readonly Match[] {
 }
 
 /** The query words that match a word of the text: for each of its parts, or for the whole word. */
-function numbersOf(
+function matchToken(
   token: Token,
   words: ReadonlyMap<string, number>,
 ): readonly (number | undefined)[] {
   const parts = token.parts.map((part) => words.get(part))
-  const whole = termsOf(token).slice(parts.length)
-  if (whole.length === 0 || parts.some((number) => number !== undefined)) return parts
-  return [whole.map((term) => words.get(term)).find((number) => number !== undefined)]
+  const compounds = listTerms(token).slice(parts.length)
+  if (compounds.length === 0 || parts.some((number) => number !== undefined)) return parts
+  return [compounds.map((term) => words.get(term)).find((number) => number !== undefined)]
 }
 
 /** Drops matches of quoted words that are not part of the full phrase. */
 function withinPhrases(
   matches: readonly Match[],
   inOrder: readonly (Match | undefined)[],
-  phrases: SoughtWords['phrases'],
+  phrases: HighlightTerms['phrases'],
 ): readonly Match[] {
   const quoted = new Set(phrases.flat())
   const starts = new Set<number>()
@@ -73,18 +73,18 @@ function withinPhrases(
 }
 
 /** Highlights matches without truncating. Used for titles. */
-export function marked(text: string, query: PreparedQuery): readonly Piece[] {
-  return pieces(text, 0, text.length, matchesIn(text, query))
+export function highlight(text: string, query: PreparedQuery): readonly Piece[] {
+  return splitAtMatches(text, 0, text.length, findMatches(text, query))
 }
 
 /** @returns the beginning of the text if it has no word of the query; an empty list if there is no text. */
-export function excerptOf(text: PreparedText, query: PreparedQuery): readonly Piece[] {
-  const window = bestWindow(text, query) ?? beginning(text.markdown)
-  const { from, to, isBegun, isCut } = window
-  const shown = pieces(window.text, from, to, window.matches)
+export function buildExcerpt(text: PreparedText, query: PreparedQuery): readonly Piece[] {
+  const window = bestWindow(text, query) ?? leadingWindow(text.markdown)
+  const { from, to, hasTextBefore, isCut } = window
+  const shown = splitAtMatches(window.text, from, to, window.matches)
   if (shown.length === 0) return []
   return [
-    ...(from > 0 || isBegun ? [{ text: '… ', isMatch: false }] : []),
+    ...(from > 0 || hasTextBefore ? [{ text: '… ', isMatch: false }] : []),
     ...shown,
     ...(to < window.text.length || isCut ? [{ text: ' …', isMatch: false }] : []),
   ]
@@ -103,9 +103,9 @@ function bestWindow(text: PreparedText, query: PreparedQuery): PassageWindow | u
   const read = (passage: PreparedPassage): void => {
     left -= 1
     const window = windowIn(passage, query)
-    if (window.worth > (best?.worth ?? 0)) best = window
+    if (window.score > (best?.score ?? 0)) best = window
   }
-  const isDone = (promised: number): boolean => left === 0 || (best?.worth ?? 0) >= promised
+  const isDone = (promised: number): boolean => left === 0 || (best?.score ?? 0) >= promised
 
   for (const passage of text.passages) {
     const promised = query.count(passage)
@@ -122,12 +122,12 @@ function bestWindow(text: PreparedText, query: PreparedQuery): PassageWindow | u
 }
 
 function windowIn({ shown }: PreparedPassage, query: PreparedQuery): PassageWindow {
-  const matches = matchesIn(shown.text, query)
-  return { ...shown, matches, ...windowOf(shown.text, matches) }
+  const matches = findMatches(shown.text, query)
+  return { ...shown, matches, ...chooseWindow(shown.text, matches) }
 }
 
 /** The beginning of the text. Reads more where there is much markup. */
-function beginning(markdown: string): PassageWindow {
+function leadingWindow(markdown: string): PassageWindow {
   const enough = limits.searchExcerptChars * 1.5
   let chars: number = limits.searchPassageChars
   let text = readableText(markdown.slice(0, chars))
@@ -136,22 +136,22 @@ function beginning(markdown: string): PassageWindow {
     text = readableText(markdown.slice(0, chars))
   }
   const isCut = chars < markdown.length
-  return { text, matches: [], isBegun: false, isCut, ...windowOf(text, []) }
+  return { text, matches: [], hasTextBefore: false, isCut, ...chooseWindow(text, []) }
 }
 
 interface Window {
   readonly from: number
   readonly to: number
   /** How many different words of the query it has. */
-  readonly worth: number
+  readonly score: number
 }
 
 /** The first part of a text that has the most different words of the query. */
-function windowOf(text: string, matches: readonly Match[]): Window {
+function chooseWindow(text: string, matches: readonly Match[]): Window {
   const chars = limits.searchExcerptChars
   const [first] = matches
-  if (first === undefined) return { from: 0, to: lastWordEnd(text, 0, chars), worth: 0 }
-  let best = { first, last: first, worth: 0 }
+  if (first === undefined) return { from: 0, to: lastWordEnd(text, 0, chars), score: 0 }
+  let best = { first, last: first, score: 0 }
   const inside = new Map<number, number>()
   let left = 0
   for (const match of matches) {
@@ -164,35 +164,35 @@ function windowOf(text: string, matches: readonly Match[]): Window {
       else inside.set(leftmost.queryWord, rest)
       left += 1
     }
-    const worth = inside.size
-    if (worth > best.worth) best = { first: matches[left] ?? match, last: match, worth }
+    const score = inside.size
+    if (score > best.score) best = { first: matches[left] ?? match, last: match, score }
   }
-  const room = Math.max(0, chars - (best.last.end - best.first.at))
-  const from = wordStart(text, Math.max(0, best.first.at - Math.floor(room / 3)), best.first.at)
+  const slack = Math.max(0, chars - (best.last.end - best.first.at))
+  const from = wordStart(text, Math.max(0, best.first.at - Math.floor(slack / 3)), best.first.at)
   const to = lastWordEnd(text, from, Math.max(chars, best.last.end - from))
-  return { from, to, worth: best.worth }
+  return { from, to, score: best.score }
 }
 
 function wordStart(text: string, from: number, before: number): number {
   if (from === 0) return 0
   const space = text.indexOf(' ', from)
-  return space === -1 || space >= before ? wholeLetter(text, from) : space + 1
+  return space === -1 || space >= before ? alignToCodePoint(text, from) : space + 1
 }
 
 function lastWordEnd(text: string, from: number, chars: number): number {
   const end = from + chars
   if (end >= text.length) return text.length
   const space = text.lastIndexOf(' ', end)
-  return space > from + chars * 0.7 ? space : wholeLetter(text, end)
+  return space > from + chars * 0.7 ? space : alignToCodePoint(text, end)
 }
 
 /** Moves an offset out of the middle of a surrogate pair. */
-function wholeLetter(text: string, at: number): number {
+function alignToCodePoint(text: string, at: number): number {
   const code = text.charCodeAt(at)
   return code >= 0xdc00 && code <= 0xdfff ? at + 1 : at
 }
 
-function pieces(
+function splitAtMatches(
   text: string,
   from: number,
   to: number,

@@ -14,7 +14,7 @@ import { isDense, tokens, type Token } from '../words/tokens.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
 /** The words of a query, to find and mark them in texts. */
-export interface SoughtWords {
+export interface HighlightTerms {
   /** Words of the index that match, each with the number of its query word. */
   readonly words: readonly (readonly [word: string, queryWord: number])[]
   /** For each phrase in quotes the numbers of its words. */
@@ -42,7 +42,7 @@ export class PreparedText {
 export interface ReadablePassage {
   readonly text: string
   /** Whether there is text before that, and after it. */
-  readonly isBegun: boolean
+  readonly hasTextBefore: boolean
   readonly isCut: boolean
 }
 
@@ -60,14 +60,14 @@ export class PreparedPassage {
   /** The case-folded text without intra-word punctuation. */
   get letters(): string {
     const { from, to } = this.#at
-    return (this.#letters ??= fold(this.#markdown.slice(from, to)).replace(signs, ''))
+    return (this.#letters ??= fold(this.#markdown.slice(from, to)).replace(punctuationRuns, ''))
   }
 
   get shown(): ReadablePassage {
     if (this.#shown !== undefined) return this.#shown
     const { from, to } = withSurroundings(this.#markdown, this.#at)
     const text = readableText(this.#markdown.slice(from, to))
-    return (this.#shown = { text, isBegun: from > 0, isCut: to < this.#markdown.length })
+    return (this.#shown = { text, hasTextBefore: from > 0, isCut: to < this.#markdown.length })
   }
 }
 
@@ -77,14 +77,14 @@ function* passages(text: string): Generator<Passage> {
   let from = 0
   // A short remainder joins the last passage.
   while (text.length - from > chars * 1.5) {
-    const to = from + cutOf(text.slice(from, from + chars))
+    const to = from + findSplitOffset(text.slice(from, from + chars))
     yield { from, to }
     from = to
   }
   if (from < text.length) yield { from, to: text.length }
 }
 
-function cutOf(part: string): number {
+function findSplitOffset(part: string): number {
   const least = part.length / 2
   for (const gap of ['\n\n', '\n', ' ']) {
     const at = part.lastIndexOf(gap)
@@ -106,13 +106,13 @@ function withSurroundings(text: string, { from, to }: Passage): Passage {
 }
 
 /** Punctuation in and around words. Removing it turns `Node.js` into `nodejs`. */
-const sign = "[.'’_\\-*`~\\\\]"
-const signs = new RegExp(`${sign}+`, 'g')
+const punctuation = "[.'’_\\-*`~\\\\]"
+const punctuationRuns = new RegExp(`${punctuation}+`, 'g')
 
 /** The query, prepared once for all texts. It finds its words in a passage by their letters. */
 export class PreparedQuery {
   readonly words: ReadonlyMap<string, number>
-  readonly phrases: SoughtWords['phrases']
+  readonly phrases: HighlightTerms['phrases']
   /** How many words of the query there are. */
   readonly queryWords: number
   /** A pattern for each query word or phrase, with the number of its words. */
@@ -121,25 +121,29 @@ export class PreparedQuery {
   /** Matches any query word with optional punctuation, and any non-ASCII character, which must be folded first. */
   readonly #hint: RegExp
 
-  constructor({ words, phrases }: SoughtWords) {
+  constructor({ words, phrases }: HighlightTerms) {
     this.words = new Map(words)
     this.phrases = phrases
     const sources = new Map<number, string>()
     for (const [queryWord, matches] of groupBy(words, ([, number]) => number)) {
-      const letters = matches.map(([word]) => word.replace(signs, ''))
-      sources.set(queryWord, beginnings(letters).map(escaped).join('|'))
+      const letters = matches.map(([word]) => word.replace(punctuationRuns, ''))
+      sources.set(queryWord, minimalPrefixes(letters).map(escapeRegExp).join('|'))
     }
     this.queryWords = sources.size
-    const hints = beginnings(words.map(([word]) => word.replace(signs, ''))).map((letters) =>
-      Array.from(letters, escaped).join(`${sign}*`),
+    const hints = minimalPrefixes(words.map(([word]) => word.replace(punctuationRuns, ''))).map(
+      (letters) => Array.from(letters, escapeRegExp).join(`${punctuation}*`),
     )
     this.#hint = new RegExp(['[^\\0-\\x7f]', ...hints].join('|'), 'gi')
     // In scripts without spaces the words overlap: look for each by itself.
-    const apart = new Set(words.filter(([word]) => isDense(word)).map(([, queryWord]) => queryWord))
-    const whole = phrases.filter((phrase) => !phrase.some((queryWord) => apart.has(queryWord)))
-    const quoted = new Set(whole.flat())
+    const denseWords = new Set(
+      words.filter(([word]) => isDense(word)).map(([, queryWord]) => queryWord),
+    )
+    const spacedPhrases = phrases.filter(
+      (phrase) => !phrase.some((queryWord) => denseWords.has(queryWord)),
+    )
+    const quoted = new Set(spacedPhrases.flat())
     this.#patterns = [
-      ...whole.map((phrase): [RegExp, number] => [
+      ...spacedPhrases.map((phrase): [RegExp, number] => [
         new RegExp(
           phrase.map((queryWord) => `(?:${sources.get(queryWord) ?? ''})`).join(betweenWords),
           'u',
@@ -179,15 +183,15 @@ export class PreparedQuery {
 const betweenWords = '[^\\p{L}\\p{N}]{0,40}'
 
 /** Leaves out words that begin with another word of the list. */
-function beginnings(words: readonly string[]): readonly string[] {
-  const kept: string[] = []
+function minimalPrefixes(words: readonly string[]): readonly string[] {
+  const prefixes: string[] = []
   for (const word of words.toSorted()) {
-    const last = kept.at(-1)
-    if (last === undefined || !word.startsWith(last)) kept.push(word)
+    const last = prefixes.at(-1)
+    if (last === undefined || !word.startsWith(last)) prefixes.push(word)
   }
-  return kept
+  return prefixes
 }
 
-function escaped(word: string): string {
+function escapeRegExp(word: string): string {
   return word.replace(/[$()*+.?[\\\]^{|}/]/g, '\\$&')
 }

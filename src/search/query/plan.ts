@@ -11,7 +11,7 @@
 import { fold, compareText } from '../../kernel/text.ts'
 import type { SearchIndex } from '../index/search-index.ts'
 import { tokens, type Token } from '../words/tokens.ts'
-import type { Near } from '../index/vocabulary.ts'
+import type { FuzzyMatch } from '../index/vocabulary.ts'
 
 /** Limits on the prefix and fuzzy expansions of one query word. */
 const searchPrefixesMax = 64
@@ -51,7 +51,7 @@ export interface QueryWord {
 }
 
 const stemWeight = 0.8
-const beginningWeight = 0.75
+const prefixWeight = 0.75
 /** The weights of 0, 1 and 2 typing errors. */
 const typoWeights = [1, 0.5, 0.3] as const
 /** A word in this few posts may itself be a typo, so it still gets fuzzy matches. */
@@ -75,7 +75,7 @@ export function planQuery(index: SearchIndex, query: string): Plan {
       ({ index: at, 0: all }) => token.at >= at && token.end <= at + all.length,
     )
     phrases[range]?.push({ queryWord: queryWords.length, mayFollowLetter })
-    queryWords.push(queryWordOf(index, token, range !== -1))
+    queryWords.push(planWord(index, token, range !== -1))
     mayFollowLetter = false
     if (queryWords.length === searchWordsMax) break
   }
@@ -96,16 +96,17 @@ export function withoutQuotes(query: string): string | undefined {
   return bare === query ? undefined : bare
 }
 
-function queryWordOf(index: SearchIndex, token: Token, isExact: boolean): QueryWord {
+function planWord(index: SearchIndex, token: Token, isExact: boolean): QueryWord {
   const { at, end, parts, joined, signed } = token
   const alternatives: Alternative[] = []
   let meant: string | undefined
-  const add = (words: readonly string[], looksNear: boolean): void => {
+  const add = (words: readonly string[], allowFuzzy: boolean): void => {
     const all = words.map((word) => {
-      const weights = wordsLike(index, word, isExact, token.isDense)
+      const weights = expandWord(index, word, isExact, token.isDense)
       const isRare =
         [...weights.keys()].reduce((sum, term) => sum + index.count(term), 0) <= rareMax
-      const near = looksNear && isRare && !isExact && !token.isDense ? typosOf(index, word) : []
+      const near =
+        allowFuzzy && isRare && !isExact && !token.isDense ? findCorrections(index, word) : []
       if (words.length === 1) meant = weights.size === 0 ? near[0]?.word : undefined
       for (const { term, distance } of near) {
         weights.set(term, Math.max(typoWeights[distance] ?? 0, weights.get(term) ?? 0))
@@ -127,7 +128,7 @@ function queryWordOf(index: SearchIndex, token: Token, isExact: boolean): QueryW
 }
 
 /** The word itself, its singular, and the most frequent words that begin with it. @returns their weights, by term. */
-function wordsLike(
+function expandWord(
   index: SearchIndex,
   word: string,
   isExact: boolean,
@@ -142,16 +143,16 @@ function wordsLike(
   if (isExact || (isDense && Array.from(word).length > 1)) return weights
   // Many languages form plurals with an s.
   if (word.length >= 4 && /[^s]s$/.test(word)) add(vocabulary.find(word.slice(0, -1)), stemWeight)
-  if (!isDense && word.length < beginningLength(word)) return weights
+  if (!isDense && word.length < prefixLengthMin(word)) return weights
   const longer = vocabulary.beginning(word).toSorted((a, b) => byFrequency(index, a, b))
   for (const term of longer.slice(0, searchPrefixesMax)) {
-    add(term, (beginningWeight * word.length) / vocabulary.word(term).length)
+    add(term, (prefixWeight * word.length) / vocabulary.word(term).length)
   }
   return weights
 }
 
 /** Words that may have been meant, the likeliest first. */
-function typosOf(index: SearchIndex, word: string): readonly Near[] {
+function findCorrections(index: SearchIndex, word: string): readonly FuzzyMatch[] {
   if (word.length < 4 || /\p{N}/u.test(word)) return []
   return index.vocabulary
     .near(word, word.length >= 8 ? 2 : 1)
@@ -164,7 +165,7 @@ const byFrequency = (index: SearchIndex, a: number, b: number): number =>
   index.count(b) - index.count(a) || compareText(index.vocabulary.word(a), index.vocabulary.word(b))
 
 /** The minimum length for prefix matching. It is lower outside Latin script, where a character can be a syllable. */
-function beginningLength(word: string): number {
+function prefixLengthMin(word: string): number {
   return /[\u0000-\u024f]/.test(word) ? 3 : 2
 }
 

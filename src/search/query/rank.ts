@@ -15,17 +15,17 @@ import type { Alternative, Choice, Phrase, Plan, QueryWord } from './plan.ts'
 import { inTags, inTitle, Cursor } from '../index/postings.ts'
 import type { SearchIndex, Document } from '../index/search-index.ts'
 
-const titleWorth = 5
+const titleWeight = 5
 /** Added for a title that consists of this word only; less for longer titles. */
-const titleAlone = 2
-const tagWorth = 3.5
+const shortTitleBonus = 2
+const tagWeight = 3.5
 /** k1 + 1, k1 and b of BM25. */
-const textWorth = 2.2
+const textWeight = 2.2
 const saturation = 1.2
 const lengthShare = 0.75
 /** Words in more than this share of posts are optional, once there are `commonPostsMin` posts. */
 const commonShare = 0.5
-const commonAmong = 20
+const commonPostsMin = 20
 
 export interface Ranked {
   /** Ids of posts, at most `searchResultsMax`. */
@@ -41,12 +41,12 @@ interface Hits {
 }
 
 export function rank(index: SearchIndex, { queryWords, phrases }: Plan, nowMs: number): Ranked {
-  const hits = queryWords.map((queryWord) => hitsOfWord(index, queryWord, nowMs))
-  const quoted = phrases.map((phrase) => hitsOfPhrase(index, phrase, queryWords, hits))
-  const strict = matching(index, hits, [...quoted, ...requiredOf(index, hits)])
+  const hits = queryWords.map((queryWord) => matchWord(index, queryWord, nowMs))
+  const quoted = phrases.map((phrase) => matchPhrase(index, phrase, queryWords, hits))
+  const strict = combineHits(index, hits, [...quoted, ...selectRequired(index, hits)])
   if (strict.documents.length > 0 || hits.length < 2)
-    return { ...best(index, strict), isLoose: false }
-  return { ...best(index, matching(index, hits, quoted)), isLoose: true }
+    return { ...selectTopResults(index, strict), isLoose: false }
+  return { ...selectTopResults(index, combineHits(index, hits, quoted)), isLoose: true }
 }
 
 /**
@@ -57,7 +57,7 @@ export function rank(index: SearchIndex, { queryWords, phrases }: Plan, nowMs: n
  *
  * It reads no texts. The score is 1 for each match: the words themselves are scored separately.
  */
-function hitsOfPhrase(
+function matchPhrase(
   index: SearchIndex,
   phrase: Phrase,
   queryWords: readonly QueryWord[],
@@ -73,13 +73,13 @@ function hitsOfPhrase(
   }))
   const terms = new Set(steps.flatMap(({ sequences }) => sequences.flat()))
   const cursors = Array.from(terms, (term) => [term, new Cursor(index.postings, term)] as const)
-  const candidates = Uint32Array.from(matching(index, words, words).documents).sort()
+  const candidates = Uint32Array.from(combineHits(index, words, words).documents).sort()
   const documents = Array.from(candidates).filter((document) => {
-    const places = new Map<number, Places>()
+    const positions = new Map<number, Positions>()
     for (const [term, cursor] of cursors) {
-      if (cursor.seek(document)) places.set(term, cursor.places())
+      if (cursor.seek(document)) positions.set(term, cursor.places())
     }
-    return isMet(steps, places)
+    return containsPhrase(steps, positions)
   })
   const scores = new Float32Array(index.documents.length)
   for (const document of documents) scores[document] = 1
@@ -87,15 +87,15 @@ function hitsOfPhrase(
 }
 
 /** The words that a post must have: those that are not common, or all if all are common. */
-function requiredOf(index: SearchIndex, hits: readonly Hits[]): readonly Hits[] {
+function selectRequired(index: SearchIndex, hits: readonly Hits[]): readonly Hits[] {
   const { shown } = index
-  if (shown < commonAmong) return hits
-  const telling = hits.filter(({ documents }) => documents.length <= shown * commonShare)
-  return telling.length === 0 ? hits : telling
+  if (shown < commonPostsMin) return hits
+  const selective = hits.filter(({ documents }) => documents.length <= shown * commonShare)
+  return selective.length === 0 ? hits : selective
 }
 
 /** @param required - a document must match each of them; if there are none, any of `hits` is enough. */
-function matching(index: SearchIndex, hits: readonly Hits[], required: readonly Hits[]): Hits {
+function combineHits(index: SearchIndex, hits: readonly Hits[], required: readonly Hits[]): Hits {
   const scores = new Float32Array(index.documents.length)
   const seeds = required.length > 0 ? required.slice(0, 1) : hits
   const documents: number[] = []
@@ -111,18 +111,18 @@ function matching(index: SearchIndex, hits: readonly Hits[], required: readonly 
 }
 
 /** Parts of one word, such as `node` and `js`, get the mean of their scores. */
-function hitsOfAll(index: SearchIndex, all: Alternative, nowMs: number): Hits {
-  const each = all.map((choices) => hitsOf(index, choices, nowMs))
+function matchAllParts(index: SearchIndex, all: Alternative, nowMs: number): Hits {
+  const each = all.map((choices) => matchTerms(index, choices, nowMs))
   const [first] = each
   if (each.length === 1 && first !== undefined) return first
-  const found = matching(index, each, each)
+  const found = combineHits(index, each, each)
   for (const document of found.documents) {
     found.scores[document] = (found.scores[document] ?? 0) / each.length
   }
   return found
 }
 
-function hitsOf(index: SearchIndex, choices: readonly Choice[], nowMs: number): Hits {
+function matchTerms(index: SearchIndex, choices: readonly Choice[], nowMs: number): Hits {
   const scores = new Float32Array(index.documents.length)
   const documents: number[] = []
   const average = Math.max(1, index.textWords / Math.max(1, index.shown))
@@ -131,22 +131,23 @@ function hitsOf(index: SearchIndex, choices: readonly Choice[], nowMs: number): 
       const { document, fields, times } = cursor
       const post = index.documents[document]
       if (post?.shownFromMs === undefined || post.shownFromMs > nowMs) continue
-      let worth = 0
-      if ((fields & inTitle) !== 0) worth += titleWorth + titleAlone / Math.max(1, post.titleWords)
-      if ((fields & inTags) !== 0) worth += tagWorth
+      let score = 0
+      if ((fields & inTitle) !== 0)
+        score += titleWeight + shortTitleBonus / Math.max(1, post.titleWords)
+      if ((fields & inTags) !== 0) score += tagWeight
       const length = 1 - lengthShare + (lengthShare * post.textWords) / average
-      worth += (textWorth * times) / (times + saturation * length)
+      score += (textWeight * times) / (times + saturation * length)
       const before = scores[document] ?? 0
       if (before === 0) documents.push(document)
-      scores[document] = Math.max(before, worth * weight)
+      scores[document] = Math.max(before, score * weight)
     }
   }
   return { documents, scores }
 }
 
 /** Scores a word by its best alternative, weighted by inverse document frequency. */
-function hitsOfWord(index: SearchIndex, queryWord: QueryWord, nowMs: number): Hits {
-  const [first, ...others] = queryWord.alternatives.map((each) => hitsOfAll(index, each, nowMs))
+function matchWord(index: SearchIndex, queryWord: QueryWord, nowMs: number): Hits {
+  const [first, ...others] = queryWord.alternatives.map((each) => matchAllParts(index, each, nowMs))
   const scores = first?.scores ?? new Float32Array(index.documents.length)
   const documents = [...(first?.documents ?? [])]
   for (const hits of others) {
@@ -156,14 +157,17 @@ function hitsOfWord(index: SearchIndex, queryWord: QueryWord, nowMs: number): Hi
       scores[document] = Math.max(before, hits.scores[document] ?? 0)
     }
   }
-  const having = documents.length
-  const rarity = Math.max(0.01, Math.log(1 + (index.shown - having + 0.5) / (having + 0.5)))
+  const frequency = documents.length
+  const rarity = Math.max(0.01, Math.log(1 + (index.shown - frequency + 0.5) / (frequency + 0.5)))
   for (const document of documents) scores[document] = (scores[document] ?? 0) * rarity
   return { documents, scores }
 }
 
 /** The best `searchResultsMax` documents, without sorting all matches. */
-function best(index: SearchIndex, { documents, scores }: Hits): Omit<Ranked, 'isLoose'> {
+function selectTopResults(
+  index: SearchIndex,
+  { documents, scores }: Hits,
+): Omit<Ranked, 'isLoose'> {
   const score = (document: number): number => scores[document] ?? 0
   let finalists = documents
   if (documents.length > limits.searchResultsMax) {
@@ -183,7 +187,7 @@ function best(index: SearchIndex, { documents, scores }: Hits): Omit<Ranked, 'is
 }
 
 /** Word positions in ascending order. */
-type Places = readonly number[]
+type Positions = readonly number[]
 
 interface Step {
   readonly mayFollowLetter: boolean
@@ -191,14 +195,19 @@ interface Step {
   readonly sequences: readonly (readonly number[])[]
 }
 
-function isMet(steps: readonly Step[], places: ReadonlyMap<number, Places>): boolean {
+function containsPhrase(
+  steps: readonly Step[],
+  positions: ReadonlyMap<number, Positions>,
+): boolean {
   /** Positions where the words so far end; undefined: before the first word. */
-  let ends: Places | undefined
+  let ends: Positions | undefined
   for (const { mayFollowLetter, sequences } of steps) {
-    const from: Places | undefined = mayFollowLetter ? ends?.flatMap((end) => [end, end + 1]) : ends
+    const from: Positions | undefined = mayFollowLetter
+      ? ends?.flatMap((end) => [end, end + 1])
+      : ends
     const reached = sequences.flatMap((sequence) => {
       let at = from
-      for (const term of sequence) at = following(at, places.get(term) ?? [])
+      for (const term of sequence) at = findAdjacent(at, positions.get(term) ?? [])
       return at ?? []
     })
     if (reached.length === 0) return false
@@ -208,18 +217,18 @@ function isMet(steps: readonly Step[], places: ReadonlyMap<number, Places>): boo
 }
 
 /** Those of the positions that directly follow one of `ends`. */
-function following(ends: Places | undefined, places: Places): Places {
-  if (ends === undefined) return places
+function findAdjacent(ends: Positions | undefined, positions: Positions): Positions {
+  if (ends === undefined) return positions
   const found: number[] = []
   let at = 0
   let reached = -1
-  for (const place of places) {
-    while ((ends[at] ?? Infinity) < place - 1) at += 1
-    const isNext = ends[at] === place - 1
+  for (const position of positions) {
+    while ((ends[at] ?? Infinity) < position - 1) at += 1
+    const isNext = ends[at] === position - 1
     // A name of two parts has the positions of both, so after the first the second is reached as well.
     // Therefore a word that occurs twice in a row may count as one.
-    if (isNext || reached === place - 1) found.push(place)
-    if (isNext) reached = place
+    if (isNext || reached === position - 1) found.push(position)
+    if (isNext) reached = position
   }
   return found
 }

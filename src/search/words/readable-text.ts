@@ -15,8 +15,8 @@ const definition = /^ ?\[[^[\]\n]{1,200}\]: .*$/gm
 /** Keys, signatures and embedded images. The lookbehind keeps this fast by matching only at the start of a run. */
 const encoded = /(?<![A-Za-z0-9+/])[A-Za-z0-9+/]{40,}={0,2}/g
 /** Whitespace other than a single space. */
-const blanks = /(?:[^\S\n ]| (?=[^\S\n]))[^\S\n]*/g
-const blanksAndLines = /(?:[^\S ]| (?=\s))\s*/g
+const spaces = /(?:[^\S\n ]| (?=[^\S\n]))[^\S\n]*/g
+const whitespace = /(?:[^\S ]| (?=\s))\s*/g
 const escape = /\\([!-/:-@[-`{-~])/g
 const fence = /^ ?(?:```|~~~).*$/gm
 const noteMark = /(?:^ ?\[\^[^\]\s]{1,64}\]: ?|\[\^[^\]\s]{1,64}\])/gm
@@ -41,7 +41,7 @@ const entities: Readonly<Record<string, string>> = {
 /** @returns one line. */
 export function readableText(markdown: string): string {
   return markdown
-    .replace(blanks, ' ')
+    .replace(spaces, ' ')
     .replace(comment, ' ')
     .replace(encoded, ' ')
     .replace(noteLink, '')
@@ -60,6 +60,6 @@ export function readableText(markdown: string): string {
     .replace(/`+/g, '')
     .replace(/~~|\*\*|\|/g, ' ')
     .replace(/&(?:amp|lt|gt|quot|#39|nbsp);/g, (name) => entities[name] ?? name)
-    .replace(blanksAndLines, ' ')
+    .replace(whitespace, ' ')
     .trim()
 }

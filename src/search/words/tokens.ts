@@ -31,7 +31,7 @@ export interface Token {
 
 const word =
   /[$@#.]?[\p{L}\p{N}\p{M}]+(?:[.'’_-][\p{L}\p{N}\p{M}]+)*(?:\+\+|(?<=(?<![\p{L}\p{N}])\p{L})#)?/gu
-const signs = /^[$@#.]|(?:\+\+|#)$/g
+const symbols = /^[$@#.]|(?:\+\+|#)$/g
 const connectors = /[.'’_-]/
 const version = /^v?\d+$/
 const outsideAscii = /[^\u0000-\u007f]/
@@ -53,20 +53,20 @@ const plain = /^[A-Za-z]+$/
 
 /** @param from - the text's offset within a longer text, added to all token offsets. */
 export function* tokens(text: string, from = 0): Generator<Token> {
-  for (const { 0: whole, index } of text.matchAll(word)) {
-    if (plain.test(whole)) yield plainToken(whole, from + index)
-    else if (isDense(whole)) yield* mixed(whole, from + index)
-    else yield spaced(whole, from + index)
+  for (const { 0: raw, index } of text.matchAll(word)) {
+    if (plain.test(raw)) yield plainToken(raw, from + index)
+    else if (isDense(raw)) yield* tokeniseMixed(raw, from + index)
+    else yield toSpacedToken(raw, from + index)
   }
 }
 
-function plainToken(whole: string, at: number): Token {
-  const parts = isFit(whole) ? [whole.toLowerCase()] : []
-  const end = at + whole.length
+function plainToken(raw: string, at: number): Token {
+  const parts = isIndexable(raw) ? [raw.toLowerCase()] : []
+  const end = at + raw.length
   return { at, end, parts, joined: undefined, signed: undefined, isDense: false }
 }
 
-export function termsOf(token: Token): readonly string[] {
+export function listTerms(token: Token): readonly string[] {
   const { parts, joined, signed } = token
   if (joined === undefined && signed === undefined) return parts
   return [
@@ -76,60 +76,74 @@ export function termsOf(token: Token): readonly string[] {
   ]
 }
 
-function spaced(whole: string, at: number): Token {
-  const end = at + whole.length
-  const unsigned = whole.replace(signs, '')
+function toSpacedToken(raw: string, at: number): Token {
+  const end = at + raw.length
+  const unsigned = raw.replace(symbols, '')
   const bare = fold(unsigned)
-  const signed = unsigned === whole ? undefined : fit(fold(whole))
-  const each = connectors.test(bare) ? bare.split(connectors) : [bare]
-  if (each.every((part) => version.test(part))) {
-    const numbers = each.map((part) => part.replace(/^v/, ''))
-    const joined = numbers.length > 1 ? fit(numbers.join('.')) : undefined
+  const signed = unsigned === raw ? undefined : keepIndexable(fold(raw))
+  const segments = connectors.test(bare) ? bare.split(connectors) : [bare]
+  if (segments.every((part) => version.test(part))) {
+    const numbers = segments.map((part) => part.replace(/^v/, ''))
+    const joined = numbers.length > 1 ? keepIndexable(numbers.join('.')) : undefined
     // Only the first number of a version is a term of its own: many texts have a 1 somewhere.
-    return { at, end, parts: numbers.slice(0, 1).filter(isFit), joined, signed, isDense: false }
+    return {
+      at,
+      end,
+      parts: numbers.slice(0, 1).filter(isIndexable),
+      joined,
+      signed,
+      isDense: false,
+    }
   }
-  const named = outsideAscii.test(bare) ? bare.replace(article, '') : bare
-  if (named !== bare) {
-    return { at, end, parts: [named].filter(isFit), joined: fit(bare), signed, isDense: false }
+  const withoutArticle = outsideAscii.test(bare) ? bare.replace(article, '') : bare
+  if (withoutArticle !== bare) {
+    return {
+      at,
+      end,
+      parts: [withoutArticle].filter(isIndexable),
+      joined: keepIndexable(bare),
+      signed,
+      isDense: false,
+    }
   }
-  const parts = each.filter(isFit)
-  const isName = each.length > 1 && each.length <= partsJoinedMax
-  const joined = isName ? fit(parts.join('')) : undefined
+  const parts = segments.filter(isIndexable)
+  const isName = segments.length > 1 && segments.length <= partsJoinedMax
+  const joined = isName ? keepIndexable(parts.join('')) : undefined
   return { at, end, parts, joined, signed, isDense: false }
 }
 
 /** Longer terms are checksums, keys or URLs. */
-function fit(term: string): string | undefined {
+function keepIndexable(term: string): string | undefined {
   return term === '' || term.length > searchTermCharsMax ? undefined : term
 }
 
-function isFit(part: string): boolean {
-  return fit(part) !== undefined
+function isIndexable(part: string): boolean {
+  return keepIndexable(part) !== undefined
 }
 
 /** Text that mixes both kinds of scripts, e.g. `用Riak存储`. */
-function* mixed(whole: string, at: number): Generator<Token> {
+function* tokeniseMixed(raw: string, at: number): Generator<Token> {
   let from = at
-  for (const piece of whole.split(denseSplit)) {
-    if (dense.test(piece)) yield* pairs(piece, from)
-    else if (/[\p{L}\p{N}]/u.test(piece)) yield spaced(piece, from)
+  for (const piece of raw.split(denseSplit)) {
+    if (dense.test(piece)) yield* toBigrams(piece, from)
+    else if (/[\p{L}\p{N}]/u.test(piece)) yield toSpacedToken(piece, from)
     from += piece.length
   }
 }
 
-function* pairs(run: string, from: number): Generator<Token> {
+function* toBigrams(run: string, from: number): Generator<Token> {
   let at = from
   const letters = Array.from(run)
   for (const [index, letter] of letters.entries()) {
     const next = letters[index + 1] ?? ''
     const end = at + letter.length + next.length
-    const term = inHiragana(fold(letter + next))
+    const term = toHiragana(fold(letter + next))
     yield { at, end, parts: [term], joined: undefined, signed: undefined, isDense: true }
     at += letter.length
   }
 }
 
 /** Japanese words are written in either of two scripts: `りんご`, `リンゴ`. */
-function inHiragana(term: string): string {
+function toHiragana(term: string): string {
   return term.replace(/[ァ-ヶ]/g, (letter) => String.fromCharCode(letter.charCodeAt(0) - 0x60))
 }

@@ -12,22 +12,22 @@ import { sleep } from '../../kernel/async.ts'
 import { OperationError, logStoreError } from '../../kernel/errors.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
 import type { OtherSite } from '../../store/blog/blog.ts'
-import type { Fetching } from '../http-server.ts'
+import type { FetchHandler } from '../http-server.ts'
 
 /** The maximum number of open sites, excluding the primary site. */
-export const sitesAwakeMax = 32
+export const activeSitesMax = 32
 /** The idle timeout. It exceeds the delay before the first listing verification, so that verification can run. */
 export const siteIdleMs = 900_000
 /** How long a request waits for a free slot when the pool is full. */
-export const siteRoomMs = 2_000
+export const siteSlotWaitMs = 2_000
 
-export interface OpenSite extends Fetching {
+export interface OpenSite extends FetchHandler {
   /** Whether work is in progress that must not be interrupted. */
   isBusy(): boolean
   close(): Promise<void>
 }
 
-interface Awake {
+interface ActiveSite {
   readonly site: OtherSite
   opened?: OpenSite
   readonly opening: Promise<OpenSite>
@@ -37,116 +37,116 @@ interface Awake {
   usedMs: number
 }
 
-export interface AwakeSitesOptions {
+export interface ActiveSitesOptions {
   readonly open: (site: OtherSite) => Promise<OpenSite>
   readonly clock: Clock
   readonly log: Log
 }
 
-export class AwakeSites {
-  readonly #options: AwakeSitesOptions
-  readonly #awake = new Map<string, Awake>()
+export class ActiveSites {
+  readonly #options: ActiveSitesOptions
+  readonly #active = new Map<string, ActiveSite>()
   readonly #closing = new Map<string, Promise<void>>()
 
-  constructor(options: AwakeSitesOptions) {
+  constructor(options: ActiveSitesOptions) {
     this.#options = options
   }
 
   get count(): number {
-    return this.#awake.size
+    return this.#active.size
   }
 
   has(name: string): boolean {
-    return this.#awake.has(name)
+    return this.#active.has(name)
   }
 
   /** @throws OperationError BLOG_OVERLOADED if the pool is full of busy sites. */
   fetch(site: OtherSite, request: Request, bindings: object): Response | Promise<Response> {
-    const awake = this.#awakeAs(site)
-    awake.usedMs = this.#options.clock.monotonicMs()
-    const answer =
-      awake.opened?.fetch(request, bindings) ??
-      awake.opening.then((opened) => opened.fetch(request, bindings))
-    return answer instanceof Promise ? this.#counted(awake, answer) : answer
+    const active = this.#getOrOpen(site)
+    active.usedMs = this.#options.clock.monotonicMs()
+    const response =
+      active.opened?.fetch(request, bindings) ??
+      active.opening.then((opened) => opened.fetch(request, bindings))
+    return response instanceof Promise ? this.#trackRequest(active, response) : response
   }
 
   /** Closes idle and removed sites. */
-  async rest(listed: readonly OtherSite[]): Promise<void> {
+  async closeIdle(listed: readonly OtherSite[]): Promise<void> {
     const urls = new Map(listed.map(({ name, url }) => [name, url]))
     const sinceMs = this.#options.clock.monotonicMs() - siteIdleMs
-    const due = [...this.#awake.values()].filter(
-      (awake) => isIdle(awake) && (awake.usedMs < sinceMs || !urls.has(awake.site.name)),
+    const due = [...this.#active.values()].filter(
+      (active) => isIdle(active) && (active.usedMs < sinceMs || !urls.has(active.site.name)),
     )
-    await Promise.all(due.map((awake) => this.#sleep(awake)))
+    await Promise.all(due.map((active) => this.#evict(active)))
   }
 
   async close(): Promise<void> {
-    await Promise.all([...this.#awake.values()].map((awake) => this.#sleep(awake)))
+    await Promise.all([...this.#active.values()].map((active) => this.#evict(active)))
     await Promise.all(this.#closing.values())
   }
 
-  #counted(awake: Awake, answer: Promise<Response>): Promise<Response> {
-    awake.requests += 1
-    return answer.finally(() => {
-      awake.requests -= 1
-      awake.usedMs = this.#options.clock.monotonicMs()
+  #trackRequest(active: ActiveSite, response: Promise<Response>): Promise<Response> {
+    active.requests += 1
+    return response.finally(() => {
+      active.requests -= 1
+      active.usedMs = this.#options.clock.monotonicMs()
     })
   }
 
   /** The open site, or one that is being opened. */
-  #awakeAs(site: OtherSite): Awake {
+  #getOrOpen(site: OtherSite): ActiveSite {
     const { name, url } = site
-    const before = this.#awake.get(name)
+    const before = this.#active.get(name)
     if (before?.site.url === url) return before
     // Reopen the site if its URL changed, because links and cookies depend on it.
-    if (before !== undefined) void this.#sleep(before)
+    if (before !== undefined) void this.#evict(before)
     const opening = this.#open(site)
-    const awake: Awake = { site, opening, requests: 0, usedMs: 0 }
-    this.#awake.set(name, awake)
+    const active: ActiveSite = { site, opening, requests: 0, usedMs: 0 }
+    this.#active.set(name, active)
     opening.then(
       (opened) => {
-        awake.opened = opened
+        active.opened = opened
       },
       () => {
-        if (this.#awake.get(name) === awake) this.#awake.delete(name)
+        if (this.#active.get(name) === active) this.#active.delete(name)
       },
     )
-    return awake
+    return active
   }
 
   async #open(site: OtherSite): Promise<OpenSite> {
     await this.#closing.get(site.name)
-    await this.#makeRoom()
+    await this.#freeSlot()
     return this.#options.open(site)
   }
 
   /** Evicts least recently used sites until a slot is free. */
-  async #makeRoom(): Promise<void> {
+  async #freeSlot(): Promise<void> {
     const { clock } = this.#options
-    const patientUntilMs = clock.monotonicMs() + siteRoomMs
-    while (this.#awake.size > sitesAwakeMax) {
-      const [oldest] = [...this.#awake.values()]
+    const deadlineMs = clock.monotonicMs() + siteSlotWaitMs
+    while (this.#active.size > activeSitesMax) {
+      const [oldest] = [...this.#active.values()]
         .filter(isIdle)
         .sort((one, other) => one.usedMs - other.usedMs)
-      if (oldest !== undefined) await this.#sleep(oldest)
-      else if (clock.monotonicMs() >= patientUntilMs) {
+      if (oldest !== undefined) await this.#evict(oldest)
+      else if (clock.monotonicMs() >= deadlineMs) {
         throw new OperationError('BLOG_OVERLOADED', 'too many sites are active')
       } else await sleep(clock, 20)
     }
   }
 
-  #sleep(awake: Awake): Promise<void> {
-    const { name } = awake.site
-    if (this.#awake.get(name) === awake) this.#awake.delete(name)
+  #evict(active: ActiveSite): Promise<void> {
+    const { name } = active.site
+    if (this.#active.get(name) === active) this.#active.delete(name)
     const before = this.#closing.get(name)
-    const closing = this.#close(awake, before).finally(() => {
+    const closing = this.#close(active, before).finally(() => {
       if (this.#closing.get(name) === closing) this.#closing.delete(name)
     })
     this.#closing.set(name, closing)
     return closing
   }
 
-  async #close({ opening, site }: Awake, before: Promise<void> | undefined): Promise<void> {
+  async #close({ opening, site }: ActiveSite, before: Promise<void> | undefined): Promise<void> {
     await before
     const opened = await opening.catch(() => undefined)
     try {
@@ -158,6 +158,6 @@ export class AwakeSites {
   }
 }
 
-function isIdle({ opened, requests }: Awake): boolean {
+function isIdle({ opened, requests }: ActiveSite): boolean {
   return opened !== undefined && requests === 0 && !opened.isBusy()
 }

@@ -15,9 +15,9 @@ import type { Blog, OtherSite, PostView } from '../../store/blog/blog.ts'
 
 /** The lifetime and size of the cache of each account's sites. */
 const rolesFreshMs = 10_000
-const rolesReadLately = 1_000
+const rolesCacheSize = 1_000
 /** The post cache is small because each entry can reach the object size limit. */
-const postsReadLately = 32
+const postsCacheSize = 32
 
 export interface LibraryOptions {
   readonly first: OtherSite
@@ -34,11 +34,11 @@ export function openLibrary(options: LibraryOptions): Library {
   const { first, others, open, rolesAt, ask, clock } = options
   const blogs = createLruCache<Promise<Blog>>(limits.sitesReadMax)
   const posts = new PromiseCache<PostView | undefined>(clock, {
-    max: postsReadLately,
+    max: postsCacheSize,
     ms: limits.crosspostFreshMs,
   })
   const roles = new PromiseCache<readonly string[]>(clock, {
-    max: rolesReadLately,
+    max: rolesCacheSize,
     ms: rolesFreshMs,
   })
   const listeners = new Listeners<[site: string, postId: string]>()
@@ -49,10 +49,10 @@ export function openLibrary(options: LibraryOptions): Library {
     throw new OperationError('BLOG_UNSETTLED', 'the list of sites has not loaded yet')
   }
 
-  const blogOf = async (name: string): Promise<Blog> => {
-    const known = blogs.get(name)
-    if (known !== undefined) return known
-    const site = sites().find((each) => each.name === name)
+  const getBlog = async (name: string): Promise<Blog> => {
+    const cached = blogs.get(name)
+    if (cached !== undefined) return cached
+    const site = sites().find((entry) => entry.name === name)
     if (site === undefined) {
       throw new OperationError('BLOG_BAD_REQUEST', `there is no site "${name}"`)
     }
@@ -64,7 +64,7 @@ export function openLibrary(options: LibraryOptions): Library {
 
   return {
     sites,
-    open: blogOf,
+    open: getBlog,
     ask,
 
     async sitesOf(account) {
@@ -77,7 +77,7 @@ export function openLibrary(options: LibraryOptions): Library {
     },
 
     post: ({ site, post: id }) =>
-      posts.getOrLoad(`${site}/${id}`, async () => (await blogOf(site)).posts.read(id)),
+      posts.getOrLoad(`${site}/${id}`, async () => (await getBlog(site)).posts.read(id)),
 
     tell(site, postId) {
       posts.drop(`${site}/${postId}`)

@@ -12,50 +12,50 @@ import type { OtherSite } from '../../store/blog/blog.ts'
 /** The delay between startup and the first run. */
 const siteRoundFirstMs = 60_000
 
-export interface RoundsOptions {
+export interface SiteMaintenanceOptions {
   /** @param stop - aborted when the server stops. */
   readonly visit: (site: OtherSite, stop: AbortSignal) => Promise<void>
   readonly clock: Clock
   readonly log: Log
 }
 
-export class Rounds {
-  readonly #options: RoundsOptions
+export class SiteMaintenanceScheduler {
+  readonly #options: SiteMaintenanceOptions
   /** The last site maintained. Sites are processed in name order. */
   #last = ''
   #nextMs: number
-  #visiting: Promise<void> | undefined
+  #running: Promise<void> | undefined
   readonly #stopping = new AbortController()
 
-  constructor(options: RoundsOptions) {
+  constructor(options: SiteMaintenanceOptions) {
     this.#options = options
     this.#nextMs = options.clock.monotonicMs() + siteRoundFirstMs
   }
 
   /** Starts the runs that are due. @param inactive - sorted by name. @param count - the total number of sites. */
-  step(sleeping: readonly OtherSite[], count: number): void {
+  step(inactive: readonly OtherSite[], count: number): void {
     const lateMs = this.#options.clock.monotonicMs() - this.#nextMs
-    if (this.#visiting !== undefined || lateMs < 0 || sleeping.length === 0) return
+    if (this.#running !== undefined || lateMs < 0 || inactive.length === 0) return
     const everyMs = limits.siteRoundMs / count
     const due = 1 + Math.floor(lateMs / everyMs)
     this.#nextMs += due * everyMs
     const next = Math.max(
       0,
-      sleeping.findIndex(({ name }) => name > this.#last),
+      inactive.findIndex(({ name }) => name > this.#last),
     )
-    const inOrder = [...sleeping.slice(next), ...sleeping.slice(0, next)]
-    this.#visiting = this.#visitAll(inOrder.slice(0, due)).finally(() => {
-      this.#visiting = undefined
+    const inOrder = [...inactive.slice(next), ...inactive.slice(0, next)]
+    this.#running = this.#maintainAll(inOrder.slice(0, due)).finally(() => {
+      this.#running = undefined
     })
   }
 
   /** Cancels further runs and waits for the current one. */
   async stop(): Promise<void> {
     this.#stopping.abort()
-    await this.#visiting
+    await this.#running
   }
 
-  async #visitAll(sites: readonly OtherSite[]): Promise<void> {
+  async #maintainAll(sites: readonly OtherSite[]): Promise<void> {
     const { visit, log } = this.#options
     for (const site of sites) {
       if (this.#stopping.signal.aborted) return

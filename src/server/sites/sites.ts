@@ -19,19 +19,19 @@ import { parseHostName, isBareHost } from '../../kernel/site-names.ts'
 import { trimmedParts } from '../../kernel/text.ts'
 import type { ServedSites } from '../../http/app.tsx'
 import type { OtherSite, OtherSites } from '../../store/blog/blog.ts'
-import type { Fetching } from '../http-server.ts'
-import { AwakeSites, type OpenSite } from './active-sites.ts'
-import { Rounds, type RoundsOptions } from './maintenance-scheduler.ts'
+import type { FetchHandler } from '../http-server.ts'
+import { ActiveSites, type OpenSite } from './active-sites.ts'
+import { SiteMaintenanceScheduler, type SiteMaintenanceOptions } from './maintenance-scheduler.ts'
 
 /** How long startup waits for the site list. */
 const sitesFirstMs = 1_000
 /** How often the list of sites is read. */
-export const sitesLookMs = 5_000
+export const sitesPollMs = 5_000
 
 export interface SiteOpener {
   readonly open: (site: OtherSite) => Promise<OpenSite>
   /** Runs maintenance on an inactive site. */
-  readonly visit: RoundsOptions['visit']
+  readonly visit: SiteMaintenanceOptions['visit']
 }
 
 export interface SitesOptions extends SiteOpener {
@@ -39,7 +39,7 @@ export interface SitesOptions extends SiteOpener {
   /** Called regularly with the sites that are not open. */
   readonly discardPageCopies?: (closed: readonly OtherSite[]) => Promise<void>
   /** The primary site's app and URL. */
-  readonly first: Fetching
+  readonly first: FetchHandler
   readonly firstUrl: string
   readonly trustProxy: number
   readonly clock: Clock
@@ -47,23 +47,23 @@ export interface SitesOptions extends SiteOpener {
 }
 
 /** Server-level endpoints, available under any host name. */
-const serversOwn = /^\/(?:healthz|readyz|metrics)(?:\?|$)/
+const serverEndpoints = /^\/(?:healthz|readyz|metrics)(?:\?|$)/
 
-export class Sites implements Fetching {
+export class Sites implements FetchHandler {
   readonly #options: SitesOptions
-  readonly #awake: AwakeSites
-  readonly #rounds: Rounds
-  readonly #turns: Recurring
+  readonly #active: ActiveSites
+  readonly #maintenance: SiteMaintenanceScheduler
+  readonly #poller: Recurring
   /** Rebuilt on the first request after the list changes. */
-  #choice: { readonly others: readonly OtherSite[]; readonly find: HostChoice } | undefined
+  #router: { readonly others: readonly OtherSite[]; readonly find: HostRouter } | undefined
   #isStopped = false
 
   constructor(options: SitesOptions) {
     this.#options = options
-    this.#awake = new AwakeSites(options)
-    this.#rounds = new Rounds(options)
-    const turn = () => this.#turn()
-    this.#turns = recurring(options.clock, () => sitesLookMs, turn)
+    this.#active = new ActiveSites(options)
+    this.#maintenance = new SiteMaintenanceScheduler(options)
+    const poll = () => this.#poll()
+    this.#poller = recurring(options.clock, () => sitesPollMs, poll)
   }
 
   get #others(): readonly OtherSite[] {
@@ -71,14 +71,14 @@ export class Sites implements Fetching {
   }
 
   counts(): ReturnType<ServedSites['counts']> {
-    return { listed: this.#others.length + 1, awake: this.#awake.count + 1 }
+    return { listed: this.#others.length + 1, awake: this.#active.count + 1 }
   }
 
   /** Resolves when the site list has loaded or timed out. */
   async start(): Promise<void> {
     const { clock, list } = this.#options
     await waitAtMost(clock, sitesFirstMs, list.refresh(), () => undefined)
-    if (!this.#isStopped) this.#turns.start()
+    if (!this.#isStopped) this.#poller.start()
   }
 
   /** Makes an in-process request to a site as an anonymous reader. @param path - includes the query string. */
@@ -89,20 +89,20 @@ export class Sites implements Fetching {
 
   async close(): Promise<void> {
     this.#isStopped = true
-    await this.#turns.stop()
-    await this.#rounds.stop()
-    await this.#awake.close()
+    await this.#poller.stop()
+    await this.#maintenance.stop()
+    await this.#active.close()
   }
 
-  async #turn(): Promise<void> {
+  async #poll(): Promise<void> {
     await this.#options.list.refresh()
     const others = this.#others
     // Not awaited, so that a slow close does not delay the next refresh.
-    if (this.#awake.count > 0) void this.#awake.rest(others)
+    if (this.#active.count > 0) void this.#active.closeIdle(others)
     if (others.length === 0 || this.#isStopped) return
-    const sleeping = others.filter(({ name }) => !this.#awake.has(name))
-    this.#rounds.step(sleeping, others.length)
-    await this.#options.discardPageCopies?.(sleeping)
+    const inactive = others.filter(({ name }) => !this.#active.has(name))
+    this.#maintenance.step(inactive, others.length)
+    await this.#options.discardPageCopies?.(inactive)
   }
 
   fetch(request: Request, bindings: object): Response | Promise<Response> {
@@ -112,30 +112,37 @@ export class Sites implements Fetching {
     const { incoming } = bindings as { readonly incoming?: IncomingMessage }
     const headers = incoming?.headers ?? {}
     const forwarded = headers['x-forwarded-host']?.toString()
-    if (this.#choice?.others !== others)
-      this.#choice = { others, find: hostChoice({ firstUrl, trustProxy, others }) }
-    const choice = this.#choice.find(headers.host, forwarded)
+    if (this.#router?.others !== others)
+      this.#router = { others, find: createHostRouter({ firstUrl, trustProxy, others }) }
+    const choice = this.#router.find(headers.host, forwarded)
     if (choice === 'first') return first.fetch(request, bindings)
     const url = incoming?.url ?? ''
-    if (serversOwn.test(url) && (choice === 'unknown' || !url.startsWith('/metrics'))) {
+    if (serverEndpoints.test(url) && (choice === 'unknown' || !url.startsWith('/metrics'))) {
       return first.fetch(request, bindings)
     }
     // RFC 9110 §15.5.20.
-    if (choice === 'unknown') return plain(421, 'No site is configured for this host name.\n')
-    const answer = this.#awake.fetch(choice, request, bindings)
-    return answer instanceof Promise ? answer.catch((error: unknown) => this.#away(error)) : answer
+    if (choice === 'unknown')
+      return textResponse(421, 'No site is configured for this host name.\n')
+    const response = this.#active.fetch(choice, request, bindings)
+    return response instanceof Promise
+      ? response.catch((error: unknown) => this.#respondUnavailable(error))
+      : response
   }
 
   /** Handles a failure to open a site. The site's app handles all other errors. */
-  #away(error: unknown): Response {
+  #respondUnavailable(error: unknown): Response {
     logStoreError(this.#options.log, 'warn', 'a site could not be opened', error)
-    return plain(503, 'This site is temporarily unavailable. Try again in a moment.\n', {
+    return textResponse(503, 'This site is temporarily unavailable. Try again in a moment.\n', {
       'retry-after': '5',
     })
   }
 }
 
-function plain(status: number, text: string, headers: Record<string, string> = {}): Response {
+function textResponse(
+  status: number,
+  text: string,
+  headers: Record<string, string> = {},
+): Response {
   return new Response(text, {
     status,
     headers: {
@@ -151,7 +158,7 @@ function plain(status: number, text: string, headers: Record<string, string> = {
 type Choice = OtherSite | 'first' | 'unknown'
 
 /** @param forwarded - `X-Forwarded-Host`. */
-type HostChoice = (host: string | undefined, forwarded: string | undefined) => Choice
+type HostRouter = (host: string | undefined, forwarded: string | undefined) => Choice
 
 /**
  * Selects a site by the request's host name.
@@ -163,13 +170,13 @@ type HostChoice = (host: string | undefined, forwarded: string | undefined) => C
  * `Host` takes precedence over `X-Forwarded-Host`, which many proxies pass through unchanged. A forged header must not
  * poison one site's cache with another's page.
  */
-export function hostChoice(options: {
+export function createHostRouter(options: {
   readonly firstUrl: string
   /** Concurrent additions can give two sites the same host name. The first one wins. */
   readonly others: readonly OtherSite[]
   /** The number of trusted proxies. */
   readonly trustProxy: number
-}): HostChoice {
+}): HostRouter {
   const { firstUrl, others, trustProxy } = options
   const byName = new Map<string, Choice>()
   const add = (url: string, choice: Choice): void => {
@@ -190,12 +197,12 @@ export function hostChoice(options: {
   }
 
   return (host = '', forwarded) => {
-    const named = host === '' ? 'bare' : find(host)
+    const direct = host === '' ? 'bare' : find(host)
     // defence: forwarded-hosts
-    if (named !== undefined && named !== 'bare') return named
-    const asked = trustProxy > 0 ? forwardedHost(forwarded ?? '', trustProxy) : undefined
-    const meant = asked === undefined ? named : find(asked)
-    return meant === 'bare' ? 'first' : (meant ?? 'unknown')
+    if (direct !== undefined && direct !== 'bare') return direct
+    const originalHost = trustProxy > 0 ? forwardedHost(forwarded ?? '', trustProxy) : undefined
+    const target = originalHost === undefined ? direct : find(originalHost)
+    return target === 'bare' ? 'first' : (target ?? 'unknown')
   }
 }
 
@@ -225,13 +232,13 @@ export async function openSiteList(
   let written = '[]'
   try {
     const text = Buffer.from((await file.read()) ?? written).toString()
-    const kept = schema.parse(JSON.parse(text))
-    if (kept.length > 0) others = kept
+    const cached = schema.parse(JSON.parse(text))
+    if (cached.length > 0) others = cached
     written = text
   } catch (error) {
     log.write('warn', 'cannot read the cached list of sites', { error: String(error) })
   }
-  const keep = async (text: string): Promise<void> => {
+  const save = async (text: string): Promise<void> => {
     try {
       if (text !== written) await file.replace(Buffer.from(text))
       written = text
@@ -244,7 +251,7 @@ export async function openSiteList(
     async refresh() {
       try {
         others = await store.list()
-        await keep(JSON.stringify(others))
+        await save(JSON.stringify(others))
       } catch (error) {
         logStoreError(log, 'debug', 'the list of sites cannot be read', error)
       }

@@ -24,7 +24,7 @@ import type { Plan } from '../model/plan.ts'
 import { renderReport } from '../report/html-report.tsx'
 import { assertWritable, writeOutput } from '../report/output-file.ts'
 import { formatSeconds, formatSummary, formatTopology } from '../report/text-report.ts'
-import { listenForEnding } from '../../terminal/ending.ts'
+import { listenForShutdown } from '../../terminal/shutdown.ts'
 
 export interface ChaosFlags extends FaultCommands {
   readonly seed?: number
@@ -120,9 +120,11 @@ async function supervise(
   work: (folder: string, signal: AbortSignal) => Promise<Outcome>,
 ): Promise<Outcome> {
   const controller = new AbortController()
-  const ending = listenForEnding(terminal, { canForce: false })
+  const ending = listenForShutdown(terminal, { canForce: false })
   const abort = (reason: unknown): void => controller.abort(reason)
-  void ending.asked.then(() => abort(new CommandError('interrupted; every fault has been healed')))
+  void ending.requested.then(() =>
+    abort(new CommandError('interrupted; every fault has been healed')),
+  )
   const timer = setTimeout(
     abort,
     limitMs,
@@ -136,7 +138,7 @@ async function supervise(
     await rm(folder, { recursive: true, force: true })
     process.setUncaughtExceptionCaptureCallback(null)
     clearTimeout(timer)
-    ending.forget()
+    ending.dispose()
   }
 }
 

@@ -7,7 +7,7 @@ import { pluralise } from '../../kernel/text.ts'
 import { systemClock } from '../../runtime/system-clock.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 import { showProgress } from '../../terminal/progress.ts'
-import { ownCommand, shellWord, type Terminal } from '../../terminal/terminal.ts'
+import { formatCliCommand, quoteShellArgument, type Terminal } from '../../terminal/terminal.ts'
 import type { Plan } from '../model/plan.ts'
 import { renderReport } from '../report/html-report.tsx'
 import { assertWritable, writeOutput } from '../report/output-file.ts'
@@ -32,7 +32,7 @@ interface Finished extends Run {
 }
 
 const formatCommand = (args: readonly string[]): string =>
-  ownCommand(['simulate', ...args].map(shellWord).join(' '))
+  formatCliCommand(['simulate', ...args].map(quoteShellArgument).join(' '))
 const hasFailed = ({ result }: Finished): boolean => result.summary.violations.length > 0
 
 /** One entry of `runs` in the JSON output. */
@@ -143,7 +143,7 @@ export async function runSimulate(terminal: Terminal, flags: SimulateFlags): Pro
     printResults(summaries, featured, flags, print)
     if (flags.html !== undefined) {
       const { name, plan, args, result } = featured
-      const command = ['npx ringpost simulate', ...args.map(shellWord)].join(' ')
+      const command = ['npx ringpost simulate', ...args.map(quoteShellArgument)].join(' ')
       const description = `${formatTopology(plan)}. Simulated time, trace ${result.hash}.`
       await writeOutput(
         flags.html,

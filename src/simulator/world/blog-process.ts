@@ -3,19 +3,19 @@
 import './synchronous-zlib.ts'
 // The server imports these lazily. Loading a module is real I/O, so it has to happen before the run.
 import '../../http/apps/micropub/micropub.ts'
-import '../../mail/mentions/tell.ts'
+import '../../mail/mentions/send-webmention.ts'
 import '../../store/collaboration/erase-writers.ts'
 import '../../store/collaboration/working-copy.ts'
 
 import { openMentions } from '../../server/site-workers.ts'
-import { homeOf } from '../../commands/store/open-store.ts'
+import { getClusterRequirements } from '../../commands/store/open-store.ts'
 import { createApp, createSubscriberLetters, type AppWithParts } from '../../http/app.tsx'
 import { createAnswerLetters } from '../../http/comments/answer-letters.ts'
 import type { PeerNetwork, AtomicFile } from '../../kernel/ports.ts'
-import { createAnswerMail } from '../../mail/answer-mail.ts'
+import { createReplyMail } from '../../mail/reply-mail.ts'
 import { createCommentMail } from '../../mail/comment-mail.ts'
 import { createPostMail } from '../../mail/subscribers/post-mail.ts'
-import { createQuestionMail } from '../../mail/subscribers/question-mail.ts'
+import { createConfirmationMail } from '../../mail/subscribers/confirmation-mail.ts'
 import { connectRiak } from '../../riak/client/connect-riak.ts'
 import { openSearch } from '../../search/search.ts'
 import { createReportWorker } from '../../spam/report-worker.ts'
@@ -51,7 +51,7 @@ export async function startBlogProcess(ports: BlogPorts): Promise<BlogProcess> {
   const riak = await connectRiak({
     ...machine,
     nodes,
-    home: homeOf(site),
+    home: getClusterRequirements(site),
     mayStartDown: true,
     makeConnection: riakConnections(ports.network),
   })
@@ -93,12 +93,12 @@ function startWorkers(
     blog.indexScheduler,
     createReportWorker({ ...shared, reports: blog.reports, check: services.spamCheck }),
     createCommentMail({ ...shared, url: blogUrl }),
-    createAnswerMail({
+    createReplyMail({
       ...shared,
       answers: blog.replyNotifications,
       letters: createAnswerLetters(source),
     }),
-    createQuestionMail(bulk),
+    createConfirmationMail(bulk),
     createPostMail(bulk),
     openMentions({ ...shared, downloads: services.web(clock) }, source),
   ]

@@ -2,15 +2,15 @@
 
 import { sleep } from '../../kernel/async.ts'
 import type { Clock, PublicWeb } from '../../kernel/ports.ts'
-import type { Letter } from '../../mail/letters.ts'
-import { AddressRefused, LetterRefused, type BulkMailer, type Mailer } from '../../mail/mailer.ts'
+import type { EmailMessage } from '../../mail/email-message.ts'
+import { MailboxMissing, EmailRejected, type BulkMailer, type Mailer } from '../../mail/mailer.ts'
 import { unsetCheck, type SpamCheck } from '../../spam/spam-check.ts'
 
 /** Long enough for a fault to strike between a delivery and its record. */
 const responseMs = 400
 
 export class ExternalServices {
-  readonly emails: (Letter & { readonly to: string; readonly atMs: number })[] = []
+  readonly emails: (EmailMessage & { readonly to: string; readonly atMs: number })[] = []
   /** The target URL of each webmention. */
   readonly webmentions: string[] = []
   /** Recipients that the SMTP server reports as unknown. */
@@ -30,8 +30,8 @@ export class ExternalServices {
     return {
       send: async (email, to) => {
         if (clock.monotonicMs() < this.throttledUntilMs)
-          throw new LetterRefused('550 Try again later')
-        if (this.missingMailboxes.has(to)) throw new AddressRefused('550 5.1.1 User unknown')
+          throw new EmailRejected('550 Try again later')
+        if (this.missingMailboxes.has(to)) throw new MailboxMissing('550 5.1.1 User unknown')
         this.emails.push({ ...email, to, atMs: clock.monotonicMs() })
         await sleep(clock, responseMs)
       },

@@ -1,7 +1,11 @@
 /** Runs the search worker in the calling thread, one message per turn of the given clock. */
 
 import type { Clock, Thread, Threads } from '../../kernel/ports.ts'
-import { answerRequests, type ThreadRequest, type WorkerSettings } from '../../search/engine.ts'
+import {
+  createSearchHandler,
+  type ThreadRequest,
+  type WorkerSettings,
+} from '../../search/engine.ts'
 
 export interface SearchThreads extends Threads {
   /** How many workers were started. */
@@ -26,7 +30,7 @@ export function searchThreads(clock: Clock): SearchThreads {
           if (!isStopped) receive(copy)
         })
       }
-      const handle = answerRequests(data as WorkerSettings, clock, (reply) =>
+      const handle = createSearchHandler(data as WorkerSettings, clock, (reply) =>
         deliver(reply, (copy) => onMessage(copy)),
       )
       crash = (reason) => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { bucketTypes } from '../../../buckets/bucket-types.ts'
-import { bucketTypeFaults } from '../../../src/commands/checks/bucket-types.ts'
+import { findBucketTypeFaults } from '../../../src/commands/checks/bucket-types.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import type { BucketProps, RiakKv } from '../../../src/riak/riak-kv.ts'
 
@@ -21,11 +21,11 @@ const wanted = (type: string): BucketProps => {
 
 describe('the bucket types of a cluster', () => {
   test('all as they must be, as the protocol shows them (dvv_enabled it cannot show): nothing', async () => {
-    expect(await bucketTypeFaults(cluster(wanted), 'blog')).toEqual([])
+    expect(await findBucketTypeFaults(cluster(wanted), 'blog')).toEqual([])
   })
 
   test('a type that is missing, and a property that would lose writes, are each named', async () => {
-    const faults = await bucketTypeFaults(
+    const faults = await findBucketTypeFaults(
       cluster((type) => {
         if (type === 'slugs') throw new OperationError('BLOG_NO_BUCKET_TYPE', 'no_type')
         if (type === 'posts') return { ...wanted(type), allow_mult: false }
@@ -48,7 +48,7 @@ describe('the bucket types of a cluster', () => {
   })
 
   test('a bucket of the blog with a property of its own is named, though its type is right', async () => {
-    const faults = await bucketTypeFaults(
+    const faults = await findBucketTypeFaults(
       cluster(wanted, (type) => ({ ...wanted(type), ...(type === 'posts' ? { n_val: 1 } : {}) })),
       'blog',
     )
@@ -61,6 +61,6 @@ describe('the bucket types of a cluster', () => {
     const away = cluster(() => {
       throw new OperationError('BLOG_UNAVAILABLE', 'away')
     })
-    await expect(bucketTypeFaults(away, 'blog')).rejects.toThrow('away')
+    await expect(findBucketTypeFaults(away, 'blog')).rejects.toThrow('away')
   })
 })

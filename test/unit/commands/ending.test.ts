@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest'
-import { listenForEnding } from '../../../src/terminal/ending.ts'
+import { listenForShutdown } from '../../../src/terminal/shutdown.ts'
 
 /** Synchronous, so that nothing else in the process meets the spies. @returns the exit code; undefined: it stops in order. */
 function exitAfterSignals(atMs: readonly number[]): unknown {
-  const ending = listenForEnding({ tell: () => undefined })
+  const ending = listenForShutdown({ tell: () => undefined })
   const receive = process.listeners('SIGINT').at(-1)
   const now = vi.spyOn(performance, 'now')
   const exit = vi.spyOn(process, 'exit').mockReturnValue(undefined as never)
@@ -12,12 +12,12 @@ function exitAfterSignals(atMs: readonly number[]): unknown {
       now.mockReturnValue(ms)
       receive?.('SIGINT')
     }
-    expect(ending.isAsked()).toBe(true)
+    expect(ending.isRequested()).toBe(true)
     return exit.mock.calls[0]?.[0]
   } finally {
     now.mockRestore()
     exit.mockRestore()
-    ending.forget()
+    ending.dispose()
   }
 }
 

@@ -2,7 +2,11 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { CommandError } from '../../../src/terminal/command-error.ts'
-import { mistypedNames, publicUrl, readEnvironment } from '../../../src/bootstrap/environment.ts'
+import {
+  findMistypedVariables,
+  publicUrl,
+  readEnvironment,
+} from '../../../src/bootstrap/environment.ts'
 import { createAuthority } from '../../../src/embedded/testing/authority.ts'
 import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { freshFolder } from '../../support/program.ts'
@@ -94,12 +98,12 @@ describe('the environment', () => {
   })
 
   test('a name that is nearly that of a variable is told, and no name of another program', () => {
-    expect(mistypedNames({ RIAK_NODE: 'riak1', RINGPOST_URI: 'x' })).toEqual([
+    expect(findMistypedVariables({ RIAK_NODE: 'riak1', RINGPOST_URI: 'x' })).toEqual([
       ['RIAK_NODE', 'RIAK_NODES'],
       ['RINGPOST_URI', 'RINGPOST_URL'],
     ])
     const others = ['RIAK_PORT', 'RIAK_SERVICE_HOST', 'RINGPOST_PORT', 'SMTP_URI', 'HOSTS']
-    expect(mistypedNames(Object.fromEntries(others.map((name) => [name, 'x'])))).toEqual([])
+    expect(findMistypedVariables(Object.fromEntries(others.map((name) => [name, 'x'])))).toEqual([])
   })
 
   test('all that is wrong is said at once', () => {

@@ -15,7 +15,7 @@ import { join } from 'node:path'
 import { afterAll, beforeEach, describe, expect, test } from 'vitest'
 
 import { ArchiveError } from '../../../src/export/archive.ts'
-import { PlaceTakenError } from '../../../src/export/workspace.ts'
+import { DestinationInUseError } from '../../../src/export/workspace.ts'
 import { openExportArchive } from '../../../src/import/restore/export-archive.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
@@ -98,7 +98,7 @@ describe('an export', () => {
   test('takes no place where something else stands, and an older export only when told to', async () => {
     mkdirSync(place)
     writeFileSync(join(place, 'letter.txt'), 'mine')
-    await expect(exported(blog, place, { replace: true })).rejects.toThrow(PlaceTakenError)
+    await expect(exported(blog, place, { replace: true })).rejects.toThrow(DestinationInUseError)
     rmSync(join(place, 'letter.txt'))
     await exported(blog, place)
     await expect(exported(blog, place)).rejects.toThrow(/--replace/)

@@ -4,8 +4,8 @@ import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { bytesOf } from '../../../src/export/lines.ts'
-import { openZip, zipStrangeNamed } from '../../../src/export/zip-reader.ts'
+import { collectBytes } from '../../../src/export/lines.ts'
+import { openZip, zipWarningsMax } from '../../../src/export/zip-reader.ts'
 import { openExportArchive } from '../../../src/import/restore/export-archive.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 import { craftedZip, type CraftedFile } from '../../support/crafted-zip.ts'
@@ -98,7 +98,7 @@ describe('a zip', () => {
     expect(report.of.posts.created).toBe(2)
     const many = Array.from({ length: 50 }, (_, at) => ({ name: `../${at}`, bytes: '' }))
     const told = (await bring([...many, ...files])).report.damage
-    expect(told.slice(zipStrangeNamed)).toEqual(['40 more names of this kind'])
+    expect(told.slice(zipWarningsMax)).toEqual(['40 more names of this kind'])
   })
 
   test('with a link among its files does not take it for one', async () => {
@@ -127,7 +127,7 @@ describe('a zip', () => {
     expect(report.damage[0]).toContain('blog.ndjson is damaged: its checksum is another one')
     const wordPress = await openZip(written([{ name: 'a.xml', bytes: '<rss/>', crc: 7 }]))
     const chunks = await wordPress.read('a.xml')
-    await expect(bytesOf(chunks!, 100)).rejects.toThrow('its checksum is another one')
+    await expect(collectBytes(chunks!, 100)).rejects.toThrow('its checksum is another one')
     await wordPress.close()
   })
 

@@ -4,13 +4,13 @@ import { createAnswerLetters } from '../../../src/http/comments/answer-letters.t
 import { openMailKey } from '../../../src/http/comments/mail-link.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 import {
-  createAnswerMail,
-  answerMailsAnHour,
-  answerMailHourMs,
-} from '../../../src/mail/answer-mail.ts'
-import type { Letter } from '../../../src/mail/letters.ts'
-import { LetterDeferred, LetterRefused, mailAnswerMs } from '../../../src/mail/mailer.ts'
-import { mailStopMs, type MailRounds } from '../../../src/mail/rounds.ts'
+  createReplyMail,
+  replyEmailsPerHour,
+  replyRateWindowMs,
+} from '../../../src/mail/reply-mail.ts'
+import type { EmailMessage } from '../../../src/mail/email-message.ts'
+import { EmailDeferred, EmailRejected, smtpReplyTimeoutMs } from '../../../src/mail/mailer.ts'
+import { mailStopMs, type MailWorker } from '../../../src/mail/mail-worker.ts'
 import type { Blog, ReaderChoice } from '../../../src/store/blog/blog.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
@@ -22,14 +22,14 @@ const secret = 'a secret of tests'
 const ana = 'ana@example.org'
 const ben = 'ben@example.org'
 
-interface Sent extends Letter {
+interface Sent extends EmailMessage {
   readonly to: string
 }
 
 let clock: VirtualClock
 let riak: MemoryRiakKv
 let blog: Blog
-let mail: MailRounds
+let mail: MailWorker
 let sent: Sent[]
 let isAway: boolean
 let isSilent: boolean
@@ -40,8 +40,8 @@ const failures = new Map<string, Error>()
 let tries: number
 let postId: string
 
-const mailOf = (of: Blog): MailRounds =>
-  createAnswerMail({
+const mailOf = (of: Blog): MailWorker =>
+  createReplyMail({
     answers: of.replyNotifications,
     letters: createAnswerLetters({ blog: of, url: 'https://blog.example', secret }),
     mailer: {
@@ -51,7 +51,7 @@ const mailOf = (of: Blog): MailRounds =>
         if (isSilent) {
           return new Promise((_, reject) => {
             const onAbort = (): void => {
-              reject(new LetterDeferred('aborted'))
+              reject(new EmailDeferred('aborted'))
             }
             signal?.addEventListener('abort', onAbort)
           })
@@ -91,7 +91,7 @@ async function comment(options: Written = {}): Promise<string> {
 }
 
 /** What was sent in the next minute. */
-async function nextMails(by: MailRounds = mail): Promise<readonly Sent[]> {
+async function nextMails(by: MailWorker = mail): Promise<readonly Sent[]> {
   sent = []
   clock.advance(limits.mailPollMs)
   await by.once()
@@ -99,7 +99,7 @@ async function nextMails(by: MailRounds = mail): Promise<readonly Sent[]> {
 }
 
 /** Presses a button of the page behind the link in a letter. */
-async function press(letter: Letter | undefined, choice: ReaderChoice): Promise<void> {
+async function press(letter: EmailMessage | undefined, choice: ReaderChoice): Promise<void> {
   const key = new URL(letter!.leave!).searchParams.get('key')!
   const { reader, commentId } = openMailKey(key, secret)!
   clock.advance(1_000)
@@ -263,11 +263,11 @@ describe('an answer', () => {
 
   test('is one of ten in an hour at most; the others come later', async () => {
     const parent = await confirmed()
-    const count = answerMailsAnHour + 3
+    const count = replyEmailsPerHour + 3
     for (let at = 0; at < count; at++) await comment({ email: ben, parent })
-    expect(await nextMails()).toHaveLength(answerMailsAnHour)
+    expect(await nextMails()).toHaveLength(replyEmailsPerHour)
     expect(await nextMails()).toEqual([])
-    clock.advance(answerMailHourMs)
+    clock.advance(replyRateWindowMs)
     expect(await nextMails()).toHaveLength(3)
   })
 })
@@ -300,7 +300,7 @@ describe('while the mail server', () => {
   test('defers a letter (451), it comes later, and the other letter about that comment only once', async () => {
     const parent = await confirmed()
     await comment({ email: ben, parent, wantsAnswers: true })
-    failures.set(ben, new LetterDeferred('451 greylisted'))
+    failures.set(ben, new EmailDeferred('451 greylisted'))
     expect(subjects(await nextMails())).toEqual([answered])
     expect(await nextMails()).toEqual([])
     failures.clear()
@@ -312,7 +312,7 @@ describe('while the mail server', () => {
 
   test('defers one letter for good, it is tried ever more seldom, and given up after five days', async () => {
     await comment({ email: ana, wantsAnswers: true })
-    failures.set(ana, new LetterDeferred('the connection ended'))
+    failures.set(ana, new EmailDeferred('the connection ended'))
     for (let minute = 0; minute < 6 * 60; minute++) await nextMails()
     expect(tries).toBeLessThan(8)
     clock.advance(limits.emailRetryPeriodMs)
@@ -322,8 +322,8 @@ describe('while the mail server', () => {
 
   test('breaks off after ten minutes, the letter is not sent again at once', async () => {
     await comment({ email: ana, wantsAnswers: true })
-    failures.set(ana, new LetterDeferred('the connection ended'))
-    slownessMs = mailAnswerMs
+    failures.set(ana, new EmailDeferred('the connection ended'))
+    slownessMs = smtpReplyTimeoutMs
     await nextMails()
     for (let minute = 0; minute < 9; minute++) await nextMails()
     expect(tries).toBe(1)
@@ -331,7 +331,7 @@ describe('while the mail server', () => {
 
   test('rejects an email because of the sender quota, it is retried', async () => {
     await comment({ email: ana, wantsAnswers: true })
-    failures.set(ana, new LetterRefused('550 5.4.5 Quota used up'))
+    failures.set(ana, new EmailRejected('550 5.4.5 Quota used up'))
     await nextMails()
     failures.clear()
     clock.advance(limits.mailRetryMs)
@@ -341,7 +341,7 @@ describe('while the mail server', () => {
   test('refuses a letter (550), it is not tried again', async () => {
     const parent = await confirmed()
     await comment({ email: ben, parent, wantsAnswers: true })
-    for (const each of [ana, ben]) failures.set(each, new LetterRefused('550 no such user'))
+    for (const each of [ana, ben]) failures.set(each, new EmailRejected('550 no such user'))
     tries = 0
     await nextMails()
     failures.clear()

@@ -1,10 +1,10 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { limits } from '../../../src/kernel/limits.ts'
-import type { Letter } from '../../../src/mail/letters.ts'
-import { createCommentMail, mailRestMs } from '../../../src/mail/comment-mail.ts'
-import { LetterDeferred, LetterRefused } from '../../../src/mail/mailer.ts'
-import type { MailRounds } from '../../../src/mail/rounds.ts'
+import type { EmailMessage } from '../../../src/mail/email-message.ts'
+import { createCommentMail, moderatorEmailIntervalMs } from '../../../src/mail/comment-mail.ts'
+import { EmailDeferred, EmailRejected } from '../../../src/mail/mailer.ts'
+import type { MailWorker } from '../../../src/mail/mail-worker.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
@@ -12,21 +12,21 @@ import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { uncheckedRecord } from '../../support/spam-checks.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
 
-interface Sent extends Letter {
+interface Sent extends EmailMessage {
   readonly to: string
 }
 
 let clock: VirtualClock
 let riak: MemoryRiakKv
 let blog: Blog
-let mail: MailRounds
+let mail: MailWorker
 let sent: Sent[]
 let isDown: boolean
 /** What the mail server says to letters to these addresses. */
 const failures = new Map<string, Error>()
 let postId: string
 
-const mailOf = (of: Blog): MailRounds =>
+const mailOf = (of: Blog): MailWorker =>
   createCommentMail({
     blog: of,
     mailer: {
@@ -52,7 +52,7 @@ async function comment(body: string, verdict: 'pending' | 'approved' = 'pending'
   return added!.comment.id
 }
 
-async function later(ms: number, by: MailRounds = mail): Promise<void> {
+async function later(ms: number, by: MailWorker = mail): Promise<void> {
   clock.advance(ms)
   await by.once()
 }
@@ -96,18 +96,18 @@ describe('mail about new comments', () => {
     await comment('Two.')
     await later(limits.mailPollMs)
     expect(sent).toHaveLength(1)
-    await later(mailRestMs)
+    await later(moderatorEmailIntervalMs)
     expect(sent).toHaveLength(2)
     expect(sent[1]?.text).toContain('> Two.')
     expect(sent[1]?.text).not.toContain('> One.')
-    await later(mailRestMs)
+    await later(moderatorEmailIntervalMs)
     expect(sent).toHaveLength(2)
   })
 
   test('costs two queries and one read in a minute without a new comment, however many there are', async () => {
     for (let count = 0; count < 30; count++) await comment(`Word ${count}.`, 'approved')
     await later(limits.mailPollMs)
-    clock.advance(mailRestMs)
+    clock.advance(moderatorEmailIntervalMs)
     const before = riak.counts()
     await mail.once()
     const after = riak.counts()
@@ -127,7 +127,7 @@ describe('mail about new comments', () => {
   test('reaches one moderator later, in the same letter, and no other twice', async () => {
     await blog.authors.add({ name: 'dee', role: 'admin', email: 'dee@blog.example' }, 'tests')
     await comment('One.')
-    failures.set('dee@blog.example', new LetterDeferred('451 greylisted'))
+    failures.set('dee@blog.example', new EmailDeferred('451 greylisted'))
     await later(limits.mailPollMs)
     await comment('Two.')
     // Another server of the blog knows who was told.
@@ -142,13 +142,13 @@ describe('mail about new comments', () => {
 
   test('is not sent again to an address that the mail server refuses', async () => {
     await comment('One.')
-    failures.set('ann@blog.example', new LetterRefused('550 no such user'))
+    failures.set('ann@blog.example', new EmailRejected('550 no such user'))
     await later(limits.mailPollMs)
     failures.clear()
-    await later(mailRestMs)
+    await later(moderatorEmailIntervalMs)
     expect(sent).toEqual([])
     await comment('Two.')
-    await later(mailRestMs)
+    await later(moderatorEmailIntervalMs)
     expect(sent[0]?.text).not.toContain('One.')
   })
 

@@ -3,16 +3,16 @@ import { describe, expect, test, vi } from 'vitest'
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import { joinText } from '../../../src/http/apps/micropub/entry-text.ts'
 import {
-  AddressRefused,
-  LetterDeferred,
-  LetterRefused,
+  MailboxMissing,
+  EmailDeferred,
+  EmailRejected,
   type MailRate,
 } from '../../../src/mail/mailer.ts'
 import { openNewsletterLab, type NewsletterLab } from '../../support/newsletter-lab.ts'
 
 const [minute, hour, day] = [60_000, 3_600_000, 86_400_000]
-const missing = new AddressRefused('550 5.1.1 No such mailbox')
-const rejected = new LetterRefused('554 No')
+const missing = new MailboxMissing('550 5.1.1 No such mailbox')
+const rejected = new EmailRejected('554 No')
 const [first, second] = ['r100@example.org', 'r101@example.org']
 
 let lab: NewsletterLab
@@ -111,7 +111,7 @@ describe('a pause', () => {
   test('gets past greylisting of every first attempt', async () => {
     await start(
       30,
-      (to) => !attempts.some((each) => each.to === to) && new LetterDeferred('450 4.2.0 Later'),
+      (to) => !attempts.some((each) => each.to === to) && new EmailDeferred('450 4.2.0 Later'),
     )
     await lab.run(8)
     expect(recipients()).toEqual(lab.emails)

@@ -4,12 +4,12 @@ import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import { createRenderedPosts } from '../../../src/http/markdown/rendered-posts.ts'
 import { createSubscriberLetters } from '../../../src/http/subscribers/letters.ts'
 import { limits } from '../../../src/kernel/limits.ts'
-import type { Letter } from '../../../src/mail/letters.ts'
-import { AddressRefused, LetterDeferred, LetterRefused } from '../../../src/mail/mailer.ts'
-import type { MailRounds } from '../../../src/mail/rounds.ts'
-import type { SubscriberMailOptions } from '../../../src/mail/subscribers/delivering.ts'
+import type { EmailMessage } from '../../../src/mail/email-message.ts'
+import { MailboxMissing, EmailDeferred, EmailRejected } from '../../../src/mail/mailer.ts'
+import type { MailWorker } from '../../../src/mail/mail-worker.ts'
+import type { SubscriberMailOptions } from '../../../src/mail/subscribers/deliver.ts'
 import { createPostMail } from '../../../src/mail/subscribers/post-mail.ts'
-import { createQuestionMail } from '../../../src/mail/subscribers/question-mail.ts'
+import { createConfirmationMail } from '../../../src/mail/subscribers/confirmation-mail.ts'
 import type { Blog, ExportRecord, Frequency, PostInput } from '../../../src/store/blog/blog.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
@@ -24,7 +24,7 @@ const [minute, hour, day] = [60_000, 3_600_000, 86_400_000]
 let clock: VirtualClock
 let riak: MemoryRiakKv
 let blog: Blog
-let taken: (Letter & { readonly to: string })[]
+let taken: (EmailMessage & { readonly to: string })[]
 /** The mail server: it takes a letter unless this throws. */
 let receive: (to: string) => unknown
 
@@ -52,7 +52,7 @@ function optionsFor(of: Blog): SubscriberMailOptions {
 }
 
 /** `to: subject` of what a round sends after this time. */
-async function after(ms: number, mail: MailRounds = createPostMail(optionsFor(blog))) {
+async function after(ms: number, mail: MailWorker = createPostMail(optionsFor(blog))) {
   taken = []
   clock.advance(ms)
   await mail.once()
@@ -181,7 +181,7 @@ describe('the mail server', () => {
   test('greylists one: the others get theirs, and that one later', async () => {
     // However late the first try is.
     await blog.newsletter.announce()
-    receive = refusing(ana, new LetterDeferred('450 4.2.0 greylisted'))
+    receive = refusing(ana, new EmailDeferred('450 4.2.0 greylisted'))
     expect(await after(hour)).toEqual(['ben: Bread'])
     receive = () => undefined
     expect(await after(minute)).toEqual([])
@@ -190,7 +190,7 @@ describe('the mail server', () => {
   })
 
   test('defers one for five days: it is given up', async () => {
-    receive = refusing(ana, new LetterDeferred('452 full'))
+    receive = refusing(ana, new EmailDeferred('452 full'))
     await after(minute)
     receive = () => undefined
     expect(await after(limits.emailRetryPeriodMs + minute)).toEqual([])
@@ -200,7 +200,7 @@ describe('the mail server', () => {
 
   test('refuses an address: it is dropped and counted; a refused text drops nobody', async () => {
     receive = (to) => {
-      throw to === ana ? new AddressRefused('550 5.1.1') : new LetterRefused('554 5.7.1')
+      throw to === ana ? new MailboxMissing('550 5.1.1') : new EmailRejected('554 5.7.1')
     }
     await after(minute)
     expect(await blog.subscribers.count('dropped')).toBe(1)
@@ -275,7 +275,7 @@ describe('the question', () => {
   const askAfter = async (ms: number): Promise<number> => {
     clock.advance(ms)
     await blog.subscribers.requestConfirmation(ben, 'each')
-    return (await after(0, createQuestionMail(optionsFor(blog)))).length
+    return (await after(0, createConfirmationMail(optionsFor(blog)))).length
   }
 
   test('comes once a day and three times a month at most, and nothing else until it is answered', async () => {
@@ -287,7 +287,7 @@ describe('the question', () => {
   })
 
   test('is retried after a rejection that is not about the mailbox', async () => {
-    receive = refusing(ben, new LetterRefused('550 5.4.5 Quota used up'))
+    receive = refusing(ben, new EmailRejected('550 5.4.5 Quota used up'))
     expect(await askAfter(0)).toBe(0)
     receive = () => undefined
     expect(await askAfter(limits.mailRetryMs)).toBe(1)
@@ -296,7 +296,7 @@ describe('the question', () => {
   test('that nobody answers leaves no address behind after a month', async () => {
     await askAfter(0)
     await blog.subscribers.requestConfirmation(ana, 'each')
-    await after(31 * day, createQuestionMail(optionsFor(blog)))
+    await after(31 * day, createConfirmationMail(optionsFor(blog)))
     expect(await blog.subscribers.read(hashEmail(ben))).toBeUndefined()
     expect(await blog.subscribers.count('each')).toBe(1)
   })

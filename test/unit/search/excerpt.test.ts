@@ -2,10 +2,10 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import { limits } from '../../../src/kernel/limits.ts'
-import { excerptOf as excerptOfText, marked } from '../../../src/search/query/excerpt.ts'
+import { buildExcerpt as excerptOfText, highlight } from '../../../src/search/query/excerpt.ts'
 import type { Piece } from '../../../src/search/query/excerpt.ts'
 import { PreparedQuery, PreparedText } from '../../../src/search/query/passages.ts'
-import { termsOf, tokens } from '../../../src/search/words/tokens.ts'
+import { listTerms, tokens } from '../../../src/search/words/tokens.ts'
 
 const sought = (...words: string[]): PreparedQuery =>
   new PreparedQuery({ words: words.map((word, queryWord) => [word, queryWord]), phrases: [] })
@@ -70,17 +70,17 @@ describe('an excerpt', () => {
   })
 
   test('marks overlapping pairs of letters as one stretch (Chinese)', () => {
-    expect(shown(marked('全文搜索引擎', sought('搜索', '索引')))).toBe('全文[搜索引]擎')
+    expect(shown(highlight('全文搜索引擎', sought('搜索', '索引')))).toBe('全文[搜索引]擎')
   })
 
   test('marks a name with its sign', () => {
-    expect(shown(marked('Why C++, Node.js and $BIGCMS', sought('c++', 'nodejs', '$bigcms')))).toBe(
-      'Why [C++], [Node.js] and [$BIGCMS]',
-    )
+    expect(
+      shown(highlight('Why C++, Node.js and $BIGCMS', sought('c++', 'nodejs', '$bigcms'))),
+    ).toBe('Why [C++], [Node.js] and [$BIGCMS]')
   })
 
   test('gives markup as text, so that nobody can mistake it for markup', () => {
-    const pieces = marked('<script>otter</script>', sought('otter'))
+    const pieces = highlight('<script>otter</script>', sought('otter'))
     expect(pieces.map(({ text }) => text).join('')).toBe('<script>otter</script>')
   })
 })
@@ -90,7 +90,7 @@ test('no word of a text is skipped that the query has, however it is written', (
   fc.assert(
     fc.property(fc.string({ unit, maxLength: 40 }), (text) => {
       for (const token of tokens(text)) {
-        for (const term of termsOf(token)) {
+        for (const term of listTerms(token)) {
           expect([...sought(term).likelyTokens(text)]).toContainEqual(token)
         }
       }

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest'
 import { limits } from '../../../src/kernel/limits.ts'
 import {
   startSearchThread,
-  searchAskedMax,
+  searchInFlightMax,
   searchQueueMax,
-  searchLineMsMax,
-  searchSilenceMsMax,
+  searchQueueWaitMsMax,
+  searchHangTimeoutMs,
 } from '../../../src/search/search-thread.ts'
 import { createFakeThreads, type FakeThread } from '../../support/fake-threads.ts'
 import { createVirtualClock } from '../../support/virtual-clock.ts'
@@ -19,14 +19,14 @@ function stage() {
   const [fake] = threads.started
   if (fake === undefined) throw new Error('no thread was started')
   const question = { query: 'otter', nowMs: 0, offset: 0, limit: 10 }
-  return { clock, thread, fake, question, ask: () => thread.ask('find', question) }
+  return { clock, thread, fake, question, ask: () => thread.request('find', question) }
 }
 
 const askedIds = ({ posted }: FakeThread): readonly number[] =>
   posted.map((letter) => (letter as ThreadRequest).id)
 
 /** Ids of the questions that the thread gets at once. */
-const atOnce = Array.from({ length: searchAskedMax }, (_, at) => at + 1)
+const atOnce = Array.from({ length: searchInFlightMax }, (_, at) => at + 1)
 
 describe('the thread of the search', () => {
   test('answers go to who asked, in whichever order they come', async () => {
@@ -51,40 +51,40 @@ describe('the thread of the search', () => {
 
   test('the thread has few questions at a time; the others follow as it answers', async () => {
     const { fake, ask } = stage()
-    const all = Array.from({ length: searchAskedMax + 2 }, ask)
+    const all = Array.from({ length: searchInFlightMax + 2 }, ask)
     expect(askedIds(fake)).toEqual(atOnce)
     fake.say({ id: 1, value: 'one' })
     expect(await all[0]).toBe('one')
-    expect(askedIds(fake)).toEqual([...atOnce, searchAskedMax + 1])
+    expect(askedIds(fake)).toEqual([...atOnce, searchInFlightMax + 1])
     fake.break('the end')
     await Promise.allSettled(all)
   })
 
   test('a question whose time was over in the line is never computed', async () => {
     const { clock, fake, ask } = stage()
-    const all = Array.from({ length: searchAskedMax + 2 }, ask)
+    const all = Array.from({ length: searchInFlightMax + 2 }, ask)
     clock.advance(limits.searchTimeoutMs)
     for (const each of await Promise.allSettled(all)) expect(each.status).toBe('rejected')
     fake.say({ id: 1, value: 'late' })
     const next = ask()
     fake.say({ id: 2, value: 'late' })
-    expect(askedIds(fake)).toEqual([...atOnce, searchAskedMax + 3])
-    fake.say({ id: searchAskedMax + 3, value: 'in time' })
+    expect(askedIds(fake)).toEqual([...atOnce, searchInFlightMax + 3])
+    fake.say({ id: searchInFlightMax + 3, value: 'in time' })
     expect(await next).toBe('in time')
   })
 
   test('a question that nobody waits for any more is never computed', async () => {
     const { thread, fake, ask, question } = stage()
-    const before = Array.from({ length: searchAskedMax }, ask)
+    const before = Array.from({ length: searchInFlightMax }, ask)
     const leaving = new AbortController()
-    const left = thread.ask('find', question, leaving.signal)
+    const left = thread.request('find', question, leaving.signal)
     const stays = ask()
     leaving.abort()
     await expect(left).rejects.toMatchObject({ code: 'BLOG_UNAVAILABLE' })
-    await expect(thread.ask('find', question, leaving.signal)).rejects.toThrow('Nobody waits')
+    await expect(thread.request('find', question, leaving.signal)).rejects.toThrow('Nobody waits')
     fake.say({ id: 1, value: 'one' })
-    expect(askedIds(fake)).toEqual([...atOnce, searchAskedMax + 2])
-    fake.say({ id: searchAskedMax + 2, value: 'last' })
+    expect(askedIds(fake)).toEqual([...atOnce, searchInFlightMax + 2])
+    fake.say({ id: searchInFlightMax + 2, value: 'last' })
     expect(await stays).toBe('last')
     fake.break('the end')
     await Promise.allSettled(before)
@@ -92,18 +92,18 @@ describe('the thread of the search', () => {
 
   test('who was found something is served before who still seeks', async () => {
     const { thread, fake, ask } = stage()
-    const all = Array.from({ length: searchAskedMax + 1 }, ask)
+    const all = Array.from({ length: searchInFlightMax + 1 }, ask)
     const nothing = { words: [], phrases: [] }
-    const excerpts = thread.ask('excerpts', { sought: nothing, texts: [] })
+    const excerpts = thread.request('excerpts', { sought: nothing, texts: [] })
     fake.say({ id: 1, value: 'one' })
-    expect(askedIds(fake)).toEqual([...atOnce, searchAskedMax + 2])
+    expect(askedIds(fake)).toEqual([...atOnce, searchInFlightMax + 2])
     fake.break('the end')
     await Promise.allSettled([...all, excerpts])
   })
 
   test('no more questions wait than may; one more is refused at once', async () => {
     const { fake, ask } = stage()
-    const most = searchQueueMax + searchAskedMax
+    const most = searchQueueMax + searchInFlightMax
     const waiting = Array.from({ length: most }, ask)
     await expect(ask()).rejects.toMatchObject({ code: 'BLOG_OVERLOADED' })
     fake.say({ id: 1, value: 'one' })
@@ -117,8 +117,8 @@ describe('the thread of the search', () => {
 
   test('where the first in the line has waited too long, one more is refused at once', async () => {
     const { clock, fake, ask } = stage()
-    const waiting = Array.from({ length: searchAskedMax + 1 }, ask)
-    clock.advance(searchLineMsMax)
+    const waiting = Array.from({ length: searchInFlightMax + 1 }, ask)
+    clock.advance(searchQueueWaitMsMax)
     await expect(ask()).rejects.toMatchObject({ code: 'BLOG_OVERLOADED' })
     fake.say({ id: 1, value: 'one' })
     const room = ask()
@@ -129,7 +129,7 @@ describe('the thread of the search', () => {
 
   test('work for the index is no question: it waits longer, and takes no room from readers', async () => {
     const { clock, thread, fake } = stage()
-    const asked = thread.ask('put', { posts: [] })
+    const asked = thread.request('put', { posts: [] })
     clock.advance(limits.searchTimeoutMs * 2)
     fake.say({ id: 1, value: 'done' })
     expect(await asked).toBe('done')
@@ -137,7 +137,7 @@ describe('the thread of the search', () => {
 
   test('one that hangs is ended, however many ask it meanwhile', async () => {
     const { clock, thread, fake, ask } = stage()
-    for (let ms = 0; ms < searchSilenceMsMax; ms += limits.searchTimeoutMs) {
+    for (let ms = 0; ms < searchHangTimeoutMs; ms += limits.searchTimeoutMs) {
       const asked = ask()
       clock.advance(limits.searchTimeoutMs)
       await expect(asked).rejects.toMatchObject({ code: 'BLOG_TIMEOUT' })

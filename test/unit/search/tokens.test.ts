@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 
 import { fold } from '../../../src/kernel/text.ts'
-import { termsOf, tokens } from '../../../src/search/words/tokens.ts'
+import { listTerms, tokens } from '../../../src/search/words/tokens.ts'
 
-const terms = (text: string): string[] => [...tokens(text)].flatMap(termsOf)
+const terms = (text: string): string[] => [...tokens(text)].flatMap(listTerms)
 
 describe('folding', () => {
   test.each([

@@ -22,9 +22,9 @@ describe('the page server', () => {
   }
 
   test('a request that comes before the pages are ready waits for them', async () => {
-    const { port, show } = await start()
+    const { port, attach } = await start()
     const early = fetch(`http://127.0.0.1:${port}/x`)
-    show({ fetch: (request) => new Response(new URL(request.url).pathname) })
+    attach({ fetch: (request) => new Response(new URL(request.url).pathname) })
     expect(await (await early).text()).toBe('/x')
     expect(await (await fetch(`http://127.0.0.1:${port}/y`)).text()).toBe('/y')
   })
@@ -66,10 +66,10 @@ describe('the page server', () => {
   })
 
   test('close lets a request under way end, and refuses new ones', async () => {
-    const { port, show, close } = await start()
+    const { port, attach, close } = await start()
     let finish: () => void = () => undefined
     const arrived = new Promise<void>((resolve) => {
-      show({
+      attach({
         fetch: async () => {
           resolve()
           await new Promise<void>((done) => {
@@ -90,10 +90,10 @@ describe('the page server', () => {
   })
 
   test('an answer that ends while the server closes says that its connection ends, too', async () => {
-    const { port, show, close } = await start()
+    const { port, attach, close } = await start()
     let finish: (answer: Response) => void = () => undefined
     const arrived = new Promise<void>((resolve) => {
-      show({
+      attach({
         fetch: () => {
           resolve()
           return new Promise<Response>((done) => {
@@ -111,8 +111,8 @@ describe('the page server', () => {
   })
 
   test('close ends connections that are only kept alive', async () => {
-    const { port, show, close } = await start()
-    show({ fetch: () => new Response('x') })
+    const { port, attach, close } = await start()
+    attach({ fetch: () => new Response('x') })
     const socket: Socket = connect(port, '127.0.0.1')
     await once(socket, 'connect')
     socket.write('GET / HTTP/1.1\r\nHost: x\r\n\r\n')
@@ -126,7 +126,7 @@ describe('the page server', () => {
   })
 
   test('a crowd of requests does not hold up what one of them waits for: only so many begin in a turn', async () => {
-    const { port, show } = await start()
+    const { port, attach } = await start()
     const perTurn: number[] = []
     let begun = 0
     const count = async (): Promise<void> => {
@@ -136,7 +136,7 @@ describe('the page server', () => {
       begun = 0
     }
     let counting: Promise<void> | undefined
-    show({
+    attach({
       fetch: () => {
         begun += 1
         counting ??= count().finally(() => {
@@ -160,8 +160,8 @@ describe('the page server', () => {
   })
 
   test('heads larger than the limit are refused, the next request is served', async () => {
-    const { port, show } = await start()
-    show({ fetch: () => new Response('x') })
+    const { port, attach } = await start()
+    attach({ fetch: () => new Response('x') })
     const answer = await fetch(`http://127.0.0.1:${port}/`, {
       headers: { 'x-long': 'y'.repeat(20_000) },
     })

@@ -27,7 +27,7 @@ describe('a page on the wire', () => {
     const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'of a test' }
     app = createApp({ blog, clock, log, config })
     server = await startPageServer({ host: '127.0.0.1', port: 0 })
-    server.show(app)
+    server.attach(app)
   })
   afterEach(async () => {
     await server.close()

@@ -6,7 +6,7 @@
 import type { Socket } from 'node:net'
 import { afterEach, expect, test } from 'vitest'
 
-import { startPageServer, usualBounds } from '../../../src/server/http-server.ts'
+import { startPageServer, defaultHttpLimits } from '../../../src/server/http-server.ts'
 import type { PageServer, PageServerBounds } from '../../../src/server/http-server.ts'
 import { answersIn, openRaw, type Peer } from '../../support/raw-http.ts'
 import { until } from '../../support/program.ts'
@@ -38,7 +38,7 @@ async function start(
     new Response(String((await request.arrayBuffer()).byteLength)),
 ): Promise<void> {
   server = await startPageServer({ host: '127.0.0.1', port: 0 }, { ...patient, ...bounds })
-  server.show({ fetch: answer })
+  server.attach({ fetch: answer })
 }
 
 async function open(): Promise<Peer> {
@@ -197,9 +197,9 @@ test('one connection more than there is place for is refused, until one ends', a
 })
 
 test('the bounds of a running blog: a head in 15 s, a request in a minute, a silent reader for a minute', () => {
-  const { httpHeadersMs, httpRequestMs, httpKeepAliveMs, httpSilenceMs } = usualBounds
+  const { httpHeadersMs, httpRequestMs, httpKeepAliveMs, httpSilenceMs } = defaultHttpLimits
   expect([httpHeadersMs, httpRequestMs, httpSilenceMs]).toEqual([15_000, 60_000, 60_000])
-  expect(usualBounds.httpConnectionsMax).toBe(8_192)
+  expect(defaultHttpLimits.httpConnectionsMax).toBe(8_192)
   // Proxies close first: they hold on to a connection for 60 s.
   expect(httpKeepAliveMs).toBeGreaterThan(60_000)
 })

@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest'
 
 import type { CommentStamp } from '../../../buckets/comments/schema.ts'
 import {
-  createSpamJudge,
+  createSpamClassifier,
   visitorCharsMax,
   type CommentSender,
-  type Judgement,
-} from '../../../src/spam/judge.ts'
+  type SpamClassification,
+} from '../../../src/spam/classifier.ts'
 import { unsetCheck, type Verdict } from '../../../src/spam/spam-check.ts'
 import { scriptedCheck } from '../../support/spam-checks.ts'
 import { createVirtualClock } from '../../support/virtual-clock.ts'
@@ -24,16 +24,19 @@ function stage(mode: 'act' | 'log' = 'act') {
   const check = scriptedCheck()
   let discarded = 0
   const heard: string[] = []
-  const judge = createSpamJudge({
+  const judge = createSpamClassifier({
     check,
     mode,
     clock: createVirtualClock(),
     blog: { comments: { discard: () => (discarded += 1) } },
-    onAsked: (said) => heard.push(said),
+    onChecked: (said) => heard.push(said),
   })
-  const of = (verdict: Verdict, change: Partial<CommentSender> = {}): Promise<Judgement> => {
+  const of = (
+    verdict: Verdict,
+    change: Partial<CommentSender> = {},
+  ): Promise<SpamClassification> => {
     check.verdict = verdict
-    return judge.judge({ author: 'ana', body: 'hello' }, { ...sender, ...change })
+    return judge.classify({ author: 'ana', body: 'hello' }, { ...sender, ...change })
   }
   return { check, of, heard, discarded: () => discarded }
 }
@@ -104,14 +107,14 @@ describe('what becomes of a comment', () => {
 
   test('without a key everything is held, and no metric counts it', async () => {
     const heard: string[] = []
-    const judge = createSpamJudge({
+    const judge = createSpamClassifier({
       check: unsetCheck,
       mode: 'act',
       clock: createVirtualClock(),
       blog: { comments: { discard: () => undefined } },
-      onAsked: (said) => heard.push(said),
+      onChecked: (said) => heard.push(said),
     })
-    const judged = await judge.judge({ author: 'ana', body: 'hello' }, sender)
+    const judged = await judge.classify({ author: 'ana', body: 'hello' }, sender)
     expect(judged).toMatchObject({
       verdict: 'pending',
       check: { said: 'unknown', reason: 'no spam check is set up' },
@@ -124,7 +127,13 @@ describe('what becomes of a comment', () => {
     expect(refusal).toBeDefined()
     const blog = { comments: { discard: () => undefined } }
     const clock = createVirtualClock()
-    const judge = createSpamJudge({ check, mode: 'act', clock, blog, onAsked: () => undefined })
+    const judge = createSpamClassifier({
+      check,
+      mode: 'act',
+      clock,
+      blog,
+      onChecked: () => undefined,
+    })
     expect(judge.refusal()).toBeUndefined()
   })
 

@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { CommandError } from '../../../terminal/command-error.ts'
-import { folderTrouble } from '../../../terminal/folder-trouble.ts'
+import { explainFolderError } from '../../../terminal/folder-errors.ts'
 import { clusterCookie } from '../../laboratory/place.ts'
-import { sessionSecret } from '../../../bootstrap/session-secret.ts'
+import { loadSessionSecret } from '../../../bootstrap/session-secret.ts'
 import { OperationError } from '../../../kernel/errors.ts'
 import { readEnvironment } from '../../../bootstrap/environment.ts'
 import { whenFolderIsFree } from '../../commands/data-folder.ts'
@@ -40,7 +40,7 @@ describe('a data folder that cannot be written is named, with what to do', () =>
       /the user .+ may not write there/,
     ],
   ])('%s', (error, words) => {
-    const told = folderTrouble('/srv/notes', error)
+    const told = explainFolderError('/srv/notes', error)
     expect(told).toBeInstanceOf(CommandError)
     expect((told as Error).message).toMatch(/^the data folder \/srv\/notes cannot be written: /)
     expect((told as Error).message).toMatch(words)
@@ -52,7 +52,7 @@ describe('a data folder that cannot be written is named, with what to do', () =>
         'Corruption: 2 missing files; e.g.: /srv/notes/riak/dev1/leveldb/000005.ldb',
       ),
     })
-    const told = folderTrouble('/srv/notes', error) as Error
+    const told = explainFolderError('/srv/notes', error) as Error
     expect(told.message).toMatch(
       /^the store in the data folder \/srv\/notes is damaged.*000005.*riak checkpoint.*an export$/,
     )
@@ -62,7 +62,7 @@ describe('a data folder that cannot be written is named, with what to do', () =>
     new Error('a mistake of ours'),
     new OperationError('BLOG_UNREADABLE_VALUE', 'a value that cannot be read'),
   ])('another trouble stays what it is: %s', (error) => {
-    expect(folderTrouble('/srv/notes', error)).toBe(error)
+    expect(explainFolderError('/srv/notes', error)).toBe(error)
   })
 })
 
@@ -131,7 +131,7 @@ describe('a file stands where the data folder must be', () => {
   test('whoever needs the folder first says so', async () => {
     const words = 'a file stands where a folder must be; set RINGPOST_DATA to another folder'
     const environment = { dataFolder: place, riakNodes: undefined, sessionSecret: undefined }
-    await expect(sessionSecret(environment, cryptoRandom())).rejects.toThrow(words)
+    await expect(loadSessionSecret(environment, cryptoRandom())).rejects.toThrow(words)
     await expect(clusterCookie(place, undefined, cryptoRandom())).rejects.toThrow(words)
   })
 })

@@ -3,9 +3,9 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import {
-  judgeKey,
-  judgeConfiguration,
-  judgeRuntime,
+  assessAkismetKey,
+  assessConfiguration,
+  assessRuntime,
 } from '../../../../src/commands/checks/configuration.ts'
 import { readEnvironment } from '../../../../src/bootstrap/environment.ts'
 import { createAuthority } from '../../../../src/embedded/testing/authority.ts'
@@ -13,7 +13,7 @@ import { freshFolder } from '../../../support/program.ts'
 import { seededRandom } from '../../../../src/simulator/world/seeded-random.ts'
 
 const judge = (variables: Readonly<Record<string, string>>, mode?: number, freeMb = 9_000) =>
-  judgeConfiguration(readEnvironment(variables), mode === undefined ? mode : { mode, freeMb }, 0)
+  assessConfiguration(readEnvironment(variables), mode === undefined ? mode : { mode, freeMb }, 0)
 const sentences = (...given: Parameters<typeof judge>): string =>
   judge(...given)
     .map(({ state, what, advice }) => `${state}: ${what} > ${advice ?? ''}`)
@@ -40,7 +40,11 @@ describe('the configuration', () => {
 
   test('a low limit of open files is wrong, since visitors get no answer beyond it', () => {
     const openFiles = (count: number) =>
-      judgeConfiguration(readEnvironment({}), { mode: 0o40700, freeMb: 9_000, openFiles: count }, 0)
+      assessConfiguration(
+        readEnvironment({}),
+        { mode: 0o40700, freeMb: 9_000, openFiles: count },
+        0,
+      )
     expect(openFiles(256)).toContainEqual(expect.objectContaining({ state: 'wrong' }))
     expect(openFiles(65_536)).not.toContainEqual(expect.objectContaining({ state: 'wrong' }))
   })
@@ -59,7 +63,7 @@ describe('the configuration', () => {
     const environment = readEnvironment({ RIAK_USER: 'blog', ...files })
     const endsAtMs = Date.parse(new X509Certificate(cert).validTo)
     const at = (daysBefore: number) =>
-      judgeConfiguration(environment, undefined, endsAtMs - daysBefore * 86_400_000)
+      assessConfiguration(environment, undefined, endsAtMs - daysBefore * 86_400_000)
         .filter(({ what }) => what.includes('RIAK_TLS_CERT'))
         .map(({ state }) => state)
     expect([at(30), at(5), at(-1)]).toEqual([[], ['note'], ['wrong']])
@@ -77,9 +81,9 @@ describe('the configuration', () => {
   })
 
   test('the runtime: old ones are wrong, one past its end is a note', () => {
-    expect(judgeRuntime('18.20.0').state).toBe('wrong')
-    expect(judgeRuntime('20.19.4').state).toBe('note')
-    expect(judgeRuntime('24.1.0').state).toBe('ok')
+    expect(assessRuntime('18.20.0').state).toBe('wrong')
+    expect(assessRuntime('20.19.4').state).toBe('note')
+    expect(assessRuntime('24.1.0').state).toBe('ok')
   })
 })
 
@@ -92,12 +96,15 @@ describe('the spam check', () => {
   })
 
   test('a key that is not taken needs a hand; one that nobody could ask about does not', () => {
-    expect(judgeKey({ kind: 'valid' }).state).toBe('ok')
-    expect(judgeKey({ kind: 'invalid' })).toMatchObject({
+    expect(assessAkismetKey({ kind: 'valid' }).state).toBe('ok')
+    expect(assessAkismetKey({ kind: 'invalid' })).toMatchObject({
       state: 'wrong',
       advice: expect.stringContaining('RINGPOST_URL') as string,
     })
-    const unknown = judgeKey({ kind: 'unknown', reason: 'Akismet did not answer within 10 s' })
+    const unknown = assessAkismetKey({
+      kind: 'unknown',
+      reason: 'Akismet did not answer within 10 s',
+    })
     expect(unknown).toMatchObject({ state: 'note' })
     expect(unknown.what).toContain('within 10 s')
   })

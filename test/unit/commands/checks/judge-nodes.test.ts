@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
-import type { NodeFacts } from '../../../../src/commands/checks/ask-nodes.ts'
+import type { NodeFacts } from '../../../../src/commands/checks/probe-nodes.ts'
 import {
-  judgeClocks,
-  judgeWriteTimes,
+  assessClocks,
+  assessWriteTimes,
   type ClockFacts,
 } from '../../../../src/commands/checks/clocks.ts'
 import {
-  judgeCluster,
+  assessCluster,
   type ClusterFacts,
-  type KeyLook,
+  type KeyProbe,
 } from '../../../../src/commands/checks/cluster.ts'
-import { judgeNodes, judgeVersions } from '../../../../src/commands/checks/nodes.ts'
+import { assessNodes, assessVersions } from '../../../../src/commands/checks/nodes.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 
 const of = { isEmbedded: false, admin: 'riak admin' }
@@ -28,7 +28,7 @@ describe('the addresses of RIAK_NODES', () => {
       version: '3.2.3',
       roundTripMs: 0.4,
     }
-    expect(judgeNodes([{ kind: 'answers', ...node }], of)).toEqual([
+    expect(assessNodes([{ kind: 'answers', ...node }], of)).toEqual([
       {
         state: 'ok',
         what: 'node riak1:8087: riak@10.0.0.1, Riak 3.2.3, answers in 0.4 ms',
@@ -56,7 +56,7 @@ describe('the addresses of RIAK_NODES', () => {
     ['ERR_SSL_TLSV1_ALERT_UNKNOWN_CA: tlsv1 alert unknown ca', /signed by an authority/],
     ['no answer to a ping', /it hangs, or something between drops/],
   ])('one that does not is named, with its reason and what to look at: %s', (reason, advice) => {
-    const [finding] = judgeNodes([silent(reason, 'BLOG_UNAVAILABLE')], of)
+    const [finding] = assessNodes([silent(reason, 'BLOG_UNAVAILABLE')], of)
     expect(finding).toMatchObject({
       state: 'wrong',
       what: `node riak3:8087 does not answer: ${reason}`,
@@ -66,15 +66,15 @@ describe('the addresses of RIAK_NODES', () => {
 
   test('security that is on is told as such, with the command that ends it', () => {
     const why = 'Security is enabled, please STARTTLS first'
-    const [finding] = judgeNodes([silent(why, 'BLOG_SECURITY_ON')], of)
+    const [finding] = assessNodes([silent(why, 'BLOG_SECURITY_ON')], of)
     expect(finding).toMatchObject({ check: 'security', state: 'wrong' })
     expect(finding?.advice).toContain('riak admin security disable')
   })
 })
 
-const on = (...names: string[]): KeyLook => ({ owners: names, isMet: true })
-const lacking = (...names: string[]): KeyLook => ({ owners: names, isMet: false })
-const seenBy = (node: string, ...looks: KeyLook[]): ClusterFacts => ({
+const on = (...names: string[]): KeyProbe => ({ owners: names, isMet: true })
+const lacking = (...names: string[]): KeyProbe => ({ owners: names, isMet: false })
+const seenBy = (node: string, ...looks: KeyProbe[]): ClusterFacts => ({
   address: `${node}:8087`,
   node,
   looks,
@@ -83,7 +83,7 @@ const cluster = (
   facts: readonly ClusterFacts[],
   more: { silent?: readonly string[]; isOne?: boolean } = {},
 ) =>
-  judgeCluster({
+  assessCluster({
     facts,
     silent: more.silent ?? [],
     isOne: () => more.isOne ?? false,
@@ -230,21 +230,21 @@ describe('the versions', () => {
 
   test.each(['2.2.3', '3.2.3', '3.4.0', '3.2.3+build.7'])('%s is known', (version) => {
     const what = `Riak ${version} on all nodes`
-    expect(judgeVersions(nodes(version, version))).toMatchObject([{ state: 'ok', what }])
+    expect(assessVersions(nodes(version, version))).toMatchObject([{ state: 'ok', what }])
   })
 
   test('a mixed cluster is a note that names who runs what; an unknown or old one is told', () => {
-    expect(judgeVersions(nodes('3.2.3', '3.4.0'))).toMatchObject([
+    expect(assessVersions(nodes('3.2.3', '3.4.0'))).toMatchObject([
       {
         state: 'note',
         what: 'the nodes run different versions: 3.2.3 on n0; 3.4.0 on n1',
         advice: expect.stringContaining('one node at a time') as string,
       },
     ])
-    expect(judgeVersions(nodes('2.0.9'))).toMatchObject([{ state: 'wrong' }])
-    expect(judgeVersions(nodes('1.4.12'))).toMatchObject([{ state: 'wrong' }])
-    expect(judgeVersions(nodes('4.0.0'))).toMatchObject([{ state: 'note' }])
-    expect(judgeVersions(nodes('git-abc'))).toMatchObject([{ state: 'note' }])
+    expect(assessVersions(nodes('2.0.9'))).toMatchObject([{ state: 'wrong' }])
+    expect(assessVersions(nodes('1.4.12'))).toMatchObject([{ state: 'wrong' }])
+    expect(assessVersions(nodes('4.0.0'))).toMatchObject([{ state: 'note' }])
+    expect(assessVersions(nodes('git-abc'))).toMatchObject([{ state: 'note' }])
   })
 })
 
@@ -258,28 +258,28 @@ describe('the clocks', () => {
   })
 
   test('a node through which writes take much longer is named; all of them being slow is no such case', () => {
-    expect(judgeWriteTimes([at('a', 0), at('b', 0, 300), at('c', 0, 5)])).toMatchObject([
+    expect(assessWriteTimes([at('a', 0), at('b', 0, 300), at('c', 0, 5)])).toMatchObject([
       { what: 'a write through b (b:8087) takes 600 ms, through another node 4.0 ms' },
     ])
-    expect(judgeWriteTimes([at('a', 0, 200), at('b', 0, 300)])).toEqual([])
-    expect(judgeWriteTimes([at('a', 0, 1), at('b', 0, 40)])).toEqual([])
+    expect(assessWriteTimes([at('a', 0, 200), at('b', 0, 300)])).toEqual([])
+    expect(assessWriteTimes([at('a', 0, 1), at('b', 0, 40)])).toEqual([])
   })
 
   test('within a second of ours they are well', () => {
-    expect(judgeClocks([at('a', 3), at('b', -900), at('c', 0)])).toMatchObject([{ state: 'ok' }])
+    expect(assessClocks([at('a', 3), at('b', -900), at('c', 0)])).toMatchObject([{ state: 'ok' }])
   })
 
   test('an offset that the round trip alone may explain is none', () => {
-    expect(judgeClocks([at('a', 1_500, 700), at('b', 0)])).toMatchObject([{ state: 'ok' }])
+    expect(assessClocks([at('a', 1_500, 700), at('b', 0)])).toMatchObject([{ state: 'ok' }])
   })
 
   test('one that is two seconds off is a note, ten minutes are wrong; which one and how far is said', () => {
-    const [note] = judgeClocks([at('a', 0), at('b', 2_000), at('c', 5)])
+    const [note] = assessClocks([at('a', 0), at('b', 2_000), at('c', 5)])
     expect(note).toMatchObject({
       state: 'note',
       what: 'the clock of b (b:8087) is 2.0 s ahead of this machine’s',
     })
-    const [wrong] = judgeClocks([at('a', 0), at('b', 2), at('c', -600_000)])
+    const [wrong] = assessClocks([at('a', 0), at('b', 2), at('c', -600_000)])
     expect(wrong).toMatchObject({
       state: 'wrong',
       what: 'the clock of c (c:8087) is 10 min behind this machine’s',
@@ -288,7 +288,7 @@ describe('the clocks', () => {
   })
 
   test('where all are off alike it is our own that is', () => {
-    const findings = judgeClocks([at('a', -600_000), at('b', -600_010), at('c', -599_990)])
+    const findings = assessClocks([at('a', -600_000), at('b', -600_010), at('c', -599_990)])
     expect(findings).toMatchObject([
       {
         state: 'wrong',
@@ -298,7 +298,7 @@ describe('the clocks', () => {
   })
 
   test('of a single node nobody can say which of the two is wrong', () => {
-    expect(judgeClocks([at('a', 600_000)])).toMatchObject([
+    expect(assessClocks([at('a', 600_000)])).toMatchObject([
       { state: 'wrong', what: expect.stringContaining('one of the two is wrong') as string },
     ])
   })

@@ -1,20 +1,24 @@
 import { describe, expect, test } from 'vitest'
-import { checkAccounts, judgeAccounts, judgeExports } from '../../../../src/commands/checks/blog.ts'
 import {
-  judgeBucketTypes,
-  judgeSynced,
-  judgeDotted,
+  checkAccounts,
+  assessAccounts,
+  assessExports,
+} from '../../../../src/commands/checks/blog.ts'
+import {
+  assessBucketTypes,
+  assessSyncOnWrite,
+  assessDvv,
 } from '../../../../src/commands/checks/bucket-types.ts'
 import {
-  judgeCentres,
-  judgeIncompleteNodes,
-  judgeSettled,
+  assessCentres,
+  assessIncompleteNodes,
+  assessSettled,
 } from '../../../../src/commands/checks/ring.ts'
-import type { Subject } from '../../../../src/commands/checks/check.ts'
-import { judgeJobs, type JobAnswer, type JobFacts } from '../../../../src/commands/checks/jobs.ts'
-import { judgeListings, judgeVerification } from '../../../../src/commands/checks/listings.ts'
-import { judgeIndexes } from '../../../../src/commands/checks/secondary-indexes.ts'
-import { judgeStored, type TypeFacts } from '../../../../src/commands/checks/walk.ts'
+import type { CheckContext } from '../../../../src/commands/checks/check.ts'
+import { assessJobs, type JobResult, type JobFacts } from '../../../../src/commands/checks/jobs.ts'
+import { assessListings, assessVerification } from '../../../../src/commands/checks/listings.ts'
+import { assessIndexes } from '../../../../src/commands/checks/secondary-indexes.ts'
+import { assessStored, type TypeFacts } from '../../../../src/commands/checks/scan-store.ts'
 import { enablingSetting } from '../../../../src/riak/to-store-error.ts'
 import { bucketTypes } from '../../../../buckets/bucket-types.ts'
 
@@ -22,7 +26,7 @@ const admin = 'riak admin'
 
 describe('bucket types', () => {
   test('a missing one is told with what makes it and what shows its state', () => {
-    const [finding] = judgeBucketTypes([{ kind: 'missing', type: 'slugs' }], admin)
+    const [finding] = assessBucketTypes([{ kind: 'missing', type: 'slugs' }], admin)
     expect(finding).toMatchObject({
       state: 'wrong',
       what: 'bucket type slugs does not exist, or is not active',
@@ -33,11 +37,11 @@ describe('bucket types', () => {
 
   test('all missing is one sentence, not thirteen', () => {
     const faults = bucketTypes.map(({ type }) => ({ kind: 'missing', type }) as const)
-    expect(judgeBucketTypes(faults, admin)).toHaveLength(1)
+    expect(assessBucketTypes(faults, admin)).toHaveLength(1)
   })
 
   test('another property is told with the command that changes it, unless nothing may', () => {
-    const [changeable, fixed, ofBucket] = judgeBucketTypes(
+    const [changeable, fixed, ofBucket] = assessBucketTypes(
       [
         { kind: 'type', type: 'posts', property: 'allow_mult', shown: 'false', wanted: true },
         { kind: 'type', type: 'posts', property: 'n_val', shown: '2', wanted: 3 },
@@ -62,13 +66,13 @@ describe('bucket types', () => {
   })
 
   test('dvv_enabled that is off shows in a third sibling', () => {
-    expect(judgeDotted([{ type: 'posts', siblings: 2 }], admin)).toMatchObject([{ state: 'ok' }])
-    const [off] = judgeDotted([{ type: 'posts', siblings: 3 }], admin)
+    expect(assessDvv([{ type: 'posts', siblings: 2 }], admin)).toMatchObject([{ state: 'ok' }])
+    const [off] = assessDvv([{ type: 'posts', siblings: 3 }], admin)
     expect(off).toMatchObject({
       state: 'wrong',
       advice: `riak admin bucket-type update posts '{"props":{"dvv_enabled":true}}'`,
     })
-    expect(judgeDotted([{ type: 'posts', reason: 'away' }], admin)).toMatchObject([
+    expect(assessDvv([{ type: 'posts', reason: 'away' }], admin)).toMatchObject([
       { state: 'note', advice: 'riak admin bucket-type status posts shows it' },
     ])
   })
@@ -78,17 +82,17 @@ describe('writes that a power cut of all nodes would take', () => {
   const of = (copies: string) => ['posts', 'comments'].map((type) => ({ type, copies }))
 
   test('none where all copies are synced', () => {
-    expect(judgeSynced(of('all'))).toMatchObject([{ state: 'ok' }])
+    expect(assessSyncOnWrite(of('all'))).toMatchObject([{ state: 'ok' }])
   })
 
   test.each(['backend', 'one'])('sync_on_write is %s: named, with what sets it', (copies) => {
-    const [finding] = judgeSynced([...of('all').slice(1), ...of(copies).slice(0, 1)])
+    const [finding] = assessSyncOnWrite([...of('all').slice(1), ...of(copies).slice(0, 1)])
     expect(finding).toMatchObject({ state: 'wrong', what: expect.stringMatching(/^posts: /) })
     expect(finding?.advice).toContain('cluster/bucket-types.sh --apply')
   })
 
   test('Riak 2.x, which has no sync_on_write and cannot tell, is told what it has', () => {
-    const [finding] = judgeSynced('riak 2')
+    const [finding] = assessSyncOnWrite('riak 2')
     expect(finding).toMatchObject({ state: 'note' })
     expect(finding?.advice).toContain('leveldb.sync_on_write = on')
   })
@@ -96,7 +100,7 @@ describe('writes that a power cut of all nodes would take', () => {
 
 describe('accounts', () => {
   test('one that bears a name of the program is told, with what to do; a closed one does nothing any more', () => {
-    const [found] = judgeAccounts([
+    const [found] = assessAccounts([
       { name: 'author', role: 'editor' },
       { name: 'check', role: 'none' },
     ])
@@ -105,7 +109,7 @@ describe('accounts', () => {
     expect(found?.advice).toBe(
       'ringpost author add ANOTHER-NAME --role editor, then ringpost author close author',
     )
-    expect(judgeAccounts([{ name: 'check', role: 'none' }])).toMatchObject([{ state: 'ok' }])
+    expect(assessAccounts([{ name: 'check', role: 'none' }])).toMatchObject([{ state: 'ok' }])
   })
 
   test('every reserved name is looked for, and no other account', async () => {
@@ -114,7 +118,7 @@ describe('accounts', () => {
       asked.push(name)
       return Promise.resolve(undefined)
     }
-    const subject = { blog: { authors: { read } } } as unknown as Subject
+    const subject = { blog: { authors: { read } } } as unknown as CheckContext
     expect(await checkAccounts(subject)).toMatchObject([{ state: 'ok' }])
     expect(asked).toEqual(
       expect.arrayContaining(['author', 'check', 'import', 'server', 'akismet']),
@@ -125,27 +129,27 @@ describe('accounts', () => {
 describe('secondary indexes', () => {
   test('none at all names the backend; none in some types names those; no types say nothing', () => {
     const all = ['posts', 'comments']
-    expect(judgeIndexes({ asked: 2, refused: all, isFound: undefined })[0]).toMatchObject({
+    expect(assessIndexes({ asked: 2, refused: all, isFound: undefined })[0]).toMatchObject({
       state: 'wrong',
       what: expect.stringContaining('bitcask') as string,
       advice: expect.stringContaining('storage_backend = leveled') as string,
     })
-    expect(judgeIndexes({ asked: 5, refused: ['threads'], isFound: undefined })[0]?.what).toContain(
-      'backend of threads',
-    )
-    expect(judgeIndexes({ asked: 0, refused: [], isFound: undefined })).toEqual([])
+    expect(
+      assessIndexes({ asked: 5, refused: ['threads'], isFound: undefined })[0]?.what,
+    ).toContain('backend of threads')
+    expect(assessIndexes({ asked: 0, refused: [], isFound: undefined })).toEqual([])
   })
 
   test('an entry that was put and is not found is wrong', () => {
-    expect(judgeIndexes({ asked: 5, refused: [], isFound: true })).toMatchObject([{ state: 'ok' }])
-    expect(judgeIndexes({ asked: 5, refused: [], isFound: false })).toMatchObject([
+    expect(assessIndexes({ asked: 5, refused: [], isFound: true })).toMatchObject([{ state: 'ok' }])
+    expect(assessIndexes({ asked: 5, refused: [], isFound: false })).toMatchObject([
       { state: 'wrong' },
     ])
   })
 
   test('a member that answers no queries is named with what fills it', () => {
     const unqueried = ['riak2@h']
-    const [finding] = judgeIndexes({ asked: 5, refused: [], isFound: true, unqueried })
+    const [finding] = assessIndexes({ asked: 5, refused: [], isFound: true, unqueried })
     expect(finding).toMatchObject({
       state: 'wrong',
       what: expect.stringContaining('riak2@h answers no'),
@@ -155,58 +159,58 @@ describe('secondary indexes', () => {
 
   test('queries that are switched off are told as that, with the line of riak.conf', () => {
     const setting = enablingSetting("Operation '{riak_kv,secondary_index}' is not enabled")
-    const [finding] = judgeIndexes({ asked: 7, refused: [], isFound: undefined, setting })
+    const [finding] = assessIndexes({ asked: 7, refused: [], isFound: undefined, setting })
     expect(finding).toMatchObject({ state: 'wrong', what: expect.stringContaining('switched off') })
     expect(finding?.advice).toContain('cluster.job.riak_kv.secondary_index = enabled')
   })
 })
 
 describe('index jobs', () => {
-  const runs: JobAnswer = { kind: 'runs' }
-  const missing: JobAnswer = { kind: 'refused', reason: 'unknown-function', message: 'no module' }
-  const noJavascript: JobAnswer = { kind: 'refused', reason: 'no-javascript', message: 'no' }
-  const broken: JobAnswer = { kind: 'refused', reason: 'failed', message: 'phase 0: undef' }
-  const on = (node: string, erlang: JobAnswer, javascript?: JobAnswer): JobFacts => ({
+  const runs: JobResult = { kind: 'runs' }
+  const missing: JobResult = { kind: 'refused', reason: 'unknown-function', message: 'no module' }
+  const noJavascript: JobResult = { kind: 'refused', reason: 'no-javascript', message: 'no' }
+  const broken: JobResult = { kind: 'refused', reason: 'failed', message: 'phase 0: undef' }
+  const on = (node: string, erlang: JobResult, javascript?: JobResult): JobFacts => ({
     node,
     erlang,
     javascript,
   })
 
   test('in Erlang on every node: well', () => {
-    expect(judgeJobs([on('a', runs), on('b', runs)])).toMatchObject([
+    expect(assessJobs([on('a', runs), on('b', runs)])).toMatchObject([
       { state: 'ok', what: 'index jobs run in Erlang on a and b (ringpost_mapreduce)' },
     ])
   })
 
   test('one node without the module is wrong, and named', () => {
-    const [finding] = judgeJobs([on('a', runs), on('b', missing, noJavascript)])
+    const [finding] = assessJobs([on('a', runs), on('b', missing, noJavascript)])
     expect(finding).toMatchObject({ state: 'wrong' })
     expect(finding?.what).toMatch(/does not run on b, but on a/)
     expect(finding?.advice).toContain('cluster/install-module.sh')
-    const [crashing] = judgeJobs([on('a', runs), on('b', broken, noJavascript)])
+    const [crashing] = assessJobs([on('a', runs), on('b', broken, noJavascript)])
     expect(crashing?.what).toContain('phase 0: undef')
   })
 
   test('a module that gives other rows is another version', () => {
-    expect(judgeJobs([on('a', runs), on('b', { kind: 'differs' }, runs)])).toMatchObject([
+    expect(assessJobs([on('a', runs), on('b', { kind: 'differs' }, runs)])).toMatchObject([
       { state: 'wrong', what: expect.stringContaining('on b is not the one') as string },
     ])
   })
 
   test('Riak 2.x runs them in JavaScript: well; where nothing runs, it is a note with the cost', () => {
-    const two = judgeJobs([on('a', missing, runs), on('b', missing, runs)])
+    const two = assessJobs([on('a', missing, runs), on('b', missing, runs)])
     expect(two).toMatchObject([
       { state: 'ok', what: expect.stringContaining('JavaScript') as string },
     ])
-    const none = judgeJobs([on('a', missing, noJavascript)])
+    const none = assessJobs([on('a', missing, noJavascript)])
     expect(none).toMatchObject([
       { state: 'note', what: expect.stringContaining('three times') as string },
     ])
   })
 
   test('jobs that a cluster forbids name the setting', () => {
-    const forbidden: JobAnswer = { kind: 'refused', reason: 'not-allowed', message: 'no' }
-    expect(judgeJobs([on('a', forbidden, forbidden)])).toMatchObject([
+    const forbidden: JobResult = { kind: 'refused', reason: 'not-allowed', message: 'no' }
+    expect(assessJobs([on('a', forbidden, forbidden)])).toMatchObject([
       {
         state: 'wrong',
         advice: expect.stringContaining('cluster.job.riak_kv.map_reduce') as string,
@@ -219,7 +223,7 @@ const seen = (more: Partial<TypeFacts>): TypeFacts => ({
   type: 'posts',
   keys: 10,
   isWhole: true,
-  looked: 10,
+  checked: 10,
   siblings: [],
   tombstones: [],
   unreadable: [],
@@ -227,10 +231,12 @@ const seen = (more: Partial<TypeFacts>): TypeFacts => ({
 })
 
 describe('what is stored', () => {
-  const judge = (...facts: TypeFacts[]) => judgeStored(facts, 'blog')
+  const judge = (...facts: TypeFacts[]) => assessStored(facts, 'blog')
 
   test('a few siblings are well, and it is said how much was looked at', () => {
-    const [finding] = judge(seen({ siblings: [{ key: 'k', count: 3 }], looked: 7, isWhole: false }))
+    const [finding] = judge(
+      seen({ siblings: [{ key: 'k', count: 3 }], checked: 7, isWhole: false }),
+    )
     expect(finding).toEqual({
       state: 'ok',
       what: 'siblings: at most 3 siblings (7 objects of more than 10 looked at (--all looks at all))',
@@ -238,10 +244,10 @@ describe('what is stored', () => {
   })
 
   test('a store that could not be looked at in time is not taken for an empty one', () => {
-    const [unseen] = judge(seen({ looked: 0, isWhole: false }))
+    const [unseen] = judge(seen({ checked: 0, isWhole: false }))
     expect(unseen).toMatchObject({ state: 'note' })
     expect(unseen?.what).toContain('0 objects of more than 10 looked at')
-    const [empty] = judge(seen({ keys: 0, looked: 0 }))
+    const [empty] = judge(seen({ keys: 0, checked: 0 }))
     expect(empty?.what).toBe('siblings: nothing is stored yet')
   })
 
@@ -294,13 +300,13 @@ describe('what is stored', () => {
 
   test('where data centres replicate, Riak keeps deletions: nothing is said of them', () => {
     const facts = [seen({ tombstones: ['gone'] })]
-    expect(judgeStored(facts, 'blog', true).filter(({ state }) => state !== 'ok')).toEqual([])
+    expect(assessStored(facts, 'blog', true).filter(({ state }) => state !== 'ok')).toEqual([])
   })
 
   test('tombstones and quarantine are notes that name what is there', () => {
     const findings = judge(
       seen({ tombstones: ['gone'] }),
-      seen({ type: 'quarantine', keys: 2, looked: 2 }),
+      seen({ type: 'quarantine', keys: 2, checked: 2 }),
     )
     expect(findings.map(({ what }) => what)).toEqual(
       expect.arrayContaining([
@@ -324,8 +330,8 @@ describe('listings', () => {
   const facts = { posts: 40, compared: 20, differing: [], differences: undefined }
 
   test('all verified, or only the newest: which is said', () => {
-    expect(judgeListings({ ...facts, differences: [] })[0]?.what).toContain('all verified')
-    expect(judgeListings(facts)).toMatchObject([
+    expect(assessListings({ ...facts, differences: [] })[0]?.what).toContain('all verified')
+    expect(assessListings(facts)).toMatchObject([
       { state: 'ok', what: expect.stringContaining('the newest 20') as string },
     ])
   })
@@ -337,14 +343,14 @@ describe('listings', () => {
       id: '01ABC',
       detail: 'not listed',
     } as const
-    expect(judgeListings({ ...facts, differences: [difference] })).toMatchObject([
+    expect(assessListings({ ...facts, differences: [difference] })).toMatchObject([
       {
         state: 'wrong',
         what: 'indexes/blog/tag/release is missing for 01ABC: not listed',
         advice: expect.stringContaining('ringpost index rebuild') as string,
       },
     ])
-    expect(judgeListings({ ...facts, differing: ['01XYZ'] })).toMatchObject([
+    expect(assessListings({ ...facts, differing: ['01XYZ'] })).toMatchObject([
       { state: 'wrong', what: expect.stringContaining('01XYZ') as string },
     ])
   })
@@ -352,13 +358,13 @@ describe('listings', () => {
   test('a verification that nobody did for days is a note', () => {
     const nowMs = 1_800_000_000_000
     const after = (hours: number) =>
-      judgeVerification({ nowMs, verifiedAtMs: nowMs - hours * 3_600_000, posts: 3 })[0]
+      assessVerification({ nowMs, verifiedAtMs: nowMs - hours * 3_600_000, posts: 3 })[0]
     expect(after(5)).toMatchObject({
       state: 'ok',
       what: expect.stringContaining('5 h ago') as string,
     })
     expect(after(100)).toMatchObject({ state: 'note' })
-    expect(judgeVerification({ nowMs, verifiedAtMs: undefined, posts: 3 })).toMatchObject([
+    expect(assessVerification({ nowMs, verifiedAtMs: undefined, posts: 3 })).toMatchObject([
       { state: 'ok' },
     ])
   })
@@ -366,7 +372,7 @@ describe('listings', () => {
   test('a blog that was not exported for a week, or never, is a note that says how', () => {
     const nowMs = 1_800_000_000_000
     const after = (days: number | undefined, posts = 3) =>
-      judgeExports({
+      assessExports({
         nowMs,
         exportedAtMs: days === undefined ? undefined : nowMs - days * 86_400_000,
         posts,
@@ -382,8 +388,8 @@ describe('listings', () => {
   })
 
   test('a node that lacks what it had stored is wrong, and named', () => {
-    expect(judgeIncompleteNodes([])).toMatchObject([{ state: 'ok' }])
-    expect(judgeIncompleteNodes(['d2@h', 'd3@h'])).toMatchObject([
+    expect(assessIncompleteNodes([])).toMatchObject([{ state: 'ok' }])
+    expect(assessIncompleteNodes(['d2@h', 'd3@h'])).toMatchObject([
       { state: 'wrong', what: expect.stringContaining('d2@h and d3@h lack') as string },
     ])
   })
@@ -391,24 +397,24 @@ describe('listings', () => {
   test('a data centre from which nothing arrives is wrong, and so is one without a name beside others', () => {
     const here = { centre: 'north' }
     const south = { name: 'south', ageMs: 40_000, isSilent: false }
-    expect(judgeCentres({})).toEqual([])
-    expect(judgeCentres(here)).toMatchObject([{ state: 'note' }])
-    expect(judgeCentres({ ...here, otherCentres: [south] })).toMatchObject([{ state: 'ok' }])
-    expect(judgeCentres({ otherCentres: [south] })).toMatchObject([
+    expect(assessCentres({})).toEqual([])
+    expect(assessCentres(here)).toMatchObject([{ state: 'note' }])
+    expect(assessCentres({ ...here, otherCentres: [south] })).toMatchObject([{ state: 'ok' }])
+    expect(assessCentres({ otherCentres: [south] })).toMatchObject([
       { state: 'wrong', advice: expect.stringContaining('RINGPOST_CENTRE') as string },
     ])
     const silent = { ...south, ageMs: 3 * 3_600_000, isSilent: true }
-    expect(judgeCentres({ ...here, otherCentres: [silent] })).toMatchObject([
+    expect(assessCentres({ ...here, otherCentres: [silent] })).toMatchObject([
       { state: 'wrong', what: expect.stringContaining('south: the last was 3 h ago') as string },
     ])
   })
 
   test('an unsettled store is a note, one that does not answer is wrong', () => {
     const settled = { answers: true, isSettled: true, troubleAgeMs: undefined }
-    expect(judgeSettled(settled)).toMatchObject([{ state: 'ok' }])
-    expect(judgeSettled({ ...settled, isSettled: false, troubleAgeMs: 61_000 })).toMatchObject([
+    expect(assessSettled(settled)).toMatchObject([{ state: 'ok' }])
+    expect(assessSettled({ ...settled, isSettled: false, troubleAgeMs: 61_000 })).toMatchObject([
       { state: 'note', what: expect.stringContaining('61 s ago') as string },
     ])
-    expect(judgeSettled({ ...settled, answers: false })).toMatchObject([{ state: 'wrong' }])
+    expect(assessSettled({ ...settled, answers: false })).toMatchObject([{ state: 'wrong' }])
   })
 })

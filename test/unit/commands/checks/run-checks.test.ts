@@ -1,14 +1,18 @@
 import { describe, expect, test } from 'vitest'
 
-import type { Check, Subject } from '../../../../src/commands/checks/check.ts'
-import { runChecks, checkAloneMs, checkMs } from '../../../../src/commands/checks/examine-store.ts'
+import type { Check, CheckContext } from '../../../../src/commands/checks/check.ts'
+import {
+  runChecks,
+  checkStaggerMs,
+  checkTimeoutMs,
+} from '../../../../src/commands/checks/examine-store.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import { createVirtualClock } from '../../../support/virtual-clock.ts'
 import {
-  inOneLine,
-  list,
+  toSingleLine,
+  formatNames,
   ok,
-  showFinding,
+  formatFinding,
   wrong,
   type Finding,
 } from '../../../../src/commands/checks/finding.ts'
@@ -19,7 +23,7 @@ const never = check('jobs', () => new Promise(() => undefined))
 
 describe('checks', () => {
   const clock = createVirtualClock()
-  const subject = { clock, isWhole: false } as unknown as Subject
+  const subject = { clock, isWhole: false } as unknown as CheckContext
 
   test('one that fails, and one that never ends, are findings and hide no other', async () => {
     const broken = check('clocks', () =>
@@ -27,7 +31,7 @@ describe('checks', () => {
     )
     const findings: Finding[] = []
     const running = runChecks([broken, never, fine], subject, (finding) => findings.push(finding))
-    for (const ms of [checkAloneMs, checkMs]) {
+    for (const ms of [checkStaggerMs, checkTimeoutMs]) {
       // Those that end at once have.
       await new Promise(setImmediate)
       clock.advance(ms)
@@ -55,10 +59,10 @@ describe('checks', () => {
     const running = runChecks(checks, subject, () => undefined)
     await new Promise(setImmediate)
     expect(begun).toEqual(['versions', 'jobs'])
-    clock.advance(checkAloneMs)
+    clock.advance(checkStaggerMs)
     await new Promise(setImmediate)
     expect(begun).toEqual(['versions', 'jobs', 'clocks'])
-    clock.advance(checkMs)
+    clock.advance(checkTimeoutMs)
     await running
   })
 
@@ -76,16 +80,16 @@ describe('checks', () => {
   })
 
   test('a finding is a line, its advice an indented one each', () => {
-    expect(showFinding(ok('all well'))).toBe('ok     all well')
-    expect(showFinding(wrong('not so', 'do this\nthen that'))).toBe(
+    expect(formatFinding(ok('all well'))).toBe('ok     all well')
+    expect(formatFinding(wrong('not so', 'do this\nthen that'))).toBe(
       'wrong  not so\n       do this\n       then that',
     )
   })
 
   test('names are joined as people do, and long Erlang terms are cut', () => {
-    expect(list(['a'])).toBe('a')
-    expect(list(['a', 'b', 'c'])).toBe('a, b and c')
-    expect(list(['a', 'b', 'c', 'd'], 2)).toBe('a, b and 2 more')
-    expect(inOneLine(`{error,\n    [${'x'.repeat(500)}]}`)).toMatch(/^\{error, \[x{100,}…$/)
+    expect(formatNames(['a'])).toBe('a')
+    expect(formatNames(['a', 'b', 'c'])).toBe('a, b and c')
+    expect(formatNames(['a', 'b', 'c', 'd'], 2)).toBe('a, b and 2 more')
+    expect(toSingleLine(`{error,\n    [${'x'.repeat(500)}]}`)).toMatch(/^\{error, \[x{100,}…$/)
   })
 })

@@ -1,6 +1,10 @@
 import { describe, expect, test } from 'vitest'
 
-import { walkStore, checkObjectsMax, type TypeFacts } from '../../../../src/commands/checks/walk.ts'
+import {
+  scanStore,
+  checkObjectsMax,
+  type TypeFacts,
+} from '../../../../src/commands/checks/scan-store.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import { limits } from '../../../../src/kernel/limits.ts'
 import { seededRandom } from '../../../../src/simulator/world/seeded-random.ts'
@@ -28,7 +32,7 @@ async function walked(
   clock = createVirtualClock(),
   of = 'posts',
 ): Promise<TypeFacts | undefined> {
-  const facts = await walkStore({ riak, site: 'blog', clock, random: seededRandom(3), isWhole })
+  const facts = await scanStore({ riak, site: 'blog', clock, random: seededRandom(3), isWhole })
   return facts.find(({ type }) => type === of)
 }
 
@@ -38,7 +42,7 @@ describe('the walk over what is stored', () => {
     const crowded = { type: 'posts', bucket: 'blog', key: keyOf(300) }
     for (let more = 1; more < 50; more++) await riak.put(crowded, content)
     const seen = await walked(riak)
-    expect(seen).toMatchObject({ keys: 900, looked: 900, isWhole: true })
+    expect(seen).toMatchObject({ keys: 900, checked: 900, isWhole: true })
     expect(seen?.siblings).toEqual([{ key: keyOf(300), count: 50 }])
   })
 
@@ -48,7 +52,7 @@ describe('the walk over what is stored', () => {
     await riak.put({ type: 'posts', bucket: 'blog', key: 'a post' }, content)
     const large = interceptRiak(riak, { beforeGet: ({ key }) => void read.push(key) })
     const seen = await walked(large, false, createVirtualClock(), 'revisions')
-    expect(seen).toMatchObject({ keys: 900, looked: checkObjectsMax, isWhole: true })
+    expect(seen).toMatchObject({ keys: 900, checked: checkObjectsMax, isWhole: true })
     const newest = Array.from({ length: checkObjectsMax / 2 }, (_, at) => keyOf(899 - at))
     expect(read).toEqual(expect.arrayContaining(newest))
     expect(read[0]).toBe('a post')
@@ -61,7 +65,7 @@ describe('the walk over what is stored', () => {
     await fillRichBlog(blog)
     await blog.stop()
     const clock = createVirtualClock()
-    const facts = await walkStore({
+    const facts = await scanStore({
       riak,
       site: 'blog',
       clock,
@@ -74,7 +78,7 @@ describe('the walk over what is stored', () => {
   })
 
   test('looks at every object where all are asked for', async () => {
-    expect(await walked(await filled(900), true)).toMatchObject({ keys: 900, looked: 900 })
+    expect(await walked(await filled(900), true)).toMatchObject({ keys: 900, checked: 900 })
   })
 
   test('counts siblings, worst first, and names tombstones and values that cannot be read', async () => {
@@ -107,7 +111,7 @@ describe('the walk over what is stored', () => {
       },
     })
     const seen = await walked(slow, false, clock)
-    expect(seen?.looked).toBeLessThan(40)
+    expect(seen?.checked).toBeLessThan(40)
     expect(gets).toBeLessThan(60)
   })
 
@@ -123,7 +127,7 @@ describe('the walk over what is stored', () => {
     })
     const seen = await walked(slow, false, clock)
     expect(seen?.isWhole).toBe(false)
-    expect(seen?.looked).toBeGreaterThan(0)
+    expect(seen?.checked).toBeGreaterThan(0)
   })
 
   test('a node that fails meanwhile is told, not thrown', async () => {
@@ -132,6 +136,6 @@ describe('the walk over what is stored', () => {
         throw new OperationError('BLOG_TIMEOUT', 'no answer')
       },
     })
-    expect(await walked(failing)).toMatchObject({ looked: 0, failure: 'no answer' })
+    expect(await walked(failing)).toMatchObject({ checked: 0, failure: 'no answer' })
   })
 })

@@ -2,7 +2,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest'
 
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import { limits } from '../../../../src/kernel/limits.ts'
-import { SearchAwayError } from '../../../../src/search/search-thread.ts'
+import { SearchUnavailableError } from '../../../../src/search/search-thread.ts'
 import type { Search } from '../../../../src/search/search.ts'
 import {
   searchThreads,
@@ -218,7 +218,10 @@ describe('/search', () => {
   test('where too many ask at once it is 503 in plain words, with the words kept', async () => {
     const on = stage()
     await started(on)
-    const refused = new SearchAwayError('BLOG_OVERLOADED', 'Too many searches are in progress.')
+    const refused = new SearchUnavailableError(
+      'BLOG_OVERLOADED',
+      'Too many searches are in progress.',
+    )
     on.search.find = () => Promise.reject(refused)
     const { status, html, response } = await on.page('?q=otter')
     expect(status).toBe(503)
@@ -242,7 +245,7 @@ describe('/search', () => {
       on.search.find = (_query, _at, signal) => {
         wanted = signal
         leaving.abort()
-        return Promise.reject(new SearchAwayError('BLOG_UNAVAILABLE', 'nobody waits'))
+        return Promise.reject(new SearchUnavailableError('BLOG_UNAVAILABLE', 'nobody waits'))
       }
       await on.fetch(new Request(`http://localhost${path}`, { signal: leaving.signal }))
       expect(wanted?.aborted).toBe(true)

@@ -186,7 +186,7 @@ describe('over a socket', () => {
     const server = await startPageServer({ host: '127.0.0.1', port: 0 })
     onTestFinished(server.close)
     const asked = new Promise<{ status: Promise<number> }>((resolve) => {
-      server.show({
+      server.attach({
         fetch(request, bindings) {
           const answer = Promise.resolve(app.fetch(request, bindings))
           resolve({ status: answer.then(({ status }) => status) })

@@ -22,7 +22,7 @@ async function startBlog(): Promise<number> {
   await fillSampleBlog(app.blog)
   const server = await startPageServer({ host: '127.0.0.1', port: 0 })
   servers.push(server)
-  server.show({ fetch: app.fetch })
+  server.attach({ fetch: app.fetch })
   return server.port
 }
 

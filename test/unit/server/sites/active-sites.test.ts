@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 
 import {
-  AwakeSites,
+  ActiveSites,
   siteIdleMs,
-  sitesAwakeMax,
-  siteRoomMs,
+  activeSitesMax,
+  siteSlotWaitMs,
 } from '../../../../src/server/sites/active-sites.ts'
 import type { OtherSite } from '../../../../src/store/blog/blog.ts'
 import { recordingLog } from '../../../support/open-blog.ts'
@@ -20,7 +20,7 @@ function world(answer: (name: string) => Promise<Response> = async (name) => new
   const opened: string[] = []
   const open = new Set<string>()
   const busy = new Set<string>()
-  const sites = new AwakeSites({
+  const sites = new ActiveSites({
     clock,
     log: recordingLog(),
     open: async ({ name, url }) => {
@@ -48,10 +48,10 @@ describe('sites that are open', () => {
     expect(await Promise.all([ask(garden), ask(garden)])).toEqual(['site0001', 'site0001'])
     expect(opened).toEqual([garden.url])
     clock.advance(siteIdleMs - 1)
-    await sites.rest([garden])
+    await sites.closeIdle([garden])
     expect([...open]).toEqual(['site0001'])
     clock.advance(2)
-    await sites.rest([garden])
+    await sites.closeIdle([garden])
     expect([open.size, sites.count]).toEqual([0, 0])
     expect(await ask(garden)).toBe('site0001')
   })
@@ -61,7 +61,7 @@ describe('sites that are open', () => {
     await ask(siteOf(1))
     busy.add('site0001')
     clock.advance(2 * siteIdleMs)
-    await sites.rest([siteOf(1)])
+    await sites.closeIdle([siteOf(1)])
     expect(open.size).toBe(1)
   })
 
@@ -71,7 +71,7 @@ describe('sites that are open', () => {
     const moved = { ...siteOf(1), url: 'https://elsewhere.example' }
     expect(await ask(moved)).toBe('site0001')
     expect(opened).toEqual([siteOf(1).url, moved.url])
-    await sites.rest([])
+    await sites.closeIdle([])
     expect(open.size).toBe(0)
   })
 
@@ -79,7 +79,7 @@ describe('sites that are open', () => {
     const { ask, open } = world()
     for (let number = 0; number < 1_000; number++) {
       await ask(siteOf(number))
-      expect(open.size).toBeLessThanOrEqual(sitesAwakeMax)
+      expect(open.size).toBeLessThanOrEqual(activeSitesMax)
     }
     expect([...open].at(-1)).toBe('site0999')
   })
@@ -92,19 +92,19 @@ describe('sites that are open', () => {
           waiting.push(() => resolve(new Response(name)))
         }),
     )
-    const asked = Array.from({ length: sitesAwakeMax }, (_, at) => ask(siteOf(at)))
-    await expect.poll(() => waiting.length).toBe(sitesAwakeMax)
+    const asked = Array.from({ length: activeSitesMax }, (_, at) => ask(siteOf(at)))
+    await expect.poll(() => waiting.length).toBe(activeSitesMax)
     const refused = ask(siteOf(999)).then(
       () => 'answered',
       (error: unknown) => String(error),
     )
-    for (let waited = 0; waited <= siteRoomMs + 40; waited += 20) {
+    for (let waited = 0; waited <= siteSlotWaitMs + 40; waited += 20) {
       await new Promise((turn) => setImmediate(turn))
       clock.advance(20)
     }
     expect(await refused).toContain('too many sites')
-    expect(open.size).toBe(sitesAwakeMax)
+    expect(open.size).toBe(activeSitesMax)
     for (const answer of waiting) answer()
-    expect(await Promise.all(asked)).toHaveLength(sitesAwakeMax)
+    expect(await Promise.all(asked)).toHaveLength(activeSitesMax)
   })
 })

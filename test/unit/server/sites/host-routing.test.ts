@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { hostChoice } from '../../../../src/server/sites/sites.ts'
+import { createHostRouter } from '../../../../src/server/sites/sites.ts'
 
 const garden = { name: 'garden', url: 'https://garden.example' }
 const cafe = { name: 'cafe', url: 'http://café.example:8080' }
@@ -10,7 +10,7 @@ const shown = (
   host: string | undefined,
   { forwarded, trustProxy = 0 }: { forwarded?: string; trustProxy?: number } = {},
 ): string => {
-  const choose = hostChoice({ firstUrl: 'https://blog.example', others, trustProxy })
+  const choose = createHostRouter({ firstUrl: 'https://blog.example', others, trustProxy })
   const chosen = choose(host, forwarded)
   return typeof chosen === 'string' ? chosen : chosen.name
 }
@@ -52,7 +52,7 @@ describe('which site a request is for', () => {
   })
 
   test('a first site without a public address is at loopback, also behind a proxy', () => {
-    const choose = hostChoice({ firstUrl: 'http://127.0.0.1:3000', others, trustProxy: 1 })
+    const choose = createHostRouter({ firstUrl: 'http://127.0.0.1:3000', others, trustProxy: 1 })
     expect(choose('127.0.0.1:3000', undefined)).toBe('first')
     expect(choose('127.0.0.1:3000', 'garden.example')).toEqual(garden)
   })

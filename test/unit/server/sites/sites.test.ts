@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { openSiteList, Sites, sitesLookMs } from '../../../../src/server/sites/sites.ts'
+import { openSiteList, Sites, sitesPollMs } from '../../../../src/server/sites/sites.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import type { OtherSite } from '../../../../src/store/blog/blog.ts'
 import { recordingLog } from '../../../support/open-blog.ts'
@@ -56,7 +56,7 @@ function world() {
     return [answer.status, await answer.text()]
   }
   /** Until the next look at the list has ended. */
-  const look = async (ms: number = sitesLookMs): Promise<void> => {
+  const look = async (ms: number = sitesPollMs): Promise<void> => {
     clock.advance(ms)
     for (let turn = 0; turn < 5; turn++) await new Promise((done) => setImmediate(done))
   }

@@ -33,21 +33,21 @@ export interface CommentSender extends CommentVisitor {
   readonly isEdit?: boolean
 }
 
-export interface Judgement {
+export interface SpamClassification {
   /** For `discard`, store nothing and respond as usual. The comment has already been counted. */
   readonly verdict: CheckRecord['would']
   /** What `comments.add` and `comments.edit` store. */
   readonly check: CheckRecord
 }
 
-export interface SpamJudge {
+export interface SpamClassifier {
   /** Never throws, and resolves within `akismetCheckMs`. */
-  judge(input: CommentInput, sender: CommentSender): Promise<Judgement>
+  classify(input: CommentInput, sender: CommentSender): Promise<SpamClassification>
   /** See `SpamCheck.refusal`. */
   refusal(): string | undefined
 }
 
-export interface JudgeOptions {
+export interface SpamClassifierOptions {
   readonly check: SpamCheck
   /** `log`: check comments, but only store the result. */
   readonly mode: 'act' | 'log'
@@ -58,42 +58,42 @@ export interface JudgeOptions {
   /** Whether a comment that would be approved must wait for a moderator. */
   readonly mustHold?: () => boolean
   /** Called after each check, for metrics. */
-  readonly onAsked: (verdict: Verdict['kind'], tookMs: number) => void
+  readonly onChecked: (verdict: Verdict['kind'], tookMs: number) => void
 }
 
 /** The form was not filled in too quickly, or there was no form. */
 const trusted: ReadonlySet<CommentStamp> = new Set(['good', 'exempt'])
 
-export function createSpamJudge(options: JudgeOptions): SpamJudge {
-  const { check, mode, clock, blog, language, onAsked } = options
+export function createSpamClassifier(options: SpamClassifierOptions): SpamClassifier {
+  const { check, mode, clock, blog, language, onChecked } = options
 
-  const ask = async (input: CommentInput, sender: CommentSender): Promise<Verdict> => {
+  const runCheck = async (input: CommentInput, sender: CommentSender): Promise<Verdict> => {
     if (sender.traps.honeypot) return { kind: 'unknown', reason: 'a hidden field was filled in' }
-    const submission = { ...submissionOf(input, sender, clock.nowMs()), language: language?.() }
+    const submission = { ...toSubmission(input, sender, clock.nowMs()), language: language?.() }
     if (check.state() === 'unset') return check.check(submission)
     const beganMs = clock.monotonicMs()
     const verdict = await check.check(submission)
-    onAsked(verdict.kind, clock.monotonicMs() - beganMs)
+    onChecked(verdict.kind, clock.monotonicMs() - beganMs)
     return verdict
   }
 
   return {
-    async judge(input, sender) {
+    async classify(input, sender) {
       const mustHold = options.mustHold?.() === true
-      const answer = await ask(input, sender)
-      const would = statusAfter(answer, sender)
+      const result = await runCheck(input, sender)
+      const would = chooseStatus(result, sender)
       const isLogOnly = mode === 'log' && !sender.traps.honeypot
       const verdict = isLogOnly || (mustHold && would === 'approved') ? 'pending' : would
       if (verdict === 'discard') blog.comments.discard()
       const record: CheckRecord = {
         atMs: clock.nowMs(),
-        said: answer.kind,
-        reason: answer.kind === 'unknown' ? answer.reason : '',
+        said: result.kind,
+        reason: result.kind === 'unknown' ? result.reason : '',
         would,
         isLogOnly,
         traps: sender.traps,
         permalink: sender.permalink,
-        visitor: visitorOf(sender),
+        visitor: toVisitor(sender),
       }
       return { verdict, check: record }
     },
@@ -102,9 +102,9 @@ export function createSpamJudge(options: JudgeOptions): SpamJudge {
   }
 }
 
-function statusAfter(answer: Verdict, { traps, isEdit }: CommentSender): CheckRecord['would'] {
+function chooseStatus(result: Verdict, { traps, isEdit }: CommentSender): CheckRecord['would'] {
   if (traps.honeypot) return 'spam'
-  switch (answer.kind) {
+  switch (result.kind) {
     case 'ham':
       return trusted.has(traps.stamp) ? 'approved' : 'pending'
     case 'spam':
@@ -117,7 +117,7 @@ function statusAfter(answer: Verdict, { traps, isEdit }: CommentSender): CheckRe
   }
 }
 
-function submissionOf(input: CommentInput, sender: CommentSender, nowMs: number) {
+function toSubmission(input: CommentInput, sender: CommentSender, nowMs: number) {
   return {
     author: input.author,
     email: input.email ?? '',
@@ -126,12 +126,16 @@ function submissionOf(input: CommentInput, sender: CommentSender, nowMs: number)
     createdAtMs: nowMs,
     permalink: sender.permalink,
     isEdit: sender.isEdit === true,
-    ...visitorOf(sender),
+    ...toVisitor(sender),
   }
 }
 
 /** Headers can be long, so they are shortened before they are stored. */
-function visitorOf({ address, userAgent, referrer }: CommentSender) {
-  const cut = (text: string): string => text.slice(0, visitorCharsMax)
-  return { address: cut(address), userAgent: cut(userAgent), referrer: cut(referrer) }
+function toVisitor({ address, userAgent, referrer }: CommentSender) {
+  const truncate = (text: string): string => text.slice(0, visitorCharsMax)
+  return {
+    address: truncate(address),
+    userAgent: truncate(userAgent),
+    referrer: truncate(referrer),
+  }
 }

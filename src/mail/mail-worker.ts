@@ -8,7 +8,7 @@ import type { LeasedJob } from '../store/blog/blog.ts'
 /** The grace period for an email in flight at shutdown. */
 export const mailStopMs = 5_000
 
-export interface MailRounds {
+export interface MailWorker {
   /** Idempotent. */
   start(): void
   stop(): Promise<void>
@@ -25,35 +25,35 @@ export interface Round {
   readonly signal: AbortSignal
 }
 
-export interface RoundsOptions {
+export interface MailWorkerOptions {
   readonly clock: Clock
   readonly random: Random
   readonly log: Log
 }
 
 /** @param failure - the log message if the task throws. */
-export function createRounds(
-  options: RoundsOptions & {
+export function createMailWorker(
+  options: MailWorkerOptions & {
     /** Subscribes to new work, which triggers a poll unless the worker is paused. @returns the unsubscribe function. */
-    readonly onDue?: (hurry: () => void) => () => void
+    readonly onDue?: (wake: () => void) => () => void
   },
   failure: string,
-  duty: (round: Round) => Promise<void>,
-): MailRounds {
+  task: (round: Round) => Promise<void>,
+): MailWorker {
   const { clock, random, log, onDue } = options
-  const patience = new AbortController()
+  const controller = new AbortController()
   let isOver = false
-  let restsUntilMs = -Infinity
+  let pausedUntilMs = -Infinity
   let retryMs: number = limits.mailRetryMs
   const rest = (ms: number): void => {
-    restsUntilMs = clock.monotonicMs() + ms
+    pausedUntilMs = clock.monotonicMs() + ms
   }
-  let underWay: Promise<void> | undefined
-  const pass = (): Promise<void> => (underWay = work())
+  let inFlight: Promise<void> | undefined
+  const pass = (): Promise<void> => (inFlight = work())
   const work = async (): Promise<void> => {
-    if (isOver || clock.monotonicMs() < restsUntilMs) return
+    if (isOver || clock.monotonicMs() < pausedUntilMs) return
     try {
-      await duty({ rest, isOver: () => isOver, signal: patience.signal })
+      await task({ rest, isOver: () => isOver, signal: controller.signal })
       retryMs = limits.mailRetryMs
     } catch (error) {
       rest(retryMs)
@@ -62,12 +62,12 @@ export function createRounds(
     }
   }
   /** Whether new work arrived since the last poll started. */
-  let isHurried = false
+  let hasNewWork = false
   const passes = recurring(
     clock,
-    () => (isHurried ? 0 : jittered(random, limits.mailPollMs)),
+    () => (hasNewWork ? 0 : jittered(random, limits.mailPollMs)),
     () => {
-      isHurried = false
+      hasNewWork = false
       return pass()
     },
   )
@@ -75,7 +75,7 @@ export function createRounds(
   return {
     start() {
       unsubscribe ??= onDue?.(() => {
-        isHurried = true
+        hasNewWork = true
         passes.runNow()
       })
       // Poll early, because comments written before the very first poll are not reported.
@@ -84,9 +84,9 @@ export function createRounds(
     async stop() {
       unsubscribe?.()
       isOver = true
-      const timer = clock.after(mailStopMs, () => patience.abort())
+      const timer = clock.after(mailStopMs, () => controller.abort())
       await passes.stop()
-      await underWay
+      await inFlight
       timer.cancel()
     },
     once: pass,
@@ -95,21 +95,21 @@ export function createRounds(
 
 /** Runs `work` if the lease is free, and renews the lease until it finishes. */
 export async function withLease(
-  shared: LeasedJob,
+  job: LeasedJob,
   clock: Clock,
   work: () => Promise<void>,
 ): Promise<void> {
-  if (!(await shared.acquire())) return
-  const keepLease = async (): Promise<void> => {
+  if (!(await job.acquire())) return
+  const renewLease = async (): Promise<void> => {
     // A failed renewal is retried before the lease expires.
-    await shared.acquire().catch(() => undefined)
+    await job.acquire().catch(() => undefined)
   }
-  const renewals = recurring(clock, () => limits.leaseMs / 4, keepLease)
+  const renewals = recurring(clock, () => limits.leaseMs / 4, renewLease)
   renewals.start()
   try {
     await work()
   } finally {
     await renewals.stop()
-    await shared.release()
+    await job.release()
   }
 }

@@ -20,7 +20,7 @@ import type { Clock, Log, Threads, Timer, AtomicFile } from '../kernel/ports.ts'
 import type { Blog, PostUpdate } from '../store/blog/blog.ts'
 import { PaceStopped, proportionalPace, type StoppablePace } from '../kernel/background-pace.ts'
 import type { IndexState } from './engine.ts'
-import { batches, searchPost } from './search-post.ts'
+import { batchSearchPosts, toSearchPost } from './search-post.ts'
 import { startSearchThread, type SearchThread } from './search-thread.ts'
 
 /** How often the index is saved; later changes are read again after a restart. */
@@ -31,11 +31,11 @@ const searchSaveBuildingMs = 60_000
 const searchRetryMsMin = 1_000
 const searchRetryMsMax = 60_000
 /** The backoff limit during a store outage, so that indexing resumes soon after recovery. */
-const searchAwayMsMax = 4_000
+const outageRetryMsMax = 4_000
 /** The queue limit for changed posts. Overflow triggers a rescan. */
-const searchNewsMax = 1_000
+const defaultPendingChangesMax = 1_000
 
-export interface KeeperDeps {
+export interface SearchIndexerDeps {
   readonly blog: Pick<Blog, 'site' | 'postScan' | 'listings' | 'changes'> &
     Partial<Pick<Blog, 'localState'>>
   readonly clock: Clock
@@ -52,7 +52,7 @@ export interface KeeperDeps {
   readonly pendingChangesMax?: number | undefined
 }
 
-export interface KeptState extends IndexState {
+export interface SearchIndexerState extends IndexState {
   /** Whether all posts have been indexed. */
   readonly isWhole: boolean
   /** The number of posts written since the initial build that are not searchable yet. */
@@ -62,22 +62,22 @@ export interface KeptState extends IndexState {
 }
 
 /** The longest a search waits for other servers' changes. */
-const lookWaitMs = 250
+const catchUpWaitMs = 250
 
-const nothing: IndexState = { posts: 0, known: 0, bytes: 0, isFull: false }
+const emptyState: IndexState = { posts: 0, known: 0, bytes: 0, isFull: false }
 
-export class SearchKeeper {
-  readonly #deps: KeeperDeps
+export class SearchIndexer {
+  readonly #deps: SearchIndexerDeps
   /** The running thread. It is also assigned to `#thread` once the index has loaded. */
   #started: SearchThread | undefined
   #thread: SearchThread | undefined
-  #index: IndexState = nothing
+  #index: IndexState = emptyState
   /** All posts have been read once. */
-  #isWhole = false
+  #isComplete = false
   /** Posts that are still to be read. */
   #unread = 0
-  #archive: number | undefined
-  #markMs = 0
+  #totalPosts: number | undefined
+  #watermarkMs = 0
   /** The last cache reset before the index was built. Undefined while the index is empty. */
   #resetAtMs: number | undefined
   /** The saved index predates a cache reset. */
@@ -85,7 +85,7 @@ export class SearchKeeper {
   #savedAtMs = -Infinity
   #isSaved = true
   /** Changed posts that wait to be indexed, by id. */
-  readonly #news = new Map<string, PostUpdate>()
+  readonly #pending = new Map<string, PostUpdate>()
   /** Whether changes were missed, which requires a rescan from the watermark. */
   #isBehind = false
   #pace: StoppablePace | undefined
@@ -97,7 +97,7 @@ export class SearchKeeper {
   #isListening = false
   #unsubscribers: (() => void)[] = []
 
-  constructor(deps: KeeperDeps) {
+  constructor(deps: SearchIndexerDeps) {
     this.#deps = deps
   }
 
@@ -106,13 +106,13 @@ export class SearchKeeper {
     return this.#thread
   }
 
-  state(): KeptState {
-    const unread = this.#isWhole ? this.#unread : 0
+  state(): SearchIndexerState {
+    const unread = this.#isComplete ? this.#unread : 0
     return {
       ...this.#index,
-      isWhole: this.#isWhole && unread === 0,
+      isWhole: this.#isComplete && unread === 0,
       unread,
-      archive: this.#archive,
+      archive: this.#totalPosts,
     }
   }
 
@@ -121,8 +121,8 @@ export class SearchKeeper {
     const { blog, clock } = this.#deps
     const thread = this.#thread
     if (thread === undefined) return
-    const taken = blog.changes.caughtUp().then(() => this.#takeNews(thread))
-    await waitAtMost(clock, lookWaitMs, taken, () => undefined)
+    const indexed = blog.changes.caughtUp().then(() => this.#indexPending(thread))
+    await waitAtMost(clock, catchUpWaitMs, indexed, () => undefined)
   }
 
   /** Starts indexing in the background. Idempotent. */
@@ -131,7 +131,7 @@ export class SearchKeeper {
     this.#pace = proportionalPace(this.#deps.clock, this.#deps.asked)
     const { postScan, changes } = this.#deps.blog
     this.#unsubscribers = [
-      postScan.onSeen((news) => this.#hear(news)),
+      postScan.onSeen((changed) => this.#enqueue(changed)),
       changes.onMany(() => {
         this.#isBehind = true
         if (this.#isListening) this.#wake?.()
@@ -156,13 +156,13 @@ export class SearchKeeper {
     this.#thread = undefined
   }
 
-  #hear(news: PostUpdate): void {
-    if (news.post.isPending) return
-    if (this.#news.size >= (this.#deps.pendingChangesMax ?? searchNewsMax)) {
+  #enqueue(changed: PostUpdate): void {
+    if (changed.post.isPending) return
+    if (this.#pending.size >= (this.#deps.pendingChangesMax ?? defaultPendingChangesMax)) {
       this.#isBehind = true
       return
     }
-    this.#news.set(news.post.id, news)
+    this.#pending.set(changed.post.id, changed)
     if (this.#isListening) this.#wake?.()
   }
 
@@ -179,30 +179,30 @@ export class SearchKeeper {
       const ended = thread.over.then((reason) => {
         if (!this.#isStopping) this.#warn('rebuilding the search index', reason)
         this.#thread = undefined
-        this.#isWhole = false
+        this.#isComplete = false
         this.#wake?.()
       })
-      await this.#keep(thread)
+      await this.#runThread(thread)
       if (this.#mustStop()) return
       await thread.end()
       await ended
       // Back off if threads keep exiting soon after they start.
       const livedMs = this.#deps.clock.monotonicMs() - startedMs
       if (livedMs > searchRetryMsMax) retryMs = searchRetryMsMin
-      await this.#rest(retryMs)
+      await this.#sleep(retryMs)
       retryMs = Math.min(retryMs * 2, searchRetryMsMax)
     }
   }
 
   /** Returns when the thread has ended, or after `stop`. */
-  async #keep(thread: SearchThread): Promise<void> {
+  async #runThread(thread: SearchThread): Promise<void> {
     let retryMs: number = searchRetryMsMin
     let isLoaded = false
     while (!this.#mustStop() && !thread.hasEnded()) {
       try {
         if (!isLoaded) await this.#load(thread)
         isLoaded = true
-        await this.#follow(thread)
+        await this.#followChanges(thread)
       } catch (error) {
         if (error instanceof PaceStopped || thread.hasEnded()) return
         this.#isBehind = true
@@ -210,15 +210,15 @@ export class SearchKeeper {
         if (!(error instanceof StoreError)) this.#deps.log.write('error', event, { error })
         // Log only once per outage.
         else if (retryMs === searchRetryMsMin) this.#warn(event, error)
-        await this.#rest(retryMs)
-        retryMs = Math.min(retryMs * 2, searchAwayMsMax)
+        await this.#sleep(retryMs)
+        retryMs = Math.min(retryMs * 2, outageRetryMsMax)
       }
     }
   }
 
   async #load(thread: SearchThread): Promise<void> {
-    this.#markMs = 0
-    this.#index = nothing
+    this.#watermarkMs = 0
+    this.#index = emptyState
     this.#unread = 0
     this.#isBehind = true
     this.#resetAtMs = undefined
@@ -227,14 +227,14 @@ export class SearchKeeper {
       return undefined
     })
     if (bytes !== undefined && !this.#isFileObsolete) {
-      const { facts, unusable, state } = await thread.ask('load', { bytes })
+      const { facts, unusable, state } = await thread.request('load', { bytes })
       this.#index = state
       if (unusable !== undefined) {
         this.#warn('the search snapshot is unusable; rebuilding the index', unusable)
       }
       this.#resetAtMs = facts && (facts.resetAtMs ?? 0)
-      this.#markMs = facts?.markMs ?? 0
-      this.#isWhole = facts?.isWhole ?? false
+      this.#watermarkMs = facts?.markMs ?? 0
+      this.#isComplete = facts?.isWhole ?? false
     }
     this.#isSaved = true
     this.#savedAtMs = this.#deps.clock.monotonicMs()
@@ -242,18 +242,18 @@ export class SearchKeeper {
   }
 
   /** Keeps the index up to date, and saves it from time to time, until the thread ends. */
-  async #follow(thread: SearchThread): Promise<void> {
+  async #followChanges(thread: SearchThread): Promise<void> {
     while (!this.#mustStop() && !thread.hasEnded()) {
       const sinceSavedMs = this.#deps.clock.monotonicMs() - this.#savedAtMs
       const isDue = sinceSavedMs >= searchSaveMs
       if (this.#isBehind || isDue) await this.#catchUp(thread)
       if (thread.hasEnded()) return
-      await this.#takeNews(thread)
+      await this.#indexPending(thread)
       if (isDue && !this.#isSaved) await this.#save(thread)
       if (isDue) this.#savedAtMs = this.#deps.clock.monotonicMs()
-      if (this.#news.size > 0 || this.#isBehind) continue
+      if (this.#pending.size > 0 || this.#isBehind) continue
       this.#isListening = true
-      await this.#rest(this.#savedAtMs + searchSaveMs - this.#deps.clock.monotonicMs())
+      await this.#sleep(this.#savedAtMs + searchSaveMs - this.#deps.clock.monotonicMs())
       this.#isListening = false
     }
   }
@@ -263,7 +263,7 @@ export class SearchKeeper {
     this.#resetAtMs ??= resetAtMs
     if (resetAtMs <= this.#resetAtMs) return false
     this.#isFileObsolete = true
-    this.#news.clear()
+    this.#pending.clear()
     return true
   }
 
@@ -272,22 +272,25 @@ export class SearchKeeper {
     this.#isBehind = false
     if (await this.#wasReset()) return thread.end()
     const begunMs = clock.nowMs()
-    if (!this.#isWhole)
-      this.#archive = (await blog.listings.page({ kind: 'all' }, { limit: 1 })).total
+    if (!this.#isComplete)
+      this.#totalPosts = (await blog.listings.page({ kind: 'all' }, { limit: 1 })).total
     const restoredMs = await blog.postScan.restoredAtMs()
-    const sinceMs = this.#markMs - limits.sweepOverlapMs
+    const sinceMs = this.#watermarkMs - limits.sweepOverlapMs
     for await (const page of blog.postScan.changedSince(restoredMs < sinceMs ? sinceMs : 0)) {
       await this.#readPage(thread, page)
       const reachedMs = page.reduce((max, { changedMs }) => Math.max(max, changedMs), 0)
       // A change with a date in the future must not hide later ones.
-      this.#markMs = Math.max(this.#markMs, Math.min(reachedMs, begunMs))
+      this.#watermarkMs = Math.max(this.#watermarkMs, Math.min(reachedMs, begunMs))
       const isDue = clock.monotonicMs() - this.#savedAtMs >= searchSaveBuildingMs
-      if (!this.#isWhole && isDue) await this.#save(thread)
+      if (!this.#isComplete && isDue) await this.#save(thread)
       if (this.#mustStop()) return
     }
-    this.#markMs = Math.max(this.#markMs, Math.min(restoredMs + limits.sweepOverlapMs + 1, begunMs))
-    if (this.#isWhole) return
-    this.#isWhole = true
+    this.#watermarkMs = Math.max(
+      this.#watermarkMs,
+      Math.min(restoredMs + limits.sweepOverlapMs + 1, begunMs),
+    )
+    if (this.#isComplete) return
+    this.#isComplete = true
     this.#deps.log.write('info', 'finished building the search index', { ...this.#index })
     await this.#save(thread)
   }
@@ -297,7 +300,7 @@ export class SearchKeeper {
     thread: SearchThread,
     changes: readonly { readonly id: string; readonly changedMs: number }[],
   ): Promise<void> {
-    const unknown = await thread.ask('unknown', { changes })
+    const unknown = await thread.request('unknown', { changes })
     this.#unread = unknown.length
     // The thread indexes one batch while the next is read. Only reads slow down pages, so only reads are throttled.
     let indexing = Promise.resolve()
@@ -309,29 +312,29 @@ export class SearchKeeper {
           this.#unread -= ids.length
         })
         indexing.catch(() => undefined)
-        await this.#takeNews(thread)
+        await this.#indexPending(thread)
       }
     } finally {
       await indexing
     }
   }
 
-  async #takeNews(thread: SearchThread): Promise<void> {
-    while (this.#news.size > 0) {
-      const news = [...this.#news.values()].slice(0, limits.searchBatchPosts)
-      await this.#put(thread, news)
+  async #indexPending(thread: SearchThread): Promise<void> {
+    while (this.#pending.size > 0) {
+      const changed = [...this.#pending.values()].slice(0, limits.searchBatchPosts)
+      await this.#put(thread, changed)
       // A post that changed again meanwhile stays in the list.
-      for (const each of news) {
-        if (this.#news.get(each.post.id) === each) this.#news.delete(each.post.id)
+      for (const update of changed) {
+        if (this.#pending.get(update.post.id) === update) this.#pending.delete(update.post.id)
       }
     }
   }
 
-  async #put(thread: SearchThread, news: readonly PostUpdate[]): Promise<void> {
-    const posts = news.filter(({ post }) => !post.isPending).map(searchPost)
-    for (const batch of batches(posts)) {
+  async #put(thread: SearchThread, changed: readonly PostUpdate[]): Promise<void> {
+    const posts = changed.filter(({ post }) => !post.isPending).map(toSearchPost)
+    for (const batch of batchSearchPosts(posts)) {
       const wasFull = this.#index.isFull
-      this.#index = await thread.ask('put', { posts: batch })
+      this.#index = await thread.request('put', { posts: batch })
       this.#isSaved = false
       // Save now, because the snapshot still contains the erased post's words.
       if (batch.some(({ isErased }) => isErased)) this.#savedAtMs = -Infinity
@@ -346,9 +349,9 @@ export class SearchKeeper {
   /** A write failure is logged and does not affect searching. */
   async #save(thread: SearchThread): Promise<void> {
     this.#savedAtMs = this.#deps.clock.monotonicMs()
-    const bytes = await thread.ask('save', {
-      markMs: this.#markMs,
-      isWhole: this.#isWhole,
+    const bytes = await thread.request('save', {
+      markMs: this.#watermarkMs,
+      isWhole: this.#isComplete,
       resetAtMs: this.#resetAtMs,
     })
     try {
@@ -361,7 +364,7 @@ export class SearchKeeper {
   }
 
   /** Waits for some time, or until `#wake` is called. */
-  async #rest(ms: number): Promise<void> {
+  async #sleep(ms: number): Promise<void> {
     if (this.#isStopping) return
     let timer: Timer | undefined
     await new Promise<void>((resolve) => {
@@ -377,7 +380,7 @@ export class SearchKeeper {
     return this.#isStopping
   }
 
-  #warn(event: string, why: unknown): void {
-    this.#deps.log.write('warn', event, { why: why instanceof Error ? String(why) : why })
+  #warn(event: string, reason: unknown): void {
+    this.#deps.log.write('warn', event, { why: reason instanceof Error ? String(reason) : reason })
   }
 }

@@ -4,14 +4,14 @@ import { waitAtMost } from '../kernel/async.ts'
 import type { Clock } from '../kernel/ports.ts'
 
 /** An email that takes longer than this no longer counts towards the concurrency limit. */
-const slowLetterMs = 3_000
+const slowEmailMs = 3_000
 /** The hard limit, including slow emails. Postfix allows 50 connections per client. */
 export const connectionsMax = 20
 
-export interface Sending {
+export interface ConcurrentSendOptions {
   readonly clock: Clock
   /** How many emails are sent concurrently. */
-  readonly atOnce: () => number
+  readonly concurrency: () => number
   /** A lower limit on connections, slow emails included. */
   readonly connections?: () => number
   /** Whether to stop starting new emails. */
@@ -23,41 +23,41 @@ export interface Sending {
 }
 
 /** @throws the first error, after all emails in flight have finished. */
-export async function sendSideBySide(sending: Sending): Promise<void> {
-  const { clock, atOnce, due, send, connections = () => connectionsMax } = sending
-  const underWay = new Map<string, Promise<void>>()
-  const young = new Set<Promise<unknown>>()
+export async function sendConcurrently(options: ConcurrentSendOptions): Promise<void> {
+  const { clock, concurrency, due, send, connections = () => connectionsMax } = options
+  const inFlight = new Map<string, Promise<void>>()
+  const slots = new Set<Promise<unknown>>()
   const failures: unknown[] = []
-  const isOver = (): boolean => sending.isOver() || failures.length > 0
-  const briefly = (work: Promise<unknown>): Promise<unknown> =>
-    waitAtMost(clock, slowLetterMs, work, () => undefined)
+  const isOver = (): boolean => options.isOver() || failures.length > 0
+  const waitUntilSlow = (work: Promise<unknown>): Promise<unknown> =>
+    waitAtMost(clock, slowEmailMs, work, () => undefined)
   let mayBeMore = true
 
   const begin = (key: string): void => {
-    const letter = send(key)
+    const delivery = send(key)
       .then(
         (isMore) => void (mayBeMore ||= isMore),
         (error: unknown) => void failures.push(error),
       )
-      .finally(() => underWay.delete(key))
-    underWay.set(key, letter)
-    const youth = briefly(letter).finally(() => young.delete(youth))
-    young.add(youth)
+      .finally(() => inFlight.delete(key))
+    inFlight.set(key, delivery)
+    const slot = waitUntilSlow(delivery).finally(() => slots.delete(slot))
+    slots.add(slot)
   }
 
   try {
-    while (!isOver() && (mayBeMore || underWay.size > 0)) {
+    while (!isOver() && (mayBeMore || inFlight.size > 0)) {
       mayBeMore = false
       for await (const key of await due()) {
-        while (young.size >= atOnce()) await Promise.race(young)
-        while (underWay.size >= connections()) await Promise.race(underWay.values())
+        while (slots.size >= concurrency()) await Promise.race(slots)
+        while (inFlight.size >= connections()) await Promise.race(inFlight.values())
         if (isOver()) break
-        if (!underWay.has(key)) begin(key)
+        if (!inFlight.has(key)) begin(key)
       }
-      await briefly(Promise.all(underWay.values()))
+      await waitUntilSlow(Promise.all(inFlight.values()))
     }
   } finally {
-    await Promise.all(underWay.values())
+    await Promise.all(inFlight.values())
   }
   if (failures.length > 0) throw failures[0]
 }

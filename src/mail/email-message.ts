@@ -2,7 +2,7 @@
 
 import type { PostView, PublishedComment, Subscriber } from '../store/blog/blog.ts'
 
-export interface Letter {
+export interface EmailMessage {
   /** Stable across retries, so that email clients can deduplicate. */
   readonly id: string
   /** Title of the blog. */
@@ -15,16 +15,16 @@ export interface Letter {
   readonly leave?: string
 }
 
-export interface AnswerLetters {
+export interface ReplyTemplates {
   /** The confirmation email. It omits the comment, because the address may belong to someone else. */
-  question(published: PublishedComment): Promise<Letter>
+  question(published: PublishedComment): Promise<EmailMessage>
   /** The reply notification for the parent comment's author. */
-  answer(published: PublishedComment): Promise<Letter>
+  answer(published: PublishedComment): Promise<EmailMessage>
 }
 
-export interface SubscriberLetters {
+export interface SubscriberTemplates {
   /** The confirmation email. It contains no user input, because the address may belong to someone else. */
-  question(subscriber: Subscriber): Promise<Letter>
+  question(subscriber: Subscriber): Promise<EmailMessage>
   /** One full post or a digest. @returns a function that personalises the email for a reader. */
-  posts(posts: readonly PostView[]): Promise<(reader: string) => Letter>
+  posts(posts: readonly PostView[]): Promise<(reader: string) => EmailMessage>
 }

@@ -26,23 +26,23 @@ import { limits } from '../../kernel/limits.ts'
 import type { Random } from '../../kernel/ports.ts'
 import { pageKeys } from '../../riak/index-pages.ts'
 import type { RiakKv, Sibling } from '../../riak/riak-kv.ts'
-import type { Subject } from './check.ts'
+import type { CheckContext } from './check.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 import type { Location } from '../../kernel/location.ts'
 import { pluralise, joinWithAnd } from '../../kernel/text.ts'
 import {
-  inOneLine,
-  list,
-  named,
+  toSingleLine,
+  formatNames,
+  withCheckName,
   note,
   ok,
   wrong,
   type Finding,
   type Findings,
-  firstFew,
+  truncateFindings,
 } from './finding.ts'
 
-const checkReadsAtOnce = 32
+const readConcurrency = 32
 /** How many values of each type are parsed. */
 const checkValuesMax = 100
 /** Limits on the keys listed per type, and on the objects read per immutable type. */
@@ -56,7 +56,7 @@ export interface TypeFacts {
   readonly keys: number
   readonly isWhole: boolean
   /** Number of objects that were read. */
-  looked: number
+  checked: number
   /** Objects with siblings, those with the most first. */
   readonly siblings: { readonly key: string; readonly count: number }[]
   readonly tombstones: string[]
@@ -69,13 +69,13 @@ export interface TypeFacts {
 type Candidate = readonly [key: string, facts: TypeFacts]
 
 /** Siblings of these types are always identical. */
-const unchanging: ReadonlySet<string> = new Set(['revisions', 'media', 'quarantine'])
+const immutableTypes: ReadonlySet<string> = new Set(['revisions', 'media', 'quarantine'])
 
 /** All types but counters, which have no siblings. */
-const walked: readonly string[] = bucketTypes
+const scannedTypes: readonly string[] = bucketTypes
   .map(({ type }) => type)
   .filter((type) => type !== 'counters')
-const typesAtOnce = 4
+const typeConcurrency = 4
 
 interface Parser {
   parse(bytes: Uint8Array): Parsed<unknown>
@@ -100,43 +100,43 @@ function isListing(key: string): boolean {
   return /^(?:all|pinned|tag|month|author|in)(?:$|\/)/.test(key)
 }
 
-export async function walkStore(
-  subject: Pick<Subject, 'riak' | 'site' | 'clock' | 'random' | 'isWhole'>,
+export async function scanStore(
+  context: Pick<CheckContext, 'riak' | 'site' | 'clock' | 'random' | 'isWhole'>,
 ): Promise<readonly TypeFacts[]> {
-  const { riak, site, clock, random, isWhole } = subject
+  const { riak, site, clock, random, isWhole } = context
   const beganMs = clock.monotonicMs()
   const isAfter = (ms: number): boolean => !isWhole && clock.monotonicMs() - beganMs >= ms
   // Listing all keys of a large blog would take all the time.
-  const isListed = (count: number): boolean =>
+  const hasEnoughKeys = (count: number): boolean =>
     (!isWhole && count >= checkKeysMax) || isAfter(limits.checkScanMs / 2)
-  const lists = await mapConcurrent(walked, typesAtOnce, async (type) => {
-    const { keys, ...end } = await listKeys(riak, { type, bucket: site }, isListed)
+  const lists = await mapConcurrent(scannedTypes, typeConcurrency, async (type) => {
+    const { keys, ...end } = await listKeys(riak, { type, bucket: site }, hasEnoughKeys)
     const facts: TypeFacts = {
       type,
       keys: keys.length,
       ...end,
-      looked: 0,
+      checked: 0,
       siblings: [],
       tombstones: [],
       unreadable: [],
     }
-    const chosen = isWhole || !unchanging.has(type) ? keys : sample(keys, random)
+    const chosen = isWhole || !immutableTypes.has(type) ? keys : sample(keys, random)
     return { facts, candidates: chosen.map((key): Candidate => [key, facts]) }
   })
 
   const readAll = (
     candidates: readonly Candidate[],
     head: boolean,
-    judge: (candidate: Candidate, siblings: readonly Sibling[]) => void,
+    inspect: (candidate: Candidate, siblings: readonly Sibling[]) => void,
   ) =>
-    mapConcurrent(candidates, checkReadsAtOnce, async ([key, facts]) => {
+    mapConcurrent(candidates, readConcurrency, async ([key, facts]) => {
       if (isAfter(limits.checkScanMs)) return
       try {
         const object = await riak.get(
           { type: facts.type, bucket: site, key },
           { r: 'quorum', head },
         )
-        judge([key, facts], object?.siblings ?? [])
+        inspect([key, facts], object?.siblings ?? [])
       } catch (error) {
         if (!(error instanceof StoreError)) throw error
         facts.failure ??= error.message
@@ -144,14 +144,14 @@ export async function walkStore(
     })
 
   const readable: Candidate[] = []
-  for (const isStill of [false, true]) {
-    const some = lists.filter(({ facts }) => unchanging.has(facts.type) === isStill)
+  for (const isImmutable of [false, true]) {
+    const selected = lists.filter(({ facts }) => immutableTypes.has(facts.type) === isImmutable)
     await readAll(
-      interleaved(some.map(({ candidates }) => candidates)),
+      interleave(selected.map(({ candidates }) => candidates)),
       true,
       ([key, facts], siblings) => {
         const count = siblings.length
-        facts.looked++
+        facts.checked++
         if (count > 1) facts.siblings.push({ key, count })
         if (siblings.some(({ isTombstone }) => isTombstone)) facts.tombstones.push(key)
         // An object with many siblings is reported without reading its value.
@@ -161,7 +161,7 @@ export async function walkStore(
     )
   }
   const byType = [...groupBy(readable, ([, facts]) => facts).values()]
-  const values = interleaved(isWhole ? byType : byType.map((each) => each.slice(0, checkValuesMax)))
+  const values = interleave(isWhole ? byType : byType.map((item) => item.slice(0, checkValuesMax)))
   await readAll(values, false, ([key, facts], siblings) => {
     const reason = unreadableReason(facts.type, key, siblings)
     if (reason !== undefined) facts.unreadable.push({ key, reason })
@@ -196,15 +196,15 @@ function sample(keys: readonly string[], random: Random): readonly string[] {
   const newest = keys.slice(-half).reverse()
   const older = keys.slice(0, -half)
   const drawn = newest.flatMap(() => older.splice(random.uint32() % older.length, 1))
-  return interleaved([newest, drawn])
+  return interleave([newest, drawn])
 }
 
 /** Merges lists round-robin, so that every type is covered if time runs out. */
-function interleaved<T>(lists: readonly (readonly T[])[]): T[] {
-  const longest = Math.max(0, ...lists.map((each) => each.length))
+function interleave<T>(lists: readonly (readonly T[])[]): T[] {
+  const longest = Math.max(0, ...lists.map((item) => item.length))
   const all: T[] = []
   for (let at = 0; at < longest; at++) {
-    for (const each of lists) if (at < each.length) all.push(each[at] as T)
+    for (const item of lists) if (at < item.length) all.push(item[at] as T)
   }
   return all
 }
@@ -227,120 +227,124 @@ function unreadableReason(
 /** From this count on, the finding warns about Riak's limit of 100 siblings. */
 const siblingsNearMax = 80
 
-export async function checkStored(subject: Subject): Promise<Findings> {
+export async function checkStored(context: CheckContext): Promise<Findings> {
   // Replicating clusters retain all tombstones (`delete_mode`, docs/data-centres.md).
-  const areDeletionsKept = subject.blog.ring.state().centre !== undefined
-  return judgeStored(await walkStore(subject), subject.site, areDeletionsKept)
+  const areDeletionsKept = context.blog.ring.state().centre !== undefined
+  return assessStored(await scanStore(context), context.site, areDeletionsKept)
 }
 
 /** Types whose siblings `index rebuild` merges. */
-const rebuilt = new Set(['posts', 'comments', 'slugs', 'threads', 'indexes'])
+const rebuildableTypes = new Set(['posts', 'comments', 'slugs', 'threads', 'indexes'])
 
-export function judgeStored(
+export function assessStored(
   facts: readonly TypeFacts[],
   site: string,
   areDeletionsKept = false,
 ): Findings {
-  const tombstones = areDeletionsKept ? [] : judgeTombstones(facts, site)
+  const tombstones = areDeletionsKept ? [] : assessTombstones(facts, site)
   return [
-    ...judgeSiblings(facts, site),
-    ...named('values', [...judgeValues(facts, site), ...tombstones]),
-    ...named('quarantine', judgeQuarantine(facts)),
-    ...judgeFailures(facts),
+    ...assessSiblings(facts, site),
+    ...withCheckName('values', [...assessValues(facts, site), ...tombstones]),
+    ...withCheckName('quarantine', assessQuarantine(facts)),
+    ...assessFailures(facts),
   ]
 }
 
-function judgeSiblings(facts: readonly TypeFacts[], site: string): Findings {
+function assessSiblings(facts: readonly TypeFacts[], site: string): Findings {
   const withSiblings = facts
-    .flatMap(({ type, siblings }) => siblings.map((each) => ({ type, ...each })))
-    .filter((each) => each.count > limits.siblingsNote)
+    .flatMap(({ type, siblings }) => siblings.map((item) => ({ type, ...item })))
+    .filter((item) => item.count > limits.siblingsNote)
     .sort((a, b) => b.count - a.count)
-  const looked = facts.reduce((sum, each) => sum + each.looked, 0)
-  const scope = `${pluralise(looked, 'object')} of ${total(facts)} checked${isAll(facts) ? '' : '; --all checks everything'}`
+  const looked = facts.reduce((sum, item) => sum + item.checked, 0)
+  const scope = `${pluralise(looked, 'object')} of ${formatKeyCount(facts)} checked${isFullScan(facts) ? '' : '; --all checks everything'}`
   if (withSiblings.length === 0) {
-    if (total(facts) === '0') return [ok('siblings: nothing is stored yet')]
+    if (formatKeyCount(facts) === '0') return [ok('siblings: nothing is stored yet')]
     if (looked === 0) return [note(`siblings: ${scope}`)]
-    const most = Math.max(1, ...facts.flatMap(({ siblings }) => siblings.map((each) => each.count)))
-    const what = most === 1 ? 'no siblings' : `at most ${most} siblings`
-    return [ok(`siblings: ${what} (${scope})`)]
+    const most = Math.max(1, ...facts.flatMap(({ siblings }) => siblings.map((item) => item.count)))
+    const message = most === 1 ? 'no siblings' : `at most ${most} siblings`
+    return [ok(`siblings: ${message} (${scope})`)]
   }
-  const findings = firstFew(
-    withSiblings.map((each) => judgeObject(each, site)),
+  const findings = truncateFindings(
+    withSiblings.map((item) => assessObject(item, site)),
     (rest) => `${pluralise(rest, 'more object')} with more than ${limits.siblingsNote} siblings`,
   )
   return [...findings, note(`siblings: ${scope}`)]
 }
 
-function judgeObject(
+function assessObject(
   { type, key, count: siblings }: { type: string; key: string; count: number },
   site: string,
 ): Finding {
-  const what = `${type}/${site}/${key} has ${siblings} siblings`
-  if (unchanging.has(type)) {
-    return note(`${what}, all equal`, 'no action needed: they only slow reads slightly')
+  const message = `${type}/${site}/${key} has ${siblings} siblings`
+  if (immutableTypes.has(type)) {
+    return note(`${message}, all equal`, 'no action needed: they only slow reads slightly')
   }
   const near =
     siblings >= siblingsNearMax
       ? `: Riak rejects new siblings at ${limits.siblingsMax}, until a write resolves the existing ones`
       : ''
   const advice =
-    (rebuilt.has(type) ? 'ringpost index rebuild merges them' : 'the next save merges them') +
+    (rebuildableTypes.has(type)
+      ? 'ringpost index rebuild merges them'
+      : 'the next save merges them') +
     '. Writes during an outage create siblings; if they recur while all nodes are up, another client writes without a causal context, or dvv_enabled is off'
-  return siblings >= limits.siblingsLogThreshold ? wrong(what + near, advice) : note(what, advice)
+  return siblings >= limits.siblingsLogThreshold
+    ? wrong(message + near, advice)
+    : note(message, advice)
 }
 
-function judgeValues(facts: readonly TypeFacts[], site: string): Findings {
-  const all = facts.flatMap(({ type, unreadable }) => unreadable.map((each) => ({ type, ...each })))
+function assessValues(facts: readonly TypeFacts[], site: string): Findings {
+  const all = facts.flatMap(({ type, unreadable }) => unreadable.map((item) => ({ type, ...item })))
   const findings = all.map(({ type, key, reason }) => {
     const isNewer = reason.includes(writtenByNewer)
     const advice = isNewer
       ? 'a newer Ringpost wrote it: run that version on every server (the value is not lost or overwritten)'
-      : rebuilt.has(type) && type !== 'posts' && type !== 'comments'
+      : rebuildableTypes.has(type) && type !== 'posts' && type !== 'comments'
         ? 'ringpost index rebuild recreates it; the original bytes are quarantined'
         : 'restore it from a backup, or save it again; the original bytes are quarantined before being overwritten'
     return wrong(`${type}/${site}/${key} cannot be read: ${reason}`, advice)
   })
-  return firstFew(findings, (rest) => `${rest} more cannot be read`)
+  return truncateFindings(findings, (rest) => `${rest} more cannot be read`)
 }
 
-function judgeTombstones(facts: readonly TypeFacts[], site: string): Findings {
-  const places = facts.flatMap(({ type, tombstones }) =>
+function assessTombstones(facts: readonly TypeFacts[], site: string): Findings {
+  const paths = facts.flatMap(({ type, tombstones }) =>
     tombstones.map((key) => `${type}/${site}/${key}`),
   )
-  if (places.length === 0) return []
+  if (paths.length === 0) return []
   return [
     note(
-      `${pluralise(places.length, 'tombstone')}: ${list(places, limits.checkNamedMax)}`,
+      `${pluralise(paths.length, 'tombstone')}: ${formatNames(paths, limits.checkNamedMax)}`,
       'Ringpost deletes only erased objects, and Riak reaps those tombstones within seconds. Others come from manual deletes: save a post again to restore it, or run ringpost index rebuild for derived data',
     ),
   ]
 }
 
-function judgeQuarantine(facts: readonly TypeFacts[]): Findings {
-  const kept = facts.find(({ type }) => type === 'quarantine')
-  if (kept === undefined || kept.keys === 0) return []
-  const more = kept.isWhole ? '' : 'more than '
+function assessQuarantine(facts: readonly TypeFacts[]): Findings {
+  const quarantined = facts.find(({ type }) => type === 'quarantine')
+  if (quarantined === undefined || quarantined.keys === 0) return []
+  const more = quarantined.isWhole ? '' : 'more than '
   return [
     note(
-      `quarantine holds ${more}${pluralise(kept.keys, 'value')} that could not be read`,
+      `quarantine holds ${more}${pluralise(quarantined.keys, 'value')} that could not be read`,
       'each was copied there before its object was updated; the server log from that time has the key',
     ),
   ]
 }
 
-function judgeFailures(facts: readonly TypeFacts[]): Findings {
+function assessFailures(facts: readonly TypeFacts[]): Findings {
   const failed = facts.filter(({ failure }) => failure !== undefined)
   const [first] = failed
   if (first?.failure === undefined) return []
   const types = joinWithAnd(failed.map(({ type }) => type))
-  return [wrong(`could not check all of ${types}: ${inOneLine(first.failure)}`, 'see above')]
+  return [wrong(`could not check all of ${types}: ${toSingleLine(first.failure)}`, 'see above')]
 }
 
-function total(facts: readonly TypeFacts[]): string {
-  const keys = facts.reduce((sum, each) => sum + each.keys, 0)
+function formatKeyCount(facts: readonly TypeFacts[]): string {
+  const keys = facts.reduce((sum, item) => sum + item.keys, 0)
   return facts.every(({ isWhole }) => isWhole) ? `${keys}` : `more than ${keys}`
 }
 
-function isAll(facts: readonly TypeFacts[]): boolean {
-  return facts.every(({ isWhole, looked, keys }) => isWhole && looked >= keys)
+function isFullScan(facts: readonly TypeFacts[]): boolean {
+  return facts.every(({ isWhole, checked: looked, keys }) => isWhole && looked >= keys)
 }

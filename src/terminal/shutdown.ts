@@ -4,71 +4,71 @@
  */
 
 import { constants } from 'node:os'
-import { isAlive, startersOfThis } from './processes.ts'
+import { isAlive, findParentPids } from './processes.ts'
 import type { Terminal } from './terminal.ts'
 
-export interface Ending {
-  readonly asked: Promise<void>
-  isAsked(): boolean
+export interface Shutdown {
+  readonly requested: Promise<void>
+  isRequested(): boolean
   /** Requests shutdown, as a signal would. */
-  readonly ask: () => void
+  readonly request: () => void
   /** Removes the signal handlers. */
-  forget(): void
+  dispose(): void
 }
 
-const lookMs = 200
+const parentPollMs = 200
 /** Signals within this window count as one, because npm forwards the Ctrl-C that the terminal already delivered. */
 const sameSignalMs = 1_000
 
 let running = 0
 
 /** Whether this process runs until it is stopped, as a server does. */
-export function runsUntilEnded(): boolean {
+export function isLongRunning(): boolean {
   return running > 0
 }
 
 /** @param options.canForce - false if the cleanup must finish even after a second signal. */
-export function listenForEnding(
+export function listenForShutdown(
   { tell }: Pick<Terminal, 'tell'>,
   { canForce }: { readonly canForce: boolean } = { canForce: true },
-): Ending {
-  let resolveAsked = (): void => undefined
-  const asked = new Promise<void>((resolve) => {
-    resolveAsked = resolve
+): Shutdown {
+  let resolveRequested = (): void => undefined
+  const requested = new Promise<void>((resolve) => {
+    resolveRequested = resolve
   })
-  let isAsked = false
-  let askedAtMs = 0
-  const receive = (signal: NodeJS.Signals): void => {
-    if (isAsked) {
-      if (!canForce || performance.now() - askedAtMs < sameSignalMs) return
+  let isRequested = false
+  let requestedAtMs = 0
+  const onSignal = (signal: NodeJS.Signals): void => {
+    if (isRequested) {
+      if (!canForce || performance.now() - requestedAtMs < sameSignalMs) return
       tell('Forced exit.')
       // The shell convention for termination by a signal.
       process.exit(128 + constants.signals[signal])
     }
-    isAsked = true
-    askedAtMs = performance.now()
+    isRequested = true
+    requestedAtMs = performance.now()
     tell(`${signal}: stopping.${canForce ? ' Repeat to exit immediately.' : ''}`)
-    resolveAsked()
+    resolveRequested()
   }
   const signals: NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP']
-  for (const signal of signals) process.on(signal, receive)
+  for (const signal of signals) process.on(signal, onSignal)
   running += 1
-  const ask = (): void => {
-    if (!isAsked) receive('SIGTERM')
+  const request = (): void => {
+    if (!isRequested) onSignal('SIGTERM')
   }
-  const starters = startersOfThis()
+  const parents = findParentPids()
   const watch = setInterval(() => {
-    if (!starters.every(isAlive)) ask()
-  }, lookMs).unref()
-  if (starters.length === 0) clearInterval(watch)
+    if (!parents.every(isAlive)) request()
+  }, parentPollMs).unref()
+  if (parents.length === 0) clearInterval(watch)
   return {
-    asked,
-    isAsked: () => isAsked,
-    ask,
-    forget: () => {
+    requested,
+    isRequested: () => isRequested,
+    request,
+    dispose: () => {
       running -= 1
       clearInterval(watch)
-      for (const signal of signals) process.off(signal, receive)
+      for (const signal of signals) process.off(signal, onSignal)
     },
   }
 }

@@ -1,24 +1,24 @@
 /** Sends subscription confirmation emails (double opt-in). */
 
 import { limits } from '../../kernel/limits.ts'
-import { createRounds, withLease, type MailRounds, type Round } from '../rounds.ts'
-import { connectionsMax } from '../side-by-side.ts'
+import { createMailWorker, withLease, type MailWorker, type Round } from '../mail-worker.ts'
+import { connectionsMax } from '../concurrent-send.ts'
 import {
   deliverAll,
   failuresInRowMax,
   isAnyDue,
-  type Duty,
+  type DeliveryTask,
   type Failure,
   type SubscriberMailOptions,
-} from './delivering.ts'
+} from './deliver.ts'
 
 /** How often expired unconfirmed addresses are purged. */
-const forgetEveryMs = 3_600_000
+const purgeIntervalMs = 3_600_000
 
-export function createQuestionMail(options: SubscriberMailOptions): MailRounds {
+export function createConfirmationMail(options: SubscriberMailOptions): MailWorker {
   const { blog, letters, clock } = options
   const { subscribers } = blog
-  let forgottenMs = -Infinity
+  let purgedAtMs = -Infinity
   let failuresInRow = 0
   let connections = connectionsMax
 
@@ -30,7 +30,7 @@ export function createQuestionMail(options: SubscriberMailOptions): MailRounds {
     return clock.nowMs() + Math.min(waitedMs, longestMs)
   }
 
-  const duty: Duty = {
+  const task: DeliveryTask = {
     connections: () => connections,
     due: () => subscribers.due('question', clock.nowMs()),
     async send(subscriber, deliver) {
@@ -55,18 +55,18 @@ export function createQuestionMail(options: SubscriberMailOptions): MailRounds {
     failuresInRow = 0
     connections = connectionsMax
     const isOver = (): boolean => round.isOver() || failuresInRow >= failuresInRowMax
-    await deliverAll(options, { ...round, isOver }, duty)
+    await deliverAll(options, { ...round, isOver }, task)
     if (isOver()) round.rest(limits.mailRetryMs)
   }
 
   const pass = async (round: Round): Promise<void> => {
-    if (await isAnyDue(duty))
+    if (await isAnyDue(task))
       await withLease(blog.newsletter.questionWork, clock, () => sendAll(round))
-    if (clock.monotonicMs() - forgottenMs < forgetEveryMs) return
-    forgottenMs = clock.monotonicMs()
+    if (clock.monotonicMs() - purgedAtMs < purgeIntervalMs) return
+    purgedAtMs = clock.monotonicMs()
     await subscribers.forgetUnconfirmed()
   }
 
   const failure = 'subscription confirmation emails failed and will be retried'
-  return createRounds({ ...options, onDue: (hurry) => subscribers.onAsked(hurry) }, failure, pass)
+  return createMailWorker({ ...options, onDue: (wake) => subscribers.onAsked(wake) }, failure, pass)
 }

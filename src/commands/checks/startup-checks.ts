@@ -6,22 +6,22 @@
 import { ignoreStoreError, logStoreError } from '../../kernel/errors.ts'
 import type { Log, Timer } from '../../kernel/ports.ts'
 import { assertWritable } from '../../runtime/open-level.ts'
-import { withProbe, type StoreToExamine, probeAt, probeContent } from './check.ts'
+import { withProbe, type StoreToExamine, createProbeLocation, probeContent } from './check.ts'
 import { examineStore } from './examine-store.ts'
-import { showFinding, type NamedFinding } from './finding.ts'
+import { formatFinding, type NamedFinding } from './finding.ts'
 
 /** How often to poll for the end of an outage. */
-const checkLookMs = 1_000
+const pollIntervalMs = 1_000
 
 /** @returns an idempotent stop function, which does not wait for running checks. */
 export function startChecks(
   store: StoreToExamine,
   log: Log,
-  tell: (text: string) => void,
+  printMessage: (text: string) => void,
 ): () => void {
-  const ending = new AbortController()
+  const controller = new AbortController()
   /** Findings that were reported since the start, so that each is reported once. */
-  const told = new Set<string>()
+  const reported = new Set<string>()
   let timer: Timer | undefined
   let isRunning = false
   /** Whether the checks have run since the last outage. */
@@ -30,22 +30,22 @@ export function startChecks(
   const report = (finding: NamedFinding): void => {
     const { check, state, what, advice } = finding
     // Ignore numbers such as timings, which differ on every run.
-    const gist = what.replace(/\d+(?:\.\d+)?/g, '#')
-    if (state === 'ok' || told.has(gist)) return
-    told.add(gist)
+    const fingerprint = what.replace(/\d+(?:\.\d+)?/g, '#')
+    if (state === 'ok' || reported.has(fingerprint)) return
+    reported.add(fingerprint)
     const isWrong = state === 'wrong'
     log.write(isWrong ? 'warn' : 'info', 'cluster check finding', { check, state, what, advice })
-    if (isWrong) tell(showFinding(finding))
+    if (isWrong) printMessage(formatFinding(finding))
   }
   const check = async (): Promise<void> => {
     const findings: NamedFinding[] = []
-    await examineStore(store, 'quick', (finding) => findings.push(finding), ending.signal)
-    if (ending.signal.aborted) return
+    await examineStore(store, 'quick', (finding) => findings.push(finding), controller.signal)
+    if (controller.signal.aborted) return
     for (const finding of findings) report(finding)
     if (findings.some(({ state }) => state === 'wrong')) return
     log.write('info', 'cluster check found no problems')
   }
-  const look = (): void => {
+  const poll = (): void => {
     const isUp = store.riak.health().up > 0
     if (!isUp) isChecked = false
     if (isUp && !isChecked && !isRunning) {
@@ -59,17 +59,17 @@ export function startChecks(
           isRunning = false
         })
     }
-    timer = store.clock.after(checkLookMs, look)
+    timer = store.clock.after(pollIntervalMs, poll)
   }
 
   const { up, of } = store.riak.health()
   if (up === 0) {
     const nodes = of === 1 ? 'its node is down' : `all ${of} nodes are down`
-    tell(`the store is not reachable yet (${nodes}): pages show an error until it is`)
+    printMessage(`the store is not reachable yet (${nodes}): pages show an error until it is`)
   }
-  look()
+  poll()
   return () => {
-    ending.abort()
+    controller.abort()
     timer?.cancel()
   }
 }
@@ -82,7 +82,7 @@ export async function probeDisk(folder: string, { riak, random }: StoreToExamine
   try {
     await assertWritable(folder)
   } catch {
-    const at = probeAt('default', 'disk', random)
-    await withProbe(riak, at, () => riak.put(at, probeContent)).catch(ignoreStoreError)
+    const location = createProbeLocation('default', 'disk', random)
+    await withProbe(riak, location, () => riak.put(location, probeContent)).catch(ignoreStoreError)
   }
 }

@@ -18,32 +18,32 @@ import type {
   PublishedComment,
   ReaderChoices,
 } from '../store/blog/blog.ts'
-import type { AnswerLetters, Letter } from './letters.ts'
-import { LetterDeferred, LetterRefused, type Mailer } from './mailer.ts'
+import type { ReplyTemplates, EmailMessage } from './email-message.ts'
+import { EmailDeferred, EmailRejected, type Mailer } from './mailer.ts'
 import {
-  createRounds,
+  createMailWorker,
   withLease,
-  type MailRounds,
+  type MailWorker,
   type Round,
-  type RoundsOptions,
-} from './rounds.ts'
-import { sendSideBySide } from './side-by-side.ts'
+  type MailWorkerOptions,
+} from './mail-worker.ts'
+import { sendConcurrently } from './concurrent-send.ts'
 import { isAboutMailbox } from './smtp-replies.ts'
 
 /** How many recipients the rate limiter tracks. */
-const answerReadersMax = 2_000
+const trackedRecipientsMax = 2_000
 /** The hourly limit per recipient. Further emails are delayed. */
-export const answerMailsAnHour = 10
-export const answerMailHourMs = 3_600_000
+export const replyEmailsPerHour = 10
+export const replyRateWindowMs = 3_600_000
 
-export interface AnswerMailOptions extends RoundsOptions {
+export interface ReplyMailOptions extends MailWorkerOptions {
   readonly answers: ReplyNotifications
-  readonly letters: AnswerLetters
+  readonly letters: ReplyTemplates
   readonly mailer: Mailer
 }
 
 /** Whether to ask the comment's author to confirm their email address. */
-export function mustAsk(
+export function needsConfirmation(
   { wantsAnswers, email }: MailedComment,
   { wants, askedMs }: ReaderChoices,
   nowMs: number,
@@ -53,7 +53,7 @@ export function mustAsk(
 }
 
 /** Whether to notify the parent comment's author of a reply. */
-export function mustTell(
+export function shouldNotify(
   { comment, answered }: Pick<PublishedComment, 'comment' | 'answered'>,
   { wants, stopped }: ReaderChoices,
 ): boolean {
@@ -66,86 +66,95 @@ export function mustTell(
   return wants === true && !isRemoved && !isOwn && stoppedMs <= seenOptOut
 }
 
-export function createAnswerMail(options: AnswerMailOptions): MailRounds {
+export function createReplyMail(options: ReplyMailOptions): MailWorker {
   const { answers, letters, mailer, clock, log } = options
   /** Emails per recipient in the last hour. This only prevents floods, so it is not persisted. */
-  const lately = createLruCache<{ readonly sinceMs: number; count: number }>(answerReadersMax)
+  const recentCounts = createLruCache<{ readonly sinceMs: number; count: number }>(
+    trackedRecipientsMax,
+  )
   /** Serialises confirmation emails per address. */
-  const asking = new KeyedQueue()
+  const confirmations = new KeyedQueue()
 
   /** @returns true if no retry is needed. @throws Error if the mail server is unavailable. */
-  const isSettled = async (
+  const trySend = async (
     { comment }: PublishedComment,
-    letter: Letter,
+    message: EmailMessage,
     to: string,
     signal: AbortSignal,
   ): Promise<boolean> => {
     try {
-      await mailer.send(letter, to, signal)
+      await mailer.send(message, to, signal)
       return true
     } catch (error) {
-      if (!(error instanceof LetterRefused || error instanceof LetterDeferred)) throw error
-      const about = { comment: comment.id, error: error.message }
+      if (!(error instanceof EmailRejected || error instanceof EmailDeferred)) throw error
+      const fields = { comment: comment.id, error: error.message }
       // Any other rejection may be the sender's quota, which a newsletter can use up.
-      const isRefused = error instanceof LetterRefused && isAboutMailbox(error.message)
+      const isRejected = error instanceof EmailRejected && isAboutMailbox(error.message)
       log.write(
         'warn',
-        `the mail server ${isRefused ? 'rejected' : 'deferred'} an email to a reader`,
-        about,
+        `the mail server ${isRejected ? 'rejected' : 'deferred'} an email to a reader`,
+        fields,
       )
-      return isRefused
+      return isRejected
     }
   }
 
   /** @returns true if no retry is needed. */
-  const ask = async (published: PublishedComment, signal: AbortSignal): Promise<boolean> => {
+  const sendConfirmation = async (
+    published: PublishedComment,
+    signal: AbortSignal,
+  ): Promise<boolean> => {
     const { comment } = published
     if (!comment.wantsAnswers) return true
-    if (!mustAsk(comment, await answers.choicesOf(comment.reader), clock.nowMs())) return true
-    const letter = await letters.question(published)
-    if (!(await isSettled(published, letter, comment.email, signal))) return false
+    if (!needsConfirmation(comment, await answers.choicesOf(comment.reader), clock.nowMs()))
+      return true
+    const message = await letters.question(published)
+    if (!(await trySend(published, message, comment.email, signal))) return false
     // If the email was rejected, their next comment triggers a new one.
     await answers.asked(comment.reader)
     return true
   }
 
   /** @returns true if no retry is needed. */
-  const tell = async (published: PublishedComment, signal: AbortSignal): Promise<boolean> => {
+  const sendNotification = async (
+    published: PublishedComment,
+    signal: AbortSignal,
+  ): Promise<boolean> => {
     const { answered } = published
     if (answered === undefined || !answered.wantsAnswers) return true
-    if (!mustTell(published, await answers.choicesOf(answered.reader))) return true
+    if (!shouldNotify(published, await answers.choicesOf(answered.reader))) return true
     const to = answered.email
     const nowMs = clock.monotonicMs()
-    const known = lately.get(to)
-    const isNewHour = known === undefined || nowMs - known.sinceMs >= answerMailHourMs
-    const had = isNewHour ? { sinceMs: nowMs, count: 0 } : known
-    if (had.count >= answerMailsAnHour) return false
-    lately.set(to, { ...had, count: had.count + 1 })
-    return isSettled(published, await letters.answer(published), to, signal)
+    const previous = recentCounts.get(to)
+    const isNewHour = previous === undefined || nowMs - previous.sinceMs >= replyRateWindowMs
+    const window = isNewHour ? { sinceMs: nowMs, count: 0 } : previous
+    if (window.count >= replyEmailsPerHour) return false
+    recentCounts.set(to, { ...window, count: window.count + 1 })
+    return trySend(published, await letters.answer(published), to, signal)
   }
 
-  const follow = async (key: string, signal: AbortSignal): Promise<void> => {
+  const processComment = async (key: string, signal: AbortSignal): Promise<void> => {
     const published = await answers.read(key)
     const ageMs = (): number => clock.nowMs() - (published?.publishedMs ?? 0)
     if (published === undefined || ageMs() > limits.emailRetryPeriodMs) return answers.markSent(key)
     const { mailed } = published
-    const isAsked =
+    const isConfirmationDone =
       mailed === 'question' ||
-      (await asking.run(published.comment.reader, () => ask(published, signal)))
-    const isTold = mailed === 'answer' || (await tell(published, signal))
-    if (isAsked && isTold) return answers.markSent(key)
+      (await confirmations.run(published.comment.reader, () => sendConfirmation(published, signal)))
+    const isNotificationDone = mailed === 'answer' || (await sendNotification(published, signal))
+    if (isConfirmationDone && isNotificationDone) return answers.markSent(key)
     // Exponential backoff: each delay equals the time elapsed so far, including time spent sending.
     const atMs = clock.nowMs() + Math.max(limits.mailRetryMs, ageMs())
     await answers.markSent(key, {
       atMs,
-      mailed: isAsked ? 'question' : isTold ? 'answer' : undefined,
+      mailed: isConfirmationDone ? 'question' : isNotificationDone ? 'answer' : undefined,
     })
   }
 
   const pass = async ({ isOver, signal }: Round): Promise<void> => {
     if ((await answers.due()).length === 0) return
     const send = async (key: string): Promise<boolean> => {
-      await follow(key, signal).catch((error: unknown) => {
+      await processComment(key, signal).catch((error: unknown) => {
         // A corrupt comment must not block the others.
         const isDamaged = error instanceof StoreError && error.code === 'BLOG_UNREADABLE_VALUE'
         if (!isDamaged) throw error
@@ -156,11 +165,11 @@ export function createAnswerMail(options: AnswerMailOptions): MailRounds {
     // Query again, because another server may have sent them meanwhile.
     const due = (): Promise<readonly string[]> => answers.due()
     await withLease(answers.work, clock, () =>
-      sendSideBySide({ clock, atOnce: () => 1, isOver, due, send }),
+      sendConcurrently({ clock, concurrency: () => 1, isOver, due, send }),
     )
   }
 
   const failure = 'reply notifications failed and will be retried'
   // Send the confirmation email immediately after a comment.
-  return createRounds({ ...options, onDue: (hurry) => answers.onDue(hurry) }, failure, pass)
+  return createMailWorker({ ...options, onDue: (wake) => answers.onDue(wake) }, failure, pass)
 }

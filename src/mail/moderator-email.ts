@@ -3,36 +3,36 @@
 import { sha256 } from '../kernel/ids.ts'
 import { pluralise, compareText, quoteForEmail } from '../kernel/text.ts'
 import type { QueuedComment } from '../store/blog/blog.ts'
-import type { Letter } from './letters.ts'
+import type { EmailMessage } from './email-message.ts'
 
 /** Longer comments are truncated. */
 const mailTextCharsMax = 600
 
 /** @param comments - must not be empty. @param url - the blog's public URL. */
-export function commentLetter(
-  news: readonly QueuedComment[],
+export function composeModeratorEmail(
+  comments: readonly QueuedComment[],
   { title, url }: { readonly title: string; readonly url: string },
-): Letter {
-  const waiting = news.filter(({ status }) => status === 'pending').length
+): EmailMessage {
+  const waiting = comments.filter(({ status }) => status === 'pending').length
   const subject =
     waiting === 0
-      ? pluralise(news.length, 'new comment')
+      ? pluralise(comments.length, 'new comment')
       : `${pluralise(waiting, 'comment', 'comments')} awaiting moderation`
-  const shown = news.map((comment) => showComment(comment, url)).join('\n\n')
-  const ids = news.map(({ id }) => id).sort(compareText)
+  const excerpts = comments.map((comment) => formatComment(comment, url)).join('\n\n')
+  const ids = comments.map(({ id }) => id).sort(compareText)
   return {
     id: `comments.${sha256(ids.join(' ')).slice(0, 32)}`,
     blog: title,
     subject: `${subject}: ${title}`,
-    text: `${shown}
+    text: `${excerpts}
 
 All comments: ${url}/admin/comments
-This mail goes to the address of your account: ${url}/admin/account
+This email was sent to the address in your account: ${url}/admin/account
 `,
   }
 }
 
-function showComment(comment: QueuedComment, url: string): string {
+function formatComment(comment: QueuedComment, url: string): string {
   const { id, postId, author, body, post, status } = comment
   const where = post === undefined ? '' : ` on “${post.title}”`
   const link =

@@ -11,9 +11,9 @@ import {
 import { limits } from '../kernel/limits.ts'
 import { CommandError } from '../terminal/command-error.ts'
 import { openStore, type StoreRequest } from './store/open-store.ts'
-import { showCounts, showProgress } from '../terminal/progress.ts'
+import { formatImportCounts, showProgress } from '../terminal/progress.ts'
 import type { Terminal } from '../terminal/terminal.ts'
-import type { ImportNews } from '../server/imports.ts'
+import type { ImportUpdate } from '../server/imports.ts'
 import { systemCode } from '../kernel/errors.ts'
 
 export interface ImportRun {
@@ -22,13 +22,13 @@ export interface ImportRun {
   readonly isDryRun: boolean
 }
 
-export function storeRefused(cause: Error, left: string = ''): CommandError {
+export function createStoreFailure(cause: Error, left: string = ''): CommandError {
   const message = `the store failed (${cause.message}): ${left}run the import again when it is available`
   return new CommandError(message, 1, { cause })
 }
 
 /** @throws CommandError (2) if the path is not a readable export, (1) if the store fails. */
-export async function importOwn(
+export async function importRingpostExport(
   request: StoreRequest,
   path: string,
   run: ImportRun,
@@ -45,16 +45,16 @@ export async function importOwn(
       for (const gap of manifest.gaps) terminal.tell(`note: ${gap}`)
     }
 
-    const { report, stopped, where } = await bring(archive, request, run)
-    explain(report, terminal)
-    const isDamaged = judge(path, report, terminal)
+    const { report, stopped, where } = await restoreArchive(archive, request, run)
+    printReport(report, terminal)
+    const isDamaged = reportDamage(path, report, terminal)
     if (run.isDryRun) terminal.tell('nothing was written: this was a dry run')
     else if (terminal.send === undefined) terminal.tell(`in ${where}:`)
-    terminal.print(showCounts(report.of.posts))
+    terminal.print(formatImportCounts(report.of.posts))
     terminal.send?.({
       results: [{ ...report.of.posts, brings: 'blog', isStopped: stopped !== undefined }],
-    } satisfies ImportNews)
-    if (stopped !== undefined) throw storeRefused(stopped)
+    } satisfies ImportUpdate)
+    if (stopped !== undefined) throw createStoreFailure(stopped)
     if (isDamaged) throw new CommandError('', 1)
   } finally {
     await archive.close()
@@ -68,22 +68,22 @@ async function openPath(path: string): Promise<ExportArchive> {
     throw new ArchiveError('no export manifest.json found; the archive may be incomplete')
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
-    const why = systemCode(error) === 'ENOENT' ? 'there is no such file or folder' : message
-    throw new CommandError(`cannot import ${path}: ${why}`, 2, { cause: error })
+    const reason = systemCode(error) === 'ENOENT' ? 'there is no such file or folder' : message
+    throw new CommandError(`cannot import ${path}: ${reason}`, 2, { cause: error })
   }
 }
 
-async function bring(archive: ExportArchive, request: StoreRequest, run: ImportRun) {
+async function restoreArchive(archive: ExportArchive, request: StoreRequest, run: ImportRun) {
   const { terminal, machine } = request
   const { clock } = machine
   const store = await openStore(request)
   const { blog, where } = store
   const progress = showProgress(terminal, clock, 'posts')
-  let told = 0
+  let failureCount = 0
   const failed = (what: string, reason: string): void => {
-    told += 1
-    if (told <= limits.corruptItemsListedMax) progress.say(`failed: ${what}: ${reason}`)
-    if (told === limits.corruptItemsListedMax)
+    failureCount += 1
+    if (failureCount <= limits.corruptItemsListedMax) progress.say(`failed: ${what}: ${reason}`)
+    if (failureCount === limits.corruptItemsListedMax)
       progress.say('failed: further failures are counted but not listed')
   }
   const listener = { found: progress.begin, done: progress.reached, failed }
@@ -98,31 +98,32 @@ async function bring(archive: ExportArchive, request: StoreRequest, run: ImportR
   }
 }
 
-function explain({ of, edited, broken, damage }: RestoreReport, terminal: Terminal): void {
-  const tell = (name: string, counts: RestoreCounts): void => {
+function printReport({ of, edited, broken, damage }: RestoreReport, terminal: Terminal): void {
+  const printCounts = (name: string, counts: RestoreCounts): void => {
     const { created, updated, unchanged, failed } = counts
-    if (created + updated + unchanged + failed > 0) terminal.tell(`${name}: ${showCounts(counts)}`)
+    if (created + updated + unchanged + failed > 0)
+      terminal.tell(`${name}: ${formatImportCounts(counts)}`)
   }
-  tell('older revisions', of.revisions)
-  tell('comments', of.comments)
-  tell('media', of.media)
-  tell('autosaves', of.drafts)
-  tell('settings', of.sites)
-  tell('subscribers', of.subscribers)
-  tell('unreadable objects', of.quarantine)
-  tell('posts edited in Markdown files', edited)
+  printCounts('older revisions', of.revisions)
+  printCounts('comments', of.comments)
+  printCounts('media', of.media)
+  printCounts('autosaves', of.drafts)
+  printCounts('settings', of.sites)
+  printCounts('subscribers', of.subscribers)
+  printCounts('unreadable objects', of.quarantine)
+  printCounts('posts edited in Markdown files', edited)
   if (broken > 0) terminal.tell(`invalid records: ${broken}`)
   for (const what of damage) terminal.tell(`damaged: ${what}`)
 }
 
 /** Prints a summary if the export is damaged. The individual failures have already been printed. */
-function judge(path: string, report: RestoreReport, terminal: Terminal): boolean {
+function reportDamage(path: string, report: RestoreReport, terminal: Terminal): boolean {
   const { of, edited, broken, damage } = report
   const counted = [...Object.values(of), edited]
   const failed = counted.reduce((sum, counts) => sum + counts.failed, broken)
   if (failed === 0 && damage.length === 0) return false
   terminal.tell(
-    `${path} is damaged or modified; the readable parts were imported (see above),\x20` +
+    `${path} is damaged or modified; the readable parts were imported (see above), ` +
       'and an undamaged copy can be imported over it',
   )
   return true

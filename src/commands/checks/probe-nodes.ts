@@ -5,7 +5,7 @@ import type { Log } from '../../kernel/ports.ts'
 import { connectRiak, type ConnectOptions } from '../../riak/client/connect-riak.ts'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 
-export interface AnsweringNode {
+export interface ReachableNode {
   readonly kind: 'answers'
   /** The address as written in RIAK_NODES. */
   readonly address: string
@@ -18,48 +18,51 @@ export interface AnsweringNode {
   readonly roundTripMs: number
 }
 
-export interface SilentNode {
+export interface UnreachableNode {
   readonly kind: 'silent'
   readonly address: string
   readonly error: StoreError
 }
 
-export type AddressedNode = AnsweringNode | SilentNode
+export type ProbedNode = ReachableNode | UnreachableNode
 
 /** A probe result without its connection. */
-export type NodeFacts = Omit<AnsweringNode, 'riak'> | SilentNode
+export type NodeFacts = Omit<ReachableNode, 'riak'> | UnreachableNode
 
 const pings = 3
 
 /** Errors of these connections are reported as findings, not in the log. */
 export const quietLog: Log = { write: () => undefined }
 
-type HowToAsk = Pick<ConnectOptions, 'clock' | 'random' | 'login'>
+type ProbeOptions = Pick<ConnectOptions, 'clock' | 'random' | 'login'>
 
 /**
  * Resolves when every node has responded or failed, which takes about 4 s on a timeout. The caller closes the
  * connections.
  */
-export function askNodes(addresses: readonly string[], how: HowToAsk): Promise<AddressedNode[]> {
+export function probeNodes(
+  addresses: readonly string[],
+  options: ProbeOptions,
+): Promise<ProbedNode[]> {
   return Promise.all(
     addresses.map(async (address) => {
-      const node = await askNode(address, how)
+      const node = await probeNode(address, options)
       // Retry once, because the first connection can time out on a busy machine.
-      return node.kind === 'silent' ? askNode(address, how) : node
+      return node.kind === 'silent' ? probeNode(address, options) : node
     }),
   )
 }
 
-async function askNode(
+async function probeNode(
   address: string,
-  { clock, random, login }: HowToAsk,
-): Promise<AddressedNode> {
+  { clock, random, login }: ProbeOptions,
+): Promise<ProbedNode> {
   let riak: RiakKv | undefined
   try {
     riak = await connectRiak({ nodes: [address], clock, random, log: quietLog, login })
     const { node, version } = await riak.serverInfo()
     let roundTripMs = Infinity
-    for (let nth = 0; nth < pings; nth++) {
+    for (let attempt = 0; attempt < pings; attempt++) {
       const sentMs = clock.monotonicMs()
       await riak.ping()
       roundTripMs = Math.min(roundTripMs, clock.monotonicMs() - sentMs)

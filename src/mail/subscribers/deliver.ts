@@ -2,27 +2,27 @@
 
 import { StoreError } from '../../kernel/errors.ts'
 import type { Blog, Subscriber } from '../../store/blog/blog.ts'
-import type { Letter, SubscriberLetters } from '../letters.ts'
+import type { EmailMessage, SubscriberTemplates } from '../email-message.ts'
 import {
-  AddressRefused,
-  LetterDeferred,
-  LetterRefused,
+  MailboxMissing,
+  EmailDeferred,
+  EmailRejected,
   type BulkMailer,
   type MailRate,
 } from '../mailer.ts'
-import type { Round, RoundsOptions } from '../rounds.ts'
-import { sendSideBySide } from '../side-by-side.ts'
+import type { Round, MailWorkerOptions } from '../mail-worker.ts'
+import { sendConcurrently } from '../concurrent-send.ts'
 import { isAboutMailbox } from '../smtp-replies.ts'
 
-const lettersAtOnce = 4
+const emailConcurrency = 4
 /** This many consecutive failures indicate a problem with the sender. */
 export const failuresInRowMax = 5
 /** SMTP replies are truncated to this length for storage. */
 const replyCharsMax = 300
 
-export interface SubscriberMailOptions extends RoundsOptions {
+export interface SubscriberMailOptions extends MailWorkerOptions {
   readonly blog: Pick<Blog, 'subscribers' | 'newsletter' | 'settings'>
-  readonly letters: SubscriberLetters
+  readonly letters: SubscriberTemplates
   /** Called for each round that has something to send. */
   readonly openMailer: () => BulkMailer
   readonly rate?: MailRate | undefined
@@ -37,9 +37,9 @@ export interface Failure {
 }
 
 /** @returns undefined if the mail server accepted the email. */
-export type Deliver = (letter: Letter, to: string) => Promise<Failure | undefined>
+export type Deliver = (email: EmailMessage, to: string) => Promise<Failure | undefined>
 
-export interface Duty {
+export interface DeliveryTask {
   readonly connections: () => number
   /** Lists the ids of the subscribers who are due. */
   readonly due: () => AsyncIterable<string>
@@ -47,12 +47,12 @@ export interface Duty {
   readonly send: (subscriber: Subscriber, deliver: Deliver) => Promise<boolean>
 }
 
-export async function isAnyDue({ due }: Pick<Duty, 'due'>): Promise<boolean> {
+export async function isAnyDue({ due }: Pick<DeliveryTask, 'due'>): Promise<boolean> {
   return (await due()[Symbol.asyncIterator]().next()).done !== true
 }
 
 /** Strips Nodemailer's prefixes from the SMTP reply. */
-function replyOf(error: unknown): string {
+function extractSmtpReply(error: unknown): string {
   return (error instanceof Error ? error.message : String(error))
     .replace(/^Can't send mail - all recipients were rejected: /, '')
     .replace(/^(?:Message|Data command) failed: /, '')
@@ -61,10 +61,10 @@ function replyOf(error: unknown): string {
 }
 
 function describeFailure(error: unknown): Failure {
-  const reply = replyOf(error)
-  const isMailboxMissing = error instanceof AddressRefused
-  const temporary = error instanceof LetterDeferred ? 'deferred' : 'unavailable'
-  const kind = error instanceof LetterRefused ? 'rejected' : temporary
+  const reply = extractSmtpReply(error)
+  const isMailboxMissing = error instanceof MailboxMissing
+  const temporary = error instanceof EmailDeferred ? 'deferred' : 'unavailable'
+  const kind = error instanceof EmailRejected ? 'rejected' : temporary
   return {
     kind,
     reply,
@@ -77,16 +77,16 @@ function describeFailure(error: unknown): Failure {
 export async function deliverAll(
   { blog, openMailer, clock, log }: SubscriberMailOptions,
   { isOver, signal }: Round,
-  { due, send, connections }: Duty,
+  { due, send, connections }: DeliveryTask,
 ): Promise<void> {
   const mailer = openMailer()
   const counts = { taken: 0, deferred: 0, refused: 0 }
   /** The SMTP reply of the last failure. */
   let reply = ''
 
-  const deliver: Deliver = async (letter, to) => {
+  const deliver: Deliver = async (email, to) => {
     try {
-      await mailer.send(letter, to, signal)
+      await mailer.send(email, to, signal)
       counts.taken += 1
       return undefined
     } catch (error) {
@@ -114,11 +114,11 @@ export async function deliverAll(
   }
 
   try {
-    await sendSideBySide({
+    await sendConcurrently({
       clock,
       due,
       send: sendTo,
-      atOnce: () => lettersAtOnce,
+      concurrency: () => emailConcurrency,
       connections,
       isOver,
     })

@@ -4,45 +4,45 @@ import { userInfo } from 'node:os'
 import { diskFull, diskReadOnly, noPermission } from '../kernel/errors.ts'
 import { CommandError } from './command-error.ts'
 
-const elsewhere = 'set RINGPOST_DATA to another folder'
+const relocateAdvice = 'set RINGPOST_DATA to another folder'
 /** LevelDB's corruption messages. */
 const damaged = /^Corruption: |^IO error: .*: No such file/
 
 /** Matches both error codes and messages, because LevelDB exposes only the message. */
-const troubles: readonly (readonly [RegExp, string])[] = [
-  [diskReadOnly, `it is read-only; ${elsewhere}`],
-  [diskFull, `the disk is full; free up space, or ${elsewhere}`],
-  [/\bENOENT\b/, `the folder cannot be created; ${elsewhere}`],
+const knownErrors: readonly (readonly [RegExp, string])[] = [
+  [diskReadOnly, `it is read-only; ${relocateAdvice}`],
+  [diskFull, `the disk is full; free up space, or ${relocateAdvice}`],
+  [/\bENOENT\b/, `the folder cannot be created; ${relocateAdvice}`],
   [
     /\b(?:ENOTDIR|EEXIST|EISDIR)\b|not a directory/i,
-    `part of the path is a file, not a folder; ${elsewhere}`,
+    `part of the path is a file, not a folder; ${relocateAdvice}`,
   ],
 ]
 
 /** @returns the original error if it is not recognised. */
-export function folderTrouble(dataFolder: string, error: unknown): unknown {
-  const text = systemWords(error) ?? ''
+export function explainFolderError(dataFolder: string, error: unknown): unknown {
+  const text = findSystemMessage(error) ?? ''
   if (damaged.test(text)) {
     const message =
       `the store in the data folder ${dataFolder} is damaged: files are missing, or were copied while a server ran ` +
       `(${text}). Move the folder away, then restore a copy made by ringpost riak checkpoint or import an export`
     return new CommandError(message, 1, { cause: error })
   }
-  const trouble = noPermission.test(text)
+  const advice = noPermission.test(text)
     ? `${currentUser()} may not write there; as root: mkdir -p ${dataFolder} && ` +
       `chown -R ${process.getuid?.()}:${process.getgid?.()} ${dataFolder} ` +
-      `(for a container, use the mounted host folder); or ${elsewhere}`
-    : troubles.find(([pattern]) => pattern.test(text))?.[1]
-  if (trouble === undefined) return error
-  const message = `the data folder ${dataFolder} cannot be written: ${trouble}`
+      `(for a container, use the mounted host folder); or ${relocateAdvice}`
+    : knownErrors.find(([pattern]) => pattern.test(text))?.[1]
+  if (advice === undefined) return error
+  const message = `the data folder ${dataFolder} cannot be written: ${advice}`
   return new CommandError(message, 1, { cause: error })
 }
 
 /** The system or LevelDB message, or undefined if this is not a file error. */
-function systemWords(error: unknown): string | undefined {
-  for (let each = error; each instanceof Error; each = each.cause) {
-    if ('path' in each && 'syscall' in each) return each.message
-    if (/^(?:IO error|Corruption): /.test(each.message)) return each.message
+function findSystemMessage(error: unknown): string | undefined {
+  for (let current = error; current instanceof Error; current = current.cause) {
+    if ('path' in current && 'syscall' in current) return current.message
+    if (/^(?:IO error|Corruption): /.test(current.message)) return current.message
   }
   return undefined
 }

@@ -36,16 +36,15 @@ export type ExportedPost = PostFields & {
 }
 
 /** The relative path from `posts/<name>/index.md` to the media folder. */
-const wayToMedia = '../../media/'
+const mediaPrefix = '../../media/'
 const linkToMedia = mediaUrlStartPattern('/')
 const linkFromFile = mediaUrlStartPattern('\\.\\./\\.\\./')
 
-export function showIndex(post: ExportedPost): string {
-  const { title, body, slug, status, kind, type, publishedAt, ...further } =
-    pickEditableFields(post)
-  const { data, author, tags: _keys, tagNames: tags, aliases, relations, ...others } = further
+export function formatPostFile(post: ExportedPost): string {
+  const { title, body, slug, status, kind, type, publishedAt, ...rest } = pickEditableFields(post)
+  const { data, author, tags: _keys, tagNames: tags, aliases, relations, ...others } = rest
   const conflicts = (post.conflicts ?? []).map(({ field, hidden }) => ({ field, hidden }))
-  const head = {
+  const frontMatter = {
     title,
     ...(publishedAt === null ? {} : { date: publishedAt }),
     ...(post.updatedAt === undefined ? {} : { lastmod: post.updatedAt }),
@@ -67,19 +66,19 @@ export function showIndex(post: ExportedPost): string {
       ...(conflicts.length === 0 ? {} : { conflicts }),
     },
   }
-  const yaml = stringify(head, { lineWidth: 0, aliasDuplicateObjects: false })
-  return `---\n${yaml}---\n\n${body.replace(linkToMedia, wayToMedia)}`
+  const yaml = stringify(frontMatter, { lineWidth: 0, aliasDuplicateObjects: false })
+  return `---\n${yaml}---\n\n${body.replace(linkToMedia, mediaPrefix)}`
 }
 
-export interface ReadIndex {
+export interface ParsedPostFile {
   readonly id: string
   /** Head revision ids, joined by `.`. */
   readonly revision: string
   readonly fields: Required<Omit<EditableFields, 'tagNames'>>
 }
 
-const texts = z.union([z.array(z.string()), z.string().transform((text) => [text])])
-const headSchema = z.looseObject({
+const stringList = z.union([z.array(z.string()), z.string().transform((text) => [text])])
+const frontMatterSchema = z.looseObject({
   title: z.string().optional(),
   date: z
     .string()
@@ -91,16 +90,16 @@ const headSchema = z.looseObject({
   type: z.string().optional(),
   data: postDataSchema.optional(),
   author: z.string().optional(),
-  tags: texts.optional(),
+  tags: stringList.optional(),
   ...mapTextFields(() => z.string().optional()),
-  aliases: texts.optional(),
-  relations: texts.optional(),
+  aliases: stringList.optional(),
+  relations: stringList.optional(),
   ...mapFlags(() => z.enum(['true', 'false']).optional()),
   ringpost: z.looseObject({ id: z.string(), revision: z.string() }),
 })
 
 /** @returns an error message if the file is invalid. */
-export function readIndex(text: string): ReadIndex | string {
+export function parsePostFile(text: string): ParsedPostFile | string {
   const match = /^---[ \t]*\n([\s\S]*?)\n---[ \t]*(?:\n|$)/.exec(text.replace(/\r\n?/g, '\n'))
   if (match === null) return 'its front matter is not closed'
   // Parse all values as strings, so that a title such as `1.10` is preserved.
@@ -110,50 +109,58 @@ export function readIndex(text: string): ReadIndex | string {
     return `its front matter is invalid: ${error.message.split('\n')[0] ?? ''}`
   // Anchors are usually typing mistakes, and can make a small file expand without bound.
   if (/^[^#\n]*:[ \t]+[&*]\w/m.test(match[1] ?? '')) return 'its front matter has anchors'
-  const parsed = headSchema.safeParse(document.toJS())
+  const parsed = frontMatterSchema.safeParse(document.toJS())
   if (!parsed.success) {
     const [issue] = parsed.error.issues
     return `its front matter: ${issue?.path.join('.') ?? ''}: ${issue?.message ?? ''}`
   }
-  const { ringpost, title = '', date = null, slug = '', draft, type = '', ...head } = parsed.data
+  const {
+    ringpost,
+    title = '',
+    date = null,
+    slug = '',
+    draft,
+    type = '',
+    ...frontMatter
+  } = parsed.data
   const body = text.replace(/\r\n?/g, '\n').slice(match[0].length).replace(/^\n/, '')
-  const fields: ReadIndex['fields'] = {
+  const fields: ParsedPostFile['fields'] = {
     title,
     publishedAt: date,
     slug,
     status: draft === 'true' ? 'draft' : 'published',
     kind: type === 'page' ? 'page' : 'post',
     type: type === 'page' || type === 'post' ? '' : type,
-    data: head.data ?? {},
-    author: head.author ?? '',
-    tags: head.tags ?? [],
-    ...pickTextFields(head),
-    aliases: (head.aliases ?? []).map((alias) => alias.replace(/^\/+/, '')),
-    relations: relationSet((head.relations ?? []).map(parseRelation)),
-    ...mapFlags((name) => head[name] === 'true'),
+    data: frontMatter.data ?? {},
+    author: frontMatter.author ?? '',
+    tags: frontMatter.tags ?? [],
+    ...pickTextFields(frontMatter),
+    aliases: (frontMatter.aliases ?? []).map((alias) => alias.replace(/^\/+/, '')),
+    relations: relationSet((frontMatter.relations ?? []).map(parseRelation)),
+    ...mapFlags((name) => frontMatter[name] === 'true'),
     body: body.replace(linkFromFile, '/media/'),
   }
   return { id: ringpost.id, revision: ringpost.revision, fields }
 }
 
 /** The fields that somebody has changed in a file. @param base - the post as exported. */
-export function changedFields(read: ReadIndex, base: ExportedPost): Partial<PostFields> {
-  const written = readIndex(showIndex(base))
+export function changedFields(read: ParsedPostFile, base: ExportedPost): Partial<PostFields> {
+  const written = parsePostFile(formatPostFile(base))
   if (typeof written === 'string') return {}
-  const names = Object.keys(read.fields) as readonly (keyof ReadIndex['fields'])[]
+  const names = Object.keys(read.fields) as readonly (keyof ParsedPostFile['fields'])[]
   const changed = names.filter(
     (name) => canonicalJson(read.fields[name]) !== canonicalJson(written.fields[name]),
   )
   const fields: Partial<PostFields> = {
     ...Object.fromEntries(changed.map((name) => [name, read.fields[name]])),
-    ...(changed.includes('data') ? { data: likeBefore(read.fields.data, base.data) } : {}),
+    ...(changed.includes('data') ? { data: restoreTypes(read.fields.data, base.data) } : {}),
   }
   // Include the tags as written, or the store would keep their old spelling.
   return changed.includes('tags') ? { ...fields, tagNames: read.fields.tags } : fields
 }
 
 /** Front matter is parsed as strings. This restores the numbers and booleans of the original data. */
-function likeBefore(read: PostData = {}, before: PostData = {}): PostData {
+function restoreTypes(read: PostData = {}, before: PostData = {}): PostData {
   const typed = Object.entries(read).map(([name, value]): [string, DataValue] => {
     const old = before[name]
     if (typeof old === 'number' && Number.isFinite(Number(value))) return [name, Number(value)]

@@ -39,39 +39,39 @@ function endpointInPage(html: string): string | undefined {
 }
 
 /** @returns undefined if the page has no Webmention endpoint. */
-async function discover(
+async function discoverEndpoint(
   web: PublicWeb,
   target: string,
   signal: AbortSignal,
 ): Promise<URL | FetchFailure | undefined> {
   const page = { address: target, type: '', links: '' }
   const bytes = await web.get(target, limits.mentionBytesMax, {
-    ...askingAs(signal),
+    ...buildRequestOptions(signal),
     accept: 'text/html, application/xhtml+xml, */*;q=0.1',
     onAnswer: (address, type, links = '') => Object.assign(page, { address, type, links }),
   })
   const isRead = bytes instanceof Uint8Array
   const isHtml = isRead && /html|^$/i.test(page.type)
   // The header applies even if the body is too large to read.
-  const written =
+  const endpoint =
     endpointInHeader(page.links) ??
     (isHtml ? endpointInPage(new TextDecoder().decode(bytes)) : undefined)
-  if (written !== undefined) return parseUrl(written, page.address)
+  if (endpoint !== undefined) return parseUrl(endpoint, page.address)
   return isRead ? undefined : bytes
 }
 
-function askingAs(signal: AbortSignal) {
+function buildRequestOptions(signal: AbortSignal) {
   return { signal, wholeMs: limits.mentionMsMax, agent: 'Ringpost (Webmention)' }
 }
 
 /** @returns `told` on success, `none` if the page has no endpoint, or the failure. */
-export async function tell(
+export async function sendWebmention(
   web: PublicWeb,
   { source, target }: Mention,
   signal: AbortSignal,
 ): Promise<'told' | 'none' | FetchFailure> {
-  const endpoint = await discover(web, target, signal)
+  const endpoint = await discoverEndpoint(web, target, signal)
   if (!(endpoint instanceof URL)) return endpoint ?? 'none'
   const form = new URLSearchParams({ source, target })
-  return (await web.post(endpoint.href, form, askingAs(signal))) ?? 'told'
+  return (await web.post(endpoint.href, form, buildRequestOptions(signal))) ?? 'told'
 }
