@@ -11,14 +11,14 @@ import type { AppParts, SiteDeps } from './parts.ts'
 
 type Fetch = Hono<Env>['fetch']
 
-/** The pages that outlive the server, where it is given a file for them. */
+/** Persists pages across restarts, if a snapshot file is configured. */
 function keepCopies(
   { copies, blog, clock, log }: SiteDeps,
   { cache, ownRequest, web: { assets, links, crossposts } }: AppParts,
   ask: (request: Request) => Promise<unknown>,
 ): PageCopies | undefined {
   if (copies === undefined) return undefined
-  // The stylesheet stands in the page, and its scripts and pictures are asked for by their hash.
+  // Pages inline the stylesheet and reference the other assets by hash, so a changed asset invalidates them.
   const files = [assets.stylesheet, assets.commentScript, assets.icon].map(({ path }) => path)
   const kept = new PageCopies({
     cache,

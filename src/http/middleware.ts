@@ -40,7 +40,7 @@ export function recordRequests({ clock, log }: Web, metrics: Metrics): Middlewar
     if (isRevalidation(c.env)) return
     const durationMs = clock.monotonicMs() - startedMs
     metrics.observe(isApi(c) ? 'api' : 'page', c.req.method, c.res.status, durationMs / 1_000)
-    log.write('debug', 'a request was answered', {
+    log.write('debug', 'request completed', {
       method: c.req.method,
       // defence: queries-in-the-log
       path: c.req.path,
@@ -100,7 +100,7 @@ export function handleUnmatched(web: Web, app: Hono<Env>): NotFoundHandler<Env> 
     }
     const headers = { allow: allow.join(', ') }
     if (c.req.method === 'OPTIONS') return new Response(null, { status: 204, headers })
-    throw new WebError('BLOG_METHOD_NOT_ALLOWED', `${headers.allow} may be used here.`, headers)
+    throw new WebError('BLOG_METHOD_NOT_ALLOWED', `Allowed methods: ${headers.allow}.`, headers)
   }
   // An error thrown by a not-found handler would unwind through the middleware and skip the default headers.
   return (c) => respond(c).catch((error: unknown) => handleError(web, c, error))

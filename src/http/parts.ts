@@ -37,15 +37,15 @@ export interface SiteDeps extends Pick<
   | 'sites'
   | 'library'
 > {
-  /** Absent: no spam check is set up, and every comment of a stranger is held. */
+  /** Without a spam check, every anonymous comment is held for moderation. */
   readonly spam?: { readonly check: SpamCheck; readonly mode: 'act' | 'log' }
-  /** Where pages outlive the server, and its version; absent: they do not. */
+  /** The page snapshot file and the Ringpost version. If absent, cached pages are lost on restart. */
   readonly copies?: { readonly file: AtomicFile; readonly version: string }
-  /** Where `blog.localState` is saved; absent: it is lost at a restart. */
+  /** The file for `blog.localState`. If absent, that state is lost on restart. */
   readonly stateFile?: AtomicFile
 }
 
-/** Pages that depend on these are outdated by the change. */
+/** Returns the cache dependencies that a change invalidates. */
 function dependenciesOf(change: StoreChange): readonly string[] {
   switch (change.kind) {
     case 'post':
@@ -71,13 +71,13 @@ export interface AppParts {
   readonly web: Web
   readonly cache: PageCache
   readonly metrics: Metrics
-  /** The server asks itself for a page: that is no reader, for whom the store would be asked what has changed. */
+  /** Set while the server requests one of its own pages, which must not keep the change feed polling. */
   readonly ownRequest: { isUnderway: boolean }
   /** Disconnects this site from the services that it shares with other sites. */
   readonly detach: () => void
 }
 
-/** A further site has one of so many parts of the usual caches. */
+/** An additional site's cache sizes are divided by this number. */
 const furtherSiteCacheParts = 16
 
 /** @param firstSite - the parts of the server's first site, if this is an additional one. */
@@ -86,15 +86,15 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
   const { changes } = deps.blog
   const ownRequest = { isUnderway: false }
   const crossposts = openCrossposts(deps)
-  // The feed does not hear what other servers write at the home of a crosspost.
+  // The change feed does not report other servers' writes to a crosspost's original.
   const hearsOthers = (): boolean =>
     changes.isCurrent(!ownRequest.isUnderway) && !crossposts.isInUse()
   const cache = createPageCache({ ...deps, hearsOthers }, share)
   const blog = deps.library === undefined ? deps.blog : withCrossposts(deps.blog, crossposts)
-  // One that is refused or silent counts: it killed spam before, and will again.
+  // A check that is currently failing still counts as configured.
   const hasSpamCheck = deps.spam !== undefined && deps.spam.check.state() !== 'unset'
   const frames = createFrames({ ...deps, blog, hasSpamCheck })
-  // It reads many more posts than are shown: the page asks `crossposts` about those that are.
+  // Uses the unwrapped store, because it reads many candidates. The page resolves only the crossposts that it shows.
   const related = createRelated(deps)
   const follow = (change: StoreChange): void => {
     if (change.kind === 'post') {
@@ -103,8 +103,8 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
       cache.drop([`mention:${change.id}`], { mayStandIn: true })
       cache.outdate()
     } else if (change.kind === 'settings') frames.drop()
-    // With the store gone right after, an older copy without the new comment is better than none; an
-    // older copy of a post could show what its author has just taken back.
+    // In an outage, a page without the newest comment is better than none. A stale post, however, could show content
+    // that its author has just retracted.
     // defence: posts-taken-back
     cache.drop(dependenciesOf(change), { mayStandIn: change.kind !== 'post' })
   }

@@ -1,19 +1,18 @@
 /**
- * Rendered pages, kept as bytes.
+ * The in-memory cache of rendered pages.
  *
- *     request ─▶ fresh? ───────────────▶ bytes
- *              ─▶ stale? ──────────────▶ bytes, and one rendering in the background
- *              ─▶ else render ─▶ keep ─▶ bytes
- *                      └ store away ───▶ the older bytes with a notice, or the error
+ *     request ─▶ fresh? ────────────────▶ cached page
+ *             ─▶ stale? ────────────────▶ cached page, revalidated in the background
+ *             ─▶ else render ─▶ store ──▶ new page
+ *                     └ store outage ───▶ stale page with a notice, or the error
  *
- * A write drops at once the pages that depend on it. So a page is fresh for a minute, and never beyond the next scheduled
- * publication; while what other servers write cannot be heard, it is fresh for seconds. Memory is bounded by bytes, and
- * pages that people come back to stay longest (`page-shelf.ts`). "Not found" has memory of its own, so that a scan of
- * wrong addresses evicts no page. What outlives the server is in `page-copies.ts`.
+ * A write immediately invalidates the pages that depend on it. A page is therefore fresh for a minute, but never past
+ * the next scheduled publication, and only for seconds while the change feed is not current. Memory is bounded by a
+ * segmented LRU (`segmented-lru.ts`). 404 pages have a separate cache, so URL scans evict no real pages.
+ * `page-snapshots.ts` persists pages across restarts.
  *
- * Invariant: a page whose rendering began before a write to something it depends on is never kept,
- * and no request that came after the write is answered with it.
- * Not here: what a page is made of (`pages/`), who may not see cached pages (`app.tsx`).
+ * Invariant: if a render began before a write to one of its dependencies, its result is neither cached nor served to a
+ * request that arrived after the write.
  *
  * Source: RFC 5861 (stale-while-revalidate, stale-if-error).
  */
@@ -25,17 +24,17 @@ import { isStoreAway } from '../request/problem.ts'
 import { CachedPage, type Page } from './cached-page.ts'
 import { KeptPages, type KeptEntry } from './page-shelf.ts'
 
-/** Pages that are rendered at the same time. */
+/** Maximum concurrent renders of shared pages. */
 export const rendersAtOnce = 32
-/** Pages that differ for each visitor and are rendered at the same time. */
+/** Maximum concurrent renders of personalised pages. */
 export const ownRendersAtOnce = 8
-/** Requests that may wait for rendering; further ones get an older copy, or a 503. */
+/** Maximum queued renders. Further requests get a stale page or a 503. */
 export const rendersWaitingMax = 1_024
-/** An older page is rendered again before it is shown, a newer one afterwards. */
+/** The stale-while-revalidate limit: older pages are rendered before the response is sent. */
 export const pageStaleMs = 60_000
-/** A page that was rendered within `pageUnrestMs` of a write is rendered again after this. */
+/** The lifetime of a page that was rendered within `limits.listingLagMs` of a write. */
 export const pageUnrestFreshMs = 250
-/** Pause after an error in the background. */
+/** The delay before a failed render is retried. */
 export const pageRetryMs = 1_000
 
 /** The reader who triggers a retry waits this long for it, so that the outage banner ends with the outage. */
@@ -47,13 +46,13 @@ export interface CacheCounts {
   readonly stale: number
 }
 
-/** A page as it outlives the server that made it. */
+/** A page as it is persisted across restarts. */
 export interface PageCopy {
-  /** In the page cache. */
+  /** The page cache key. */
   readonly key: string
   readonly headers: Readonly<Record<string, string>>
   readonly dependsOn: readonly string[]
-  /** Wall ms. */
+  /** Epoch ms. */
   readonly madeAtMs: number
   /** Entity tag of its text, without quotes. */
   readonly tag: string
@@ -61,9 +60,9 @@ export interface PageCopy {
 }
 
 export interface PageCache {
-  /** What can be shown at once; undefined also where the page is due to be made again, which `get` does. */
+  /** Returns a page that can be served immediately. Undefined if it is missing or due for a render by `get`. */
   peek(key: string): PageHit | undefined
-  /** Starts a rendering in the background where it is due. @throws what `make` throws, where no older copy can stand in. */
+  /** Returns the page, and revalidates it if it is due. @throws the render error if there is no stale fallback. */
   get(key: string, make: MakePage): Promise<PageHit>
   /** As `get`, but always renders, and does not count as a use of the page. */
   revalidate(key: string, make: MakePage): Promise<PageHit>
@@ -71,56 +70,59 @@ export interface PageCache {
   entries(): readonly (readonly [key: string, entry: KeptEntry])[]
   /** Removes the entry, unless a newer one has replaced it. */
   evict(key: string, entry: KeptEntry): void
-  /** The last copy of a page, of any age: for a visitor whose own cannot be made, the store being away. */
+  /** Returns the cached page regardless of age, for when an outage prevents rendering a personalised one. */
   standIn(key: string): PageHit | undefined
-  /** Makes a visitor's own page in a turn of its own kind; it is kept for nobody. @throws what `make` throws. */
+  /** Renders a personalised page in a separate queue, without caching it. Render errors propagate. */
   own<T>(make: () => Promise<T>): Promise<T>
-  /** Pages that depend on any of these are not shown again. @param options.mayStandIn - but while the store is away. */
+  /**
+   * Invalidates the pages with any of these dependencies. @param options.keepAsFallback - they may still be served in
+   * an outage.
+   */
   drop(dependencies: readonly string[], options?: { readonly mayStandIn: boolean }): void
-  /** Sidebar, menu or related posts of any page may have changed: pages are made again, as many as a busy server can afford. */
+  /** Schedules a rate-limited re-render of all pages, because the sidebar, menu or related posts may have changed. */
   outdate(): void
   clear(): void
   counts(): CacheCounts
   /** Whether the page is cached with status 200, and nothing that it depends on was written here since. */
   holds(key: string): boolean
-  /** Whether the page is kept, of any age, or is being rendered. */
+  /** Whether the page is cached, at any age, or is being rendered. */
   knows(key: string): boolean
-  /** The page for the file of copies; undefined where a part is missing from it, or it sets a cookie. */
+  /** Returns the page's disk snapshot. Undefined if the page is incomplete or sets a cookie. */
   copyOf(key: string): PageCopy | undefined
-  /** Keys of the pages that people come back to, the one asked for last first. */
+  /** The keys of repeatedly requested pages, most recently used first. */
   regulars(): Iterable<string>
-  /** Takes up what an earlier server kept: shown only while the store is away. */
+  /** Loads a snapshot from an earlier process. It is served only during a store outage. */
   restore(kept: Omit<PageCopy, 'tag' | 'gzip'>, body: string): Promise<void>
 }
 
-/** How old a page may be, and how old while it is made again: ms. */
+/** How long a page is fresh, and up to what age it may be served while it is revalidated. */
 type Ages = readonly [freshMs: number, staleMs: number]
 const unheard: Ages = [limits.pageFreshMs, pageStaleMs]
-/** Whatever the feed of changes has missed is seen after this time. */
+/** These lifetimes also bound the staleness of a change that the feed has missed. */
 const heard: Ages = [60_000, 120_000]
-/** Such pages are made again one in this time: a thousand that are due together would take a third of the CPU. */
+/** The interval between refreshes. A thousand pages that are due together would otherwise use a third of the CPU. */
 const refreshEveryMs = 50
-/** So many outdated pages may be made again at once: on a quiet blog nobody sees one. */
+/** The burst size for refreshing outdated pages. On a quiet blog, no reader sees an outdated page. */
 const refreshesAtOnce = 20
 
-/** Whether a kept page is made again: before this visitor is answered, or after. */
+/** Whether a cached page must be re-rendered before the response, after it, or not at all. */
 type Due = 'first' | 'afterwards' | false
 
 const renderTurns = (atOnce: number) =>
-  limitConcurrency(atOnce, rendersWaitingMax, 'too many pages are being made at once')
+  limitConcurrency(atOnce, rendersWaitingMax, 'too many pages are waiting to be rendered')
 
 export interface PageCacheDeps {
   readonly clock: Clock
   readonly log: Log
-  /** Whether `drop` is called for what other servers write, too. */
+  /** Whether writes on other servers currently invalidate this cache too. */
   readonly hearsOthers: () => boolean
 }
 
-/** @param share - the part of the usual memory that it may take. */
+/** @param share - the fraction of the default memory limit to use. */
 export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
   const { clock, log, hearsOthers } = deps
   const entries = new KeptPages(share)
-  /** Shared pages and visitors' own have a queue each: a flood of one kind does not slow the other. */
+  /** Shared and personalised pages have separate queues, so a flood of one kind does not delay the other. */
   const inTurn = renderTurns(rendersAtOnce)
   const ownInTurn = renderTurns(ownRendersAtOnce)
   const changes = createChangeLog(clock)
@@ -219,27 +221,27 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
 
   const renderings = createRenderings(render, changes, (key) => entries.peek(key)?.dependsOn)
 
-  /** In the background, while this visitor gets the older page. */
+  /** Re-renders the page in the background. */
   function refresh(key: string, make: MakePage): Promise<PageHit | undefined> {
     return renderings.get(key, make).catch((error: unknown) => {
       if (isStoreAway(error)) return undefined
-      // The fault is in the page: the next request must see the error, not an older copy.
+      // This is not an outage, so the next request must see the error instead of a stale page.
       entries.delete(key)
-      log.write('error', 'a page could not be rendered again', { key, error: String(error) })
+      log.write('error', 'failed to re-render a page', { key, error: String(error) })
       return undefined
     })
   }
 
-  /** What is kept, and whether it is time to make it again. */
+  /** Returns the cached page and whether it is due for a render. */
   function lookUp(key: string): { readonly found: PageHit; readonly due: Due } | undefined {
     const now = clock.monotonicMs()
-    // Whoever reads a page keeps the feed of changes going, whatever page it is.
+    // This call also keeps the change feed polling, so it runs for every lookup.
     const ages = hearsOthers() ? heard : unheard
     const entry = entries.get(key, now)
     if (!entry) return undefined
     const { page, failedAtMs, briefMs } = entry
     if (failedAtMs !== undefined) {
-      // The store was away a moment ago: readers do not wait for another time-out.
+      // The store failed recently. Serve the stale page instead of waiting for another timeout.
       return { found: older(entry), due: now - failedAtMs >= pageRetryMs && 'afterwards' }
     }
     const ageMs = now - entry.keptAtMs
@@ -274,7 +276,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       if (seen) {
         if (seen.due === false || renderings.has(key)) return counted(seen.found)
         const now = clock.monotonicMs()
-        // Without the feed, pages are made again at any pace: that must leave no debt for the time after.
+        // Refreshes are not rate-limited without the feed. Cap the backlog so that it does not delay later ones.
         const latestMs = now + refreshesAtOnce * refreshEveryMs
         nextRefreshMs = Math.min(Math.max(nextRefreshMs, now), latestMs) + refreshEveryMs
         if (seen.due === 'afterwards') {
@@ -317,35 +319,35 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
   }
 }
 
-// One rendering of a page at a time, however many ask for it.
+// Single-flight rendering: concurrent requests for a page share one render.
 
-/** Must put nothing of the visitor into the page. */
+/** Must not put visitor-specific data into the page. */
 type MakePage = () => Promise<Page>
 
-/** A page, and whether it is an older copy shown because the store is away. */
+/** A page, and whether it is a stale fallback served during a store outage. */
 export interface PageHit {
   readonly page: CachedPage
   readonly isStale: boolean
-  /** When an earlier server made this copy, wall ms; absent: this server made it. */
+  /** For a page restored from disk, the epoch ms at which it was rendered. */
   readonly restoredFromMs?: number
 }
 
 interface Rendered {
   readonly found: PageHit
-  /** False: what it shows was changed while it was made. */
+  /** False if a dependency changed during the render. */
   readonly isCurrent: boolean
 }
 
 /** Whether none of these was changed since the rendering began. */
 type IsUnchanged = (dependencies: readonly string[]) => boolean
 
-/** @param begin - is called when its turn has come. */
+/** @param begin - called when the render leaves the queue. */
 type Render = (key: string, make: MakePage, begin: () => IsUnchanged) => Promise<Rendered>
 
 interface Rendering {
-  /** `at`: number of the last change before it began; absent: it waits for its turn, and will see all changes. */
+  /** `at` is the number of the last change before the render began. It is absent while the render is queued. */
   readonly begun: { at?: number }
-  /** What the page that it replaces depends on; undefined: there was none. */
+  /** The dependencies of the previously cached page, if there is one. */
   readonly dependsOn: readonly string[] | undefined
   readonly made: Promise<Rendered>
 }
@@ -353,11 +355,11 @@ interface Rendering {
 interface Renderings {
   has(key: string): boolean
   get(key: string, make: MakePage): Promise<PageHit>
-  /** Whoever asks from now on gets a newer page. */
+  /** Prevents later requests from joining the renders that this change may affect. */
   change(dependencies: readonly string[]): void
 }
 
-/** @param dependenciesOf - the page that is shown until now; undefined where there is none. */
+/** @param getDependencies - returns the dependencies of the cached page, if there is one. */
 function createRenderings(
   render: Render,
   changes: ReturnType<typeof createChangeLog>,
@@ -384,7 +386,7 @@ function createRenderings(
     const rendering = underway.get(key)
     if (rendering === undefined) return (await begin(key, make).made).found
     const { found, isCurrent } = await rendering.made
-    // The page was made before a change that this reader may have seen: make it again.
+    // Render again if the result predates a change that this reader may have seen.
     if (isCurrent || (rendering.begun.at ?? askedAt) >= askedAt) return found
     return get(key, make)
   }
@@ -394,7 +396,7 @@ function createRenderings(
     get,
     change(dependencies) {
       for (const [key, { dependsOn }] of underway) {
-        // What a first rendering depends on is not known yet.
+        // The dependencies of a first render are not yet known.
         const mayChange = dependsOn?.some((each) => dependencies.includes(each)) !== false
         if (mayChange) underway.delete(key)
       }
@@ -404,7 +406,7 @@ function createRenderings(
 
 const changesRemembered = 50_000
 
-/** Numbers the changes of this server, and notes their time. When it is full, everything counts as changed just now. */
+/** Records each dependency's last change. When the log overflows, every dependency counts as just changed. */
 function createChangeLog(clock: Clock) {
   let latest = { number: 0, atMs: -Infinity }
   let floor = latest

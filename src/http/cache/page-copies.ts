@@ -1,14 +1,13 @@
 /**
- * Copies of the most read pages on disk: shown by a server that was restarted while the store is away.
+ * Disk snapshots of the most read pages, for a server that restarts during a store outage.
  *
- *     page cache ─ every 15 s, at the end  ─▶ file ─ at the start ─▶ page cache: shown only while the store is away
- *          └ a post or a setting was changed: pages of it leave the file at once
+ *     page cache ─ every 15 s and at shutdown ─▶ file ─ at startup ─▶ page cache, as outage fallbacks
+ *          └ a post or setting changes: its pages are removed from the file immediately
  *
- * The front page is always among them; the others are those that people come back to.
+ * The file contains the home page and the pages that are requested repeatedly.
  *
- * Invariant: what is kept was shown to everybody; a copy made by another program, or for another address, is
- * never shown; the file is bounded by pages and by bytes.
- * Not here: when a copy is shown (`page-cache.ts`), what is said above it (`serve-page.ts`).
+ * Invariants: only public pages are saved. Snapshots from another version or public URL are never served. The file is
+ * bounded by page count and by size.
  */
 
 import { promisify } from 'node:util'
@@ -19,17 +18,16 @@ import { limitConcurrency, recurring, type Recurring } from '../../kernel/async.
 import type { Clock, Log, AtomicFile } from '../../kernel/ports.ts'
 import type { PageCache, PageCopy } from './page-cache.ts'
 
-/** So many of these are saved on disk, and shown after a restart if the store does not answer. */
 const pageCopiesMax = 100
-/** Their size together, compressed. */
+/** The maximum total size, compressed. */
 const pageCopiesBytesMax = 4_194_304
-/** The size of one of them, uncompressed. */
+/** The maximum size of one page, uncompressed. */
 const pageCopyBytesMax = 16_777_216
-/** When they are first saved after a start. */
+/** The delay between startup and the first save. */
 const pageCopiesFirstMs = 5_000
-/** How often the front page is requested, so that it is among the copies. */
+/** How often the home page is requested, so that it has a snapshot. */
 export const pageCopiesMs = 60_000
-/** Older copies are not shown: the post may have been deleted. */
+/** Older snapshots are discarded, because the post may have been deleted. */
 export const pageCopyAgeMsMax = 604_800_000
 
 const unpack = promisify(gunzip)
@@ -55,13 +53,13 @@ export interface PageCopiesOptions {
   readonly clock: Clock
   readonly log: Log
   readonly file: AtomicFile
-  /** What shapes a page besides stored values: copies with another stamp are not used. */
+  /** A fingerprint of the rendering inputs other than stored data. Snapshots with another stamp are ignored. */
   readonly stamp: string
-  /** Asks for the front page, as a reader would. Never throws. */
+  /** Requests the home page as a reader would. Never throws. */
   readonly askForFrontPage: () => Promise<void>
 }
 
-/** @returns none of a file that cannot be read, or that another program or address has left. */
+/** @returns the unexpired snapshots, or none if the file has another stamp. */
 function parse(bytes: Uint8Array, stamp: string, nowMs: number): readonly PageCopy[] {
   const text = Buffer.from(bytes).toString()
   const file = fileSchema.parse(JSON.parse(text))
@@ -74,7 +72,6 @@ function encode(copies: Iterable<PageCopy>, stamp: string): Uint8Array {
   return Buffer.from(JSON.stringify({ format, stamp, pages }))
 }
 
-/** What identifies the file's content. */
 function tagsOf(copies: ReadonlyMap<string, PageCopy>): string {
   return Array.from(copies.values(), ({ key, tag }) => `${key} ${tag}`).join('\n')
 }
@@ -85,7 +82,7 @@ export class PageCopies {
   #copies = new Map<string, PageCopy>()
   /** Pages that were in the file and are still cached: they return to it once they are rendered again. */
   #savedKeys: readonly string[] = []
-  /** `tagsOf` what it holds. */
+  /** The fingerprint of the file's current content. */
   #written = ''
   readonly #inTurn = limitConcurrency(1)
   readonly #turns: Recurring
@@ -102,7 +99,7 @@ export class PageCopies {
     )
   }
 
-  /** Puts the copies into the cache, then writes new ones every minute. Never throws. */
+  /** Loads the snapshots into the cache, then saves new ones every minute. Never throws. */
   async start(): Promise<void> {
     const { cache, clock, file, log, stamp } = this.#options
     try {
@@ -116,14 +113,14 @@ export class PageCopies {
       this.#written = tagsOf(this.#copies)
       this.#savedKeys = [...this.#copies.keys()]
     } catch (error) {
-      log.write('warn', 'kept copies of pages cannot be read, and are made anew', {
+      log.write('warn', 'failed to read the page snapshots; they will be recreated', {
         error: String(error),
       })
     }
     if (!this.#isStopped) this.#turns.start(pageCopiesFirstMs)
   }
 
-  /** Removes the copies of invalidated pages. @param write - `later`: with the next `collect`. */
+  /** Removes the snapshots of invalidated pages. @param write - `later` defers the write to the next `collect`. */
   changed(write: 'now' | 'later' = 'now'): void {
     const { cache } = this.#options
     const gone = [...this.#copies.keys()].filter((key) => !cache.holds(key))
@@ -131,7 +128,7 @@ export class PageCopies {
     if (write === 'now') void this.#write()
   }
 
-  /** Writes the copies a last time. Idempotent. */
+  /** Saves the snapshots one last time. Idempotent. */
   async stop(): Promise<void> {
     if (this.#isStopped) return
     this.#isStopped = true
@@ -165,7 +162,7 @@ export class PageCopies {
     await this.#write()
   }
 
-  /** Writes the file where it holds something else. */
+  /** Writes the file if its content has changed. */
   #write(): Promise<void> {
     const { file, log, stamp } = this.#options
     return this.#inTurn(async () => {
@@ -175,7 +172,7 @@ export class PageCopies {
         await file.replace(encode(this.#copies.values(), stamp))
         this.#written = tags
       } catch (error) {
-        log.write('warn', 'copies of pages could not be kept on disk', { error: String(error) })
+        log.write('warn', 'failed to save the page snapshots', { error: String(error) })
       }
     })
   }

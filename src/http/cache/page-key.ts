@@ -1,20 +1,20 @@
 /**
- * The key under which a page is cached: what of an address changes the page.
+ * Page cache keys: the parts of a URL that affect the page.
  *
- * Invariant: two addresses with one key show the same page, and parameters that nobody knows change no key: trackers,
- * and whoever wants to fill the cache, get the page that is kept.
+ * Invariants: URLs with the same key show the same page. Unknown parameters do not change the key, so neither tracking
+ * parameters nor attackers can fill the cache.
  */
 
 import { limits } from '../../kernel/limits.ts'
 import { WebError } from '../request/problem.ts'
 
-/** Parameters that make a post's page one visitor's own. */
+/** Parameters that personalise a post's page. */
 const personalParameter = /[?&](?:reply|comment|comments|preview)=/
 const postPath = /^\/(?:posts|pages)\//
 const pageParameter = /[?&]page=([^&#]*)/
 /**
- * Addresses of other blog programs: `/?s=tea`, `/index.php?p=4`, `/blog?format=rss`. A month is `m=201603`; `m=1` is
- * Blogger's for phones.
+ * Query URLs of other blog platforms: `/?s=tea`, `/index.php?p=4`, `/blog?format=rss`. `m=201603` is a month, but `m=1`
+ * is Blogger's mobile flag.
  */
 const meantByQuery = new RegExp(
   [
@@ -23,27 +23,26 @@ const meantByQuery = new RegExp(
     String.raw`^/[\w-]*\?(?:.*&)?format=rss(?:&|$)`,
   ].join('|'),
 )
-/** Listings: the only pages of which there is a second one. */
+/** Listings are the only paths that are paginated. */
 const listingPath = /^\/(?:$|tags\/(?!.*\/feed\.).+$|authors\/[^/]+$|archive\/\d{4}\/\d{2}$)/
 
 /**
- * The key of a shared page: its path, with the page number of a listing or the words of a search. Everything else in a query
- * changes nothing.
+ * Returns the cache key: the path, plus a listing's page number or the search terms.
  *
- * @param target - path and query, as requested.
- * @returns undefined for a visitor's own page, and where the address leads to another one.
+ * @param target - the path and query, as requested.
+ * @returns undefined for a personalised page or a legacy query that redirects.
  */
 export function sharedKey(target: string): string | undefined {
-  // Nearly all addresses are plain paths, and the rest of this takes 3 % of a cached page's time (`load.peak`).
+  // Fast path for plain paths. The rest of this function would take 3% of a cache hit (`load.peak`).
   if (!/[?&#%]/.test(target)) return target
   if (isMeantByQuery(target)) return undefined
-  // A search with so many words is refused, and the page that says so is not kept.
+  // An overlong search is rejected, and its error page is not cached.
   if (target.startsWith('/search?') && isTooLong(searchWords(queryOf(target)))) return undefined
   // defence: personal-pages
   return postPath.test(target) && personalParameter.test(target) ? undefined : everybodysKey(target)
 }
 
-/** The key of the shared page at this address, also where the address asks for a visitor's own. */
+/** Returns the key of the public page at this URL, even if the URL requests a personalised one. */
 export function everybodysKey(target: string): string {
   const end = target.search(/[?#]/)
   const path = normalPath(end === -1 ? target : target.slice(0, end))
@@ -62,7 +61,7 @@ function queryOf(target: string): string {
   return start === -1 ? '' : target.slice(start, end === -1 ? undefined : end)
 }
 
-/** `/?p=42` and `/?page_id=42` of WordPress, as an import keeps them. @returns undefined for the front page itself. */
+/** Normalises WordPress's `/?p=42` and `/?page_id=42` to the alias that an import stores. Undefined for other URLs. */
 export function oldQuery(target: string): string | undefined {
   const query = /^\/\?([^#]*)/.exec(target)?.[1]
   if (query === undefined) return undefined
@@ -70,12 +69,12 @@ export function oldQuery(target: string): string | undefined {
   return found === null ? undefined : `?${found[1] ?? 'p'}=${found[2] ?? ''}`
 }
 
-/** Whether the query alone says which page is meant (`../routes/old-addresses.ts`). */
+/** Whether the query alone identifies the page (`../routes/legacy-urls.ts`). */
 export function isMeantByQuery(target: string): boolean {
   return target.includes('?') && meantByQuery.test(target)
 }
 
-/** @throws WebError BLOG_NOT_FOUND for anything that is no page number. */
+/** @throws WebError BLOG_NOT_FOUND for an invalid page number. */
 export function pageNumber(target: string): number {
   const text = pageText(target)
   if (text === undefined) return 1
@@ -83,12 +82,12 @@ export function pageNumber(target: string): number {
   return Number(text)
 }
 
-/** What an address says after `page=`; undefined: nothing. */
+/** The raw value of the `page` parameter, if any. */
 export function pageText(target: string): string | undefined {
   return pageParameter.exec(target)?.[1]
 }
 
-/** `/posts/%66oo` is `/posts/foo`, to the router as well (RFC 3986 §6.2.2). Not dots: `/%2e%2e/` may mean a folder. */
+/** Decodes unreserved characters as the router does (RFC 3986 §6.2.2). Dots stay encoded: `/%2e%2e/` could traverse. */
 function normalPath(path: string): string {
   return path.replace(/%([0-9A-Fa-f]{2})/g, (written, hex: string) => {
     const character = String.fromCharCode(parseInt(hex, 16))
@@ -99,7 +98,7 @@ function normalPath(path: string): string {
 
 // The query of `/search` in one normal form, for the page, its cache key and its links.
 
-/** @param query - the query of the address, with or without its question mark. */
+/** @param query - the query string, with or without its question mark. */
 export function searchWords(query: string): string {
   return tidyWords(new URLSearchParams(query).get('q') ?? '')
 }

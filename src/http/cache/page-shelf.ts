@@ -1,28 +1,27 @@
 /**
- * Pages in bounded memory, and which of them depend on what. Those that are asked for again stay longest.
+ * A segmented LRU cache of pages, bounded by bytes, with an index of their dependencies.
  *
- *     new ─▶ newcomers (a quarter of the bytes) ─ asked for again, later ─▶ regulars (the rest)
- *                 └ the least recently asked for leaves      ▲ └ the least recently asked for: a newcomer again
+ *     new ─▶ probation (a quarter of the bytes) ─ requested again later ─▶ protected (the rest)
+ *                 └ least recently used: evicted                             └ least recently used: back to probation
  *
- * So a crawler that fetches every post once only evicts newcomers, and the front page stays. A second request within
- * seconds does not make a page a regular: crawlers do that, too. With one LRU, readers of 20,000 posts miss up to a
- * fifth more often (simulated: popularity by Zipf's law, four crawlers' requests to one of a reader).
+ * A crawler that fetches every post once evicts only pages on probation. A second request within seconds does not
+ * promote a page, because crawlers send those too. With a plain LRU, readers of 20,000 posts get up to 20% more misses
+ * (simulated with Zipf popularity and four crawler requests per reader request).
  */
 
 import { LRUCache } from 'lru-cache'
 
 import type { CachedPage } from './cached-page.ts'
 
-/** Cache of pages. */
 export const pageCacheBytesMax = 67_108_864
-/** A page that is requested again after this long is kept in the cache longer than one that was requested once. */
+/** A page that is requested again after this long is promoted to the protected segment. */
 export const pageRegularMs = 5_000
-/** A separate cache for "not found", so that wrong addresses do not replace other pages. */
+/** 404 pages have a separate cache, so that unknown URLs do not evict real pages. */
 export const missingPagesBytesMax = 8_388_608
 
 export interface Shelved {
   readonly bytes: number
-  /** Monotonic ms: since when a page of this key has been here. */
+  /** The monotonic time at which this key entered the cache. */
   readonly sinceMs: number
 }
 
@@ -31,7 +30,7 @@ export class PageShelf<V extends Shelved> {
   readonly #regulars: LRUCache<string, V>
   readonly #onGone: (key: string, value: V) => void
 
-  /** @param onGone - the value is held no longer: evicted, removed, or replaced by another. */
+  /** @param onRemove - called when a value is evicted, deleted or replaced. */
   constructor(bytesMax: number, onGone: (key: string, value: V) => void) {
     const sizeCalculation = (value: V): number => value.bytes
     const newcomersBytes = Math.floor(bytesMax / 4)
@@ -54,12 +53,12 @@ export class PageShelf<V extends Shelved> {
     this.#onGone = onGone
   }
 
-  /** Without counting as asked for. */
+  /** Returns the value without updating its recency. */
   peek(key: string): V | undefined {
     return this.#regulars.peek(key) ?? this.#newcomers.peek(key)
   }
 
-  /** @param nowMs - monotonic: who asks for a page that has been here for a while makes it a regular. */
+  /** Returns the value, and promotes it if it is old enough. @param nowMs - monotonic time. */
   get(key: string, nowMs: number): V | undefined {
     const regular = this.#regulars.get(key)
     if (regular) return regular
@@ -72,7 +71,7 @@ export class PageShelf<V extends Shelved> {
     return newcomer
   }
 
-  /** Keys of those that people come back to, the one asked for last first. */
+  /** The keys of the protected segment, most recently used first. */
   regulars(): IterableIterator<string> {
     return this.#regulars.keys()
   }
@@ -82,7 +81,7 @@ export class PageShelf<V extends Shelved> {
     return [...this.#regulars.entries(), ...this.#newcomers.entries()]
   }
 
-  /** In the place of what was kept under this key, or as a newcomer. */
+  /** Replaces the value in its current segment. A new key starts on probation. */
   set(key: string, value: V): void {
     const shelf = this.#regulars.has(key) ? this.#regulars : this.#newcomers
     shelf.set(key, value)
@@ -100,33 +99,33 @@ export class PageShelf<V extends Shelved> {
 export interface KeptEntry extends Shelved {
   readonly page: CachedPage
   readonly dependsOn: readonly string[]
-  /** Wall ms. */
+  /** Epoch ms. */
   readonly madeAtMs: number
-  /** Made before this server was started: shown only while the store is away, with its date. */
+  /** Set if the page was loaded from disk. It is served only during a store outage, with its date. */
   readonly isRestored?: true
-  /** False: a part of it could not be read, or was changed a moment before. */
+  /** False if part of the page could not be read or had just changed. */
   readonly isWhole: boolean
   /** Monotonic ms. */
   readonly keptAtMs: number
-  /** How often all pages had been outdated when its rendering began. */
+  /** The number of `outdate` calls before the render began. */
   readonly edition: number
-  /** The page is shown for this long, and never once more while it is made again; absent: as usual. */
+  /** A shorter lifetime, without stale-while-revalidate. */
   readonly briefMs?: number
-  /** Wall ms of the next scheduled publication, which changes the page. */
+  /** Epoch ms of the next scheduled publication that changes the page. */
   readonly expiresAtMs: number
-  /** What it depends on has changed: shown only while the store is away. */
+  /** Set if a dependency has changed. The page is then served only during a store outage. */
   isSuperseded?: true
-  /** Monotonic ms of the last rendering, where that failed. */
+  /** The monotonic time of the last render, if it failed. */
   failedAtMs?: number
 }
 
-/** All pages that are kept, and which of them depend on what. */
+/** All cached pages, indexed by key and by dependency. */
 export class KeptPages {
   readonly #pages: PageShelf<KeptEntry>
   readonly #missing: LRUCache<string, KeptEntry>
   readonly #dependents = new Map<string, Set<string>>()
 
-  /** @param share - the part of the usual memory that it may take. */
+  /** @param share - the fraction of the default memory limit to use. */
   constructor(share = 1) {
     const forget = (key: string, entry: KeptEntry): void => this.#forget(key, entry)
     this.#pages = new PageShelf(pageCacheBytesMax * share, forget)
@@ -137,7 +136,7 @@ export class KeptPages {
     })
   }
 
-  /** Without counting as asked for, and without missing ones. */
+  /** Returns the entry without updating its recency. Ignores 404 pages. */
   peek(key: string): KeptEntry | undefined {
     return this.#pages.peek(key)
   }
@@ -162,7 +161,7 @@ export class KeptPages {
       this.#missing.delete(key)
       this.#pages.set(key, entry)
     }
-    // A page larger than the whole cache was not taken.
+    // The LRU rejects a page that exceeds its total size.
     if ((isMissing ? this.#missing : this.#pages).peek(key) !== entry) return
     for (const dependency of entry.dependsOn) {
       const keys = this.#dependents.get(dependency) ?? new Set()
@@ -174,12 +173,12 @@ export class KeptPages {
     this.#pages.delete(key)
   }
 
-  /** All that the kept pages depend on. */
+  /** The dependencies of all cached pages. */
   dependencies(): IterableIterator<string> {
     return this.#dependents.keys()
   }
 
-  /** What a page depends on has changed. @param mayStandIn - it may still be shown while the store is away. */
+  /** Invalidates the dependent pages. @param keepAsFallback - they may still be served during a store outage. */
   supersede(dependency: string, mayStandIn: boolean): void {
     for (const key of [...(this.#dependents.get(dependency) ?? [])]) {
       const entry = this.#pages.peek(key)

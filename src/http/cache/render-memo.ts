@@ -1,9 +1,9 @@
 /**
- * What the last pages were made of: a page of which nothing has changed is not rendered again. Visitors whom
- * we know get their pages past the page cache, mostly the same ones: rendering and compressing each anew takes
- * five times the CPU for a front page. And a page that has grown old in the cache is only read again.
+ * Memoises rendered pages by their inputs. Visitors with a cookie bypass the page cache but mostly get identical pages,
+ * and rendering and compressing the home page for each would take five times the CPU time. Expired cache entries
+ * benefit too.
  *
- * Invariant: a page is given again only where all that it shows was read again, and is the same.
+ * Invariant: a page is reused only if all its inputs were read again and are unchanged.
  */
 
 import { LRUCache } from 'lru-cache'
@@ -12,14 +12,14 @@ import { isSameData } from '../../kernel/json.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import { PageBody, type Page } from './cached-page.ts'
 
-/** Their text, uncompressed: a thousand posts. Compressed they take a quarter, which they share with the page cache. */
+/** About a thousand posts, uncompressed. The compressed bodies take a quarter of that, shared with the page cache. */
 const madeLatelyBytesMax = 67_108_864
 
 export interface MadeLately {
   /**
-   * @param key - the address of the page; one page is kept for each.
-   * @param parts - all that it is made of, by identity.
-   * @param data - more of it, by what it says: it is read anew for each page.
+   * @param key - the page's path. One page is memoised per key.
+   * @param parts - inputs that are compared by identity.
+   * @param data - inputs that are compared by value.
    */
   page(key: string, parts: readonly unknown[], data: readonly unknown[], make: () => Page): Page
 }
@@ -31,10 +31,10 @@ interface MadePage {
   readonly bytes: number
 }
 
-/** Nearer to a scheduled publication a page is made anew: other caches are told to keep it for less time. */
+/** Pages are re-rendered this close to a scheduled publication, because their `Cache-Control` header changes. */
 const publicationNearMs = 120_000
 
-/** @param share - the part of the usual memory that it may take. */
+/** @param share - the fraction of the default memory limit to use. */
 export function createMadeLately(clock: Clock, share = 1): MadeLately {
   const kept = new LRUCache<string, MadePage>({
     maxSize: madeLatelyBytesMax * share,
@@ -53,7 +53,7 @@ export function createMadeLately(clock: Clock, share = 1): MadeLately {
       const { body, freshMs, isMissing } = made
       if (freshMs !== undefined || isMissing === true || typeof body !== 'string') return made
       const page = { ...made, body: new PageBody(body) }
-      // The text as long as nobody has asked for it compressed, and the parts.
+      // Count the uncompressed body, plus an allowance for the inputs.
       kept.set(key, { parts, data, page, bytes: Buffer.byteLength(body) + 4_096 })
       return page
     },

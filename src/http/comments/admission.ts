@@ -1,8 +1,8 @@
 /**
- * Whether a comment is taken: its post is public and open, and its form carries a signed ticket and stamp.
+ * Checks for accepting a comment: the post is public and open, and the form has a signed ticket and timestamp.
  *
- * The ticket is the post's id. It proves that this site showed the post, so that a comment is taken even while
- * the post cannot be read. It is the same for every visitor, so that the page can be cached.
+ * The ticket is the signed post id. It proves that this site showed the post, so a comment can be accepted while the
+ * post is unreadable. It is the same for every visitor, so the page can be cached.
  */
 
 import type { CommentStamp } from '../../../buckets/comments/schema.ts'
@@ -14,7 +14,7 @@ import type { Web } from '../context/app-context.ts'
 import { WebError } from '../request/problem.ts'
 import { isSignedBy, signatureOf } from '../request/security.ts'
 
-/** A comment that is sent sooner after the form was first used comes from a program. */
+/** A comment submitted sooner than this after the form was first used is assumed to come from a bot. */
 export const commentStampMsMin = 3_000
 /** A comment form is valid for this long. */
 export const commentStampMsMax = 86_400_000
@@ -25,7 +25,7 @@ export function signPostId(postId: string, secret: string): string {
   return `${postId}.${signatureOf(ofTicket, postId, secret)}`
 }
 
-/** @returns the post id; undefined where the signature is wrong. */
+/** @returns the post id, or undefined if the signature is invalid. */
 export function openTicket(ticket: string, secret: string): string | undefined {
   const [postId = '', signed = ''] = ticket.split('.')
   return postId !== '' && isSignedBy(signed, ofTicket, postId, secret) ? postId : undefined
@@ -36,20 +36,20 @@ const ofStamp = 'comment form opened on'
 const signedText = (postId: string, time: string): string => `${postId} at ${time}`
 
 /**
- * A signed time that shows how long somebody had the comment form open. Pages for one visitor carry it in the form (a
- * preview, a reply, a form with errors); on cached pages the script asks for it when the form is first used. People take
- * longer than a few seconds; a program that sends the form of a cached page has no stamp.
+ * Creates a signed timestamp that shows how long the comment form was open. Personalised pages include it in the form.
+ * On cached pages, the script fetches it when the form is first used. People take more than a few seconds, and a bot
+ * that submits the cached form has no stamp.
  *
  *     <ms since 1970, base 36>.<signature over it and the post's id>
  *
- * Invariant: no cached page holds a stamp. A comment is never refused for its stamp, only held for a moderator.
+ * Invariants: no cached page contains a stamp. A bad stamp holds a comment for moderation but never rejects it.
  */
 export function makeStamp(postId: string, nowMs: number, secret: string): string {
   const time = nowMs.toString(36)
   return `${time}.${signatureOf(ofStamp, signedText(postId, time), secret)}`
 }
 
-/** @param postId - of the post that the form belongs to: a stamp of another post is forged. */
+/** @param postId - the form's post. A stamp for another post counts as forged. */
 export function judgeStamp(
   stamp: string,
   postId: string,
@@ -66,13 +66,13 @@ export function judgeStamp(
   return ageMs > commentStampMsMax ? 'old' : 'good'
 }
 
-/** The stamp for a form that is shown again: the one that came with it, as long as that is valid. */
+/** Returns the stamp for a redisplayed form: the submitted one if it is still valid, otherwise a new one. */
 export function keepStamp(stamp: string, postId: string, nowMs: number, secret: string): string {
   const state = judgeStamp(stamp, postId, nowMs, secret)
   return state === 'good' || state === 'young' ? stamp : makeStamp(postId, nowMs, secret)
 }
 
-/** undefined: the post cannot be read just now, so only the settings can close its comments. */
+/** Undefined while the post is unreadable. Only the site settings can close its comments then. */
 type Commented = Pick<PostView, 'commentsClosed' | 'publishedAt'> | undefined
 
 export function areClosed(settings: SiteSettings, post: Commented, nowMs: number): boolean {
@@ -88,8 +88,8 @@ export async function demandOpen(web: Web, post: Commented): Promise<void> {
 }
 
 /**
- * @returns `gone` if it is deleted, `hidden` if it is not published; undefined while it cannot be read: comments are taken all
- *   the same.
+ * @returns `gone` for a deleted post, `hidden` for an unpublished one, and undefined if the store fails. Comments are
+ *   still accepted in that last case.
  */
 export async function commentedPost(
   web: Web,

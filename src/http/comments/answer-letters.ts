@@ -1,4 +1,4 @@
-/** What readers are written about answers to their comments. Plain text: what others wrote stays text. */
+/** Emails that notify commenters of replies. They are plain text, so user content cannot inject markup. */
 
 import { quoteForEmail } from '../../kernel/text.ts'
 import type { ReplyTemplates } from '../../mail/email-message.ts'
@@ -9,12 +9,12 @@ import { fill, type Words } from '../words/words.ts'
 import { commenterName } from './comment-list.tsx'
 import { mailKeyOf, mailPath } from './mail-link.ts'
 
-/** Characters of the answer in a mail. */
+/** The maximum length of the quoted reply. */
 const answerTextCharsMax = 2_000
 
 export function createAnswerLetters(options: {
   readonly blog: Pick<Blog, 'settings'>
-  /** Public address of the blog. */
+  /** The blog's public URL. */
   readonly url: string
   /** Signs the links. */
   readonly secret: string
@@ -60,7 +60,7 @@ export function createAnswerLetters(options: {
   }
 }
 
-/** Links stand alone on their lines: a sentence from right to left would put signs around them. */
+/** Links go on their own lines, because a right-to-left sentence would wrap them in bidi control characters. */
 function letterText(paragraphs: readonly string[]): string {
   return `${paragraphs.join('\n\n')}\n`
 }

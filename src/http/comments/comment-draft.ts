@@ -1,4 +1,4 @@
-/** What was typed into the comment form: read, checked by the store's own rules, shown as it would look. */
+/** Parses, validates and previews a submitted comment form. */
 
 import { InvalidInputError } from '../../kernel/errors.ts'
 import { oneLine } from '../../kernel/text.ts'
@@ -43,7 +43,7 @@ export function inputOf(draft: CommentDraft): CommentInput {
   }
 }
 
-/** What the store would refuse, in the words of `faultWords`; empty: nothing. */
+/** Validates with the store's rules. @returns localised error messages by field. */
 export function faultsOf(input: CommentInput, speech: Speech): ReadonlyMap<string, string> {
   try {
     checkCommentInput(input)
@@ -54,14 +54,14 @@ export function faultsOf(input: CommentInput, speech: Speech): ReadonlyMap<strin
   }
 }
 
-/** As `faultsOf`; whoever wants mail needs an address, too. */
+/** As `validateComment`, and also requires an email address for reply notifications. */
 export function faultsOfDraft(draft: CommentDraft, speech: Speech): ReadonlyMap<string, string> {
   const faults = faultsOf(inputOf(draft), speech)
   if (draft.wantsAnswers !== true || draft.email !== '') return faults
   return new Map([...faults, ['email', speech.words.faults.email]])
 }
 
-/** The store's objections for people, by the field beside which they stand; `form`: above all fields. */
+/** Maps validation issues to localised messages by field. The `form` message appears above all fields. */
 export function faultWords(
   { issues }: InvalidInputError,
   speech: Speech,
@@ -83,7 +83,7 @@ export function faultWords(
   )
 }
 
-/** A comment that is stored nowhere, for the renderer of all others. */
+/** Builds an unsaved comment for the preview. */
 export function previewOf(
   words: Pick<CommentView, 'author' | 'url' | 'body'>,
   clock: Clock,

@@ -14,11 +14,11 @@ export interface CommentDraft {
   readonly email: string
   readonly url: string
   readonly body: string
-  /** Id of the comment it answers, or nothing. */
+  /** The parent comment's id, or an empty string. */
   readonly parent: string
-  /** When the form was opened (`admission.ts`); empty on a page that everybody sees. */
+  /** The signed time at which the form was opened (`admission.ts`). Empty on cached pages. */
   readonly stamp: string
-  /** The box for mail about answers is ticked. */
+  /** Whether the reply notification checkbox is checked. */
   readonly wantsAnswers?: boolean
 }
 
@@ -35,31 +35,30 @@ type Errors = ReadonlyMap<string, string>
 const noErrors: Errors = new Map()
 
 export interface CommentFormProps {
-  /** Where it is sent. */
   readonly action: string
-  /** The post's signed id: with it a comment is taken even while the post cannot be read. */
+  /** The signed post id, which allows commenting while the post is unreadable. */
   readonly ticket: string
   readonly draft: CommentDraft
   readonly errors?: Errors | undefined
   readonly preview?: CommentView | undefined
-  /** This server can tell them of answers by mail. */
+  /** Whether this server can send reply notifications. */
   readonly sendsMail: boolean
-  /** Name of somebody who is signed in: they are not asked for it. */
+  /** The signed-in user's name, which replaces the name, email and website fields. */
   readonly writer?: string | undefined
-  /** Name of the commenter who is answered. */
+  /** The name of the parent comment's author. */
   readonly replyingTo?: string | undefined
-  /** Path of the page with the form for a comment that answers nobody. */
+  /** The path that the "Cancel reply" link leads to. */
   readonly cancel: string
 }
 
-/** Name of the box below the mail address. */
+/** The field name of the reply notification checkbox. */
 export const wantsAnswersName = 'answers'
 
-function AnswersBox({ isTicked }: { isTicked: boolean }): Child {
+function AnswersBox({ isChecked }: { isChecked: boolean }): Child {
   const { want, wantHint } = useWords().mail
   return (
     <label class="remember">
-      <input type="checkbox" name={wantsAnswersName} value="1" checked={isTicked} />
+      <input type="checkbox" name={wantsAnswersName} value="1" checked={isChecked} />
       <span>
         {want}
         <br />
@@ -85,7 +84,7 @@ function Lines(props: Pick<CommentFormProps, 'draft' | 'sendsMail'> & { errors: 
           <input
             id={name}
             name={name}
-            // In a `url` field browsers refuse addresses without `https://`; the store accepts them.
+            // Browsers reject a `url` input without `https://`, but the store accepts it.
             type={name === 'email' ? 'email' : 'text'}
             inputmode={name === 'url' ? 'url' : undefined}
             dir={name === 'author' ? 'auto' : undefined}
@@ -99,7 +98,7 @@ function Lines(props: Pick<CommentFormProps, 'draft' | 'sendsMail'> & { errors: 
         )}
       </Field>
     )),
-    sendsMail ? <AnswersBox isTicked={draft.wantsAnswers === true} /> : null,
+    sendsMail ? <AnswersBox isChecked={draft.wantsAnswers === true} /> : null,
   ]
 }
 
@@ -127,7 +126,7 @@ export function CommentForm(props: CommentFormProps): Child {
           <Lines draft={draft} errors={errors} sendsMail={props.sendsMail} />
         ) : (
           <p>
-            {/* Where the session has ended meanwhile, it is a comment under the same name. */}
+            {/* If the session expires before submission, the comment keeps this name. */}
             <input type="hidden" name="author" value={writer} />
             {fillWith(form.writer, { name: <b>{writer}</b> })}
           </p>
@@ -144,7 +143,7 @@ export function CommentForm(props: CommentFormProps): Child {
   )
 }
 
-/** Name of a field that people do not see and robots fill in. */
+/** The name of a hidden field that only bots fill in. */
 export const honeypotName = 'contact_me_by_fax'
 
 interface FieldProps {
@@ -248,7 +247,7 @@ export function FormErrors({ errors }: { errors: ReadonlyMap<string, string> }):
   )
 }
 
-/** How the comment would look. @param isFocused - false where a field has an error. */
+/** The comment preview. @param isFocused - false if a field has an error. */
 export function Preview(props: {
   readonly comment: CommentView
   readonly isFocused: boolean

@@ -10,42 +10,41 @@ import { fill, fillWith, type Words } from '../words/words.ts'
 import { commentAnchor, commentPath, editCommentPath, replyPath } from '../urls/links.ts'
 import { renderCommentMarkdown } from '../markdown/markdown.ts'
 
-/** Answers are indented up to this depth. */
+/** Replies are nested up to this depth. */
 export const commentDepthMax = 4
 
-/** A place in the list: a comment, or the gap of one that has answers and is not shown. */
+/** A comment, or a placeholder for a hidden comment that has replies. */
 export interface ThreadNode {
   readonly id: string
-  /** Absent: removed, waiting for a moderator, or not arrived yet. */
+  /** Undefined if the comment is deleted, pending or not yet replicated. */
   readonly comment: CommentView | undefined
   readonly answers: ThreadNode[]
-  /** The comment that it answers, where it could not be nested any deeper. */
+  /** The parent comment, if the depth limit prevents nesting under it. */
   readonly inReplyTo: CommentView | undefined
-  /** Id of the comment it answers, which may be on another page. */
+  /** The parent's id, if the parent may be on another page. */
   readonly elsewhere: string | undefined
 }
 
 interface Placed {
   readonly node: ThreadNode
   readonly depth: number
-  /** The list that it stands in: answers to a comment at the greatest depth go there, too. */
+  /** The list that contains the node. Replies at the maximum depth are appended to it. */
   readonly siblings: ThreadNode[]
 }
 
 /**
- * Places every comment exactly once, in the order given, below the one that it answers.
+ * Builds the comment tree. Every comment appears exactly once, in the given order, under its parent.
  *
- * @param comments - oldest first; an answer may come before what it answers (clocks differ).
- * @param options.isWhole - all that is shown of the post is here. What an answer misses is then not shown
- *   at all, and its place is marked, so that answers to one comment stay together; otherwise it may be on
- *   another page.
+ * @param comments - oldest first. With clock skew, a reply may precede its parent.
+ * @param options.isWhole - these are all the post's visible comments. A missing parent then gets a placeholder that
+ *   keeps its replies together. Otherwise it may be on another page.
  */
 export function arrangeThread(
   comments: readonly CommentView[],
   options: { readonly isWhole: boolean },
 ): readonly ThreadNode[] {
   const shown = new Map(comments.map((comment) => [comment.id, comment]))
-  /** Ids: of comments that answer one another in a circle the oldest stands at the top. */
+  /** In a reply cycle, the oldest comment becomes a root. */
   const heads = new Set<string>()
   const roots: ThreadNode[] = []
   const placed = new Map<string, Placed>()
@@ -88,7 +87,7 @@ export function arrangeThread(
     }
   }
 
-  /** The comment and those that it answers, as far as they have no place yet, the uppermost first. */
+  /** Returns the comment and its unplaced ancestors, topmost first. */
   const unplaced = (comment: CommentView): readonly CommentView[] => {
     const chain = new Set<CommentView>()
     let at: CommentView | undefined = comment
@@ -147,7 +146,7 @@ export function CommentBody({ comment }: { comment: CommentView }): Child {
   )
 }
 
-/** Shown to the comment's author alone, while the window is open. */
+/** Shown only to the comment's author, during the edit window. */
 export function EditLink(props: {
   readonly comment: CommentView
   readonly path: string
@@ -172,7 +171,7 @@ export function EditLink(props: {
 interface ListProps {
   /** Path of the post's page. */
   readonly path: string
-  /** Cursor of this page of a long thread; undefined: the first page. */
+  /** The cursor of this page of comments. Undefined for the first page. */
   readonly after: string | undefined
   /** The visitor's own comments, and until when each may be changed. */
   readonly own: ReadonlyMap<string, number>
@@ -262,7 +261,7 @@ function Branch({ nodes, ...rest }: ListProps & { nodes: readonly ThreadNode[] }
 export function CommentList(
   props: ListProps & {
     readonly comments: readonly CommentView[]
-    /** There is no other page of them. */
+    /** Whether the whole thread fits on this page. */
     readonly isWhole: boolean
   },
 ): Child {

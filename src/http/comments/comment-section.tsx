@@ -1,4 +1,4 @@
-/** Below a post: its comments, the visitor's own that wait for a moderator, and the form. */
+/** The section below a post: approved comments, the visitor's pending comments, and the form. */
 
 import type { Child } from 'hono/jsx'
 
@@ -23,17 +23,16 @@ export interface OwnView {
 /** What happened to the comment that the visitor has just sent. */
 export type CommentFate = 'held' | 'shown' | 'deleted'
 
-/** What differs on a post's page for one visitor. Such a page is never cached. */
+/** The visitor-specific state of a post's page. Such a page is never cached. */
 export interface Visit {
   readonly draft?: CommentDraft
   readonly errors?: ReadonlyMap<string, string>
-  /** How the comment would look. */
   readonly preview?: CommentView | undefined
   readonly own?: readonly OwnView[]
   readonly sent?: CommentFate | undefined
-  /** Name of the visitor, who is signed in. */
+  /** The signed-in user's name. */
   readonly writer?: string | undefined
-  /** Id of the comment that is answered. */
+  /** The id of the comment being replied to. */
   readonly replyTo?: string | undefined
   readonly status?: number
   /** Cursor of a later page of a long thread. */
@@ -46,7 +45,7 @@ export interface Thread {
   readonly total: number
 }
 
-/** @returns undefined where the comments cannot be read now: the page must not say that there are none. */
+/** @returns undefined during a store outage, so that the page does not claim there are no comments. */
 export async function readThread(
   web: Web,
   post: PostView,
@@ -66,7 +65,7 @@ export async function readThread(
   }
 }
 
-/** Whether the page says that a comment waits for a moderator: also of spam, so that its sender learns nothing. */
+/** Whether to show the comment as awaiting moderation. Spam is shown that way too, so spammers learn nothing. */
 function isHeld({ comment }: OwnView): boolean {
   return comment.status === 'pending' || comment.status === 'spam'
 }
@@ -90,7 +89,7 @@ interface SectionProps {
   readonly isClosed: boolean
 }
 
-/** What became of the visitor's comments, with those that the list does not show (yet). */
+/** Shows the status of the visitor's comments, including those not yet in the thread. */
 function SentNotice({ visit, thread, path }: SectionProps): Child {
   const listed = new Set(thread?.comments.map(({ id }) => id))
   const waiting = (visit.own ?? []).filter(({ comment }) => !listed.has(comment.id))
@@ -169,7 +168,7 @@ function Comments(props: SectionProps): Child {
   )
 }
 
-/** Author of the comment `parent`, where the visitor sees it. */
+/** Returns the parent comment's author, if this visitor can see that comment. */
 function answeredIn(
   { thread, visit }: { readonly thread: Thread | undefined; readonly visit: Visit },
   parent: string,
@@ -180,7 +179,7 @@ function answeredIn(
   return answered === undefined ? undefined : commenterName(answered, words)
 }
 
-/** The form with what was typed, and with a stamp, which proves that somebody opened it. */
+/** The personalised form, with the submitted values and a signed timestamp. */
 function VisitorsForm(props: {
   readonly web: Web
   readonly post: PostView
@@ -211,7 +210,7 @@ function VisitorsForm(props: {
   )
 }
 
-/** @param visit - undefined: the page is the same for everybody, so its form has no stamp. */
+/** @param visit - undefined for the cached public page, whose form has no timestamp. */
 export function CommentSection(props: {
   readonly web: Web
   readonly post: PostView
@@ -236,7 +235,7 @@ export function CommentSection(props: {
   return (
     <>
       <Comments thread={thread} path={path} visit={visit ?? {}} isClosed={isClosed} />
-      {/* A text that came back stays in sight: its sender is told when they send it. */}
+      {/* Keep a submitted draft visible even if comments are closed. Submitting it shows the error. */}
       {isClosed && visit?.draft === undefined ? null : form}
     </>
   )

@@ -1,11 +1,11 @@
 /**
- * The link in every mail to a reader, by which its owner chooses what mail comes.
+ * The preferences link in every email to a reader.
  *
- *     /mail?key=<their address as a hash, and their comment; encrypted>
- *     /subscription?key=<the hash alone>
+ *     /mail?key=<encrypted email hash and comment id>
+ *     /subscription?key=<encrypted email hash>
  *
- * Encrypted, because links stand in the logs of proxies, and whoever has the hash can try addresses on it. It works for
- * good: whoever finds an old mail can still end such mail with it.
+ * The key is encrypted because URLs appear in proxy logs, and a bare hash allows guessing the address. Links never
+ * expire, so an old email can still be used to unsubscribe.
  */
 
 import { createCipheriv, createDecipheriv, createHash, createHmac } from 'node:crypto'
@@ -21,7 +21,7 @@ export const mailPath = '/mail'
 export const subscriptionPath = '/subscription'
 
 export interface MailLink {
-  /** Stands for the mail address. */
+  /** The hash of the email address. */
   readonly reader: string
   /** The comment that the mail was about. */
   readonly commentId: string
@@ -35,12 +35,12 @@ export function mailKeyOf({ reader, commentId }: MailLink, secret: string): stri
   return seal(`${reader}.${commentId}`, secret)
 }
 
-/** A path. */
+/** Returns the path of a subscriber's preferences page. */
 export function subscriptionLink(reader: string, secret: string): string {
   return `${subscriptionPath}?key=${seal(reader, secret)}`
 }
 
-/** @returns undefined where the key is not that of such a link of this blog. */
+/** @returns the email hash, or undefined if the key is invalid. */
 export function readerOfKey(key: string, secret: string): string | undefined {
   const reader = openSealed(key, secret) ?? ''
   return isEmailHash(reader) ? reader : undefined
@@ -48,20 +48,20 @@ export function readerOfKey(key: string, secret: string): string | undefined {
 
 function seal(text: string, secret: string): string {
   const key = cipherKey(secret)
-  // Made of the text, so that no two texts have the same one.
+  // A synthetic IV, derived from the plaintext so that different plaintexts never share one.
   const start = createHmac('sha256', key).update(text).digest().subarray(0, startBytes)
   const cipher = createCipheriv(method, key, start)
   const hidden = Buffer.concat([cipher.update(text), cipher.final()])
   return Buffer.concat([start, cipher.getAuthTag(), hidden]).toString('base64url')
 }
 
-/** @returns undefined where this server has not made the key, or somebody has changed it. */
+/** @returns undefined if the key is forged or modified. */
 export function openMailKey(key: string, secret: string): MailLink | undefined {
   const [reader = '', commentId = ''] = openSealed(key, secret)?.split('.') ?? []
   return isEmailHash(reader) && isId(commentId) ? { reader, commentId } : undefined
 }
 
-/** @returns the text that `seal` was given. */
+/** @returns the plaintext, or undefined if authentication fails. */
 function openSealed(key: string, secret: string): string | undefined {
   const bytes = Buffer.from(key, 'base64url')
   const hiddenAt = startBytes + tagBytes

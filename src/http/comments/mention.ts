@@ -1,12 +1,11 @@
-/** What a page of another site says of a post here: whether it links to it, and what it is called (Webmention §3.2.2). */
+/** Verifies that a Webmention source links to its target, and extracts its title (Webmention §3.2.2). */
 
 import { Parser } from 'htmlparser2'
 
 import { decodeUri, oneLine, parseUrl } from '../../kernel/text.ts'
 
-/** The title of a page that links to a post here. */
 const mentionTitleCharsMax = 200
-/** Of the links that may contain the target's slug. Parsing this many URLs takes about 50 ms. */
+/** Counts only links that may contain the target's slug. Parsing this many URLs takes about 50 ms. */
 const linksComparedMax = 10_000
 
 export interface MentioningPage {
@@ -16,15 +15,14 @@ export interface MentioningPage {
   readonly type: string
 }
 
-/** Attributes by which a page leads to another. */
 const linkAttributes = ['href', 'src', 'cite', 'data', 'poster']
 
-/** The host without `www.`, by which a site is known with http and with https. */
+/** The host without `www.`, for comparing sites regardless of scheme. */
 export function bareHost(url: URL): string {
   return url.host.replace(/^www\./, '')
 }
 
-/** The same for an address with http or https, and with and without a fragment or a slash at its end, however it is escaped. */
+/** Normalises a URL for comparison, ignoring the scheme, fragment, trailing slash and percent-encoding. */
 function comparableAddress(address: string, base?: string): string | undefined {
   const url = parseUrl(address, base)
   return url && bareHost(url) + decodeUri(url.pathname).replace(/\/+$/, '') + url.search
@@ -39,7 +37,7 @@ class FlatParser extends Parser {
   }
 }
 
-/** @returns the title of the page, perhaps empty; undefined where it has no link to `target`. */
+/** @returns the page's title, which may be empty, or undefined if the page does not link to `target`. */
 export function titleOfMention(page: MentioningPage, target: string): string | undefined {
   const text = pageText(page)
   const place = comparableAddress(target)
@@ -84,7 +82,9 @@ function hasJsonValue(text: string, isMeant: (value: unknown) => boolean): boole
   return isFound
 }
 
-/** Decodes the page as browsers do: by its first bytes, by what its server says, by what it says itself; else UTF-8. */
+/**
+ * Detects the encoding as browsers do: from the BOM, then `Content-Type`, then a meta tag, with UTF-8 as the default.
+ */
 function pageText({ bytes, type }: MentioningPage): string {
   const start = Buffer.from(bytes.subarray(0, 1_024)).toString('latin1')
   const ofServer = /charset\s*=\s*["']?([\w:-]+)/i.exec(type)?.[1]
@@ -99,7 +99,7 @@ function pageText({ bytes, type }: MentioningPage): string {
   }
 }
 
-/** A link in Markdown whose words are plain text. */
+/** Builds a Markdown link with escaped link text. */
 export function mentionLink(title: string, address: string): string {
   const words = title.replace(/[!-/:-@[-`{-~]/g, String.raw`\$&`)
   return `[${words}](${address.replaceAll('(', '%28').replaceAll(')', '%29')})`

@@ -1,13 +1,13 @@
 /**
- * A signed cookie names the comments that a visitor may still change, so that they see them while a moderator has not
- * decided yet. Nothing is stored for it on the server.
+ * A signed cookie lists the comments that a visitor may still edit, and lets them see their pending comments. It needs
+ * no server-side state.
  *
  *     ringpost_own=<comment id>-<until, s since 1970, base 36>[.<id>-<until> …].<signature>
  *
- * It is sent to one post's pages only and ends with the time for changes, because visitors with it get uncached pages.
+ * The cookie bypasses the page cache, so it is scoped to one post and expires with the edit window.
  *
- * Invariant: whoever copies another's comment and sends it again gets no right to change it. A repeated comment is
- * recognised by author and text, which everybody can read; its sender also by address, browser and email address.
+ * Invariant: resubmitting someone else's comment does not grant the right to edit it. Duplicates are detected by author
+ * and body, which are public. The sender is also identified by IP address, user agent and email address.
  */
 
 import type { Context } from 'hono'
@@ -28,12 +28,12 @@ import type { OwnView, CommentFate, Visit } from './comment-section.tsx'
 const commentSendersMax = 10_000
 /** An author may change or delete a comment for this long. */
 export const commentEditMs = 600_000
-/** The newest comments of a visitor on a post, which a cookie remembers. */
+/** The maximum number of comments in the cookie. The newest are kept. */
 export const ownCommentsMax = 8
 
 export interface OwnComment {
   readonly id: string
-  /** Epoch ms, whole seconds: until then it may be changed. */
+  /** The end of the edit window, in epoch ms rounded to seconds. */
   readonly untilMs: number
 }
 
@@ -48,7 +48,7 @@ function parseEntry(text: string): OwnComment | undefined {
   return { id, untilMs: Number.parseInt(until, 36) * 1_000 }
 }
 
-/** @returns the comments that may still be changed; none where the signature is wrong. */
+/** @returns the comments that are still editable, or none if the signature is invalid. */
 export function readOwnComments(
   cookie: string | undefined,
   nowMs: number,
@@ -65,7 +65,7 @@ export function readOwnComments(
     .filter(({ untilMs }) => untilMs > nowMs)
 }
 
-/** `Set-Cookie` that names these comments; of none, one that ends it. @param options.path - of the post's page. */
+/** Builds the `Set-Cookie` value. An empty list expires the cookie. @param options.path - the post's path. */
 export function ownCommentsCookie(
   own: readonly OwnComment[],
   options: {
@@ -83,19 +83,19 @@ export function ownCommentsCookie(
   return generateCookie(cookieName, value, cookieOptions({ ...options, seconds }))
 }
 
-/** Until when its author may change a comment. Sending it again does not prolong that. */
+/** Returns the end of the edit window. Resubmitting the comment does not extend it. */
 export function editableUntilMs(createdAt: string, nowMs: number): number {
-  // `createdAt` may be of another server, whose clock is ahead.
+  // `createdAt` may come from a server whose clock is ahead.
   const fromMs = Math.min(Date.parse(createdAt), nowMs)
   return Math.floor((fromMs + commentEditMs) / 1_000) * 1_000
 }
 
-/** Tells the first sender of a comment from somebody who copied it. */
+/** Distinguishes a comment's original sender from someone who copied it. */
 type Sender = Pick<CommentVisitor, 'address' | 'userAgent'> & { readonly email: string }
 
 /** Remembers who sent which comment first, for double clicks and retries. In bounded memory only. */
 export interface Senders {
-  /** For a comment that was new, or may not be stored: nobody can have read and copied it yet. */
+  /** Records the sender. Call it only for a new or possibly unsaved comment, which nobody can have copied yet. */
   note(postId: string, words: { author: string; body: string }, sender: Sender): void
   /** Whether this sender was the first, as far as is known. */
   isFirst(postId: string, words: { author: string; body: string }, sender: Sender): boolean
@@ -119,9 +119,9 @@ export function createSenders(): Senders {
   }
 }
 
-// After a comment was sent or changed, its sender is led back to the post, which shows what became of it.
+// After submitting or editing a comment, the visitor is redirected to the post, which shows the outcome.
 
-/** @param path - of the post. @param own - the visitor's comments, for their cookie; undefined: it stays as it is. */
+/** @param path - the post's path. @param own - the comments for the cookie. Undefined leaves the cookie unchanged. */
 export function backToPost(
   web: Web,
   path: string,
@@ -141,13 +141,13 @@ export function backToPost(
   return new Response(null, { status: 303, headers })
 }
 
-/** Where a comment is seen next. Spam seems held, so that its sender learns nothing. */
+/** Returns the redirect's query and fragment. Spam appears as held, so spammers learn nothing. */
 export function redirectAfterComment(comment: CommentView | undefined): string {
   if (comment?.status !== 'approved') return '?comment=held#comment-notice'
   return `?comment=shown#${commentAnchor(comment.id)}`
 }
 
-/** @param taken - undefined: nothing was stored, and the sender is thanked all the same. */
+/** @param accepted - undefined if the comment was discarded. The response still looks like a success. */
 export function thanks(
   web: Web,
   c: Context<Env>,
@@ -179,7 +179,7 @@ async function readOwn(web: Web, c: Context<Env>, postId: string): Promise<reado
   return read.flat()
 }
 
-/** What a post's page shows to one visitor, by query and cookie. @returns undefined: what everybody sees. */
+/** Reads the visitor-specific state from the query and cookies. @returns undefined if the public page applies. */
 export async function visitOf(
   web: Web,
   c: Context<Env>,
@@ -188,7 +188,7 @@ export async function visitOf(
   const { reply: replyTo, comments: commentsAfter, comment } = c.req.query()
   const asked = sentStates.find((each) => each === comment)
   const [own, writer] = await Promise.all([readOwn(web, c, postId), web.writer(c.req.raw.headers)])
-  // The address may still say `held` after a moderator has approved the comment.
+  // The URL may still contain `held` after the comment has been approved.
   const isDecided = own.length > 0 && own.every((each) => each.comment.status === 'approved')
   const sent = asked === 'held' && isDecided ? undefined : asked
   const isUsual = [replyTo, commentsAfter, sent].every((each) => each === undefined)

@@ -1,5 +1,5 @@
 /**
- * What a post is about, for search engines: the fields of its kind as schema.org has them.
+ * Maps a post's custom fields to schema.org JSON-LD.
  *
  * docs/content-types.md lists the properties that search engines require for rich results.
  */
@@ -11,7 +11,7 @@ import type {
   ContentTypeSchema,
 } from '../../../buckets/sites/content-types.ts'
 
-/** Properties whose value is a thing of its own, and where the typed text goes in it. */
+/** Properties whose value is a nested object, with its type and the property that receives the field's text. */
 const things: Readonly<Record<string, readonly [type: string, property: string]>> = {
   applicantLocationRequirements: ['Country', 'name'],
   baseSalary: ['MonetaryAmount', 'value'],
@@ -22,29 +22,29 @@ const things: Readonly<Record<string, readonly [type: string, property: string]>
   performer: ['PerformingGroup', 'name'],
 }
 
-/** People give them in minutes. */
+/** Properties that authors enter in minutes. */
 const durations: ReadonlySet<string> = new Set(['cookTime', 'duration', 'prepTime', 'totalTime'])
 
 export interface PostSubject {
   readonly title: string
   readonly description: string
-  /** The whole text. */
+  /** The rendered body. */
   readonly html: string
   readonly url: string
   readonly image: string | undefined
-  /** Who wrote the post, as a thing of schema.org. */
+  /** A schema.org `Person` or `Organization`. */
   readonly author: object
   readonly publishedAt: string | null
   readonly data: Readonly<Record<string, DataValue>>
 }
 
-/** Fields that say more of another one. */
+/** Fields that qualify another field. */
 const details: Readonly<Record<string, string>> = {
   addressCountry: 'jobLocation',
   itemType: 'itemReviewed',
 }
 
-/** @returns undefined for a kind that schema.org does not have. */
+/** @returns undefined if the content type has no schema.org type. */
 export function kindJsonLd({ schema }: ContentType, post: PostSubject): object | undefined {
   const type = schema['x-schema-org']
   if (type === undefined) return undefined
@@ -68,7 +68,7 @@ export function kindJsonLd({ schema }: ContentType, post: PostSubject): object |
     ...others,
     ...remoteWork(data),
   }
-  // Google refuses a product that has neither a price nor a review, so its review stands inside it.
+  // Google rejects a product without a price or review, so the review is nested in the product.
   return itemReviewed !== undefined && reviewedType(schema, data) === 'Product'
     ? { '@type': 'Product', name: data['itemReviewed'], review: thing }
     : { ...thing, itemReviewed }
@@ -78,7 +78,7 @@ function reviewedType({ properties: { itemType } }: ContentTypeSchema, data: Pos
   return itemType && choiceName(itemType, data['itemType'])
 }
 
-/** A job that can be done from anywhere needs a country from which people may apply, and no place. */
+/** A remote job requires the applicants' country instead of a location. */
 function remoteWork({ jobLocationType: isRemote, addressCountry }: PostSubject['data']): object {
   if (typeof isRemote !== 'boolean') return {}
   if (!isRemote) return { jobLocationType: undefined }
@@ -122,7 +122,7 @@ function propertyValue(
   return { '@type': type, [property]: value }
 }
 
-/** @returns what schema.org calls it; undefined where nobody said. */
+/** @returns the schema.org name of an enum value, if the field defines one. */
 function choiceName(field: ContentTypeField, value: DataValue | undefined): string | undefined {
   const at = field.enum?.findIndex((choice) => choice === value) ?? -1
   return field['x-schema-org']?.[at]

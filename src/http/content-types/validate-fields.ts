@@ -1,4 +1,4 @@
-/** Checks what is saved in the fields of a kind. The store takes any, as it may know fewer kinds than another server. */
+/** Validates custom fields. The store accepts any data, because another server may know more content types. */
 
 import type { PostData } from '../../../buckets/post-fields.ts'
 import type { ContentType } from '../../../buckets/sites/content-types.ts'
@@ -6,9 +6,9 @@ import { Issues } from '../../kernel/input-issues.ts'
 import { checkData } from '../../store/blog/custom-fields.ts'
 
 /**
- * @param type - name of the kind; one that this blog does not have takes all data.
- * @param place - how faults name the fields.
- * @returns the data as they are stored.
+ * @param type - the content type's name. An unknown type accepts any data.
+ * @param fieldPrefix - the prefix of field names in errors.
+ * @returns the normalised data.
  * @throws InvalidInputError
  */
 export function checkKind(
@@ -21,7 +21,7 @@ export function checkKind(
   const kind = kinds.find(({ name }) => name === type)
   const checked = checkData(issues, data, kind, place)
   if (type === '' && Object.keys(checked).length > 0) {
-    issues.add('type', 'the kind whose fields are in `data`, such as recipe')
+    issues.add('type', 'the content type that defines the fields in `data`, such as recipe')
   }
   issues.throwIfAny()
   return checked

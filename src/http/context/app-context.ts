@@ -1,4 +1,4 @@
-/** What all pages, feeds and API routes of one app share, and what its server does for them. */
+/** The services and configuration that all of an app's routes share. */
 
 import type { ImportCounts } from '../../import/run/import-run.ts'
 import type { Clock, Downloads, Log, ImageScaler } from '../../kernel/ports.ts'
@@ -19,54 +19,54 @@ import type { Related } from '../page-data/related-posts.ts'
 export interface SetupOffer {
   isOpen(): boolean
   stateOf(token: string): 'open' | 'wrong' | 'used' | 'expired'
-  /** Makes the first account once; a failure opens it again. @throws what `make` throws. */
+  /** Runs `create` to create the first account, once. If it throws, the link remains usable. */
   use<T>(make: () => Promise<T>): Promise<T | 'used'>
 }
 
-/** Somebody who writes comments with an account. */
+/** A signed-in commenter. */
 export interface Writer {
   readonly name: string
   readonly displayName: string
 }
 
 export interface HttpConfig {
-  /** Public address without a trailing slash, e.g. `https://blog.example`: every link starts here. */
+  /** The base of every absolute link, without a trailing slash, e.g. `https://blog.example`. */
   readonly publicUrl: string
-  /** Proxies in front of us whose `X-Forwarded-For` is believed; 0: none. */
+  /** The number of reverse proxies whose `X-Forwarded-For` entries are trusted. */
   readonly trustProxy: number
-  /** Signs what a form, a link or a cookie carries (SESSION_SECRET). */
+  /** The key for signing forms, links and cookies (SESSION_SECRET). */
   readonly secret: string
-  /** Absent: the first account is made at the terminal. */
+  /** If absent, the first account must be created with the CLI. */
   readonly setup?: SetupOffer | undefined
-  /** This server sends mail: to moderators about new comments, to readers about answers. */
+  /** Whether this server sends email, such as moderation and reply notifications. */
   readonly sendsMail?: boolean
 }
 
 export interface Web {
-  /** Its pages, addresses and listings are as readers see them (`../page-data/crossposts.ts`). */
+  /** The store, with crossposts resolved in slug lookups and listings (`../page-data/crossposts.ts`). */
   readonly blog: Blog
   /** Posts of other sites that this one shows. */
   readonly crossposts: Crossposts
   readonly clock: Clock
   readonly log: Log
   readonly config: HttpConfig
-  /** Asks the cluster about itself; absent: `/admin/cluster` says that this server cannot. */
+  /** Fetches the cluster status. If absent, `/admin/cluster` reports it as unavailable. */
   readonly cluster?: () => Promise<ClusterReport>
-  /** Absent: files are imported on the command line only. */
+  /** If absent, imports are available only in the CLI. */
   readonly imports?: Imports
-  /** Absent: this server shows one site, or this is not its first. */
+  /** Present only on the first site of a multi-site server. */
   readonly sites?: ServedSites
-  /** What the sites of this server read of each other; absent: it can show only one. */
+  /** Read access to the server's other sites. Absent on a single-site server. */
   readonly library?: Library
   /** False for the first site of a server. */
   readonly isFurtherSite: boolean
-  /** Absent: `/search` says that there is no search just now. */
+  /** If absent, `/search` reports that search is unavailable. */
   readonly search?: Search
-  /** Absent: pictures are sent as they were uploaded. */
+  /** If absent, images are not resized. */
   readonly pictures?: ImageScaler
-  /** Absent: pictures of a pasted text stay where they are. */
+  /** If absent, remote images in pasted content are not downloaded. */
   readonly downloads?: Downloads
-  /** Sends a letter that somebody waits for. Absent: this server sends no mail. */
+  /** Sends a transactional email immediately. Absent if email is not configured. */
   readonly sendLetter?: (
     letter: Readonly<Record<'id' | 'blog' | 'subject' | 'text', string>>,
     to: string,
@@ -74,58 +74,58 @@ export interface Web {
   readonly assets: Assets
   readonly links: Links
   readonly rendered: RenderedPosts
-  /** Answers with pages, from the cache where it can. */
+  /** Serves pages through the page cache. */
   readonly pages: PageServer
-  /** Who is signed in; undefined: nobody, or the session cannot be read now. */
+  /** Returns the signed-in user, or undefined if there is none or the session is unreadable. */
   readonly writer: (headers: Headers) => Promise<Writer | undefined>
-  /** What surrounds every page: settings, tags, the newest posts. */
+  /** Cached layout data: settings, tags and the newest posts. */
   readonly frames: Frames
   readonly related: Related
   readonly made: MadeLately
   readonly uploads: Uploads
-  /** Judges a comment; ask it before `blog.comments.add` and `edit`. */
+  /** Classifies comments. Call it before `blog.comments.add` and `edit`. */
   readonly spam: SpamClassifier
 }
 
-// Imports and exports that are begun in the browser. Run by `src/server/imports.ts`.
+// Imports and exports started from the browser, implemented in `src/server/imports.ts`.
 
 export interface ImportState {
-  /** Name of the file as it was sent; of several, all names. */
+  /** The names of the uploaded files. */
   readonly file: string
   readonly state: 'arriving' | 'running' | 'done' | 'failed'
-  /** `120 of 500 posts`; total 0: not known. */
+  /** For example, `120 of 500 posts`. `total` is 0 if unknown. */
   readonly progress?: { readonly done: number; readonly total: number; readonly what: string }
-  /** What the command has printed, in English: it is shown, and never parsed. */
+  /** The command's English output. It is displayed but never parsed. */
   readonly lines: readonly string[]
   /** One for each file that was imported. */
   readonly results?: readonly ImportResult[]
-  /** Encodings that texts which are not UTF-8 may have, the likeliest first. */
+  /** Candidate encodings for files that are not UTF-8, most likely first. */
   readonly encodings?: readonly string[]
   readonly undone?: UndoResult
-  /** It takes an import back. */
+  /** Set if this run undoes an import. */
   readonly isUndo?: true
-  /** It only tells what it would do: `confirm` takes this, and does it. */
+  /** Set for a dry run. Pass it to `confirm` to apply the changes. */
   readonly dryRun?: string
 }
 
 export interface ImportResult extends ImportCounts {
-  /** `blog`: an export of Ringpost, of which only the posts are counted here. */
+  /** The kind of content. `blog` is a Ringpost export, for which only posts are counted. */
   readonly brings: 'posts' | 'comments' | 'blog'
-  /** Posts that take no comments. */
+  /** The number of posts with comments closed. */
   readonly closed?: number
   readonly missingFiles?: number
   /** Posts in which the content check found missing content or leftover template syntax. */
   readonly incomplete?: number
-  /** The store refused before the end. */
+  /** Whether a store error stopped the import early. */
   readonly isStopped: boolean
 }
 
-/** How many posts, comments, settings and subscribers an undo takes back. */
+/** The numbers of posts, comments, settings and subscribers affected by an undo. */
 export interface UndoResult {
   readonly deleted: number
   readonly restored: number
   readonly kept: number
-  /** The first of the posts that are kept. */
+  /** The first few posts that the undo keeps. */
   readonly staying: readonly { readonly id: string; readonly title: string }[]
   readonly comments: number
   readonly settings: number
@@ -138,13 +138,13 @@ interface SentFile {
 }
 
 export interface FileToImport extends SentFile {
-  /** Files that were sent with it: each arrives when the one before it has been read. */
+  /** Further files in the same upload. Each is available after the previous one has been read. */
   readonly others?: AsyncIterable<SentFile>
-  /** Pictures that are missing are downloaded from the old site. */
+  /** Whether to download missing images from the old site. */
   readonly isFetching: boolean
-  /** The address of the old site, as `--old-site` takes it. */
+  /** The old site's URL, as for `--old-site`. */
   readonly oldSite?: string | undefined
-  /** The encoding of texts that are not UTF-8, as `--encoding` takes it. */
+  /** The encoding of files that are not UTF-8, as for `--encoding`. */
   readonly encoding?: string | undefined
   readonly isDryRun?: true
 }
@@ -152,43 +152,47 @@ export interface FileToImport extends SentFile {
 export interface Imports {
   /** The last import since this server was started. */
   last(): ImportState | undefined
-  /** Stores the file and begins; the import goes on. @throws OperationError BLOG_OVERLOADED while another one runs. */
+  /**
+   * Saves the file and imports it in the background. @throws OperationError BLOG_OVERLOADED if an import is running.
+   */
   begin(file: FileToImport): Promise<void>
-  /** Begins the dry run of taking an import back. @throws as `begin`. */
+  /** Starts a dry run of undoing an import. @throws as `begin`. */
   undo?(logged: { readonly id: string; readonly name: string }): void
-  /** Does what a dry run has told, unless another has begun since. */
+  /** Applies a dry run, unless another has started since. */
   confirm?(dryRun: string): void
   /**
-   * The whole blog as a zip file.
+   * Exports the blog as a zip file.
    *
-   * @param signal - aborted when nobody waits for it any more. @throws OperationError where it cannot be written.
+   * @param signal - aborted when the client disconnects. @throws OperationError if the file cannot be written.
    */
   pack?(
     signal: AbortSignal,
   ): Promise<{ readonly bytes: AsyncIterable<Uint8Array>; readonly byteLength: number }>
 }
 
-// The sites that one server shows. Run by `src/server/sites`.
+// The sites hosted by one server, implemented in `src/server/sites`.
 
 export interface ServedSites {
-  /** How many there are, the first one among them, and how many of them are open now. */
+  /** The total number of sites, including the first, and the number currently loaded. */
   counts(): { readonly listed: number; readonly awake: number }
-  /** Reads the list of sites at once, after a change of it. */
+  /** Reloads the site list immediately. Call it after changing the list. */
   refresh(): Promise<void>
-  /** Makes a site's first administrator. @returns the link that sets the password; undefined: it has accounts. */
+  /**
+   * Creates a site's first administrator. @returns the link to set a password, or undefined if the site has accounts.
+   */
   invite(site: OtherSite, account: string, by: string): Promise<string | undefined>
 }
 
 // The state of a cluster, for `/admin/cluster`; `src/commands/checks/cluster-report.ts` collects it.
 
-/** As this server sees them, lately, ms. */
+/** Recent response times in ms, as measured by this server. */
 export interface AnswerTimes {
   readonly median: number
-  /** 95 of 100 answers came within it. */
+  /** The 95th percentile. */
   readonly slow: number
 }
 
-/** What a node counts over the last minute, of all its clients. */
+/** A node's counts for the last minute, across all its clients. */
 export interface NodeNumbers {
   readonly gets: number
   readonly puts: number
@@ -196,18 +200,18 @@ export interface NodeNumbers {
 }
 
 export interface ReportedNode {
-  /** As RIAK_NODES has it. */
+  /** The address as listed in RIAK_NODES. */
   readonly address: string
-  /** Its name in the cluster; undefined: it does not answer. */
+  /** The Riak node name. Undefined if the node is unreachable. */
   readonly name: string | undefined
   readonly version: string
-  /** It answers, and this server gives it nothing: its ring is not that of the others. Absent: it is used. */
+  /** True if the node responds but is not used, because it belongs to another cluster. */
   readonly isStranger?: boolean
   /** The best of a few pings, ms. */
   readonly roundTripMs: number
   readonly reads: AnswerTimes | undefined
   readonly writes: AnswerTimes | undefined
-  /** Undefined: its `/stats` are not open to this server. */
+  /** Undefined if this server cannot access the node's `/stats`. */
   readonly numbers: NodeNumbers | undefined
 }
 
@@ -215,18 +219,18 @@ export interface ReportedFinding {
   readonly isWrong: boolean
   /** A sentence without its full stop. */
   readonly what: string
-  /** What to do: a command wherever there is one. */
+  /** The suggested fix, as a command if possible. */
   readonly advice: string | undefined
 }
 
 export interface ClusterReport {
-  /** One node, in this very process: nobody else could be away. */
+  /** Whether the store is a single node embedded in this process. */
   readonly isEmbedded: boolean
   readonly nodes: readonly ReportedNode[]
-  /** Who owns each partition, from the first; undefined: nobody said. Empty: the cluster does not show it. */
+  /** Each partition's owner in ring order, or undefined if unknown. Empty if the cluster does not expose ownership. */
   readonly owners: readonly (string | undefined)[]
-  /** What needs a hand first, then what is worth knowing. */
+  /** Problems first, then informational findings. */
   readonly findings: readonly ReportedFinding[]
-  /** How the operator calls riak-admin there. */
+  /** The command that runs riak-admin on this cluster. */
   readonly admin: string
 }

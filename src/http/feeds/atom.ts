@@ -1,4 +1,4 @@
-/** Makes Atom feeds (RFC 4287) of the blog, a tag, or a post's comments, which name what they answer (RFC 4685). */
+/** Atom feeds (RFC 4287) for the blog, a tag, or a post's threaded comments (RFC 4685). */
 
 import { limits } from '../../kernel/limits.ts'
 import type { CommentView, PostView } from '../../store/blog/blog.ts'
@@ -12,11 +12,11 @@ import { commenterName } from '../comments/comment-list.tsx'
 import { fill, type Words } from '../words/words.ts'
 import { atomIdOf, newest, urnOf, xmlText, type Feed, type FeedEntry } from './feed-source.ts'
 
-/** @param isEmpty - no cache may keep a feed without entries: they may only be unreadable. */
+/** @param isEmpty - an empty feed is cached only briefly, because its entries may just be unreadable. */
 export function feedHeaders(contentType: string, isEmpty: boolean = false): Record<string, string> {
   return {
     'content-type': contentType,
-    // Feed readers that run in a browser, and pages that show the newest posts.
+    // Allow browser-based feed readers and widgets.
     'access-control-allow-origin': '*',
     'cache-control': isEmpty
       ? 'public, max-age=1, must-revalidate'
@@ -90,7 +90,7 @@ function envelope(web: Web, feed: Envelope): string {
     `<link rel="self" type="application/atom+xml" href="${x(feed.selfUrl)}"/>`,
     `<link rel="alternate" type="text/html" href="${x(feed.url)}"/>`,
     `<updated>${isoSeconds(feed.updatedAt)}</updated>`,
-    // Entries without a byline take the feed's author: one of the two must be there.
+    // Atom requires an author. Entries without a byline inherit this one.
     person(site, feed.url),
     `<icon>${x(web.links.absolute(web.assets.icon.path))}</icon>`,
     '<generator>Ringpost</generator>',
@@ -127,7 +127,7 @@ function commentXml(
   ].join('\n')
 }
 
-/** @param thread - approved comments, newest first, and how many there are of them. */
+/** @param thread - the approved comments, newest first, and their total count. */
 export function commentsFeed(
   web: Web,
   post: PostView,
@@ -136,7 +136,7 @@ export function commentsFeed(
   const path = postPath(post)
   const url = web.links.absolute(path)
   const { comments, total } = thread
-  // Where all comments are on one page a fragment is enough; else the comment's own address finds its page.
+  // A fragment is enough if all comments fit on one page. Otherwise the permalink redirects to the right page.
   const linkTo = ({ id }: CommentView): string =>
     total <= limits.pageComments
       ? `${url}#${commentAnchor(id)}`

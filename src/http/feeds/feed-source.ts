@@ -27,10 +27,10 @@ const feedCharsMax = 1_048_576
 
 export interface FeedEntry {
   readonly id: string
-  /** The same in Atom. */
+  /** The entry's id in Atom, which must be an IRI. */
   readonly atomId: string
   readonly url: string
-  /** Where it is at home, if that is another site. */
+  /** The original of a crosspost. */
   readonly home: PostView['home']
   readonly title: string
   readonly publishedAt: string
@@ -38,9 +38,9 @@ export interface FeedEntry {
   readonly author: string
   readonly tags: readonly { readonly key: string; readonly name: string }[]
   readonly summary: string
-  /** HTML with absolute addresses; undefined where the feed would become too long. */
+  /** HTML with absolute URLs. Undefined once the feed exceeds its size limit. */
   readonly html: string | undefined
-  /** Its first sound, which programs for podcasts download. */
+  /** The post's first audio file, as a podcast enclosure. */
   readonly episode: Episode | undefined
 }
 
@@ -57,17 +57,17 @@ export interface Feed {
   readonly subtitle: string
   /** BCP 47. */
   readonly language: string
-  /** The page it belongs to. */
+  /** The URL of the corresponding HTML page. */
   readonly url: string
-  /** Its own address. */
+  /** The feed's own URL. */
   readonly selfUrl: string
-  /** The picture that programs for podcasts show. */
+  /** The podcast cover image. */
   readonly cover?: string | undefined
   readonly updatedAt: string
   readonly entries: readonly FeedEntry[]
   readonly dependsOn: readonly string[]
   readonly expiresAtMs: number | undefined
-  /** Where a post is missing that could not be read. */
+  /** A shorter cache lifetime, set when a post could not be read. */
   readonly freshMs?: number
 }
 
@@ -86,19 +86,19 @@ export function urnOf(id: string): string {
   return uuidUrn(value.toString(16).padStart(32, '0'))
 }
 
-/** The one that it had before it was imported, or that of its own id, which never changes either. */
+/** Returns a stable entry id: the imported one, or a URN derived from the post id. */
 export function feedIdOf({ feedId, home, id }: PostView): string {
-  // The same text has the same id in every feed (RFC 4287 §4.2.6).
+  // A crosspost has the same id as its original (RFC 4287 §4.2.6).
   return feedId ?? urnOf(home?.id ?? id)
 }
 
-/** An id of Atom is an IRI. Of RSS it may be any text: such a one was never in a feed of Atom. */
+/** Atom ids must be IRIs. Any other imported id came from RSS, so no Atom reader knows it. */
 export function atomIdOf(post: PostView): string {
   const { feedId = '', ...others } = post
   return /^[a-z][a-z\d+.-]*:[^\s<>"{}|\\^`]+$/i.test(feedId) ? feedId : feedIdOf(others)
 }
 
-/** Text that XML 1.0 can hold: control characters have no escape there. */
+/** Escapes text for XML 1.0, and removes the control characters that it cannot represent. */
 export function xmlText(text: string): string {
   return text
     .replace(/[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, '')
@@ -108,7 +108,7 @@ export function xmlText(text: string): string {
     .replaceAll('"', '&quot;')
 }
 
-/** The newest of some times; the epoch where there are none. */
+/** Returns the latest timestamp, or the epoch for an empty list. */
 export function newest(times: readonly string[]): string {
   return times.reduce((max, at) => (at > max ? at : max), '1970-01-01T00:00:00.000Z')
 }
@@ -188,7 +188,7 @@ export async function readFeed(
   ])
   const { settings } = frame
   const { posts, unread } = await readFeedPosts(web, name, listing)
-  // A listing may still name a post that was just withdrawn.
+  // A listing may still contain a post that was just unpublished.
   const nowMs = web.clock.nowMs()
   const shown = posts.flatMap((post) => (post && isListed(post, nowMs) ? [post] : []))
   let chars = 0

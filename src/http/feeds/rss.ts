@@ -1,4 +1,4 @@
-/** RSS 2.0, for the readers that know nothing else. */
+/** RSS 2.0 feeds. */
 
 import type { Page } from '../cache/cached-page.ts'
 import { rssDate } from '../words/speech.ts'

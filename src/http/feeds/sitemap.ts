@@ -1,9 +1,8 @@
 /**
- * `/sitemap.xml` (an index), `/sitemap-site.xml` (all that is no post), `/sitemap-YYYY.xml` (a year's posts), each with
- * further files, `-2.xml` and on, where it would be too long; `/robots.txt`.
+ * `/robots.txt` and the sitemaps: `/sitemap.xml` (the index), `/sitemap-YYYY.xml` (a year's posts) and
+ * `/sitemap-site.xml` (everything else). Long files continue in `-2.xml` and so on.
  *
- * Only files whose last change is known without reading all posts have a `lastmod`: a wrong one would keep crawlers
- * away from changes.
+ * `lastmod` is included only if it is known without reading all posts. A wrong value would make crawlers miss changes.
  */
 
 import { limits } from '../../kernel/limits.ts'
@@ -22,9 +21,9 @@ import { proportionalPace, type Pace } from '../../kernel/background-pace.ts'
 import { toBatches, waitAtMost } from '../../kernel/async.ts'
 import { compareText } from '../../kernel/text.ts'
 
-/* Every published page of a blog, for the sitemap. No listing has them: all posts are read once, then the changed. */
+/* Static pages appear in no listing, so they are found by one full scan of all posts and then by incremental scans. */
 
-/** How long a sitemap waits until all posts were read once. */
+/** How long a request waits for the initial scan. */
 const sitemapWaitMs = 10_000
 
 type SitePage = Pick<PostView, 'id' | 'slug' | 'kind' | 'updatedAt'> & {
@@ -34,19 +33,19 @@ type SitePage = Pick<PostView, 'id' | 'slug' | 'kind' | 'updatedAt'> & {
 
 interface SitemapState {
   readonly pages: Map<string, SitePage>
-  /** Wall ms: all that changed before is known. */
+  /** All changes before this epoch time have been scanned. */
   sinceMs: number
-  /** The last import of an export whose posts are known. */
+  /** The time of the last restore that the scan covers. */
   restoredMs?: number
   resetAtMs?: number
-  /** Posts that changed lately, and when: the next run finds them again, because runs overlap, and skips them. */
+  /** Recently changed posts and their change times. Scans overlap, and the next one skips these. */
   lately: ReadonlyMap<string, number>
   reading?: Promise<void>
 }
 
 const knownOf = new WeakMap<Web['blog'], SitemapState>()
 
-/** @returns also pages of the future. @throws OperationError `BLOG_TIMEOUT` while a large blog is read first. */
+/** @returns published and scheduled pages. @throws OperationError `BLOG_TIMEOUT` during a long initial scan. */
 async function sitePages(web: Web): Promise<readonly SitePage[]> {
   const { blog, clock } = web
   const known: SitemapState = knownOf.get(blog) ?? {
@@ -58,10 +57,7 @@ async function sitePages(web: Web): Promise<readonly SitePage[]> {
   known.reading ??= readOn(web, known, proportionalPace(clock).pace).finally(() => {
     delete known.reading
   })
-  let failure: unknown = new OperationError(
-    'BLOG_TIMEOUT',
-    'All posts are being looked through for pages.',
-  )
+  let failure: unknown = new OperationError('BLOG_TIMEOUT', 'The sitemap is still being built.')
   const waited = await waitAtMost(clock, sitemapWaitMs, known.reading, (error) => {
     failure = error
   })
@@ -110,11 +106,11 @@ function asPage({ id, slug, kind, updatedAt, publishedAt }: PostView): SitePage 
   return { id, slug, kind, updatedAt, shownFromMs: Date.parse(publishedAt ?? updatedAt) }
 }
 
-/** Addresses in a file of the sitemap; the protocol allows 50,000, and some posts may be added after the count. */
+/** The protocol allows 50,000 URLs per file. The margin covers posts that are added after counting. */
 const sitemapAddresses = 45_000
 
 const namespace = 'http://www.sitemaps.org/schemas/sitemap/0.9'
-/** The protocol's own bound. */
+/** The protocol's limit. */
 const addressesMax = 50_000
 
 function xmlPage(
@@ -145,7 +141,7 @@ const entry = (
 
 interface Address {
   readonly path: string
-  /** ISO 8601; undefined: not known without reading all posts. */
+  /** ISO 8601. Undefined if finding it would require reading all posts. */
   readonly changed?: string | undefined
 }
 
@@ -192,7 +188,7 @@ interface MonthCount {
   readonly count: number
 }
 
-/** All addresses but those of posts: the front page, pages, tags, months, years, and the further pages of listings. */
+/** Lists every URL except posts: the home page, static pages, tags, months, years and their pagination. */
 async function siteAddresses(web: Web) {
   const { listings } = web.blog
   const frame = await web.frames.load()
@@ -232,13 +228,13 @@ async function siteAddresses(web: Web) {
   }
 }
 
-/** A listing and its further pages, as each links to the next. */
+/** Returns the path of every page of a listing. */
 function leaves(path: string, posts: number, postsEach: number): readonly string[] {
   const count = Math.max(1, Math.ceil(posts / postsEach))
   return Array.from({ length: count }, (_, at) => pagePath(path, at + 1))
 }
 
-/** @param file - its number, from 1. */
+/** @param file - the 1-based file number. */
 export async function sitemapOfSite(web: Web, file: number): Promise<Page> {
   const site = await siteAddresses(web)
   const { addresses, dependsOn, isEmpty } = site
@@ -248,7 +244,7 @@ export async function sitemapOfSite(web: Web, file: number): Promise<Page> {
   return xmlPage(site, urlSet(web, here), dependsOn, isEmpty)
 }
 
-/** Pages of a month's listing, `apiLimitMax` posts each, from 1; without an end: as many as there are. */
+/** A 1-based page range in a month's listing, with `apiLimitMax` posts per page. `to` may be Infinity. */
 interface Piece {
   readonly month: string
   readonly from: number
@@ -284,7 +280,7 @@ async function postsOf(
 ): Promise<readonly PostEntry[]> {
   const entries: PostEntry[] = []
   for (let page = from; page <= to; page++) {
-    // Search engines find the others where they are at home.
+    // Crossposts are listed in their original site's sitemap.
     const at = { limit: limits.apiLimitMax, page, isHomeOnly: true }
     const listing = await web.blog.listings.page({ kind: 'month', month, timeZone }, at)
     entries.push(...listing.entries)
@@ -293,7 +289,7 @@ async function postsOf(
   return entries
 }
 
-/** @param file - its number, from 1. */
+/** @param file - the 1-based file number. */
 export async function sitemapOfYear(web: Web, year: string, file: number): Promise<Page> {
   const frame = await web.frames.load()
   const { timeZone } = frame.settings

@@ -1,8 +1,9 @@
 /**
- * Stylesheets, scripts and the icon: read at start, and named by their hash, so that browsers may keep them for ever.
+ * Stylesheets, scripts and the icon. They are loaded at startup and named by content hash, so they can be cached
+ * forever.
  *
- * The readers' stylesheet also stands in the head of each page: it is small, and a request for it would delay the
- * first words by a round trip.
+ * The public stylesheet is also inlined in each page. It is small, and fetching it would delay the first paint by a
+ * round trip.
  */
 
 import { readdirSync, readFileSync } from 'node:fs'
@@ -24,37 +25,37 @@ export interface Asset {
 
 export interface Assets {
   readonly stylesheet: Asset
-  /** The same as a `<style>` element, and its hash for the page's policy. */
+  /** The stylesheet as a `<style>` element, with its CSP hash. */
   readonly inlineStyle: { readonly element: string; readonly hash: ContentHash }
   readonly adminStylesheet: Asset
-  /** For pages without comments: copy buttons on code, cards of other sites, larger photos. */
+  /** For pages without comments: code copy buttons, embeds and image zoom. */
   readonly codeScript: Asset
-  /** For posts: the same, and “Share” and the comment form, which work without it. */
+  /** For posts: as `codeScript`, plus enhancements for sharing and the comment form. */
   readonly commentScript: Asset
   /** For the media library: uploads many files, with their progress. */
   readonly mediaScript: Asset
-  /** For the import, which works without it. */
+  /** Progressive enhancement for the import page. */
   readonly importScript: Asset
-  /** For the editor, which works without it. */
+  /** Progressive enhancement for the editor. */
   readonly editorScript: Asset
-  /** For the list of posts: brings in texts that only this browser has kept. */
+  /** For the admin post list: recovers drafts that exist only in this browser. */
   readonly listingScript: Asset
-  /** For the appearance page, which works without it. */
+  /** Progressive enhancement for the appearance page. */
   readonly appearanceScript: Asset
   /** Adds copy buttons, for a secret that is shown once. */
   readonly copyScript: Asset
-  /** For setting up a blog, which works without it. */
+  /** Progressive enhancement for the setup page. */
   readonly setupScript: Asset
-  /** For fields that take the address of a picture: uploads one. */
+  /** Adds uploading to image URL fields. */
   readonly pictureScript: Asset
   /** For signing in with a passkey, and adding one. */
   readonly passkeyScript: Asset
   readonly icon: Asset
-  /** Rules that a theme adds to the readers' stylesheet: of its preset, of front pages that show no whole posts, of a logo. */
+  /** Additional theme CSS: for each preset, for home pages without full posts, and for a logo. */
   readonly looks: Readonly<Record<PresetName | 'home' | 'logo', string>>
-  /** Keyed by the name of the file, without its ending. */
+  /** Keyed by file name without the extension. */
   readonly fonts: ReadonlyMap<string, Asset>
-  /** `optional`: a font that comes late is used from the next page on, so that no line moves. `block`: it is waited for. */
+  /** With `optional`, a late font is used from the next page on, which avoids layout shift. `block` waits for it. */
   readonly fontDisplay: 'optional' | 'block'
   find(path: string): Asset | undefined
 }
@@ -72,7 +73,7 @@ function asset(
     path: `/assets/${name}.${hashTag(bytes).slice(0, 12)}.${extension}`,
     contentType,
     bytes,
-    // Packed when a browser first asks for it, so that the program starts sooner.
+    // Compressed lazily to speed up startup.
     get gzip() {
       return (gzip ??= gzipSync(bytes, { level: 9 }))
     },
@@ -126,7 +127,7 @@ function findLate(path: string): Asset | undefined {
 
 let loaded: Assets | undefined
 
-/** Read once: they are part of the program. */
+/** Loads the assets once per process. */
 export function loadAssets(): Assets {
   return (loaded ??= readAssets())
 }
@@ -151,7 +152,7 @@ function readAssets(): Assets {
     icon: asset('icon', 'svg', 'image/svg+xml', read('icon.svg').trim()),
   }
   const style = files.stylesheet.bytes.toString()
-  assert(!/<|\/>/.test(style), 'the stylesheet stands in a page as it is')
+  assert(!/<|\/>/.test(style), 'the stylesheet must be safe to inline')
   const looks = Object.fromEntries(
     [...presetNames, 'home', 'logo'].map((name) => [
       name,

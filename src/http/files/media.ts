@@ -1,11 +1,10 @@
 /**
- * `/media/NAME-DIGITS.jpg`, `/media/HASH/NAME`: uploaded files. Digits and hash are those of their content, so they never
- * change.
+ * Serves uploads at `/media/NAME-DIGITS.jpg` and `/media/HASH/NAME`. Both URLs are content-addressed and immutable.
  *
- * Place, owner and camera are removed from photos and films as they are sent (`metadata/private-bytes.ts`).
+ * Private metadata is stripped from photos and videos as they are sent (`metadata/strip-metadata.ts`).
  *
- * For a part of a file only the stored pieces that hold it are read. The first piece is read before the headers are
- * sent, so that a store that is away gives a 503; a failure later ends the connection, and no cache keeps the file.
+ * A range request reads only the chunks it needs. The first chunk is read before the headers are sent, so a store
+ * outage produces a 503. A later failure closes the connection, so that no cache stores a truncated file.
  */
 
 import { ReadableStream } from 'node:stream/web'
@@ -25,7 +24,7 @@ import type { Env } from '../request/env.ts'
 /** The part of a file that `Range` asks for (RFC 9110 §14). Video players and resumed downloads send it. */
 export type ByteRange =
   | { readonly kind: 'whole' }
-  /** From `start` to before `end`. */
+  /** `end` is exclusive. */
   | { readonly kind: 'part'; readonly start: number; readonly end: number }
   /** 416: it begins after the end of the file. */
   | { readonly kind: 'beyond' }
@@ -33,10 +32,10 @@ export type ByteRange =
 const whole: ByteRange = { kind: 'whole' }
 
 /**
- * For several ranges, other units and anything malformed the answer is the whole file, as the RFC allows.
+ * Parses `Range`. Multiple ranges, other units and malformed values select the whole file, as the RFC allows.
  *
- * @param tag - the strong entity tag of the file, without quotes.
- * @param headers.ifRange - where it is not this file's tag (another version, or a date), the answer is the whole file.
+ * @param tag - the file's strong ETag, without quotes.
+ * @param headers.ifRange - any value other than this file's ETag selects the whole file.
  */
 export function rangeOf(
   headers: { readonly range: string | undefined; readonly ifRange: string | undefined },
@@ -64,7 +63,7 @@ export function rangeOf(
 const inlineTypes =
   /^(?:image\/(?:png|jpeg|gif|webp|avif|bmp|svg\+xml|x-icon)|audio\/|video\/|application\/pdf$|text\/plain)/
 
-/** With a number: under the bare hash caches may hold the file with all its metadata. */
+/** The suffix invalidates responses that were cached under the bare hash, before metadata was stripped. */
 const tagOf = (mark: string): string => `${mark}-2`
 
 /** Headers for a file whose content never changes. @param tag - its entity tag, without quotes. */
@@ -81,7 +80,7 @@ export function routeMedia(
 ): void {
   const privateBytes = createPrivateBytes(web.log)
 
-  /** @param name - for downloads; undefined: as it was uploaded. */
+  /** @param name - the download file name. Defaults to the uploaded name. */
   const serve = async (c: Context<Env>, mark: string, name?: string): Promise<Response> => {
     const headers = { ...headersForGood(tagOf(mark)), 'accept-ranges': 'bytes' }
     // No read is needed: the content never changes.
@@ -131,7 +130,7 @@ export function routeMedia(
   app.get(`/media/:name{${shortNamePattern}}`, (c) => serve(c, parseMediaId(c.req.path) ?? ''))
 }
 
-/** A buffer where one piece holds all; else a stream that reads each piece when it is needed. */
+/** Returns a buffer if the range fits in one chunk, otherwise a stream that reads chunks on demand. */
 async function bodyOf(
   file: Pick<OpenMedia, 'bytes'>,
   [start, end]: readonly [number, number],
@@ -159,7 +158,7 @@ async function bodyOf(
   return ReadableStream.from(readAhead())
 }
 
-/** A file name as RFC 8187 wants it: `encodeURIComponent` leaves quotes and brackets, which must be escaped too. */
+/** Encodes a file name for RFC 8187, including the quotes and parentheses that `encodeURIComponent` skips. */
 function headerName(name: string): string {
   const code = (sign: string): string => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`
   // defence: names-in-headers

@@ -169,5 +169,5 @@ export function parameterOf(disposition: string, name: string): string | undefin
 }
 
 function malformed(detail: string): WebError {
-  return new WebError('BLOG_BAD_FORM', `The form did not arrive whole: ${detail}. Send it again.`)
+  return new WebError('BLOG_BAD_FORM', `Incomplete form submission: ${detail}. Send it again.`)
 }

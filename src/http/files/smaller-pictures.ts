@@ -1,11 +1,8 @@
 /**
- * `/media/WIDTH/NAME-DIGITS.jpg`, `/media/HASH/WIDTH/NAME`: an uploaded picture as a smaller WebP.
+ * Serves resized WebP images at `/media/WIDTH/NAME-DIGITS.jpg` and `/media/HASH/WIDTH/NAME`.
  *
- *     kept in the store? ─▶ sent
- *      └▶ made from the original, sent, and kept for the next reader
- *          └▶ cannot be made: the reader is led to the original
- *
- * Invariant: whatever fails here, the picture is seen.
+ * A missing variant is generated from the original and stored. If resizing fails, the request is redirected to the
+ * original, so the image is still displayed.
  */
 
 import type { Context, Hono } from 'hono'
@@ -20,7 +17,7 @@ import { existing, WebError } from '../request/problem.ts'
 import { limitConcurrency } from '../../kernel/async.ts'
 import { headersForGood } from './media.ts'
 
-/** Pictures that wait to be made smaller; readers of further ones get the original. */
+/** The maximum number of queued resizes. Further requests are redirected to the original. */
 export const scalesWaitingMax = 64
 
 type SmallerMedia = Pick<Media, 'open' | 'readResized' | 'storeResized'>
@@ -31,10 +28,10 @@ interface Web {
   readonly pictures?: ImageScaler
 }
 
-/** Makes each copy once, whoever asks for it meanwhile. @returns undefined where it cannot be made. */
+/** Creates a single-flight resize function, which returns undefined if the image cannot be resized. */
 function createMaker({ blog: { media }, log, pictures }: Web) {
   const underway = new Map<string, Promise<Uint8Array | undefined>>()
-  /** Each holds a whole file in memory. */
+  /** Resizes run one at a time, because each holds a whole file in memory. */
   const inTurn = limitConcurrency(1)
 
   async function make(
@@ -42,17 +39,20 @@ function createMaker({ blog: { media }, log, pictures }: Web) {
     mark: string,
     width: number,
   ): Promise<Uint8Array | undefined> {
-    // Another server may have made it while this one waited.
+    // Another server may have stored the variant while this job was queued.
     const kept = await media.readResized(mark, width)
     if (kept !== undefined) return kept
     const pieces: Uint8Array[] = []
     for await (const piece of existing(await media.open(mark)).bytes()) pieces.push(piece)
     const made = await scaler.scale(Buffer.concat(pieces), width).catch((error: unknown) => {
-      log.write('info', 'a picture is sent as it was uploaded', { mark, error: String(error) })
+      log.write('info', 'failed to resize an image; serving the original', {
+        mark,
+        error: String(error),
+      })
     })
     if (!made) return undefined
     await media.storeResized(mark, width, made).catch((error: unknown) => {
-      log.write('debug', 'a smaller picture was not kept', { mark, error: String(error) })
+      log.write('debug', 'failed to store a resized image', { mark, error: String(error) })
     })
     return made
   }
@@ -73,7 +73,7 @@ function createMaker({ blog: { media }, log, pictures }: Web) {
 export function routeSmallerPictures(app: Hono<Env>, web: Web): void {
   const make = createMaker(web)
 
-  /** @param whole - the path of the picture as it was uploaded. */
+  /** @param originalPath - the path of the uploaded image. */
   const serve = async (c: Context<Env>, whole: string, width: number): Promise<Response> => {
     const mark = parseMediaId(whole)
     if (mark === undefined || !isPictureWidth(width)) throw new WebError('BLOG_NOT_FOUND')

@@ -1,10 +1,8 @@
 /**
- * Uploads: bounded while they arrive, typed by their bytes, stored under their hash.
+ * Receives uploads, enforces their size limits, detects their type and stores them by hash.
  *
- *     body ─▶ one buffer, never more than is taken ─▶ files ─▶ what are they? ─▶ blog.media
- *
- * Invariant: the sender's rights are checked before a byte is read, and all uploads together hold no more memory than
- * `uploadsHeldBytesMax`. A file's type follows from its bytes, never from its name or a header.
+ * Invariants: permissions are checked before the body is read. Concurrent uploads use at most `uploadsHeldBytesMax` of
+ * memory. A file's type is sniffed from its content, never taken from its name or a header.
  */
 
 import { mediaPath } from '../../../buckets/media/urls.ts'
@@ -18,25 +16,25 @@ import { WebError } from '../request/problem.ts'
 import { readBody } from '../request/read-body.ts'
 import { boundaryOf, parameterOf, parseMultipart } from './multipart.ts'
 
-/** Declared size of all uploads that are under way; further ones get a 503. */
+/** The limit on the total declared size of concurrent uploads. Further uploads get a 503. */
 export const uploadsHeldBytesMax = 268_435_456
 
 export interface SentFile {
-  /** As it was sent; may be anything. */
+  /** The unsanitised name from the client. */
   readonly name: string
   readonly bytes: Uint8Array
 }
 
 export interface Uploads {
   /**
-   * The files of a request: those of a form, or its body as it is.
+   * Reads the files of a multipart form, or the raw body as one file.
    *
-   * @param act - while it runs, the files count as held.
-   * @throws WebError BLOG_BODY_TOO_LARGE, unread where its length says so; BLOG_BAD_FORM; OperationError
-   *   BLOG_OVERLOADED where too much is under way already.
+   * @param handle - the files' memory stays reserved while it runs.
+   * @throws WebError BLOG_BODY_TOO_LARGE (before reading, if the declared length is too large) or BLOG_BAD_FORM;
+   *   OperationError BLOG_OVERLOADED if the memory limit is reached.
    */
   receive<T>(request: Request, act: (files: readonly SentFile[]) => Promise<T>): Promise<T>
-  /** @param bytesMax - count as held while `act` runs. @throws OperationError BLOG_OVERLOADED, as above. */
+  /** Reserves `bytesMax` while `handle` runs. @throws OperationError BLOG_OVERLOADED */
   hold<T>(bytesMax: number, act: () => Promise<T>): Promise<T>
 }
 
@@ -90,14 +88,14 @@ async function filesOf(
   }
   const parts = await parseMultipart(body, boundary)
   return parts.flatMap(({ fileName, bytes }) =>
-    // A browser sends such a part where no file was chosen.
+    // Browsers send an empty part if no file was chosen.
     fileName === undefined || (fileName === '' && bytes.length === 0)
       ? []
       : [{ name: fileName, bytes }],
   )
 }
 
-/** Stores a file as what it really is. @throws WebError BLOG_NOT_MEDIA; InvalidInputError for an empty one. */
+/** Stores a file with its sniffed type. @throws WebError BLOG_NOT_MEDIA; InvalidInputError for an empty file. */
 export async function takeFile(
   media: Pick<Media, 'put'>,
   { name, bytes }: SentFile,

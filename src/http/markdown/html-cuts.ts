@@ -1,13 +1,13 @@
 /**
- * Operations on HTML that `sanitize.ts` made: well-formed, every `<` of a text escaped, attributes in
- * double quotes. On such HTML small patterns are enough; on any other they would be wrong.
+ * Operations on the output of `sanitize.ts`, which is well-formed, escapes every `<` in text and double-quotes
+ * attributes. The regular expressions here are not safe for any other HTML.
  */
 
 import { parseUrl, unescapeHtml } from '../../kernel/text.ts'
 
 const voidTags = new Set(['br', 'hr', 'img', 'source', 'wbr', 'col'])
 
-/** Cut at the top level: each piece is one element (with the text before it). */
+/** Splits HTML into top-level elements, each with the text that precedes it. */
 export function splitBlocks(html: string): string[] {
   const pieces: string[] = []
   const tag = /<(\/?)([a-z][a-z0-9]*)\b[^>]*>/g
@@ -35,14 +35,14 @@ export function deepenHeadings(html: string, by: number): string {
 }
 
 /**
- * Prepares a text for another page than its own: removes ids (two posts may share one) and headings' links to
- * themselves, and makes fragments and relative addresses lead to `base`.
+ * Prepares a post's HTML for another page. Removes ids, which may collide, and heading self-links, and resolves
+ * fragments and relative URLs against `base`.
  *
  * @param base - absolute URL, or a path of this site.
  */
 export function rebase(html: string, base: string): string {
   const isPath = base.startsWith('/')
-  // Readers of feeds have no script for it.
+  // Feed readers do not run the embed script.
   const own = isPath
     ? html
     : html.replace(/(<a [^>]*?) data-card="\w+"(?: data-frame="[^"]*")?/g, '$1')
@@ -55,7 +55,7 @@ export function rebase(html: string, base: string): string {
   )
 }
 
-/** Makes relative addresses lead to the site whose text this is; fragments stay. @param url - of the text there. */
+/** Resolves a crosspost's relative URLs, except fragments. @param url - the original post's URL. */
 export function atHome(html: string, url: string): string {
   return withAddresses(html, (value) => (value.startsWith('#') ? value : resolved(url, value)))
 }

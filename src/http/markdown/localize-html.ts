@@ -1,6 +1,6 @@
 /**
- * The few words that rendering puts into a text: on notes, tasks and cards of other sites, and on the way back from a
- * footnote. Texts are rendered once, with English ones; a page of another language replaces them.
+ * Translates the labels that the renderer adds to alerts, tasks, embeds and footnote backlinks. Posts are rendered once
+ * with English labels, which are replaced on pages in other languages.
  */
 
 import { escapeHtml } from '../../kernel/text.ts'
@@ -8,7 +8,7 @@ import type { RenderedPost } from './rendered-posts.ts'
 import type { Speech } from '../words/speech.ts'
 import { fill, type Words } from '../words/words.ts'
 
-/** Matches what stands before the words, the words, and the name that follows those of a card. */
+/** Captures the preceding markup, the label, and the site or author name of an embed. */
 const put = new RegExp(
   '(<a [^>]* data-card="[^>]*>|<p class="alert-title">|' +
     '<span class="task" role="img" aria-label="|class="fn-back" aria-label=")' +
@@ -32,7 +32,7 @@ function phrasesOf({ cards, marks, post }: Words): ReadonlyMap<string, string> {
   ])
 }
 
-/** @param html - safe, and so is the answer. */
+/** @param html - sanitised HTML. The result is safe too. */
 export function inWordsOf({ isEnglish, words }: Speech, html: string): string {
   if (isEnglish || !/ class="(?:embed|alert-title|task|fn-back)"/.test(html)) return html
   const phrases = phrasesOf(words)
@@ -43,7 +43,7 @@ export function inWordsOf({ isEnglish, words }: Speech, html: string): string {
   })
 }
 
-/** What a text is about, as plain text. One that is nothing but a card is described by its words. */
+/** Returns the plain-text description, translated if it consists only of an embed's label. */
 export function descriptionIn(
   { isEnglish, words }: Speech,
   { description }: Pick<RenderedPost, 'description'>,

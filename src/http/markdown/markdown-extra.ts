@@ -1,4 +1,4 @@
-/** What PHP Markdown Extra has added to Markdown, and many programs since: footnotes, lists of terms, abbreviations. */
+/** The PHP Markdown Extra extensions: footnotes, definition lists and abbreviations. */
 
 import type { MarkedExtension, Parser, Token, Tokens } from 'marked'
 
@@ -17,7 +17,7 @@ import { lineStart } from './marked-rules.ts'
 
 export interface Footnotes {
   readonly extension: MarkedExtension
-  /** The list below the text, as HTML; empty where the text refers to no note. */
+  /** Renders the footnote list. Empty if the post references no footnotes. */
   list(parser: Parser): string
 }
 
@@ -28,7 +28,7 @@ const beginsOther =
   /^ {0,3}(?::\s|\[\^[^\]\s]{1,64}\]:|#{1,6}\s|>|`{3}|~{3}|[-*+]\s|\d{1,9}[.)]\s|<|\{:)/
 const isFurtherIn = /^(?: {2}|\t)/
 
-/** What belongs to a mark such as `[^a]:`: its first paragraph, and then indented lines. */
+/** Reads the content after a marker such as `[^a]:`, which is one paragraph followed by indented lines. */
 function indentedText(
   source: string,
   mark: RegExp,
@@ -65,7 +65,7 @@ export function createFootnotes(): Footnotes {
         start: (source) => lineStart(source, /\n {0,3}\[\^[^\]\s]{1,64}\]:/),
         tokenizer(source) {
           const name = definition.exec(source)?.[1]
-          // A note within a note stays text, so that nothing nests without end.
+          // Nested footnote definitions are left as text, which bounds the recursion.
           if (name === undefined || isWithin) return undefined
           const { raw, text } = indentedText(source, definition)
           if (text === '') return undefined
@@ -115,14 +115,14 @@ export function createFootnotes(): Footnotes {
   }
 }
 
-/** The link back stands at the end of the last paragraph. */
+/** Renders a footnote, with the backlink at the end of its last paragraph. */
 function noteHtml(tokens: Token[], parser: Parser, back: string): string {
   const html = contentsOf(tokens, parser)
   if (html.endsWith('</p>')) return `${html.slice(0, -4)} ${back}</p>`
   return isParagraph(tokens) ? `${html} ${back}` : `${html}<p>${back}</p>`
 }
 
-/** A single paragraph is shown as its words alone. */
+/** Renders block content, without the `<p>` wrapper if it is a single paragraph. */
 export function contentsOf(tokens: Token[], parser: Parser): string {
   const [first] = tokens
   return isParagraph(tokens) && first !== undefined
@@ -133,13 +133,13 @@ export function contentsOf(tokens: Token[], parser: Parser): string {
 const isParagraph = (tokens: readonly Token[]): boolean =>
   tokens[0]?.type === 'paragraph' && tokens.slice(1).every(({ type }) => type === 'space')
 
-// Lists of terms, and abbreviations, as kramdown, goldmark and pandoc write them, too:
+// Definition lists and abbreviations, also supported by kramdown, goldmark and pandoc:
 //
 //     Rye                                 *[HTML]: Hyper Text Markup Language
 //     : A grain,
 //       or a town.
 
-/** Lines that begin no other block, and behind them, at most one blank line below, a colon. */
+/** Matches term lines that start no other block, followed by at most one blank line and a colon. */
 const terms =
   /^((?:(?! {4}|\t| {0,3}(?:[:#>|]|[-*+]\s|\d+[.)]\s|`{3}|~{3}))[^\n]+\n){1,20})\n?(?= {0,3}:[ \t]+\S)/
 const termDefinition = /^ {0,3}:[ \t]+/
@@ -187,7 +187,7 @@ export const termLists: MarkedExtension = {
 const abbreviation = /^ {0,3}\*\[([^\]\n]{1,100})\]:[ \t]*([^\n]*)(?:\n+|$)/
 const abbreviationsMax = 200
 
-/** For one text. */
+/** The extension is stateful, so create one per document. */
 export function abbreviations(): MarkedExtension {
   const meanings = new Map<string, string>()
   let words: RegExp | undefined

@@ -1,5 +1,5 @@
 /**
- * Markdown as authors and commenters write it → HTML that is safe in a page.
+ * Renders the Markdown of posts and comments to sanitised HTML.
  *
  * Synchronous: `rendered-posts.ts` caches results and renders long texts in a worker.
  */
@@ -25,14 +25,14 @@ import { sanitize } from './sanitize.ts'
 /** A longer Markdown text is rendered in a worker: 850 kB take about 0.3 s. */
 const renderInlineCharsMax = 16_384
 /**
- * A worker renders posts with more emphasis marks and brackets, because marked's time grows with their square. Comments with
- * more are shown plain.
+ * marked takes quadratic time in the number of delimiters. Above this count, posts are rendered in a worker and
+ * comments as plain text.
  */
 const renderInlineMarksMax = 1_500
 /** Cache of rendered comments. */
 const renderedCommentsBytesMax = 8_388_608
 
-/** A post's body → HTML. Headings start at h2 and never jump; each has an id and an anchor. */
+/** Renders a post body. Headings start at h2, never skip a level, and have an id and a self-link. */
 export function renderPostMarkdown(source: string): string {
   const footnotes = createFootnotes()
   const formerIds = new FormerIds()
@@ -56,7 +56,7 @@ export function renderPostMarkdown(source: string): string {
           const made = headingId(words)
           formerIds.remember(made, words)
           const id = escapeHtml(statedId(token) ?? made)
-          // The words are the link, so that its name is theirs; a link cannot stand in a link.
+          // The heading text is the link's accessible name. Links cannot be nested.
           const linked = /<a[\s>]/.test(html) ? html : `<a class="self" href="#${id}">${html}</a>`
           return `<h${depth} id="${id}">${linked}</h${depth}>\n`
         },
@@ -70,7 +70,7 @@ export function renderPostMarkdown(source: string): string {
   return withOwnLinks(formerIds.addTo(sanitize(withReadableMath(html + notes), 'post')))
 }
 
-/** Whether the text may take long: marked's time grows with the square of the marks (60 kB of `*a_`: half a minute). */
+/** Whether rendering may be slow. marked is quadratic in delimiters: 60 kB of `*a_` takes half a minute. */
 export function isHeavy(source: string): boolean {
   if (source.length > renderInlineCharsMax) return true
   return (source.match(/[*_~`[\]<>!]/g)?.length ?? 0) > renderInlineMarksMax
@@ -84,8 +84,8 @@ function plainComment(source: string): string {
 }
 
 /**
- * A comment's text → HTML: the small subset of Markdown, links marked as a stranger's. Strangers decide
- * what is rendered here: a text that could take long, or that the renderer fails on, is shown plain.
+ * Renders a comment with a Markdown subset and `nofollow` links. The input is untrusted, so a comment that may be slow
+ * or fails to render is shown as plain text.
  */
 export function renderCommentMarkdown(source: string): string {
   const known = keptComments.get(source)
@@ -95,7 +95,7 @@ export function renderCommentMarkdown(source: string): string {
   return html
 }
 
-/** A page with many comments is made again every few seconds. */
+/** Pages with many comments may be re-rendered every few seconds. */
 const keptComments = new LRUCache<string, string>({
   maxSize: renderedCommentsBytesMax,
   sizeCalculation: (html, source) => 2 * (html.length + source.length) + 256,
@@ -111,12 +111,12 @@ function renderComment(source: string): string {
   }
 }
 
-/** `C++ / Rust` is `c--rust`; a number tells equal ones apart (`sanitize.ts`). */
+/** `C++ / Rust` becomes `c--rust`. `sanitize.ts` numbers duplicates. */
 export function headingId(words: string): string {
   return slug(words.normalize('NFC').trim()) || 'section'
 }
 
-/** The older form: several blanks in a row are one hyphen, as in `c-rust`. */
+/** The legacy id format, which collapses consecutive spaces: `c-rust`. */
 function formerId(words: string): string {
   const id = words
     .normalize('NFC')
@@ -128,7 +128,7 @@ function formerId(words: string): string {
 }
 
 class FormerIds {
-  /** Today's id → the older one, where they differ. */
+  /** Maps current ids to legacy ids where they differ. */
   readonly #former = new Map<string, string>()
 
   remember(id: string, words: string): void {
@@ -136,7 +136,7 @@ class FormerIds {
     if (former !== id) this.#former.set(id, former)
   }
 
-  /** Adds targets for links to older ids, unless another element has that id. @param html - made by `sanitize.ts`. */
+  /** Adds anchors for legacy ids that are not in use. @param html - the output of `sanitize.ts`. */
   addTo(html: string): string {
     if (this.#former.size === 0) return html
     const taken = new Set([...html.matchAll(/ id="([^"]*)"/g)].map(([, id]) => id))
@@ -222,7 +222,7 @@ function readable(node: Node, depth: number): string {
   }
 }
 
-/** In brackets, unless it is one letter or a number. */
+/** Adds parentheses, except around a single letter or a number. */
 const grouped = (html: string): string =>
   /^(?:\p{L}|[\p{N}.,]*)$/u.test(html) ? html : `(${html})`
 
@@ -230,15 +230,15 @@ const spacedSign = (sign: string): string =>
   /^(?:[=+−≤≥≠≈→←⇒⇔∈±×·-]|&lt;|&gt;)$/.test(sign) ? ` ${sign} ` : sign
 
 /**
- * Links to a part of their own text, as other programs name its headings:
+ * Repairs fragment links that use another platform's heading ids:
  *
- *     [安装](#Git-安装)       of "## Git 安装", which is `git-安装` here
- *     [Parts](#_2)            of "## Parts": the words of the link are those of the heading
+ *     [安装](#Git-安装)       matches "## Git 安装", whose id here is `git-安装`
+ *     [Parts](#_2)            matches "## Parts" by its link text
  */
 const heading = /<h[1-6] id="([^"]*)">(.*?)<\/h[1-6]>/gs
 const link = /(<a (?:[^<>]*? )?href="#)([^"]+)("[^<>]*>)(.*?)(?=<\/a>)/gs
 
-/** @param html - made by `sanitize.ts`. */
+/** @param html - the output of `sanitize.ts`. */
 function withOwnLinks(html: string): string {
   const ids = new Set(
     Array.from(html.matchAll(/ id="([^"]*)"/g), ([, id = '']) => unescapeHtml(id)),
@@ -262,7 +262,7 @@ function withOwnLinks(html: string): string {
 
 const wordsOf = (html: string): string => unescapeHtml(html.replace(/<[^<>]*>/g, ''))
 
-/** Letters and digits alone, Latin ones without accents. */
+/** Keeps only letters and digits, and strips accents from Latin letters. */
 const keyOf = (text: string): string =>
   text
     .normalize('NFKD')
@@ -271,9 +271,9 @@ const keyOf = (text: string): string =>
     .replace(/đ/g, 'd')
     .replace(/[^\p{L}\p{M}\p{N}]/gu, '') || text
 
-// Chinese, Japanese, Korean, Thai and its neighbours write their words side by side. CommonMark wants a blank or
-// punctuation beside `**` where its other neighbour is punctuation, and would show the asterisks of `**注意：**对于`. Here a
-// mark beside such a letter may begin and end words, and so may `~~`. Their own punctuation ends an address.
+// CJK, Thai and related scripts often have no spaces between words. CommonMark's flanking rules would show the
+// asterisks in `**注意：**对于`, so here `*` and `~~` next to such a character may open or close a span. CJK punctuation
+// also ends an autolink.
 
 const letter =
   /[\u0e00-\u0eff\u1000-\u109f\u1780-\u17ff\u3040-\u30ff\u3400-\u9fff\uac00-\ud7af\uf900-\ufaff]/
@@ -284,7 +284,7 @@ const eastern = `(?:${letter.source}|${punctuation.source})`
 const easternAtMark = new RegExp(`${eastern}[*~]|[*~]${eastern}`)
 const marks = '(?:\\*{1,9}|~~)'
 const other = '[^\\s*~]'
-/** The neighbours of marks, of which one is of these languages: such a mark may begin or end anything. */
+/** Matches the characters around a delimiter if either is East Asian. Such a delimiter may open or close a span. */
 const neighbour = new RegExp(
   [
     `${eastern}(?=${marks}${other})`,
@@ -298,7 +298,7 @@ const neighbour = new RegExp(
 /** `API**「甲」**` */
 const beforeSign = new RegExp(`^\\*{1,9}${punctuation.source}`)
 
-/** Stands for a letter while marks are matched. */
+/** Masks a letter while delimiters are matched. */
 const hyphen = '\u2010'
 
 const emphasis: MarkedExtension = {
@@ -307,7 +307,7 @@ const emphasis: MarkedExtension = {
     emStrong(source, masked, before) {
       let at = masked.length - source.length
       while (masked[at - 1] === '_') at -= 1
-      // `用__attr__修饰` has no marks, as `snake_case` has none.
+      // `用__attr__修饰` contains no emphasis, just like `snake_case`.
       if (source.startsWith('_') && masked[at - 1] === hyphen) return undefined
       const previous = beforeSign.test(source) ? hyphen : before?.replace(letter, hyphen)
       return Tokenizer.prototype.emStrong.call(this, source, masked, previous)
@@ -315,7 +315,7 @@ const emphasis: MarkedExtension = {
   },
 }
 
-/** `(見る:https://a.example/b)を`: the bracket was opened before the address. */
+/** `(見る:https://a.example/b)を`: the parenthesis was opened before the URL. */
 const inBrackets = new RegExp(`^[^()]*(?:\\([^()]*\\)[^()]*)*(?=\\)${letter.source})`)
 
 const addresses: MarkedExtension = {
@@ -331,7 +331,7 @@ const addresses: MarkedExtension = {
   },
 }
 
-/** The rules that the text needs: they cost time. */
+/** Returns only the extensions that the text needs, because they slow down parsing. */
 function eastAsian(text: string): readonly MarkedExtension[] {
   return [
     ...(easternAtMark.test(text) ? [emphasis] : []),

@@ -8,7 +8,7 @@ import { upperFirst, escapeHtml } from '../../kernel/text.ts'
 
 /* Syntax highlighting on the server. */
 
-/** A longer code block gets no colours. */
+/** Longer code blocks are not highlighted. */
 const highlightCharsMax = 65_536
 
 /** Languages besides the 36 of highlight.js/common. */
@@ -18,7 +18,7 @@ const further =
 
 let loaded: HLJSApi | undefined
 
-/** Read with the first piece of code: sixty grammars would make every start of the program wait. */
+/** Loads highlight.js lazily, because its sixty grammars would slow down startup. */
 function loadHighlighter(): HLJSApi {
   if (loaded !== undefined) return loaded
   const require = createRequire(import.meta.url)
@@ -42,14 +42,14 @@ function highlightCode(code: string, language: string): string | undefined {
   try {
     return highlighter.highlight(code, { language: name, ignoreIllegals: true }).value
   } catch {
-    // A grammar may fail on odd code: then it is shown without colours.
+    // A grammar may fail on unusual code, which is then shown without highlighting.
     return undefined
   }
 }
 
 /** A line longer than this scrolls at 320 px, so the block must be reachable by keyboard. */
 const columnsThatFit = 32
-/** Longer code in comments gets no colours: the time grows with its square (15 ms). */
+/** The highlighting budget per comment. Highlighting takes quadratic time: 15 ms at this size. */
 export const commentHighlightCharsMax = 2_560
 
 /** `<AlertBox level="warning">`, `</AlertBox>`, `<Figure … />` alone on a line (MDX). */
@@ -61,10 +61,10 @@ const moduleLine =
 const emptyLine = /\n[ \t]*\n/
 
 /**
- * For the `start` function of an extension: the next line of this paragraph that may begin one. marked passes the text
- * without its first letter, so `^` would match within a line.
+ * For an extension's `start` function: finds the next matching line in this paragraph. marked omits the first character
+ * of the text, so `^` would match mid-line.
  *
- * marked asks once a paragraph: a search of the whole rest would take a long text minutes.
+ * marked calls this once per paragraph. Searching the rest of the document each time could take minutes.
  */
 export function lineStart(source: string, pattern: RegExp): number | undefined {
   const end = source.search(emptyLine)
@@ -72,7 +72,7 @@ export function lineStart(source: string, pattern: RegExp): number | undefined {
   return at === -1 ? undefined : at + 1
 }
 
-/** MDX components: the tag goes, and what it encloses is Markdown like the rest. */
+/** Drops MDX component tags and renders their children as Markdown. */
 const componentTags: MarkedExtension = {
   extensions: [
     {
@@ -97,13 +97,13 @@ function renderCode({ text, lang }: Tokens.Code): string {
   return `<pre${isWide ? ' tabindex="0"' : ''}><code${name}>${html}\n</code></pre>\n`
 }
 
-/** GitHub's alerts: `> [!NOTE]` opens a quotation that is a note. */
+/** The marker of a GitHub alert, such as `> [!NOTE]`. */
 const alertMark = /^\[!(NOTE|TIP|IMPORTANT|WARNING|CAUTION)\][ \t]*\n?/i
 
 const rules: MarkedExtension = {
   gfm: true,
   tokenizer: {
-    // One tilde is a wave dash, as in `5~10 minutes`. Two strike out, whatever stands before them.
+    // A single tilde is literal, as in `5~10 minutes`. Two start a strikethrough after any character.
     del(source, masked) {
       return source.startsWith('~~')
         ? Tokenizer.prototype.del.call(this, source, masked)
@@ -122,7 +122,7 @@ const rules: MarkedExtension = {
       }
       const row = (cells: readonly Tokens.TableCell[]): string =>
         `<tr>${cells.map(cell).join('')}</tr>\n`
-      // Attributes of the table directly below it.
+      // Skip an attribute list directly below the table.
       const rows = token.rows.filter(([first]) => !ofBlock.test(first?.text ?? ''))
       const body = rows.length > 0 ? `<tbody>\n${rows.map(row).join('')}</tbody>\n` : ''
       const isHeadless = body !== '' && token.header.every(({ text }) => text.trim() === '')
@@ -157,7 +157,7 @@ const rules: MarkedExtension = {
 
 const phpTag = /^ {0,3}<\?(?:php\b|=)/i
 
-/** For HTML, `<?php` begins a part that nobody sees, and without `?>` the rest of the text is that part. */
+/** Treats `<?php` as text. As HTML it would hide everything up to `?>`, or the rest of the post. */
 const phpCode: MarkedExtension = {
   tokenizer: {
     html: (source) => (phpTag.test(source) ? undefined : false),
@@ -197,7 +197,7 @@ const nestedPre: MarkedExtension = {
 
 export const postRules: readonly MarkedExtension[] = [nestedPre, rules, componentTags, phpCode]
 
-/** For one comment: no tables, pictures, headings or HTML; code is coloured until its budget is used up. */
+/** Creates the rules for one comment: no tables, images, headings or HTML, and a highlighting budget. */
 export function commentRules(): readonly MarkedExtension[] {
   let charsLeft: number = commentHighlightCharsMax
   return [
@@ -218,7 +218,7 @@ export function commentRules(): readonly MarkedExtension[] {
           if (!('block' in token) || !token.block) return escapeHtml(token.text)
           return `<p>${escapeHtml(token.text.trim()).replaceAll('\n', '<br>')}</p>\n`
         },
-        // No galleries: pictures are links here.
+        // Comments have no galleries, because images become links.
         paragraph({ tokens }) {
           return `<p>${this.parser.parseInline(tokens)}</p>\n`
         },
@@ -240,7 +240,7 @@ interface LinkedImage {
 }
 
 /**
- * Pictures that stand together in one paragraph, each with its caption and link: a gallery.
+ * Renders the images of one paragraph as a gallery, with their captions and links.
  *
  *     ![A](a.jpg "One")                 ┌────┐ ┌────┐
  *     [![B](b.jpg)](b-large.jpg)   ──▶  │ A  │ │ B  │
@@ -250,7 +250,7 @@ export function galleryOf(pictures: readonly LinkedImage[]): string {
   return `<div class="gallery">\n${pictures.map(figureOf).join('\n')}\n</div>\n`
 }
 
-/** @returns none for a paragraph that has words, too. */
+/** @returns the paragraph's images, or none if it also contains text. */
 export function picturesOf(tokens: readonly Token[]): readonly LinkedImage[] {
   const shown: LinkedImage[] = []
   for (const token of tokens) {
@@ -282,7 +282,7 @@ function figureOf({ image: { href, text, title }, link }: LinkedImage): string {
 const ofBlock =
   /^ {0,3}\{(:[^{}\n]{0,500}|[ \t]*(?:[.#][\w-]|[\w-]+=["\d])[^{}\n]{0,500})\}[ \t]*(?:\n+|$)/
 const ofSpan = /^\{(?::[^{}\n]{0,500}|[ \t]*(?:[.#][\w-]|[\w-]+=)[^{}\n]{0,500})\}/
-/** kramdown drops them behind plain words, too. */
+/** kramdown also drops attribute lists after plain text. */
 const ofWords =
   /^\{:[ \t]*(?:[.#][\w-]+|[\w-]+=(?:"[^"{}\n]*"|'[^'{}\n]*'))(?:[ \t][^{}\n]{0,500})?\}/
 const ofHeading = /\s*\{(?::[^{}\n]{0,500}|[ \t]*[.#-][^{}\n]{0,500})\}\s*$/
@@ -290,8 +290,7 @@ const idIn = /(?:^|[\s{:])#([^\s{}#.="'<>&]{1,200})/
 const spans = new Set(['link', 'image', 'strong', 'em', 'codespan', 'del'])
 
 /**
- * Attributes as kramdown, Hugo and others write them. An id is kept; classes and the rest belong to another program's
- * theme and are dropped.
+ * Attribute lists of kramdown, Hugo and others. Ids are kept. Other attributes belong to the old theme and are dropped.
  *
  *     ## A part {#my-id}          Text.              ![A](a.png){: .right }
  *                                 {: .lead #intro}

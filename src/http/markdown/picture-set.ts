@@ -1,13 +1,13 @@
 /**
- * Widths in which uploaded pictures are offered, so that a phone does not load what a large screen needs.
+ * Responsive images: the widths in which uploads are offered.
  *
- *     /media/boat-7v3m9g2qf8t4.jpg       as it was uploaded
- *     /media/800/boat-7v3m9g2qf8t4.jpg   800 px wide, as WebP: made when it is first asked for (`files/smaller-pictures.ts`)
+ *     /media/boat-7v3m9g2qf8t4.jpg       the original
+ *     /media/800/boat-7v3m9g2qf8t4.jpg   an 800 px WebP, generated on first request (`files/resized-images.ts`)
  */
 
 import { limits } from '../../kernel/limits.ts'
 
-/** 240: portraits and the media library. 1200: a phone with three dots a pixel. 1600: a large screen with two. */
+/** 240 is for avatars and the media library, 1200 for 3x phone screens, and 1600 for large 2x screens. */
 export const pictureWidths = [240, 480, 800, 1_200, 1_600] as const
 export type PictureWidth = (typeof pictureWidths)[number]
 
@@ -15,17 +15,17 @@ export function isPictureWidth(width: number): width is PictureWidth {
   return (pictureWidths as readonly number[]).includes(width)
 }
 
-/** @param path - of the file, as `mediaPath` makes it. */
+/** @param path - the original's path, from `mediaPath`. */
 export function smallerPath(path: string, width: PictureWidth): string {
   return path.replace(/[^/]+$/, (name) => `${width}/${name}`)
 }
 
-/** Whether files of this type can be made smaller. */
+/** Whether files of this type can be resized. */
 export function isPhoto(contentType: string): boolean {
   return /^image\/(?:jpeg|png|webp|avif)$/.test(contentType)
 }
 
-/** Whether smaller copies are worth making: not of vectors, of what moves, of small files. @param bytes - the first. */
+/** Whether resizing is worthwhile. Excludes vector, animated and small images. @param bytes - the start of the file. */
 export function isScalable(bytes: Uint8Array): boolean {
   if (bytes.length < limits.scaledBytesMin) return false
   const head = Buffer.from(bytes.subarray(0, 4_096)).toString('latin1')
@@ -35,16 +35,16 @@ export function isScalable(bytes: Uint8Array): boolean {
   return head.slice(4, 12) === 'ftypavif'
 }
 
-/** A WebP with the extended header says so in its flags. */
+/** Reads the animation flag of an extended WebP header. */
 function isAnimated(bytes: Uint8Array): boolean {
   return ((bytes[20] ?? 0) & 2) !== 0
 }
 
 /**
- * The picture with its smaller copies. Browsers that know no WebP take the original.
+ * Wraps an image in a `<picture>` with its resized variants. Browsers without WebP load the original.
  *
- * @param tag - an `<img>` of `sanitize.ts`, with its width.
- * @param path - of the file, without the site's address. @param size - of the file.
+ * @param tag - a sanitised `<img>` with a width.
+ * @param path - the original's path. @param size - the original's dimensions.
  */
 export function withSmaller(
   tag: string,
@@ -58,9 +58,9 @@ export function withSmaller(
     if (each >= width) break
   }
   const shown = Number(/\swidth="(\d+)"/.exec(tag)?.[1] ?? width)
-  // A large landscape may be wider than the text; anything higher would outgrow the window.
+  // A large landscape image may be wider than the text column. A taller one would overflow the viewport.
   const isWide = shown >= 1_200 && width >= 1.3 * height
-  // The column of text is 42 em wide, counted in the browser's own letters.
+  // The text column is 42 em wide, at the browser's default font size.
   const sizes = `${isWide ? '(min-width: 60em) 1100px, ' : ''}(min-width: 44em) ${Math.min(shown, 672)}px, 92vw`
   const shape = isWide ? ' class="wide"' : height > width ? ' class="tall"' : ''
   return `<picture${shape}><source type="image/webp" srcset="${set.join(', ')}" sizes="${sizes}">${tag}</picture>`

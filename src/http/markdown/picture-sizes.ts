@@ -1,8 +1,7 @@
 /**
- * Adds width and height to the pictures in a text, so that the page does not move while they load.
+ * Adds width and height to a post's images to prevent layout shift, and a `srcset` if they can be resized.
  *
- * Only for uploaded pictures, whose first bytes say it. Pictures on other servers are not fetched: a page must not wait
- * for them. Where smaller copies can be made, the browser is offered them (`picture-set.ts`).
+ * Only uploads are measured. Remote images are not fetched, because a page must not wait for them.
  */
 
 import { disableTypes, imageSize } from 'image-size'
@@ -14,7 +13,7 @@ import { isTurnedSideways } from '../metadata/turn.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
 import { isScalable, withSmaller } from './picture-set.ts'
 
-/** Pictures of a text whose width and height are looked up. */
+/** The maximum number of size lookups per post. */
 export const picturesSized = 100
 const pictureSizesMax = 10_000
 
@@ -24,7 +23,7 @@ export interface PictureSize {
 }
 
 export interface PictureSizes {
-  /** @param html - made by `sanitize.ts`. @returns it with known sizes; `isWhole` false: a picture was not readable. */
+  /** Adds the known sizes to sanitised HTML. `isWhole` is false if an image could not be read. */
   put(html: string): Promise<{ readonly html: string; readonly isWhole: boolean }>
 }
 
@@ -34,10 +33,10 @@ disableTypes([
   ...(['tga', 'tiff'] as const),
 ])
 
-/** A quarter turn, by EXIF: browsers show the picture upright. */
+/** Exif orientations that swap width and height. */
 const turned = new Set([5, 6, 7, 8])
 
-/** @returns undefined for bytes that are no picture, or one without a size of its own. */
+/** @returns undefined if the bytes are not an image with an intrinsic size. */
 export function sizeOfPicture(bytes: Uint8Array): PictureSize | undefined {
   try {
     const { width, height, orientation = 1 } = imageSize(bytes)
@@ -57,11 +56,11 @@ const hasOwnSet = /\ssrcset="/
 
 interface PictureMark {
   readonly mark: string
-  /** Its address names no other site. */
-  readonly isHere: boolean
+  /** Whether the URL has no host. */
+  readonly isLocal: boolean
 }
 
-/** `size` null: the file has none. */
+/** `size` is null if the file has no intrinsic size. */
 interface PictureFacts {
   readonly size: PictureSize | null
   readonly isScalable: boolean
@@ -74,16 +73,16 @@ export function createPictureSizes(deps: {
 }): PictureSizes {
   const known = createLruCache<PictureFacts>(pictureSizesMax)
 
-  /** @returns false: ask again next time. */
-  async function read({ mark, isHere }: PictureMark): Promise<boolean> {
+  /** @returns false if the lookup should be retried later. */
+  async function read({ mark, isLocal }: PictureMark): Promise<boolean> {
     try {
       const bytes = await deps.media.beginning(mark)
-      // The file may still arrive, by an import for example; one of another site will not.
-      if (bytes === undefined) return !isHere
+      // A local file may still arrive, for example from an import. A remote one will not.
+      if (bytes === undefined) return !isLocal
       known.set(mark, { size: sizeOfPicture(bytes) ?? null, isScalable: isScalable(bytes) })
       return true
     } catch (error) {
-      deps.log.write('debug', 'the size of a picture could not be read', {
+      deps.log.write('debug', 'failed to read an image size', {
         mark,
         error: String(error),
       })
@@ -95,7 +94,7 @@ export function createPictureSizes(deps: {
     async put(html) {
       const found = [...html.matchAll(picture)].flatMap(([tag, host, path = '']) => {
         const mark = parseMediaId(path)
-        return mark === undefined ? [] : [{ tag, mark, isHere: host === undefined }]
+        return mark === undefined ? [] : [{ tag, mark, isLocal: host === undefined }]
       })
       if (found.length === 0) return { html, isWhole: true }
       const canScale = (await deps.pictures?.canScale()) ?? false

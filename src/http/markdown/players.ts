@@ -1,6 +1,6 @@
 /**
- * Videos, sounds, maps, posts and code of other sites: their address, alone on its line, becomes a card. The reader's
- * browser asks the other site only after a click (`src/browser/blog/embeds.ts`).
+ * Turns a URL of an external video, track, map, post or code sample, alone on its line, into an embed card. The browser
+ * contacts the provider only after a click (`src/browser/blog/embeds.ts`).
  *
  *     https://youtu.be/ID?t=90  ──▶  Video on YouTube, in https://www.youtube-nocookie.com/embed/ID?start=90
  *     ![Boats](https://youtu.be/ID)  ──▶  the same, with the title "Boats"
@@ -12,11 +12,11 @@ import { parseUrl, escapeHtml } from '../../kernel/text.ts'
 import { lineStart } from './marked-rules.ts'
 
 export interface Player {
-  /** What the card says. */
+  /** The card's label. */
   readonly name: string
-  /** Decides the sign of the card, and the shape of card and frame. */
+  /** Determines the card's icon and the shape of the card and iframe. */
   readonly kind: 'film' | 'sound' | 'map' | 'post' | 'code'
-  /** Address of the page that other sites may show in a frame; undefined: the card leads to the site. */
+  /** The iframe URL. If undefined, the card links to the provider. */
   readonly frame: string | undefined
 }
 
@@ -25,7 +25,7 @@ const sites = [
   ...[mastodon, bluesky, twitter, instagram, gist, codePen],
 ]
 
-/** @returns undefined for an address that gets no card. */
+/** @returns undefined if no provider matches the URL. */
 export function playerOf(address: string): Player | undefined {
   const url = parseUrl(address.replace(/^\/\//, 'https://'))
   if (url === undefined || !/^https?:$/.test(url.protocol) || url.port !== '') return undefined
@@ -55,7 +55,7 @@ function vimeo({ hostname, pathname, searchParams }: URL): Player | undefined {
   if (!/^(?:www\.|player\.)?vimeo\.com$/.test(hostname)) return undefined
   const [, id, inPath] = /^\/(?:video\/)?(\d+)(?:\/([0-9a-f]+))?$/.exec(pathname) ?? []
   if (id === undefined) return undefined
-  // Only videos that are not listed have a key.
+  // Only unlisted videos have a key.
   const key = inPath ?? /^[0-9a-f]+$/.exec(searchParams.get('h') ?? '')?.[0]
   const asked = key === undefined ? '' : `&h=${key}`
   return {
@@ -74,7 +74,7 @@ function spotify({ hostname, pathname }: URL): Player | undefined {
   return { name: 'Spotify', kind: 'sound', frame: `https://open.spotify.com/embed/${path}` }
 }
 
-/** Lists of a person, and the site's own pages, have addresses like those of tracks. */
+/** Profile tabs and SoundCloud's own pages, whose URLs look like track URLs. */
 const noTrack =
   /^\/(?:pages|discover|you|search|tags|charts)\/|\/(?:tracks|albums|sets|reposts|likes|followers|following|comments|popular-tracks)$/
 
@@ -95,7 +95,7 @@ function streetMap({ hostname, pathname, searchParams, hash }: URL): Player | un
   const marker = [searchParams.get('mlat'), searchParams.get('mlon')]
   const [lat, lon] = (middle.length > 0 ? middle : marker).map((each) => Number(each ?? Number.NaN))
   if (lat === undefined || lon === undefined || Number.isNaN(lat + lon)) return undefined
-  // The map shows this part of the world in a frame of 512 by 384 pixels.
+  // The bounding box for a 512 by 384 pixel iframe.
   const width = (360 * 512) / (256 * 2 ** Number(zoom))
   const height = (width * 0.75 * Math.cos((lat * Math.PI) / 180)) / 2
   const box = [lon - width / 2, lat - height, lon + width / 2, lat + height]
@@ -134,7 +134,7 @@ function googleMap({ hostname, pathname, searchParams }: URL): Player | undefine
   }
 }
 
-/** Any server: the form of its addresses is the only sign. */
+/** Mastodon runs on any host, so it is recognised by the path alone. */
 function mastodon({ hostname, pathname, protocol }: URL): Player | undefined {
   const [, user, id] = /^\/@(\w{1,60})\/(\d{15,20})$/.exec(pathname) ?? []
   if (user === undefined || id === undefined || protocol !== 'https:') return undefined
@@ -148,7 +148,7 @@ function mastodon({ hostname, pathname, protocol }: URL): Player | undefined {
 function bluesky({ hostname, pathname }: URL): Player | undefined {
   const [, who, id] = /^\/profile\/([\w.:-]+)\/post\/(\w+)$/.exec(pathname) ?? []
   if (hostname !== 'bsky.app' || who === undefined || id === undefined) return undefined
-  // Its frames take the id of an account, which only Bluesky can tell from the name.
+  // Embeds require the account's DID, and only Bluesky can resolve a handle to one.
   if (!who.startsWith('did:')) return { name: `Post by @${who}`, kind: 'post', frame: undefined }
   const frame = `https://embed.bsky.app/embed/${who}/app.bsky.feed.post/${id}`
   return { name: 'Bluesky', kind: 'post', frame }
@@ -159,7 +159,7 @@ function twitter({ hostname, pathname }: URL): Player | undefined {
   const [, user, id] = /^\/(\w{1,15})\/status(?:es)?\/(\d{1,20})$/.exec(pathname) ?? []
   if (user === undefined || id === undefined) return undefined
   return {
-    // `/i/status/ID` names nobody.
+    // `/i/status/ID` has no username.
     name: user === 'i' ? 'X' : `Post by @${user}`,
     kind: 'post',
     frame: `https://platform.twitter.com/embed/Tweet.html?id=${id}&dnt=true`,
@@ -191,7 +191,7 @@ function codePen({ hostname, pathname }: URL): Player | undefined {
 const aloneOnLine =
   /^ {0,3}(?:<?(https?:\/\/[^\s<>]+)>?|!\[([^\]\n]{0,300})\]\((https?:\/\/[^\s<>()]+)\))[ \t]*(?:\n+|$)/
 
-/** In posts; in comments an address stays a link. */
+/** Used only for posts. In comments, a URL remains a link. */
 export const playerLines: MarkedExtension = {
   extensions: [
     {
@@ -206,7 +206,7 @@ export const playerLines: MarkedExtension = {
           ? { type: 'playerLine', raw, address, title, name: player.name }
           : undefined
       },
-      // `sanitize.ts` adds the frame, so that no author can name another one.
+      // `sanitize.ts` adds the iframe URL, so authors cannot supply their own.
       renderer({ address, title, name }) {
         const titled = title === '' ? '' : ` title="${escapeHtml(String(title))}"`
         return `<p><a class="embed" href="${escapeHtml(String(address))}"${titled}>${escapeHtml(String(name))}</a></p>\n`

@@ -1,13 +1,15 @@
 /**
- * A typewriter's quotation marks, dashes and dots become those of print, by the language of the text.
+ * Smart punctuation: converts straight quotes, hyphens and dots to the typographic forms of the text's language.
  *
- * It works on a page's HTML, so that titles and summaries agree with the texts. Code, addresses, formulas and readers'
- * comments stay as they were typed, and so does every mark whose meaning is not certain.
+ * It runs on the whole page, so that titles and summaries match the body. Code, URLs, formulas, comments and ambiguous
+ * characters are left unchanged.
  */
 
 import type { SiteSettings } from '../../store/blog/blog.ts'
 
-/** Opening and closing mark, then the same within a quotation. Hebrew has other uses for these signs. */
+/**
+ * Outer and inner quotation marks by language. Hebrew is omitted because it uses these characters for other purposes.
+ */
 const marksOfLanguages: Readonly<Record<string, string>> = {
   '“”‘’': 'en hi id ko nl pt tr vi zh',
   '„“‚‘': 'cs de sk',
@@ -29,7 +31,7 @@ const marksOf = new Map(
 
 const narrowSpace = '\u202f'
 
-/** What a paragraph has had so far. */
+/** The scanner's state within a paragraph. */
 interface Paragraph {
   last: string
   isInDouble: boolean
@@ -38,13 +40,13 @@ interface Paragraph {
 
 const newParagraph = (): Paragraph => ({ last: ' ', isInDouble: false, isInSingle: false })
 
-/** First what stays (an address, a formula), then the marks. */
+/** Matches URLs and formulas, which are skipped, or captures punctuation to convert. */
 const signs =
   /(?:https?:\/\/|www\.)(?:(?!&quot;)[^\s"])+|\$\$[^$]{1,2000}\$\$|\$[^\s$][^$\n]{0,200}(?<!\s)\$|&lt;!--|(&quot;|&#39;|["']|-{2,}|\.{3,})/g
 /** An apostrophe at the beginning of a word: ’90s, ’tis, rock ’n’ roll, the Dutch ’s. */
 const elided = /^(?:\d\d(?!\d)|(?:em|n|s|t|til|tis|twas|cause)(?![\p{L}]))/iu
 const isLetter = (sign: string): boolean => /[\p{L}\p{M}]/u.test(sign)
-/** Chinese and Japanese have no blanks around a quotation, and no apostrophes. */
+/** Chinese and Japanese have no spaces around quotations, and no apostrophes. */
 const withoutBlanks = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}，：；！？（]/u
 const isInWord = (sign: string): boolean => isLetter(sign) && !withoutBlanks.test(sign)
 const isDigit = (sign: string): boolean => /\d/.test(sign)
@@ -63,7 +65,7 @@ function startsQuotedNumber(after: string): boolean {
 
 const isElision = (after: string): boolean => elided.test(after) && !startsQuotedNumber(after)
 
-/** @param after - the text that follows; empty where an element does. @returns undefined: it stays. */
+/** @param after - the following text, or empty before an element. @returns undefined to leave the quote unchanged. */
 function quoteOf(
   kind: 'isInDouble' | 'isInSingle',
   after: string,
@@ -133,23 +135,23 @@ function signOf(sign: string, after: string, paragraph: Paragraph, language: str
   const { last } = paragraph
   const next = after[0] ?? ''
   if (sign.startsWith('-')) return dashOf(sign, after, paragraph, language)
-  // `main...topic` is a range of Git.
+  // `main...topic` is a Git range.
   if (sign.startsWith('.'))
     return sign === '...' && !(isInWord(last) && isInWord(next)) ? '…' : undefined
   const isDouble = sign === '"' || sign === '&quot;'
   return quoteOf(isDouble ? 'isInDouble' : 'isInSingle', after, paragraph, language)
 }
 
-/** An element that changes what happens within it. */
+/** An element that changes the language or disables conversion. */
 interface Scope {
   readonly name: string
-  /** undefined: the text stays. */
+  /** Undefined disables conversion. */
   readonly language: string | undefined
-  /** Open elements of its name, itself among them. */
+  /** The number of open elements with this name, including this one. */
   depth: number
 }
 
-/** Where authors' words stand: posts, lists of them, and the links below a post. */
+/** Matches the containers of authored text: posts, post lists and navigation. */
 const ofAuthors = /<(?:article class="(?:post|entry)|ol class="entries|nav )/g
 const tagName = /\/?[a-z0-9]*/y
 const hasSign = /["']|&quot;|&#39;|--|\.\.\./
@@ -160,16 +162,16 @@ const withinLine = names(
 )
 const withoutEnd = names('br col hr img input source track wbr')
 
-/** @returns the index after the match; -1: there is none. */
+/** @returns the index after the match, or -1. */
 function endOf(pattern: RegExp, text: string, from: number): number {
   pattern.lastIndex = from
   return pattern.test(text) ? pattern.lastIndex : -1
 }
 
 /**
- * A loop, not `replace`: a long text has 20,000 tags and few signs, and nobody else is answered meanwhile.
+ * Uses a loop instead of `replace`, because a long post has 20,000 tags, few matches, and blocks the event loop.
  *
- * @param html - safe and well-formed, and so is the answer.
+ * @param html - sanitised, well-formed HTML. The result is too.
  */
 export function withPunctuation(
   html: string,

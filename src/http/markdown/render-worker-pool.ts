@@ -1,10 +1,9 @@
 /**
- * Renders long texts in a worker thread, so that no other request waits: 850 kB of Markdown take a third of a second,
- * and a hostile text may take any time.
+ * Renders long posts in a worker thread, so that they do not block other requests. 850 kB of Markdown takes a third of
+ * a second, and malicious input can take arbitrarily long.
  *
- * One worker is started with the first long text, and ended when a text takes too long. It does not keep the process
- * alive. Texts are rendered one after another. Where no worker can be started (sources run without a loader), they are
- * rendered on the main thread.
+ * One worker starts on demand, runs tasks sequentially, and is terminated on a timeout. It does not keep the process
+ * alive. If it cannot start, as when running the sources without a loader, tasks run on the main thread.
  */
 
 import { once } from 'node:events'
@@ -15,17 +14,16 @@ import type { Clock, Log, Timer } from '../../kernel/ports.ts'
 import { runTask, type RenderTask } from './render-tasks.ts'
 import type { RenderResult } from './render-worker.ts'
 
-/** The longest time for a worker to render a text. */
 const renderWorkerMsMax = 10_000
 
 export interface RenderWorker {
-  /** @throws Error where the text takes too long or the renderer fails on it. */
+  /** @throws Error on a timeout or a renderer failure. */
   render(source: string, task?: RenderTask): Promise<string>
-  /** Ends the worker: texts that wait, and later ones, are refused. Idempotent. */
+  /** Terminates the worker and rejects queued and future tasks. Idempotent. */
   close(): Promise<void>
 }
 
-/** Compiled, the worker stands beside this file as JavaScript; from sources, as TypeScript. */
+/** The worker is JavaScript in the build and TypeScript in the sources. */
 const workerFile = new URL(
   import.meta.url.endsWith('.ts') ? './render-worker.ts' : './render-worker.js',
   import.meta.url,
@@ -40,9 +38,9 @@ export function createRenderWorker(
   const { msMax = renderWorkerMsMax, file = workerFile } = options
   const inTurn = limitConcurrency(1)
   let worker: Worker | undefined
-  /** Resolves when the worker has started, or ended. Until then no text is late. */
+  /** Resolves when the worker has started or exited. The timeout begins only then. */
   let ready: Promise<unknown> = Promise.resolve()
-  /** Takes what the worker says about the text that it has. */
+  /** Receives the result of the current task. */
   let settle: (answer: RenderResult) => void = () => undefined
   let hasEverStarted = false
   let isUnusable = false
@@ -57,13 +55,13 @@ export function createRenderWorker(
 
   function start(): Worker {
     const started = new Worker(file, {
-      // A text of 1 MB needs about 60 MB. One that needs more than this ends the worker, not the server.
+      // 1 MB of Markdown needs about 60 MB. Exceeding the limit terminates the worker instead of the server.
       resourceLimits: { maxOldGenerationSizeMb: 256 },
     })
     ready = Promise.race([once(started, 'message'), once(started, 'exit')]).catch(() => undefined)
     started.on('message', (answer: RenderResult | 'started') => {
       hasEverStarted = true
-      // One that was ended may still have an answer under way: to a text that has been refused.
+      // A terminated worker may still deliver the result of a task that was already rejected.
       if (answer !== 'started' && worker === started) settle(answer)
     })
     started.on('error', (error) => {

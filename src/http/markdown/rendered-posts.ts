@@ -1,8 +1,7 @@
 /**
- * Posts as HTML, cached by revision, which never changes.
+ * Renders posts to HTML and caches them by their immutable revision.
  *
- * No request waits long for another one's text: long texts are rendered in a worker, short ones here, one in each turn of
- * the event loop.
+ * To avoid blocking other requests, long posts are rendered in a worker, and short ones at one per event loop turn.
  */
 
 import { promisify } from 'node:util'
@@ -20,7 +19,7 @@ import { createPictureSizes } from './picture-sizes.ts'
 import { runTask, type HtmlTask } from './render-tasks.ts'
 import { createRenderWorker } from './render-worker-pool.ts'
 
-/** A text that took longer is tried again after this: the machine may only have been busy. */
+/** A failed render is retried after this delay, because the machine may just have been busy. */
 const renderAgainMs = 600_000
 /** Cache of rendered posts. */
 const renderedCacheBytesMax = 67_108_864
@@ -29,7 +28,7 @@ const conversionsWaitingMax = 8
 const compress = promisify(gzip)
 
 export interface RenderedPost extends AtAGlance {
-  /** Safe; headings from h2. */
+  /** Sanitised HTML, with headings from h2. */
   readonly html: string
   /** The author's summary, else the first words. One line of plain text. */
   readonly description: string
@@ -37,23 +36,23 @@ export interface RenderedPost extends AtAGlance {
   readonly gzipBytes: number
 }
 
-/** `isWhole` false: the size of a picture could not be read, so the result is not cached. */
+/** `isWhole` is false if an image size could not be read. The result is then not cached. */
 interface Rendering {
   readonly rendered: RenderedPost
   readonly isWhole: boolean
-  /** As it was typed: the renderer failed on it, or had no time. */
-  readonly isTyped: boolean
+  /** Whether the raw source is shown because rendering failed or timed out. */
+  readonly isRawSource: boolean
 }
 
 export type RenderedInput = Pick<PostView, 'id' | 'revision' | 'body' | 'summary' | 'home'>
 
 export interface RenderedPosts {
   render(post: RenderedInput): Promise<RenderedPost>
-  /** A text that is still being written: rendered in the same way, and not cached. */
+  /** Renders a draft without caching it. */
   preview(text: Pick<PostView, 'id' | 'body' | 'summary'>): Promise<RenderedPost>
   /** Converts submitted HTML to Markdown. @throws InvalidInputError; OperationError BLOG_OVERLOADED */
   convert(html: string, task: HtmlTask): Promise<string>
-  /** Ends the worker: from then on long texts are shown as they were typed. */
+  /** Terminates the worker. Long posts are shown as raw source afterwards. */
   close(): Promise<void>
 }
 
@@ -62,7 +61,7 @@ function textBytes(text: string): number {
   return /[^\u0000-\u00ff]/.test(text) ? 2 * text.length : text.length
 }
 
-/** @param share - of the usual memory. */
+/** @param share - the fraction of the default memory limit to use. */
 export function createRenderedPosts(
   deps: {
     readonly clock: Clock
@@ -98,10 +97,10 @@ export function createRenderedPosts(
       ...atAGlance(html, post.summary),
       gzipBytes: (await compress(html, { level: 1 })).length,
     }
-    return { rendered, isWhole, isTyped: shown === undefined }
+    return { rendered, isWhole, isRawSource: shown === undefined }
   }
 
-  /** @returns undefined for a text that cannot be rendered: it is shown as it was typed. */
+  /** @returns undefined if rendering fails. */
   async function renderSafely(
     post: Pick<RenderedInput, 'id' | 'body'>,
   ): Promise<string | undefined> {
@@ -119,15 +118,15 @@ export function createRenderedPosts(
 
   return {
     async render(post) {
-      // While a base text cannot be read, a merged view may change without a new revision: hence the lengths.
+      // The key includes the lengths, because a merge can change without a new revision while its base is unreadable.
       const at = `${post.id}/${post.revision}/${post.home?.url ?? ''}/${post.home?.revision ?? ''}`
       const key = `${at}/${post.body.length}/${post.summary.length}`
       const known = kept.get(key)
       if (known) return known
       const begun = underway.get(key) ?? make(post).finally(() => underway.delete(key))
       underway.set(key, begun)
-      const { rendered, isWhole, isTyped } = await begun
-      if (isWhole) kept.set(key, rendered, isTyped ? { ttl: renderAgainMs } : {})
+      const { rendered, isWhole, isRawSource } = await begun
+      if (isWhole) kept.set(key, rendered, isRawSource ? { ttl: renderAgainMs } : {})
       return rendered
     },
     preview: async (text) => (await make(text)).rendered,
@@ -148,19 +147,19 @@ export function createRenderedPosts(
   }
 }
 
-/** What a reader learns of a text before reading it: what it is about, and how long it takes. */
+/** The reading speed for the reading time estimate. */
 const wordsPerMinute = 230
-/** Chinese and Japanese have no blanks between words: about so many letters make one. */
+/** Chinese and Japanese have no spaces, so about this many characters count as a word. */
 const lettersPerWord = 2
 const unspaced = /[\u3040-\u30ff\u3400-\u9fff]+/g
 
-/** A longer summary would be a second beginning of the text. */
+/** A longer summary is not shown below the title. */
 const standfirstCharsMax = 300
 
 interface AtAGlance {
-  /** The author's summary, to stand below the title; `""`: there is none, or the text begins with it. */
+  /** The summary shown below the title. Empty if there is none or the body begins with it. */
   readonly standfirst: string
-  /** Minutes that the text takes to read, without its code. */
+  /** The reading time, excluding code. */
   readonly minutes: number
 }
 
@@ -171,7 +170,7 @@ function atAGlance(html: string, summary: string): AtAGlance {
   const unspacedLetters = text.length - text.replace(unspaced, '').length
   const words = text.split(' ').length + unspacedLetters / lettersPerWord
   const line = summary.replace(/\s+/g, ' ').trim()
-  // Other programs fill the summary with the first words.
+  // Other platforms fill the summary with the start of the body.
   const isRepeated = lettersOnly(text.slice(0, 1_000)).includes(lettersOnly(line).slice(0, 30))
   return {
     standfirst: isRepeated || line.length > standfirstCharsMax ? '' : line,

@@ -15,7 +15,7 @@ import { playerOf } from './players.ts'
 
 export type Flavour = 'post' | 'comment'
 
-/** Ids of the page around the text, which no heading may take. None ends in a number: adding one makes a free id. */
+/** Ids reserved by the page layout. None ends in a number, so a numeric suffix avoids them. */
 const pageIds =
   /^(?:main|comments|(?:comments|respond|related|preview)-title|respond|fax|(?:author|email|url|body)(?:-(?:hint|error))?|comment-notice|comment-[0-9A-Z]{26}|side-[a-z]+)$/
 
@@ -43,7 +43,7 @@ const successors: Readonly<Record<string, string>> = {
   nav: 'div',
   address: 'div',
 }
-/** Players of other sites become links. */
+/** Third-party embeds become links. */
 const embeds = ['iframe', 'video', 'audio', 'embed', 'object']
 const safeImage = /^data:image\/(?:png|jpe?g|gif|webp|avif|bmp|svg\+xml)[;,]/i
 
@@ -68,7 +68,7 @@ const commentClasses: Record<string, string[]> = { code: ['language-*'], span: [
 
 type Attributes = Record<string, string>
 
-/** Headings of one text: consecutive levels from 2, whatever the author's were. */
+/** Renumbers one document's headings to consecutive levels starting at 2. */
 function createOutline(): (level: number) => number {
   const open: number[] = []
   return (level) => {
@@ -102,7 +102,7 @@ function imageAttributes(attributes: Attributes, isFirst: boolean): Attributes {
   if (height !== undefined && /^\d{1,5}$/.test(height)) kept['height'] = height
   if (srcset !== undefined) kept['srcset'] = srcset
   if (sizes !== undefined && srcset !== undefined) kept['sizes'] = sizes
-  // The first picture is often in view at once: it is not loaded lazily.
+  // The first image is often above the fold, so it is loaded eagerly.
   if (!isFirst) kept['loading'] = 'lazy'
   kept['decoding'] = 'async'
   return kept
@@ -149,7 +149,7 @@ function transforms(flavour: Flavour): Record<string, string | sanitizeHtml.Tran
     if (player !== undefined) return { tagName, attribs: player }
     if (href === '') return { tagName: 'span', attribs: {} }
     const text = playerOf(href)?.name ?? href
-    // The code that sites hand out has their player's name for a title, or the film's.
+    // Providers' embed snippets use either the video's title or a generic player name.
     const { title = 'player' } = attribs
     const titled = /player$/i.test(title) ? {} : { title }
     return { tagName: 'a', attribs: { href, class: 'embed', ...titled, ...framed(href) }, text }
@@ -157,7 +157,7 @@ function transforms(flavour: Flavour): Record<string, string | sanitizeHtml.Tran
   return {
     ...successors,
     ...Object.fromEntries(embeds.map((tag) => [tag, embed])),
-    // KaTeX draws a formula again that its MathML holds already: `option` is in `nonTextTags`, so it is dropped.
+    // KaTeX's HTML duplicates its MathML. Renaming it to `option`, which is in `nonTextTags`, drops it.
     span: (tagName, attribs) =>
       /(?:^|\s)katex-html(?=\s|$)/.test(attribs['class'] ?? '')
         ? { tagName: 'option', attribs: {} }
@@ -206,13 +206,13 @@ const postAttributes: sanitizeHtml.IOptions['allowedAttributes'] = {
   colgroup: ['span'],
 }
 
-/** Elements in which there are no others: one without an end would take all that follows. */
+/** Raw-text elements. An unclosed one would swallow the rest of the document. */
 const swallowing = new Set('script style title textarea template noscript option xmp'.split(' '))
 const readable = new Set([...inline, ...blocks, ...embeds, ...Object.keys(successors)])
 const openingTag = /<([a-z][\w.-]*)(?=[\s/>])([^<>]*)/gi
 const closingTag = /<\/([a-z][\w.-]*)/gi
 
-/** Who writes of the <title> tag, of a List<String> or <your name> without marking it as code means words. */
+/** Escapes unclosed tags that are meant as prose, such as <title>, List<String> or <your name>. */
 function withNamedTags(html: string): string {
   const ends = new Map<string, number>()
   for (const { 1: name = '', index } of html.matchAll(closingTag)) {
@@ -230,7 +230,7 @@ const wholeEmbed =
   /<(iframe|video|audio)(\s[^<>]*)?(?<!\/)>((?:(?!<\/?\1\b)[^]){1,4000})<\/\1\s*>/gi
 const sourceAddress = /<source\b[^<>]*?(\ssrc=(?:"[^"<>]*"|'[^'<>]*'))/i
 
-/** Frames and players hold words for browsers that cannot show them, and players may name their file there. */
+/** Removes the fallback content of iframes and media elements, and hoists `src` from a nested `<source>`. */
 function withoutFallbacks(html: string): string {
   return html.replace(
     wholeEmbed,
@@ -264,7 +264,7 @@ export function sanitize(html: string, flavour: Flavour): string {
     // Without a source an image is an empty frame.
     exclusiveFilter: (frame) => frame.tag === 'img' && (frame.attribs['src'] ?? '') === '',
     nestingLimit: 64,
-    // `<iframe … />`, as in JSX, would take the rest of the text into it.
+    // Otherwise a JSX-style `<iframe … />` would swallow the rest of the document.
     parser: { lowerCaseTags: true, recognizeSelfClosing: true },
   })
 }

@@ -1,14 +1,14 @@
 /**
- * GIF: blocks of sub-blocks, each with its length (at most 255) before it, up to one of length 0. Comments and what
- * applications add (XMP) are emptied; colours and the number of repetitions stay.
- * Source: GIF89a §15–26; XMP part 3 §1.1.2: its bytes are read as sub-blocks, too.
+ * A GIF block is a series of length-prefixed sub-blocks (at most 255 bytes) that ends with an empty one. Comments and
+ * application data such as XMP are zeroed. The colour profile and loop count are preserved.
+ * Source: GIF89a §15–26; XMP part 3 §1.1.2 (XMP data also parses as sub-blocks).
  */
 
 import { patch, type FileWindow, type Patch } from './patch.ts'
 
 const keptApplications = /^(?:NETSCAPE2\.0|ANIMEXTS1\.0|ICCRGBG1012)$/
 
-/** Length of the colour table: it exists where the first bit is set, and the last three bits say how long it is. */
+/** The colour table's length. The top bit marks its presence, and the low three bits give its size. */
 const colourBytes = (flags: number): number =>
   (flags & 0x80) === 0 ? 0 : 3 * 2 ** ((flags & 7) + 1)
 
@@ -30,7 +30,7 @@ export async function* gifPatches(file: FileWindow): AsyncGenerator<Patch> {
         yield patch(data, end, zeroSubBlocks(end - data))
       at = end
     } else {
-      // The end of the picture: decoders read nothing after it.
+      // Decoders ignore everything after the trailer.
       yield patch(at + (kind === 0x3b ? 1 : 0), file.byteLength)
       return
     }

@@ -1,10 +1,10 @@
 /**
- * AVIF, HEIC and MP4: boxes of a length and a name, some with boxes in them.
+ * AVIF, HEIC and MP4 consist of nested boxes, each with a length and a type.
  *
- *     ftyp  meta{ iinf: which items there are   iloc: where their bytes are   idat: some of them }  mdat: the others
- *           moov{ udta: place and camera  meta  trak{ udta  meta } }                                 uuid: XMP
+ *     ftyp  meta{ iinf: item list   iloc: item locations   idat: inline item data }  mdat: other data
+ *           moov{ udta: location and camera  meta  trak{ udta  meta } }              uuid: XMP
  *
- * The orientation is a property of its own (`irot`), so that Exif can be removed whole.
+ * Orientation is a separate property (`irot`), so Exif can be removed entirely.
  *
  * Source: ISO 14496-12 §4.2, §8.10, §8.11; ISO 23008-12 §A.2.1 (Exif in an item).
  */
@@ -20,7 +20,7 @@ interface Box {
   readonly end: number
 }
 
-/** Where the file is cut off or damaged, the last box has no name, and nothing after it is read. */
+/** In a truncated or corrupt file, the remainder is yielded as one unnamed box. */
 async function* boxesOf(file: FileWindow, from: number, end: number): AsyncGenerator<Box> {
   let at = from
   while (at + 8 <= end) {
@@ -46,7 +46,7 @@ function empty({ name, at, body, end }: Box): readonly Patch[] {
   return [patch(at + 4, at + 8, Buffer.from('free')), patch(body, end)]
 }
 
-/** @throws Error where it cannot be told which bytes are a picture's. */
+/** @throws Error if the metadata cannot be located. */
 export async function* isoPatches(file: FileWindow): AsyncGenerator<Patch> {
   for await (const box of boxesOf(file, 0, file.byteLength)) {
     if (emptied.has(box.name)) yield* empty(box)
@@ -103,10 +103,10 @@ async function* itemPatches(file: FileWindow, meta: Box): AsyncGenerator<Patch> 
     else if (emptied.has(box.name)) yield* empty(box)
   }
   if (metadata.size === 0) return
-  if (locations === undefined) throw new Error('it does not say where its items are')
+  if (locations === undefined) throw new Error('the iloc box is missing')
   for (const { id, from, end } of extentsOf(locations, idatAt)) {
     const type = metadata.get(id)
-    // Four bytes say where the TIFF begins: at 0.
+    // The first four bytes are the TIFF header's offset, here 0.
     const bare = Buffer.concat([Buffer.alloc(4), bareTiff(1)])
     if (type !== undefined) yield patch(from, end, type === 'Exif' ? bare : undefined)
   }
@@ -119,7 +119,7 @@ function* extentsOf(
 ): Generator<{ readonly id: number; readonly from: number; readonly end: number }> {
   const numbers = new NumberReader(locations)
   const version = numbers.next(1)
-  if (version > 2) throw new Error(`its box iloc has the unknown version ${version}`)
+  if (version > 2) throw new Error(`unsupported iloc box version ${version}`)
   numbers.at = 4
   const sizes = numbers.next(1)
   const more = numbers.next(1)
@@ -136,7 +136,7 @@ function* extentsOf(
     for (let extents = numbers.next(2); extents > 0; extents--) {
       numbers.next(indexBytes)
       const from = base + numbers.next(offsetBytes)
-      // 0: up to the end of the file.
+      // A length of 0 extends to the end of the file.
       const length = numbers.next(lengthBytes)
       yield { id, from, end: length === 0 ? Number.MAX_SAFE_INTEGER : from + length }
     }

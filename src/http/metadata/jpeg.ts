@@ -1,12 +1,12 @@
 /**
- * JPEG: segments, each with a marker and a length, then the picture up to the next marker.
+ * A JPEG consists of segments, each with a marker and a length. Scan data runs up to the next marker.
  *
- *     SOI  APP0 JFIF  APP1 Exif  APP1 XMP  APP2 ICC  APP13 IPTC …  SOS picture … EOI  whatever a phone adds
+ *     SOI  APP0 JFIF  APP1 Exif  APP1 XMP  APP2 ICC  APP13 IPTC …  SOS scan data … EOI  trailing data
  *
- * Kept are JFIF, the colour profile, Adobe's colour transform and the orientation. After the end there may be further
- * pictures (previews, depth) with an Exif of their own, or a film.
+ * JFIF, the colour profile, Adobe's colour transform and the orientation are preserved. Trailing data is zeroed: phones
+ * append videos, previews and depth maps with their own Exif.
  *
- * Source: ITU-T T.81 annex B; Exif 2.32 §4.5; libjpeg's `next_marker` for what stands between segments.
+ * Source: ITU-T T.81 annex B; Exif 2.32 §4.5; libjpeg's `next_marker` for bytes between segments.
  */
 
 import { patch, type FileWindow, type Patch } from './patch.ts'
@@ -54,7 +54,7 @@ export async function* jpegPatches(file: FileWindow): AsyncGenerator<Patch> {
   }
 }
 
-/** Within picture data 0xff is followed by 0 or by a restart marker; anything else is the next segment. */
+/** In scan data, 0xff is followed by 0 or a restart marker. Anything else starts the next segment. */
 async function nextMarker(file: FileWindow, from: number): Promise<number> {
   let at = from
   while (at < file.byteLength) {

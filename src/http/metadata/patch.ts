@@ -5,9 +5,9 @@ import type { OpenMedia } from '../../store/blog/blog.ts'
 
 export interface Patch {
   readonly at: number
-  /** First byte after it. */
+  /** The exclusive end offset. */
   readonly end: number
-  /** What is sent from `at` on; zeros follow up to `end`. */
+  /** The replacement, padded with zeros up to `end`. */
   readonly bytes: Uint8Array
 }
 
@@ -17,7 +17,7 @@ export function patch(at: number, end: number, bytes: Uint8Array = none): Patch 
   return { at, end, bytes: bytes.subarray(0, Math.max(0, end - at)) }
 }
 
-/** Reads any bytes of a stored file, without those in between. */
+/** Buffered random access to a stored file. */
 export class FileWindow {
   readonly byteLength: number
   readonly #file: Pick<OpenMedia, 'bytes'>
@@ -51,7 +51,7 @@ export class FileWindow {
   }
 }
 
-/** @param from - of the first piece, within the file. */
+/** @param from - the file offset of the first chunk. */
 export async function* patched(
   pieces: AsyncIterable<Uint8Array>,
   from: number,
@@ -61,7 +61,7 @@ export async function* patched(
   for await (const piece of pieces) {
     const end = at + piece.length
     const within = patches.filter((each) => each.at < end && each.end > at)
-    // Copied, because the store may share the piece with other readers.
+    // Copy the chunk, because the store may share it with other readers.
     const sent = within.length === 0 ? piece : Uint8Array.from(piece)
     for (const each of within) {
       sent.fill(0, Math.max(0, each.at - at), Math.min(sent.length, each.end - at))

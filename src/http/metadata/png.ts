@@ -1,7 +1,7 @@
 /**
- * PNG: chunks of a length, a name, bytes and a checksum. Those of the picture and its colours are kept; any other (text,
- * time, Exif) is replaced by zeros under a name that decoders ignore.
- * Source: PNG (third edition) §5, §11; libpng passes over unknown chunks whose name begins with a small letter.
+ * A PNG chunk has a length, a type, data and a CRC. Image and colour chunks are preserved. Others (text, time, Exif)
+ * are zeroed and given a type that decoders ignore.
+ * Source: PNG (third edition) §5, §11; libpng skips unknown chunks whose type starts in lower case.
  */
 
 import { crc32 } from 'node:zlib'
@@ -33,7 +33,7 @@ export async function* pngPatches(file: FileWindow): AsyncGenerator<Patch> {
   }
 }
 
-/** @param at - of its name. @param end - behind its checksum. */
+/** @param at - the offset of the chunk type. @param end - the offset after the CRC. */
 async function* emptied(
   file: FileWindow,
   name: string,

@@ -1,12 +1,9 @@
 /**
- * Removes place, owner and camera from photos and films as they are sent.
+ * Strips location, owner and camera metadata from photos and videos as they are served. Each file is scanned once for
+ * the byte ranges to overwrite.
  *
- *     stored file ─▶ which of its bytes say so? (once for each file) ─▶ sent as zeros, or as what a reader needs of them
- *
- * The stored file is not changed: its address is its hash, and its owner may want it back. Nothing is encoded anew:
- * every pixel, the colour profile and the orientation stay.
- *
- * Not here: SVG, PDF, sounds and WebM, which are sent as they are.
+ * The stored file is unchanged, because it is addressed by its hash and its owner may want the original. Nothing is
+ * re-encoded: pixels, colour profile and orientation are preserved. SVG, PDF, audio and WebM are served unmodified.
  */
 
 import { LRUCache } from 'lru-cache'
@@ -21,13 +18,13 @@ import { FileWindow, patch, type Patch } from './patch.ts'
 import { pngPatches } from './png.ts'
 import { webpPatches } from './webp.ts'
 
-/** Parts of a picture that are removed when it is sent, such as its location; an invalid picture has more. */
+/** A file that needs more patches is treated as corrupt. */
 const mediaPatchesMax = 2_000
-/** Cache of these parts, for all files. */
+/** The total number of cached patches across all files. */
 const mediaPatchesKept = 50_000
 
 export interface PrivateBytes {
-  /** The bytes to be replaced. @throws StoreError where the file cannot be read just now. */
+  /** Returns the ranges to overwrite. @throws StoreError if the file is unreadable. */
   of(file: OpenMedia): Promise<readonly Patch[]>
 }
 
@@ -61,12 +58,12 @@ export function createPrivateBytes(log: Log): PrivateBytes {
         for await (const each of findPatches?.(fileWindow) ?? []) {
           if (each.end > each.at) patches.push(each)
           if (patches.length < mediaPatchesMax) continue
-          throw new RangeError(`it has more than ${mediaPatchesMax} pieces beside the picture`)
+          throw new RangeError(`the file has more than ${mediaPatchesMax} metadata segments`)
         }
       } catch (error) {
         if (error instanceof StoreError) throw error
-        // The file is damaged, or of a form that we do not know: the rest may hold private data.
-        log.write('warn', 'a picture cannot be read: only its beginning is sent', {
+        // The file is corrupt or an unknown variant, so the remainder may contain private data.
+        log.write('warn', 'failed to parse an image; serving only its beginning', {
           file: `${hash}/${name}`,
           error: String(error),
         })

@@ -1,14 +1,14 @@
 /**
- * Exif is a TIFF without a picture: a header and lists of entries. The only one that is read is the orientation.
+ * Exif uses the TIFF structure: a header and directories of entries. Only the orientation is read.
  * Source: TIFF 6.0 §2; Exif 2.32 §4.6.4, tag 274.
  */
 
 const orientationTag = 0x0112
 
-/** An Exif in a JPEG has at most so many bytes; in other formats only so many are read. */
+/** The maximum Exif size in a JPEG, also used as the read limit for other formats. */
 export const tiffBytesMax = 65_536
 
-/** @returns 1 to 8; 1 (upright) also where no orientation can be read. */
+/** @returns 1 to 8. Defaults to 1 (upright) if the orientation is unreadable. */
 export function orientationOf(tiff: Buffer): number {
   const order = tiff.toString('latin1', 0, 2)
   if ((order !== 'II' && order !== 'MM') || tiff.length < 14) return 1
@@ -26,10 +26,10 @@ export function orientationOf(tiff: Buffer): number {
   return 1
 }
 
-/** Stands before Exif in a JPEG; some programs write it in a WebP, too. */
+/** Precedes Exif data in a JPEG. Some encoders also write it in WebP. */
 export const exifMark = 'Exif\0\0'
 
-/** @returns the same Exif with its orientation alone; undefined where the picture is upright. */
+/** @returns Exif data with only the orientation, or undefined if the image is upright. */
 export function turnOnly(exif: Buffer): Uint8Array | undefined {
   const start = exif.toString('latin1', 0, exifMark.length) === exifMark ? exifMark.length : 0
   const orientation = orientationOf(exif.subarray(start))

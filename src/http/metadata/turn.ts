@@ -1,7 +1,7 @@
 /**
- * Whether a picture is turned by 90° when it is shown, so that width and height are exchanged.
+ * Detects PNG and AVIF images that are displayed rotated by 90°, which swaps width and height.
  *
- * Not here: JPEG, whose Exif `image-size` reads; WebP, of whose Exif Chromium takes no notice.
+ * `image-size` handles JPEG, and Chromium ignores Exif in WebP.
  */
 
 import { orientationOf } from './tiff.ts'
@@ -16,7 +16,7 @@ function pngExif(png: Buffer): Buffer {
   return png.subarray(0, 0)
 }
 
-/** @returns how many quarters of a turn an AVIF is turned by (its property `irot`). */
+/** @returns an AVIF's rotation in quarter turns, from its `irot` property. */
 function avifQuarterTurns(bytes: Buffer): number {
   const at = bytes.subarray(0, 65_536).indexOf('irot')
   return at === -1 ? 0 : (bytes[at + 4] ?? 0) & 3

@@ -1,6 +1,6 @@
 /**
- * WebP: chunks of a name, a length and bytes, padded to an even number. Exif and XMP follow the picture; flags in the
- * first chunk say whether they are there.
+ * A WebP chunk has a type, a length and data padded to an even size. Exif and XMP follow the image data, and flags in
+ * the first chunk announce them.
  * Source: RFC 9649 §2.
  */
 

@@ -1,13 +1,13 @@
 /**
- * Shows posts that are at home in another site: title, text and summary come from there, unless this site has its own.
+ * Resolves crossposts. The body comes from the original on another site, as do the title and summary unless overridden.
  *
- *     home published         ─▶ shown
- *     home deleted, erased   ─▶ gone (410); listings leave it out
- *     home a draft again or unlisted, or its site is gone   ─▶ not found (404); listings leave it out
- *     home cannot be read    ─▶ the error (503, or the cached page); listings leave it out, unless nothing would be left
+ *     original published                   ─▶ shown
+ *     original deleted or erased           ─▶ 410; omitted from listings
+ *     draft, unlisted, or site removed     ─▶ 404; omitted from listings
+ *     original unreadable                  ─▶ 503 or the cached page; omitted from listings unless they would be empty
  *
- * `withCrossposts` makes a `Blog` whose readers' methods do this, so that no page can forget it. Editors read the post as this
- * site has it (`posts.read`).
+ * `withCrossposts` applies this to a `Blog`'s public read methods, so no page can skip it. Editors read the local
+ * record with `posts.read`.
  */
 
 import { isListed, type Crosspost } from '../../../buckets/post-fields.ts'
@@ -29,22 +29,22 @@ import type {
 import { postPath } from '../urls/links.ts'
 
 /**
- * What the sites of one server read of each other. Run by `src/server/sites`.
+ * Read access between the sites of one server, implemented in `src/server/sites`.
  *
- * A post has one home. Another site crossposts it by a post of its own, without a text, that names it (`carries`).
+ * A crosspost is a local post without a body whose `carries` field references the original.
  */
 export interface Library {
-  /** All sites of the server, the first one too. @throws StoreError while the list was never read. */
+  /** Lists all sites, including the first. @throws StoreError until the list has been loaded. */
   sites(): readonly OtherSite[]
-  /** A site's posts, listings and accounts, to read. */
+  /** Opens a site's store for reading. */
   open(site: string): Promise<Blog>
-  /** Sites where an account of this name has a role, or had one some seconds ago. */
+  /** Lists the sites on which this account has a role. The result may be a few seconds old. */
   sitesOf(account: string): Promise<readonly OtherSite[]>
-  /** What a site answers its readers. @param path - with its query. */
+  /** Sends an anonymous request to a site. @param path - includes the query. */
   ask(site: OtherSite, path: string): Promise<Response>
-  /** A post at its home, read once in a few seconds for all sites that carry it. @throws what the store throws. */
+  /** Reads an original post, briefly cached for all sites. Store errors propagate. */
   post(of: Pick<Crosspost, 'site' | 'post'>): Promise<PostView | undefined>
-  /** A site of this server has written a post. */
+  /** Notifies the other sites that a post has changed. */
   tell(site: string, postId: string): void
   /** @returns a function that unsubscribes. */
   onTold(listener: (site: string, postId: string) => void): () => void
@@ -59,37 +59,39 @@ export function hasOtherSites(library: Library | undefined): boolean {
   }
 }
 
-/** Posts of other sites whose homes are read at the same time for a listing. */
+/** The maximum concurrent reads of originals for one listing. */
 const crosspostsAtOnce = 8
-/** Posts of other sites that a site remembers it has shown, to show them anew when they change. */
+/** The number of displayed crossposts that are tracked for cache invalidation. */
 const crosspostsRemembered = 1_000
 
 export interface Crossposts {
-  /** A post as readers see it: with the status `deleted` or `draft` where its home has it no more. @throws StoreError */
+  /**
+   * Resolves a crosspost. Its status is `deleted` or `draft` if the original is no longer public. @throws StoreError
+   */
   post(post: PostView): Promise<PostView>
-  /** Without those that readers cannot see. */
+  /** Resolves listing entries, and omits those that readers cannot see. */
   entries(entries: readonly PostEntry[]): Promise<readonly PostEntry[]>
-  /** Reports what changes on this site when a post of another site changes that was shown here lately. */
+  /** Reports a local change when the original of a recently displayed crosspost changes. */
   onChange(listener: (change: StoreChange) => void): void
   /** Whether a post of another site has been shown here. */
   isInUse(): boolean
-  /** No listener is called any more. */
+  /** Stops notifying listeners. */
   close(): void
 }
 
 interface Deps {
   readonly clock: Clock
-  /** Absent: the server has one site, and shows such posts without their text. */
+  /** Absent on a single-site server, which shows crossposts without a body. */
   readonly library?: Library
 }
 
 type ListedPost = Pick<PostEntry, 'id' | 'slug' | 'tags' | 'publishedAt'>
 
 export function openCrossposts({ clock, library }: Deps): Crossposts {
-  /** What was shown here of each post, keyed by its home. */
+  /** The displayed crossposts, keyed by their original. */
   const shown = createLruCache<ListedPost>(crosspostsRemembered)
 
-  /** The post at its home, or what it is here while readers cannot see it there. */
+  /** Returns the original, or the status to use locally if it is not public. */
   const homeOf = async (
     { id, slug, tags, publishedAt }: PostEntry | PostView,
     carries: Crosspost,
@@ -99,7 +101,7 @@ export function openCrossposts({ clock, library }: Deps): Crossposts {
     shown.set(homeKey(carries.site, carries.post), seen)
     if (!at.sites().some(({ name }) => name === carries.site)) return 'draft'
     const home = await at.post(carries)
-    // A site may not show a post that its home shows from a third one.
+    // A crosspost of a crosspost is not allowed.
     if (home === undefined || home.status === 'deleted' || home.carries !== undefined) {
       return 'deleted'
     }
@@ -173,7 +175,7 @@ export function openCrossposts({ clock, library }: Deps): Crossposts {
         }
       })
       const left = found.filter((entry) => entry !== undefined)
-      // A listing without posts would be a page that is not found.
+      // An empty listing would be served as a 404.
       if (left.length === 0 && failure !== undefined) throw failure
       return left
     },
@@ -186,7 +188,7 @@ export function openCrossposts({ clock, library }: Deps): Crossposts {
 
 const homeKey = (site: string, postId: string): string => `${site}/${postId}`
 
-/** This site's own title and summary win over those at home. */
+/** A local title or summary overrides the original's. */
 function wordsOf(
   own: Pick<PostEntry, 'title' | 'summary' | 'updatedAt' | 'carries'>,
   home: PostView,
@@ -199,7 +201,7 @@ function wordsOf(
   }
 }
 
-/** The blog as its readers see it. */
+/** Wraps the store so that public reads resolve crossposts. */
 export function withCrossposts(blog: Blog, crossposts: Crossposts): Blog {
   const answer = async (found: SlugResolution): Promise<SlugResolution> => {
     if (found.kind !== 'post') return found

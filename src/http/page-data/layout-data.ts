@@ -1,6 +1,6 @@
 /**
- * What surrounds every page: settings, tags, the newest posts, the spam report. Read once every few seconds for all
- * pages. While the store is away, what was read last is shown.
+ * The data for the page layout: settings, tags, newest posts and the spam count. It is shared by all pages and cached
+ * for a few seconds. During a store outage, the last values are used.
  */
 
 import { isDeepStrictEqual } from 'node:util'
@@ -17,46 +17,46 @@ import { postPath } from '../urls/links.ts'
 
 export interface Frame {
   readonly settings: SiteSettings
-  /** In the language and time zone of the settings. */
+  /** The locale for the site's language and time zone. */
   readonly speech: Speech
   /** Links of the menu that readers can follow. */
   readonly menu: SiteSettings['menu']
-  /** The page reserves this space, so that it does not move while the logo loads; undefined: not known. */
+  /** The logo's dimensions, if known, to prevent layout shift. */
   readonly logoSize: PictureSize | undefined
   readonly tags: readonly TagCount[]
-  /** The newest posts, for pages that say no. */
+  /** The newest posts, for error pages. */
   readonly newest: readonly PostEntry[]
-  /** Epoch ms of the next scheduled publication: from then on tags, months and all pages say something else. */
+  /** Epoch ms of the next scheduled publication, which changes the tags, the archive and thus every page. */
   readonly nextPublicationMs: number | undefined
-  /** Comment spams killed, those before this store among them; undefined: never known. */
+  /** The number of blocked spam comments, including those before migration. Undefined until it has been read. */
   readonly spamKilled: number | undefined
   readonly hasSpamCheck: boolean
-  /** False: settings or tags have not been read yet. */
+  /** False until the settings and tags have been read. */
   readonly isWhole: boolean
 }
 
 export interface Frames {
-  /** Never throws: where the store cannot be read, what was read last is returned. */
+  /** Never throws. Falls back to the last values if the store fails. */
   load(): Promise<Frame>
-  /** As `load`, for pages that show nothing else. @throws what the store throws, where it was never read. */
+  /** As `load`, for pages that read nothing else. @throws the store's error if the data has never been loaded. */
   demand(): Promise<Frame>
   /** The settings alone, for a request that should not wait for the sidebar. Never throws. */
   settings(): Promise<SiteSettings>
-  /** False until the settings have been read once: frames hold placeholders until then. */
+  /** False until the settings have been read once. The layout data contains placeholders until then. */
   hasSettings(): boolean
   /** As `hasSettings`, after another attempt to read them. */
   ensureSettings(): Promise<boolean>
-  /** What was read last, without asking the store. */
+  /** Returns the last loaded data without querying the store. */
   known(): Frame
   /** Whether a tag or a menu link has disappeared since the last call. Every cached page may still show it. */
   takeRemoval(): boolean
   /** Months in which something was published, `yyyy-mm`, newest first. @throws what the store throws. */
   months(): Promise<readonly string[]>
-  /** Forgets what was read, so that it is read again. @param postId - a changed post: it leaves `newest` at once. */
+  /** Invalidates the cached data. @param postId - a changed post, which is removed from `newest` immediately. */
   drop(postId?: string): void
 }
 
-/** Puts texts that no author wrote into the language of the blog. */
+/** Translates the default tagline and colophon into the site's language. */
 export function inItsWords(settings: SiteSettings, { words, isEnglish }: Speech): SiteSettings {
   if (isEnglish) return settings
   const { tagline, colophon } = settings
@@ -74,7 +74,7 @@ export function createFrames(deps: {
   readonly hasSpamCheck: boolean
 }): Frames {
   const { blog, clock, log, hasSpamCheck } = deps
-  /** Shown until the settings could be read. */
+  /** Used until the settings have been read. */
   const first: Frame = {
     settings: { ...emptySettings, title: blog.site },
     speech: englishIn('UTC'),
@@ -95,7 +95,7 @@ export function createFrames(deps: {
   let hasRemoval = false
   let underway: Promise<Frame> | undefined
   let spamHere: number | undefined
-  /** Read when a page asks for them, and let go with the frame. */
+  /** Loaded lazily, and invalidated with the rest of the layout data. */
   let months: Promise<readonly string[]> | undefined
   let logo: { readonly address: string; readonly size: PictureSize | undefined } | undefined
 
@@ -114,7 +114,7 @@ export function createFrames(deps: {
     }
   }
 
-  /** Made again only where language or time zone are others: it is a part of every frame. */
+  /** Reuses the locale unless the language or time zone changed, so that unchanged layout data compares equal. */
   function speechOf({ language, timeZone }: SiteSettings): Speech | Promise<Speech> {
     const { settings, speech } = last
     const isSame = settings.language === language && settings.timeZone === timeZone
@@ -147,7 +147,7 @@ export function createFrames(deps: {
       ),
       readOr(blog.spamReport(), () => undefined),
     ])
-    // The counter only grows: a smaller answer comes from a replica that is behind.
+    // The counter only grows, so a smaller value comes from a stale replica.
     if (spam !== undefined) spamHere = Math.max(spamHere ?? 0, spam.killed)
     const [speech, menu, logoSize] = await Promise.all([
       speechOf(settings),
@@ -167,7 +167,7 @@ export function createFrames(deps: {
       isWhole: settings !== first.settings && tags !== first.tags,
     }
     hasRemoval ||= hasLostLink(last, read)
-    // The same object where nothing differs: what was rendered for it is good.
+    // Keep the object's identity if nothing changed, so that memoised renders stay valid.
     if (!hasSettings() || !isDeepStrictEqual(read, last)) last = read
     const freshMs = last.isWhole ? limits.pageFreshMs : limits.missingPageFreshMs
     if (drops === begunAt) freshUntilMs = clock.monotonicMs() + freshMs
@@ -241,17 +241,17 @@ function hasLostLink(before: Frame, after: Frame): boolean {
   return listLinks(before).some((link) => !remaining.has(link))
 }
 
-// The blog's own entries of the menu, as readers see them.
+// Custom menu entries.
 
 type Menu = SiteSettings['menu']
 
-/** @returns undefined for an address that is none of a page. */
+/** @returns undefined unless the URL is a static page's path. */
 export function pageSlug(url: string): string | undefined {
   const [, slug] = /^\/pages\/([^/?#]+)$/.exec(url) ?? []
   return slug && tryDecodeUri(slug)
 }
 
-/** Without pages that readers cannot see; one that was renamed has its new address. */
+/** Removes links to hidden pages and updates links to renamed ones. */
 async function shownMenu({ posts }: Pick<Blog, 'posts'>, menu: Menu): Promise<Menu> {
   const shown = await Promise.all(
     menu.map(async (link) => {

@@ -1,4 +1,4 @@
-/** The other posts that a post's page names: related ones, its neighbours in time, and those of its relations. */
+/** The posts that a post's page links to: related posts, the previous and next post, and explicit relations. */
 
 import { partOf, slugOfTarget, translationOf, type Relation } from '../../../buckets/relations.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
@@ -16,33 +16,33 @@ import type {
 import type { Crossposts } from './crossposts.ts'
 import type { Frame, Frames } from './layout-data.ts'
 
-// "Related posts" below a post: those that share its tags, where a rare tag counts more than a frequent one; of
-// equals the one with the more similar title, then the one published nearest in time.
+// Related posts share tags with the post. Rare tags weigh more, and ties are broken by title similarity, then by
+// closeness in time.
 //
 //     tags of the post ─▶ its rarest three ─▶ a page of each listing ─┐
 //     posts of its month (read for its neighbours anyway) ────────────┴─▶ scored, the best four
 //
-// It takes a constant number of reads, and the result is kept for a minute. A post that changes on this server leaves
-// all kept results at once, so that a withdrawn one is not named any longer.
+// This takes a constant number of reads, and the result is cached for a minute. A local write evicts every result that
+// contains the post, so an unpublished post disappears immediately.
 
-/** Related posts below a post. */
+/** The number of related posts shown. */
 const relatedPosts = 4
-/** Related posts are chosen from so many of a post's rarest tags, and so many posts of each. */
+/** Candidates come from this many of the post's rarest tags. */
 export const relatedTags = 3
 const relatedOfTag = 40
 export const relatedMs = 60_000
 const relatedRemembered = 2_000
 
 export interface Related {
-  /** Never throws: what cannot be read is left out. @param around - posts of the same month, read already. */
+  /** Finds related posts, ignoring read errors. @param around - already loaded posts of the same month. */
   of(
     post: PostView,
     frame: Pick<Frame, 'tags' | 'nextPublicationMs'>,
     around: readonly PostEntry[],
   ): Promise<readonly PostEntry[]>
-  /** The newest posts of a month, `yyyy-mm`; those of other sites as they were taken. @throws what the store throws. */
+  /** Lists the newest posts of a `yyyy-mm` month, with crossposts unresolved. Store errors propagate. */
   month(name: string): Promise<readonly PostEntry[]>
-  /** undefined: they cannot be read now. @param language - of the blog. */
+  /** @param language - the site's language. @returns undefined if the relations are unreadable. */
   relations(post: PostView, language: string): Promise<RelatedToPost | undefined>
   readonly forget: (postId: string) => void
 }
@@ -58,7 +58,7 @@ function wordsOf(title: string): ReadonlySet<string> {
   return new Set(title.toLowerCase().match(/[\p{L}\p{N}]+/gu))
 }
 
-/** 0…1: the share of words that two titles have in common. */
+/** The Jaccard similarity of two titles' words, from 0 to 1. */
 function likeness(a: ReadonlySet<string>, b: ReadonlySet<string>): number {
   const common = [...a].filter((word) => b.has(word)).length
   return common === 0 ? 0 : common / (a.size + b.size - common)
@@ -143,7 +143,7 @@ export function createRelated(deps: {
   return {
     async of(post, { tags, nextPublicationMs }, around) {
       if (post.kind === 'page' || post.tags.length === 0) return []
-      // A post published meanwhile may be a better match: then the key is another.
+      // The key changes with each scheduled publication, because the new post may be a better match.
       const key = `${post.id}/${post.revision}/${nextPublicationMs ?? ''}`
       const known = kept.get(key)
       if (known && clock.monotonicMs() < known.untilMs) return known.entries
@@ -173,11 +173,11 @@ export function createRelated(deps: {
 export interface Neighbours {
   readonly older: PostEntry | undefined
   readonly newer: PostEntry | undefined
-  /** The posts of its month, newest first, itself among them. */
+  /** The posts of the same month, newest first, including this one. */
   readonly around: readonly PostEntry[]
 }
 
-/** Both as readers see them: what is at home in another site may have another title by now, or be gone. */
+/** Resolves crossposts, whose originals may have been renamed or removed. */
 export async function asShown(
   crossposts: Crossposts,
   neighbours: Neighbours,
@@ -198,10 +198,8 @@ export async function asShown(
 const none: Neighbours = { older: undefined, newer: undefined, around: [] }
 
 /**
- * The posts before and after one. They are in the listing of its month or, for its first and last post, of the months
- * beside it: a constant number of reads.
- *
- * Never throws: what cannot be read is left out.
+ * Finds the previous and next post in the listing of the post's month or an adjacent month, with a constant number of
+ * reads. Read errors are ignored.
  */
 export async function findNeighbours(
   { related, frames }: { readonly related: Related; readonly frames: Frames },
@@ -221,7 +219,7 @@ export async function findNeighbours(
     if (at === -1) return { newer, older, around }
     const postsOf = async (name: string | undefined): Promise<readonly PostEntry[]> =>
       name === undefined ? [] : related.month(name)
-    // Only the first page of a very long month was read: then the post before is not known.
+    // If the month's listing is truncated, the previous post is unknown.
     const isCut = around.length >= limits.apiLimitMax
     return {
       around,
@@ -233,14 +231,14 @@ export async function findNeighbours(
   }
 }
 
-// What a post's page shows of its relations: who mentions it, the series it is a part of or begins, its translations.
+// The relations on a post's page: backlinks, series and translations.
 //
-//     its own relations ─▶ the series, the original      two reads each, three series at most
-//     its names         ─▶ who is related to it          one read a name; more for a few hundred
+//     outgoing ─▶ its series and original     two reads each, at most three series
+//     incoming ─▶ posts that refer to it      one read per name of the post; more for hundreds of backlinks
 //
 // The number of reads does not depend on the number of related posts.
 
-/** Posts in "Mentioned in", and series that a post says it is a part of. */
+/** The maximum numbers of backlinks and series shown. */
 const mentionsShown = 6
 const seriesShown = 3
 
@@ -248,7 +246,7 @@ type Named = Pick<PostEntry, 'slug' | 'kind' | 'title'>
 
 export interface Series {
   readonly title: string
-  /** The post that introduces it; undefined: nobody wrote one. */
+  /** The post that introduces the series, if any. */
   readonly about: Named | undefined
   /** The number of this part, if it has one. */
   readonly place: number | undefined
@@ -266,9 +264,9 @@ export interface RelatedToPost {
   readonly mentionsTotal: number
   readonly parts: readonly RelatedEntry[]
   readonly series: readonly Series[]
-  /** The post itself among them; empty: it has none. */
+  /** All language versions, including this post. Empty if there are no translations. */
   readonly translations: readonly Translation[]
-  /** Addresses under which others name it: a change there changes the page. */
+  /** The slugs by which other posts refer to this one, used as cache dependencies. */
   readonly slugs: readonly string[]
 }
 
@@ -284,11 +282,11 @@ export const unrelated: RelatedToPost = {
 interface Deps {
   readonly blog: Pick<Blog, 'posts' | 'relations'>
   readonly log: Log
-  /** The blog's language, for texts that are no translations. */
+  /** The site's language, which applies to posts that are not translations. */
   readonly language: string
 }
 
-/** @returns undefined where it cannot be read now: the page is shown without it. */
+/** @returns undefined on a read error. The page is then shown without relations. */
 async function relatedToPost(deps: Deps, post: PostView): Promise<RelatedToPost | undefined> {
   try {
     return await read(deps, post)
@@ -316,7 +314,7 @@ async function read(deps: Deps, post: PostView): Promise<RelatedToPost> {
   const translations =
     siblings ?? (toIt.translations.length === 0 ? [] : withOriginal(deps, post, toIt.translations))
   return {
-    // A text may link to a former address of its own.
+    // A post may link to one of its own former slugs.
     mentions: toIt.others.filter(({ id }) => id !== post.id),
     mentionsTotal: toIt.total,
     parts: toIt.parts,
@@ -371,13 +369,13 @@ function inLanguages(translations: readonly RelatedEntry[]): readonly Translatio
   })
 }
 
-/** The language of a translation, where its author says a real one. */
+/** Returns a translation's language, if it declares a valid one. */
 export function languageOf(relations: readonly Relation[] = []): string | undefined {
   const said = relations.find(({ type }) => type === translationOf)?.properties?.['language']
   return typeof said === 'string' ? languageTag(said) : undefined
 }
 
-/** What is at an address; a former one leads on to the present one. */
+/** Looks up a slug and follows one redirect. */
 export async function answerAt(
   { posts }: Pick<Blog, 'posts'>,
   slug: string,

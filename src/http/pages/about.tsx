@@ -1,4 +1,4 @@
-/** `/about`: the page of that slug where there is one, else the site's own words. */
+/** `/about`: the page with that slug if it exists, otherwise the about text from the settings. */
 
 import { raw } from 'hono/html'
 
@@ -25,7 +25,7 @@ export async function aboutPage(web: Web): Promise<Page> {
 
 const dependsOn = ['slug:about', 'settings']
 
-/** From the site's settings. @returns undefined where it has none. */
+/** @returns undefined if the settings have no about text or colophon. */
 export async function ownWords(web: Web): Promise<Page | undefined> {
   const frame = await web.frames.load()
   const { about, colophon, title } = frame.settings
@@ -35,7 +35,7 @@ export async function ownWords(web: Web): Promise<Page | undefined> {
   const heading = words.frame.about
   return htmlPage(
     web,
-    // The same words would stand beside themselves.
+    // Hide the same text in the sidebar.
     { ...frame, settings: { ...frame.settings, about: '', colophon: '' } },
     {
       title: heading,

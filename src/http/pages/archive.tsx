@@ -29,7 +29,7 @@ function byYear(months: readonly Month[]): readonly (readonly [string, readonly 
 const sum = (months: readonly Month[]): number =>
   months.reduce((total, { count }) => total + count, 0)
 
-/** The twelve months of a year, also those without posts. */
+/** All twelve months of a year, including those without posts. */
 function YearRow({ year, months }: { year: string; months: readonly Month[] }): Child {
   const counts = new Map(months.map(({ month, count }) => [month, count]))
   const speech = useSpeech()
@@ -58,7 +58,9 @@ function YearRow({ year, months }: { year: string; months: readonly Month[] }): 
   )
 }
 
-/** Listings that a month's page depends on. They are by UTC: in another time zone posts near its ends are in the months beside it. */
+/**
+ * Returns a month page's cache dependencies. Listings use UTC, so other time zones also depend on the adjacent months.
+ */
 export function monthDependencies(month: string, timeZone: string): readonly string[] {
   if (timeZone === 'UTC') return [`listing:month/${month}`]
   return [-1, 0, 1].map((away) => {
@@ -104,7 +106,7 @@ export async function archivePage(web: Web): Promise<Page> {
   )
 }
 
-/** Most posts a year page lists for one month; the month's own page has them all. */
+/** The maximum number of posts per month on a year page. */
 const yearPageMonthPosts = 12
 
 export async function yearPage(web: Web, year: string): Promise<Page> {

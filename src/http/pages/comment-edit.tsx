@@ -74,7 +74,7 @@ export function editPage(web: Web, props: EditProps, status: number = 200): Page
   return page(web, web.frames.known().speech.words.edit.title, status, <EditForm {...props} />)
 }
 
-/** The time for changes is over, or the comment is somebody else's. @param about.typed - shown again, to be copied. */
+/** Shown if the edit window has closed or the comment is someone else's. @param about.typed - the unsaved text. */
 export function editClosedPage(
   web: Web,
   about: { readonly path: string; readonly id: string; readonly typed: string },
@@ -97,7 +97,7 @@ export function editClosedPage(
   )
 }
 
-/** The comment was deleted meanwhile. @param typed - shown again, to be copied. */
+/** Shown if the comment has been deleted. @param typed - the unsaved text, displayed for copying. */
 export function editGonePage(web: Web, path: string, typed: string): Page {
   const { gone, goneWhy } = web.frames.known().speech.words.edit
   return page(

@@ -1,4 +1,4 @@
-/** The texts behind the entries of a listing, and their first pictures. */
+/** Loads the bodies and cover images of listing entries. */
 
 import { isListed } from '../../../buckets/post-fields.ts'
 import type { PostEntry, PostView } from '../../store/blog/blog.ts'
@@ -15,13 +15,13 @@ export async function readPost(web: Web, entry: PostEntry): Promise<ReadPost> {
   try {
     const { posts, changes } = web.blog
     const known = await posts.read(entry.id, { unchangedSinceMs: changes.unchangedSinceMs('post') })
-    // The listing may know of a save that the feed of changes has not told yet.
+    // The listing may reflect a save that the change feed has not yet reported.
     const stored = known?.revision === entry.revision ? known : await posts.read(entry.id)
     const post = stored && (await web.crossposts.post(stored))
     if (!post || !isListed(post, web.clock.nowMs())) return { post: entry, rendered: undefined }
     return { post, rendered: await web.rendered.render(post) }
   } catch (error) {
-    // One text cannot be read: its summary is shown.
+    // Fall back to the summary if this post is unreadable.
     if (!isStoreAway(error)) throw error
     return { post: entry, rendered: undefined }
   }
@@ -29,7 +29,7 @@ export async function readPost(web: Web, entry: PostEntry): Promise<ReadPost> {
 
 export const anyPicture: RegExp = /<picture[ >].*?<\/picture>|<img [^>]*>/s
 
-/** The first picture of a text. @param width - at which it is shown on large screens, in px. */
+/** Returns the HTML of a post's first image. @param width - its display width on large screens, in px. */
 export function pictureOf(rendered: RenderedPost, width: number): string {
   const [tag = ''] = anyPicture.exec(rendered.html) ?? []
   return tag.replace(/ sizes="[^"]*"/, ` sizes="(min-width: 44em) ${width}px, 92vw"`)

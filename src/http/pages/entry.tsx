@@ -1,4 +1,4 @@
-/** Posts among others: one with its byline and its text or beginning, a list of many, and the links to further pages. */
+/** Listing components: a post with its body or excerpt, a compact list, pagination and author links. */
 
 import { raw } from 'hono/html'
 import type { Child } from 'hono/jsx'
@@ -19,7 +19,7 @@ import { excerpt } from '../markdown/html-cuts.ts'
 import { isoSeconds, useDates, counted, useSpeech } from '../words/speech.ts'
 import { fill } from '../words/words.ts'
 
-/** At the beginning of a line. */
+/** A date, capitalised for the start of a line. */
 export function DateLine({ at, property }: { at: string; property?: string }): Child {
   return (
     <time class={property} datetime={isoSeconds(at)}>
@@ -28,10 +28,10 @@ export function DateLine({ at, property }: { at: string; property?: string }): C
   )
 }
 
-/** A first paragraph that is higher than an initial of three lines: themes may begin it with one. */
+/** Matches a first paragraph that is long enough for a three-line drop cap. */
 const startsLong = /^\s*<p>[^<]{160}/
 
-/** @param html - safe; `""`: nothing is shown. @param property - its class in the microformat around it. */
+/** @param html - sanitised HTML. Nothing is rendered if it is empty. @param property - a microformats class. */
 export function Prose({ html, property }: { html: string; property?: string }): Child {
   const speech = useSpeech()
   const classes = ['prose', startsLong.test(html) && 'long-start', property]
@@ -42,7 +42,9 @@ export function Prose({ html, property }: { html: string; property?: string }): 
   )
 }
 
-/** Tags. Two that are joined by a plus look like a sum. They are stored in an order that suits English. */
+/**
+ * A post's tags. Two are joined by a comma, because a plus would look like a sum. The stored order suits only English.
+ */
 export function TagLine({ of }: { of: Tagged }): Child {
   const { isEnglish, compare } = useSpeech()
   if (of.tags.length === 0) return null
@@ -73,13 +75,13 @@ function Pinned(): Child {
 
 export interface EntryProps {
   readonly post: Pick<PostView, 'slug' | 'kind' | 'title' | 'tags' | 'tagNames' | 'publishedAt'>
-  /** Its picture, as safe HTML. First of all, so that no words move when it comes. */
+  /** The cover image as sanitised HTML. It comes first to avoid layout shift. */
   readonly lead?: string
   /** Safe HTML, headings from h3. */
   readonly html: string
-  /** The text goes on at its own address. */
+  /** Whether the body is truncated. */
   readonly isCut: boolean
-  /** undefined: it could not be read, and is not shown. */
+  /** Undefined if the count could not be read. */
   readonly commentCount: number | undefined
   readonly isPinned?: boolean
 }
@@ -125,11 +127,11 @@ export function Entry(props: EntryProps): Child {
   )
 }
 
-/** Date, title and first words of each. @param show - `date`: without first words; `day`: also without the year. */
+/** Lists each post's date, title and summary. @param show - `date` omits the summary, and `day` also omits the year. */
 export function EntryList(props: {
   readonly entries: readonly PostEntry[]
   readonly show?: 'words' | 'date' | 'day'
-  /** So many of the first ones are pinned. */
+  /** The number of leading entries that are pinned. */
   readonly pinned?: number
 }): Child {
   const { show = 'words', pinned = 0 } = props
@@ -160,7 +162,7 @@ export function Pager(props: {
   readonly older: string | undefined
   readonly page: number
   readonly pages: number
-  /** Words of the two links; default: newer and older posts. */
+  /** The link labels. They default to newer and older posts. */
   readonly names?: readonly [before: string, after: string]
 }): Child {
   const { newer, older, page, pages } = props
@@ -191,7 +193,7 @@ export function Pager(props: {
 
 type Signed = Pick<PostView, 'author' | 'kind' | 'unlisted'>
 
-/** The names of a byline. Without a path: the post is not on their page, which may not exist then. */
+/** Splits a byline into authors. Pages and unlisted posts get no links, because the author's page may not exist. */
 function signers({ author, kind, unlisted = false }: Signed) {
   return namesInByline(author).map((name) => {
     const key = kind === 'post' && !unlisted ? authorKey(name) : ''

@@ -1,4 +1,4 @@
-/** Pages for errors and for what is not there. */
+/** Error pages, including 404 and 410. */
 
 import type { Child } from 'hono/jsx'
 
@@ -13,7 +13,7 @@ import type { Frame } from '../page-data/layout-data.ts'
 import { htmlPage } from './layout.tsx'
 import { SearchBox } from './search-box.tsx'
 
-/** Its frame is the one that was read last, so that the store is not asked. */
+/** Renders with the cached layout data, so it does not query the store. */
 function wordsPage(
   web: Web,
   about: { readonly title: string; readonly heading?: string },
@@ -33,7 +33,7 @@ function wordsPage(
   )
 }
 
-/** Search, archive and newest posts: without asking the store. */
+/** Links to the search, the archive and the newest posts. */
 function WaysOn({ frame }: { frame: Frame }): Child {
   const { missing } = useWords()
   return (
@@ -85,7 +85,7 @@ export function gonePage(web: Web, dependsOn: readonly string[], children: Child
   )
 }
 
-/** Above a copy shown meanwhile. @param fromMs - undefined: this server made it. */
+/** The banner on a stale page. @param fromMs - the render time of a page restored from disk. */
 export function awayNotice(fromMs: number | undefined, { words, dates }: Speech): string {
   const { copy, copyOf } = words.away
   const said =
@@ -95,7 +95,7 @@ export function awayNotice(fromMs: number | undefined, { words, dates }: Speech)
   return `<p class="notice away" role="status">${escapeHtml(said)}</p>`
 }
 
-/** The front page while the store is away and there is no copy of it: 503, so that search engines keep theirs. */
+/** The home page during a store outage if nothing is cached. The 503 makes search engines keep their copy. */
 export function frontAwayPage(web: Web, error: unknown): Page {
   const { title, text, meanwhile } = web.frames.known().speech.words.away
   const page = wordsPage(
@@ -110,7 +110,7 @@ export function frontAwayPage(web: Web, error: unknown): Page {
   return withHeaders(page, describeError(error).headers)
 }
 
-/** A text whose post or comment is there no more: shown to whoever typed it, to be copied. */
+/** Shows unsaved text for copying, after its post or comment has been removed. */
 export function NotSaved({ typed }: { readonly typed: string }): Child {
   if (typed === '') return null
   return (
@@ -126,7 +126,7 @@ export function NotSaved({ typed }: { readonly typed: string }): Child {
   )
 }
 
-/** The page of any error; never cached. @param children - below the words, e.g. a form with what was typed. */
+/** Renders the page for any error. @param children - shown below the message, such as the submitted form. */
 export function errorPage(web: Web, error: unknown, children: Child = null): Page {
   const { problem, headers } = describeError(error)
   if (problem.status === 404) return missingPage(web, [], children)
@@ -138,7 +138,7 @@ export function errorPage(web: Web, error: unknown, children: Child = null): Pag
   }
   const { frontPage, other, ...known } = words.errors
   const byStatus: Readonly<Record<string, typeof other>> = known
-  // Others are rare, and named in English only.
+  // Other statuses are rare and have specific titles only in English.
   const said = byStatus[problem.status] ?? {
     ...other,
     ...(isEnglish ? { title: problem.title } : {}),

@@ -1,4 +1,7 @@
-/** What a post says in the fields of its kind: by the kind's template, else short ones above the text, lists below. */
+/**
+ * Renders a post's custom fields with the content type's template. By default, scalars go above the body and lists
+ * below.
+ */
 
 import { raw } from 'hono/html'
 import type { Child } from 'hono/jsx'
@@ -22,19 +25,19 @@ const slot = /\{\{\s*(\w+)\s*\}\}/g
 const webPage = /^https?:\/\/[^\s<>]+$/
 
 export interface AroundText {
-  /** Safe HTML; empty: nothing. */
+  /** Sanitised HTML, possibly empty. */
   readonly above: string
   readonly below: string
 }
 
 /**
- * Fills the template that the owner of a kind has written.
+ * Fills in a content type's template.
  *
- *     Makes **{{recipeYield}}**      ─▶ what the post holds in that field
- *     - {{recipeIngredient}}         ─▶ a line for each entry of a list, and none where there is nothing
- *     {{text}}                       ─▶ the text of the post stands here
+ *     Makes **{{recipeYield}}**      ─▶ the field's value
+ *     - {{recipeIngredient}}         ─▶ one line per list item; omitted if the field is empty
+ *     {{text}}                       ─▶ the post body
  *
- * @param wordsOf - what the post says in a field, as plain text; none: it says nothing.
+ * @param formatValues - returns a field's values as plain text.
  */
 export function fillTemplate(
   template: string,
@@ -43,7 +46,7 @@ export function fillTemplate(
   const [above = '', ...below] = template.split(bodyPlaceholderPattern)
   const render = (part: string, place: string): string => {
     const source = part.split('\n').flatMap((line) => fillLine(line, wordsOf))
-    // The text of the post may have headings of the same words.
+    // Prefix the ids, because the body may have the same headings.
     return renderPostMarkdown(source.join('\n')).replace(/( id="| href="#)/g, `$1${place}-`)
   }
   return { above: render(above, 'above'), below: render(below.join('\n'), 'below') }
@@ -63,12 +66,12 @@ function fillLine(line: string, wordsOf: (field: string) => readonly string[]): 
   })
 }
 
-/** Signs that a backslash makes ordinary ones in Markdown. */
+/** Escapes Markdown punctuation. */
 function literal(text: string): string {
   return text.replace(/\s+/g, ' ').replace(/[!-/:-@[-`{-~]/g, String.raw`\$&`)
 }
 
-/** The text of a post with these fields, for feeds. */
+/** Returns the post body with its custom fields, for feeds. */
 export function withKindFields(
   html: string,
   post: KindFieldsSource['post'],
@@ -100,7 +103,7 @@ interface KindFieldsSource {
 export const kindOf = ({ post, kinds }: KindFieldsSource): ContentType | undefined =>
   kinds.find(({ name }) => name === post.type) ?? post.home?.kind
 
-/** Fields in the order of the kind. Those that it does not have are not shown: nobody said how. */
+/** Returns the non-empty fields in schema order. Fields outside the schema have no display format and are omitted. */
 function saidIn(of: KindFieldsSource): readonly FieldValue[] {
   const { data = {} } = of.post
   const kind = kindOf(of)
@@ -113,7 +116,7 @@ function saidIn(of: KindFieldsSource): readonly FieldValue[] {
 
 const isList = ({ field }: FieldValue): boolean => getInputType(field) === 'lines'
 
-/** @returns undefined where the kind has no template. */
+/** @returns undefined if the content type has no template. */
 function templated(of: KindFieldsSource): AroundText | undefined {
   const template = kindOf(of)?.schema['x-template']
   if (template === undefined) return undefined
@@ -121,7 +124,7 @@ function templated(of: KindFieldsSource): AroundText | undefined {
   return fillTemplate(template, (name) => said.get(name) ?? [])
 }
 
-/** The text of a post, between what stands above and below it. */
+/** Wraps the post body in its custom fields. */
 export function WithKind({
   children,
   ...of
@@ -158,7 +161,6 @@ function KindLists(of: KindFieldsSource): Child {
     .filter(isList)
     .map(({ name, title, value }) => {
       const lines = typeof value === 'object' ? value : [String(value)]
-      // Steps are done in their order.
       const items = lines.map((line) => <li dir="auto">{line}</li>)
       return (
         <section class="prose" aria-labelledby={`field-${name}`}>
@@ -169,7 +171,7 @@ function KindLists(of: KindFieldsSource): Child {
     })
 }
 
-/** Lists that have an order at schema.org. */
+/** The schema.org properties that are rendered as numbered lists. */
 const ordered: ReadonlySet<string> = new Set(['recipeInstructions', 'step'])
 
 /** The value as plain text, one for each entry of a list. */

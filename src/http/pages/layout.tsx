@@ -1,4 +1,4 @@
-/** The frame of every HTML page: head, masthead, main, sidebar, foot. */
+/** The layout of every public page: head, masthead, main content, sidebar and footer. */
 
 import { isValidElement, type Child } from 'hono/jsx'
 import { raw } from 'hono/html'
@@ -20,7 +20,7 @@ import { englishIn, spoken, useWords, type Speech } from '../words/speech.ts'
 import { isRightToLeft, english, type Words } from '../words/words.ts'
 import { Sidebar } from './sidebar.tsx'
 
-/** The parts of the site that its navigation names. */
+/** The built-in navigation entries. */
 const sections = ['archive', 'tags', 'about', 'subscribe', 'search'] as const
 
 export interface NavigationEntry extends Link {
@@ -32,7 +32,9 @@ interface Link {
   readonly name: string
 }
 
-/** Whether the blog's own entry stands for a section: it leads there, or to a page of the same address or name. */
+/**
+ * Whether a custom menu entry replaces a built-in one, by having its URL or linking to a page with its slug or name.
+ */
 function isInPlaceOf({ url, name }: Link, section: Link): boolean {
   if (url === section.url || url === `/pages${section.url}`) return true
   return url.startsWith('/pages/') && name.toLowerCase() === section.name.toLowerCase()
@@ -66,7 +68,7 @@ interface MastheadProps {
   readonly isFront: boolean
 }
 
-/** So many letters of a menu, with the gaps between its entries, are one line on a phone. */
+/** The number of menu characters, including spacing, that fit on one line on a phone. */
 const menuLineCharsMax = 42
 
 function Masthead({ frame, navigation, path, isFront }: MastheadProps): Child {
@@ -77,7 +79,7 @@ function Masthead({ frame, navigation, path, isFront }: MastheadProps): Child {
   const isInMenu = frame.menu.some(({ url }) => url === path)
   const section = isInMenu ? path : /^\/[a-z]+/.exec(path)?.[0]
   const { words, admin } = frame.speech
-  // The page of all tags has none beside it.
+  // The tags page passes no tags, in order to hide the sidebar's tag cloud.
   const hasTags = frame.tags.length > 0 || path === '/tags'
   const entries = navigation.filter(
     ({ url, isHidden }) => !isHidden && (url !== '/tags' || hasTags),
@@ -90,7 +92,7 @@ function Masthead({ frame, navigation, path, isFront }: MastheadProps): Child {
         {tagline === '' ? null : <p class="tagline">{tagline}</p>}
       </div>
       <nav aria-label={words.frame.menu}>
-        {/* The list follows it, so that wide windows show it whether this is open or not. */}
+        {/* The list is a sibling of this element, so wide screens can show it even when this is closed. */}
         {isLong ? (
           <details class="fold">
             <summary>{admin.appearance.menu}</summary>
@@ -115,19 +117,19 @@ function Masthead({ frame, navigation, path, isFront }: MastheadProps): Child {
 }
 
 /**
- * JSX as text. Not by its `toString`, which supports async components by an AsyncLocalStorage: its first use slows down
- * every promise of the process on Node 20 and 22. Our components are synchronous.
+ * Renders JSX synchronously. Hono's `toString` supports async components through AsyncLocalStorage, whose first use
+ * slows down every promise in the process on Node 20 and 22.
  *
- * @param speech - of a blog, or the time zone of an English text; undefined: as the page that is being rendered.
+ * @param locale - a locale, or a time zone for English. Defaults to that of the page being rendered.
  */
 export function renderToText(node: Child, speech?: Speech | string): string {
-  assert(isValidElement(node), 'a page is made of elements')
+  assert(isValidElement(node), 'expected a JSX element')
   const buffer: StringBufferWithCallbacks = Object.assign([''], { callbacks: [] })
   const own = typeof speech === 'string' ? englishIn(speech) : speech
   spoken(own, () => node.toStringToBuffer(buffer))
   const [text] = buffer
   const isWhole = buffer.length === 1 && buffer.callbacks.length === 0 && typeof text === 'string'
-  assert(isWhole, 'a component is async: read before rendering')
+  assert(isWhole, 'components must be synchronous; load data before rendering')
   // Hono's JSX writes `<br/>`; `<br>` is shorter. No text holds an unescaped `/>`.
   return text.replaceAll('/>', '>')
 }
@@ -170,7 +172,7 @@ export function documentLanguage(language: string): {
   return isRightToLeft(language) ? { lang: language, dir: 'rtl' } : { lang: language }
 }
 
-/** Phrases for `src/browser/shared/messages.ts`; undefined: it has the English ones. */
+/** Serialises the translations for `src/browser/shared/messages.ts`, which has English built in. */
 function scriptWords({ isEnglish, words }: Speech): string | undefined {
   return isEnglish ? undefined : JSON.stringify(words.scripts)
 }
@@ -210,10 +212,13 @@ function renderBody(
   return withPunctuation(renderToText(body, frame.speech), frame.settings)
 }
 
-/** @param isBrief - a search, or a part is missing: other caches keep it for a second. @param staleSeconds - how long caches may show it. */
+/**
+ * @param isBrief - limits caching to a second, for searches and incomplete pages. @param staleSeconds - the
+ *   stale-while-revalidate period.
+ */
 function cacheControl(isShared: boolean, isBrief: boolean, staleSeconds: number): string {
   if (!isShared) return 'private, no-store'
-  // Caches keep it no longer, because what is missing now may only be unreadable.
+  // Missing content may only be temporarily unreadable.
   if (isBrief) return 'public, max-age=1, must-revalidate'
   return `public, max-age=0, stale-while-revalidate=${staleSeconds}, stale-if-error=86400`
 }
@@ -227,14 +232,14 @@ export function htmlPage(
   options: Omit<Partial<Page>, 'body' | 'headers'> & {
     readonly dependsOn: readonly string[]
     readonly isFront?: boolean
-    /** What stands beside the text. */
+    /** Content shown beside the main column. */
     readonly aside?: Child
   },
 ): Page {
   const { isFront = false, aside = null, status = 200, ...rest } = options
   const nowMs = web.clock.nowMs()
-  // Each publication changes the tags beside every page. A 404 uses the frame that was read last, whose next publication
-  // may be in the past.
+  // Every publication changes the sidebar's tags. A 404 uses cached layout data, whose next publication may be in the
+  // past.
   const isBehind = options.isMissing === true && (frame.nextPublicationMs ?? Infinity) <= nowMs
   const expiresAtMs = Math.min(
     options.expiresAtMs ?? Infinity,
@@ -243,7 +248,7 @@ export function htmlPage(
   const jsonLd = head.jsonLd === undefined ? undefined : scriptJson(head.jsonLd)
   const freshMs = options.freshMs ?? (frame.isWhole ? undefined : limits.missingPageFreshMs)
   const { style } = renderFrame(web, frame)
-  // The head is mostly stylesheet, and longer than most bodies: only the body is searched for marks, frames and films.
+  // Render the body separately, so that scans for punctuation, iframes and media skip the long inline stylesheet.
   const shown = renderBody(web, frame, head, children, { isFront, aside })
   const html = tag('html', documentLanguage(frame.settings.language))
   const body = `<!DOCTYPE html>${html}${headTags(web, frame, head, style, jsonLd)}${shown}</html>`
@@ -281,31 +286,31 @@ export interface Head {
   /** Absent on the front page, whose title is the site's. */
   readonly title?: string
   readonly description?: string
-  /** Path and query under which search engines list the page; absent on error pages. */
+  /** The canonical path and query. Absent on error pages. */
   readonly canonical?: string
-  /** Address of the text at another site, where it is at home: search engines list that one. */
+  /** For a crosspost, the original's URL, which becomes the canonical URL. */
   readonly home?: string | undefined
   readonly prev?: string | undefined
   readonly next?: string | undefined
-  /** The same text in several languages, itself among them. */
+  /** All language versions, including this one. */
   readonly translations?: readonly { readonly language: string; readonly path: string }[]
   readonly article?: {
     readonly publishedAt: string | null
     readonly updatedAt: string
     readonly tags: readonly string[]
   }
-  /** A picture of the post, absolute. */
+  /** The absolute URL of the post's image. */
   readonly image?: string | undefined
   /** schema.org data, as a JSON value. */
   readonly jsonLd?: unknown
-  /** Feeds beside the site's own. */
+  /** Feeds in addition to the site's main ones. */
   readonly feeds?: readonly FeedLink[] | undefined
   readonly isUnlisted?: boolean
   /** Path of the page's script. */
   readonly script?: string | undefined
 }
 
-/** JSON inside a script element: no text in it can end the element. */
+/** Serialises JSON so that it cannot close its script element. */
 function scriptJson(value: unknown): string {
   // defence: json-in-html
   return JSON.stringify(value).replace(/[<>&\u2028\u2029]/g, escapeInScript)
@@ -332,7 +337,6 @@ const feed = ({ type = 'atom+xml', title: name, path }: FeedLink): string => {
   return tag('link', { rel: 'alternate', type: `application/${type}`, title, href: path })
 }
 
-/** The same on every page. */
 const beginning =
   '<head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">'
 
@@ -344,7 +348,7 @@ function colours({ papers }: LookStyle): string {
   return named('color-scheme', 'light dark') + themeColours.join('')
 }
 
-/** The blog's own icon, or the program's. */
+/** Links to the site's icon, or to Ringpost's by default. */
 function iconLink(web: Web, frame: Frame): string {
   const own = normaliseLocalPath(frame.settings.look.icon ?? '')
   if (own === undefined) {
@@ -393,7 +397,7 @@ function cards(web: Web, frame: Frame, head: Head, description: string): readonl
     property('og:site_name', site),
     property('og:title', head.title ?? site),
     property('og:type', article ? 'article' : 'website'),
-    // Open Graph knows no language without its country.
+    // Open Graph locales require a country.
     /^[a-z]{2,3}-[A-Z]{2}$/.test(language) ? property('og:locale', language.replace('-', '_')) : '',
     description === '' ? '' : property('og:description', description),
     canonical === undefined ? '' : property('og:url', head.home ?? web.links.absolute(canonical)),
@@ -405,7 +409,7 @@ function cards(web: Web, frame: Frame, head: Head, description: string): readonl
   ]
 }
 
-/** @param jsonLd - of the page, as it stands in the script element. */
+/** @param jsonLd - already escaped for a script element. */
 function headTags(
   web: Web,
   frame: Frame,
@@ -424,7 +428,7 @@ function headTags(
     head.isUnlisted === true ? named('robots', 'noindex') : '',
     ...links(web, frame, head),
     ...cards(web, frame, head, description),
-    // Their paths are ours.
+    // These are built-in asset paths, so they need no escaping.
     ...style.fonts.map(
       (path) => `<link rel="preload" as="font" type="font/woff2" href="${path}" crossorigin>`,
     ),

@@ -16,16 +16,16 @@ import { missingPage } from './error-pages.tsx'
 import { htmlPage, type FeedLink } from './layout.tsx'
 import { TagCloud } from './sidebar.tsx'
 
-/** How many posts there are, their lines, and the way on. @returns 404 for a page without posts. */
+/** Renders the post count, the entries and pagination. @returns a 404 if the page has no posts. */
 export async function listingPage(
   web: Web,
   asked: { readonly name: AnyListing; readonly page: number },
   shown: {
     readonly title: string
-    /** Address of the first page. */
+    /** The path of the first page. */
     readonly path: string
     readonly dependsOn: readonly string[]
-    /** How many posts there are, and about what: `2 posts about Riak.` */
+    /** The message and values for the meta description, such as `2 posts about Riak.` */
     readonly about: readonly [Forms, Gaps]
     readonly feeds?: readonly FeedLink[]
     /** Shown beside the count. */
@@ -89,7 +89,7 @@ export async function tagsPage(web: Web): Promise<Page> {
     <>
       <h1 class="listing-title">{words.frame.tags}</h1>
       {sorted.length === 0 ? <p>{words.tags.empty}</p> : null}
-      {/* Of many tags, the most used ones. */}
+      {/* With many tags, highlight the most used ones. */}
       {sorted.length > cloudMax ? <TagCloud tags={sorted} max={cloudMax} /> : null}
       {sorted.length === 0 ? null : (
         <ul class="all-tags">
@@ -108,17 +108,16 @@ export async function tagsPage(web: Web): Promise<Page> {
   )
 }
 
-/** The tag as its authors write it. */
+/** Returns the tag's display name. */
 export async function nameOfTag(web: Web, tag: string): Promise<string> {
   const { tags } = await web.frames.load()
   return tags.find((each) => each.tag === tag)?.name ?? tag
 }
 
 /**
- * The tag behind a simplified spelling from an old address: `ci-cd` for `ci/cd`, `naive-cafe` for `naïve-café`; or
- * the one that it was renamed to.
+ * Finds the current tag for a renamed tag or a simplified spelling: `ci-cd` for `ci/cd`, `naive-cafe` for `naïve-café`.
  *
- * @returns undefined where there is none, or more than one.
+ * @returns undefined unless there is exactly one match.
  */
 export async function tagAlike(web: Web, asked: string): Promise<string | undefined> {
   const plain = slugify(asked)
@@ -165,13 +164,13 @@ export async function tagPage(web: Web, tag: string, page: number): Promise<Page
 
 // `/authors/NAME`.
 
-/** Listings of authors are parts of that of all posts. */
+/** Author listings are derived from the listing of all posts. */
 const dependsOn = ['listing:all']
 
-/** As the newest post writes it. @returns undefined where readers see no post of this author. */
+/** Returns the name as spelled in the author's newest post, or undefined if they have no public posts. */
 export async function authorName({ blog }: Web, author: string): Promise<string | undefined> {
   if (author === '' || author.length > 2 * limits.authorCharsMax) return undefined
-  // Several, because posts of other sites may be gone there.
+  // Read several entries, because crossposts may be filtered out.
   const at = { limit: limits.homePosts }
   const [newest] = (await blog.listings.page({ kind: 'author', author }, at)).entries
   return (

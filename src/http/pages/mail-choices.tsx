@@ -1,4 +1,4 @@
-/** The page behind the link in a mail to a reader: what mail they get, and buttons that change it. */
+/** The email preferences page, linked from every reply notification. */
 
 import type { Child } from 'hono/jsx'
 
@@ -16,7 +16,7 @@ export interface MailChoicesProps {
   /** The signed key in the link. */
   readonly key: string
   readonly choices: ReaderChoices
-  /** The comment that the mail was about; undefined: it is not there any more. */
+  /** The comment that the email was about. Undefined if it no longer exists. */
   readonly comment:
     | { readonly id: string; readonly postId: string; readonly postTitle: string }
     | undefined

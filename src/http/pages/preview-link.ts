@@ -1,15 +1,14 @@
 /**
- * A link by which somebody without an account reads one text before it is published.
+ * Signed links that let someone without an account read an unpublished post.
  *
- *     /preview/<post id>?key=<day on which it ends, since 1970>.<signature over both>
+ *     /preview/<post id>?key=<expiry in days since 1970>.<signature of both>
  *
- * Nothing is stored: every server can check the signature, and the link ends by itself.
+ * They are stateless: any server can verify them, and they expire automatically.
  */
 
 import { isSignedBy, signatureOf } from '../request/security.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
 
-/** Preview links of unpublished posts are valid for so many days. */
 export const previewLinkDays = 7
 
 const purpose = 'preview 1'
@@ -20,14 +19,14 @@ export interface PreviewLink {
   readonly untilMs: number
 }
 
-/** The same link all day long. */
+/** Returns the same link throughout a UTC day. */
 export function previewLink(postId: string, nowMs: number, secret: string): PreviewLink {
   const day = Math.floor(nowMs / dayMs) + previewLinkDays + 1
   const key = `${day}.${signatureOf(purpose, `${postId} ${day}`, secret)}`
   return { path: `/preview/${postId}?key=${key}`, untilMs: day * dayMs }
 }
 
-/** @returns when the link ends; undefined where it has ended or its signature is wrong. */
+/** @returns the expiry time, or undefined if the link is expired or invalid. */
 export function openPreviewLink(
   postId: string,
   key: string,

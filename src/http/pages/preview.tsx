@@ -1,4 +1,4 @@
-/** A post as its readers will see it, with a line above that says so. */
+/** A post as readers will see it, below a preview notice. */
 
 import type { Child } from 'hono/jsx'
 
@@ -9,7 +9,7 @@ import type { Web } from '../context/app-context.ts'
 import { htmlPage } from './layout.tsx'
 import { codeScript, PostText, type ShownPost } from './post.tsx'
 
-/** Never cached or indexed, and links on it do not send its address. */
+/** The page is never cached or indexed, and its links send no referrer. */
 export async function previewPage(
   web: Web,
   post: ShownPost,

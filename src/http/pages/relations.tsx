@@ -17,7 +17,7 @@ import { smallerPath } from '../markdown/picture-set.ts'
 import type { RenderedPost } from '../markdown/rendered-posts.ts'
 import { readPost } from './covers.ts'
 
-/** Tells above the text which part of which series it is. */
+/** Shows the post's series and part number above the body. */
 export function SeriesLine({ series }: Pick<RelatedToPost, 'series'>): Child {
   const { part, partNumber } = useWords().relations
   return series.map(({ title, about, place }) => (
@@ -64,7 +64,7 @@ function Parts({ parts }: Pick<RelatedToPost, 'parts'>): Child {
   )
 }
 
-/** Links to the same text in other languages. @param slug - of the post that is shown. */
+/** Links to the post's translations. @param slug - the current post's slug. */
 export function TranslationLine(props: {
   readonly translations: readonly Translation[]
   readonly slug: string
@@ -82,7 +82,7 @@ export function TranslationLine(props: {
   return <p class="meta translations">{fillWith(useWords().relations.alsoIn, { languages })}</p>
 }
 
-/** `answers this`; nothing for a plain link. */
+/** Describes how a post refers to this one. Empty for a plain link. */
 function howRelated({ relations }: RelatedEntry, { how, types }: Words['relations']): string {
   const known = new Map(Object.entries(types))
   const own = relations.map(({ type }) => type).filter((type) => type !== plainMention)
@@ -120,7 +120,7 @@ function Mentions({ mentions, mentionsTotal }: RelatedToPost): Child {
   )
 }
 
-/** Lists below the text what is related to the post. */
+/** The series navigation and backlinks below the body. */
 export function RelationLists({ related }: { related: RelatedToPost }): Child {
   return (
     <>
@@ -135,7 +135,7 @@ export function RelationLists({ related }: { related: RelatedToPost }): Child {
 
 /* "Related posts" below a post: a card each, with its title, its first words and its date. */
 
-/** An uploaded picture that has smaller copies: a card loads nothing large, and nothing from another site. */
+/** Matches an upload with resized variants, so that cards load no large or remote images. */
 const scaledPicture = /<picture[ >][^]*?<img src="(\/media\/[^"]+)"/
 
 interface Card {
@@ -145,8 +145,8 @@ interface Card {
 }
 
 /**
- * First words and pictures are read only below a post that has a photo itself: a blog of words alone is spared four
- * reads a page, and its cards have the summaries that authors wrote.
+ * Loads excerpts and thumbnails only if the current post has a photo. This saves text-only blogs four reads per page.
+ * Their cards show the authors' summaries.
  */
 export async function readCards(
   web: Web,

@@ -1,11 +1,11 @@
-/** The search form: on the page of the search, and where a page is missing. */
+/** The search form, used on the search page and on 404 pages. */
 
 import type { Child } from 'hono/jsx'
 
 import { limits } from '../../kernel/limits.ts'
 import { useWords } from '../words/speech.ts'
 
-/** @param value - the words searched for last. @param isFocused - whoever opens the page wants to type. */
+/** @param value - the current search terms. @param isFocused - whether to autofocus the input. */
 export function SearchBox(props: { readonly value?: string; readonly isFocused?: boolean }): Child {
   const { value = '', isFocused = false } = props
   const words = useWords().searchBox

@@ -22,7 +22,7 @@ const searchPagePosts = 10
 
 export const pagesMax: number = Math.ceil(limits.searchResultsMax / searchPagePosts)
 
-/** @param asked.words - as `searchWords` gives them. */
+/** @param query.words - normalised by `parseSearchTerms`. */
 export async function searchPage(
   web: Web,
   asked: { readonly words: string; readonly page: number; readonly signal?: AbortSignal },
@@ -40,7 +40,10 @@ export async function searchPage(
     const found = <SearchOutcome {...asked} answer={answer} />
     const { isWhole, unread } = answer.state
     if (answer.total === 0 && !isWhole && unread === 0) {
-      const early = new SearchUnavailableError('BLOG_UNAVAILABLE', 'The search is still reading.')
+      const early = new SearchUnavailableError(
+        'BLOG_UNAVAILABLE',
+        'The search index is still being built.',
+      )
       return await notNow(web, asked, found, early)
     }
     return await loadResults(web, asked, found, {
@@ -53,7 +56,7 @@ export async function searchPage(
   }
 }
 
-/** The page of a search that failed because the store is away. */
+/** The page for a search that failed because of a store outage. */
 export async function searchFailed(web: Web, words: string, error: unknown): Promise<Page> {
   if (!isStoreAway(error)) throw error
   return notNow(web, { words, page: 1 }, <NotNow error={error} />, error)
@@ -63,7 +66,7 @@ export async function searchFailed(web: Web, words: string, error: unknown): Pro
 export function searchOf(web: Web): Pick<Search, 'find'> {
   const { search, crossposts } = web
   if (search === undefined)
-    throw new SearchUnavailableError('BLOG_UNAVAILABLE', 'No search runs here.')
+    throw new SearchUnavailableError('BLOG_UNAVAILABLE', 'Search is not enabled on this server.')
   return {
     async find(words, at, signal) {
       const answer = await search.find(words, at, signal)
@@ -71,11 +74,11 @@ export function searchOf(web: Web): Pick<Search, 'find'> {
         answer.results.map(async (result) => {
           const post = await crossposts.post(result.post)
           const isSame = post.title === result.post.title
-          // The index has the title that it had when it was taken.
+          // The index has a crosspost's title from when it was crossposted.
           return { ...result, post, title: isSame ? result.title : [plainPiece(post.title)] }
         }),
       )
-      // One may be gone at its home.
+      // A crosspost's original may have been removed.
       return { ...answer, results: results.filter(({ post }) => post.status === 'published') }
     },
   }

@@ -1,4 +1,4 @@
-/** The blocks below the text: about the author, tags, used tools, spam report, colophon. */
+/** The sidebar blocks: about, tags, tools, spam report and colophon. */
 
 import { raw } from 'hono/html'
 import type { Child } from 'hono/jsx'
@@ -23,7 +23,7 @@ import { fillWith } from '../words/words.ts'
 
 const tagsShown = 36
 const cloudSteps = 5
-/** Among fewer tags, one that has two posts would look like the blog's subject. */
+/** With fewer tags, sizing would exaggerate small differences. */
 const sizedTagsMin = 10
 
 interface CloudTag extends TagCount {
@@ -69,7 +69,7 @@ export function TagCloud({ tags, max }: { tags: Frame['tags']; max: number }): C
   )
 }
 
-/** A text of the settings: Markdown, below the block's own heading. */
+/** Renders a Markdown setting, with its headings nested below the block's heading. */
 function Words({ text }: { text: string }): Child {
   const html = inWordsOf(useSpeech(), rebase(deepenHeadings(renderPostMarkdown(text), 1), '/'))
   return (
@@ -79,7 +79,7 @@ function Words({ text }: { text: string }): Child {
   )
 }
 
-/** Counts comments that a moderator or the spam check called spam. */
+/** Shows the number of comments marked as spam. */
 function SpamReport({ frame, killed }: { frame: Frame; killed: number }): Child {
   const { spamSince } = frame.settings
   const { words, form, number, dates } = useSpeech()
@@ -99,13 +99,13 @@ export function Portrait({ src }: { src: string }): Child {
   return <img class="portrait" src={path} alt="" width="96" height="96" decoding="async" />
 }
 
-/** A link only where the address is a web address: another program may have stored anything. */
+/** Links only to valid web URLs, because another client may have stored anything. */
 function Tool({ name, url }: { name: string; url: string }): Child {
   const address = normaliseUrlOrPath(url)
   return address === undefined ? <>{name}</> : <a href={address}>{name}</a>
 }
 
-/** null: there is nothing to show. */
+/** Renders each block, or null if it is empty. */
 function blocksOf(frame: Frame): Readonly<Record<BlockName, Child>> {
   const { speech } = frame
   const { about, colophon, stuff } = frame.settings
@@ -146,12 +146,12 @@ function blocksOf(frame: Frame): Readonly<Record<BlockName, Child>> {
   }
 }
 
-/** All blocks, in the order of the theme, with what it says of them. */
+/** Returns all blocks with their theme settings, in the theme's order. */
 export function blocksInOrder(
   settings: SiteSettings,
 ): readonly (ThemeBlock & { readonly id: BlockName })[] {
   const { blocks = [] } = settings.look
-  // The spam report waits for its tick; whoever has filled in its settings wants it.
+  // The spam report is hidden by default, unless its settings are filled in.
   const isAsked = settings.spamSince !== null || settings.spamBefore > 0
   const ids = blocks.map(({ id }) => id)
   return sortByIdOrder(blockNames, (id) => id, ids).map((id) => ({

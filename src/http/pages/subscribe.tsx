@@ -9,10 +9,10 @@ import { fill, fillWith } from '../words/words.ts'
 import { htmlPage } from './layout.tsx'
 import { SubscribeForm } from './subscription.tsx'
 
-/** So soon a server shows that another one has turned mail on or off. */
+/** The page expires after this long, because another server may have turned the newsletter on or off. */
 const switchMs = 60_000
 
-/** @param tag - its key and name; undefined: all posts. */
+/** @param tag - omit it for the whole blog. */
 export async function subscribePage(
   web: Web,
   tag?: { readonly key: string; readonly name: string },

@@ -1,4 +1,4 @@
-/** New posts by mail: the form for an address, and the page behind the link in each letter. */
+/** The newsletter's sign-up form and preferences page. */
 
 import type { Child } from 'hono/jsx'
 
@@ -54,7 +54,7 @@ export function SubscribeForm({ email, frequency = 'each', error }: SubscribeFor
   )
 }
 
-/** A page for one visitor, with the heading of all of these. */
+/** An uncached page with the newsletter heading. */
 export function newsletterPage(web: Web, children: Child, status = 200): Page {
   const frame = web.frames.known()
   const { title } = frame.speech.words.newsletter
@@ -71,7 +71,7 @@ export function newsletterPage(web: Web, children: Child, status = 200): Page {
   )
 }
 
-/** @param props.subscriber - undefined: erased, or never confirmed. @param props.action - the link itself. */
+/** @param props.subscriber - undefined if erased or never confirmed. @param props.action - this page's URL. */
 export function SubscriptionChoices(props: {
   readonly subscriber: Subscriber | undefined
   readonly site: string

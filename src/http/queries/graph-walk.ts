@@ -1,12 +1,9 @@
 /**
- * Walks along the relations of published posts, breadth first, from one node.
+ * Breadth-first traversal of the relations between published posts. The nodes at each depth are read concurrently, with
+ * a few store calls each.
  *
- *     depth 0   the start
- *     depth 1   what it is related to ─┐ all nodes of a depth are read at the same time,
- *     depth 2   and so on ◀────────────┘ a few calls of the store each
- *
- * A walk ends after a number of nodes, of calls and of seconds. Nodes whose relations it did not read to the end are
- * named in `unfinished`: there is no answer that only seems whole.
+ * A traversal is bounded by nodes, calls and time. Nodes that were not fully expanded are listed in `unfinished`, so a
+ * partial result is always recognisable.
  */
 
 import { isListed } from '../../../buckets/post-fields.ts'
@@ -31,29 +28,29 @@ import { postPath, tagPath } from '../urls/links.ts'
 import { answerAt } from '../page-data/related-posts.ts'
 import type { Web } from '../context/app-context.ts'
 
-/** One walk along relations: how many calls of the store, and for how long. */
+/** The limits on store calls and duration per traversal. */
 const graphCallsMax = 2_000
 const graphMs = 3_000
 
 export type Direction = 'in' | 'out' | 'both'
 
 export interface GraphRequest {
-  /** `post:ID`, `post:ADDRESS`, `tag:KEY`, or any other target of a relation. */
+  /** `post:ID`, `post:SLUG`, `tag:KEY`, or any other relation target. */
   readonly from: string
-  /** Types of relations; empty: all but `tagged` and `written-by`, which are in every post. */
+  /** The relation types to follow. Empty means all except `tagged` and `written-by`, which every post has. */
   readonly follow: readonly string[]
   readonly direction: Direction
   readonly depth: number
-  /** Nodes at most, with the start. */
+  /** The maximum number of nodes, including the start. */
   readonly limit: number
 }
 
 export interface GraphNode {
-  /** `post:ID`; what is no post, or not written yet, has the target as relations name it. */
+  /** `post:ID` for an existing post, otherwise the relation's target. */
   readonly id: string
   readonly kind: TargetKind
   readonly title: string
-  /** A path of this blog, or an address elsewhere; null: there is no page. */
+  /** A local path or an external URL. Null if the node has no page. */
   readonly path: string | null
   readonly depth: number
 }
@@ -66,16 +63,16 @@ export interface GraphRelation extends Omit<Relation, 'to'> {
 export interface Graph {
   readonly nodes: readonly GraphNode[]
   readonly relations: readonly GraphRelation[]
-  /** Ids of nodes whose relations were not all read: the limit or the time was reached, or the store did not answer. */
+  /** The ids of nodes that were not fully expanded because of a limit or a store error. */
   readonly unfinished: readonly string[]
 }
 
 type GraphSources = Pick<Web, 'blog' | 'clock' | 'links'>
 
 /**
- * @param post - to start from, which readers need not see.
- * @returns undefined: there is no such post, or readers cannot see it.
- * @throws what the store throws at the start.
+ * @param post - the start post, which need not be public.
+ * @returns undefined if the start post is missing or not public.
+ * @throws the store's error if the start is unreadable.
  */
 export async function walkGraph(
   web: GraphSources,
@@ -92,7 +89,7 @@ export async function walkGraph(
   return walk.end()
 }
 
-/** Whether a whole address leads to a post of this blog. */
+/** Returns a predicate that recognises this blog's host. */
 export function isOwnHost({ links }: Pick<Web, 'links'>): (host: string) => boolean {
   const own = parseUrl(links.publicUrl)?.host
   return (host) => host === own
@@ -127,7 +124,7 @@ class GraphWalk {
   async from(start: GraphNode): Promise<void> {
     let level: readonly GraphNode[] = [start]
     for (let depth = 1; depth <= this.#request.depth && level.length > 0; depth++) {
-      // Whoever is not reached before the time is over stays in this list.
+      // Nodes that are not expanded before the deadline stay in this set.
       for (const { id } of level) this.#unfinished.add(id)
       await mapConcurrent(level, limits.storeConcurrency, (node) => this.#expand(node, depth))
       level = [...this.#nodes.values()].filter((node) => node.depth === depth)
@@ -154,7 +151,7 @@ class GraphWalk {
     }
   }
 
-  /** What a post says of others. @returns whether all of it was taken. */
+  /** Follows outgoing relations. @returns whether all were added. */
   async #follow(node: GraphNode, depth: number): Promise<boolean> {
     const post = await this.#postOf(node.id)
     if (post === undefined) return node.kind !== 'post' || postIdIn(node.id) === undefined
@@ -169,7 +166,7 @@ class GraphWalk {
     return taken.every(Boolean)
   }
 
-  /** Posts that say something of a node. */
+  /** Follows incoming relations. @returns whether all were added. */
   async #followBack(node: GraphNode, depth: number): Promise<boolean> {
     const { blog } = this.#web
     const post = await this.#postOf(node.id)
@@ -221,10 +218,10 @@ class GraphWalk {
     return !this.#isOver && this.#calls <= graphCallsMax
   }
 
-  /** @returns false: it was not taken, as the walk has ended. */
+  /** @returns false if the traversal has already ended. */
   #relate(from: GraphNode, to: GraphNode, { type, properties }: Relation): boolean {
     if (this.#isOver) return false
-    // A text may link to a former address of its own.
+    // A post may link to one of its own former slugs.
     if (from === to) return true
     const relation = { from: from.id, to: to.id, type }
     const key = `${from.id} ${type} ${to.id}`
@@ -232,7 +229,7 @@ class GraphWalk {
     return true
   }
 
-  /** The post of a node; undefined also where readers cannot see it. */
+  /** Returns the node's post, or undefined if it is missing or not listed. */
   async #postOf(node: string): Promise<PostView | undefined> {
     const id = postIdIn(node)
     if (id === undefined) return undefined
@@ -244,7 +241,7 @@ class GraphWalk {
     return post
   }
 
-  /** The node of a target. @returns undefined: readers cannot see it, or there are enough nodes. */
+  /** Resolves a target to a node. @returns undefined if it is not public or the node limit is reached. */
   async #target(to: string, depth: number, by?: PostView): Promise<GraphNode | undefined> {
     const slug = slugOfTarget(to)
     if (slug !== undefined) {
@@ -278,13 +275,13 @@ class GraphWalk {
   }
 }
 
-/** The id in `post:ID`; undefined: the node is no post, or one that is still to be written. */
+/** Extracts the id from `post:ID`. Undefined for any other node. */
 export function postIdIn(node: string): string | undefined {
   const name = slugOfTarget(node)
   return name !== undefined && isId(name) ? name : undefined
 }
 
-/** @param by - a post that names it, which knows how a tag is written. */
+/** @param by - a referring post, which supplies a tag's display name. */
 function nodeOfTarget(to: string, depth: number, by: PostView | undefined): GraphNode {
   const kind = kindOfTarget(to)
   const name = kind === 'web' ? to : to.slice(kind.length + 1)

@@ -1,12 +1,15 @@
-/** The posts of a listing, where one of them may be there and cannot be found: on its way from another data centre, say. */
+/**
+ * Reads a listing's posts, tolerating some that are not readable yet, for example during replication between data
+ * centres.
+ */
 
 import { StoreError } from '../../kernel/errors.ts'
 import type { PostEntry, PostView } from '../../store/blog/blog.ts'
 import type { Web } from '../context/app-context.ts'
 
 /**
- * @returns `posts` in the order of the entries, undefined where one is unread, or no post any more; ids of the unread ones.
- * @throws OperationError where none can be read, or the store is away.
+ * @returns `posts` in entry order, with undefined for missing or unreadable ones, and the unreadable ids as `unread`.
+ * @throws OperationError if no post is readable or the store is unavailable.
  */
 export async function readEntries(
   { blog, crossposts }: Pick<Web, 'blog' | 'crossposts'>,

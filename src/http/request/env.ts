@@ -1,4 +1,4 @@
-/** What Hono knows of each request beside the request itself. */
+/** The app's Hono bindings and context variables. */
 
 /** Handed over by `@hono/node-server`; absent under `app.request()`. */
 export interface NodeBindings {
@@ -7,7 +7,7 @@ export interface NodeBindings {
     readonly headers: Readonly<Record<string, string | string[] | undefined>>
     readonly socket: { readonly remoteAddress?: string | undefined }
   }
-  /** Resolves when a request that the page cache cannot answer may go on. Absent: at once. */
+  /** Resolves when a cache miss may proceed. If absent, requests are not queued. */
   readonly uncachedTurn?: () => Promise<void>
   /** The server requests one of its own pages to update the cache (`cache/page-revalidator.ts`). */
   readonly isRevalidation?: true
@@ -16,7 +16,10 @@ export interface NodeBindings {
 // A type literal, because Hono wants an index signature and an interface has none.
 export type Env = {
   Bindings: NodeBindings
-  /** `isDressed`: the answer is a page, made with the common headers (`cache/serve-page.ts`). The type is exported. */
+  /**
+   * `isDressed` means that the response already has the default headers (`cache/serve-page.ts`). The name is public
+   * API.
+   */
   Variables: { isDressed?: true }
 }
 

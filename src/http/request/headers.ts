@@ -1,8 +1,7 @@
 /**
- * What the headers of a request ask for: `If-None-Match` and `If-Match`, with the entity tags that they name,
- * `Accept-Encoding` and `Accept-Language` (RFC 9110 §8.8, §12.5.3, §12.5.4, §13.1).
+ * Parses `If-None-Match`, `If-Match`, `Accept-Encoding` and `Accept-Language` (RFC 9110 §8.8, §12.5.3, §12.5.4, §13.1).
  *
- * Hono's `etag` would hash every answer anew, also pages from the cache, whose tag is known; and it has no `If-Match`.
+ * Hono's `etag` middleware would hash every response, including cached pages, and does not support `If-Match`.
  */
 
 import { parseAccept } from 'hono/utils/accept'
@@ -54,18 +53,18 @@ export function readIfMatch(header: string | undefined): readonly string[] | '*'
 
 export type Encoding = 'br' | 'gzip' | 'identity'
 
-/** The smallest comes first where a browser prefers none. */
+/** In order of preference, smallest output first. */
 const ours: readonly Encoding[] = ['br', 'gzip', 'identity']
-/** `identity` is allowed unless it is refused, and every named encoding is preferred to it. */
+/** The weight of an unlisted `identity`: acceptable, but below every listed encoding. */
 const unnamedIdentity = 0.0001
 
 /**
  * The encodings that `Accept-Encoding` allows, the preferred one first: `br;q=0.5, gzip, *;q=0` gives gzip, br.
  *
- * @returns empty where the reader takes nothing that we have.
+ * @returns an empty list if the client accepts no supported encoding.
  */
 export function acceptedEncodings(header: string): readonly Encoding[] {
-  // What browsers send. Parsing it takes 4 % of the time of a cached page.
+  // Fast path for the usual browser values. Parsing would take 4% of a cache hit.
   if (header === 'gzip, deflate, br, zstd' || header === 'gzip, deflate, br') return ours
   const named = new Map(
     parseAccept(header).map(({ type, q }) => [type.toLowerCase().replace(/^x-(?=gzip$)/, ''), q]),
@@ -78,7 +77,6 @@ export function acceptedEncodings(header: string): readonly Encoding[] {
   return ours.filter((each) => weight(each) > 0).toSorted((a, b) => weight(b) - weight(a))
 }
 
-/** People name a few. */
 const languagesMax = 20
 
 /** The tags of `Accept-Language`, the best first: `de-CH, en;q=0.5, fr;q=0.8` gives de-CH, fr, en. */

@@ -1,15 +1,15 @@
-/** Which methods an address takes, for 405 and `Allow` (RFC 9110 §15.5.6). */
+/** Finds the methods that a path supports, for 405 responses and `Allow` (RFC 9110 §15.5.6). */
 
 import type { Hono } from 'hono'
 import { TrieRouter } from 'hono/router/trie-router'
 
 import type { Env } from './env.ts'
 
-/** @returns for a path the methods it takes, empty where nothing is there at all. */
+/** @returns a function that lists a path's methods, or none if no route matches. */
 export function createMethodCheck(app: Hono<Env>): (path: string) => readonly string[] {
   const methodsAt = new TrieRouter<string>()
   for (const { method, path } of app.routes) {
-    // Handlers for all methods are no pages: they look at each request.
+    // `ALL` handlers are middleware.
     if (method !== 'ALL') methodsAt.add('ALL', path, method)
   }
   return (path) => {

@@ -17,27 +17,27 @@ interface Kind {
   readonly title: string
 }
 
-/** Errors of the HTTP side itself. */
+/** Errors raised by the HTTP layer. */
 const webProblems = {
-  BLOG_NOT_FOUND: { status: 404, title: 'There is nothing at this address' },
-  BLOG_GONE: { status: 410, title: 'This was deleted' },
-  BLOG_METHOD_NOT_ALLOWED: { status: 405, title: 'This address does not take that method' },
+  BLOG_NOT_FOUND: { status: 404, title: 'Not found' },
+  BLOG_GONE: { status: 410, title: 'This resource has been deleted' },
+  BLOG_METHOD_NOT_ALLOWED: { status: 405, title: 'Method not allowed' },
   BLOG_BAD_JSON: { status: 400, title: 'The body is not a JSON object' },
-  BLOG_BAD_PARAMETER: { status: 400, title: 'A parameter cannot be understood' },
+  BLOG_BAD_PARAMETER: { status: 400, title: 'Invalid parameter' },
   BLOG_BODY_TOO_LARGE: { status: 413, title: 'The body is too large' },
   BLOG_NOT_JSON: { status: 415, title: 'The body must be application/json' },
-  BLOG_BAD_FORM: { status: 400, title: 'The form did not arrive whole' },
-  BLOG_NOT_MEDIA: { status: 415, title: 'Files of this kind are not taken' },
-  BLOG_BAD_RANGE: { status: 416, title: 'The file is shorter than that' },
+  BLOG_BAD_FORM: { status: 400, title: 'Incomplete form submission' },
+  BLOG_NOT_MEDIA: { status: 415, title: 'This file type is not supported' },
+  BLOG_BAD_RANGE: { status: 416, title: 'Range not satisfiable' },
   BLOG_IF_MATCH_REQUIRED: { status: 428, title: 'This request needs an If-Match header' },
   BLOG_BAD_IF_MATCH: { status: 400, title: 'If-Match must be "<revision>" or *' },
-  BLOG_UNAUTHENTICATED: { status: 401, title: 'A valid token is needed' },
-  BLOG_FORBIDDEN: { status: 403, title: 'The token does not reach this far' },
-  BLOG_COMMENTS_CLOSED: { status: 403, title: 'This post takes no further comments' },
-  BLOG_SIGNED_OUT: { status: 401, title: 'This is for people who are signed in' },
-  BLOG_ROLE_TOO_LOW: { status: 403, title: 'Your role does not reach this far' },
-  BLOG_OTHER_WRITER: { status: 409, title: 'Somebody else is signed in by now' },
-  BLOG_TOO_MANY_REQUESTS: { status: 429, title: 'Too many comments at once' },
+  BLOG_UNAUTHENTICATED: { status: 401, title: 'A valid token is required' },
+  BLOG_FORBIDDEN: { status: 403, title: 'The token has insufficient scope' },
+  BLOG_COMMENTS_CLOSED: { status: 403, title: 'Comments are closed' },
+  BLOG_SIGNED_OUT: { status: 401, title: 'You need to sign in' },
+  BLOG_ROLE_TOO_LOW: { status: 403, title: 'Your role does not allow this' },
+  BLOG_OTHER_WRITER: { status: 409, title: 'A different user is now signed in' },
+  BLOG_TOO_MANY_REQUESTS: { status: 429, title: 'Too many requests' },
   BLOG_CROSS_SITE: { status: 403, title: 'This form was sent from another site' },
   BLOG_INTERNAL: { status: 500, title: 'Something went wrong on our side' },
 } as const
@@ -45,30 +45,30 @@ const webProblems = {
 export type WebErrorCode = keyof typeof webProblems
 
 export const problems: Readonly<Record<StoreErrorCode | WebErrorCode, Kind>> = {
-  BLOG_QUORUM_UNMET: { status: 503, title: 'Too few of the replicas answered' },
-  BLOG_TIMEOUT: { status: 503, title: 'The store did not answer in time' },
-  BLOG_UNAVAILABLE: { status: 503, title: 'The store cannot be reached' },
-  BLOG_OVERLOADED: { status: 503, title: 'The store has too much to do' },
-  BLOG_NO_BUCKET_TYPE: { status: 503, title: 'The store is not set up completely' },
-  BLOG_SECURITY_ON: { status: 503, title: 'The store lets this server do less than it needs' },
-  BLOG_NO_INDEXES: { status: 503, title: 'The store has no secondary indexes' },
-  BLOG_REFUSED_BY_RIAK: { status: 502, title: 'The store refused the request' },
-  BLOG_BAD_REQUEST: { status: 400, title: 'The request cannot be carried out as it stands' },
+  BLOG_QUORUM_UNMET: { status: 503, title: 'Too few replicas responded' },
+  BLOG_TIMEOUT: { status: 503, title: 'The database timed out' },
+  BLOG_UNAVAILABLE: { status: 503, title: 'The database is unavailable' },
+  BLOG_OVERLOADED: { status: 503, title: 'The database is overloaded' },
+  BLOG_NO_BUCKET_TYPE: { status: 503, title: 'The database setup is incomplete' },
+  BLOG_SECURITY_ON: { status: 503, title: 'The server has insufficient database permissions' },
+  BLOG_NO_INDEXES: { status: 503, title: 'The database does not support secondary indexes' },
+  BLOG_REFUSED_BY_RIAK: { status: 502, title: 'The database rejected the request' },
+  BLOG_BAD_REQUEST: { status: 400, title: 'Invalid request' },
   BLOG_UNREADABLE_VALUE: { status: 500, title: 'A stored value cannot be read' },
-  BLOG_TOO_LARGE: { status: 413, title: 'Too large to be stored' },
-  BLOG_UNSETTLED: { status: 503, title: 'The store cannot tell yet whether this exists' },
-  BLOG_NOT_A_REVISION: { status: 412, title: 'If-Match names no revision of this post' },
-  BLOG_INVALID_INPUT: { status: 422, title: 'Some fields cannot be accepted' },
+  BLOG_TOO_LARGE: { status: 413, title: 'This is too large to save' },
+  BLOG_UNSETTLED: { status: 503, title: 'The database cannot yet confirm whether this exists' },
+  BLOG_NOT_A_REVISION: { status: 412, title: 'If-Match is not a revision of this post' },
+  BLOG_INVALID_INPUT: { status: 422, title: 'Some fields are invalid' },
   BLOG_KEY_REUSED: { status: 422, title: 'This Idempotency-Key was used for another request' },
   ...webProblems,
 }
 
-/** Thrown by routes; the app answers with its status and words. */
+/** Thrown by route handlers. The app responds with the code's status and title. */
 export class WebError extends Error {
   override readonly name = 'WebError'
   readonly code: WebErrorCode
   readonly headers: Readonly<Record<string, string>>
-  /** What a page of `/admin` says of it; undefined: only the message is known. */
+  /** The translatable form of the message, if any, for the admin interface. */
   readonly fault: Fault | undefined
 
   constructor(
@@ -84,7 +84,7 @@ export class WebError extends Error {
   }
 }
 
-/** @throws WebError BLOG_NOT_FOUND where there is nothing. */
+/** Returns the value. @throws WebError BLOG_NOT_FOUND if it is undefined. */
 export function existing<T>(found: T | undefined, detail?: string): T {
   if (found === undefined) throw new WebError('BLOG_NOT_FOUND', detail)
   return found
@@ -109,7 +109,7 @@ function codeOf(error: unknown): Problem['code'] {
   return error instanceof StoreError || error instanceof WebError ? error.code : 'BLOG_INTERNAL'
 }
 
-/** @returns the problem, and headers for its answer. An unknown error becomes a 500 without details. */
+/** @returns the problem details and response headers. An unknown error becomes a 500 without details. */
 export function describeError(error: unknown): {
   readonly problem: Problem
   readonly headers: Readonly<Record<string, string>>
@@ -135,12 +135,12 @@ export function describeError(error: unknown): {
   }
 }
 
-/** Whether the store does not answer: an older copy may be shown instead. */
+/** Whether the error is a store outage, in which a stale page may be served. */
 export function isStoreAway(error: unknown): boolean {
   return error instanceof StoreError && problems[error.code].status === 503
 }
 
-/** As `isStoreAway`, but without overload and a store that is not set up completely. */
+/** As `isStoreOutage`, but excludes overload and incomplete setup. */
 export function isUnreachable(error: unknown): boolean {
   return error instanceof StoreError && unreachable.has(error.code)
 }
@@ -152,7 +152,7 @@ const unreachable: ReadonlySet<StoreErrorCode> = new Set([
   'BLOG_UNSETTLED',
 ])
 
-/** @param words - the words of whoever reads it, in place of the English ones. */
+/** @param translations - replacements for the English text. */
 export function problemResponse(
   error: unknown,
   words: Partial<Pick<Problem, 'title' | 'detail' | 'errors'>> = {},

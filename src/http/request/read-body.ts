@@ -1,4 +1,4 @@
-/** Reads request bodies, up to a bound. Hono's `bodyLimit` would read each into a copy of its own first. */
+/** Reads request bodies with a size limit. Hono's `bodyLimit` would make an extra copy of each. */
 
 import type { Context } from 'hono'
 
@@ -8,24 +8,26 @@ import type { Env } from './env.ts'
 import { limitJsonValues, parseForm } from './parse-body.ts'
 import { WebError } from './problem.ts'
 
-/** For an error while a body is read: the connection broke, which is no fault of the server. */
+/** Reports a connection that broke during the body as a client error. */
 export function brokeOff(): never {
-  throw new WebError('BLOG_BAD_FORM', 'The connection ended before the body did. Send it again.')
+  throw new WebError(
+    'BLOG_BAD_FORM',
+    'The connection closed before the body was complete. Send it again.',
+  )
 }
 
 /**
- * A declared length beyond the bound is refused before a byte is read; an undeclared one as soon as the bound is
- * crossed, so that memory stays bounded whatever is sent.
+ * Rejects an excessive declared length before reading, and an undeclared one as soon as it passes the limit.
  *
- * @param options.expected - bytes for which there is room from the start: a file is not copied while it arrives.
- * @throws WebError BLOG_BODY_TOO_LARGE, in the words of `options.refusal`; BLOG_BAD_FORM.
+ * @param options.expected - bytes to preallocate, which avoids copying a file as it arrives.
+ * @throws WebError BLOG_BODY_TOO_LARGE with the message `options.refusal`, or BLOG_BAD_FORM.
  */
 export async function readBody(
   request: Request,
   bytesMax: number,
   options: { readonly expected?: number; readonly refusal?: string | Reason } = {},
 ): Promise<Buffer> {
-  const { expected = 0, refusal = `At most ${bytesMax} bytes are taken here.` } = options
+  const { expected = 0, refusal = `The body must not exceed ${bytesMax} bytes.` } = options
   const tooLarge = (): WebError => new WebError('BLOG_BODY_TOO_LARGE', refusal)
   const declared = request.headers.get('content-length')
   // defence: declared-length
@@ -57,8 +59,8 @@ async function* piecesOf(body: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8A
 }
 
 /**
- * Reads a form or JSON. A stream costs a tenth of a comment's time, and is not needed where Node's parser ends the body
- * at its declared length.
+ * Reads a form or JSON body. Streaming costs 10% of a comment request, and is skipped if Node.js enforces the declared
+ * length.
  */
 async function readWhole({ req, env }: Context<Env>, bytesMax: number): Promise<Uint8Array> {
   const isFromNode = (env as Env['Bindings'] | undefined)?.incoming !== undefined
@@ -93,7 +95,7 @@ export async function readFields(c: Context<Env>, bytesMax: number): Promise<URL
   return parseForm(await readWhole(c, bytesMax))
 }
 
-/** The same with the first value of each name. */
+/** As `readFields`, but keeps only the first value of each field. */
 export async function readForm(
   c: Context<Env>,
   bytesMax: number,

@@ -1,9 +1,8 @@
 /**
- * Security headers, content security policies, the check that a form came from this site, and signatures of what browsers
- * send back: tickets and stamps of forms, cookies, links.
+ * Security headers, content security policies, CSRF checks, and signatures for form fields, cookies and links.
  *
- * Hono's `secureHeaders` has one policy for all answers; here each kind of page has its own, with hashes of its scripts.
- * Hono's `csrf` refuses text browsers, which send neither of the headers that it looks at.
+ * Hono's `secureHeaders` applies one policy to all responses, but each page here needs its own script hashes. Hono's
+ * `csrf` rejects text browsers, which send neither of the headers that it checks.
  */
 
 import { createHash, createHmac, timingSafeEqual } from 'node:crypto'
@@ -29,35 +28,34 @@ const commonHeaders: Readonly<Record<string, string>> = {
 }
 
 /**
- * For a page whose address holds a secret: links from it send only the origin.
- * Not `no-referrer`: its forms would come with `Origin: null`, as a forged one does (Fetch, "append a request Origin
- * header"), and over plain http browsers say nothing else of where they are from.
+ * Headers for a page whose URL contains a secret: the referrer is reduced to the origin. With `no-referrer`, its forms
+ * would send `Origin: null` like forged ones (Fetch, "append a request Origin header"), and over plain HTTP browsers
+ * send no other evidence of their source.
  */
 export const secretAddress: Readonly<Record<string, string>> = {
   // defence: first-link-as-referrer
   'referrer-policy': 'strict-origin',
 }
 
-/** @param isHttps - the site's public address is: browsers never ask for it without TLS again, for a year. */
+/** @param isHttps - whether the public URL uses HTTPS, which enables HSTS for a year. */
 export function headersOfAll(isHttps: boolean): Readonly<Record<string, string>> {
   if (!isHttps) return commonHeaders
   return { ...commonHeaders, 'strict-transport-security': 'max-age=31536000' }
 }
 
 /**
- * Without `upgrade-insecure-requests`: at a plain http address (a phone in the home network, a proxy that is not set up
- * yet) the browser would ask for files and send forms by https, where nobody listens. On a page with TLS browsers
- * upgrade pictures anyway.
+ * Builds a page's CSP. It omits `upgrade-insecure-requests`, which would break assets and forms on a plain HTTP site,
+ * such as one on a home network. On HTTPS pages, browsers upgrade images anyway.
  *
  * @param options.scripts - hashes of the data blocks of this page.
  */
 export function contentSecurityPolicy(options: {
   readonly scripts: readonly ContentHash[]
-  /** The hash of the style element in the page; absent: its stylesheet is a file of ours. */
+  /** The hash of the inline style element. If absent, same-origin stylesheets are allowed. */
   readonly style?: ContentHash
-  /** A script file of ours runs in the page. */
+  /** Whether the page loads a same-origin script. */
   readonly hasOwnScript?: boolean
-  /** Pages of other sites that a card of this page may open. */
+  /** The `frame-src` sources for the page's embeds. */
   readonly frames?: readonly string[]
   /** Additional `media-src` sources. */
   readonly played?: readonly string[]
@@ -89,7 +87,7 @@ export function playedFrom(html: string): readonly string[] {
   return [...new Set(Array.from(schemes, ([, scheme = '']) => scheme))]
 }
 
-/** What a page with this text must allow in frames, as sources of a content security policy. */
+/** Returns the `frame-src` sources that the embeds in this HTML need. */
 export function framesIn(html: string): readonly string[] {
   if (!html.includes(' data-frame="')) return []
   const sources = [...html.matchAll(/<a [^>]*?data-frame="([^"]+)"/g)].flatMap(
@@ -106,22 +104,21 @@ export function framesIn(html: string): readonly string[] {
 export const mediaPolicy = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; sandbox"
 
 /**
- * For films and sounds: the browser's own player must load parts of the file from this site. Safari's is a script of the
- * browser, which a sandbox without `allow-scripts` stops: the film would be as small as a stamp. A script of the file
- * is stopped by `default-src`.
+ * For video and audio, which the browser's player must be allowed to load. Safari's player is itself a script, and
+ * shows a tiny video without `allow-scripts`. `default-src` still blocks scripts in the file.
  */
 export const playerPolicy =
   "default-src 'none'; style-src 'unsafe-inline'; media-src 'self'; sandbox allow-same-origin allow-scripts"
 
 /**
- * Refuse a form that another site made the browser send.
+ * Rejects cross-site form submissions (CSRF).
  *
- * Browsers say so in `Sec-Fetch-Site`, older ones in `Origin`. A request with neither is no browser that
- * could be tricked (text browsers, scripts): it may send what anybody may. What is done with somebody's
- * rights is asked for a proof: `Sec-Fetch-Site: same-origin`, or without that header the `Origin` of this
- * site, or without both a `Referer` on it (text browsers send one; no other site can forge it).
+ * Browsers reveal them in `Sec-Fetch-Site`, or older ones in `Origin`. An anonymous request with neither header comes
+ * from a script or text browser and is allowed. An authenticated request needs proof: `Sec-Fetch-Site: same-origin`, or
+ * without that header this site's `Origin`, or without both a `Referer` on this site, which text browsers send and
+ * other sites cannot forge.
  *
- * @param options.withRights - a session comes with the request.
+ * @param options.withRights - whether the request has a session.
  * @throws WebError BLOG_CROSS_SITE
  */
 export function checkSameSite(
@@ -133,7 +130,7 @@ export function checkSameSite(
   if (site === 'same-origin' || (site === 'none' && !withRights)) return
   const origin = headers.get('origin')
   if (site === null && origin === null && !withRights) return
-  // A site that shares the registrable domain is another site all the same.
+  // Sharing the registrable domain is not enough.
   if (!withRights && origin === publicOrigin) return
   if (site === null && isOurs(origin ?? headers.get('referer'), headers, publicOrigin)) return
   const why = whyRefused(site === null ? origin : null, publicOrigin)
@@ -142,8 +139,8 @@ export function checkSameSite(
 }
 
 /**
- * Whether the address is this site's, perhaps under another of its names (localhost for 127.0.0.1): then it has the host
- * that the request was sent to. Behind a proxy that is `X-Forwarded-Host`; no page can make a browser send that header.
+ * Whether the URL has the public origin or the request's host, which allows aliases such as localhost. Behind a proxy
+ * the host is in `X-Forwarded-Host`, which a page cannot make a browser send.
  */
 function isOurs(address: string | null, headers: Headers, publicOrigin: string): boolean {
   const url = parseUrl(address ?? '')
@@ -157,29 +154,29 @@ function isOurs(address: string | null, headers: Headers, publicOrigin: string):
 }
 
 /**
- * What to do about it. A proxy that does not pass on the host name it was asked by makes our own forms look foreign.
+ * Explains how to fix the rejection. A proxy that drops the original host makes this site's forms look cross-site.
  *
- * @param origin - as the browser names it; null where it said itself that the form is of another site.
+ * @param origin - the `Origin` header, or null if the browser itself flagged the request as cross-site.
  */
 function whyRefused(origin: string | null, publicOrigin: string): string {
   const again = 'Open the page on this site and submit the form from there.'
   if (origin === null) return again
   const from = parseUrl(origin)?.origin
   if (from === undefined) {
-    return `${again} If you did, your browser hides which page a form is from: let it send referrers to this site.`
+    return `${again} If you did, your browser is hiding the origin of the form. Allow it to send referrers to this site.`
   }
   return (
-    `It was sent from a page of ${from}, and this blog is ${publicOrigin}. If both are this blog, whoever runs ` +
-    `its server sets RINGPOST_URL=${from} and starts it again.`
+    `The form was sent from ${from}, but the URL of this blog is ${publicOrigin}. If both are this blog, ask the\u0020` +
+    `server administrator to set RINGPOST_URL=${from} and restart the server.`
   )
 }
 
-/** @param purpose - the signature is valid for no other. @returns 27 characters of base64url, 162 bits. */
+/** @param purpose - prevents reuse of the signature in another context. @returns 27 base64url characters (162 bits). */
 export function signatureOf(purpose: string, text: string, secret: string): string {
   return createHmac('sha256', secret).update(`${purpose} ${text}`).digest('base64url').slice(0, 27)
 }
 
-/** Compared in constant time. */
+/** Verifies a signature in constant time. */
 export function isSignedBy(given: string, purpose: string, text: string, secret: string): boolean {
   const expected = Buffer.from(signatureOf(purpose, text, secret))
   const signature = Buffer.from(given)

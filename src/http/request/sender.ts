@@ -1,4 +1,4 @@
-/** Who sends a request (the address behind trusted proxies, the browser, the page before), and how much one may send. */
+/** Identifies the client of a request, also behind trusted proxies, and rate-limits it. */
 
 import { isIP, isIPv4 } from 'node:net'
 
@@ -12,20 +12,20 @@ import type { Env, NodeBindings } from './env.ts'
 import type { CommentVisitor } from '../../../buckets/comments/schema.ts'
 import { trimmedParts } from '../../kernel/text.ts'
 
-/** Anonymous comments from one address (IPv6: one /64): so many at once, then one every 20 s. */
+/** The token bucket for anonymous comments, per IPv4 address or IPv6 /64. */
 export const commentBurstMax = 5
 export const commentRefillMs = 20_000
-/** Previews of comments from one address: so many at once, then one after each `previewRefillMs`. */
+/** The token bucket for comment previews. */
 export const previewBurstMax = 20
 export const previewRefillMs = 3_000
 
-/** Who sends something to be judged or counted. */
+/** The client details for spam checks and rate limits. */
 export interface Sender extends CommentVisitor {
-  /** For rate limits: one household is one sender. */
+  /** The rate limit key: an IPv4 address or an IPv6 /64. */
   readonly addressGroup: string
 }
 
-/** @param trustProxy - as `hops` of `clientAddress`. */
+/** @param trustProxy - the number of trusted proxies. */
 export function senderOf(c: Context<Env>, trustProxy: number): Sender {
   const { headers } = c.req.raw
   const address = clientAddress(headers, c.env, trustProxy)
@@ -38,9 +38,9 @@ export function senderOf(c: Context<Env>, trustProxy: number): Sender {
 }
 
 /**
- * @param hops - trusted proxies (TRUST_PROXY). Each appends the address it saw to `X-Forwarded-For`, so the
- *   visitor is the entry that many from the right; what stands left of it may be forged. 0: the peer of the socket.
- * @returns an address without port, brackets or zone; the peer, where the proxy named none.
+ * @param hops - the number of trusted proxies (TRUST_PROXY). Each appends to `X-Forwarded-For`, so the client is that
+ *   many entries from the right. Earlier entries may be forged.
+ * @returns an IP address without port, brackets or zone. Defaults to the socket's peer.
  */
 export function clientAddress(
   headers: Headers,
@@ -55,7 +55,7 @@ export function clientAddress(
   return bareAddress(seen[Math.max(0, seen.length - hops)] ?? '') ?? own
 }
 
-/** Some proxies write a port, brackets or quotes. @returns undefined where it is no address. */
+/** Strips the port, brackets or quotes that some proxies add. @returns undefined for an invalid IP address. */
 function bareAddress(text: string): string | undefined {
   const [, bracketed, , dotted] =
     /^"?(?:\[([^\]]*)\](:\d+)?|(\d+\.\d+\.\d+\.\d+):\d+)"?$/.exec(text) ?? []
@@ -65,10 +65,10 @@ function bareAddress(text: string): string | undefined {
   return isMapped ? bytes.subarray(mapped.length).join('.') : bytes && bare
 }
 
-/** What stands before an IPv4 address that is written as IPv6. */
+/** The prefix of an IPv4-mapped IPv6 address. */
 const mapped = Buffer.from('00000000000000000000ffff', 'hex')
 
-/** One household counts as one sender: IPv4 as it is, IPv6 by its /64. */
+/** Returns the rate limit key. IPv6 addresses are grouped by /64, which is typically one household. */
 export function addressGroup(address: string): string {
   const bare = bareAddress(address)
   if (bare === undefined || isIPv4(bare)) return bare ?? address
@@ -84,13 +84,13 @@ interface Bucket {
 }
 
 export interface RateLimit {
-  /** @returns 0 where the request may pass (and was counted), else seconds until it may. */
+  /** Takes a token. @returns 0 on success, otherwise the seconds until one is available. */
   take(address: string): number
-  /** For a request that was counted and then failed on our side. */
+  /** Returns the token of a request that failed with a server error. */
   giveBack(address: string): void
 }
 
-/** How much of each a stranger's address may send. */
+/** The rate limits for anonymous commenters. */
 export interface CommentBudgets {
   readonly comments: RateLimit
   /** Previews of new and of changed comments. */
@@ -107,7 +107,7 @@ export function createCommentBudgets(clock: Clock): CommentBudgets {
   }
 }
 
-/** A token bucket for each address, in bounded memory: it slows one visitor; floods are the proxy's work. */
+/** A token bucket per address, in bounded memory. Distributed floods must be handled by the proxy. */
 export function createRateLimit(options: {
   readonly clock: Clock
   readonly burst: number

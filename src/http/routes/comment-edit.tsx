@@ -1,9 +1,9 @@
 /**
- * The edit window: for ten minutes the author of a comment, known by a signed cookie, may change its
- * text or delete it. A changed text is judged like a new one.
+ * For ten minutes, a comment's author, identified by a signed cookie, may edit or delete it. An edit is spam-checked
+ * like a new comment.
  *
- * Text and moderation are stored as two registers: what a moderator decides meanwhile stays decided about the
- * text that was seen, and the changed text waits for another decision.
+ * The body and the moderation status are separate registers. A moderator's decision applies to the body they saw, and
+ * an edited body needs a new decision.
  */
 
 import type { Context } from 'hono'
@@ -42,7 +42,7 @@ import { checkSameSite } from '../request/security.ts'
 /** A comment that this visitor may change. */
 type Edit = Exclude<Awaited<ReturnType<typeof openEdit>>, Response>
 
-/** With the store away, what was typed is given back. */
+/** Shows the error together with the submitted text. */
 function notSaved(web: Web, c: Context<Env>, error: unknown, props: EditProps): Promise<Response> {
   logFailure(web, c, error)
   const { notSaved: words } = web.frames.known().speech.words.faults
@@ -61,7 +61,7 @@ function formOf(
   return { path, id, untilMs, body, errors: new Map(), preview: undefined, ...rest, stamp }
 }
 
-/** Saves the text; what the spam check says of it decides whether it is shown at once or held. */
+/** Saves the edit. The spam check decides whether it is published or held. */
 async function save(edit: Edit, form: Form, budgets: CommentBudgets): Promise<Response> {
   const { web, c, path, comment } = edit
   const typed = { body: bodyOf(form), stamp: form.get('stamp') ?? '' }
@@ -115,7 +115,7 @@ async function remove({ web, path, own, comment }: Edit): Promise<Response> {
   return backToPost(web, path, '?comment=deleted#comment-notice', others)
 }
 
-/** @returns the answer where there is nothing (any more) to be changed by this visitor. */
+/** @returns the editable comment, or an error response if this visitor cannot edit it. */
 async function openEdit(web: Web, c: Context<Env>, form: Form | undefined) {
   const slug = c.req.param('slug') ?? ''
   const path = postPath({ slug, kind: 'post' })
@@ -131,7 +131,7 @@ async function openEdit(web: Web, c: Context<Env>, form: Form | undefined) {
     const postId = await web.blog.posts.findOwnerId({ slug }).catch(ignoreStoreError)
     const comment = await web.blog.comments.read(id, postId)
     const isThere = comment !== undefined && comment.status !== 'deleted'
-    // Whoever deletes it may do so also where the post is gone.
+    // Deleting the comment is allowed even if its post is gone.
     const isSeen =
       typed === '' || (isThere && typeof (await commentedPost(web, comment.postId)) !== 'string')
     if (!isThere || !isSeen) {

@@ -1,4 +1,4 @@
-/** Where the comment form is sent to. Whatever goes wrong, its sender gets the text back. */
+/** Handles comment submissions. Every error page includes the submitted text. */
 
 import type { Context } from 'hono'
 
@@ -54,19 +54,19 @@ async function readSent(web: Web, c: Context<Env>, writer: Writer | undefined) {
     sender: senderOf(c, web.config.trustProxy),
     draft: writer === undefined ? draft : draftOfWriter(draft, writer),
     writer,
-    /** The post id of a ticket that we signed. */
+    /** The post id from a valid ticket. */
     knownId: openTicket(form.get('ticket') ?? '', web.config.secret),
     isHoneypotFilled: isHoneypotFilled(form),
     isPreview: form.has('preview'),
   }
 }
 
-/** Whoever is signed in needs no name, and gets no mail about answers. */
+/** A signed-in user comments under their display name and gets no reply notifications. */
 function draftOfWriter(draft: CommentDraft, { displayName }: Writer): CommentDraft {
   return { ...draft, author: displayName, email: '', url: '', wantsAnswers: false }
 }
 
-/** What the page says when the form comes back. */
+/** The errors, status and headers of a redisplayed form. */
 interface Again extends Pick<Visit, 'errors' | 'status'> {
   readonly headers?: Page['headers']
 }
@@ -78,7 +78,7 @@ function previewIn(
   return isPreview && errors === undefined ? previewOf(draft, web.clock) : undefined
 }
 
-/** The post's page again, with what was typed; where that cannot be shown, the form alone. */
+/** Shows the post with the submitted form, or only the form if the post is unreadable. */
 async function showAgain(sent: CommentSubmission, again: Again): Promise<Response> {
   const { web, c, draft } = sent
   const { headers = {}, ...rest } = again
@@ -115,7 +115,7 @@ async function formAlone(sent: CommentSubmission, again: Again, error: unknown):
   return web.pages.privately(c, errorPage(web, error, form))
 }
 
-/** Whether sending it again cannot help. */
+/** Whether a retry cannot succeed. */
 const isFinal = ({ code }: WebError): boolean =>
   code === 'BLOG_GONE' || code === 'BLOG_NOT_FOUND' || code === 'BLOG_COMMENTS_CLOSED'
 
@@ -143,12 +143,12 @@ async function findPost(sent: CommentSubmission): Promise<string> {
     if (post === 'hidden') throw new WebError('BLOG_NOT_FOUND')
     await demandOpen(web, post)
   }
-  // The post as it was last read is enough to take a comment, but not to refuse one: another server may just have opened it.
+  // A cached post is enough to accept a comment but not to reject one: another server may just have opened comments.
   await admit({ unchangedSinceMs: web.blog.changes.unchangedSinceMs('post') }).catch(() => admit())
   return knownId
 }
 
-/** @returns undefined where the spam check threw it away. */
+/** @returns undefined if the spam check discarded the comment. */
 async function takeComment(sent: CommentSubmission, postId: string, senders: Senders) {
   const { web, path, draft } = sent
   const input = inputOf(draft)
@@ -169,7 +169,7 @@ async function takeComment(sent: CommentSubmission, postId: string, senders: Sen
     const options = { ...judged, verdict, wantsAnswers, postIsKnown: true, listsHeldLater: true }
     const added = existing(await web.blog.comments.add(postId, input, options))
     if (added.changed) senders.note(postId, draft, sender)
-    // Whoever sent it may change it: it is theirs, not a copy of another's.
+    // Only the original sender may edit the comment.
     const isOwn = added.changed || senders.isFirst(postId, draft, sender)
     return { comment: added.comment, isOwn }
   } catch (error) {
@@ -183,7 +183,7 @@ function notStored(error: unknown, { faults }: Words): string {
   return status < 500 ? faults.notStored : faults.notStoredNow
 }
 
-/** Beyond the limit the form alone, with its text: a page of the post costs what is limited here. */
+/** Over the rate limit, only the form is shown, because rendering the post is the cost being limited. */
 function showPreview(sent: CommentSubmission, previews: RateLimit): Promise<Response> {
   const wait = previews.take(sent.sender.addressGroup)
   if (wait === 0) return showAgain(sent, {})
@@ -208,7 +208,7 @@ export async function receiveComment(
   const { speech } = web.frames.known()
   const errors = faultsOfDraft(sent.draft, speech)
   if (errors.size > 0) {
-    // A robot learns nothing: it is thanked like everybody.
+    // Bots get the normal success response, so they learn nothing.
     if (sent.isHoneypotFilled) return thanks(web, c, sent.path, undefined)
     return showAgain(sent, { errors, status: 422 })
   }
@@ -228,7 +228,7 @@ export async function receiveComment(
   try {
     const taken = await takeComment(sent, postId, senders)
     if (taken?.comment.status === 'deleted') {
-      // The same words within ten minutes are one comment, also where that is there no more.
+      // An identical comment within ten minutes is a duplicate, even if the first was deleted.
       const errors = new Map([['body', speech.words.faults.alreadyDeleted]])
       return await showAgain(sent, { errors, status: 422 })
     }
@@ -237,13 +237,13 @@ export async function receiveComment(
     if (error instanceof InvalidInputError) {
       return showAgain(sent, { errors: faultWords(error, speech), status: 422 })
     }
-    // Whoever is asked to send it again is not slowed down for doing so.
+    // A retry after a server error does not count towards the rate limit.
     if (describeError(error).problem.status >= 500) budgets.comments.giveBack(addressGroup)
     return fail(error)
   }
 }
 
-/** For the script of the page: a stamp of now, for the post whose ticket the form carries. */
+/** Issues a signed timestamp to the page's script, for the post in the ticket. */
 export function answerStamp(web: Web, c: Context<Env>): Response {
   const { secret } = web.config
   const postId = existing(openTicket(c.req.query('ticket') ?? '', secret))

@@ -1,8 +1,8 @@
 /**
- * `/mail?key=`: readers choose what mail they get. Opening the link changes nothing, because mail scanners open links.
+ * `/mail?key=`: readers' email preferences. GET changes nothing, because email scanners open links.
  *
- * The key alone says who may choose: it was sent to that address only. Mail programs send a form without a choice to end
- * all mail (RFC 8058), perhaps from a page of their own; so nothing is asked of the sender here.
+ * The key is the only credential, since it was sent only to that address. A POST without a choice is a one-click
+ * unsubscribe (RFC 8058). It may come from a webmail page, so there is no CSRF check.
  */
 
 import type { Context } from 'hono'
@@ -28,12 +28,12 @@ async function readComment(web: Web, id: string): Promise<MailChoicesProps['comm
 const choiceOf = (sent: string | undefined): ReaderChoice =>
   sent === 'mail' || sent === 'post' ? sent : 'none'
 
-/** @param choice - absent: the page is only shown. */
+/** @param choice - omit it to show the page without changing anything. */
 async function answer(web: Web, c: Context<Env>, choice?: ReaderChoice): Promise<Response> {
   const { replyNotifications, subscribers } = web.blog
   const key = c.req.query('key') ?? ''
   const { reader, commentId } = existing(openMailKey(key, web.config.secret))
-  // The comment is found by an index, which fails while several nodes are away. Stopping all mail does not need it.
+  // The comment lookup uses an index query, which fails while several nodes are down. Unsubscribing does not need it.
   const reading = readComment(web, commentId)
   const needsPost = choice === 'mail' || choice === 'post'
   const comment = await (needsPost ? reading : reading.catch(ignoreStoreError))

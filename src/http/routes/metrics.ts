@@ -9,12 +9,12 @@ import type { ServedSites } from '../context/app-context.ts'
 
 export interface Metrics {
   readonly contentType: string
-  /** @param seconds - from the first byte of the request to the answer's head. */
+  /** @param seconds - the time from the start of the request to the response headers. */
   observe(kind: string, method: string, status: number, seconds: number): void
   storeAnswers(answers: boolean): void
-  /** The spam check has answered. @param said - its verdict. @param isOther - it was asked by another site than the first. */
+  /** Records a spam check. @param said - the verdict. @param isOther - whether an additional site requested it. */
   spamAsked(said: string, tookMs: number, isOther?: boolean): void
-  /** Counts the pages of a further site as well. @returns call it when that site is closed. */
+  /** Includes an additional site's cache counts. @returns a function to call when that site closes. */
   countAlso(counts: () => CacheCounts): () => void
   show(): Promise<string>
 }
@@ -28,22 +28,22 @@ export function createMetrics(
   const registry = Registry.merge([processMetrics()])
   const seconds = new Histogram({
     name: 'ringpost_http_request_seconds',
-    help: 'Requests that were not answered from the page cache at once.',
+    help: 'Duration of requests that were not immediate page cache hits.',
     labelNames: ['kind', 'method', 'status'] as const,
     buckets: [0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5],
     registers: [registry],
   })
   const away = new Counter({
     name: 'ringpost_store_away_total',
-    help: 'Readiness checks that the store did not answer.',
+    help: 'Readiness checks in which the store was unreachable.',
     registers: [registry],
   })
   const counted = new Set([cacheCounts])
-  /** Counts of closed sites are kept: a counter never falls. */
+  /** Retains the counts of closed sites, because a counter must not decrease. */
   let closed: CacheCounts = { hits: 0, misses: 0, stale: 0 }
   const lookups = new Counter({
     name: 'ringpost_page_cache_total',
-    help: 'Page requests: from memory, rendered, or shown from an older copy.',
+    help: 'Page cache lookups by result: hit, miss or stale.',
     labelNames: ['result'] as const,
     registers: [registry],
     collect() {
@@ -54,14 +54,14 @@ export function createMetrics(
       lookups.inc({ result: 'stale' }, counts.stale)
     },
   })
-  // Without a label for each: there may be a thousand.
+  // There is no per-site label, because there may be a thousand sites.
   addGauges(
     registry,
     {},
     {
-      ringpost_sites: ['Sites that this server shows.', () => sites?.counts().listed ?? 1],
+      ringpost_sites: ['Sites hosted by this server.', () => sites?.counts().listed ?? 1],
       ringpost_sites_awake: [
-        'Those of them that are open; the others sleep until somebody asks for them.',
+        'Sites currently loaded. The others are loaded on demand.',
         () => sites?.counts().awake ?? 1,
       ],
     },
@@ -71,13 +71,13 @@ export function createMetrics(
   if (search !== undefined) addGauges(registry, site, gaugesOfSearch(search))
   const spamChecks = new Counter({
     name: 'ringpost_spam_checks_total',
-    help: 'Comments that Akismet was asked about, by what it said; unknown: it gave no answer.',
+    help: 'Akismet checks by verdict; unknown means no response.',
     labelNames: ['site', 'said'] as const,
     registers: [registry],
   })
   const spamSeconds = new Histogram({
     name: 'ringpost_spam_check_seconds',
-    help: 'How long commenters waited for it.',
+    help: 'Duration of spam checks.',
     buckets: [0.05, 0.1, 0.25, 0.5, 1, 2, 3],
     registers: [registry],
   })
@@ -113,7 +113,7 @@ const otherSites = '~others'
 /** Gauges by name. `read` returns undefined for what is not known yet: then the metric has no sample, rather than 0. */
 type Gauges = Readonly<Record<string, readonly [help: string, read: () => number | undefined]>>
 
-/** What is called a total is counted from the start of the server. */
+/** Registers the metrics. Names that end in `_total` become counters. */
 function addGauges(
   registry: Registry,
   labels: Readonly<Record<string, string>>,
@@ -135,10 +135,10 @@ function addGauges(
   }
 }
 
-/** Also under the name of its former gauge. */
+/** Defines a counter and its deprecated gauge alias. */
 function total(former: string, help: string, read: () => number): Gauges {
   const name = `${former}_total`
-  return { [name]: [help, read], [former]: [`Former name of ${name}; will go.`, read] }
+  return { [name]: [help, read], [former]: [`Deprecated alias of ${name}.`, read] }
 }
 
 const inSeconds = (ms: number | undefined): number | undefined => ms && ms / 1_000
@@ -147,39 +147,39 @@ function gaugesOf(blog: Pick<Blog, 'indexScheduler' | 'ring' | 'siblings' | 'rep
   const { indexScheduler, ring, reports } = blog
   return {
     ringpost_index_verified_timestamp_seconds: [
-      'When the listings were last verified whole, by any server.',
+      'Time of the last complete index verification by any server.',
       () => inSeconds(indexScheduler.state().verifiedAtMs),
     ],
     ringpost_index_verify_seconds: [
-      'How long the last verification of this server took, healing included.',
+      'Duration of the last index verification on this server, including repairs.',
       () => inSeconds(indexScheduler.state().tookMs),
     ],
     ringpost_index_differences: [
-      'What the last verification of this server found to differ, before healing.',
+      'Differences found by the last index verification on this server, before repairs.',
       () => indexScheduler.state().differences,
     ],
     ringpost_index_healed: [
-      'Derived objects that were written after it.',
+      'Derived objects repaired after the last index verification.',
       () => indexScheduler.state().healed,
     ],
     ringpost_store_settled: [
-      '1 where "not found" means it; 0 while nodes are away, and for 5 minutes after their return.',
+      '1 if "not found" results are reliable; 0 while nodes are down and for 5 minutes after they recover.',
       () => Number(ring.state().isSettled),
     ],
     ringpost_store_nodes: [
-      'Riak nodes that own partitions, those that are away among them, as far as looks at the ring tell.',
+      'Riak nodes that own partitions according to ring probes, including unreachable ones.',
       () => ring.state().nodes?.length,
     ],
     ringpost_store_fallbacks: [
-      'Primaries that are away, of the keys looked at: others stand in for them.',
+      'Primaries replaced by fallbacks among the probed keys.',
       () => ring.state().fallbacks,
     ],
     ringpost_store_trouble_age_seconds: [
-      'How long ago a node was seen away, or a quorum was not met, by this server or another.',
+      'Time since any server last saw an unreachable node or an unmet quorum.',
       () => inSeconds(ring.state().troubleAgeMs),
     ],
     ringpost_centre_age_seconds: [
-      'How long ago something last arrived from another data centre; of several, the one that is silent longest.',
+      'Time since data last arrived from another data centre; the maximum if there are several.',
       () => {
         const { otherCentres } = ring.state()
         return otherCentres && inSeconds(Math.max(...otherCentres.map(({ ageMs }) => ageMs)))
@@ -187,20 +187,20 @@ function gaugesOf(blog: Pick<Blog, 'indexScheduler' | 'ring' | 'siblings' | 'rep
     ],
     ...total(
       'ringpost_sibling_merges',
-      'Objects that this server met in siblings, and merged.',
+      'Objects whose siblings this server has merged.',
       () => blog.siblings().merges,
     ),
     ...total(
       'ringpost_siblings_refused',
-      'Puts that Riak refused for too many siblings, sent again over what is there.',
+      'Puts that Riak rejected for too many siblings and that were retried against the stored value.',
       () => blog.siblings().refused,
     ),
     ringpost_siblings_largest: [
-      'Siblings of one object, the most that this server has met.',
+      'Highest sibling count that this server has seen on one object.',
       () => blog.siblings().largest,
     ],
     ringpost_spam_reports_due: [
-      'Decisions of moderators that Akismet has not been told of yet.',
+      'Moderation decisions not yet reported to Akismet.',
       () => reports.counted(),
     ],
   }
@@ -208,14 +208,17 @@ function gaugesOf(blog: Pick<Blog, 'indexScheduler' | 'ring' | 'siblings' | 'rep
 
 function gaugesOfSearch(search: Pick<Search, 'state'>): Gauges {
   return {
-    ringpost_search_posts: ['Posts that the search can find.', () => search.state().posts],
+    ringpost_search_posts: ['Posts in the search index.', () => search.state().posts],
     ringpost_search_ready: [
-      '1 once the search has read the whole archive; 0 while it starts, or reads.',
+      '1 once all posts are indexed for search; 0 during startup and indexing.',
       () => Number(search.state().isWhole),
     ],
-    ringpost_search_bytes: ['Memory of the search index, about.', () => search.state().bytes],
+    ringpost_search_bytes: [
+      'Approximate memory used by the search index.',
+      () => search.state().bytes,
+    ],
     ringpost_search_full: [
-      '1 where the index has reached its bound: of further posts titles and tags are found, no texts.',
+      '1 if the search index is full, so that only titles and tags of further posts are indexed.',
       () => Number(search.state().isFull),
     ],
   }

@@ -1,8 +1,8 @@
 /**
- * Usual addresses of other blog programs, for feed readers, bookmarks and old links: `/rss.xml`, `/category/news`.
+ * Redirects for the conventional URLs of other blog platforms, such as `/rss.xml` and `/category/news`.
  *
- * Nothing is read from the store. Every target is a path of this site: fixed words, or one part that could be a tag or a
- * slug. Old addresses that an import has stored (`aliases`) are tried before these.
+ * These rules do not read the store. Every target is a local path, either fixed or with one tag or slug segment.
+ * Imported aliases take precedence.
  */
 
 import { isSlug } from '../../../buckets/names.ts'
@@ -36,7 +36,7 @@ const usual: ReadonlyMap<string, string> = new Map(
 /** WordPress nests categories: the last one counts. Blogger has `search/label`, Tumblr `tagged`, Pelican `.html`. */
 const tagAddress =
   /^(?:blog\/)?(?:tags?|category|categories|topics?|labels?|search\/label|tagged)\/(?:[^/]+\/)*?([^/]+?)(?:\.html)?(\/(?:feed(?:\/(?:rss2?|atom))?|rss|index\.xml|feed\.xml|atom\.xml|rss\.xml))?$/
-/** The feed of a tag: of Blogger, and of Pelican. */
+/** Tag feeds of Blogger and Pelican. */
 const feedAddress = /^feeds\/(?:posts\/default\/-\/([^/]+)|([^/]+)\.atom\.xml)$/
 /** WordPress and Ghost. */
 const authorAddress = /^author\/([\p{L}\p{N}_-]+)(\/(?:feed|rss))?$/u
@@ -45,8 +45,8 @@ const dateAddress = /^(?:blog\/|archives\/)?(\d{4})(?:\/(\d{1,2})(?:\/\d{1,2})?)
 const numbered = /^(?:(.+)\/)?page\/(\d{1,6})$/
 
 /**
- * @param path - decoded, without a slash at either end.
- * @param tags - old addresses of tags that an import has stored. @returns a path of this site; undefined for other names.
+ * @param path - decoded, without leading or trailing slashes.
+ * @param tags - imported tag aliases. @returns a local path, or undefined if no rule matches.
  */
 export function usualAddress(
   path: string,
@@ -80,7 +80,7 @@ export function usualAddress(
   return ofYear >= 1 && ofYear <= 12 ? `/archive/${year}/${month.padStart(2, '0')}` : undefined
 }
 
-/** Where an address leads whose query says which page is meant (`isMeantByQuery`). */
+/** Returns the redirect target for a query that `isLegacyQuery` accepts. */
 export function meantBy(query: URLSearchParams, tags?: ReadonlyMap<string, string>): string {
   const words = query.get('s')
   if (words !== null) return `/search?q=${encodeURIComponent(words)}`
@@ -93,7 +93,7 @@ export function meantBy(query: URLSearchParams, tags?: ReadonlyMap<string, strin
 }
 
 /**
- * The address of a post, from one below it: its feed, its pages of comments, the page that WordPress gives a picture.
+ * Returns the post's path for a sub-resource such as its feed, a comment page or a WordPress attachment page.
  *
  *     2017/12/name/feed, 2017/12/name/comment-page-2, 2017/12/name/a-picture  ──▶  2017/12/name
  */
@@ -105,22 +105,21 @@ export function addressAbove(path: string): string | undefined {
 const partOfPost =
   /^(.+?)\/(?:(feed)(?:\/(?:atom|rss2?|rdf))?|amp|embed|trackback|comment-page-\d{1,6})$/
 
-/** Whether an address names a part that posts of other programs have. Its name is no slug, also where a post has it. */
+/** Detects a known sub-resource suffix, which takes precedence over a post with that slug. */
 export function postPart(path: string): 'feed' | 'other' | undefined {
   const match = partOfPost.exec(path)
   return match === null ? undefined : match[2] === 'feed' ? 'feed' : 'other'
 }
 
-/** Never addresses of posts: scanners ask for many of them, and no read is spent on that. */
+/** Prefixes that are never post URLs. Scanners request many of them, so they skip the slug lookup. */
 const ownPlaces = /^(?:admin|api|assets|media|search|metrics|\.well-known|wp-[a-z]+)(?:\/|$)/
 const pageEnding = /\.(?:html?|php|aspx?|md)$/
 const fileEnding = /\.[a-z]{2,5}$/
 
 /**
- * With most programs the last part of an address is the post's slug: `/2017/12/name/`, `/blog/name.html`,
- * `/en/blog/release/name`.
+ * On most platforms, the last path segment is the slug: `/2017/12/name/`, `/blog/name.html`, `/en/blog/release/name`.
  *
- * @param path - as `usualAddress` takes it.
+ * @param path - decoded, without leading or trailing slashes.
  */
 export function slugGuess(path: string): string | undefined {
   const lower = path.normalize('NFC').toLowerCase()

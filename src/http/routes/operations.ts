@@ -1,4 +1,4 @@
-/** `/healthz` (the process is up), `/readyz` (the store answers), `/metrics`, and the files in `/assets`. */
+/** `/healthz` (liveness), `/readyz` (the store is reachable), `/metrics` and `/assets`. */
 
 import type { Hono } from 'hono'
 
@@ -37,13 +37,13 @@ export function routeOperations(app: Hono<Env>, web: Web, metrics: Metrics): voi
     const away: BlogHealth = { answers: false, isSettled: false }
     const { answers, isSettled, refusal } = await web.blog.health().catch(() => away)
     metrics.storeAnswers(answers)
-    // 200 also where it only reads: a proxy that sends nobody here would take the pages away.
+    // A read-only server still returns 200. Otherwise the proxy would stop sending it readers.
     const status = refusal === undefined ? 'ready' : 'read-only'
     if (answers) return c.json({ status, isSettled }, 200, noStore)
     return c.json({ status: 'store away', isSettled }, 503, { ...noStore, 'retry-after': '5' })
   })
 
-  // They are about the whole server, which is not the business of its other sites.
+  // Metrics cover the whole server, so only the first site exposes them.
   if (!web.isFurtherSite)
     app.get('/metrics', async (c) =>
       c.body(await metrics.show(), 200, { ...noStore, 'content-type': metrics.contentType }),

@@ -1,4 +1,4 @@
-/** Addresses of posts, by slug or by an old address: the post's page, a redirect, 410 or 404. */
+/** Resolves a slug or imported alias to the post's page, a redirect, a 410 or a 404. */
 
 import type { Context } from 'hono'
 
@@ -65,12 +65,12 @@ async function pageOfAnswer(
 }
 
 /**
- * Programs that make links of addresses may take the end of a sentence for a part of them: `/posts/x).` What is copied from
- * a document may end with a blank, or with a space of no width.
+ * Autolinkers may include trailing punctuation, as in `/posts/x).`, and pasted URLs may end in a normal or zero-width
+ * space.
  */
 const signsAtEnd = /(?<![\p{P}\p{S}\p{Z}\p{Cf}])[\p{P}\p{S}\p{Z}\p{Cf}]+$/u
 
-/** Instead of a 404, a redirect to the address without such signs. */
+/** Replaces a 404 with a redirect to the slug without trailing punctuation. */
 function withoutSigns(page: Page, kind: 'post' | 'page', slug: string, suffix: string): Page {
   const bare = slug.replace(signsAtEnd, '')
   if (page.status !== 404 || bare === slug || !isSlug(bare)) return page
@@ -85,7 +85,7 @@ export async function slugPage(
 ): Promise<Page> {
   const { suffix = '' } = options
   if (!isSlug(slug)) return withoutSigns(missingPage(web, []), kind, slug, suffix)
-  // All slugs are in small letters.
+  // Slugs are lower case.
   const key = slug.normalize('NFC').toLowerCase()
   const dependsOn = `slug:${key}`
   const answer = await web.blog.posts.bySlug(key)
@@ -93,14 +93,14 @@ export async function slugPage(
     return redirectPage(postPath(answer.post) + suffix, [dependsOn])
   }
   if (answer.kind === 'none' && options.suffix === undefined) {
-    // `/posts/…` may be an imported address of another program.
+    // `/posts/…` may also be an imported alias.
     const page = await aliasPage(web, [`${kind}s/${slug}`], [dependsOn])
     return withoutSigns(page, kind, slug, suffix)
   }
   return pageOfAnswer(web, answer, { ...options, dependsOn, kind }, options.show)
 }
 
-/** Redirects from an old address that an import has stored. @param paths - without a leading slash, likeliest first. */
+/** Redirects from an imported alias. @param paths - without a leading slash, most likely first. */
 export async function aliasPage(
   web: Web,
   paths: readonly string[],
@@ -118,9 +118,9 @@ export async function aliasPage(
 }
 
 /**
- * Where a comment stands for good: on the first page of its post's comments, or on one that begins with it.
+ * Redirects a comment's permalink to the first page of comments, or to a page that starts with that comment.
  *
- * @param visit - its author's, who is shown it while it waits for a moderator.
+ * @param visitor - lets the author reach a comment that is still pending.
  */
 async function commentPlace(
   web: Web,
@@ -148,7 +148,7 @@ async function commentPlace(
   return to(`?comments=${encodeURIComponent(web.blog.comments.cursorAt(comment))}`)
 }
 
-/** @param isOwn - the page is for this visitor alone. */
+/** @param isPrivate - whether to personalise the page. */
 export function pageOfSlug(
   web: Web,
   kind: PostKind,
@@ -171,7 +171,7 @@ export function feedOfComments(web: Web, slug: string): Promise<Page> {
   })
 }
 
-/** The form's own address, asked for by whoever loads its answer again. */
+/** Handles a GET of the form's action URL, for example after a reload. */
 export function backToComments(slug: string): Promise<Page> {
   return Promise.resolve(redirectPage(`/posts/${encodeURIComponent(slug)}#comments`, []))
 }

@@ -1,4 +1,4 @@
-/** Every address that readers use, with its handler. `page` goes through the page cache. */
+/** The public routes. Those registered with `page` use the page cache. */
 
 import type { Context, Hono } from 'hono'
 
@@ -120,7 +120,7 @@ export function routePublic(app: Hono<Env>, web: Web, budgets: CommentBudgets): 
 
 // Handlers of the front page, tags, authors, feeds and sitemaps.
 
-/** Old addresses of tags are read only for what looks like one. */
+/** Loads the tag aliases only if the URL looks like a tag URL. */
 export async function tagsNamedIn(web: Web, address: string): Promise<ReadonlyMap<string, string>> {
   return /tag|categor|topic|label|feeds\//i.test(address) ? web.blog.tagRedirects() : new Map()
 }
@@ -145,7 +145,7 @@ async function answerAbout(web: Web, c: Context<Env>): Promise<Response> {
   try {
     return await web.pages.cached(() => aboutPage(web))(c)
   } catch (error) {
-    // After a node was away, nobody can say for minutes whether an own page has taken its place.
+    // For minutes after a node failure, the store cannot confirm that no custom about page exists.
     const isUnsettled = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
     const words = isUnsettled ? await ownWords(web) : undefined
     if (words === undefined) throw error
@@ -161,7 +161,7 @@ const feedFormats: readonly FeedFormat[] = [
   ['feed.json', jsonFeed],
 ]
 
-/** @param asked - a tag in any spelling, also in one that other programs make of it for their addresses. */
+/** @param requested - a tag in any spelling, including another platform's slug for it. */
 async function pageOfTag(
   web: Web,
   asked: string,
@@ -185,7 +185,7 @@ async function tagFeed(web: Web, tag: string, [file, show]: FeedFormat): Promise
 }
 
 /**
- * `/tags/ci/cd`: what some proxies make of `/tags/ci%2Fcd`. Shown, not redirected: they would do it again.
+ * Serves `/tags/ci/cd`, which some proxies decode from `/tags/ci%2Fcd`. A redirect would loop.
  *
  * @param path - decoded, without a slash at either end.
  * @returns undefined where there is no such tag.
@@ -209,7 +209,7 @@ async function tagSubscribePage(web: Web, tag: string): Promise<Page> {
   return subscribePage(web, { key: tag, name: await nameOfTag(web, tag) })
 }
 
-/** @param asked - an author's name in any spelling. */
+/** @param requested - an author's name in any spelling. */
 async function pageOfAuthor(
   asked: string,
   suffix: string,

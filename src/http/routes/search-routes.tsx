@@ -16,14 +16,14 @@ interface Group {
   present: number
 }
 
-/** Counts who waits for which search, so that it can be aborted once all of them have left. */
+/** Counts the clients waiting for each search, so that it is aborted when all have disconnected. */
 export class Askers {
   readonly #groups = new Map<string, Group>()
 
   /**
-   * @param key - of the page that is asked for.
-   * @param gone - aborted where this visitor left before the answer.
-   * @returns `signal`, aborted once everybody has gone; `leave`, to be called when this one is answered.
+   * @param key - the page's cache key.
+   * @param clientSignal - aborted if this client disconnects.
+   * @returns `signal`, aborted when all clients have disconnected, and `leave`, to call after responding.
    */
   join(
     key: string,
@@ -40,7 +40,7 @@ export class Askers {
       group.present -= 1
       if (group.present > 0) return
       if (this.#groups.get(key) === group) this.#groups.delete(key)
-      // A page that is made again in the background goes on, though nobody waits.
+      // A background revalidation continues even though no client is waiting.
       if (isGone) group.controller.abort()
     }
     const onGone = (): void => leave(true)

@@ -1,8 +1,8 @@
 /**
- * `POST /subscribe` has an address asked whether it wants new posts; at `/subscription?key=` its owner chooses.
+ * `POST /subscribe` sends a confirmation email (double opt-in). `/subscription?key=` manages the subscription.
  *
- * Invariants: the form answers the same whether or not an address subscribes. Opening a link changes nothing, because mail
- * scanners open links. A POST there without a choice ends the subscription (RFC 8058), whoever sends it.
+ * Invariants: the response does not reveal whether an address is subscribed. GET changes nothing, because email
+ * scanners open links. A POST without a choice unsubscribes, from any origin (RFC 8058).
  */
 
 import type { Context } from 'hono'
@@ -35,16 +35,16 @@ export function subscribeHandler(web: Web): (c: Context<Env>) => Promise<Respons
     createRateLimit({ clock, burst, refillMs, addressesMax: limits.rateAddressesMax })
   const senders = budget(5, 600_000)
   const mailboxes = budget(3, limits.replyConfirmationIntervalMs)
-  // Many senders together must not ruin the name of the mail server either.
+  // A global limit protects the mail server's reputation from distributed abuse.
   const everybody = budget(300, 12_000)
 
   return async (c) => {
     checkSameSite(c.req.raw.headers, web.links.origin)
     const form = await readForm(c, limits.formBytesMax)
     if (config.sendsMail !== true || !(await blog.newsletter.read()).isOn) {
-      // The switch may be on a node that is away.
+      // The newsletter setting may be on an unreachable node.
       if (blog.newsletter.isUnsettled())
-        throw new OperationError('BLOG_UNSETTLED', 'nodes are away')
+        throw new OperationError('BLOG_UNSETTLED', 'some nodes are unreachable')
       return c.redirect('/subscribe', 303)
     }
     const { words } = web.frames.known().speech

@@ -1,10 +1,9 @@
 /**
- * Addresses without a route: with a slash or a capital too many, imported from another program, or usual in others;
- * else 404.
+ * Handles URLs without a route: stray slashes or capitals, imported aliases and other platforms' conventions.
  *
- *     /tags/riak/ ─▶ /tags/riak        no read
+ *     /tags/riak/ ─▶ /tags/riak        no store read
  *     /2017/12/old.html ─▶ alias? ─▶ /posts/…
- *                             └ none ─▶ a usual name (/rss.xml)? a slug at its end? the same, one part above? ─▶ 404
+ *                             └ none ─▶ legacy path (/rss.xml)? ends in a slug? parent path matches? ─▶ 404
  *
  * Invariant: every redirect leads to a path of this site.
  */
@@ -29,7 +28,7 @@ import { tryDecodeUri } from '../../kernel/text.ts'
 /** A longer path gets a 404 without a read. */
 const pathCharsMax = 1_024
 
-/** @param hasRoute - whether a page stands at a path. */
+/** @param hasRoute - whether a GET route matches a path. */
 export async function serveUnknown(
   web: Web,
   c: Context<Env>,
@@ -53,14 +52,14 @@ export async function serveUnknown(
   return web.pages.cached(() => oldPage(web, path, pageNumber(c.req.url)))(c)
 }
 
-/** A picture or another file of the site that was imported: other sites link to them, and show them. */
+/** Finds an imported file by its old path, which other sites may still link to or embed. */
 async function formerFile(web: Web, path: string): Promise<MediaFile | undefined> {
   const former = tryDecodeUri(path)?.normalize('NFC').slice(1) ?? ''
   if (former.length > pathCharsMax || contentTypeFromName(former) === undefined) return undefined
   return web.blog.media.findByFormerPath(former)
 }
 
-/** One slash at the beginning, none at the end, and our own words in small letters. */
+/** Normalises leading and trailing slashes, and lower-cases built-in route names. */
 function tidy(path: string): string {
   const bare = `/${path.replace(/^\/+|\/+$/g, '')}`
   return bare.replace(
@@ -94,7 +93,7 @@ async function oldPage(web: Web, path: string, number: number): Promise<Page> {
   return isFeed ? withHeaders(page, { location: `${location}/comments.atom` }) : page
 }
 
-/** Takes the last part of the address for a slug. @param missing - the page where there is no such post. */
+/** Tries the last path segment as a slug. @param missing - returned if there is no such post. */
 async function guessedPage(web: Web, path: string, missing: Page): Promise<Page> {
   const slug = slugGuess(path)
   if (slug === undefined) return missing

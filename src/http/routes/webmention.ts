@@ -1,9 +1,10 @@
 /**
- * `POST /webmention`: another site tells that one of its pages links to a post here, has changed, or is gone. The page is
- * fetched, and what is true becomes a comment that waits for a moderator.
+ * `POST /webmention`: another site reports that a page linking to a post was created, changed or deleted. The source is
+ * verified and stored as a pending comment.
  *
- *     request ─▶ is target a post, perhaps by an old address? ─▶ its turn ─▶ fetch source ─▶ comment: new, changed, deleted
- *        ◀─ 202 after a few seconds, else the result ────────────────────────────────────────────────────┘
+ *     request ─▶ resolve target ─▶ queue ─▶ fetch source ─▶ add, edit or delete the comment
+ *
+ * The response contains the result, or is a 202 if this takes more than a few seconds.
  *
  * Source: W3C Recommendation "Webmention", 12 January 2017, §3.2.
  */
@@ -24,9 +25,8 @@ import { describeError, WebError } from '../request/problem.ts'
 import { readForm } from '../request/read-body.ts'
 import { senderOf, type CommentBudgets } from '../request/sender.ts'
 
-/** The others wait for their turn. */
 const mentionsWaitingMax = 100
-/** Whoever tells of a linking page has an answer within this. */
+/** After this long, the sender gets a 202 and verification continues in the background. */
 export const mentionAnswerMs = 3_000
 
 interface Mention {
@@ -40,7 +40,7 @@ function say(status: number, text: string, headers: Readonly<Record<string, stri
   return new Response(`${text}\n`, { status, headers: { ...type, ...headers } })
 }
 
-/** @param open - answers a path as it would a reader. @returns the id of the post that readers find at the address. */
+/** Follows local redirects to a public post and returns its id. @param open - requests a path anonymously. */
 async function postAt(
   web: Web,
   target: URL,
@@ -64,7 +64,7 @@ async function postAt(
   return undefined
 }
 
-/** Fetches the source, and makes the comment say what is there now. */
+/** Fetches the source and updates the comment to match it. */
 async function follow(
   web: Web,
   downloads: Downloads,
@@ -94,11 +94,11 @@ async function follow(
     if (known === undefined) return say(400, why)
     const isShown = known.status === 'approved' || known.status === 'pending'
     if (isShown) {
-      // Without its title it is another text: if the page comes back, the mention waits for a moderator again.
+      // Change the body too, so that the mention needs moderation again if the page returns.
       await comments.edit(known.id, { body: `${mentionedIn}: ${source.host}` })
       await comments.moderate(known.id, 'deleted', systemActors.author, { postId })
     }
-    return say(200, `The mention is removed: ${why}`)
+    return say(200, `The mention was removed: ${why}`)
   }
   const link = mentionLink(title === '' ? source.host : title, source.href)
   const body = `${mentionedIn}: ${link}`
@@ -108,7 +108,7 @@ async function follow(
     const comment = { author, url: source.href, body }
     await comments.add(postId, comment, { verdict: 'pending', idempotencyKey })
   } else if (known.body !== body) await comments.edit(known.id, { body })
-  return say(200, 'Thank you. What is new is shown once a moderator has approved it.')
+  return say(200, 'Thank you. New or changed mentions appear after moderation.')
 }
 
 export function mentionHandler(
@@ -119,7 +119,7 @@ export function mentionHandler(
   const turn = limitConcurrency(
     limits.mentionConcurrency,
     mentionsWaitingMax,
-    'many pages are being read',
+    'too many webmentions are queued',
   )
 
   return async (c) => {
@@ -130,11 +130,11 @@ export function mentionHandler(
     const target = parseUrl(form.get('target') ?? '')
     const areOfWeb = [source, target].every((url) => /^https?:$/.test(url?.protocol ?? ''))
     if (source === undefined || target === undefined || !areOfWeb) {
-      return say(400, 'source and target must be web addresses.')
+      return say(400, 'source and target must be HTTP or HTTPS URLs.')
     }
     if (source.href.length > limits.urlCharsMax) return say(400, 'source is too long.')
     const home = bareHost(new URL(web.links.origin))
-    if (bareHost(source) === home) return say(400, 'source is a page of this blog itself.')
+    if (bareHost(source) === home) return say(400, 'source must be on another site.')
     const { addressGroup } = senderOf(c, web.config.trustProxy)
     const wait = budget.take(addressGroup)
     if (wait > 0) return say(429, `Try again in ${wait} s.`, { 'retry-after': String(wait) })
@@ -143,17 +143,20 @@ export function mentionHandler(
     try {
       const open = async (path: string): Promise<Response> => app.request(path)
       const postId = bareHost(target) === home ? await postAt(web, target, open) : undefined
-      if (postId === undefined) return say(400, 'target is no post of this blog.')
+      if (postId === undefined) return say(400, 'target is not a post on this blog.')
       const followed = turn(() => follow(web, downloads, { source, target, postId }))
       followed.catch((error: unknown) => {
         if (isLate)
-          log.write('warn', 'a mention is lost', { source: source.href, error: String(error) })
+          log.write('warn', 'failed to process a webmention', {
+            source: source.href,
+            error: String(error),
+          })
       })
-      // A site that tells of a page before it can serve it would wait for itself.
+      // Without a deadline, a sender that serves the page only after this request would deadlock.
       const late = new Promise<Response>((resolve) => {
         timer = clock.after(mentionAnswerMs, () => {
           isLate = true
-          resolve(say(202, 'Thank you. The source is still being read.'))
+          resolve(say(202, 'Thank you. The source is still being verified.'))
         })
       })
       return await Promise.race([followed, late])

@@ -1,8 +1,8 @@
 /**
- * The HTML of a post as mail programs need it, and as plain text.
+ * Converts a post's HTML to email-safe HTML and to plain text.
  *
- * Outlook lays mail out with Word, which knows neither `max-width` nor `srcset`, and others drop stylesheets: so every
- * element has its own style, and every picture a `width`.
+ * Outlook renders with Word, which supports neither `max-width` nor `srcset`, and other clients drop stylesheets.
+ * Styles are therefore inlined, and images get a `width`.
  */
 
 import { Parser } from 'htmlparser2'
@@ -28,11 +28,11 @@ const styles: Readonly<Record<string, string>> = {
   img: 'max-width:100%;height:auto;border:0',
 }
 
-/** Word draws elements of HTML5 as if they were not there. */
+/** Word ignores these HTML5 elements. */
 const blocks = ['figure', 'figcaption', 'section', 'details', 'summary']
 
 function picture({ src = '', alt = '', width }: sanitizeHtml.Attributes): sanitizeHtml.Tag {
-  // Few mail programs show a picture that stands in the text itself.
+  // Few email clients display `data:` images.
   if (src.startsWith('data:')) return { tagName: 'span', attribs: {}, text: alt }
   const size = width === undefined ? {} : { width: String(Math.min(Number(width), letterWidth)) }
   return { tagName: 'img', attribs: { src, alt, ...size } }
@@ -44,7 +44,7 @@ const player: sanitizeHtml.Transformer = (_name, { src = '' }) => ({
   text: src,
 })
 
-/** @param html - safe, with absolute addresses. */
+/** @param html - sanitised, with absolute URLs. */
 export function letterHtml(html: string): string {
   // Highlighting has no colours without the stylesheet, and triples the length.
   const tags = sanitizeHtml.defaults.allowedTags.filter((name) => name !== 'span')
@@ -72,13 +72,13 @@ export function letterHtml(html: string): string {
   })
 }
 
-/** Paragraphs, lists and code keep their lines; a link is followed by its address, a picture is its description. */
+/** Preserves paragraphs, lists and code. Links are followed by their URL, and images become their alt text. */
 export function letterText(html: string): string {
   const paragraph = /^(?:p|h\d|pre|blockquote|ul|ol|dl|table|div|hr)$/
-  /** What is written so far: of the whole text, and of each quotation and link that is open. */
+  /** A stack of output buffers: the document, and each open blockquote or link. */
   const texts = ['']
   const addresses: string[] = []
-  /** The next number of each open list; NaN: it has none. */
+  /** The next item number of each open list, or NaN for a bulleted list. */
   const numbers: number[] = []
   let isCode = false
   const write = (text: string): void => void texts.push((texts.pop() ?? '') + text)

@@ -1,4 +1,4 @@
-/** What subscribers are written, as HTML and as plain text. Nothing in a letter tells whether it is read. */
+/** Newsletter emails in HTML and plain text. They contain no open tracking. */
 
 import { sha256 } from '../../kernel/ids.ts'
 import type { SubscriberTemplates } from '../../mail/email-message.ts'
@@ -14,7 +14,7 @@ import { counted, speechFor, type Speech } from '../words/speech.ts'
 import { fill } from '../words/words.ts'
 import { letterFont, letterHtml, letterText, letterWidth } from './letter-markup.ts'
 
-/** Gmail cuts a letter off at about 100 kB, and with it the link to leave: a longer post comes as its first words. */
+/** Gmail clips emails at about 100 kB, which would hide the unsubscribe link. Longer posts are sent as excerpts. */
 const postBytesMax = 80_000
 
 interface Voice {
@@ -25,7 +25,7 @@ interface Voice {
 const link = (address: string, words: string): string =>
   `<a href="${escapeHtml(address)}">${escapeHtml(words)}</a>`
 
-/** Tables, because Word knows no `max-width`; only Outlook reads the comments. */
+/** Uses tables because Outlook lacks `max-width`. Other clients ignore the conditional comments. */
 function letterDocument({ settings, speech }: Voice, subject: string, body: string): string {
   const dir = speech.isRightToLeft ? 'rtl' : 'ltr'
   const table = '<table role="presentation" cellpadding="0" cellspacing="0" border="0"'
@@ -44,7 +44,7 @@ ${table} align="center" width="100%" style="max-width:${letterWidth}px;table-lay
 export function createSubscriberLetters(options: {
   readonly blog: Pick<Blog, 'settings'>
   readonly rendered: RenderedPosts
-  /** Public address of the blog. */
+  /** The blog's public URL. */
   readonly url: string
   /** Signs the links. */
   readonly secret: string

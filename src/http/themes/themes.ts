@@ -1,10 +1,10 @@
 /**
- * From a theme to the stylesheet that stands in the head of each page.
+ * Builds each page's inline stylesheet from the theme settings.
  *
- *     style.css ─▶ colours ─▶ fonts ─▶ rules of the preset, the front page and the logo ─▶ own rules
+ *     style.css ─▶ colours ─▶ fonts ─▶ preset, home page and logo rules ─▶ custom CSS
  *
- * A blog without a theme gets `style.css` alone. Its hash is in the page's policy, so whatever
- * the rules say, nothing runs and no other stylesheet or font is loaded.
+ * The default theme uses only `style.css`. The CSP allows the stylesheet by hash, so custom CSS cannot run scripts or
+ * load external stylesheets or fonts.
  */
 
 import {
@@ -20,7 +20,7 @@ import {
 import type { Assets } from '../files/assets.ts'
 import { contentHash, type ContentHash } from '../request/security.ts'
 
-/** Colours of a preset: those of `palette.css` and `style.css` that it changes. */
+/** The colour variables of `palette.css` and `style.css` that a preset overrides. */
 export interface Palette {
   readonly paper: string
   readonly raised: string
@@ -33,11 +33,11 @@ export interface Palette {
 interface Preset {
   readonly light: Palette
   readonly dark: Palette
-  /** The pair that it is made for; absent: the fonts of the reader's device. */
+  /** The default font pair. If absent, system fonts are used. */
   readonly fonts?: FontsName
-  /** How wide excerpts show the first picture, and those of the others, on large screens: px. */
+  /** The cover image widths on large screens, in px. */
   readonly leadWidths: readonly [first: number, others: number]
-  /** Whether surfaces take a little of the accent. */
+  /** Whether surfaces are tinted with the accent colour. */
   readonly isTinted?: boolean
 }
 
@@ -90,11 +90,11 @@ interface FontPair {
   /** Files of `assets/fonts`, without `-latin-normal.woff2`. */
   readonly heads: string
   readonly text: string
-  /** What is shown until they are here, or instead. */
+  /** The fallback font stacks. */
   readonly spare: { readonly heads: string; readonly text: string }
-  /** Whether small words are written in the letters of the text. */
+  /** Whether small text also uses the body font. */
   readonly hasSmall: boolean
-  /** The width at which a line has 62 to 72 letters: rem. */
+  /** The column width in rem that gives 62 to 72 characters per line. */
   readonly column: number
 }
 
@@ -122,7 +122,7 @@ export const fontPairs: Readonly<Record<FontsName, FontPair>> = {
   },
 }
 
-/** The second file of a font is loaded when a page has one of these letters. */
+/** The `unicode-range` of each font's Latin Extended file. */
 const extendedLatin =
   'U+100-2BA,U+2BD-2C5,U+2C7-2CC,U+2CE-2D7,U+2DD-2FF,U+1D00-1DBF,U+1E00-1EFF,U+2020,U+20A0-20AB,U+20AD-20C0,U+2113,U+2C60-2C7F,U+A720-A7FF'
 
@@ -138,7 +138,7 @@ function fontFace(assets: Assets, family: string, file: string): string {
 }
 
 function fontRules(assets: Assets, pair: FontPair): string {
-  // Browsers look for a letter in the later file first.
+  // Browsers try the last declared face first.
   const files = (name: string): readonly string[] =>
     ['latin-ext-normal', 'latin-normal', 'latin-italic'].map((part) => `${name}-${part}`)
   const faces = [
@@ -153,7 +153,7 @@ function fontRules(assets: Assets, pair: FontPair): string {
   )
 }
 
-/** The pair that was chosen, else that of the preset; undefined: the fonts of the reader's device. */
+/** Returns the selected or default font pair, or undefined for system fonts. */
 function pairOf(look: ThemeSettings): FontPair | undefined {
   const chosen = fontNames.find((name) => name === look.fonts)
   const name = chosen ?? (look.fonts === deviceFonts ? undefined : presetOf(look).fonts)
@@ -164,17 +164,17 @@ const presetOf = (look: ThemeSettings): Preset => presets[knownOrDefault(presetN
 
 export const leadWidthsOf = (look: ThemeSettings): Preset['leadWidths'] => presetOf(look).leadWidths
 
-/** The accent, where it is one. */
+/** Returns the accent colour if it is valid. */
 function accentOf({ accent = '' }: ThemeSettings): string | undefined {
   return /^#[0-9a-f]{6}$/i.test(accent) ? accent : undefined
 }
 
-/** The preset's colours, with the accent as it can be read on them. */
+/** Returns the preset's colours, with the accent adjusted for contrast. */
 export function paletteOf(look: ThemeSettings, scheme: 'light' | 'dark'): Palette {
   const { isTinted = false, [scheme]: own } = presetOf(look)
   const accent = accentOf(look)
   if (accent === undefined) return own
-  // A dark accent on dark paper would leave no card to be seen.
+  // Tinting a dark background with a dark accent would make cards invisible.
   const ground = scheme === 'light' ? own.paper : own.raised
   const tint = { raised: mixed(ground, accent, 0.08), line: mixed(own.paper, accent, 0.2) }
   const palette = isTinted ? { ...own, ...tint } : own
@@ -187,15 +187,12 @@ function colourRules(look: ThemeSettings): string {
     const colours = Object.entries(paletteOf(look, scheme)).map(([name, hex]) => `--${name}:${hex}`)
     return `:root{${colours.join(';')}}`
   })
-  // The accent as a surface below white letters, by day and by night.
+  // The accent as a background for white text, in both light and dark mode.
   const band = `:root{--band:${paletteOf(look, 'light').link}}`
   return `${rules[0] ?? ''}${band}@media screen and (prefers-color-scheme:dark){${rules[1] ?? ''}}`
 }
 
-/**
- * Rules as they may stand in a style element, and in a page: no text ends the element, or looks like a part of the page
- * that is filled in later (`cache/cached-page.ts`).
- */
+/** Escapes CSS so that it cannot close its style element or imitate a placeholder (`cache/cached-page.ts`). */
 function embeddable(css: string): string {
   // defence: own-rules
   return css.replace(/<(?=[/!?a-z])/gi, '\\3c ').replaceAll('/>', '/ >')
@@ -233,7 +230,6 @@ export function styleOf(assets: Assets, look: ThemeSettings): LookStyle {
   }
 }
 
-/** Colours that can be read: WCAG 2.2 asks for a contrast of 4.5 to 1 between text and what is behind it. */
 type Colour = readonly [red: number, green: number, blue: number]
 
 /** @param hex - `#rrggbb`. */
@@ -262,7 +258,7 @@ export function contrast(a: string, b: string): number {
   return (light + 0.05) / (dark + 0.05)
 }
 
-/** @param share - how much of the second colour is taken, from 0 to 1. */
+/** @param share - the weight of the second colour, from 0 to 1. */
 export function mixed(first: string, second: string, share: number): string {
   const from = colourOf(first)
   const to = colourOf(second)
@@ -271,10 +267,9 @@ export function mixed(first: string, second: string, share: number): string {
 }
 
 /**
- * The colour, as much darker or lighter as it takes to be read.
+ * Darkens or lightens a colour until it meets the WCAG 2.2 contrast ratio of 4.5:1.
  *
- * @param behind - colours that it stands on.
- * @param towards - black on light papers, white on dark ones.
+ * @param towards - black for light backgrounds, white for dark ones.
  */
 export function readable(
   hex: string,

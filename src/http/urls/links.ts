@@ -1,6 +1,6 @@
 /**
- * Every address the site shows, made in one place: paths for its own pages, absolute URLs for feeds,
- * `canonical` and `Location`. Built from the configured public address, never from `Host`.
+ * Builds the site's paths, and absolute URLs for feeds, `canonical` and `Location`. Absolute URLs use the configured
+ * public URL, never the `Host` header.
  */
 
 import { tagKey } from '../../../buckets/names.ts'
@@ -33,10 +33,10 @@ export function tagPath(tag: string): string {
   return `/tags/${encodeURIComponent(tag)}`
 }
 
-/** The key of the tag that an address names, in any spelling; undefined: no tag can be called so. */
+/** Normalises a tag from a URL to its key. Undefined if it cannot be a valid tag. */
 export function tagAsked(text: string): string | undefined {
   const key = tagKey(text)
-  // A few small letters are longer than their capitals.
+  // Lower-casing can make a string longer.
   return isBlank(text) || key.length > limits.tagCharsMax * 4 ? undefined : key
 }
 
@@ -45,15 +45,14 @@ export function monthPath(month: string): string {
   return `/archive/${month.replace('-', '/')}`
 }
 
-/** Where other sites tell that they link to a post. */
 export const webmentionPath = '/webmention'
 
-/** Where a comment is found for good, on whichever page of its post's comments it stands. */
+/** A comment's permalink, independent of pagination. */
 export function commentPath(path: string, commentId: string): string {
   return `${path}/comments/${encodeURIComponent(commentId)}`
 }
 
-/** The post with the form below it, ready for an answer to the comment. @param after - cursor of the page of comments. */
+/** The post's page with the form set to reply to a comment. @param after - the cursor of the comment page. */
 export function replyPath(path: string, commentId: string, after?: string): string {
   const page = after === undefined ? '' : `comments=${encodeURIComponent(after)}&`
   return `${path}?${page}reply=${encodeURIComponent(commentId)}#body`
@@ -72,7 +71,7 @@ export function pagePath(path: string, page: number): string {
   return page > 1 ? `${path}?page=${page}` : path
 }
 
-/** Where apps sign in and write, and how they learn it from the home page. */
+/** The endpoints for publishing apps: discovery, authorisation and posting. */
 export const appPaths = {
   micropub: '/micropub',
   media: '/micropub/media',
@@ -87,7 +86,7 @@ export const appPaths = {
 
 export { responseSymbols } from '../../../buckets/response-symbols.ts'
 
-/** With whole addresses, and with the two links that IndieAuth had before its metadata: many apps know no others. */
+/** Discovery links. Many apps require absolute URLs and the two links that predate IndieAuth metadata. */
 export function appLinks(links: Links): readonly Readonly<Record<string, string>>[] {
   return [
     { rel: 'micropub', href: links.absolute(appPaths.micropub) },

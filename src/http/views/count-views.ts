@@ -1,6 +1,6 @@
 /**
- * Which answers are views: a page of HTML that a person has opened. Only the post and the host of the referring site are
- * passed on. This runs for every cached page, so it parses no address and tests a browser's name only once.
+ * Counts page views by people. Only the post and the referrer's host are recorded. This runs on every cache hit, so it
+ * avoids URL parsing and caches bot detection.
  */
 
 import { isbot } from 'isbot'
@@ -9,9 +9,9 @@ import type { Views } from '../../store/blog/blog.ts'
 import type { PageServerOptions } from '../cache/serve-page.ts'
 import type { Frames } from '../page-data/layout-data.ts'
 
-/** No browser has a longer name. */
+/** No real browser has a longer user agent. */
 const agentCharsMax = 400
-/** Names of browsers and robots whose verdict is remembered. */
+/** The number of user agents whose classification is cached. */
 const agentsMax = 1_000
 
 /** The host without `www.`. An IP address or a name without a dot may be that of a visitor's own machine. */

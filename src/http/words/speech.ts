@@ -1,10 +1,10 @@
 /**
- * How a blog speaks to its readers: words, dates, numbers and the order of names, in its language and time zone.
+ * A locale: the messages, date and number formats, and collation for a language and time zone.
  *
- *     settings ─▶ speechFor ─▶ frame.speech ─▶ renderToText(<Page />, speech) ─▶ any component: useSpeech()
+ *     settings ─▶ loadLocale ─▶ renderToText(<Page />, locale) ─▶ useLocale() in any component
  *
- * A context of Hono's, set by hand: its `Provider` would run in an AsyncLocalStorage (`renderToText` says why not).
- * Rendering is synchronous, so that two pages never share it.
+ * The Hono context is set manually, because its `Provider` uses AsyncLocalStorage (see `renderToText`). Rendering is
+ * synchronous, so pages never share it.
  */
 
 import { createContext, useContext, type Child } from 'hono/jsx'
@@ -24,23 +24,23 @@ import type { Spoken, AdminWords, Forms, Gaps, Words } from './words.ts'
 
 export interface Speech {
   readonly words: Words
-  /** The phrases of `/admin`. */
+  /** The messages of the admin interface. */
   readonly admin: AdminWords
   readonly dates: SiteDates
   readonly isEnglish: boolean
-  /** Whether the blog's language runs from right to left, even if the words around its texts are English. */
+  /** Whether the site's language is right-to-left, even if the interface falls back to English. */
   readonly isRightToLeft: boolean
   /** `1,234,567`. */
   readonly number: (count: number) => string
-  /** The phrase for so many, with its gaps. */
+  /** Selects the plural form for a count, without filling its placeholders. */
   readonly form: (forms: Forms, count: number) => string
   /** `a, b and c`. */
   readonly list: (texts: readonly string[]) => string
-  /** Joins texts that are only put side by side: `a, b, c`. */
+  /** The separator for lists without a conjunction: `a, b, c`. */
   readonly comma: string
-  /** At the end of a sentence. */
+  /** The full stop. */
   readonly stop: string
-  /** Alphabetical. */
+  /** Compares strings alphabetically. */
   readonly compare: (a: string, b: string) => number
 }
 
@@ -79,19 +79,19 @@ function speechOf({ tag, words }: Spoken, zone: string): Speech {
   }
 }
 
-/** Keep the result: making its formatters takes longer than a page. */
+/** Cache the result: creating its formatters takes longer than rendering a page. */
 export async function speechFor(language: string, zone: string): Promise<Speech> {
   const spoken = await spokenIn(language)
   return spoken === undefined ? englishIn(zone, isRightToLeft(language)) : speechOf(spoken, zone)
 }
 
-/** How `/admin` speaks to somebody who works there: in the language that their browser asks for. */
+/** The admin interface's locale, chosen from the browser's preferred languages. */
 export interface AdminSpeech extends Speech {
-  /** Its tag, for `lang`. */
+  /** The BCP 47 tag for the `lang` attribute. */
   readonly language: string
 }
 
-/** The first of these languages that `/admin` has. @param liked - tags, the best first. */
+/** Returns the first supported language. @param preferred - language tags in order of preference. */
 function firstOf(liked: readonly string[]): string {
   for (const tag of liked) {
     if (/^en\b/.test(tag)) return 'en'
@@ -101,10 +101,10 @@ function firstOf(liked: readonly string[]): string {
   return 'en'
 }
 
-/** Making one takes longer than a page. */
+/** Creating a locale takes longer than rendering a page. */
 const made = createLruCache<AdminSpeech>(100)
 
-/** @param liked - tags, the best first. @param zone - an IANA name. */
+/** @param preferred - language tags in order of preference. @param zone - an IANA name. */
 export async function speechTo(liked: readonly string[], zone: string): Promise<AdminSpeech> {
   const language = firstOf(liked)
   const key = `${language} ${zone}`
@@ -115,7 +115,7 @@ export async function speechTo(liked: readonly string[], zone: string): Promise<
   return speech
 }
 
-/** `2 comments`. The count is in the gap {count}. */
+/** Formats a plural message such as `2 comments`, filling `{count}`. */
 export function counted(
   { form, number }: Speech,
   forms: Forms,
@@ -125,7 +125,7 @@ export function counted(
   return fill(form(forms, count), { count: number(count), ...gaps })
 }
 
-/** Why something was refused. Without a code, and in English, it is the message itself. */
+/** Translates an error reason. Returns the original message for English or if there is no code. */
 export function reasonWords(speech: Speech, { message, fault }: Reason): string {
   if (speech.isEnglish || fault === undefined) return message
   const faults: Readonly<Record<FaultCode, string | Forms>> = speech.admin.faults
@@ -142,7 +142,7 @@ export function reasonWords(speech: Speech, { message, fault }: Reason): string 
     : counted(speech, phrase, Number(count), others)
 }
 
-/** `a, b and c`, of elements. */
+/** Joins JSX elements as `a, b and c`. */
 export function listedWith({ list }: Speech, elements: readonly Child[]): Child {
   const places = elements.map((_element, at) => `{${at}}`)
   return fillWith(list(places), Object.fromEntries(elements.entries()))
@@ -165,7 +165,7 @@ export function useAdminWords(): AdminWords {
   return useSpeech().admin
 }
 
-/** @param speech - undefined: that of the page around it. */
+/** Renders with a locale. If it is undefined, the enclosing page's locale applies. */
 export function spoken<T>(speech: Speech | undefined, render: () => T): T {
   if (speech === undefined) return render()
   context.values.push(speech)
@@ -176,7 +176,7 @@ export function spoken<T>(speech: Speech | undefined, render: () => T): T {
   }
 }
 
-/* Dates in pages. What programs read (`isoSeconds`, `rssDate`) is UTC. */
+/* Machine-readable dates use UTC. */
 
 /** RFC 822 as RSS wants it, e.g. `Tue, 26 Dec 2017 14:05:00 GMT`. */
 export function rssDate(iso: string): string {
@@ -189,20 +189,18 @@ export function isoSeconds(iso: string): string {
   return Number.isNaN(at.getTime()) ? iso : at.toISOString().replace(/\.\d{3}Z$/, 'Z')
 }
 
-/** As readers see them, in the language and time zone of the page. In components only. */
+/** Returns the page's date formatters. Use it only in components. */
 export function useDates(): SiteDates {
   return useSpeech().dates
 }
 
-// Dates as readers see them, in the site's time zone: so a page is the same for everybody and can be cached.
-//
-// An unreadable time is shown as it came.
+// Displayed dates use the site's time zone, so pages can be cached. An invalid date is returned unchanged.
 
 /** The examples are English. */
 export interface SiteDates {
   /** `Tuesday, December 26th, 2017`. */
   longDate(iso: string): string
-  /** The same of a day that is one everywhere, such as a birthday: `2017-12-26`. */
+  /** As `longDate`, for a date without a time zone, such as `2017-12-26`. */
   wholeDay(date: string): string
   /** `Dec 26`. */
   shortDate(iso: string): string
@@ -210,7 +208,7 @@ export interface SiteDates {
   shortDateOfYear(iso: string): string
   /** `December 26th, 2017 at 14:05`. */
   commentDate(iso: string): string
-  /** `December 26th, 2017 at 14:05 GMT+9`: for those who may be elsewhere. */
+  /** `December 26th, 2017 at 14:05 GMT+9`. */
   exactDate(iso: string): string
   /** `14:05`. */
   timeOfDay(ms: number): string
@@ -276,19 +274,19 @@ function clockOf(tag: string): Parts {
   return isForeign ? { hourCycle: 'h23' } : {}
 }
 
-/** As people write them in another language. @param tag - of the language. @param zone - an IANA name. */
+/** Creates the date formatters for a language other than English. @param zone - an IANA name. */
 export function datesOf(tag: string, zone: string): SiteDates {
   const ownZone = isZone(zone) ? zone : 'UTC'
   /** Each formatter is made once, when a page first needs it. */
   const format = (parts: Parts, timeZone = ownZone): ((ms: number) => string) => {
     let made: Intl.DateTimeFormat | undefined
     return (ms) => {
-      // The archive has the months of this calendar, in every language.
+      // The archive uses Gregorian months in every language.
       made ??= new Intl.DateTimeFormat(tag, { calendar: 'gregory', ...parts, timeZone })
       return made.format(ms)
     }
   }
-  /** @param parts - several: side by side. */
+  /** @param parts - several formats are joined with spaces. */
   const of = (parts: Parts | readonly Parts[], timeZone?: string): ((iso: string) => string) => {
     const shows = [parts].flat().map((each) => format(each, timeZone))
     return (iso) => {
@@ -296,7 +294,7 @@ export function datesOf(tag: string, zone: string): SiteDates {
       return Number.isNaN(ms) ? iso : shows.map((show) => show(ms)).join(' ')
     }
   }
-  /** After a time: `UTC`, in French `UTC+9`. */
+  /** Formats the zone name, such as `UTC`, or `UTC+9` in French. */
   let letters: Intl.DateTimeFormat | undefined
   const zoneOf = (ms: number): string => {
     letters ??= new Intl.DateTimeFormat(tag, { timeZone: ownZone, timeZoneName: 'short' })
@@ -304,7 +302,7 @@ export function datesOf(tag: string, zone: string): SiteDates {
   }
   const time = { timeStyle: 'short', ...clockOf(tag) } as const
   const timeOfDay = format(time)
-  // Persian blogs count days by the calendar of Iran, for which Intl puts the parts of a long date in a wrong order.
+  // Persian uses the Solar Hijri calendar, for which Intl orders the parts of a long date incorrectly.
   const isPersian = /^fa\b/.test(tag)
   const own = isPersian ? { calendar: 'persian' } : {}
   const longDay = isPersian ? [weekday, { ...day, ...own }] : { ...weekday, ...day }
@@ -325,7 +323,7 @@ export function datesOf(tag: string, zone: string): SiteDates {
     timeOfDay,
     exactTime: (ms) => `${timeOfDay(ms)} ${zoneOf(ms)}`,
     month,
-    // Alone, a Greek month would be "of March".
+    // Intl returns a standalone Greek month in the genitive case.
     monthOfYear: (number) =>
       /^el\b/.test(tag)
         ? month(`2000-${number}`).replace(' 2000', '')

@@ -1,8 +1,7 @@
 /**
- * The languages that a blog can speak, their phrases, and how the gaps in these are filled. Phrases are data:
- * `../locales/README.md`.
+ * The supported languages, their message catalogues, and placeholder interpolation. See `../locales/README.md`.
  *
- *     { "list": { "posts_one": "{count} post", "posts_other": "{count} posts" } }  ─▶  words.list.posts.one
+ *     { "list": { "posts_one": "{count} post", "posts_other": "{count} posts" } }  ─▶  messages.list.posts.one
  */
 
 import { readFile } from 'node:fs/promises'
@@ -12,7 +11,7 @@ import type { Child } from 'hono/jsx'
 import { languageTag } from '../../kernel/languages.ts'
 import en from '../locales/en.json' with { type: 'json' }
 
-/** One phrase for each form that the language has for a count (`Intl.PluralRules`). */
+/** One message per plural category of the language (`Intl.PluralRules`). */
 export type Forms = { readonly other: string } & {
   readonly [form in Exclude<Intl.LDMLPluralRule, 'other'>]?: string
 }
@@ -27,16 +26,15 @@ type PhrasesOf<File> = {
       : PhrasesOf<File[Key]>
 }
 
-/** All phrases of one language. */
+/** All messages of one language. */
 export type Words = PhrasesOf<typeof en>
-/** Those for people who are signed in. */
 export type AdminWords = Words['admin']
 
 interface Phrases {
   readonly [name: string]: string | Phrases
 }
 
-/** `posts_one` and `posts_other` become one phrase with two forms. */
+/** Groups keys such as `posts_one` and `posts_other` into one plural message. */
 function withForms(file: Phrases): Phrases {
   const phrases: Record<string, Phrases | string> = {}
   for (const [key, phrase] of Object.entries(file)) {
@@ -50,7 +48,7 @@ function withForms(file: Phrases): Phrases {
 
 export const english: Words = withForms(en) as unknown as Words
 
-/** @param all - the English phrases: they stand in for what a language lacks. */
+/** Fills missing translations from the English catalogue. */
 export function completed(own: Phrases, all: Phrases): Phrases {
   const phrases = Object.entries(all).map(([name, phrase]) => {
     const known = own[name]
@@ -61,23 +59,23 @@ export function completed(own: Phrases, all: Phrases): Phrases {
   return Object.fromEntries(phrases) as Phrases
 }
 
-/** @param tag - of a file in `../locales`. */
+/** @param tag - the name of a file in `../locales`. */
 export async function wordsOf(tag: string): Promise<Words> {
   const text = await readFile(new URL(`../locales/${tag}.json`, import.meta.url), 'utf8')
   const own = withForms(JSON.parse(text) as Phrases)
   return completed(own, english) as unknown as Words
 }
 
-/** `{name}` or `{name:words}`. */
+/** Matches `{name}` or `{name:text}`. */
 const gap = /\{(\w+)(?::([^{}]*))?\}/g
 
 const fromRightToLeft = /\p{sc=Arabic}|\p{sc=Hebrew}/u
-/** These keep the signs of a Latin name between them in place: in an Arabic sentence `C++.` would end in `.++C`. */
+/** Bidi isolates keep a Latin name's punctuation in place. Without them, `C++.` in Arabic would display as `.++C`. */
 const [apart, together] = ['\u2068', '\u2069'] as const
 
 export type Gaps = Readonly<Record<string, string>>
 
-/** @param gaps - plain text; braces in it are not filled again. */
+/** @param values - plain text. Braces in values are not interpolated. */
 export function fill(phrase: string, gaps: Gaps): string {
   const isRtl = fromRightToLeft.test(phrase)
   return phrase.replace(gap, (_match, name: string, words: string | undefined) => {
@@ -86,7 +84,7 @@ export function fill(phrase: string, gaps: Gaps): string {
   })
 }
 
-/** @param gaps - elements, and for `{name:words}` what makes one of these words. */
+/** @param values - JSX elements, or for `{name:text}` a function that wraps the text in an element. */
 export function fillWith(
   phrase: string,
   gaps: Readonly<Record<string, Child | ((words: string) => Child)>>,
@@ -112,12 +110,12 @@ export const translated: readonly string[] = [
 ]
 
 export interface Spoken {
-  /** For dates and numbers: `de-AT` has its own, also where the words are those of `de`. */
+  /** The tag for dates and numbers. `de-AT` has its own formats but uses the `de` messages. */
   readonly tag: string
   readonly words: Words
 }
 
-/** @param language - of a blog. @returns undefined where the words around its texts are English. */
+/** @returns undefined if the language is English or has no translation. */
 export async function spokenIn(language: string): Promise<Spoken | undefined> {
   if (/^en\b/i.test(language)) return undefined
   const tag = languageTag(language)
@@ -125,7 +123,7 @@ export async function spokenIn(language: string): Promise<Spoken | undefined> {
   return file ? { tag, words: await wordsOf(file) } : undefined
 }
 
-/** Norwegian is written in two ways, and read in both. */
+/** Nynorsk and unspecified Norwegian fall back to Bokmål. */
 const norwegian = /^(?:no|nn)\b/
 
 /**
@@ -137,7 +135,7 @@ export function nearest(tag: string, among: readonly string[]): string | undefin
   const own = tag.replace(norwegian, 'nb')
   const languageOf = (of: string): string | undefined => of.split('-', 1)[0]
   const same = among.filter((each) => languageOf(each) === languageOf(own))
-  // The rest takes long, and most languages are there once, or not at all.
+  // Skip the slow `Intl.Locale` lookups if no language matches.
   if (same.length === 0) return undefined
   const asked = new Intl.Locale(own).maximize()
   const near = same
@@ -148,7 +146,6 @@ export function nearest(tag: string, among: readonly string[]): string | undefin
 
 const rightToLeft = new Set(['ar', 'ckb', 'dv', 'fa', 'he', 'ps', 'sd', 'ug', 'ur', 'yi'])
 
-/** Whether it is written from right to left. */
 export function isRightToLeft(language: string): boolean {
   return rightToLeft.has(language.split('-', 1)[0] ?? '')
 }
