@@ -249,7 +249,7 @@ const doors = {
     'app',
     'admin/merging/resolution',
     'markdown/(markdown|render-worker-pool)\\.ts',
-    'comments/answer-letters',
+    'comments/reply-emails',
     'admin/editor/sync-request',
     'files/assets',
     'locales/en\\.json',

@@ -4,7 +4,7 @@ import type { Hono } from 'hono'
 
 import { recurring } from '../kernel/async.ts'
 import { logStoreError } from '../kernel/errors.ts'
-import { PageCopies } from './cache/page-copies.ts'
+import { PageSnapshots } from './cache/page-snapshots.ts'
 import { PageRevalidator } from './cache/page-revalidator.ts'
 import type { Env } from './request/env.ts'
 import type { AppParts, SiteDeps } from './parts.ts'
@@ -12,40 +12,42 @@ import type { AppParts, SiteDeps } from './parts.ts'
 type Fetch = Hono<Env>['fetch']
 
 /** Persists pages across restarts, if a snapshot file is configured. */
-function keepCopies(
+function createSnapshots(
   { copies, blog, clock, log }: SiteDeps,
   { cache, ownRequest, web: { assets, links, crossposts } }: AppParts,
-  ask: (request: Request) => Promise<unknown>,
-): PageCopies | undefined {
+  sendRequest: (request: Request) => Promise<unknown>,
+): PageSnapshots | undefined {
   if (copies === undefined) return undefined
   // Pages inline the stylesheet and reference the other assets by hash, so a changed asset invalidates them.
   const files = [assets.stylesheet, assets.commentScript, assets.icon].map(({ path }) => path)
-  const kept = new PageCopies({
+  const snapshots = new PageSnapshots({
     cache,
     clock,
     log,
     file: copies.file,
     stamp: [copies.version, blog.site, links.publicUrl, ...files].join(' '),
-    askForFrontPage: async () => {
+    requestHomePage: async () => {
       ownRequest.isUnderway = true
       try {
-        await ask(new Request(links.absolute('/'), { headers: { 'accept-encoding': 'gzip' } }))
+        await sendRequest(
+          new Request(links.absolute('/'), { headers: { 'accept-encoding': 'gzip' } }),
+        )
       } finally {
         ownRequest.isUnderway = false
       }
     },
   })
-  const changed = (): void => kept.changed()
-  blog.onChange(({ kind }) => kept.changed(kind === 'comment' ? 'later' : 'now'))
+  const changed = (): void => snapshots.changed()
+  blog.onChange(({ kind }) => snapshots.changed(kind === 'comment' ? 'later' : 'now'))
   blog.changes.onMany(changed)
   blog.erasures.onErased(changed)
   crossposts.onChange(changed)
-  return kept
+  return snapshots
 }
 
 function createRevalidator(
   { cache, web }: AppParts,
-  copies: PageCopies | undefined,
+  snapshots: PageSnapshots | undefined,
   route: Fetch,
 ): PageRevalidator {
   const { blog, clock, log, frames, links, crossposts } = web
@@ -60,13 +62,13 @@ function createRevalidator(
       await frames.load()
       if (frames.takeRemoval()) {
         cache.drop(['settings'], { mayStandIn: true })
-        copies?.changed('later')
+        snapshots?.changed('later')
       }
       return isCurrent && !crossposts.isInUse() && blog.ring.state().lateSinceMs === undefined
     },
     render: async (key) =>
       route(new Request(links.absolute(key), { headers }), { isRevalidation: true }),
-    afterRound: async () => copies?.collect(),
+    afterRound: async () => snapshots?.collect(),
   })
 }
 
@@ -77,8 +79,8 @@ export function createLifecycle(
   parts: AppParts,
   route: Fetch,
 ): Record<'start' | 'close', () => Promise<void>> {
-  const copies = keepCopies(deps, parts, async (request) => route(request))
-  const revalidator = createRevalidator(parts, copies, route)
+  const snapshots = createSnapshots(deps, parts, async (request) => route(request))
+  const revalidator = createRevalidator(parts, snapshots, route)
   const { localState } = deps.blog
   const stateSync = recurring(
     deps.clock,
@@ -92,7 +94,7 @@ export function createLifecycle(
     start: async () => {
       if (deps.stateFile !== undefined) await localState.load(deps.stateFile)
       stateSync.start(0)
-      await copies?.start()
+      await snapshots?.start()
       revalidator.start()
     },
     close: async () => {
@@ -101,7 +103,7 @@ export function createLifecycle(
       // Shutdown does not wait for a request to an unresponsive store.
       void stateSync.stop()
       await localState.save()
-      await copies?.stop()
+      await snapshots?.stop()
       await parts.web.rendered.close()
     },
   }

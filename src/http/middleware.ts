@@ -2,19 +2,19 @@
 
 import type { Context, Hono, MiddlewareHandler, NotFoundHandler } from 'hono'
 
-import type { Web } from './context/app-context.ts'
+import type { AppContext } from './context/app-context.ts'
 import { errorPage } from './pages/error-pages.tsx'
 import { isRevalidation, type Env, type NodeBindings } from './request/env.ts'
 import { createMethodCheck } from './request/method-check.ts'
 import { WebError, problemResponse, logFailure } from './request/problem.ts'
-import { headersOfAll } from './request/security.ts'
+import { defaultSecurityHeaders } from './request/security.ts'
 import type { Metrics } from './routes/metrics.ts'
-import { serveUnknown } from './routes/unknown-address.ts'
+import { serveUnknown } from './routes/unmatched-urls.ts'
 
 const isApi = (c: Context<Env>): boolean => c.req.path === '/api' || c.req.path.startsWith('/api/')
 
 /** Responds from the page cache. A hit skips all later middleware: the page has its headers, and the cache counts it. */
-export function serveCachedPage({ pages }: Web): MiddlewareHandler<Env> {
+export function serveCachedPage({ pages }: AppContext): MiddlewareHandler<Env> {
   return async (c, next) => {
     const cached = isRevalidation(c.env) ? undefined : pages.fromMemory(c.req.raw, c.env)
     return cached ?? next()
@@ -22,7 +22,7 @@ export function serveCachedPage({ pages }: Web): MiddlewareHandler<Env> {
 }
 
 /** Queues cache misses so that they do not delay cache hits. Requests that share one rendering skip the queue. */
-export function queueUncachedRequests({ pages }: Web): MiddlewareHandler<Env> {
+export function queueUncachedRequests({ pages }: AppContext): MiddlewareHandler<Env> {
   return async (c, next) => {
     const bindings = c.env as NodeBindings | undefined
     if (bindings?.uncachedTurn !== undefined && !pages.isRenewed(c.req.raw, bindings)) {
@@ -33,7 +33,10 @@ export function queueUncachedRequests({ pages }: Web): MiddlewareHandler<Env> {
 }
 
 /** Records each request's status and duration in the metrics and the debug log. */
-export function recordRequests({ clock, log }: Web, metrics: Metrics): MiddlewareHandler<Env> {
+export function recordRequests(
+  { clock, log }: AppContext,
+  metrics: Metrics,
+): MiddlewareHandler<Env> {
   return async (c, next) => {
     const startedMs = clock.monotonicMs()
     await next()
@@ -51,8 +54,8 @@ export function recordRequests({ clock, log }: Web, metrics: Metrics): Middlewar
 }
 
 /** Adds the security headers, and the challenge of a 401 response, unless the handler has set them. */
-export function addDefaultHeaders({ links }: Web): MiddlewareHandler<Env> {
-  const defaults = Object.entries(headersOfAll(links.isHttps))
+export function addDefaultHeaders({ links }: AppContext): MiddlewareHandler<Env> {
+  const defaults = Object.entries(defaultSecurityHeaders(links.isHttps))
   return async (c, next) => {
     await next()
     if (isRevalidation(c.env)) return
@@ -70,7 +73,7 @@ export function addDefaultHeaders({ links }: Web): MiddlewareHandler<Env> {
 }
 
 /** Error pages render with the cached site settings, so load those before the first response. */
-export function preloadSettings({ frames }: Web): MiddlewareHandler<Env> {
+export function preloadSettings({ frames }: AppContext): MiddlewareHandler<Env> {
   let isLoaded = false
   return async (_c, next) => {
     if (!isLoaded) await frames.load()
@@ -80,7 +83,7 @@ export function preloadSettings({ frames }: Web): MiddlewareHandler<Env> {
 }
 
 export function handleError(
-  web: Web,
+  web: AppContext,
   c: Context<Env>,
   error: unknown,
 ): Response | Promise<Response> {
@@ -89,7 +92,7 @@ export function handleError(
 }
 
 /** Handles OPTIONS, unsupported methods and unknown paths. Call it after all routes are registered. */
-export function handleUnmatched(web: Web, app: Hono<Env>): NotFoundHandler<Env> {
+export function handleUnmatched(web: AppContext, app: Hono<Env>): NotFoundHandler<Env> {
   const allowedMethods = createMethodCheck(app)
   const respond = async (c: Context<Env>): Promise<Response> => {
     const allow = allowedMethods(c.req.path)

@@ -9,21 +9,21 @@ import { createAdminBar } from './admin/admin-bar.ts'
 import { createPageCache, type CacheCounts, type PageCache } from './cache/page-cache.ts'
 import { createPageServer } from './cache/serve-page.ts'
 import { openCrossposts, withCrossposts } from './page-data/crossposts.ts'
-import { createFrames } from './page-data/layout-data.ts'
+import { createLayoutCache } from './page-data/layout-data.ts'
 import { createLinks } from './urls/links.ts'
-import { createMadeLately } from './cache/render-memo.ts'
+import { createRenderMemo } from './cache/render-memo.ts'
 import { createRelated } from './page-data/related-posts.ts'
-import type { Web } from './context/app-context.ts'
+import type { AppContext } from './context/app-context.ts'
 import { loadAssets } from './files/assets.ts'
 import { createUploads } from './files/uploads.ts'
 import { createRenderedPosts } from './markdown/rendered-posts.ts'
-import { awayNotice } from './pages/error-pages.tsx'
-import { headersOfAll } from './request/security.ts'
+import { renderOutageNotice } from './pages/error-pages.tsx'
+import { defaultSecurityHeaders } from './request/security.ts'
 import { createMetrics, type Metrics } from './routes/metrics.ts'
 import { viewCounter } from './views/count-views.ts'
 
 export interface SiteDeps extends Pick<
-  Web,
+  AppContext,
   | 'blog'
   | 'clock'
   | 'log'
@@ -46,7 +46,7 @@ export interface SiteDeps extends Pick<
 }
 
 /** Returns the cache dependencies that a change invalidates. */
-function dependenciesOf(change: StoreChange): readonly string[] {
+function listInvalidatedKeys(change: StoreChange): readonly string[] {
   switch (change.kind) {
     case 'post':
       return [
@@ -68,7 +68,7 @@ function dependenciesOf(change: StoreChange): readonly string[] {
 }
 
 export interface AppParts {
-  readonly web: Web
+  readonly web: AppContext
   readonly cache: PageCache
   readonly metrics: Metrics
   /** Set while the server requests one of its own pages, which must not keep the change feed polling. */
@@ -78,11 +78,11 @@ export interface AppParts {
 }
 
 /** An additional site's cache sizes are divided by this number. */
-const furtherSiteCacheParts = 16
+const additionalSiteCacheDivisor = 16
 
 /** @param firstSite - the parts of the server's first site, if this is an additional one. */
 export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): AppParts {
-  const share = firstSite ? 1 / furtherSiteCacheParts : 1
+  const share = firstSite ? 1 / additionalSiteCacheDivisor : 1
   const { changes } = deps.blog
   const ownRequest = { isUnderway: false }
   const crossposts = openCrossposts(deps)
@@ -93,40 +93,40 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
   const blog = deps.library === undefined ? deps.blog : withCrossposts(deps.blog, crossposts)
   // A check that is currently failing still counts as configured.
   const hasSpamCheck = deps.spam !== undefined && deps.spam.check.state() !== 'unset'
-  const frames = createFrames({ ...deps, blog, hasSpamCheck })
+  const layout = createLayoutCache({ ...deps, blog, hasSpamCheck })
   // Uses the unwrapped store, because it reads many candidates. The page resolves only the crossposts that it shows.
   const related = createRelated(deps)
-  const follow = (change: StoreChange): void => {
+  const invalidate = (change: StoreChange): void => {
     if (change.kind === 'post') {
-      frames.drop(change.id)
+      layout.drop(change.id)
       related.forget(change.id)
       cache.drop([`mention:${change.id}`], { mayStandIn: true })
       cache.outdate()
-    } else if (change.kind === 'settings') frames.drop()
+    } else if (change.kind === 'settings') layout.drop()
     // In an outage, a page without the newest comment is better than none. A stale post, however, could show content
     // that its author has just retracted.
     // defence: posts-taken-back
-    cache.drop(dependenciesOf(change), { mayStandIn: change.kind !== 'post' })
+    cache.drop(listInvalidatedKeys(change), { mayStandIn: change.kind !== 'post' })
   }
   const { library } = deps
   deps.blog.onChange((change) => {
-    follow(change)
+    invalidate(change)
     if (change.kind === 'post') library?.tell(deps.blog.site, change.id)
   })
-  crossposts.onChange(follow)
+  crossposts.onChange(invalidate)
   changes.onMany(() => {
-    frames.drop()
+    layout.drop()
     cache.clear()
   })
   deps.blog.erasures.onErased((postId) => {
     library?.tell(deps.blog.site, postId)
-    frames.drop(postId)
+    layout.drop(postId)
     related.forget(postId)
     cache.clear()
   })
   const counts = (): CacheCounts => cache.counts()
   const metrics = firstSite?.metrics ?? createMetrics(counts, deps.blog, deps.search, deps.sites)
-  const stopCounting = firstSite?.metrics.countAlso(counts)
+  const stopCounting = firstSite?.metrics.addCacheCounts(counts)
   const detach = (): void => {
     crossposts.close()
     stopCounting?.()
@@ -134,7 +134,7 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
   const { spam, ...shared } = deps
   const links = createLinks(deps.config.publicUrl)
   const writer = (headers: Headers) => readSession(deps, headers).catch(() => undefined)
-  const web: Web = {
+  const web: AppContext = {
     ...shared,
     blog,
     crossposts,
@@ -144,30 +144,31 @@ export function createParts(deps: SiteDeps, firstSite: AppParts | undefined): Ap
     rendered: createRenderedPosts(deps, share),
     pages: createPageServer({
       cache,
-      hasSettings: () => frames.ensureSettings(),
-      commonHeaders: headersOfAll(links.isHttps),
+      hasSettings: () => layout.ensureSettings(),
+      commonHeaders: defaultSecurityHeaders(links.isHttps),
       async visitorBar(headers) {
         const signedIn = await writer(headers)
         if (signedIn === undefined) return () => ''
-        return createAdminBar(signedIn, headers, frames.known().settings.language)
+        return createAdminBar(signedIn, headers, layout.known().settings.language)
       },
-      onDocument: viewCounter(deps.blog.views, frames, links.origin),
-      awayNotice: (fromMs) => awayNotice(fromMs, frames.known().speech),
+      onDocument: viewCounter(deps.blog.views, layout, links.origin),
+      outageNotice: (fromMs) => renderOutageNotice(fromMs, layout.known().speech),
     }),
     writer,
-    frames,
+    frames: layout,
     related,
-    made: createMadeLately(deps.clock, share),
+    made: createRenderMemo(deps.clock, share),
     uploads: firstSite?.web.uploads ?? createUploads(),
     spam: createSpamClassifier({
       check: spam?.check ?? unsetCheck,
       mode: spam?.mode ?? 'act',
       clock: deps.clock,
       blog: deps.blog,
-      language: () => frames.known().settings.language,
+      language: () => layout.known().settings.language,
       // Comments may be closed site-wide.
-      mustHold: () => !frames.hasSettings(),
-      onChecked: (said, tookMs) => metrics.spamAsked(said, tookMs, firstSite !== undefined),
+      mustHold: () => !layout.hasSettings(),
+      onChecked: (verdict, tookMs) =>
+        metrics.recordSpamCheck(verdict, tookMs, firstSite !== undefined),
     }),
   }
   return { web, cache, metrics, ownRequest, detach }

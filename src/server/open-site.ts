@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import {
   createApp,
   createRenderedPosts,
-  inviteFirst,
+  inviteFirstAdmin,
   type AppDeps,
   type AppWithParts,
   type BlogApp,
@@ -161,7 +161,7 @@ export function createSiteOpener(
     visit: (site, stop) => maintainSite(server, site, stop),
     async invite(site, account, by) {
       const opened = await open(site)
-      return inviteFirst(opened.app, account, by).finally(() => opened.close())
+      return inviteFirstAdmin(opened.app, account, by).finally(() => opened.close())
     },
   }
 }

@@ -1,7 +1,7 @@
 /** A site's background workers for Akismet reports, email and webmentions. */
 
-import { type RenderedPosts, createSubscriberLetters, outwardLinks } from '../http/app.tsx'
-import { createAnswerLetters } from '../http/comments/answer-letters.ts'
+import { type RenderedPosts, createSubscriberEmails, outwardLinks } from '../http/app.tsx'
+import { createReplyEmails } from '../http/comments/reply-emails.ts'
 import { sleep } from '../kernel/async.ts'
 import type { Clock } from '../kernel/ports.ts'
 import { createReplyMail } from '../mail/reply-mail.ts'
@@ -77,7 +77,7 @@ function openMail(
   const { blog, url } = site
   const { replyNotifications } = blog
   const shared = { mailer: openMailer(mail), clock, random, log }
-  const templates = createSubscriberLetters(site)
+  const templates = createSubscriberEmails(site)
   const bulk = {
     blog,
     letters: templates,
@@ -91,7 +91,7 @@ function openMail(
     createReplyMail({
       ...shared,
       answers: replyNotifications,
-      letters: createAnswerLetters(site),
+      letters: createReplyEmails(site),
     }),
     createConfirmationMail(bulk),
     createPostMail({ ...bulk, rate: mail.rate }),

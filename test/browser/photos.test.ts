@@ -6,7 +6,7 @@ import type { Browser, Page } from 'playwright-core'
 import sharp from 'sharp'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
-import { sizeOfPicture } from '../../src/http/markdown/picture-sizes.ts'
+import { readImageSize } from '../../src/http/markdown/image-sizes.ts'
 import { sharpImageScaler } from '../../src/runtime/sharp-images.ts'
 import { jpegWith, pngWith, secret, webpWith } from '../support/photos.ts'
 import { openTestApp, type TestApp } from '../support/test-app.ts'
@@ -118,7 +118,7 @@ describe.skipIf(!hasBrowser)('a photo', { timeout: 120_000 }, () => {
       const served = await page.evaluate<Seen>(seen(`${url}/media/${file.hash}/photo`))
       expect([turn, served]).toEqual([turn, taken])
       const { width, height } = taken
-      expect([turn, sizeOfPicture(bytes)]).toEqual([turn, { width, height }])
+      expect([turn, readImageSize(bytes)]).toEqual([turn, { width, height }])
     }
   })
 })

@@ -1,7 +1,7 @@
 /** A blog with one of everything that can happen to one, by the store's own verbs. */
 
 import { buildStarterTypes } from '../../src/http/admin/kinds/starters.ts'
-import { english } from '../../src/http/words/words.ts'
+import { english } from '../../src/http/words/messages.ts'
 import type { Blog, PostInput, SaveResult } from '../../src/store/blog/blog.ts'
 
 /** What no page links to: redirects, what was deleted or is not out yet. */

@@ -10,7 +10,7 @@
 
 import { StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { ClusterReport, NodeNumbers, ReportedNode } from '../../http/app.tsx'
+import type { ClusterReport, ReportedNodeStats, ReportedNode } from '../../http/app.tsx'
 import type { RiakKv } from '../../riak/riak-kv.ts'
 import { mapConcurrent } from '../../kernel/async.ts'
 import { RingView } from '../../store/ring/ring-view.ts'
@@ -125,7 +125,7 @@ async function describeNode(
 async function fetchNodeStats(
   { address, node }: Omit<ReachableNode, 'riak'>,
   statsPort: number | undefined,
-): Promise<NodeNumbers | undefined> {
+): Promise<ReportedNodeStats | undefined> {
   const colon = address.lastIndexOf(':')
   const host = address.slice(0, colon)
   const port = Number(address.slice(colon + 1))
@@ -137,7 +137,7 @@ async function fetchNodeStats(
   return undefined
 }
 
-async function readStats(url: string, node: string): Promise<NodeNumbers | undefined> {
+async function readStats(url: string, node: string): Promise<ReportedNodeStats | undefined> {
   try {
     const response = await fetch(url, {
       headers: { accept: 'application/json' },

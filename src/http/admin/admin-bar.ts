@@ -3,8 +3,8 @@
 import { escapeHtml } from '../../kernel/text.ts'
 import type { PostView } from '../../store/blog/blog.ts'
 import { documentLanguage } from '../pages/layout.tsx'
-import { likedLanguages } from '../request/headers.ts'
-import { speechTo } from '../words/speech.ts'
+import { parseAcceptLanguage } from '../request/headers.ts'
+import { loadAdminLocale } from '../words/locale.ts'
 import { editorPath, newPostPath } from './common/paths.ts'
 import { mayWrite, hasRole, type SignedIn } from './common/signed-in.ts'
 
@@ -24,7 +24,7 @@ export async function createAdminBar(
   headers: Headers,
   pageLanguage: string,
 ): Promise<(page: PageSubject) => string> {
-  const locale = await speechTo(likedLanguages(headers.get('accept-language')), 'UTC')
+  const locale = await loadAdminLocale(parseAcceptLanguage(headers.get('accept-language')), 'UTC')
   const messages = locale.admin.visitorBar
   const { lang, dir = 'ltr' } = documentLanguage(locale.language)
   const isSame = pageLanguage === lang || pageLanguage.startsWith(`${lang}-`)

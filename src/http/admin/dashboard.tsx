@@ -5,8 +5,8 @@ import type { Child } from 'hono/jsx'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { BoundedCount, CommentStatus, PostStatusFilter } from '../../store/blog/blog.ts'
-import { useAdminWords } from '../words/speech.ts'
-import { fill } from '../words/words.ts'
+import { useAdminMessages } from '../words/locale.ts'
+import { fill } from '../words/messages.ts'
 import { editorPath, newPostPath, openConflictsPath, postsPath } from './common/paths.ts'
 import {
   adminPage,
@@ -108,7 +108,7 @@ async function readSiteAlerts({ web, locale }: AdminContext): Promise<readonly A
 }
 
 function Alerts({ needs }: { needs: readonly Alert[] }): Child {
-  if (needs.length === 0) return <p>{useAdminWords().overview.nothing}</p>
+  if (needs.length === 0) return <p>{useAdminMessages().overview.nothing}</p>
   return (
     <div class="notice ask">
       <ul>

@@ -4,10 +4,10 @@ import type { Child } from 'hono/jsx'
 
 import { normaliseText } from '../../../buckets/post-fields.ts'
 import { limits } from '../../kernel/limits.ts'
-import { NotSaved } from '../pages/error-pages.tsx'
+import { UnsavedText } from '../pages/error-pages.tsx'
 import { WebError } from '../request/problem.ts'
-import { reasonWords, useAdminWords } from '../words/speech.ts'
-import { fill, fillWith } from '../words/words.ts'
+import { localiseReason, useAdminMessages } from '../words/locale.ts'
+import { fill, fillWith } from '../words/messages.ts'
 import { barePage, type GuestContext } from './common/admin-page.tsx'
 import { loginPath, accountPath } from './common/paths.ts'
 import { Submit } from './common/field.tsx'
@@ -27,7 +27,7 @@ export function extractSubmittedText(form: URLSearchParams): string {
 
 function ResubmitForm({ path, form }: { path: string; form: URLSearchParams }): Child {
   const fields = [...form].filter(([name, value]) => name !== 'current' || value !== '')
-  const messages = useAdminWords().again
+  const messages = useAdminMessages().again
   if (fields.some(([name]) => secretField.test(name))) {
     return <p>{fillWith(messages.passwords, { account: linkTo(accountPath) })}</p>
   }
@@ -135,8 +135,8 @@ export function forbiddenPage(
     status: 403,
     children: (
       <>
-        <p>{fill(messages.forbiddenWhat, { why: reasonWords(locale, error) })}</p>
-        <NotSaved typed={typed} />
+        <p>{fill(messages.forbiddenWhat, { why: localiseReason(locale, error) })}</p>
+        <UnsavedText typed={typed} />
         <p>
           <a href="/admin">{messages.overview}</a>
         </p>

@@ -12,19 +12,19 @@ import type { Hono } from 'hono'
 
 import { InvalidInputError, OperationError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
-import type { Web } from '../context/app-context.ts'
-import { errorPage, NotSaved } from '../pages/error-pages.tsx'
+import type { AppContext } from '../context/app-context.ts'
+import { errorPage, UnsavedText } from '../pages/error-pages.tsx'
 import type { Env } from '../request/env.ts'
 import {
   WebError,
   describeError,
-  isStoreAway,
+  isStoreOutage,
   problemResponse,
   logFailure,
 } from '../request/problem.ts'
 import { readFields } from '../request/read-body.ts'
 import { checkSameSite } from '../request/security.ts'
-import { reasonWords, type AdminSpeech } from '../words/speech.ts'
+import { localiseReason, type AdminLocale } from '../words/locale.ts'
 import {
   storeUnavailablePage,
   reselectFilesPage,
@@ -49,7 +49,7 @@ import { showJoin, join } from './people/join.tsx'
 import { type AdminRoute, adminRoutes } from './routes.ts'
 import { joinPath, resetPath } from './people/invitation.ts'
 
-export function routeAdmin(app: Hono<Env>, web: Web): void {
+export function routeAdmin(app: Hono<Env>, web: AppContext): void {
   app.use('/admin/*', async (c, next) => {
     const { headers } = c.req.raw
     if (c.req.method !== 'GET' && c.req.method !== 'HEAD') {
@@ -94,7 +94,7 @@ export function routeAdmin(app: Hono<Env>, web: Web): void {
   }
 }
 
-const routesForSite = ({ isFurtherSite }: Web): readonly AdminRoute[] =>
+const routesForSite = ({ isFurtherSite }: AppContext): readonly AdminRoute[] =>
   adminRoutes.filter(({ isFirstOnly = false }) => !(isFirstOnly && isFurtherSite))
 
 async function authorize(context: GuestContext, route: AdminRoute): Promise<AdminContext> {
@@ -134,7 +134,7 @@ async function withHtmlErrors(
     if (error instanceof WebError && error.code === 'BLOG_SIGNED_OUT') {
       return fallbacks.signedOut(error)
     }
-    if (fallbacks.away !== undefined && isStoreAway(error)) {
+    if (fallbacks.away !== undefined && isStoreOutage(error)) {
       logFailure(web, c, error)
       return fallbacks.away()
     }
@@ -142,7 +142,7 @@ async function withHtmlErrors(
     const typed = isTooLarge ? '' : extractSubmittedText(form)
     if (typed === '') throw error
     logFailure(web, c, error)
-    return web.pages.once(c, errorPage(web, error, <NotSaved typed={typed} />))
+    return web.pages.once(c, errorPage(web, error, <UnsavedText typed={typed} />))
   }
 }
 
@@ -160,7 +160,7 @@ async function withJsonErrors(
 }
 
 function localizeProblem(
-  locale: AdminSpeech,
+  locale: AdminLocale,
   error: unknown,
 ): Parameters<typeof problemResponse>[1] {
   if (locale.isEnglish) return {}
@@ -169,12 +169,12 @@ function localizeProblem(
   const isCoded = error instanceof WebError || error instanceof OperationError
   return {
     title: titles[code] ?? title,
-    ...(isCoded && error.fault !== undefined ? { detail: reasonWords(locale, error) } : {}),
+    ...(isCoded && error.fault !== undefined ? { detail: localiseReason(locale, error) } : {}),
     ...(error instanceof InvalidInputError
       ? {
           errors: error.issues.map((issue) => ({
             field: issue.field,
-            message: reasonWords(locale, issue),
+            message: localiseReason(locale, issue),
           })),
         }
       : {}),

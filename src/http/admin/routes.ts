@@ -20,7 +20,7 @@ import {
 } from './common/paths.ts'
 import type { Role } from '../../store/blog/blog.ts'
 import type { MenuEntry, AdminContext, AdminFormContext } from './common/admin-page.tsx'
-import type { Web } from '../context/app-context.ts'
+import type { AppContext } from '../context/app-context.ts'
 import { showDashboard } from './dashboard.tsx'
 import { applyBulkAction } from './editor/bulk-actions.tsx'
 import { autosave } from './editor/autosave.tsx'
@@ -67,7 +67,7 @@ export interface AdminRoute {
   /** Whether the page manages the whole server, and so exists only on the primary site. */
   readonly isFirstOnly?: boolean
   /** Whether to show the menu entry. By default it is always shown. */
-  readonly isOffered?: (web: Web) => boolean
+  readonly isOffered?: (web: AppContext) => boolean
   /** Must have no side effects. */
   readonly get?: (context: AdminContext) => Promise<Response>
   readonly post?: (context: AdminFormContext) => Promise<Response>

@@ -14,9 +14,9 @@ import {
   formatSetting,
   type SettingName as AnyName,
 } from '../../store/blog/settings-text.ts'
-import { inItsWords } from '../page-data/layout-data.ts'
+import { localiseDefaults } from '../page-data/layout-data.ts'
 import { hashTag } from '../../kernel/ids.ts'
-import { fillWith } from '../words/words.ts'
+import { fillWith } from '../words/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from './common/admin-page.tsx'
 import {
   TextArea,
@@ -126,7 +126,7 @@ function renderSettings(context: AdminContext, state: SettingsState): Promise<Re
 export async function show(context: AdminContext): Promise<Response> {
   const { blog, frames } = context.web
   const { speech } = await frames.load()
-  const settings = inItsWords(await blog.settings(), speech)
+  const settings = localiseDefaults(await blog.settings(), speech)
   const values = new Map(settingNames.map((name) => [name, formatSetting(settings, name)]))
   const hashes = new Map([...values].map(([name, text]) => [name, hashField(text)]))
   return renderSettings(context, {

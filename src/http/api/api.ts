@@ -3,8 +3,8 @@
 import type { Hono } from 'hono'
 import { etag } from 'hono/etag'
 
-import type { createCommentBudgets } from '../request/sender.ts'
-import type { Web } from '../context/app-context.ts'
+import type { createCommentRateLimits } from '../request/sender.ts'
+import type { AppContext } from '../context/app-context.ts'
 import type { Env } from '../request/env.ts'
 import { commentEndpoints } from './comments.ts'
 import { docsPage } from './docs-page.tsx'
@@ -23,8 +23,8 @@ import { tokenEndpoints } from './tokens.ts'
 
 export function routeApi(
   app: Hono<Env>,
-  web: Web,
-  { comments }: Pick<ReturnType<typeof createCommentBudgets>, 'comments'>,
+  web: AppContext,
+  { comments }: Pick<ReturnType<typeof createCommentRateLimits>, 'comments'>,
 ): void {
   const groups = {
     Posts: postEndpoints,

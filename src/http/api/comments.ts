@@ -6,14 +6,14 @@ import { isPublic } from '../../../buckets/post-fields.ts'
 import { limits } from '../../kernel/limits.ts'
 import { derivedId } from '../../kernel/ids.ts'
 import type { CommentInput, CommentView, PostView } from '../../store/blog/blog.ts'
-import { previewOf } from '../comments/comment-draft.ts'
-import { demandOpen } from '../comments/admission.ts'
+import { buildCommentPreview } from '../comments/comment-draft.ts'
+import { requireCommentsOpen } from '../comments/admission.ts'
 import { honeypotName } from '../comments/comment-form.tsx'
 import { postPath } from '../urls/links.ts'
-import type { Web } from '../context/app-context.ts'
+import type { AppContext } from '../context/app-context.ts'
 import { renderCommentMarkdown } from '../markdown/markdown.ts'
-import { WebError, describeError, existing, isStoreAway } from '../request/problem.ts'
-import { senderOf, type RateLimit } from '../request/sender.ts'
+import { WebError, describeError, requireFound, isStoreOutage } from '../request/problem.ts'
+import { identifySender, type RateLimit } from '../request/sender.ts'
 import {
   endpoint,
   reaches,
@@ -111,7 +111,7 @@ function commentShape(view: CommentView, forModerator: boolean): CommentShape {
  *   because none may be refused while a node can store it. Only moderators see comments on a post that is not there.
  */
 async function assertTakesComments(
-  web: Web,
+  web: AppContext,
   id: string,
   seesDrafts: boolean,
 ): Promise<PostView | undefined> {
@@ -119,7 +119,7 @@ async function assertTakesComments(
   try {
     post = await web.blog.posts.read(id)
   } catch (error) {
-    if (isStoreAway(error)) return undefined
+    if (isStoreOutage(error)) return undefined
     throw error
   }
   if (!post || (!seesDrafts && !isPublic(post, web.clock.nowMs()))) {
@@ -129,10 +129,10 @@ async function assertTakesComments(
 }
 
 /** The answer for a comment that was thrown away: as if it were held, so that a robot learns nothing. */
-function discarded({ blog, clock }: Web, postId: string, input: CommentInput): CommentView {
+function discarded({ blog, clock }: AppContext, postId: string, input: CommentInput): CommentView {
   const { author, url = '', body, email = '', parent = null } = input
   const id = derivedId(blog.site, 'discarded', postId, author, body)
-  return { ...previewOf({ author, url, body }, clock), id, postId, parent, email }
+  return { ...buildCommentPreview({ author, url, body }, clock), id, postId, parent, email }
 }
 
 function isTrapped(body: Readonly<Record<string, unknown>>): boolean {
@@ -148,7 +148,7 @@ async function addComment(
 ): Promise<Reply<CommentShape>> {
   const { blog, config } = web
   const isTrusted = reaches(caller, 'write')
-  const sender = senderOf(c, config.trustProxy)
+  const sender = identifySender(c, config.trustProxy)
   if (!isTrusted) {
     const wait = rateLimit.take(sender.addressGroup)
     if (wait > 0) {
@@ -162,7 +162,7 @@ async function addComment(
   const add = async (): Promise<CommentView | undefined> => {
     const postId = id()
     const post = await assertTakesComments(web, postId, caller !== undefined)
-    if (!isTrusted) await demandOpen(web, post)
+    if (!isTrusted) await requireCommentsOpen(web, post)
     const { verdict, ...checked } = isTrusted
       ? { verdict: 'approved' as const }
       : await web.spam.classify(input, {
@@ -178,10 +178,10 @@ async function addComment(
   const added = await add().catch((error: unknown) => {
     // It may be sent again at once.
     if (!isTrusted && describeError(error).problem.status >= 500)
-      rateLimit.giveBack(sender.addressGroup)
+      rateLimit.refund(sender.addressGroup)
     throw error
   })
-  const taken = existing(added)
+  const taken = requireFound(added)
   // Spam looks held to its sender.
   const isHidden = !isTrusted && taken.status === 'spam'
   const comment: CommentView = isHidden ? { ...taken, status: 'pending' } : taken
@@ -266,7 +266,7 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     statuses: { 200: 'The comment.' },
     fails: ['BLOG_GONE'],
     async run({ web, caller, query, id }) {
-      const comment = existing(await web.blog.comments.read(id(), query.postId))
+      const comment = requireFound(await web.blog.comments.read(id(), query.postId))
       if (!caller) {
         if (comment.status === 'deleted') throw new WebError('BLOG_GONE')
         if (comment.status !== 'approved') throw new WebError('BLOG_NOT_FOUND')
@@ -288,7 +288,7 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     async run({ web, caller, query, id, body }) {
       const { status } = await body(limits.formBytesMax)
       const comment = await web.blog.comments.moderate(id(), status, caller.name, query)
-      return { value: commentShape(existing(comment), true) }
+      return { value: commentShape(requireFound(comment), true) }
     },
   }),
 ]

@@ -4,11 +4,15 @@ import type { Context } from 'hono'
 import type { Child } from 'hono/jsx'
 
 import { englishPage } from '../admin/common/admin-page.tsx'
-import type { Web } from '../context/app-context.ts'
+import type { AppContext } from '../context/app-context.ts'
 import type { Env } from '../request/env.ts'
 import type { ApiDocument, JsonSchema, OperationDocument, ContentDocument } from './openapi.ts'
 
-export function docsPage(web: Web, c: Context<Env>, document: ApiDocument): Promise<Response> {
+export function docsPage(
+  web: AppContext,
+  c: Context<Env>,
+  document: ApiDocument,
+): Promise<Response> {
   return englishPage(web, c, {
     title: 'The API of this blog',
     headers: { 'cache-control': 'public, max-age=300' },

@@ -5,8 +5,8 @@ import { z } from 'zod'
 import { pickEditableFields } from '../../../buckets/post-fields.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { DraftView } from '../../store/blog/blog.ts'
-import { existing, WebError } from '../request/problem.ts'
-import type { Web } from '../context/app-context.ts'
+import { requireFound, WebError } from '../request/problem.ts'
+import type { AppContext } from '../context/app-context.ts'
 import { reaches, endpoint, paging, type Caller, type Endpoint } from './endpoint.ts'
 import { savedFields, typedFields } from './post-schemas.ts'
 import { answers, idSchema, nextSchema, takes, timeSchema } from './schema-names.ts'
@@ -75,7 +75,11 @@ function authorOf(caller: Caller, author: string = caller.name): string {
 }
 
 /** Ids of all versions that are there. */
-async function versionsOf({ blog }: Web, id: string, author: string): Promise<readonly string[]> {
+async function versionsOf(
+  { blog }: AppContext,
+  id: string,
+  author: string,
+): Promise<readonly string[]> {
   const draft = await blog.drafts.read(id, author)
   return draft?.versions.map((version) => version.id) ?? []
 }
@@ -110,7 +114,7 @@ export const draftEndpoints: readonly Endpoint[] = [
     statuses: { 200: 'It.' },
     async run({ web, caller, query, id }) {
       const found = await web.blog.drafts.read(id(), authorOf(caller, query.author))
-      return { value: withTypedFields(existing(found, 'Nothing is unsaved.')) }
+      return { value: withTypedFields(requireFound(found, 'Nothing is unsaved.')) }
     },
   }),
   endpoint({

@@ -15,9 +15,9 @@ import { allows } from '../../../buckets/tokens/bucket.ts'
 import { InvalidInputError, type StoreErrorCode } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Blog, Scope, ReadTuning, WriteTuning } from '../../store/blog/blog.ts'
-import type { Web } from '../context/app-context.ts'
+import type { AppContext } from '../context/app-context.ts'
 import type { Env } from '../request/env.ts'
-import { existing, WebError, type WebErrorCode } from '../request/problem.ts'
+import { requireFound, WebError, type WebErrorCode } from '../request/problem.ts'
 import { readJsonObject } from '../request/read-body.ts'
 
 export type ErrorCode = StoreErrorCode | WebErrorCode
@@ -49,11 +49,11 @@ export interface Endpoint extends Described {
   readonly query: z.ZodType
   readonly body: z.ZodType | undefined
   readonly answer: z.ZodType | undefined
-  readonly run: (web: Web, c: Context<Env>) => Promise<Response>
+  readonly run: (web: AppContext, c: Context<Env>) => Promise<Response>
 }
 
 export interface ApiRequest<Q, B, S> {
-  readonly web: Web
+  readonly web: AppContext
   readonly c: Context<Env>
   readonly caller: S extends 'none' ? Caller | undefined : Caller
   readonly query: Q
@@ -105,7 +105,7 @@ export function endpoint<S extends Scope | 'none', Q = object, B = never, A = ne
         caller: caller as ApiRequest<Q, B, S>['caller'],
         query: judgeQuery(query, c.req.url),
         param: (name: string) => c.req.param(name) ?? '',
-        id: () => existing(/^[0-9A-Za-z_-]{1,64}$/.exec(request.param('id'))?.[0]),
+        id: () => requireFound(/^[0-9A-Za-z_-]{1,64}$/.exec(request.param('id'))?.[0]),
         sent: (bytesMax: number = limits.requestBytesMax) => (sent ??= readJsonObject(c, bytesMax)),
         body: async (bytesMax?: number) => {
           if (body === undefined) throw new TypeError(`${definition.id} describes no body`)
@@ -122,7 +122,11 @@ export function endpoint<S extends Scope | 'none', Q = object, B = never, A = ne
   }
 }
 
-export function routeEndpoints(app: Hono<Env>, web: Web, endpoints: readonly Endpoint[]): void {
+export function routeEndpoints(
+  app: Hono<Env>,
+  web: AppContext,
+  endpoints: readonly Endpoint[],
+): void {
   for (const { at, run } of endpoints) {
     const [method = '', path = ''] = at.split(' ')
     app.on(method, path.replaceAll(/\{(\w+)\}/g, ':$1'), (c) => run(web, c))

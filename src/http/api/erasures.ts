@@ -4,7 +4,7 @@ import { z } from 'zod'
 
 import { limits } from '../../kernel/limits.ts'
 import type { ErasureTarget } from '../../store/blog/blog.ts'
-import { existing } from '../request/problem.ts'
+import { requireFound } from '../request/problem.ts'
 import { endpoint, type Endpoint } from './endpoint.ts'
 import { answers, takes, timeSchema } from './schema-names.ts'
 
@@ -116,7 +116,7 @@ export const erasureEndpoints: readonly Endpoint[] = [
     fails: ['BLOG_NOT_FOUND'],
     async run({ web, body }) {
       const found = await web.blog.erasures.preview(await body(limits.formBytesMax))
-      return { value: existing(found, nothing) }
+      return { value: requireFound(found, nothing) }
     },
   }),
   endpoint({
@@ -135,7 +135,7 @@ export const erasureEndpoints: readonly Endpoint[] = [
     fails: ['BLOG_NOT_FOUND'],
     async run({ web, caller, body }) {
       const begun = await web.blog.erasures.begin(await body(limits.formBytesMax), caller.name)
-      const { record, isDone } = existing(begun, nothing)
+      const { record, isDone } = requireFound(begun, nothing)
       return { value: record, status: isDone ? 201 : 202 }
     },
   }),

@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { typeKey } from '../../../buckets/relations.ts'
 import { limits } from '../../kernel/limits.ts'
 import { walkGraph } from '../queries/graph-walk.ts'
-import { existing } from '../request/problem.ts'
+import { requireFound } from '../request/problem.ts'
 import { endpoint, wholeNumber, type Endpoint } from './endpoint.ts'
 import { answers } from './schema-names.ts'
 
@@ -70,7 +70,7 @@ export const graphEndpoints: readonly Endpoint[] = [
     async run({ web, query }) {
       const follow = query.follow.split(',').map(typeKey)
       const graph = await walkGraph(web, { ...query, follow: follow.filter((type) => type !== '') })
-      return { value: existing(graph) }
+      return { value: requireFound(graph) }
     },
   }),
 ]

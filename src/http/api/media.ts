@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { InvalidInputError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { mediaPath } from '../../../buckets/media/urls.ts'
-import { fileShape, takeFile } from '../files/uploads.ts'
+import { toMediaJson, storeUpload } from '../files/uploads.ts'
 import { endpoint, paging, findWords, type Endpoint } from './endpoint.ts'
 import { answers, nextSchema, timeSchema } from './schema-names.ts'
 
@@ -41,7 +41,7 @@ export const mediaEndpoints: readonly Endpoint[] = [
     statuses: { 200: 'A page of them.' },
     async run({ web, query }) {
       const { files, next, unread } = await web.blog.media.page(query)
-      return { value: { media: files.map(fileShape), next, unread } }
+      return { value: { media: files.map(toMediaJson), next, unread } }
     },
   }),
   // The id is the hash of the bytes, so a repeated upload needs no Idempotency-Key.
@@ -67,9 +67,9 @@ export const mediaEndpoints: readonly Endpoint[] = [
           const message = 'must be one file: a part with a filename, or the body itself'
           throw new InvalidInputError([{ field: 'file', message }])
         }
-        const { file, isNew } = await takeFile(web.blog.media, sent, caller.name)
+        const { file, isNew } = await storeUpload(web.blog.media, sent, caller.name)
         const headers = { location: web.links.absolute(mediaPath(file)) }
-        return { value: fileShape(file), status: isNew ? 201 : 200, headers }
+        return { value: toMediaJson(file), status: isNew ? 201 : 200, headers }
       }),
   }),
 ]

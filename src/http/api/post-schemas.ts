@@ -20,7 +20,7 @@ import type { Relation } from '../../../buckets/relations.ts'
 import { tagDisplayNames, type Tagged } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { PostInput, PostView, PostEntry } from '../../store/blog/blog.ts'
-import type { Web } from '../context/app-context.ts'
+import type { AppContext } from '../context/app-context.ts'
 import { answers, idSchema, nextSchema, optional, takes, timeSchema } from './schema-names.ts'
 
 const status = z.enum(['draft', 'published', 'deleted'])
@@ -240,7 +240,7 @@ export const postsSchema: z.ZodType<PostsShape> = answers('Posts', 'A page of po
   unread: unreadSchema,
 })
 
-export async function postShape(web: Web, post: PostView): Promise<PostShape> {
+export async function postShape(web: AppContext, post: PostView): Promise<PostShape> {
   const { html } = await web.rendered.render(post)
   const { aliases: _aliases, ...fields } = pickEditableFields(post)
   return { ...fields, ...entryShape(post), html, conflicts: post.conflicts }

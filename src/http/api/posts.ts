@@ -6,11 +6,11 @@ import { isListed, isPublic } from '../../../buckets/post-fields.ts'
 import { OperationError, StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { ListingName, PostInput, PostView, SaveResult } from '../../store/blog/blog.ts'
-import { checkKind } from '../content-types/validate-fields.ts'
+import { validateCustomFields } from '../content-types/validate-fields.ts'
 import { readEntries } from '../queries/read-entries.ts'
-import type { Web } from '../context/app-context.ts'
-import { matchesNone, readIfMatch } from '../request/headers.ts'
-import { existing, WebError } from '../request/problem.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { matchesIfNoneMatch, readIfMatch } from '../request/headers.ts'
+import { requireFound, WebError } from '../request/problem.ts'
 import {
   answerHeaders,
   demand,
@@ -41,12 +41,14 @@ const apiListingCharsMax = 8_388_608
 
 /** @throws WebError 404 or 410: without a token drafts and future posts do not exist. */
 export async function readVisible(
-  web: Web,
+  web: AppContext,
   id: string,
   caller: Caller | undefined,
-  tuning?: Parameters<Web['blog']['posts']['read']>[1],
+  tuning?: Parameters<AppContext['blog']['posts']['read']>[1],
 ): Promise<PostView> {
-  const stored = existing(await web.blog.posts.read(id, caller ? { ...tuning, seen: [] } : tuning))
+  const stored = requireFound(
+    await web.blog.posts.read(id, caller ? { ...tuning, seen: [] } : tuning),
+  )
   // Whoever may write gets what can be written back.
   const post = caller ? stored : await web.crossposts.post(stored)
   // defence: unpublished-posts-of-the-api
@@ -55,7 +57,7 @@ export async function readVisible(
 }
 
 async function replySaved(
-  web: Web,
+  web: AppContext,
   saved: SaveResult,
   status: 200 | 201,
 ): Promise<Reply<PostShape>> {
@@ -83,7 +85,7 @@ export interface ListingQuery extends Paging {
 }
 
 export async function listPosts(
-  web: Web,
+  web: AppContext,
   name: ListingName,
   { view, r, ...at }: ListingQuery,
 ): Promise<PostsShape> {
@@ -106,7 +108,7 @@ export async function listPosts(
  * @param pageOf - reads the same page with fewer posts.
  */
 async function wholePosts(
-  web: Web,
+  web: AppContext,
   read: readonly (PostView | undefined)[],
   next: string | null,
   pageOf: (limit: number) => Promise<{ readonly next: string | null }>,
@@ -155,7 +157,7 @@ const deskQuery = z.object({
 type DeskQuery = z.infer<typeof deskQuery>
 
 /** Posts of any status, for those who write. */
-async function listDesk(web: Web, asked: DeskQuery): Promise<PostsShape> {
+async function listDesk(web: AppContext, asked: DeskQuery): Promise<PostsShape> {
   const { status: shelf = 'draft', view, r, ...request } = asked
   const page = await web.blog.adminPosts.page({ shelf, ...request })
   const { next, unread } = page
@@ -185,16 +187,16 @@ async function save(
   const fields = await checked(web, input, mode === 'change' ? id : undefined)
   const options = { ifMatch, mode, by: caller.name, resolves, ...writeTuning(query) }
   const saved = await web.blog.posts.save(id, fields, options)
-  return replySaved(web, existing(saved), 200)
+  return replySaved(web, requireFound(saved), 200)
 }
 
 /** @throws WebError BLOG_NOT_FOUND; OperationError BLOG_NOT_A_REVISION */
 async function demandText(
-  { blog }: Web,
+  { blog }: AppContext,
   id: string,
   ifMatch: readonly string[] | '*',
 ): Promise<void> {
-  existing(await blog.posts.read(id))
+  requireFound(await blog.posts.read(id))
   const revisions = ifMatch === '*' ? [] : ifMatch
   const found = await Promise.all(revisions.map((each) => blog.posts.revision(id, each)))
   if (found.every((each) => each !== undefined)) return
@@ -202,12 +204,12 @@ async function demandText(
 }
 
 /** With its data checked. @param id - of the post that is changed: data without a type are for the kind that it has. */
-async function checked(web: Web, input: PostInput, id?: string): Promise<PostInput> {
+async function checked(web: AppContext, input: PostInput, id?: string): Promise<PostInput> {
   const { data } = input
   if (data === undefined) return input
   const there = input.type ?? (id && (await web.blog.posts.read(id))?.type)
   const { kinds } = (await web.frames.load()).settings
-  return { ...input, data: checkKind(kinds, there ?? '', data) }
+  return { ...input, data: validateCustomFields(kinds, there ?? '', data) }
 }
 
 const saving = {
@@ -281,7 +283,7 @@ export const postEndpoints: readonly Endpoint[] = [
     async run({ web, c, caller, query, id }) {
       const post = await readVisible(web, id(), caller, readTuning(query))
       const etag = `"${post.revision}"`
-      if (matchesNone(c.req.header('if-none-match'), [post.revision])) {
+      if (matchesIfNoneMatch(c.req.header('if-none-match'), [post.revision])) {
         return new Response(null, { status: 304, headers: { etag, ...answerHeaders(caller) } })
       }
       return { value: await postShape(web, post), headers: { etag } }

@@ -8,7 +8,7 @@ import {
   pickEditableFields,
 } from '../../../buckets/post-fields.ts'
 import { limits } from '../../kernel/limits.ts'
-import { existing } from '../request/problem.ts'
+import { requireFound } from '../request/problem.ts'
 import { endpoint, paging, type Endpoint } from './endpoint.ts'
 import { conflictPart, conflictSchema, savedFields } from './post-schemas.ts'
 import { answers, idSchema, nextSchema, timeSchema } from './schema-names.ts'
@@ -89,7 +89,7 @@ export const revisionEndpoints: readonly Endpoint[] = [
     answer: revisionsSchema,
     statuses: { 200: 'A page of them.' },
     run: async ({ web, query, id }) => ({
-      value: existing(await web.blog.posts.revisions(id(), query)),
+      value: requireFound(await web.blog.posts.revisions(id(), query)),
     }),
   }),
   endpoint({
@@ -101,8 +101,8 @@ export const revisionEndpoints: readonly Endpoint[] = [
     statuses: { 200: 'The post as it was.' },
     async run({ web, id, param }) {
       const postId = id()
-      const revision = existing(/^[0-9A-Za-z_-]{1,128}$/.exec(param('revision'))?.[0])
-      const { fields, ...saved } = existing(await web.blog.posts.revisionAt(postId, revision))
+      const revision = requireFound(/^[0-9A-Za-z_-]{1,128}$/.exec(param('revision'))?.[0])
+      const { fields, ...saved } = requireFound(await web.blog.posts.revisionAt(postId, revision))
       return { value: { postId, ...pickEditableFields(fields), ...saved } }
     },
   }),
@@ -116,7 +116,7 @@ export const revisionEndpoints: readonly Endpoint[] = [
     answer: conflictsSchema,
     statuses: { 200: 'All that are open; none is an empty list.' },
     run: async ({ web, id }) => ({
-      value: { conflicts: existing(await web.blog.posts.conflicts(id())) },
+      value: { conflicts: requireFound(await web.blog.posts.conflicts(id())) },
     }),
   }),
 ]

@@ -6,9 +6,9 @@ import { limits } from '../../kernel/limits.ts'
 import type { Piece } from '../../search/query/excerpt.ts'
 import type { SearchResult } from '../../search/search.ts'
 import { escapeHtml } from '../../kernel/text.ts'
-import { searchOf } from '../pages/search.tsx'
+import { requireSearch } from '../pages/search.tsx'
 import { WebError } from '../request/problem.ts'
-import { tidyWords } from '../cache/page-key.ts'
+import { normaliseSearchTerms } from '../cache/page-key.ts'
 import { endpoint, paging, type Endpoint } from './endpoint.ts'
 import { entryFields, entryShape, type EntryShape } from './post-schemas.ts'
 import { answers, nextSchema } from './schema-names.ts'
@@ -60,7 +60,7 @@ export const searchEndpoints: readonly Endpoint[] = [
       ...paging(limits.apiLimitMax),
       q: z
         .string({ error: allowed })
-        .overwrite(tidyWords)
+        .overwrite(normaliseSearchTerms)
         .min(1, { error: allowed })
         .max(limits.searchQueryCharsMax, { error: allowed })
         .describe('Words, forgiving typing errors; `"in quotes"` as they stand.'),
@@ -71,7 +71,7 @@ export const searchEndpoints: readonly Endpoint[] = [
       const { q, limit, cursor } = query
       const offset = cursor === undefined ? 0 : offsetOfCursor(cursor)
       const at = { offset, limit }
-      const found = await searchOf(web).find(q, at, c.req.raw.signal)
+      const found = await requireSearch(web).find(q, at, c.req.raw.signal)
       const { results, total, isLoose, meant = null, state } = found
       const reached = offset + limit
       const next =

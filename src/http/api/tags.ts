@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 
-import { tagAsked } from '../urls/links.ts'
+import { parseTagSegment } from '../urls/links.ts'
 import { endpoint, type Endpoint } from './endpoint.ts'
 import { someOfPosts, unreadSchema } from './post-schemas.ts'
 import { listingQuery, listPosts } from './posts.ts'
@@ -45,7 +45,7 @@ export const tagEndpoints: readonly Endpoint[] = [
     answer: tagSchema,
     statuses: { 200: 'A page of them; of an unknown tag an empty one.' },
     async run({ web, query, param }) {
-      const tag = tagAsked(param('tag'))
+      const tag = parseTagSegment(param('tag'))
       if (tag === undefined) return { value: { tag: null, posts: [], next: null } }
       return { value: { tag, ...(await listPosts(web, { kind: 'tag', tag }, query)) } }
     },

@@ -7,7 +7,7 @@ import { z } from 'zod'
 import { limits } from '../../kernel/limits.ts'
 import type { Scope, TokenInput } from '../../store/blog/blog.ts'
 import { WebError } from '../request/problem.ts'
-import type { Web } from '../context/app-context.ts'
+import type { AppContext } from '../context/app-context.ts'
 import { endpoint, idempotencyKey, type Endpoint } from './endpoint.ts'
 import { answers, takes, timeSchema } from './schema-names.ts'
 
@@ -48,7 +48,7 @@ const tokensSchema = answers('Tokens', 'Tokens that are valid, newest first.', {
 })
 
 /** The token is derived from the Idempotency-Key and the server's secret: a repeated request gets the same one. */
-function secretOf(web: Web, by: string, headers: Headers): { readonly secret?: string } {
+function secretOf(web: AppContext, by: string, headers: Headers): { readonly secret?: string } {
   const { idempotencyKey: key } = idempotencyKey(headers)
   if (key === undefined) return {}
   const about = JSON.stringify(['token', web.blog.site, by, key])

@@ -3,10 +3,10 @@
 import type { Hono } from 'hono'
 
 import { appPaths as paths } from '../urls/links.ts'
-import type { Web } from '../context/app-context.ts'
+import type { AppContext } from '../context/app-context.ts'
 import type { Env } from '../request/env.ts'
 
-export function routeApps(app: Hono<Env>, web: Web): void {
+export function routeApps(app: Hono<Env>, web: AppContext): void {
   const micropub = () => import('./micropub/micropub.ts')
   app.get(paths.micropub, async (c) => (await micropub()).query(web, c))
   app.post(paths.micropub, async (c) => (await micropub()).write(web, c))

@@ -20,20 +20,20 @@
 import { limitConcurrency, waitAtMost } from '../../kernel/async.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
-import { isStoreAway } from '../request/problem.ts'
+import { isStoreOutage } from '../request/problem.ts'
 import { CachedPage, type Page } from './cached-page.ts'
-import { KeptPages, type KeptEntry } from './page-shelf.ts'
+import { PageEntries, type PageCacheEntry } from './segmented-lru.ts'
 
 /** Maximum concurrent renders of shared pages. */
-export const rendersAtOnce = 32
+export const renderConcurrency = 32
 /** Maximum concurrent renders of personalised pages. */
-export const ownRendersAtOnce = 8
+export const privateRenderConcurrency = 8
 /** Maximum queued renders. Further requests get a stale page or a 503. */
 export const rendersWaitingMax = 1_024
 /** The stale-while-revalidate limit: older pages are rendered before the response is sent. */
 export const pageStaleMs = 60_000
 /** The lifetime of a page that was rendered within `limits.listingLagMs` of a write. */
-export const pageUnrestFreshMs = 250
+export const pageFreshAfterWriteMs = 250
 /** The delay before a failed render is retried. */
 export const pageRetryMs = 1_000
 
@@ -47,7 +47,7 @@ export interface CacheCounts {
 }
 
 /** A page as it is persisted across restarts. */
-export interface PageCopy {
+export interface PageSnapshot {
   /** The page cache key. */
   readonly key: string
   readonly headers: Readonly<Record<string, string>>
@@ -63,17 +63,17 @@ export interface PageCache {
   /** Returns a page that can be served immediately. Undefined if it is missing or due for a render by `get`. */
   peek(key: string): PageHit | undefined
   /** Returns the page, and revalidates it if it is due. @throws the render error if there is no stale fallback. */
-  get(key: string, make: MakePage): Promise<PageHit>
+  get(key: string, renderPage: RenderPage): Promise<PageHit>
   /** As `get`, but always renders, and does not count as a use of the page. */
-  revalidate(key: string, make: MakePage): Promise<PageHit>
+  revalidate(key: string, renderPage: RenderPage): Promise<PageHit>
   /** The pages that can be served in an outage, the most used first. */
-  entries(): readonly (readonly [key: string, entry: KeptEntry])[]
+  entries(): readonly (readonly [key: string, entry: PageCacheEntry])[]
   /** Removes the entry, unless a newer one has replaced it. */
-  evict(key: string, entry: KeptEntry): void
+  evict(key: string, entry: PageCacheEntry): void
   /** Returns the cached page regardless of age, for when an outage prevents rendering a personalised one. */
-  standIn(key: string): PageHit | undefined
+  getFallback(key: string): PageHit | undefined
   /** Renders a personalised page in a separate queue, without caching it. Render errors propagate. */
-  own<T>(make: () => Promise<T>): Promise<T>
+  own<T>(renderPage: () => Promise<T>): Promise<T>
   /**
    * Invalidates the pages with any of these dependencies. @param options.keepAsFallback - they may still be served in
    * an outage.
@@ -84,32 +84,32 @@ export interface PageCache {
   clear(): void
   counts(): CacheCounts
   /** Whether the page is cached with status 200, and nothing that it depends on was written here since. */
-  holds(key: string): boolean
+  hasValid(key: string): boolean
   /** Whether the page is cached, at any age, or is being rendered. */
-  knows(key: string): boolean
+  isCachedOrRendering(key: string): boolean
   /** Returns the page's disk snapshot. Undefined if the page is incomplete or sets a cookie. */
-  copyOf(key: string): PageCopy | undefined
+  copyOf(key: string): PageSnapshot | undefined
   /** The keys of repeatedly requested pages, most recently used first. */
-  regulars(): Iterable<string>
+  protectedKeys(): Iterable<string>
   /** Loads a snapshot from an earlier process. It is served only during a store outage. */
-  restore(kept: Omit<PageCopy, 'tag' | 'gzip'>, body: string): Promise<void>
+  restore(snapshot: Omit<PageSnapshot, 'tag' | 'gzip'>, body: string): Promise<void>
 }
 
 /** How long a page is fresh, and up to what age it may be served while it is revalidated. */
-type Ages = readonly [freshMs: number, staleMs: number]
-const unheard: Ages = [limits.pageFreshMs, pageStaleMs]
+type Lifetimes = readonly [freshMs: number, staleMs: number]
+const lifetimesWithoutFeed: Lifetimes = [limits.pageFreshMs, pageStaleMs]
 /** These lifetimes also bound the staleness of a change that the feed has missed. */
-const heard: Ages = [60_000, 120_000]
+const lifetimesWithFeed: Lifetimes = [60_000, 120_000]
 /** The interval between refreshes. A thousand pages that are due together would otherwise use a third of the CPU. */
 const refreshEveryMs = 50
 /** The burst size for refreshing outdated pages. On a quiet blog, no reader sees an outdated page. */
-const refreshesAtOnce = 20
+const refreshBurst = 20
 
 /** Whether a cached page must be re-rendered before the response, after it, or not at all. */
 type Due = 'first' | 'afterwards' | false
 
-const renderTurns = (atOnce: number) =>
-  limitConcurrency(atOnce, rendersWaitingMax, 'too many pages are waiting to be rendered')
+const createRenderQueue = (concurrency: number) =>
+  limitConcurrency(concurrency, rendersWaitingMax, 'too many pages are waiting to be rendered')
 
 export interface PageCacheDeps {
   readonly clock: Clock
@@ -121,10 +121,10 @@ export interface PageCacheDeps {
 /** @param share - the fraction of the default memory limit to use. */
 export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
   const { clock, log, hearsOthers } = deps
-  const entries = new KeptPages(share)
+  const entries = new PageEntries(share)
   /** Shared and personalised pages have separate queues, so a flood of one kind does not delay the other. */
-  const inTurn = renderTurns(rendersAtOnce)
-  const ownInTurn = renderTurns(ownRendersAtOnce)
+  const enqueueShared = createRenderQueue(renderConcurrency)
+  const enqueuePrivate = createRenderQueue(privateRenderConcurrency)
   const changes = createChangeLog(clock)
   let nextRefreshMs = -Infinity
   /** Counts the calls of `outdate`. */
@@ -133,31 +133,33 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
   let misses = 0
   let stale = 0
 
-  function keep(key: string, page: CachedPage, made: Page, madeIn: number): void {
+  function store(key: string, page: CachedPage, result: Page, startEdition: number): void {
     const now = clock.monotonicMs()
-    const wasJustChanged = now - changes.lastOf(made.dependsOn).atMs < limits.listingLagMs
-    const usual = made.isMissing
+    const wasJustChanged = now - changes.lastOf(result.dependsOn).atMs < limits.listingLagMs
+    const defaultFreshMs = result.isMissing
       ? limits.missingPageFreshMs
-      : Math.min(made.freshMs ?? limits.pageFreshMs, limits.pageFreshMs)
-    const freshMs = wasJustChanged ? Math.min(usual, pageUnrestFreshMs) : usual
+      : Math.min(result.freshMs ?? limits.pageFreshMs, limits.pageFreshMs)
+    const freshMs = wasJustChanged
+      ? Math.min(defaultFreshMs, pageFreshAfterWriteMs)
+      : defaultFreshMs
     const before = entries.peek(key)
-    const isBrief = made.isMissing === true || made.freshMs !== undefined || wasJustChanged
-    const entry: KeptEntry = {
+    const isBrief = result.isMissing === true || result.freshMs !== undefined || wasJustChanged
+    const entry: PageCacheEntry = {
       page,
-      dependsOn: made.dependsOn,
+      dependsOn: result.dependsOn,
       // defence: bytes-of-pages
       bytes: page.bytesMax + 2 * key.length,
       sinceMs: before?.sinceMs ?? now,
       madeAtMs: clock.nowMs(),
       isWhole: !isBrief,
-      keptAtMs: now,
-      edition: madeIn,
+      cachedAtMs: now,
+      edition: startEdition,
       ...(isBrief ? { briefMs: freshMs } : {}),
-      expiresAtMs: made.expiresAtMs ?? Infinity,
+      expiresAtMs: result.expiresAtMs ?? Infinity,
     }
     // defence: unknown-addresses
-    const isApart = made.isMissing === true
-    entries.put(key, entry, isApart)
+    const isMissing = result.isMissing === true
+    entries.put(key, entry, isMissing)
   }
 
   function drop(dependencies: readonly string[], options = { mayStandIn: false }): void {
@@ -169,7 +171,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
   const restore: PageCache['restore'] = async ({ key, headers, dependsOn, madeAtMs }, body) => {
     const page = new CachedPage({ status: 200, headers, body })
     await page.compressed()
-    const entry: KeptEntry = {
+    const entry: PageCacheEntry = {
       page,
       dependsOn,
       bytes: page.bytesMax + 2 * key.length,
@@ -177,42 +179,46 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       madeAtMs,
       isRestored: true,
       isWhole: true,
-      keptAtMs: -Infinity,
+      cachedAtMs: -Infinity,
       edition,
       expiresAtMs: Infinity,
     }
     entries.put(key, entry, false)
   }
 
-  function older({ page, isRestored, madeAtMs }: KeptEntry): PageHit {
+  function toStaleHit({ page, isRestored, madeAtMs }: PageCacheEntry): PageHit {
     return { page, isStale: true, ...(isRestored ? { restoredFromMs: madeAtMs } : {}) }
   }
 
-  function standIn(key: string): PageHit | undefined {
+  function getFallback(key: string): PageHit | undefined {
     const entry = entries.peek(key)
     if (!entry) return undefined
     stale += 1
-    return older(entry)
+    return toStaleHit(entry)
   }
 
-  async function render(key: string, make: MakePage, begin: () => IsUnchanged): Promise<Rendered> {
+  async function render(
+    key: string,
+    renderPage: RenderPage,
+    begin: () => IsUnchanged,
+  ): Promise<Rendered> {
     try {
-      return await inTurn(async () => {
+      return await enqueueShared(async () => {
         const isUnchanged = begin()
-        const madeIn = edition
-        const made = await make()
-        const { isMissing = false, isUnbounded = false } = made
-        const page = new CachedPage(made, isMissing || isUnbounded)
-        const isKept = made.isKept !== false && !isUnbounded
+        const startEdition = edition
+        const result = await renderPage()
+        const { isMissing = false, isUnbounded = false } = result
+        const page = new CachedPage(result, isMissing || isUnbounded)
+        const isKept = result.isKept !== false && !isUnbounded
         if (isKept) await page.compressed()
-        const isCurrent = isUnchanged(made.dependsOn)
-        if (isCurrent && isKept) keep(key, page, made, madeIn)
+        const isCurrent = isUnchanged(result.dependsOn)
+        if (isCurrent && isKept) store(key, page, result, startEdition)
         else delete entries.peek(key)?.failedAtMs
         return { found: { page, isStale: false }, isCurrent }
       })
     } catch (error) {
       const entry = entries.peek(key)
-      const found = isStoreAway(error) ? standIn(key) : undefined
+      const found = isStoreOutage(error) ? getFallback(key) : undefined
       if (!entry || !found) throw error
       entry.failedAtMs = clock.monotonicMs()
       return { found, isCurrent: true }
@@ -222,9 +228,9 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
   const renderings = createRenderings(render, changes, (key) => entries.peek(key)?.dependsOn)
 
   /** Re-renders the page in the background. */
-  function refresh(key: string, make: MakePage): Promise<PageHit | undefined> {
-    return renderings.get(key, make).catch((error: unknown) => {
-      if (isStoreAway(error)) return undefined
+  function refresh(key: string, renderPage: RenderPage): Promise<PageHit | undefined> {
+    return renderings.get(key, renderPage).catch((error: unknown) => {
+      if (isStoreOutage(error)) return undefined
       // This is not an outage, so the next request must see the error instead of a stale page.
       entries.delete(key)
       log.write('error', 'failed to re-render a page', { key, error: String(error) })
@@ -236,27 +242,27 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
   function lookUp(key: string): { readonly found: PageHit; readonly due: Due } | undefined {
     const now = clock.monotonicMs()
     // This call also keeps the change feed polling, so it runs for every lookup.
-    const ages = hearsOthers() ? heard : unheard
+    const lifetimes = hearsOthers() ? lifetimesWithFeed : lifetimesWithoutFeed
     const entry = entries.get(key, now)
     if (!entry) return undefined
     const { page, failedAtMs, briefMs } = entry
     if (failedAtMs !== undefined) {
       // The store failed recently. Serve the stale page instead of waiting for another timeout.
-      return { found: older(entry), due: now - failedAtMs >= pageRetryMs && 'afterwards' }
+      return { found: toStaleHit(entry), due: now - failedAtMs >= pageRetryMs && 'afterwards' }
     }
-    const ageMs = now - entry.keptAtMs
-    const [freshMs, staleMs] = briefMs === undefined ? ages : [briefMs, briefMs]
+    const ageMs = now - entry.cachedAtMs
+    const [freshMs, staleMs] = briefMs === undefined ? lifetimes : [briefMs, briefMs]
     const isCurrent = !entry.isSuperseded && clock.nowMs() < entry.expiresAtMs
     if (!isCurrent || ageMs >= staleMs) return undefined
     const found = { page, isStale: false }
-    if (ages === unheard) return { found, due: ageMs >= freshMs && 'afterwards' }
+    if (lifetimes === lifetimesWithoutFeed) return { found, due: ageMs >= freshMs && 'afterwards' }
     const isOutdated = page.isDocument && entry.edition < edition
     const aheadMs = nextRefreshMs - now
-    if (isOutdated && aheadMs < refreshesAtOnce * refreshEveryMs) return { found, due: 'first' }
+    if (isOutdated && aheadMs < refreshBurst * refreshEveryMs) return { found, due: 'first' }
     return { found, due: ageMs >= freshMs && aheadMs <= 0 && 'afterwards' }
   }
 
-  function counted(found: PageHit): PageHit {
+  function countHit(found: PageHit): PageHit {
     if (found.isStale) stale += 1
     else hits += 1
     return found
@@ -264,34 +270,34 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
 
   return {
     peek(key) {
-      const seen = lookUp(key)
-      const isEnough = seen !== undefined && (seen.due === false || renderings.has(key))
-      return isEnough ? counted(seen.found) : undefined
+      const lookup = lookUp(key)
+      const canServe = lookup !== undefined && (lookup.due === false || renderings.has(key))
+      return canServe ? countHit(lookup.found) : undefined
     },
-    standIn,
+    getFallback,
     // defence: own-pages-at-once
-    own: (make) => ownInTurn(make),
-    async get(key, make) {
-      const seen = lookUp(key)
-      if (seen) {
-        if (seen.due === false || renderings.has(key)) return counted(seen.found)
+    own: (renderPage) => enqueuePrivate(renderPage),
+    async get(key, renderPage) {
+      const lookup = lookUp(key)
+      if (lookup) {
+        if (lookup.due === false || renderings.has(key)) return countHit(lookup.found)
         const now = clock.monotonicMs()
         // Refreshes are not rate-limited without the feed. Cap the backlog so that it does not delay later ones.
-        const latestMs = now + refreshesAtOnce * refreshEveryMs
+        const latestMs = now + refreshBurst * refreshEveryMs
         nextRefreshMs = Math.min(Math.max(nextRefreshMs, now), latestMs) + refreshEveryMs
-        if (seen.due === 'afterwards') {
-          const refreshed = refresh(key, make)
-          if (seen.found.isStale) {
+        if (lookup.due === 'afterwards') {
+          const refreshed = refresh(key, renderPage)
+          if (lookup.found.isStale) {
             const retry = await waitAtMost(clock, retryWaitMs, refreshed, () => undefined)
             if (retry.kind === 'done' && retry.value !== undefined) return retry.value
           }
-          return counted(seen.found)
+          return countHit(lookup.found)
         }
       }
       misses += 1
-      return renderings.get(key, make)
+      return renderings.get(key, renderPage)
     },
-    revalidate: (key, make) => renderings.get(key, make),
+    revalidate: (key, renderPage) => renderings.get(key, renderPage),
     entries: () => entries.entries(),
     evict(key, entry) {
       if (entries.peek(key) === entry) entries.delete(key)
@@ -302,8 +308,8 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
     },
     clear: () => drop(['settings', ...entries.dependencies()]),
     counts: () => ({ hits, misses, stale }),
-    knows: (key) => entries.peek(key) !== undefined || renderings.has(key),
-    holds(key) {
+    isCachedOrRendering: (key) => entries.peek(key) !== undefined || renderings.has(key),
+    hasValid(key) {
       const entry = entries.peek(key)
       return entry?.page.status === 200 && entry.isSuperseded !== true
     },
@@ -314,7 +320,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
       if (entry.page.status !== 200 || 'set-cookie' in packed.headers) return undefined
       return { key, ...packed, dependsOn: entry.dependsOn, madeAtMs: entry.madeAtMs }
     },
-    regulars: () => entries.regulars(),
+    protectedKeys: () => entries.protectedKeys(),
     restore,
   }
 }
@@ -322,7 +328,7 @@ export function createPageCache(deps: PageCacheDeps, share = 1): PageCache {
 // Single-flight rendering: concurrent requests for a page share one render.
 
 /** Must not put visitor-specific data into the page. */
-type MakePage = () => Promise<Page>
+type RenderPage = () => Promise<Page>
 
 /** A page, and whether it is a stale fallback served during a store outage. */
 export interface PageHit {
@@ -342,7 +348,7 @@ interface Rendered {
 type IsUnchanged = (dependencies: readonly string[]) => boolean
 
 /** @param begin - called when the render leaves the queue. */
-type Render = (key: string, make: MakePage, begin: () => IsUnchanged) => Promise<Rendered>
+type Render = (key: string, renderPage: RenderPage, begin: () => IsUnchanged) => Promise<Rendered>
 
 interface Rendering {
   /** `at` is the number of the last change before the render began. It is absent while the render is queued. */
@@ -354,7 +360,7 @@ interface Rendering {
 
 interface Renderings {
   has(key: string): boolean
-  get(key: string, make: MakePage): Promise<PageHit>
+  get(key: string, renderPage: RenderPage): Promise<PageHit>
   /** Prevents later requests from joining the renders that this change may affect. */
   change(dependencies: readonly string[]): void
 }
@@ -363,48 +369,49 @@ interface Renderings {
 function createRenderings(
   render: Render,
   changes: ReturnType<typeof createChangeLog>,
-  dependenciesOf: (key: string) => readonly string[] | undefined,
+  getDependencies: (key: string) => readonly string[] | undefined,
 ): Renderings {
-  const underway = new Map<string, Rendering>()
+  const inFlight = new Map<string, Rendering>()
 
-  function begin(key: string, make: MakePage): Rendering {
+  function begin(key: string, renderPage: RenderPage): Rendering {
     const begun: Rendering['begun'] = {}
-    const rendered = render(key, make, () => {
+    const rendered = render(key, renderPage, () => {
       const at = (begun.at = changes.now())
       return (dependencies) => changes.lastOf(dependencies).number <= at
     })
-    const made = rendered.finally(() => {
-      if (underway.get(key) === rendering) underway.delete(key)
+    const result = rendered.finally(() => {
+      if (inFlight.get(key) === rendering) inFlight.delete(key)
     })
-    const rendering: Rendering = { begun, dependsOn: dependenciesOf(key), made }
-    underway.set(key, rendering)
+    const rendering: Rendering = { begun, dependsOn: getDependencies(key), made: result }
+    inFlight.set(key, rendering)
     return rendering
   }
 
-  async function get(key: string, make: MakePage): Promise<PageHit> {
-    const askedAt = changes.now()
-    const rendering = underway.get(key)
-    if (rendering === undefined) return (await begin(key, make).made).found
+  async function get(key: string, renderPage: RenderPage): Promise<PageHit> {
+    const requestedAt = changes.now()
+    const rendering = inFlight.get(key)
+    if (rendering === undefined) return (await begin(key, renderPage).made).found
     const { found, isCurrent } = await rendering.made
     // Render again if the result predates a change that this reader may have seen.
-    if (isCurrent || (rendering.begun.at ?? askedAt) >= askedAt) return found
-    return get(key, make)
+    if (isCurrent || (rendering.begun.at ?? requestedAt) >= requestedAt) return found
+    return get(key, renderPage)
   }
 
   return {
-    has: (key) => underway.has(key),
+    has: (key) => inFlight.has(key),
     get,
     change(dependencies) {
-      for (const [key, { dependsOn }] of underway) {
+      for (const [key, { dependsOn }] of inFlight) {
         // The dependencies of a first render are not yet known.
-        const mayChange = dependsOn?.some((each) => dependencies.includes(each)) !== false
-        if (mayChange) underway.delete(key)
+        const mayChange =
+          dependsOn?.some((dependency) => dependencies.includes(dependency)) !== false
+        if (mayChange) inFlight.delete(key)
       }
     },
   }
 }
 
-const changesRemembered = 50_000
+const changeLogSizeMax = 50_000
 
 /** Records each dependency's last change. When the log overflows, every dependency counts as just changed. */
 function createChangeLog(clock: Clock) {
@@ -415,7 +422,7 @@ function createChangeLog(clock: Clock) {
     now: () => latest.number,
     record(dependencies: readonly string[]): void {
       latest = { number: latest.number + 1, atMs: clock.monotonicMs() }
-      if (last.size > changesRemembered) {
+      if (last.size > changeLogSizeMax) {
         last.clear()
         floor = latest
       }
@@ -423,7 +430,7 @@ function createChangeLog(clock: Clock) {
     },
     lastOf: (dependencies: readonly string[]): typeof latest =>
       dependencies
-        .map((each) => last.get(each) ?? floor)
+        .map((dependency) => last.get(dependency) ?? floor)
         .reduce((a, b) => (b.number > a.number ? b : a), floor),
   }
 }

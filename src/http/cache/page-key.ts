@@ -16,7 +16,7 @@ const pageParameter = /[?&]page=([^&#]*)/
  * Query URLs of other blog platforms: `/?s=tea`, `/index.php?p=4`, `/blog?format=rss`. `m=201603` is a month, but `m=1`
  * is Blogger's mobile flag.
  */
-const meantByQuery = new RegExp(
+const legacyQueryPattern = new RegExp(
   [
     String.raw`^/\?(?:.*&)?(?:(?:s|feed|tag|category_name)=|m=\d{4}(?:\d\d){0,2}(?:&|$))`,
     String.raw`^/index\.php\?.`,
@@ -35,34 +35,36 @@ const listingPath = /^\/(?:$|tags\/(?!.*\/feed\.).+$|authors\/[^/]+$|archive\/\d
 export function sharedKey(target: string): string | undefined {
   // Fast path for plain paths. The rest of this function would take 3% of a cache hit (`load.peak`).
   if (!/[?&#%]/.test(target)) return target
-  if (isMeantByQuery(target)) return undefined
+  if (isLegacyQuery(target)) return undefined
   // An overlong search is rejected, and its error page is not cached.
-  if (target.startsWith('/search?') && isTooLong(searchWords(queryOf(target)))) return undefined
+  if (target.startsWith('/search?') && isTooLong(parseSearchTerms(getQuery(target))))
+    return undefined
   // defence: personal-pages
-  return postPath.test(target) && personalParameter.test(target) ? undefined : everybodysKey(target)
+  return postPath.test(target) && personalParameter.test(target) ? undefined : publicPageKey(target)
 }
 
 /** Returns the key of the public page at this URL, even if the URL requests a personalised one. */
-export function everybodysKey(target: string): string {
+export function publicPageKey(target: string): string {
   const end = target.search(/[?#]/)
-  const path = normalPath(end === -1 ? target : target.slice(0, end))
-  if (path === '/search') return searchPath(searchWords(queryOf(target)), pageText(target) ?? '1')
-  const old = oldQuery(target)
+  const path = normalisePath(end === -1 ? target : target.slice(0, end))
+  if (path === '/search')
+    return searchPath(parseSearchTerms(getQuery(target)), getPageParameter(target) ?? '1')
+  const old = parseLegacyIdQuery(target)
   if (old !== undefined) return `/${old}`
   // defence: endless-addresses
   if (end === -1 || !listingPath.test(path)) return path
-  const page = pageText(target)
+  const page = getPageParameter(target)
   return page === undefined || page === '1' ? path : `${path}?page=${page}`
 }
 
-function queryOf(target: string): string {
+function getQuery(target: string): string {
   const start = target.indexOf('?')
   const end = target.indexOf('#')
   return start === -1 ? '' : target.slice(start, end === -1 ? undefined : end)
 }
 
 /** Normalises WordPress's `/?p=42` and `/?page_id=42` to the alias that an import stores. Undefined for other URLs. */
-export function oldQuery(target: string): string | undefined {
+export function parseLegacyIdQuery(target: string): string | undefined {
   const query = /^\/\?([^#]*)/.exec(target)?.[1]
   if (query === undefined) return undefined
   const found = /(?:^|&)(p|page_id)=(\d{1,12})(?:&|$)/.exec(query)
@@ -70,51 +72,51 @@ export function oldQuery(target: string): string | undefined {
 }
 
 /** Whether the query alone identifies the page (`../routes/legacy-urls.ts`). */
-export function isMeantByQuery(target: string): boolean {
-  return target.includes('?') && meantByQuery.test(target)
+export function isLegacyQuery(target: string): boolean {
+  return target.includes('?') && legacyQueryPattern.test(target)
 }
 
 /** @throws WebError BLOG_NOT_FOUND for an invalid page number. */
 export function pageNumber(target: string): number {
-  const text = pageText(target)
+  const text = getPageParameter(target)
   if (text === undefined) return 1
   if (!/^[1-9]\d{0,6}$/.test(text)) throw new WebError('BLOG_NOT_FOUND')
   return Number(text)
 }
 
 /** The raw value of the `page` parameter, if any. */
-export function pageText(target: string): string | undefined {
+export function getPageParameter(target: string): string | undefined {
   return pageParameter.exec(target)?.[1]
 }
 
 /** Decodes unreserved characters as the router does (RFC 3986 §6.2.2). Dots stay encoded: `/%2e%2e/` could traverse. */
-function normalPath(path: string): string {
-  return path.replace(/%([0-9A-Fa-f]{2})/g, (written, hex: string) => {
+function normalisePath(path: string): string {
+  return path.replace(/%([0-9A-Fa-f]{2})/g, (escaped, hex: string) => {
     const character = String.fromCharCode(parseInt(hex, 16))
     // defence: spelt-addresses
-    return /[A-Za-z0-9_~-]/.test(character) ? character : written.toUpperCase()
+    return /[A-Za-z0-9_~-]/.test(character) ? character : escaped.toUpperCase()
   })
 }
 
 // The query of `/search` in one normal form, for the page, its cache key and its links.
 
 /** @param query - the query string, with or without its question mark. */
-export function searchWords(query: string): string {
-  return tidyWords(new URLSearchParams(query).get('q') ?? '')
+export function parseSearchTerms(query: string): string {
+  return normaliseSearchTerms(new URLSearchParams(query).get('q') ?? '')
 }
 
-export function tidyWords(text: string): string {
+export function normaliseSearchTerms(text: string): string {
   return text.normalize('NFC').replace(/\s+/g, ' ').trim()
 }
 
-export function isTooLong(words: string): boolean {
-  return words.length > limits.searchQueryCharsMax
+export function isTooLong(terms: string): boolean {
+  return terms.length > limits.searchQueryCharsMax
 }
 
 /** Also the key under which the page is cached. */
-export function searchPath(words: string, page: number | string): string {
-  const asked = words === '' ? '' : `q=${encodeURIComponent(words)}`
-  const more = String(page) === '1' ? '' : `page=${page}`
-  const query = [asked, more].filter((each) => each !== '').join('&')
+export function searchPath(terms: string, page: number | string): string {
+  const termsPart = terms === '' ? '' : `q=${encodeURIComponent(terms)}`
+  const pagePart = String(page) === '1' ? '' : `page=${page}`
+  const query = [termsPart, pagePart].filter((part) => part !== '').join('&')
   return query === '' ? '/search' : `/search?${query}`
 }

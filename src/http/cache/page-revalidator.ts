@@ -9,7 +9,7 @@ import { recurring, type Recurring } from '../../kernel/async.ts'
 import { StoreError } from '../../kernel/errors.ts'
 import type { Clock, Log } from '../../kernel/ports.ts'
 import type { PageCache } from './page-cache.ts'
-import type { KeptEntry } from './page-shelf.ts'
+import type { PageCacheEntry } from './segmented-lru.ts'
 
 const intervalMs = 15_000
 const pagesPerRound = 100
@@ -29,12 +29,12 @@ interface RevalidatorOptions {
   readonly afterRound: () => Promise<void>
 }
 
-const isInvalid = (entry: KeptEntry): boolean =>
+const isInvalid = (entry: PageCacheEntry): boolean =>
   entry.isSuperseded === true || entry.isRestored === true
 
 /** Invalid pages first, then the one whose last attempt is the oldest. */
-const queuePosition = (entry: KeptEntry): number =>
-  entry.failedAtMs ?? (isInvalid(entry) ? Number.MIN_SAFE_INTEGER : entry.keptAtMs)
+const queuePosition = (entry: PageCacheEntry): number =>
+  entry.failedAtMs ?? (isInvalid(entry) ? Number.MIN_SAFE_INTEGER : entry.cachedAtMs)
 
 export class PageRevalidator {
   readonly #options: RevalidatorOptions
@@ -83,11 +83,11 @@ export class PageRevalidator {
     const { cache, clock, render } = this.#options
     const startMs = clock.monotonicMs()
     const verifiedSinceMs = Math.min(this.#feedCompleteSinceMs, startMs - unverifiedMsMax)
-    const isDue = (entry: KeptEntry): boolean =>
+    const isDue = (entry: PageCacheEntry): boolean =>
       isInvalid(entry) ||
       !entry.isWhole ||
       entry.failedAtMs !== undefined ||
-      entry.keptAtMs < verifiedSinceMs
+      entry.cachedAtMs < verifiedSinceMs
     const due = cache.entries().filter(([, entry]) => isDue(entry))
     due.sort(([, a], [, b]) => queuePosition(a) - queuePosition(b))
     let hasFailed = false

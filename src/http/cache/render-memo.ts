@@ -13,18 +13,18 @@ import type { Clock } from '../../kernel/ports.ts'
 import { PageBody, type Page } from './cached-page.ts'
 
 /** About a thousand posts, uncompressed. The compressed bodies take a quarter of that, shared with the page cache. */
-const madeLatelyBytesMax = 67_108_864
+const memoBytesMax = 67_108_864
 
-export interface MadeLately {
+export interface RenderMemo {
   /**
    * @param key - the page's path. One page is memoised per key.
    * @param parts - inputs that are compared by identity.
    * @param data - inputs that are compared by value.
    */
-  page(key: string, parts: readonly unknown[], data: readonly unknown[], make: () => Page): Page
+  page(key: string, parts: readonly unknown[], data: readonly unknown[], render: () => Page): Page
 }
 
-interface MadePage {
+interface MemoEntry {
   readonly parts: readonly unknown[]
   readonly data: readonly unknown[]
   readonly page: Page
@@ -35,26 +35,26 @@ interface MadePage {
 const publicationNearMs = 120_000
 
 /** @param share - the fraction of the default memory limit to use. */
-export function createMadeLately(clock: Clock, share = 1): MadeLately {
-  const kept = new LRUCache<string, MadePage>({
-    maxSize: madeLatelyBytesMax * share,
+export function createRenderMemo(clock: Clock, share = 1): RenderMemo {
+  const memo = new LRUCache<string, MemoEntry>({
+    maxSize: memoBytesMax * share,
     sizeCalculation: ({ bytes }) => bytes,
   })
   return {
-    page(key, parts, data, make) {
-      const known = kept.get(key)
+    page(key, parts, data, render) {
+      const previous = memo.get(key)
       const isSame =
-        known?.parts.length === parts.length &&
-        known.parts.every((part, at) => part === parts[at]) &&
-        isSameData(known.data, data)
-      const expiresAtMs = known?.page.expiresAtMs ?? Infinity
-      if (isSame && expiresAtMs - clock.nowMs() > publicationNearMs) return known.page
-      const made = make()
-      const { body, freshMs, isMissing } = made
-      if (freshMs !== undefined || isMissing === true || typeof body !== 'string') return made
-      const page = { ...made, body: new PageBody(body) }
+        previous?.parts.length === parts.length &&
+        previous.parts.every((part, at) => part === parts[at]) &&
+        isSameData(previous.data, data)
+      const expiresAtMs = previous?.page.expiresAtMs ?? Infinity
+      if (isSame && expiresAtMs - clock.nowMs() > publicationNearMs) return previous.page
+      const rendered = render()
+      const { body, freshMs, isMissing } = rendered
+      if (freshMs !== undefined || isMissing === true || typeof body !== 'string') return rendered
+      const page = { ...rendered, body: new PageBody(body) }
       // Count the uncompressed body, plus an allowance for the inputs.
-      kept.set(key, { parts, data, page, bytes: Buffer.byteLength(body) + 4_096 })
+      memo.set(key, { parts, data, page, bytes: Buffer.byteLength(body) + 4_096 })
       return page
     },
   }

@@ -10,28 +10,30 @@ import { isPublic } from '../../../buckets/post-fields.ts'
 import { StoreError } from '../../kernel/errors.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
 import type { PostView, ReadTuning, SiteSettings } from '../../store/blog/blog.ts'
-import type { Web } from '../context/app-context.ts'
+import type { AppContext } from '../context/app-context.ts'
 import { WebError } from '../request/problem.ts'
-import { isSignedBy, signatureOf } from '../request/security.ts'
+import { verifySignature, createSignature } from '../request/security.ts'
 
 /** A comment submitted sooner than this after the form was first used is assumed to come from a bot. */
 export const commentStampMsMin = 3_000
 /** A comment form is valid for this long. */
 export const commentStampMsMax = 86_400_000
 
-const ofTicket = 'comment on'
+const ticketPurpose = 'comment on'
 
 export function signPostId(postId: string, secret: string): string {
-  return `${postId}.${signatureOf(ofTicket, postId, secret)}`
+  return `${postId}.${createSignature(ticketPurpose, postId, secret)}`
 }
 
 /** @returns the post id, or undefined if the signature is invalid. */
-export function openTicket(ticket: string, secret: string): string | undefined {
-  const [postId = '', signed = ''] = ticket.split('.')
-  return postId !== '' && isSignedBy(signed, ofTicket, postId, secret) ? postId : undefined
+export function verifyTicket(ticket: string, secret: string): string | undefined {
+  const [postId = '', signature = ''] = ticket.split('.')
+  return postId !== '' && verifySignature(signature, ticketPurpose, postId, secret)
+    ? postId
+    : undefined
 }
 
-const ofStamp = 'comment form opened on'
+const stampPurpose = 'comment form opened on'
 
 const signedText = (postId: string, time: string): string => `${postId} at ${time}`
 
@@ -44,22 +46,22 @@ const signedText = (postId: string, time: string): string => `${postId} at ${tim
  *
  * Invariants: no cached page contains a stamp. A bad stamp holds a comment for moderation but never rejects it.
  */
-export function makeStamp(postId: string, nowMs: number, secret: string): string {
+export function createFormStamp(postId: string, nowMs: number, secret: string): string {
   const time = nowMs.toString(36)
-  return `${time}.${signatureOf(ofStamp, signedText(postId, time), secret)}`
+  return `${time}.${createSignature(stampPurpose, signedText(postId, time), secret)}`
 }
 
 /** @param postId - the form's post. A stamp for another post counts as forged. */
-export function judgeStamp(
+export function classifyStamp(
   stamp: string,
   postId: string,
   nowMs: number,
   secret: string,
 ): Exclude<CommentStamp, 'exempt'> {
   if (stamp === '') return 'absent'
-  const [time = '', signed = '', ...rest] = stamp.split('.')
+  const [time = '', signature = '', ...rest] = stamp.split('.')
   if (rest.length > 0 || !/^[0-9a-z]{1,10}$/.test(time)) return 'forged'
-  if (!isSignedBy(signed, ofStamp, signedText(postId, time), secret)) return 'forged'
+  if (!verifySignature(signature, stampPurpose, signedText(postId, time), secret)) return 'forged'
   const ageMs = nowMs - Number.parseInt(time, 36)
   // May be negative: another server's clock can be a little ahead.
   if (ageMs < commentStampMsMin) return 'young'
@@ -67,32 +69,42 @@ export function judgeStamp(
 }
 
 /** Returns the stamp for a redisplayed form: the submitted one if it is still valid, otherwise a new one. */
-export function keepStamp(stamp: string, postId: string, nowMs: number, secret: string): string {
-  const state = judgeStamp(stamp, postId, nowMs, secret)
-  return state === 'good' || state === 'young' ? stamp : makeStamp(postId, nowMs, secret)
+export function reuseOrCreateStamp(
+  stamp: string,
+  postId: string,
+  nowMs: number,
+  secret: string,
+): string {
+  const state = classifyStamp(stamp, postId, nowMs, secret)
+  return state === 'good' || state === 'young' ? stamp : createFormStamp(postId, nowMs, secret)
 }
 
 /** Undefined while the post is unreadable. Only the site settings can close its comments then. */
-type Commented = Pick<PostView, 'commentsClosed' | 'publishedAt'> | undefined
+type CommentTarget = Pick<PostView, 'commentsClosed' | 'publishedAt'> | undefined
 
-export function areClosed(settings: SiteSettings, post: Commented, nowMs: number): boolean {
+export function areCommentsClosed(
+  settings: SiteSettings,
+  post: CommentTarget,
+  nowMs: number,
+): boolean {
   if (settings.comments === 'closed' || post?.commentsClosed === true) return true
   if (settings.commentDays === null || post?.publishedAt == null) return false
   return nowMs >= Date.parse(post.publishedAt) + settings.commentDays * dayMs
 }
 
 /** @throws WebError BLOG_COMMENTS_CLOSED */
-export async function demandOpen(web: Web, post: Commented): Promise<void> {
+export async function requireCommentsOpen(web: AppContext, post: CommentTarget): Promise<void> {
   const settings = await web.frames.settings()
-  if (areClosed(settings, post, web.clock.nowMs())) throw new WebError('BLOG_COMMENTS_CLOSED')
+  if (areCommentsClosed(settings, post, web.clock.nowMs()))
+    throw new WebError('BLOG_COMMENTS_CLOSED')
 }
 
 /**
  * @returns `gone` for a deleted post, `hidden` for an unpublished one, and undefined if the store fails. Comments are
  *   still accepted in that last case.
  */
-export async function commentedPost(
-  web: Web,
+export async function readCommentTarget(
+  web: AppContext,
   postId: string,
   tuning?: ReadTuning,
 ): Promise<PostView | 'gone' | 'hidden' | undefined> {

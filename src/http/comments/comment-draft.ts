@@ -5,27 +5,27 @@ import { oneLine } from '../../kernel/text.ts'
 import type { Clock } from '../../kernel/ports.ts'
 import type { CommentInput, CommentView } from '../../store/blog/blog.ts'
 import { checkCommentInput } from '../../store/blog/comment-input.ts'
-import { counted, type Speech } from '../words/speech.ts'
-import { fill } from '../words/words.ts'
-import { honeypotName, wantsAnswersName, type CommentDraft } from './comment-form.tsx'
+import { formatPlural, type Locale } from '../words/locale.ts'
+import { fill } from '../words/messages.ts'
+import { honeypotName, notifyRepliesField, type CommentDraft } from './comment-form.tsx'
 
 export type Form = ReadonlyMap<string, string>
 
 /** Browsers send CR LF at every line end. */
-export function bodyOf(form: Form): string {
+export function readCommentBody(form: Form): string {
   return (form.get('body') ?? '').replace(/\r\n?/g, '\n')
 }
 
-export function draftOf(form: Form): CommentDraft {
+export function parseCommentDraft(form: Form): CommentDraft {
   const field = (name: string): string => oneLine(form.get(name) ?? '')
   return {
     author: field('author'),
     email: field('email'),
     url: field('url'),
-    body: bodyOf(form),
+    body: readCommentBody(form),
     parent: field('parent'),
     stamp: field('stamp'),
-    wantsAnswers: form.has(wantsAnswersName),
+    wantsAnswers: form.has(notifyRepliesField),
   }
 }
 
@@ -33,7 +33,7 @@ export function isHoneypotFilled(form: Form): boolean {
   return (form.get(honeypotName) ?? '') !== ''
 }
 
-export function inputOf(draft: CommentDraft): CommentInput {
+export function toCommentInput(draft: CommentDraft): CommentInput {
   return {
     author: draft.author,
     body: draft.body,
@@ -44,27 +44,30 @@ export function inputOf(draft: CommentDraft): CommentInput {
 }
 
 /** Validates with the store's rules. @returns localised error messages by field. */
-export function faultsOf(input: CommentInput, speech: Speech): ReadonlyMap<string, string> {
+export function validateComment(input: CommentInput, speech: Locale): ReadonlyMap<string, string> {
   try {
     checkCommentInput(input)
     return new Map()
   } catch (error) {
-    if (error instanceof InvalidInputError) return faultWords(error, speech)
+    if (error instanceof InvalidInputError) return localiseCommentErrors(error, speech)
     throw error
   }
 }
 
 /** As `validateComment`, and also requires an email address for reply notifications. */
-export function faultsOfDraft(draft: CommentDraft, speech: Speech): ReadonlyMap<string, string> {
-  const faults = faultsOf(inputOf(draft), speech)
-  if (draft.wantsAnswers !== true || draft.email !== '') return faults
-  return new Map([...faults, ['email', speech.words.faults.email]])
+export function validateCommentDraft(
+  draft: CommentDraft,
+  speech: Locale,
+): ReadonlyMap<string, string> {
+  const errors = validateComment(toCommentInput(draft), speech)
+  if (draft.wantsAnswers !== true || draft.email !== '') return errors
+  return new Map([...errors, ['email', speech.words.faults.email]])
 }
 
 /** Maps validation issues to localised messages by field. The `form` message appears above all fields. */
-export function faultWords(
+export function localiseCommentErrors(
   { issues }: InvalidInputError,
-  speech: Speech,
+  speech: Locale,
 ): ReadonlyMap<string, string> {
   const { author, email, url, body, tooLong, longComment, lostParent } = speech.words.faults
   const advice = new Map([
@@ -78,19 +81,19 @@ export function faultWords(
       if (field === 'parent') return ['form', lostParent]
       if (fault?.code === 'bytes') return [field, longComment]
       if (fault?.code !== 'tooLong') return [field, advice.get(field) ?? message]
-      return [field, counted(speech, tooLong, Number(fault.values['count']))]
+      return [field, formatPlural(speech, tooLong, Number(fault.values['count']))]
     }),
   )
 }
 
 /** Builds an unsaved comment for the preview. */
-export function previewOf(
-  words: Pick<CommentView, 'author' | 'url' | 'body'>,
+export function buildCommentPreview(
+  fields: Pick<CommentView, 'author' | 'url' | 'body'>,
   clock: Clock,
 ): CommentView {
   const now = new Date(clock.nowMs()).toISOString()
   return {
-    ...words,
+    ...fields,
     id: 'preview',
     postId: '',
     parent: null,

@@ -5,8 +5,8 @@ import type { Child } from 'hono/jsx'
 import { limits } from '../../kernel/limits.ts'
 import type { CommentView } from '../../store/blog/blog.ts'
 import { commentAnchor } from '../urls/links.ts'
-import { useWords } from '../words/speech.ts'
-import { fill, fillWith } from '../words/words.ts'
+import { useMessages } from '../words/locale.ts'
+import { fill, fillWith } from '../words/messages.ts'
 import { CommentBody } from './comment-list.tsx'
 
 export interface CommentDraft {
@@ -52,13 +52,13 @@ export interface CommentFormProps {
 }
 
 /** The field name of the reply notification checkbox. */
-export const wantsAnswersName = 'answers'
+export const notifyRepliesField = 'answers'
 
-function AnswersBox({ isChecked }: { isChecked: boolean }): Child {
-  const { want, wantHint } = useWords().mail
+function NotifyRepliesCheckbox({ isChecked }: { isChecked: boolean }): Child {
+  const { want, wantHint } = useMessages().mail
   return (
     <label class="remember">
-      <input type="checkbox" name={wantsAnswersName} value="1" checked={isChecked} />
+      <input type="checkbox" name={notifyRepliesField} value="1" checked={isChecked} />
       <span>
         {want}
         <br />
@@ -68,17 +68,19 @@ function AnswersBox({ isChecked }: { isChecked: boolean }): Child {
   )
 }
 
-function Lines(props: Pick<CommentFormProps, 'draft' | 'sendsMail'> & { errors: Errors }): Child {
+function AuthorFields(
+  props: Pick<CommentFormProps, 'draft' | 'sendsMail'> & { errors: Errors },
+): Child {
   const { draft, errors, sendsMail } = props
-  const first = firstWrong(errors)
-  const { name: label, email, emailHint, website } = useWords().form
-  const lines = [
+  const first = findFirstInvalidField(errors)
+  const { name: label, email, emailHint, website } = useMessages().form
+  const fields = [
     { name: 'author', label, charsMax: limits.commentAuthorCharsMax },
     { name: 'email', label: email, hint: emailHint, charsMax: limits.emailCharsMax },
     { name: 'url', label: website, charsMax: limits.urlCharsMax },
   ] as const
   return [
-    ...lines.map(({ name, charsMax, ...words }) => (
+    ...fields.map(({ name, charsMax, ...words }) => (
       <Field name={name} error={errors.get(name)} {...words}>
         {(described) => (
           <input
@@ -98,13 +100,13 @@ function Lines(props: Pick<CommentFormProps, 'draft' | 'sendsMail'> & { errors: 
         )}
       </Field>
     )),
-    sendsMail ? <AnswersBox isChecked={draft.wantsAnswers === true} /> : null,
+    sendsMail ? <NotifyRepliesCheckbox isChecked={draft.wantsAnswers === true} /> : null,
   ]
 }
 
 export function CommentForm(props: CommentFormProps): Child {
   const { action, ticket, draft, errors = noErrors, preview, replyingTo, cancel, writer } = props
-  const { form, comments, scripts } = useWords()
+  const { form, comments, scripts } = useMessages()
   const title = replyingTo === undefined ? form.title : fill(comments.replyTo, { name: replyingTo })
   return (
     <section id="respond" aria-labelledby="respond-title">
@@ -123,7 +125,7 @@ export function CommentForm(props: CommentFormProps): Child {
         <input type="hidden" name="parent" value={draft.parent} />
         <input type="hidden" name="stamp" value={draft.stamp} />
         {writer === undefined ? (
-          <Lines draft={draft} errors={errors} sendsMail={props.sendsMail} />
+          <AuthorFields draft={draft} errors={errors} sendsMail={props.sendsMail} />
         ) : (
           <p>
             {/* If the session expires before submission, the comment keeps this name. */}
@@ -134,10 +136,10 @@ export function CommentForm(props: CommentFormProps): Child {
         <BodyField
           value={draft.body}
           error={errors.get('body')}
-          isFocused={firstWrong(errors) === 'body'}
+          isFocused={findFirstInvalidField(errors) === 'body'}
         />
         <Honeypot />
-        <SendButtons send={form.send} />
+        <SubmitButtons send={form.send} />
       </form>
     </section>
   )
@@ -187,7 +189,7 @@ export function BodyField(props: {
   readonly isFocused: boolean
 }): Child {
   const { value, error } = props
-  const words = useWords().form
+  const words = useMessages().form
   return (
     <Field name="body" label={words.comment} hint={words.markdown} error={error}>
       {(described) => (
@@ -211,25 +213,25 @@ export function BodyField(props: {
 export function Honeypot(): Child {
   return (
     <div class="hp" aria-hidden="true">
-      <label for="fax">{useWords().form.leaveEmpty}</label>
+      <label for="fax">{useMessages().form.leaveEmpty}</label>
       <input id="fax" name={honeypotName} type="text" tabindex={-1} autocomplete="off" />
     </div>
   )
 }
 
-export function SendButtons({ send }: { send: string }): Child {
+export function SubmitButtons({ send }: { send: string }): Child {
   return (
     <p class="buttons">
       <button type="submit">{send}</button>{' '}
       <button type="submit" name="preview" value="1" class="quiet">
-        {useWords().form.preview}
+        {useMessages().form.preview}
       </button>
     </p>
   )
 }
 
 /** The first field that has an error, in the order of the form: it gets the focus. */
-export function firstWrong(errors: ReadonlyMap<string, string>): string | undefined {
+export function findFirstInvalidField(errors: ReadonlyMap<string, string>): string | undefined {
   return ['author', 'email', 'url', 'body'].find((name) => errors.has(name))
 }
 
@@ -240,9 +242,9 @@ export function FormErrors({ errors }: { errors: ReadonlyMap<string, string> }):
       class="error summary"
       role="alert"
       tabindex={-1}
-      autofocus={firstWrong(errors) === undefined}
+      autofocus={findFirstInvalidField(errors) === undefined}
     >
-      {errors.get('form') ?? useWords().faults.summary}
+      {errors.get('form') ?? useMessages().faults.summary}
     </p>
   )
 }
@@ -260,7 +262,7 @@ export function Preview(props: {
       tabindex={-1}
       autofocus={isFocused}
     >
-      <h3 id="preview-title">{useWords().form.preview}</h3>
+      <h3 id="preview-title">{useMessages().form.preview}</h3>
       <div id={commentAnchor(comment.id)} class="comment">
         <CommentBody comment={comment} />
       </div>

@@ -5,8 +5,8 @@ import { raw } from 'hono/html'
 
 import type { CommentView } from '../../store/blog/blog.ts'
 import { normaliseWebUrl } from '../../kernel/text.ts'
-import { isoSeconds, useDates, useSpeech, useWords } from '../words/speech.ts'
-import { fill, fillWith, type Words } from '../words/words.ts'
+import { isoSeconds, useDates, useLocale, useMessages } from '../words/locale.ts'
+import { fill, fillWith, type Messages } from '../words/messages.ts'
 import { commentAnchor, commentPath, editCommentPath, replyPath } from '../urls/links.ts'
 import { renderCommentMarkdown } from '../markdown/markdown.ts'
 
@@ -43,9 +43,9 @@ export function arrangeThread(
   comments: readonly CommentView[],
   options: { readonly isWhole: boolean },
 ): readonly ThreadNode[] {
-  const shown = new Map(comments.map((comment) => [comment.id, comment]))
+  const byId = new Map(comments.map((comment) => [comment.id, comment]))
   /** In a reply cycle, the oldest comment becomes a root. */
-  const heads = new Set<string>()
+  const cycleRoots = new Set<string>()
   const roots: ThreadNode[] = []
   const placed = new Map<string, Placed>()
 
@@ -64,26 +64,29 @@ export function arrangeThread(
       ...rest,
     }
     siblings.push(node)
-    const made = { node, depth, siblings }
-    placed.set(id, made)
-    return made
+    const placement = { node, depth, siblings }
+    placed.set(id, placement)
+    return placement
   }
 
   const place = (comment: CommentView): void => {
     const { id, parent } = comment
-    if (parent === null || heads.has(id)) {
+    if (parent === null || cycleRoots.has(id)) {
       put(id, roots, 1, { comment })
       return
     }
-    if (!shown.has(parent) && !options.isWhole) {
+    if (!byId.has(parent) && !options.isWhole) {
       put(id, roots, 1, { comment, elsewhere: parent })
       return
     }
-    const above = placed.get(parent) ?? put(parent, roots, 1, {})
-    if (above.depth < commentDepthMax) {
-      put(id, above.node.answers, above.depth + 1, { comment })
+    const parentPlacement = placed.get(parent) ?? put(parent, roots, 1, {})
+    if (parentPlacement.depth < commentDepthMax) {
+      put(id, parentPlacement.node.answers, parentPlacement.depth + 1, { comment })
     } else {
-      put(id, above.siblings, above.depth, { comment, inReplyTo: shown.get(parent) })
+      put(id, parentPlacement.siblings, parentPlacement.depth, {
+        comment,
+        inReplyTo: byId.get(parent),
+      })
     }
   }
 
@@ -93,41 +96,41 @@ export function arrangeThread(
     let at: CommentView | undefined = comment
     while (at !== undefined && !placed.has(at.id)) {
       if (chain.has(at)) {
-        const circle = [...chain].slice([...chain].indexOf(at))
-        heads.add(comments.find((each) => circle.includes(each))?.id ?? at.id)
+        const cycle = [...chain].slice([...chain].indexOf(at))
+        cycleRoots.add(comments.find((candidate) => cycle.includes(candidate))?.id ?? at.id)
         return unplaced(comment)
       }
       chain.add(at)
-      at = at.parent === null || heads.has(at.id) ? undefined : shown.get(at.parent)
+      at = at.parent === null || cycleRoots.has(at.id) ? undefined : byId.get(at.parent)
     }
     return [...chain].reverse()
   }
 
   for (const comment of comments) {
-    for (const each of unplaced(comment)) place(each)
+    for (const candidate of unplaced(comment)) place(candidate)
   }
   return roots
 }
 
 export function commenterName(
   { author }: Pick<CommentView, 'author'>,
-  { comments }: Words,
+  { comments }: Messages,
 ): string {
   return author.trim() === '' ? comments.anonymous : author
 }
 
 export function CommentBody({ comment }: { comment: CommentView }): Child {
-  const address = normaliseWebUrl(comment.url)
-  const words = useWords()
+  const url = normaliseWebUrl(comment.url)
+  const words = useMessages()
   const name = commenterName(comment, words)
   return (
     <>
       <header class="meta">
         <b class="who" dir="auto">
-          {address === undefined ? (
+          {url === undefined ? (
             name
           ) : (
-            <a href={address} rel="nofollow ugc noopener">
+            <a href={url} rel="nofollow ugc noopener">
               {name}
             </a>
           )}
@@ -153,7 +156,7 @@ export function EditLink(props: {
   readonly untilMs: number
 }): Child {
   const { comment, path, untilMs } = props
-  const { words, dates } = useSpeech()
+  const { words, dates } = useLocale()
   return (
     <>
       {fillWith(words.comments.edit, {
@@ -179,7 +182,7 @@ interface ListProps {
 }
 
 function InReplyTo({ node, path }: { node: ThreadNode; path: string }): Child {
-  const words = useWords()
+  const words = useMessages()
   const { inReplyTo, inReplyElsewhere } = words.comments
   if (node.inReplyTo !== undefined) {
     return (
@@ -212,9 +215,9 @@ function InReplyTo({ node, path }: { node: ThreadNode; path: string }): Child {
 function Comment(props: ListProps & { node: ThreadNode; comment: CommentView }): Child {
   const { node, comment, path, own } = props
   const untilMs = own.get(comment.id)
-  const words = useWords()
+  const words = useMessages()
   const { reply, replyTo } = words.comments
-  const answer = props.isClosed ? null : (
+  const replyLink = props.isClosed ? null : (
     <a
       href={replyPath(path, comment.id, props.after)}
       rel="nofollow"
@@ -229,10 +232,10 @@ function Comment(props: ListProps & { node: ThreadNode; comment: CommentView }):
     <article id={commentAnchor(comment.id)} class="comment">
       <InReplyTo node={node} path={path} />
       <CommentBody comment={comment} />
-      {answer === null && edit === null ? null : (
+      {replyLink === null && edit === null ? null : (
         <p class="reply">
-          {answer}
-          {answer !== null && edit !== null ? ' · ' : null}
+          {replyLink}
+          {replyLink !== null && edit !== null ? ' · ' : null}
           {edit}
         </p>
       )}
@@ -241,7 +244,7 @@ function Comment(props: ListProps & { node: ThreadNode; comment: CommentView }):
 }
 
 function Branch({ nodes, ...rest }: ListProps & { nodes: readonly ThreadNode[] }): Child {
-  const { notShown } = useWords().comments
+  const { notShown } = useMessages().comments
   return (
     <ol class="comments">
       {nodes.map((node) => (

@@ -5,31 +5,31 @@ import type { Child } from 'hono/jsx'
 import { StoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { CommentView, PostView } from '../../store/blog/blog.ts'
-import { keepStamp, signPostId } from './admission.ts'
+import { reuseOrCreateStamp, signPostId } from './admission.ts'
 import { commentAnchor, postPath } from '../urls/links.ts'
-import { isStoreAway } from '../request/problem.ts'
-import type { Web } from '../context/app-context.ts'
-import { counted, useSpeech, useWords } from '../words/speech.ts'
-import { fillWith, type Words } from '../words/words.ts'
+import { isStoreOutage } from '../request/problem.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { formatPlural, useLocale, useMessages } from '../words/locale.ts'
+import { fillWith, type Messages } from '../words/messages.ts'
 import { CommentForm, emptyDraft, type CommentDraft } from './comment-form.tsx'
 import { CommentBody, CommentList, EditLink, commenterName } from './comment-list.tsx'
 
 /** A comment that this visitor wrote, and until when it may be changed. */
-export interface OwnView {
+export interface EditableComment {
   readonly comment: CommentView
   readonly untilMs: number
 }
 
 /** What happened to the comment that the visitor has just sent. */
-export type CommentFate = 'held' | 'shown' | 'deleted'
+export type CommentOutcome = 'held' | 'shown' | 'deleted'
 
 /** The visitor-specific state of a post's page. Such a page is never cached. */
-export interface Visit {
+export interface VisitorState {
   readonly draft?: CommentDraft
   readonly errors?: ReadonlyMap<string, string>
   readonly preview?: CommentView | undefined
-  readonly own?: readonly OwnView[]
-  readonly sent?: CommentFate | undefined
+  readonly own?: readonly EditableComment[]
+  readonly sent?: CommentOutcome | undefined
   /** The signed-in user's name. */
   readonly writer?: string | undefined
   /** The id of the comment being replied to. */
@@ -47,17 +47,17 @@ export interface Thread {
 
 /** @returns undefined during a store outage, so that the page does not claim there are no comments. */
 export async function readThread(
-  web: Web,
+  web: AppContext,
   post: PostView,
   after: string | undefined,
 ): Promise<Thread | undefined> {
   try {
     return await web.blog.comments.ofPost(post.id, { limit: limits.pageComments, cursor: after })
   } catch (error) {
-    if (!isStoreAway(error)) throw error
+    if (!isStoreOutage(error)) throw error
     // For minutes after a node's return the store cannot prove that a post has no comments, and most have none.
-    const isUsual = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
-    web.log.write(isUsual ? 'debug' : 'warn', 'comments could not be read', {
+    const isExpected = error instanceof StoreError && error.code === 'BLOG_UNSETTLED'
+    web.log.write(isExpected ? 'debug' : 'warn', 'comments could not be read', {
       post: post.id,
       error: String(error),
     })
@@ -66,11 +66,11 @@ export async function readThread(
 }
 
 /** Whether to show the comment as awaiting moderation. Spam is shown that way too, so spammers learn nothing. */
-function isHeld({ comment }: OwnView): boolean {
+function isHeld({ comment }: EditableComment): boolean {
   return comment.status === 'pending' || comment.status === 'spam'
 }
 
-function OwnComments({ own, path }: { own: readonly OwnView[]; path: string }): Child {
+function OwnComments({ own, path }: { own: readonly EditableComment[]; path: string }): Child {
   return own.map(({ comment, untilMs }) => (
     <article id={commentAnchor(comment.id)} class="comment">
       <CommentBody comment={comment} />
@@ -85,17 +85,17 @@ interface SectionProps {
   readonly thread: Thread | undefined
   /** The path of the post. */
   readonly path: string
-  readonly visit: Visit
+  readonly visit: VisitorState
   readonly isClosed: boolean
 }
 
 /** Shows the status of the visitor's comments, including those not yet in the thread. */
-function SentNotice({ visit, thread, path }: SectionProps): Child {
+function SubmissionNotice({ visit, thread, path }: SectionProps): Child {
   const listed = new Set(thread?.comments.map(({ id }) => id))
   const waiting = (visit.own ?? []).filter(({ comment }) => !listed.has(comment.id))
   const held = waiting.filter(isHeld)
   const isHeldShown = held.length > 0 || visit.sent === 'held'
-  const words = useWords().comments
+  const words = useMessages().comments
   const thanks = (text: string): Child => <b>{text}</b>
   if (visit.sent !== 'deleted' && !isHeldShown && waiting.length === 0) return null
   return (
@@ -109,7 +109,7 @@ function SentNotice({ visit, thread, path }: SectionProps): Child {
   )
 }
 
-function ListOfComments({
+function PaginatedComments({
   thread,
   path,
   visit,
@@ -117,7 +117,7 @@ function ListOfComments({
 }: SectionProps & { thread: Thread }): Child {
   const { next, comments } = thread
   const after = visit.commentsAfter
-  const words = useWords().comments
+  const words = useMessages().comments
   return (
     <>
       {after === undefined ? null : (
@@ -144,16 +144,16 @@ function ListOfComments({
 
 function Comments(props: SectionProps): Child {
   const { thread, visit } = props
-  const isQuiet = thread?.total === 0 && (visit.own ?? []).length === 0 && visit.sent === undefined
-  const speech = useSpeech()
+  const isEmpty = thread?.total === 0 && (visit.own ?? []).length === 0 && visit.sent === undefined
+  const speech = useLocale()
   const words = speech.words.comments
   // Links to the comments lead to the form below.
-  if (isQuiet) return <section id="comments"></section>
+  if (isEmpty) return <section id="comments"></section>
   return (
     <section id="comments" aria-labelledby="comments-title">
       <h2 id="comments-title">
         {thread && thread.total > 0
-          ? counted(speech, speech.words.list.comments, thread.total)
+          ? formatPlural(speech, speech.words.list.comments, thread.total)
           : words.title}
       </h2>
       {thread ? null : (
@@ -161,35 +161,35 @@ function Comments(props: SectionProps): Child {
           {words.unread}
         </p>
       )}
-      {thread ? <ListOfComments {...props} thread={thread} /> : null}
-      <SentNotice {...props} />
+      {thread ? <PaginatedComments {...props} thread={thread} /> : null}
+      <SubmissionNotice {...props} />
       {props.isClosed ? <p class="meta">{words.closed}</p> : null}
     </section>
   )
 }
 
 /** Returns the parent comment's author, if this visitor can see that comment. */
-function answeredIn(
-  { thread, visit }: { readonly thread: Thread | undefined; readonly visit: Visit },
+function findParentAuthor(
+  { thread, visit }: { readonly thread: Thread | undefined; readonly visit: VisitorState },
   parent: string,
-  words: Words,
+  words: Messages,
 ): string | undefined {
   const shown = [...(thread?.comments ?? []), ...(visit.own ?? []).map(({ comment }) => comment)]
-  const answered = shown.find((comment) => comment.id === parent)
-  return answered === undefined ? undefined : commenterName(answered, words)
+  const parentComment = shown.find((comment) => comment.id === parent)
+  return parentComment === undefined ? undefined : commenterName(parentComment, words)
 }
 
 /** The personalised form, with the submitted values and a signed timestamp. */
-function VisitorsForm(props: {
-  readonly web: Web
+function PersonalisedForm(props: {
+  readonly web: AppContext
   readonly post: PostView
   readonly thread: Thread | undefined
-  readonly visit: Visit
+  readonly visit: VisitorState
 }): Child {
   const { web, post, visit } = props
   const path = postPath(post)
-  const words = useWords()
-  const replyTo = answeredIn(props, visit.replyTo ?? '', words)
+  const words = useMessages()
+  const replyTo = findParentAuthor(props, visit.replyTo ?? '', words)
   const draft = visit.draft ?? {
     ...emptyDraft,
     parent: replyTo === undefined ? '' : (visit.replyTo ?? ''),
@@ -199,12 +199,15 @@ function VisitorsForm(props: {
     <CommentForm
       action={`${path}/comments`}
       ticket={signPostId(post.id, secret)}
-      draft={{ ...draft, stamp: keepStamp(draft.stamp, post.id, web.clock.nowMs(), secret) }}
+      draft={{
+        ...draft,
+        stamp: reuseOrCreateStamp(draft.stamp, post.id, web.clock.nowMs(), secret),
+      }}
       errors={visit.errors}
       preview={visit.preview}
       sendsMail={sendsMail}
       writer={visit.writer}
-      replyingTo={answeredIn(props, draft.parent, words)}
+      replyingTo={findParentAuthor(props, draft.parent, words)}
       cancel={path}
     />
   )
@@ -212,10 +215,10 @@ function VisitorsForm(props: {
 
 /** @param visit - undefined for the cached public page, whose form has no timestamp. */
 export function CommentSection(props: {
-  readonly web: Web
+  readonly web: AppContext
   readonly post: PostView
   readonly thread: Thread | undefined
-  readonly visit: Visit | undefined
+  readonly visit: VisitorState | undefined
   readonly isClosed: boolean
 }): Child {
   const { web, post, thread, visit, isClosed } = props
@@ -230,7 +233,7 @@ export function CommentSection(props: {
         cancel={path}
       />
     ) : (
-      <VisitorsForm {...props} visit={visit} />
+      <PersonalisedForm {...props} visit={visit} />
     )
   return (
     <>

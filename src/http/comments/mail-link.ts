@@ -13,8 +13,8 @@ import { createCipheriv, createDecipheriv, createHash, createHmac } from 'node:c
 import { isEmailHash } from '../../../buckets/subscribers/reader.ts'
 import { isId } from '../../kernel/ids.ts'
 
-const method = 'aes-256-gcm'
-const startBytes = 12
+const algorithm = 'aes-256-gcm'
+const ivBytes = 12
 const tagBytes = 16
 
 export const mailPath = '/mail'
@@ -31,50 +31,50 @@ function cipherKey(secret: string): Uint8Array {
   return createHash('sha256').update(`mail choices ${secret}`).digest()
 }
 
-export function mailKeyOf({ reader, commentId }: MailLink, secret: string): string {
-  return seal(`${reader}.${commentId}`, secret)
+export function createMailKey({ reader, commentId }: MailLink, secret: string): string {
+  return encrypt(`${reader}.${commentId}`, secret)
 }
 
 /** Returns the path of a subscriber's preferences page. */
 export function subscriptionLink(reader: string, secret: string): string {
-  return `${subscriptionPath}?key=${seal(reader, secret)}`
+  return `${subscriptionPath}?key=${encrypt(reader, secret)}`
 }
 
 /** @returns the email hash, or undefined if the key is invalid. */
-export function readerOfKey(key: string, secret: string): string | undefined {
-  const reader = openSealed(key, secret) ?? ''
+export function decryptSubscriptionKey(key: string, secret: string): string | undefined {
+  const reader = decrypt(key, secret) ?? ''
   return isEmailHash(reader) ? reader : undefined
 }
 
-function seal(text: string, secret: string): string {
+function encrypt(text: string, secret: string): string {
   const key = cipherKey(secret)
   // A synthetic IV, derived from the plaintext so that different plaintexts never share one.
-  const start = createHmac('sha256', key).update(text).digest().subarray(0, startBytes)
-  const cipher = createCipheriv(method, key, start)
-  const hidden = Buffer.concat([cipher.update(text), cipher.final()])
-  return Buffer.concat([start, cipher.getAuthTag(), hidden]).toString('base64url')
+  const iv = createHmac('sha256', key).update(text).digest().subarray(0, ivBytes)
+  const cipher = createCipheriv(algorithm, key, iv)
+  const ciphertext = Buffer.concat([cipher.update(text), cipher.final()])
+  return Buffer.concat([iv, cipher.getAuthTag(), ciphertext]).toString('base64url')
 }
 
 /** @returns undefined if the key is forged or modified. */
-export function openMailKey(key: string, secret: string): MailLink | undefined {
-  const [reader = '', commentId = ''] = openSealed(key, secret)?.split('.') ?? []
+export function decryptMailKey(key: string, secret: string): MailLink | undefined {
+  const [reader = '', commentId = ''] = decrypt(key, secret)?.split('.') ?? []
   return isEmailHash(reader) && isId(commentId) ? { reader, commentId } : undefined
 }
 
 /** @returns the plaintext, or undefined if authentication fails. */
-function openSealed(key: string, secret: string): string | undefined {
+function decrypt(key: string, secret: string): string | undefined {
   const bytes = Buffer.from(key, 'base64url')
-  const hiddenAt = startBytes + tagBytes
-  if (bytes.length <= hiddenAt) return undefined
-  const cipher = createDecipheriv(method, cipherKey(secret), bytes.subarray(0, startBytes))
-  cipher.setAuthTag(bytes.subarray(startBytes, hiddenAt))
-  const opened = cipher.update(bytes.subarray(hiddenAt)).toString()
+  const ciphertextOffset = ivBytes + tagBytes
+  if (bytes.length <= ciphertextOffset) return undefined
+  const cipher = createDecipheriv(algorithm, cipherKey(secret), bytes.subarray(0, ivBytes))
+  cipher.setAuthTag(bytes.subarray(ivBytes, ciphertextOffset))
+  const plaintext = cipher.update(bytes.subarray(ciphertextOffset)).toString()
   // defence: links-of-mails
-  if (!isWhole(cipher)) return undefined
-  return opened
+  if (!isAuthentic(cipher)) return undefined
+  return plaintext
 }
 
-function isWhole(cipher: ReturnType<typeof createDecipheriv>): boolean {
+function isAuthentic(cipher: ReturnType<typeof createDecipheriv>): boolean {
   try {
     cipher.final()
     return true

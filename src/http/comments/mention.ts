@@ -23,8 +23,8 @@ export function bareHost(url: URL): string {
 }
 
 /** Normalises a URL for comparison, ignoring the scheme, fragment, trailing slash and percent-encoding. */
-function comparableAddress(address: string, base?: string): string | undefined {
-  const url = parseUrl(address, base)
+function normaliseForComparison(href: string, base?: string): string | undefined {
+  const url = parseUrl(href, base)
   return url && bareHost(url) + decodeUri(url.pathname).replace(/\/+$/, '') + url.search
 }
 
@@ -38,42 +38,42 @@ class FlatParser extends Parser {
 }
 
 /** @returns the page's title, which may be empty, or undefined if the page does not link to `target`. */
-export function titleOfMention(page: MentioningPage, target: string): string | undefined {
-  const text = pageText(page)
-  const place = comparableAddress(target)
-  const slug = place?.split('?')[0]?.split('/').slice(1).at(-1) ?? ''
+export function readMentionTitle(page: MentioningPage, target: string): string | undefined {
+  const text = decodePage(page)
+  const targetKey = normaliseForComparison(target)
+  const slug = targetKey?.split('?')[0]?.split('/').slice(1).at(-1) ?? ''
   let compared = 0
-  const isTarget = (address: unknown): boolean =>
-    typeof address === 'string' &&
-    (address.includes(slug) || address.includes('%')) &&
+  const isTarget = (href: unknown): boolean =>
+    typeof href === 'string' &&
+    (href.includes(slug) || href.includes('%')) &&
     ++compared <= linksComparedMax &&
-    comparableAddress(address, page.address) === place
+    normaliseForComparison(href, page.address) === targetKey
   if (/^[^;]*[/+]json\b/i.test(page.type)) return hasJsonValue(text, isTarget) ? '' : undefined
   if (/^text\/(?!html)/i.test(page.type)) return text.includes(target) ? '' : undefined
-  const seen = { isLinked: false, isTitle: false, title: '' }
+  const state = { isLinked: false, isTitle: false, title: '' }
   const parser: FlatParser = new FlatParser({
     onopentag(name, attributes) {
-      if (seen.isTitle) parser.hasReadTitle = true
-      seen.isTitle = name === 'title' && !parser.hasReadTitle
-      seen.isLinked ||= linkAttributes.some((each) => isTarget(attributes[each]))
+      if (state.isTitle) parser.hasReadTitle = true
+      state.isTitle = name === 'title' && !parser.hasReadTitle
+      state.isLinked ||= linkAttributes.some((attribute) => isTarget(attributes[attribute]))
     },
     ontext(text) {
-      if (seen.isTitle && seen.title.length < mentionTitleCharsMax) seen.title += text
+      if (state.isTitle && state.title.length < mentionTitleCharsMax) state.title += text
     },
     onclosetag(name) {
       if (name === 'title') parser.hasReadTitle = true
-      seen.isTitle = false
+      state.isTitle = false
     },
   })
   parser.end(text)
-  return seen.isLinked ? oneLine(seen.title).slice(0, mentionTitleCharsMax) : undefined
+  return state.isLinked ? oneLine(state.title).slice(0, mentionTitleCharsMax) : undefined
 }
 
-function hasJsonValue(text: string, isMeant: (value: unknown) => boolean): boolean {
+function hasJsonValue(text: string, predicate: (value: unknown) => boolean): boolean {
   let isFound = false
   try {
     JSON.parse(text, (_name, value: unknown) => {
-      isFound ||= isMeant(value)
+      isFound ||= predicate(value)
       return value
     })
   } catch {
@@ -85,12 +85,12 @@ function hasJsonValue(text: string, isMeant: (value: unknown) => boolean): boole
 /**
  * Detects the encoding as browsers do: from the BOM, then `Content-Type`, then a meta tag, with UTF-8 as the default.
  */
-function pageText({ bytes, type }: MentioningPage): string {
+function decodePage({ bytes, type }: MentioningPage): string {
   const start = Buffer.from(bytes.subarray(0, 1_024)).toString('latin1')
-  const ofServer = /charset\s*=\s*["']?([\w:-]+)/i.exec(type)?.[1]
-  const ofPage = /<meta[^>]+charset\s*=\s*["']?([\w:-]+)/i.exec(start)?.[1]
-  const marked = { ÿþ: 'utf-16le', þÿ: 'utf-16be' }[start.slice(0, 2)]
-  const label = marked ?? ofServer ?? ofPage ?? 'utf-8'
+  const headerCharset = /charset\s*=\s*["']?([\w:-]+)/i.exec(type)?.[1]
+  const metaCharset = /<meta[^>]+charset\s*=\s*["']?([\w:-]+)/i.exec(start)?.[1]
+  const bomCharset = { ÿþ: 'utf-16le', þÿ: 'utf-16be' }[start.slice(0, 2)]
+  const label = bomCharset ?? headerCharset ?? metaCharset ?? 'utf-8'
   try {
     return new TextDecoder(label).decode(bytes)
   } catch {
@@ -100,7 +100,7 @@ function pageText({ bytes, type }: MentioningPage): string {
 }
 
 /** Builds a Markdown link with escaped link text. */
-export function mentionLink(title: string, address: string): string {
-  const words = title.replace(/[!-/:-@[-`{-~]/g, String.raw`\$&`)
-  return `[${words}](${address.replaceAll('(', '%28').replaceAll(')', '%29')})`
+export function mentionLink(title: string, href: string): string {
+  const text = title.replace(/[!-/:-@[-`{-~]/g, String.raw`\$&`)
+  return `[${text}](${href.replaceAll('(', '%28').replaceAll(')', '%29')})`
 }

@@ -18,11 +18,11 @@ import { hashTag } from '../../kernel/ids.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
 import type { CommentView } from '../../store/blog/blog.ts'
 import { commentAnchor } from '../urls/links.ts'
-import type { Web } from '../context/app-context.ts'
+import type { AppContext } from '../context/app-context.ts'
 import { cookieOptions, readCookie } from '../request/cookies.ts'
 import type { Env } from '../request/env.ts'
-import { isSignedBy, signatureOf } from '../request/security.ts'
-import type { OwnView, CommentFate, Visit } from './comment-section.tsx'
+import { verifySignature, createSignature } from '../request/security.ts'
+import type { EditableComment, CommentOutcome, VisitorState } from './comment-section.tsx'
 
 /** Cache of senders of new comments, to recognise repeated requests. */
 const commentSendersMax = 10_000
@@ -57,11 +57,11 @@ export function readOwnComments(
   const found = readCookie(cookie, cookieName)
   if (found === undefined || found.length > cookieCharsMax) return []
   const at = found.lastIndexOf('.')
-  const named = found.slice(0, Math.max(0, at))
-  if (!isSignedBy(found.slice(at + 1), purpose, named, secret)) return []
-  return named
+  const listed = found.slice(0, Math.max(0, at))
+  if (!verifySignature(found.slice(at + 1), purpose, listed, secret)) return []
+  return listed
     .split('.')
-    .flatMap((each) => parseEntry(each) ?? [])
+    .flatMap((entry) => parseEntry(entry) ?? [])
     .filter(({ untilMs }) => untilMs > nowMs)
 }
 
@@ -76,10 +76,12 @@ export function ownCommentsCookie(
   },
 ): string {
   const newest = own.slice(-ownCommentsMax)
-  const named = newest.map(({ id, untilMs }) => `${id}-${(untilMs / 1_000).toString(36)}`).join('.')
-  const untilMs = newest.reduce((max, each) => Math.max(max, each.untilMs), 0)
+  const listed = newest
+    .map(({ id, untilMs }) => `${id}-${(untilMs / 1_000).toString(36)}`)
+    .join('.')
+  const untilMs = newest.reduce((max, entry) => Math.max(max, entry.untilMs), 0)
   const seconds = Math.max(0, Math.ceil((untilMs - options.nowMs) / 1_000))
-  const value = named === '' ? '' : `${named}.${signatureOf(purpose, named, options.secret)}`
+  const value = listed === '' ? '' : `${listed}.${createSignature(purpose, listed, options.secret)}`
   return generateCookie(cookieName, value, cookieOptions({ ...options, seconds }))
 }
 
@@ -96,13 +98,13 @@ type Sender = Pick<CommentVisitor, 'address' | 'userAgent'> & { readonly email: 
 /** Remembers who sent which comment first, for double clicks and retries. In bounded memory only. */
 export interface Senders {
   /** Records the sender. Call it only for a new or possibly unsaved comment, which nobody can have copied yet. */
-  note(postId: string, words: { author: string; body: string }, sender: Sender): void
+  note(postId: string, content: { author: string; body: string }, sender: Sender): void
   /** Whether this sender was the first, as far as is known. */
-  isFirst(postId: string, words: { author: string; body: string }, sender: Sender): boolean
+  isFirst(postId: string, content: { author: string; body: string }, sender: Sender): boolean
 }
 
 export function createSenders(): Senders {
-  const known = createLruCache<string>(commentSendersMax)
+  const firstSenders = createLruCache<string>(commentSendersMax)
   const commentHash = (
     postId: string,
     { author, body }: { author: string; body: string },
@@ -110,20 +112,20 @@ export function createSenders(): Senders {
   const senderHash = ({ address, userAgent, email }: Sender): string =>
     hashTag(JSON.stringify([address, userAgent, email]))
   return {
-    note(postId, words, sender) {
-      const key = commentHash(postId, words)
-      if (!known.has(key)) known.set(key, senderHash(sender))
+    note(postId, content, sender) {
+      const key = commentHash(postId, content)
+      if (!firstSenders.has(key)) firstSenders.set(key, senderHash(sender))
     },
-    isFirst: (postId, words, sender) =>
-      known.get(commentHash(postId, words)) === senderHash(sender),
+    isFirst: (postId, content, sender) =>
+      firstSenders.get(commentHash(postId, content)) === senderHash(sender),
   }
 }
 
 // After submitting or editing a comment, the visitor is redirected to the post, which shows the outcome.
 
 /** @param path - the post's path. @param own - the comments for the cookie. Undefined leaves the cookie unchanged. */
-export function backToPost(
-  web: Web,
+export function redirectToPost(
+  web: AppContext,
   path: string,
   to: string,
   own: readonly OwnComment[] | undefined,
@@ -148,29 +150,33 @@ export function redirectAfterComment(comment: CommentView | undefined): string {
 }
 
 /** @param accepted - undefined if the comment was discarded. The response still looks like a success. */
-export function thanks(
-  web: Web,
+export function acknowledgeComment(
+  web: AppContext,
   c: Context<Env>,
   path: string,
-  taken: { readonly comment: CommentView; readonly isOwn: boolean } | undefined,
+  accepted: { readonly comment: CommentView; readonly isOwn: boolean } | undefined,
 ): Response {
-  const to = redirectAfterComment(taken?.comment)
-  if (taken?.isOwn !== true) return backToPost(web, path, to, undefined)
+  const to = redirectAfterComment(accepted?.comment)
+  if (accepted?.isOwn !== true) return redirectToPost(web, path, to, undefined)
   const nowMs = web.clock.nowMs()
-  const { id, createdAt } = taken.comment
+  const { id, createdAt } = accepted.comment
   const untilMs = editableUntilMs(createdAt, nowMs)
   const others = readOwnComments(c.req.header('cookie'), nowMs, web.config.secret)
-  const own = [...others.filter((each) => each.id !== id), { id, untilMs }]
-  return backToPost(web, path, to, own)
+  const own = [...others.filter((entry) => entry.id !== id), { id, untilMs }]
+  return redirectToPost(web, path, to, own)
 }
 
-const sentStates: readonly CommentFate[] = ['held', 'shown', 'deleted']
+const outcomes: readonly CommentOutcome[] = ['held', 'shown', 'deleted']
 
 /** The visitor's comments on a post, without deleted ones and those that cannot be read now. */
-async function readOwn(web: Web, c: Context<Env>, postId: string): Promise<readonly OwnView[]> {
-  const named = readOwnComments(c.req.header('cookie'), web.clock.nowMs(), web.config.secret)
+async function loadEditableComments(
+  web: AppContext,
+  c: Context<Env>,
+  postId: string,
+): Promise<readonly EditableComment[]> {
+  const listed = readOwnComments(c.req.header('cookie'), web.clock.nowMs(), web.config.secret)
   const read = await Promise.all(
-    named.map(async ({ id, untilMs }) => {
+    listed.map(async ({ id, untilMs }) => {
       const comment = await web.blog.comments.read(id, postId).catch(() => undefined)
       const isShown = comment?.postId === postId && comment.status !== 'deleted'
       return isShown ? [{ comment, untilMs }] : []
@@ -180,18 +186,21 @@ async function readOwn(web: Web, c: Context<Env>, postId: string): Promise<reado
 }
 
 /** Reads the visitor-specific state from the query and cookies. @returns undefined if the public page applies. */
-export async function visitOf(
-  web: Web,
+export async function readVisitorState(
+  web: AppContext,
   c: Context<Env>,
   postId: string,
-): Promise<Visit | undefined> {
+): Promise<VisitorState | undefined> {
   const { reply: replyTo, comments: commentsAfter, comment } = c.req.query()
-  const asked = sentStates.find((each) => each === comment)
-  const [own, writer] = await Promise.all([readOwn(web, c, postId), web.writer(c.req.raw.headers)])
+  const requestedOutcome = outcomes.find((entry) => entry === comment)
+  const [own, writer] = await Promise.all([
+    loadEditableComments(web, c, postId),
+    web.writer(c.req.raw.headers),
+  ])
   // The URL may still contain `held` after the comment has been approved.
-  const isDecided = own.length > 0 && own.every((each) => each.comment.status === 'approved')
-  const sent = asked === 'held' && isDecided ? undefined : asked
-  const isUsual = [replyTo, commentsAfter, sent].every((each) => each === undefined)
-  if (isUsual && own.length === 0 && writer === undefined) return undefined
+  const isDecided = own.length > 0 && own.every((entry) => entry.comment.status === 'approved')
+  const sent = requestedOutcome === 'held' && isDecided ? undefined : requestedOutcome
+  const hasNoParameters = [replyTo, commentsAfter, sent].every((entry) => entry === undefined)
+  if (hasNoParameters && own.length === 0 && writer === undefined) return undefined
   return { own, replyTo, commentsAfter, sent, writer: writer?.displayName }
 }

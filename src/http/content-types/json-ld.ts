@@ -12,7 +12,7 @@ import type {
 } from '../../../buckets/sites/content-types.ts'
 
 /** Properties whose value is a nested object, with its type and the property that receives the field's text. */
-const things: Readonly<Record<string, readonly [type: string, property: string]>> = {
+const nestedTypes: Readonly<Record<string, readonly [type: string, property: string]>> = {
   applicantLocationRequirements: ['Country', 'name'],
   baseSalary: ['MonetaryAmount', 'value'],
   brand: ['Brand', 'name'],
@@ -45,7 +45,7 @@ const details: Readonly<Record<string, string>> = {
 }
 
 /** @returns undefined if the content type has no schema.org type. */
-export function kindJsonLd({ schema }: ContentType, post: PostSubject): object | undefined {
+export function contentTypeJsonLd({ schema }: ContentType, post: PostSubject): object | undefined {
   const type = schema['x-schema-org']
   if (type === undefined) return undefined
   const { title, description, html, url, image, author, data } = post
@@ -116,7 +116,7 @@ function propertyValue(
       return field.format === 'date' ? `${String(value)}T23:59:59` : value
   }
   if (durations.has(name)) return typeof value === 'number' ? `PT${value}M` : value
-  const thing = things[name]
+  const thing = nestedTypes[name]
   if (thing === undefined) return choiceName(field, value) ?? value
   const [type, property] = thing
   return { '@type': type, [property]: value }

@@ -11,15 +11,15 @@ import { checkData } from '../../store/blog/custom-fields.ts'
  * @returns the normalised data.
  * @throws InvalidInputError
  */
-export function checkKind(
-  kinds: readonly ContentType[],
+export function validateCustomFields(
+  contentTypes: readonly ContentType[],
   type: string,
   data: PostData,
-  place = 'data',
+  fieldPrefix = 'data',
 ): PostData {
   const issues = new Issues()
-  const kind = kinds.find(({ name }) => name === type)
-  const checked = checkData(issues, data, kind, place)
+  const contentType = contentTypes.find(({ name }) => name === type)
+  const checked = checkData(issues, data, contentType, fieldPrefix)
   if (type === '' && Object.keys(checked).length > 0) {
     issues.add('type', 'the content type that defines the fields in `data`, such as recipe')
   }

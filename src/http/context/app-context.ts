@@ -9,10 +9,10 @@ import type { PageServer } from '../cache/serve-page.ts'
 import type { Assets } from '../files/assets.ts'
 import type { Uploads } from '../files/uploads.ts'
 import type { RenderedPosts } from '../markdown/rendered-posts.ts'
-import type { Frames } from '../page-data/layout-data.ts'
+import type { LayoutCache } from '../page-data/layout-data.ts'
 import type { Crossposts, Library } from '../page-data/crossposts.ts'
 import type { Links } from '../urls/links.ts'
-import type { MadeLately } from '../cache/render-memo.ts'
+import type { RenderMemo } from '../cache/render-memo.ts'
 import type { Related } from '../page-data/related-posts.ts'
 
 /** The one-time link by which a fresh blog gets its first account (`src/bootstrap/first-account.ts`). */
@@ -20,7 +20,7 @@ export interface SetupOffer {
   isOpen(): boolean
   stateOf(token: string): 'open' | 'wrong' | 'used' | 'expired'
   /** Runs `create` to create the first account, once. If it throws, the link remains usable. */
-  use<T>(make: () => Promise<T>): Promise<T | 'used'>
+  use<T>(create: () => Promise<T>): Promise<T | 'used'>
 }
 
 /** A signed-in commenter. */
@@ -42,7 +42,7 @@ export interface HttpConfig {
   readonly sendsMail?: boolean
 }
 
-export interface Web {
+export interface AppContext {
   /** The store, with crossposts resolved in slug lookups and listings (`../page-data/crossposts.ts`). */
   readonly blog: Blog
   /** Posts of other sites that this one shows. */
@@ -68,7 +68,7 @@ export interface Web {
   readonly downloads?: Downloads
   /** Sends a transactional email immediately. Absent if email is not configured. */
   readonly sendLetter?: (
-    letter: Readonly<Record<'id' | 'blog' | 'subject' | 'text', string>>,
+    email: Readonly<Record<'id' | 'blog' | 'subject' | 'text', string>>,
     to: string,
   ) => Promise<void>
   readonly assets: Assets
@@ -79,9 +79,9 @@ export interface Web {
   /** Returns the signed-in user, or undefined if there is none or the session is unreadable. */
   readonly writer: (headers: Headers) => Promise<Writer | undefined>
   /** Cached layout data: settings, tags and the newest posts. */
-  readonly frames: Frames
+  readonly frames: LayoutCache
   readonly related: Related
-  readonly made: MadeLately
+  readonly made: RenderMemo
   readonly uploads: Uploads
   /** Classifies comments. Call it before `blog.comments.add` and `edit`. */
   readonly spam: SpamClassifier
@@ -132,14 +132,14 @@ export interface UndoResult {
   readonly subscribers: number
 }
 
-interface SentFile {
+interface UploadStream {
   readonly name: string
   readonly bytes: AsyncIterable<Uint8Array>
 }
 
-export interface FileToImport extends SentFile {
+export interface FileToImport extends UploadStream {
   /** Further files in the same upload. Each is available after the previous one has been read. */
-  readonly others?: AsyncIterable<SentFile>
+  readonly others?: AsyncIterable<UploadStream>
   /** Whether to download missing images from the old site. */
   readonly isFetching: boolean
   /** The old site's URL, as for `--old-site`. */
@@ -186,14 +186,14 @@ export interface ServedSites {
 // The state of a cluster, for `/admin/cluster`; `src/commands/checks/cluster-report.ts` collects it.
 
 /** Recent response times in ms, as measured by this server. */
-export interface AnswerTimes {
+export interface ResponseTimes {
   readonly median: number
   /** The 95th percentile. */
   readonly slow: number
 }
 
 /** A node's counts for the last minute, across all its clients. */
-export interface NodeNumbers {
+export interface ReportedNodeStats {
   readonly gets: number
   readonly puts: number
   readonly readRepairs: number
@@ -209,10 +209,10 @@ export interface ReportedNode {
   readonly isStranger?: boolean
   /** The best of a few pings, ms. */
   readonly roundTripMs: number
-  readonly reads: AnswerTimes | undefined
-  readonly writes: AnswerTimes | undefined
+  readonly reads: ResponseTimes | undefined
+  readonly writes: ResponseTimes | undefined
   /** Undefined if this server cannot access the node's `/stats`. */
-  readonly numbers: NodeNumbers | undefined
+  readonly numbers: ReportedNodeStats | undefined
 }
 
 export interface ReportedFinding {

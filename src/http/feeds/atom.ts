@@ -3,14 +3,21 @@
 import { limits } from '../../kernel/limits.ts'
 import type { CommentView, PostView } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
-import { isoSeconds } from '../words/speech.ts'
+import { isoSeconds } from '../words/locale.ts'
 import { commentAnchor, commentPath, postPath } from '../urls/links.ts'
-import { rebase } from '../markdown/html-cuts.ts'
+import { rebase } from '../markdown/html-fragments.ts'
 import { renderCommentMarkdown } from '../markdown/markdown.ts'
-import type { Web } from '../context/app-context.ts'
+import type { AppContext } from '../context/app-context.ts'
 import { commenterName } from '../comments/comment-list.tsx'
-import { fill, type Words } from '../words/words.ts'
-import { atomIdOf, newest, urnOf, xmlText, type Feed, type FeedEntry } from './feed-source.ts'
+import { fill, type Messages } from '../words/messages.ts'
+import {
+  getAtomEntryId,
+  latestTimestamp,
+  toUrn,
+  xmlText,
+  type Feed,
+  type FeedEntry,
+} from './feed-source.ts'
 
 /** @param isEmpty - an empty feed is cached only briefly, because its entries may just be unreadable. */
 export function feedHeaders(contentType: string, isEmpty: boolean = false): Record<string, string> {
@@ -40,8 +47,8 @@ export function feedPage(feed: Feed, contentType: string, body: string): Page {
 const x = xmlText
 
 function person(name: string, uri?: string): string {
-  const address = uri === undefined ? '' : `<uri>${x(uri)}</uri>`
-  return `<author><name>${x(name)}</name>${address}</author>`
+  const uriElement = uri === undefined ? '' : `<uri>${x(uri)}</uri>`
+  return `<author><name>${x(name)}</name>${uriElement}</author>`
 }
 
 function entryXml(entry: FeedEntry): string {
@@ -78,7 +85,7 @@ interface Envelope extends Omit<Feed, 'entries' | 'dependsOn' | 'expiresAtMs' | 
   readonly entries: readonly string[]
 }
 
-function envelope(web: Web, feed: Envelope): string {
+function envelope(web: AppContext, feed: Envelope): string {
   const site = web.frames.known().settings.title
   return [
     '<?xml version="1.0" encoding="utf-8"?>',
@@ -100,7 +107,7 @@ function envelope(web: Web, feed: Envelope): string {
   ].join('\n')
 }
 
-export function atomFeed(web: Web, feed: Feed): Page {
+export function atomFeed(web: AppContext, feed: Feed): Page {
   const body = envelope(web, { ...feed, entries: feed.entries.map(entryXml) })
   return feedPage(feed, 'application/atom+xml', body)
 }
@@ -109,16 +116,16 @@ function commentXml(
   comment: CommentView,
   post: { readonly url: string; readonly ref: string },
   permalink: string,
-  words: Words,
+  words: Messages,
 ): string {
   const name = commenterName(comment, words)
-  const answered = comment.parent === null ? post.ref : urnOf(comment.parent)
+  const parentRef = comment.parent === null ? post.ref : toUrn(comment.parent)
   return [
     '<entry>',
-    `<id>${x(urnOf(comment.id))}</id>`,
+    `<id>${x(toUrn(comment.id))}</id>`,
     `<title>${x(fill(words.comments.feedEntry, { name }))}</title>`,
     `<link rel="alternate" type="text/html" href="${x(permalink)}"/>`,
-    `<thr:in-reply-to ref="${x(answered)}" type="text/html" href="${x(post.url)}"/>`,
+    `<thr:in-reply-to ref="${x(parentRef)}" type="text/html" href="${x(post.url)}"/>`,
     `<published>${isoSeconds(comment.createdAt)}</published>`,
     `<updated>${isoSeconds(comment.updatedAt)}</updated>`,
     person(name),
@@ -129,7 +136,7 @@ function commentXml(
 
 /** @param thread - the approved comments, newest first, and their total count. */
 export function commentsFeed(
-  web: Web,
+  web: AppContext,
   post: PostView,
   thread: { readonly comments: readonly CommentView[]; readonly total: number },
 ): Page {
@@ -141,24 +148,24 @@ export function commentsFeed(
     total <= limits.pageComments
       ? `${url}#${commentAnchor(id)}`
       : web.links.absolute(commentPath(path, id))
-  const about = { url, ref: atomIdOf(post) }
+  const postRef = { url, ref: getAtomEntryId(post) }
   const { settings, speech } = web.frames.known()
   const { words } = speech
   return {
     status: 200,
     headers: feedHeaders('application/atom+xml; charset=utf-8'),
     body: envelope(web, {
-      id: urnOf(`comments on ${post.id}`),
+      id: toUrn(`comments on ${post.id}`),
       title: `${fill(words.comments.feed, { post: post.title })} : ${settings.title}`,
       subtitle: '',
       language: settings.language,
       url,
       selfUrl: `${url}/comments.atom`,
-      updatedAt: newest([
+      updatedAt: latestTimestamp([
         post.publishedAt ?? post.updatedAt,
         ...comments.map((comment) => comment.updatedAt),
       ]),
-      entries: comments.map((comment) => commentXml(comment, about, linkTo(comment), words)),
+      entries: comments.map((comment) => commentXml(comment, postRef, linkTo(comment), words)),
     }),
     dependsOn: [`post:${post.id}`, `slug:${post.slug}`, `thread:${post.id}`, 'settings'],
   }

@@ -7,15 +7,15 @@ import { tagName } from '../../../buckets/names.ts'
 import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { normaliseLocalPath, parseUrl, unescapeHtml } from '../../kernel/text.ts'
-import { rebase } from '../markdown/html-cuts.ts'
+import { rebase } from '../markdown/html-fragments.ts'
 import { sha256, isId } from '../../kernel/ids.ts'
 import type { AnyListing, ListingPage, PostView } from '../../store/blog/blog.ts'
-import type { Frame } from '../page-data/layout-data.ts'
+import type { LayoutData } from '../page-data/layout-data.ts'
 import { postPath } from '../urls/links.ts'
 import { readEntries } from '../queries/read-entries.ts'
-import { descriptionIn } from '../markdown/localize-html.ts'
-import type { Web } from '../context/app-context.ts'
-import { withKindFields } from '../pages/kind-fields.tsx'
+import { localiseDescription } from '../markdown/localize-html.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { withCustomFields } from '../pages/custom-fields.tsx'
 
 /** Posts in a feed. */
 const feedPosts = 20
@@ -79,7 +79,7 @@ function uuidUrn(hex: string): string {
 }
 
 /** The 128 bits of a ULID, written as a UUID; other ids by their hash. */
-export function urnOf(id: string): string {
+export function toUrn(id: string): string {
   if (!isId(id)) return uuidUrn(sha256(id))
   let value = 0n
   for (const char of id) value = value * 32n + BigInt(crockford.indexOf(char))
@@ -87,15 +87,15 @@ export function urnOf(id: string): string {
 }
 
 /** Returns a stable entry id: the imported one, or a URN derived from the post id. */
-export function feedIdOf({ feedId, home, id }: PostView): string {
+export function getFeedEntryId({ feedId, home, id }: PostView): string {
   // A crosspost has the same id as its original (RFC 4287 §4.2.6).
-  return feedId ?? urnOf(home?.id ?? id)
+  return feedId ?? toUrn(home?.id ?? id)
 }
 
 /** Atom ids must be IRIs. Any other imported id came from RSS, so no Atom reader knows it. */
-export function atomIdOf(post: PostView): string {
+export function getAtomEntryId(post: PostView): string {
   const { feedId = '', ...others } = post
-  return /^[a-z][a-z\d+.-]*:[^\s<>"{}|\\^`]+$/i.test(feedId) ? feedId : feedIdOf(others)
+  return /^[a-z][a-z\d+.-]*:[^\s<>"{}|\\^`]+$/i.test(feedId) ? feedId : getFeedEntryId(others)
 }
 
 /** Escapes text for XML 1.0, and removes the control characters that it cannot represent. */
@@ -109,18 +109,22 @@ export function xmlText(text: string): string {
 }
 
 /** Returns the latest timestamp, or the epoch for an empty list. */
-export function newest(times: readonly string[]): string {
+export function latestTimestamp(times: readonly string[]): string {
   return times.reduce((max, at) => (at > max ? at : max), '1970-01-01T00:00:00.000Z')
 }
 
 /** The first audio player of a rendered post. @param page - URL of the post. */
-async function episodeIn(web: Web, html: string, page: string): Promise<Episode | undefined> {
+async function findEpisode(
+  web: AppContext,
+  html: string,
+  page: string,
+): Promise<Episode | undefined> {
   const [tag, source = ''] = /<audio src="([^"]+)"[^>]*>/.exec(html) ?? []
   const url = parseUrl(unescapeHtml(source), page)
   if (tag === undefined || url === undefined) return undefined
-  const mark = url.host === parseUrl(page)?.host ? parseMediaId(url.pathname) : undefined
-  if (mark !== undefined) {
-    const file = await web.blog.media.open(mark).catch(ignoreStoreError)
+  const mediaId = url.host === parseUrl(page)?.host ? parseMediaId(url.pathname) : undefined
+  if (mediaId !== undefined) {
+    const file = await web.blog.media.open(mediaId).catch(ignoreStoreError)
     return file && { url: url.href, type: file.contentType, bytes: file.byteLength }
   }
   return {
@@ -135,7 +139,7 @@ const mayHaveAudio = (post: PostView | undefined): boolean => /<audio\b/i.test(p
 
 /** The posts of the first page, then older ones with audio for as long as each batch has some: podcast apps need all episodes. */
 async function readFeedPosts(
-  web: Web,
+  web: AppContext,
   name: AnyListing,
   first: ListingPage,
 ): ReturnType<typeof readEntries> {
@@ -154,16 +158,16 @@ async function readFeedPosts(
 }
 
 async function toEntry(
-  web: Web,
-  { settings, speech }: Frame,
+  web: AppContext,
+  { settings, speech }: LayoutData,
   post: PostView,
   isFull: boolean,
 ): Promise<FeedEntry> {
   const url = web.links.absolute(postPath(post))
   const rendered = await web.rendered.render(post)
   return {
-    id: feedIdOf(post),
-    atomId: atomIdOf(post),
+    id: getFeedEntryId(post),
+    atomId: getAtomEntryId(post),
     url,
     home: post.home,
     title: post.title,
@@ -171,14 +175,14 @@ async function toEntry(
     updatedAt: post.updatedAt,
     author: post.author,
     tags: post.tags.map((key) => ({ key, name: tagName(post, key) })),
-    summary: descriptionIn(speech, rendered),
-    html: isFull ? rebase(withKindFields(rendered.html, post, settings, speech), url) : undefined,
-    episode: await episodeIn(web, rendered.html, url),
+    summary: localiseDescription(speech, rendered),
+    html: isFull ? rebase(withCustomFields(rendered.html, post, settings, speech), url) : undefined,
+    episode: await findEpisode(web, rendered.html, url),
   }
 }
 
 export async function readFeed(
-  web: Web,
+  web: AppContext,
   name: Extract<AnyListing, { kind: 'all' | 'tag' | 'author' }>,
   at: { readonly path: string; readonly self: string; readonly title?: string },
 ): Promise<Feed> {
@@ -190,10 +194,10 @@ export async function readFeed(
   const { posts, unread } = await readFeedPosts(web, name, listing)
   // A listing may still contain a post that was just unpublished.
   const nowMs = web.clock.nowMs()
-  const shown = posts.flatMap((post) => (post && isListed(post, nowMs) ? [post] : []))
+  const visible = posts.flatMap((post) => (post && isListed(post, nowMs) ? [post] : []))
   let chars = 0
   const entries: FeedEntry[] = []
-  for (const post of shown) {
+  for (const post of visible) {
     chars += post.body.length
     const entry = await toEntry(web, frame, post, chars <= feedCharsMax)
     if (entries.length < feedPosts || entry.episode !== undefined) entries.push(entry)
@@ -202,19 +206,19 @@ export async function readFeed(
     name.kind === 'all' ? 'all' : name.kind === 'tag' ? `tag/${name.tag}` : `author/${name.author}`
   const cover = normaliseLocalPath(settings.look.icon ?? settings.look.logo ?? '')
   return {
-    id: urnOf(`feed of ${web.blog.site} ${label}`),
+    id: toUrn(`feed of ${web.blog.site} ${label}`),
     title: at.title === undefined ? settings.title : `${at.title} : ${settings.title}`,
     subtitle: settings.tagline,
     language: settings.language,
     url: web.links.absolute(at.path),
     selfUrl: web.links.absolute(at.self),
     cover: cover === undefined ? undefined : web.links.absolute(cover),
-    updatedAt: newest(entries.flatMap((entry) => [entry.updatedAt, entry.publishedAt])),
+    updatedAt: latestTimestamp(entries.flatMap((entry) => [entry.updatedAt, entry.publishedAt])),
     entries,
     dependsOn: [
       name.kind === 'tag' ? `listing:${label}` : 'listing:all',
       'settings',
-      ...shown.map((post) => `post:${post.id}`),
+      ...visible.map((post) => `post:${post.id}`),
     ],
     expiresAtMs: listing.nextPublicationMs,
     ...(unread.length === 0 ? {} : { freshMs: limits.missingPageFreshMs }),

@@ -1,12 +1,12 @@
 /** JSON Feed 1.1. */
 
 import type { Page } from '../cache/cached-page.ts'
-import { isoSeconds } from '../words/speech.ts'
-import type { Web } from '../context/app-context.ts'
+import { isoSeconds } from '../words/locale.ts'
+import type { AppContext } from '../context/app-context.ts'
 import { feedPage } from './atom.ts'
 import type { Feed } from './feed-source.ts'
 
-export function jsonFeed(web: Web, feed: Feed): Page {
+export function jsonFeed(web: AppContext, feed: Feed): Page {
   const body = JSON.stringify({
     version: 'https://jsonfeed.org/version/1.1',
     title: feed.title,

@@ -8,12 +8,12 @@
 import { limits } from '../../kernel/limits.ts'
 import type { PostEntry, PostView } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
-import { isoSeconds } from '../words/speech.ts'
+import { isoSeconds } from '../words/locale.ts'
 import { monthPath, pagePath, postPath, tagPath } from '../urls/links.ts'
 import { monthDependencies } from '../pages/archive.tsx'
 import { missingPage } from '../pages/error-pages.tsx'
-import type { Frame } from '../page-data/layout-data.ts'
-import type { Web } from '../context/app-context.ts'
+import type { LayoutData } from '../page-data/layout-data.ts'
+import type { AppContext } from '../context/app-context.ts'
 import { feedHeaders } from './atom.ts'
 import { xmlText as x } from './feed-source.ts'
 import { OperationError } from '../../kernel/errors.ts'
@@ -43,63 +43,67 @@ interface SitemapState {
   reading?: Promise<void>
 }
 
-const knownOf = new WeakMap<Web['blog'], SitemapState>()
+const stateByBlog = new WeakMap<AppContext['blog'], SitemapState>()
 
 /** @returns published and scheduled pages. @throws OperationError `BLOG_TIMEOUT` during a long initial scan. */
-async function sitePages(web: Web): Promise<readonly SitePage[]> {
+async function sitePages(web: AppContext): Promise<readonly SitePage[]> {
   const { blog, clock } = web
-  const known: SitemapState = knownOf.get(blog) ?? {
+  const state: SitemapState = stateByBlog.get(blog) ?? {
     pages: new Map(),
     sinceMs: 0,
     lately: new Map(),
   }
-  knownOf.set(blog, known)
-  known.reading ??= readOn(web, known, proportionalPace(clock).pace).finally(() => {
-    delete known.reading
+  stateByBlog.set(blog, state)
+  state.reading ??= scanChanges(web, state, proportionalPace(clock).pace).finally(() => {
+    delete state.reading
   })
   let failure: unknown = new OperationError('BLOG_TIMEOUT', 'The sitemap is still being built.')
-  const waited = await waitAtMost(clock, sitemapWaitMs, known.reading, (error) => {
+  const waited = await waitAtMost(clock, sitemapWaitMs, state.reading, (error) => {
     failure = error
   })
   if (waited.kind === 'trailing') throw failure
-  return [...known.pages.values()].sort((a, b) => compareText(a.slug, b.slug))
+  return [...state.pages.values()].sort((a, b) => compareText(a.slug, b.slug))
 }
 
-async function readOn({ blog, clock }: Web, known: SitemapState, pace: Pace): Promise<void> {
-  const begunMs = clock.nowMs()
-  const lately = new Map<string, number>()
+async function scanChanges(
+  { blog, clock }: AppContext,
+  state: SitemapState,
+  pace: Pace,
+): Promise<void> {
+  const startMs = clock.nowMs()
+  const recentChanges = new Map<string, number>()
   const { lateSinceMs = Infinity } = blog.ring.state()
   const resetAtMs = await blog.localState.resetAtMs()
-  if (resetAtMs > (known.resetAtMs ?? 0)) {
-    known.resetAtMs = resetAtMs
-    known.pages.clear()
-    known.lately = new Map()
-    known.sinceMs = 0
+  if (resetAtMs > (state.resetAtMs ?? 0)) {
+    state.resetAtMs = resetAtMs
+    state.pages.clear()
+    state.lately = new Map()
+    state.sinceMs = 0
   }
   const restoredMs = await blog.postScan.restoredAtMs()
-  if (restoredMs > (known.restoredMs ?? 0)) known.sinceMs = 0
-  const sinceMs = Math.min(known.sinceMs - limits.sweepOverlapMs, lateSinceMs)
+  if (restoredMs > (state.restoredMs ?? 0)) state.sinceMs = 0
+  const sinceMs = Math.min(state.sinceMs - limits.sweepOverlapMs, lateSinceMs)
   for await (const changes of blog.postScan.changedSince(sinceMs)) {
     const changedMs = new Map(changes.map((each) => [each.id, each.changedMs]))
     for (const [id, atMs] of changedMs) {
-      if (known.lately.get(id) !== atMs) continue
-      lately.set(id, atMs)
+      if (state.lately.get(id) !== atMs) continue
+      recentChanges.set(id, atMs)
       changedMs.delete(id)
     }
     for (const ids of toBatches([...changedMs.keys()], limits.sweepBatch)) {
       const found = await pace(() => blog.postScan.readMany(ids))
       for (const { post } of found.values()) {
-        const isOut = post.status === 'published' && post.unlisted !== true
-        if (post.kind !== 'page' || !isOut) known.pages.delete(post.id)
-        else known.pages.set(post.id, asPage(post))
+        const isPublished = post.status === 'published' && post.unlisted !== true
+        if (post.kind !== 'page' || !isPublished) state.pages.delete(post.id)
+        else state.pages.set(post.id, asPage(post))
         const atMs = changedMs.get(post.id) ?? 0
-        if (atMs >= begunMs - limits.sweepOverlapMs) lately.set(post.id, atMs)
+        if (atMs >= startMs - limits.sweepOverlapMs) recentChanges.set(post.id, atMs)
       }
     }
   }
-  known.sinceMs = begunMs
-  known.restoredMs = Math.max(known.restoredMs ?? 0, restoredMs)
-  known.lately = lately
+  state.sinceMs = startMs
+  state.restoredMs = Math.max(state.restoredMs ?? 0, restoredMs)
+  state.lately = recentChanges
 }
 
 function asPage({ id, slug, kind, updatedAt, publishedAt }: PostView): SitePage {
@@ -107,14 +111,14 @@ function asPage({ id, slug, kind, updatedAt, publishedAt }: PostView): SitePage 
 }
 
 /** The protocol allows 50,000 URLs per file. The margin covers posts that are added after counting. */
-const sitemapAddresses = 45_000
+const urlsPerFile = 45_000
 
 const namespace = 'http://www.sitemaps.org/schemas/sitemap/0.9'
 /** The protocol's limit. */
-const addressesMax = 50_000
+const urlsMax = 50_000
 
 function xmlPage(
-  { nextPublicationMs: expiresAtMs }: Pick<Frame, 'nextPublicationMs'>,
+  { nextPublicationMs: expiresAtMs }: Pick<LayoutData, 'nextPublicationMs'>,
   lines: readonly string[],
   dependsOn: readonly string[],
   isMissing: boolean = false,
@@ -130,7 +134,7 @@ function xmlPage(
 }
 
 const entry = (
-  web: Web,
+  web: AppContext,
   element: 'sitemap' | 'url',
   path: string,
   changed: string | undefined,
@@ -139,7 +143,7 @@ const entry = (
   return `<${element}><loc>${x(web.links.absolute(path))}</loc>${lastmod}</${element}>`
 }
 
-interface Address {
+interface SitemapUrl {
   readonly path: string
   /** ISO 8601. Undefined if finding it would require reading all posts. */
   readonly changed?: string | undefined
@@ -150,7 +154,7 @@ function fileName(part: string, file: number): string {
   return file > 1 ? `/sitemap-${part}-${file}.xml` : `/sitemap-${part}.xml`
 }
 
-function urlSet(web: Web, addresses: readonly Address[]): readonly string[] {
+function urlSet(web: AppContext, addresses: readonly SitemapUrl[]): readonly string[] {
   return [
     `<urlset xmlns="${namespace}">`,
     ...addresses.map(({ path, changed }) => entry(web, 'url', path, changed)),
@@ -158,11 +162,11 @@ function urlSet(web: Web, addresses: readonly Address[]): readonly string[] {
   ]
 }
 
-export async function sitemapIndex(web: Web): Promise<Page> {
-  const site = await siteAddresses(web)
+export async function sitemapIndex(web: AppContext): Promise<Page> {
+  const site = await listSiteUrls(web)
   const { months } = site
   const years = [...new Set(months.map(({ month }) => month.slice(0, 4)))].sort().reverse()
-  const files = Math.ceil(site.addresses.length / sitemapAddresses)
+  const files = Math.ceil(site.addresses.length / urlsPerFile)
   return xmlPage(
     site,
     [
@@ -171,7 +175,7 @@ export async function sitemapIndex(web: Web): Promise<Page> {
         entry(web, 'sitemap', fileName('site', at + 1), at === 0 ? site.changed : undefined),
       ),
       ...years.flatMap((year) =>
-        filesOfYear(months, year).map((_, at) =>
+        splitYear(months, year).map((_, at) =>
           entry(web, 'sitemap', fileName(year, at + 1), undefined),
         ),
       ),
@@ -189,31 +193,33 @@ interface MonthCount {
 }
 
 /** Lists every URL except posts: the home page, static pages, tags, months, years and their pagination. */
-async function siteAddresses(web: Web) {
+async function listSiteUrls(web: AppContext) {
   const { listings } = web.blog
   const frame = await web.frames.load()
   const { newest, settings } = frame
-  const [tags, months, all, known] = await Promise.all([
+  const [tags, months, all, allPages] = await Promise.all([
     listings.tags(),
     listings.months(settings.timeZone),
     listings.page({ kind: 'all' }, { limit: 1 }),
     sitePages(web),
   ])
   const nowMs = web.clock.nowMs()
-  const pages = known.filter(({ shownFromMs }) => shownFromMs <= nowMs)
-  const later = [frame.nextPublicationMs ?? Infinity, ...known.map((page) => page.shownFromMs)]
+  const pages = allPages.filter(({ shownFromMs }) => shownFromMs <= nowMs)
+  const later = [frame.nextPublicationMs ?? Infinity, ...allPages.map((page) => page.shownFromMs)]
   const nextMs = Math.min(...later.filter((each) => each > nowMs))
   const isEmpty = newest.length === 0
   const [changed] = newest.map(({ updatedAt }) => updatedAt).toSorted((a, b) => (a > b ? -1 : 1))
   const paths = [
     ...(isEmpty ? [] : ['/archive', '/tags']),
     ...(settings.about === '' && settings.colophon === '' ? [] : ['/about']),
-    ...leaves('/', all.total, limits.homePosts).slice(1),
-    ...tags.flatMap(({ tag, count }) => leaves(tagPath(tag), count, limits.listingPosts)),
+    ...listPagePaths('/', all.total, limits.homePosts).slice(1),
+    ...tags.flatMap(({ tag, count }) => listPagePaths(tagPath(tag), count, limits.listingPosts)),
     ...new Set(months.map(({ month }) => `/archive/${month.slice(0, 4)}`)),
-    ...months.flatMap(({ month, count }) => leaves(monthPath(month), count, limits.listingPosts)),
+    ...months.flatMap(({ month, count }) =>
+      listPagePaths(monthPath(month), count, limits.listingPosts),
+    ),
   ]
-  const addresses: readonly Address[] = [
+  const addresses: readonly SitemapUrl[] = [
     { path: '/', changed },
     ...pages.map((page) => ({ path: postPath(page), changed: page.updatedAt })),
     ...paths.map((path) => ({ path })),
@@ -229,43 +235,43 @@ async function siteAddresses(web: Web) {
 }
 
 /** Returns the path of every page of a listing. */
-function leaves(path: string, posts: number, postsEach: number): readonly string[] {
+function listPagePaths(path: string, posts: number, postsEach: number): readonly string[] {
   const count = Math.max(1, Math.ceil(posts / postsEach))
   return Array.from({ length: count }, (_, at) => pagePath(path, at + 1))
 }
 
 /** @param file - the 1-based file number. */
-export async function sitemapOfSite(web: Web, file: number): Promise<Page> {
-  const site = await siteAddresses(web)
+export async function siteSitemap(web: AppContext, file: number): Promise<Page> {
+  const site = await listSiteUrls(web)
   const { addresses, dependsOn, isEmpty } = site
-  const from = (file - 1) * sitemapAddresses
-  const here = addresses.slice(from, from + sitemapAddresses)
-  if (here.length === 0) return missingPage(web, dependsOn)
-  return xmlPage(site, urlSet(web, here), dependsOn, isEmpty)
+  const from = (file - 1) * urlsPerFile
+  const fileUrls = addresses.slice(from, from + urlsPerFile)
+  if (fileUrls.length === 0) return missingPage(web, dependsOn)
+  return xmlPage(site, urlSet(web, fileUrls), dependsOn, isEmpty)
 }
 
 /** A 1-based page range in a month's listing, with `apiLimitMax` posts per page. `to` may be Infinity. */
-interface Piece {
+interface PageRange {
   readonly month: string
   readonly from: number
   readonly to: number
 }
 
 /** Divides a year's posts into files by their counts alone, so that the index and each file agree without reading. */
-function filesOfYear(months: readonly MonthCount[], year: string): readonly (readonly Piece[])[] {
-  const files: Piece[][] = [[]]
-  const pagesMax = Math.floor(sitemapAddresses / limits.apiLimitMax)
-  let room = pagesMax
+function splitYear(months: readonly MonthCount[], year: string): readonly (readonly PageRange[])[] {
+  const files: PageRange[][] = [[]]
+  const pagesMax = Math.floor(urlsPerFile / limits.apiLimitMax)
+  let capacity = pagesMax
   for (const { month, count } of months.filter((each) => each.month.startsWith(`${year}-`))) {
     let left = Math.max(1, Math.ceil(count / limits.apiLimitMax))
     for (let from = 1; left > 0;) {
-      if (room === 0) {
+      if (capacity === 0) {
         files.push([])
-        room = pagesMax
+        capacity = pagesMax
       }
-      const taken = Math.min(left, room)
+      const taken = Math.min(left, capacity)
       left -= taken
-      room -= taken
+      capacity -= taken
       files.at(-1)?.push({ month, from, to: left === 0 ? Infinity : from + taken - 1 })
       from += taken
     }
@@ -273,10 +279,10 @@ function filesOfYear(months: readonly MonthCount[], year: string): readonly (rea
   return files
 }
 
-async function postsOf(
-  web: Web,
+async function readPageRange(
+  web: AppContext,
   timeZone: string,
-  { month, from, to }: Piece,
+  { month, from, to }: PageRange,
 ): Promise<readonly PostEntry[]> {
   const entries: PostEntry[] = []
   for (let page = from; page <= to; page++) {
@@ -290,26 +296,26 @@ async function postsOf(
 }
 
 /** @param file - the 1-based file number. */
-export async function sitemapOfYear(web: Web, year: string, file: number): Promise<Page> {
+export async function yearSitemap(web: AppContext, year: string, file: number): Promise<Page> {
   const frame = await web.frames.load()
   const { timeZone } = frame.settings
   const months = await web.blog.listings.months(timeZone)
-  const pieces = filesOfYear(months, year)[file - 1] ?? []
-  if (pieces.length === 0) return missingPage(web, ['months', 'settings'])
-  const addresses: Address[] = []
-  for (const piece of pieces) {
-    for (const post of await postsOf(web, timeZone, piece)) {
+  const ranges = splitYear(months, year)[file - 1] ?? []
+  if (ranges.length === 0) return missingPage(web, ['months', 'settings'])
+  const addresses: SitemapUrl[] = []
+  for (const range of ranges) {
+    for (const post of await readPageRange(web, timeZone, range)) {
       addresses.push({ path: postPath(post), changed: post.updatedAt })
     }
   }
-  return xmlPage(frame, urlSet(web, addresses.slice(0, addressesMax)), [
+  return xmlPage(frame, urlSet(web, addresses.slice(0, urlsMax)), [
     'months',
     'settings',
-    ...new Set(pieces.flatMap(({ month }) => monthDependencies(month, timeZone))),
+    ...new Set(ranges.flatMap(({ month }) => monthDependencies(month, timeZone))),
   ])
 }
 
-export function robotsText(web: Web): Page {
+export function robotsText(web: AppContext): Page {
   return {
     status: 200,
     headers: feedHeaders('text/plain; charset=utf-8'),

@@ -117,7 +117,7 @@ export function loadCollaborationScript(): Asset {
   return (collaborationScript ??= script(collaborationAssetName, 'collaboration'))
 }
 
-function findLate(path: string): Asset | undefined {
+function findLazyAsset(path: string): Asset | undefined {
   if (path.startsWith(`/assets/${collaborationAssetName}.`)) {
     const found = loadCollaborationScript()
     return found.path === path ? found : undefined
@@ -153,22 +153,22 @@ function readAssets(): Assets {
   }
   const style = files.stylesheet.bytes.toString()
   assert(!/<|\/>/.test(style), 'the stylesheet must be safe to inline')
-  const looks = Object.fromEntries(
+  const themeStyles = Object.fromEntries(
     [...presetNames, 'home', 'logo'].map((name) => [
       name,
       name === 'quiet' ? '' : loadBundle(`theme-${name}.css`),
     ]),
   ) as Assets['looks']
-  const byPath = new Map(Object.values(files).map((each) => [each.path, each]))
+  const byPath = new Map(Object.values(files).map((file) => [file.path, file]))
   return {
     ...files,
     inlineStyle: { element: `<style>${style}</style>`, hash: contentHash(style) },
-    looks,
+    looks: themeStyles,
     fontDisplay: 'optional',
     get fonts() {
       return loadFonts()
     },
     // defence: known-assets
-    find: (path) => byPath.get(path) ?? findLate(path),
+    find: (path) => byPath.get(path) ?? findLazyAsset(path),
   }
 }

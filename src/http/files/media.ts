@@ -14,10 +14,10 @@ import { parseMediaId, shortNamePattern } from '../../../buckets/media/urls.ts'
 import type { Log } from '../../kernel/ports.ts'
 import { isHash } from '../../kernel/ids.ts'
 import type { Media, OpenMedia } from '../../store/blog/blog.ts'
-import { matchesNone } from '../request/headers.ts'
-import { patched } from '../metadata/patch.ts'
-import { createPrivateBytes } from '../metadata/private-bytes.ts'
-import { existing, WebError, logFailure } from '../request/problem.ts'
+import { matchesIfNoneMatch } from '../request/headers.ts'
+import { applyPatches } from '../metadata/patch.ts'
+import { createMetadataScanner } from '../metadata/strip-metadata.ts'
+import { requireFound, WebError, logFailure } from '../request/problem.ts'
 import { mediaPolicy, playerPolicy } from '../request/security.ts'
 import type { Env } from '../request/env.ts'
 
@@ -37,16 +37,16 @@ const whole: ByteRange = { kind: 'whole' }
  * @param tag - the file's strong ETag, without quotes.
  * @param headers.ifRange - any value other than this file's ETag selects the whole file.
  */
-export function rangeOf(
+export function parseByteRange(
   headers: { readonly range: string | undefined; readonly ifRange: string | undefined },
   byteLength: number,
   tag: string,
 ): ByteRange {
   const { range, ifRange } = headers
   if (range === undefined || (ifRange !== undefined && ifRange.trim() !== `"${tag}"`)) return whole
-  const asked = /^bytes=\s*(\d{0,15})-(\d{0,15})\s*$/i.exec(range.trim())
-  if (asked === null) return whole
-  const [, first = '', last = ''] = asked
+  const requested = /^bytes=\s*(\d{0,15})-(\d{0,15})\s*$/i.exec(range.trim())
+  if (requested === null) return whole
+  const [, first = '', last = ''] = requested
   if (first === '') {
     if (last === '') return whole
     // `bytes=-500`: the last 500.
@@ -64,10 +64,10 @@ const inlineTypes =
   /^(?:image\/(?:png|jpeg|gif|webp|avif|bmp|svg\+xml|x-icon)|audio\/|video\/|application\/pdf$|text\/plain)/
 
 /** The suffix invalidates responses that were cached under the bare hash, before metadata was stripped. */
-const tagOf = (mark: string): string => `${mark}-2`
+const mediaEtag = (mediaId: string): string => `${mediaId}-2`
 
 /** Headers for a file whose content never changes. @param tag - its entity tag, without quotes. */
-export const headersForGood = (tag: string): Readonly<Record<string, string>> => ({
+export const immutableHeaders = (tag: string): Readonly<Record<string, string>> => ({
   etag: `"${tag}"`,
   'cache-control': 'public, max-age=31536000, immutable',
   'content-security-policy': mediaPolicy,
@@ -78,20 +78,22 @@ export function routeMedia(
   app: Hono<Env>,
   web: { readonly blog: { readonly media: Pick<Media, 'open'> }; readonly log: Log },
 ): void {
-  const privateBytes = createPrivateBytes(web.log)
+  const metadataScanner = createMetadataScanner(web.log)
 
   /** @param name - the download file name. Defaults to the uploaded name. */
-  const serve = async (c: Context<Env>, mark: string, name?: string): Promise<Response> => {
-    const headers = { ...headersForGood(tagOf(mark)), 'accept-ranges': 'bytes' }
+  const serve = async (c: Context<Env>, mediaId: string, name?: string): Promise<Response> => {
+    const headers = { ...immutableHeaders(mediaEtag(mediaId)), 'accept-ranges': 'bytes' }
     // No read is needed: the content never changes.
-    if (matchesNone(c.req.header('if-none-match'), [tagOf(mark)])) {
+    if (matchesIfNoneMatch(c.req.header('if-none-match'), [mediaEtag(mediaId)])) {
       return new Response(null, { status: 304, headers })
     }
-    const file = existing(await web.blog.media.open(mark))
+    const file = requireFound(await web.blog.media.open(mediaId))
     const { byteLength } = file
     const isHead = c.req.method === 'HEAD'
-    const asked = { range: c.req.header('range'), ifRange: c.req.header('if-range') }
-    const range = isHead ? ({ kind: 'whole' } as const) : rangeOf(asked, byteLength, tagOf(mark))
+    const requested = { range: c.req.header('range'), ifRange: c.req.header('if-range') }
+    const range = isHead
+      ? ({ kind: 'whole' } as const)
+      : parseByteRange(requested, byteLength, mediaEtag(mediaId))
     if (range.kind === 'beyond') {
       throw new WebError('BLOG_BAD_RANGE', '', { 'content-range': `bytes */${byteLength}` })
     }
@@ -99,13 +101,13 @@ export function routeMedia(
     const isInline = inlineTypes.test(file.contentType)
     const disposition = isInline ? 'inline' : 'attachment'
     // defence: place-of-photos
-    const patches = isHead ? [] : await privateBytes.of(file)
-    const sent = {
-      bytes: (from: number, to: number) => patched(file.bytes(from, to), from, patches),
+    const patches = isHead ? [] : await metadataScanner.of(file)
+    const stripped = {
+      bytes: (from: number, to: number) => applyPatches(file.bytes(from, to), from, patches),
     }
     const body = isHead
       ? null
-      : await bodyOf(sent, [start, end], (error) => logFailure(web, c, error))
+      : await createBody(stripped, [start, end], (error) => logFailure(web, c, error))
     return new Response(body as BodyInit | null, {
       status: range.kind === 'part' ? 206 : 200,
       headers: {
@@ -115,7 +117,7 @@ export function routeMedia(
           : {}),
         'content-type': isInline ? file.contentType : 'application/octet-stream',
         'content-length': String(end - start),
-        'content-disposition': `${disposition}; filename*=UTF-8''${headerName(name ?? file.name)}`,
+        'content-disposition': `${disposition}; filename*=UTF-8''${encodeFileName(name ?? file.name)}`,
         ...(range.kind === 'part'
           ? { 'content-range': `bytes ${start}-${end - 1}/${byteLength}` }
           : {}),
@@ -131,36 +133,37 @@ export function routeMedia(
 }
 
 /** Returns a buffer if the range fits in one chunk, otherwise a stream that reads chunks on demand. */
-async function bodyOf(
+async function createBody(
   file: Pick<OpenMedia, 'bytes'>,
   [start, end]: readonly [number, number],
-  tell: (error: unknown) => void,
+  onError: (error: unknown) => void,
 ): Promise<Uint8Array | ReadableStream<Uint8Array>> {
-  const pieces = file.bytes(start, end)[Symbol.asyncIterator]()
-  const first = await pieces.next()
+  const chunks = file.bytes(start, end)[Symbol.asyncIterator]()
+  const first = await chunks.next()
   const bytes = first.done === true ? new Uint8Array(0) : first.value
   if (bytes.length === end - start) return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
   async function* readAhead(): AsyncGenerator<Uint8Array> {
     let next: Promise<IteratorResult<Uint8Array>> = Promise.resolve(first)
     try {
-      for (let piece = await next; piece.done !== true; piece = await next) {
-        next = pieces.next()
+      for (let chunk = await next; chunk.done !== true; chunk = await next) {
+        next = chunks.next()
         next.catch(() => undefined)
-        yield piece.value
+        yield chunk.value
       }
     } catch (error) {
-      tell(error)
+      onError(error)
       throw error
     } finally {
-      await pieces.return?.()
+      await chunks.return?.()
     }
   }
   return ReadableStream.from(readAhead())
 }
 
 /** Encodes a file name for RFC 8187, including the quotes and parentheses that `encodeURIComponent` skips. */
-function headerName(name: string): string {
-  const code = (sign: string): string => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`
+function encodeFileName(name: string): string {
+  const code = (character: string): string =>
+    `%${character.charCodeAt(0).toString(16).toUpperCase()}`
   // defence: names-in-headers
   return encodeURIComponent(name).replace(/['()*]/g, code)
 }

@@ -38,7 +38,7 @@ interface OpenPart {
 type PartHeaders = Readonly<Partial<Record<string, readonly string[]>>>
 
 /** @returns undefined for any other content type. */
-export function boundaryOf(contentType: string | null): string | undefined {
+export function parseBoundary(contentType: string | null): string | undefined {
   if (contentType === null || !/^\s*multipart\/form-data\s*(?:;|$)/i.test(contentType))
     return undefined
   const found = /;\s*boundary=(?:"([^"]{1,70})"|([^\s;"]{1,70}))/i.exec(contentType)
@@ -156,13 +156,13 @@ function parsePartInfo(headers: PartHeaders): PartInfo {
   if (size > partHeaderBytesMax || !/^\s*form-data;/i.test(disposition))
     throw malformed(invalidHeaders)
   return {
-    name: parameterOf(disposition, 'name') ?? '',
-    fileName: parameterOf(disposition, 'filename'),
+    name: getDispositionParameter(disposition, 'name') ?? '',
+    fileName: getDispositionParameter(disposition, 'filename'),
   }
 }
 
 /** A parameter of `Content-Disposition`, as browsers and curl write it: only quotes are escaped, as `%22` or `\"`. */
-export function parameterOf(disposition: string, name: string): string | undefined {
+export function getDispositionParameter(disposition: string, name: string): string | undefined {
   const quoted = new RegExp(`;\\s*${name}="((?:\\\\"|[^"])*)"`, 'i').exec(disposition)?.[1]
   if (quoted !== undefined) return quoted.replace(/\\"|%22/g, '"')
   return new RegExp(`;\\s*${name}=([^\\s;"]+)`, 'i').exec(disposition)?.[1]

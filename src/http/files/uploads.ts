@@ -11,15 +11,15 @@ import { InvalidInputError, OperationError } from '../../kernel/errors.ts'
 import { reason } from '../../kernel/faults.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { Media, MediaFile } from '../../store/blog/blog.ts'
-import { sizeOfPicture } from '../markdown/picture-sizes.ts'
+import { readImageSize } from '../markdown/image-sizes.ts'
 import { WebError } from '../request/problem.ts'
 import { readBody } from '../request/read-body.ts'
-import { boundaryOf, parameterOf, parseMultipart } from './multipart.ts'
+import { parseBoundary, getDispositionParameter, parseMultipart } from './multipart.ts'
 
 /** The limit on the total declared size of concurrent uploads. Further uploads get a 503. */
 export const uploadsHeldBytesMax = 268_435_456
 
-export interface SentFile {
+export interface UploadedFile {
   /** The unsanitised name from the client. */
   readonly name: string
   readonly bytes: Uint8Array
@@ -33,9 +33,9 @@ export interface Uploads {
    * @throws WebError BLOG_BODY_TOO_LARGE (before reading, if the declared length is too large) or BLOG_BAD_FORM;
    *   OperationError BLOG_OVERLOADED if the memory limit is reached.
    */
-  receive<T>(request: Request, act: (files: readonly SentFile[]) => Promise<T>): Promise<T>
+  receive<T>(request: Request, handle: (files: readonly UploadedFile[]) => Promise<T>): Promise<T>
   /** Reserves `bytesMax` while `handle` runs. @throws OperationError BLOG_OVERLOADED */
-  hold<T>(bytesMax: number, act: () => Promise<T>): Promise<T>
+  hold<T>(bytesMax: number, handle: () => Promise<T>): Promise<T>
 }
 
 const refusal = reason('fileSize', {
@@ -44,23 +44,23 @@ const refusal = reason('fileSize', {
 })
 
 export function createUploads(): Uploads {
-  let held = 0
-  const hold = async <T>(bytesMax: number, act: () => Promise<T>): Promise<T> => {
+  let reservedBytes = 0
+  const hold = async <T>(bytesMax: number, handle: () => Promise<T>): Promise<T> => {
     // defence: bytes-of-all-files
-    if (held + bytesMax > uploadsHeldBytesMax) {
+    if (reservedBytes + bytesMax > uploadsHeldBytesMax) {
       throw new OperationError('BLOG_OVERLOADED', reason('filesComing'))
     }
-    held += bytesMax
+    reservedBytes += bytesMax
     try {
-      return await act()
+      return await handle()
     } finally {
-      held -= bytesMax
+      reservedBytes -= bytesMax
     }
   }
   return {
     hold,
-    async receive(request, act) {
-      const boundary = boundaryOf(request.headers.get('content-type'))
+    async receive(request, handle) {
+      const boundary = parseBoundary(request.headers.get('content-type'))
       const bytesMax =
         limits.mediaBytesMax + (boundary === undefined ? 0 : limits.uploadFormBytesMax)
       const length = Number(request.headers.get('content-length') ?? Number.NaN)
@@ -69,21 +69,22 @@ export function createUploads(): Uploads {
       return hold(isDeclared ? length : bytesMax, async () => {
         const expected = isDeclared ? length : 0
         const body = await readBody(request, bytesMax, { expected, refusal })
-        return await act(await filesOf(request, body, boundary))
+        return await handle(await extractFiles(request, body, boundary))
       })
     },
   }
 }
 
-async function filesOf(
+async function extractFiles(
   request: Request,
   body: Buffer,
   boundary: string | undefined,
-): Promise<readonly SentFile[]> {
+): Promise<readonly UploadedFile[]> {
   if (boundary === undefined) {
     const disposition = request.headers.get('content-disposition') ?? ''
     const name =
-      new URL(request.url).searchParams.get('name') ?? parameterOf(disposition, 'filename')
+      new URL(request.url).searchParams.get('name') ??
+      getDispositionParameter(disposition, 'filename')
     return [{ name: name ?? '', bytes: body }]
   }
   const parts = await parseMultipart(body, boundary)
@@ -96,9 +97,9 @@ async function filesOf(
 }
 
 /** Stores a file with its sniffed type. @throws WebError BLOG_NOT_MEDIA; InvalidInputError for an empty file. */
-export async function takeFile(
+export async function storeUpload(
   media: Pick<Media, 'put'>,
-  { name, bytes }: SentFile,
+  { name, bytes }: UploadedFile,
   by: string,
 ): Promise<{ readonly file: MediaFile; readonly isNew: boolean }> {
   if (bytes.length === 0) throw new InvalidInputError([{ field: 'file', ...reason('fileEmpty') }])
@@ -107,7 +108,7 @@ export async function takeFile(
   if (contentType === undefined) {
     throw new WebError('BLOG_NOT_MEDIA', reason(isHeic(bytes) ? 'heic' : 'notMediaKind'))
   }
-  const size = contentType.startsWith('image/') ? sizeOfPicture(bytes) : undefined
+  const size = contentType.startsWith('image/') ? readImageSize(bytes) : undefined
   return media.put({
     bytes,
     name: sanitiseFileName(name, contentType),
@@ -118,7 +119,7 @@ export async function takeFile(
 }
 
 /** A file as JSON, for the API and our own scripts. */
-export function fileShape(file: MediaFile): MediaFile & { readonly url: string } {
+export function toMediaJson(file: MediaFile): MediaFile & { readonly url: string } {
   const { hash, name, contentType, byteLength, width, height, addedAt, by } = file
   const size = width === undefined || height === undefined ? {} : { width, height }
   return { hash, url: mediaPath(file), name, contentType, byteLength, ...size, addedAt, by }

@@ -5,18 +5,18 @@
 
 import { escapeHtml } from '../../kernel/text.ts'
 import type { RenderedPost } from './rendered-posts.ts'
-import type { Speech } from '../words/speech.ts'
-import { fill, type Words } from '../words/words.ts'
+import type { Locale } from '../words/locale.ts'
+import { fill, type Messages } from '../words/messages.ts'
 
 /** Captures the preceding markup, the label, and the site or author name of an embed. */
-const put = new RegExp(
+const labelPattern = new RegExp(
   '(<a [^>]* data-card="[^>]*>|<p class="alert-title">|' +
     '<span class="task" role="img" aria-label="|class="fn-back" aria-label=")' +
     '(Video on|Map on|Post by|[^<"]+) ?([^<"]*)',
   'g',
 )
 
-function phrasesOf({ cards, marks, post }: Words): ReadonlyMap<string, string> {
+function getTranslations({ cards, marks, post }: Messages): ReadonlyMap<string, string> {
   return new Map([
     ['Video on', cards.video],
     ['Map on', cards.map],
@@ -33,23 +33,23 @@ function phrasesOf({ cards, marks, post }: Words): ReadonlyMap<string, string> {
 }
 
 /** @param html - sanitised HTML. The result is safe too. */
-export function inWordsOf({ isEnglish, words }: Speech, html: string): string {
+export function localiseHtml({ isEnglish, words }: Locale, html: string): string {
   if (isEnglish || !/ class="(?:embed|alert-title|task|fn-back)"/.test(html)) return html
-  const phrases = phrasesOf(words)
-  return html.replace(put, (match, before: string, said: string, name: string) => {
-    const phrase = phrases.get(said)
-    if (phrase === undefined) return match
-    return before + fill(escapeHtml(phrase), { site: name, author: name })
+  const translations = getTranslations(words)
+  return html.replace(labelPattern, (match, before: string, label: string, name: string) => {
+    const translation = translations.get(label)
+    if (translation === undefined) return match
+    return before + fill(escapeHtml(translation), { site: name, author: name })
   })
 }
 
 /** Returns the plain-text description, translated if it consists only of an embed's label. */
-export function descriptionIn(
-  { isEnglish, words }: Speech,
+export function localiseDescription(
+  { isEnglish, words }: Locale,
   { description }: Pick<RenderedPost, 'description'>,
 ): string {
-  const [, said = '', name = ''] =
+  const [, label = '', name = ''] =
     /^(Video on|Map on|Post by) (\S+(?: Maps)?)$/.exec(description) ?? []
-  if (isEnglish || said === '') return description
-  return fill(phrasesOf(words).get(said) ?? '', { site: name, author: name })
+  if (isEnglish || label === '') return description
+  return fill(getTranslations(words).get(label) ?? '', { site: name, author: name })
 }

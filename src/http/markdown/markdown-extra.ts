@@ -24,23 +24,23 @@ export interface Footnotes {
 const definition = /^ {0,3}\[\^([^\]\s]{1,64})\]:[ \t]*/
 const reference = /^\[\^([^\]\s]{1,64})\]/
 /** The beginning of another note, or of a block that ends a paragraph. */
-const beginsOther =
+const blockStart =
   /^ {0,3}(?::\s|\[\^[^\]\s]{1,64}\]:|#{1,6}\s|>|`{3}|~{3}|[-*+]\s|\d{1,9}[.)]\s|<|\{:)/
-const isFurtherIn = /^(?: {2}|\t)/
+const indentation = /^(?: {2}|\t)/
 
 /** Reads the content after a marker such as `[^a]:`, which is one paragraph followed by indented lines. */
 function indentedText(
   source: string,
-  mark: RegExp,
+  marker: RegExp,
 ): { readonly raw: string; readonly text: string } {
   const lines = source.split('\n', 2_000)
-  const text = [(lines[0] ?? '').replace(mark, '')]
+  const text = [(lines[0] ?? '').replace(marker, '')]
   let end = 1
   for (let at = 1; at < lines.length; at++) {
     const line = lines[at] ?? ''
     if (line.trim() === '') continue
-    const isNext = at === end && text[0] !== '' && !beginsOther.test(line)
-    if (!isNext && !isFurtherIn.test(line)) break
+    const isNext = at === end && text[0] !== '' && !blockStart.test(line)
+    if (!isNext && !indentation.test(line)) break
     while (end < at) {
       text.push('')
       end += 1
@@ -55,8 +55,8 @@ function indentedText(
 
 export function createFootnotes(): Footnotes {
   const notes = new Map<string, Token[]>()
-  const named = new Map<string, { readonly number: number; uses: number }>()
-  let isWithin = false
+  const referenced = new Map<string, { readonly number: number; uses: number }>()
+  let isInFootnote = false
   const extension: MarkedExtension = {
     extensions: [
       {
@@ -66,16 +66,16 @@ export function createFootnotes(): Footnotes {
         tokenizer(source) {
           const name = definition.exec(source)?.[1]
           // Nested footnote definitions are left as text, which bounds the recursion.
-          if (name === undefined || isWithin) return undefined
+          if (name === undefined || isInFootnote) return undefined
           const { raw, text } = indentedText(source, definition)
           if (text === '') return undefined
           const { state } = this.lexer
           const { top } = state
-          isWithin = true
+          isInFootnote = true
           state.top = true
           const tokens = this.lexer.blockTokens(text, [])
           state.top = top
-          isWithin = false
+          isInFootnote = false
           if (!notes.has(name)) notes.set(name, tokens)
           return { type: 'footnote', raw, name, tokens }
         },
@@ -92,11 +92,11 @@ export function createFootnotes(): Footnotes {
         },
         renderer(token) {
           const name = String(token['name'])
-          const known = named.get(name) ?? { number: named.size + 1, uses: 0 }
-          known.uses += 1
-          named.set(name, known)
-          const id = known.uses === 1 ? ` id="fnref-${known.number}"` : ''
-          return `<sup class="fn"><a href="#fn-${known.number}"${id}>${known.number}</a></sup>`
+          const usage = referenced.get(name) ?? { number: referenced.size + 1, uses: 0 }
+          usage.uses += 1
+          referenced.set(name, usage)
+          const id = usage.uses === 1 ? ` id="fnref-${usage.number}"` : ''
+          return `<sup class="fn"><a href="#fn-${usage.number}"${id}>${usage.number}</a></sup>`
         },
       },
     ],
@@ -106,9 +106,9 @@ export function createFootnotes(): Footnotes {
     list(parser) {
       let items = ''
       // A note may refer to another: the map grows during the loop.
-      for (const [name, { number }] of named) {
-        const back = `<a href="#fnref-${number}" class="fn-back" aria-label="Back to content">↩</a>`
-        items += `<li id="fn-${number}">${noteHtml(notes.get(name) ?? [], parser, back)}</li>`
+      for (const [name, { number }] of referenced) {
+        const backlink = `<a href="#fnref-${number}" class="fn-back" aria-label="Back to content">↩</a>`
+        items += `<li id="fn-${number}">${noteHtml(notes.get(name) ?? [], parser, backlink)}</li>`
       }
       return items === '' ? '' : `<div class="footnotes"><hr><ol>${items}</ol></div>`
     },
@@ -116,14 +116,14 @@ export function createFootnotes(): Footnotes {
 }
 
 /** Renders a footnote, with the backlink at the end of its last paragraph. */
-function noteHtml(tokens: Token[], parser: Parser, back: string): string {
-  const html = contentsOf(tokens, parser)
-  if (html.endsWith('</p>')) return `${html.slice(0, -4)} ${back}</p>`
-  return isParagraph(tokens) ? `${html} ${back}` : `${html}<p>${back}</p>`
+function noteHtml(tokens: Token[], parser: Parser, backlink: string): string {
+  const html = renderBlockContent(tokens, parser)
+  if (html.endsWith('</p>')) return `${html.slice(0, -4)} ${backlink}</p>`
+  return isParagraph(tokens) ? `${html} ${backlink}` : `${html}<p>${backlink}</p>`
 }
 
 /** Renders block content, without the `<p>` wrapper if it is a single paragraph. */
-export function contentsOf(tokens: Token[], parser: Parser): string {
+export function renderBlockContent(tokens: Token[], parser: Parser): string {
   const [first] = tokens
   return isParagraph(tokens) && first !== undefined
     ? parser.parseInline((first as Tokens.Paragraph).tokens)
@@ -149,7 +149,7 @@ interface Item {
   readonly tokens: Token[]
 }
 
-export const termLists: MarkedExtension = {
+export const definitionLists: MarkedExtension = {
   extensions: [
     {
       name: 'termList',
@@ -175,7 +175,9 @@ export const termLists: MarkedExtension = {
       renderer(token) {
         const items = (token['items'] as readonly Item[]).map(({ name, tokens }) => {
           const html =
-            name === 'dt' ? this.parser.parseInline(tokens) : contentsOf(tokens, this.parser)
+            name === 'dt'
+              ? this.parser.parseInline(tokens)
+              : renderBlockContent(tokens, this.parser)
           return `<${name}>${html}</${name}>\n`
         })
         return `<dl>\n${items.join('')}</dl>\n`
@@ -190,7 +192,7 @@ const abbreviationsMax = 200
 /** The extension is stateful, so create one per document. */
 export function abbreviations(): MarkedExtension {
   const meanings = new Map<string, string>()
-  let words: RegExp | undefined
+  let pattern: RegExp | undefined
   return {
     extensions: [
       {
@@ -209,9 +211,9 @@ export function abbreviations(): MarkedExtension {
     renderer: {
       text(token: Tokens.Text | Tokens.Escape) {
         if (meanings.size === 0 || 'tokens' in token) return false
-        words ??= wordsOf(meanings.keys())
+        pattern ??= buildWordPattern(meanings.keys())
         return token.text
-          .split(words)
+          .split(pattern)
           .map((part, at) => {
             const html = escapeHtml(part)
             const meaning = at % 2 === 0 ? undefined : meanings.get(part)
@@ -225,7 +227,7 @@ export function abbreviations(): MarkedExtension {
   }
 }
 
-function wordsOf(names: Iterable<string>): RegExp {
+function buildWordPattern(names: Iterable<string>): RegExp {
   const quoted = [...names]
     .sort((a, b) => b.length - a.length)
     .map((name) => name.replace(/[\\^$.*+?()[\]{}|/-]/g, '\\$&'))

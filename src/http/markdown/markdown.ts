@@ -11,15 +11,15 @@ import { DomHandler, Parser } from 'htmlparser2'
 
 import { escapeFormulas } from '../../import/html/formulas.ts'
 import { escapeHtml, unescapeHtml, decodeUri } from '../../kernel/text.ts'
-import { abbreviations, termLists, createFootnotes } from './markdown-extra.ts'
+import { abbreviations, definitionLists, createFootnotes } from './markdown-extra.ts'
 import {
   attributeLists,
   commentRules,
   postRules,
-  settleAttributes,
-  statedId,
+  applyAttributeIds,
+  getExplicitId,
 } from './marked-rules.ts'
-import { playerLines } from './players.ts'
+import { embedLines } from './embeds.ts'
 import { sanitize } from './sanitize.ts'
 
 /** A longer Markdown text is rendered in a worker: 850 kB take about 0.3 s. */
@@ -35,13 +35,13 @@ const renderedCommentsBytesMax = 8_388_608
 /** Renders a post body. Headings start at h2, never skip a level, and have an id and a self-link. */
 export function renderPostMarkdown(source: string): string {
   const footnotes = createFootnotes()
-  const formerIds = new FormerIds()
+  const legacyIds = new LegacyIds()
   const marked = new Marked(
     ...postRules,
     ...eastAsian(source),
-    playerLines,
+    embedLines,
     attributeLists,
-    termLists,
+    definitionLists,
     abbreviations(),
     footnotes.extension,
     {
@@ -51,11 +51,11 @@ export function renderPostMarkdown(source: string): string {
           const html = this.parser.parseInline(tokens)
           const text = html.replace(/<sup class="fn">.*?<\/sup>|<[^>]*>/g, '')
           // Published anchors spell out other entities (`#cafeacute`), and links depend on them.
-          const words = text.replace(/&(?:#\w+|amp|lt|gt|quot|apos|nbsp);/g, unescapeHtml)
-          if (words.trim() === '' && !html.includes('<img')) return ''
-          const made = headingId(words)
-          formerIds.remember(made, words)
-          const id = escapeHtml(statedId(token) ?? made)
+          const label = text.replace(/&(?:#\w+|amp|lt|gt|quot|apos|nbsp);/g, unescapeHtml)
+          if (label.trim() === '' && !html.includes('<img')) return ''
+          const generatedId = headingId(label)
+          legacyIds.remember(generatedId, label)
+          const id = escapeHtml(getExplicitId(token) ?? generatedId)
           // The heading text is the link's accessible name. Links cannot be nested.
           const linked = /<a[\s>]/.test(html) ? html : `<a class="self" href="#${id}">${html}</a>`
           return `<h${depth} id="${id}">${linked}</h${depth}>\n`
@@ -64,10 +64,10 @@ export function renderPostMarkdown(source: string): string {
     },
   )
   const tokens = marked.lexer(escapeFormulas(source))
-  settleAttributes(tokens)
+  applyAttributeIds(tokens)
   const html = marked.parser(tokens)
   const notes = footnotes.list(new marked.Parser(marked.defaults))
-  return withOwnLinks(formerIds.addTo(sanitize(withReadableMath(html + notes), 'post')))
+  return repairFragmentLinks(legacyIds.addTo(sanitize(withReadableMath(html + notes), 'post')))
 }
 
 /** Whether rendering may be slow. marked is quadratic in delimiters: 60 kB of `*a_` takes half a minute. */
@@ -88,15 +88,15 @@ function plainComment(source: string): string {
  * or fails to render is shown as plain text.
  */
 export function renderCommentMarkdown(source: string): string {
-  const known = keptComments.get(source)
-  if (known !== undefined) return known
+  const cached = commentCache.get(source)
+  if (cached !== undefined) return cached
   const html = renderComment(source)
-  keptComments.set(source, html)
+  commentCache.set(source, html)
   return html
 }
 
 /** Pages with many comments may be re-rendered every few seconds. */
-const keptComments = new LRUCache<string, string>({
+const commentCache = new LRUCache<string, string>({
   maxSize: renderedCommentsBytesMax,
   sizeCalculation: (html, source) => 2 * (html.length + source.length) + 256,
 })
@@ -112,13 +112,13 @@ function renderComment(source: string): string {
 }
 
 /** `C++ / Rust` becomes `c--rust`. `sanitize.ts` numbers duplicates. */
-export function headingId(words: string): string {
-  return slug(words.normalize('NFC').trim()) || 'section'
+export function headingId(label: string): string {
+  return slug(label.normalize('NFC').trim()) || 'section'
 }
 
 /** The legacy id format, which collapses consecutive spaces: `c-rust`. */
-function formerId(words: string): string {
-  const id = words
+function toLegacyId(label: string): string {
+  const id = label
     .normalize('NFC')
     .toLowerCase()
     .replace(/[^\p{L}\p{M}\p{N}\s_-]/gu, '')
@@ -127,27 +127,27 @@ function formerId(words: string): string {
   return id === '' ? 'section' : id
 }
 
-class FormerIds {
+class LegacyIds {
   /** Maps current ids to legacy ids where they differ. */
-  readonly #former = new Map<string, string>()
+  readonly #legacy = new Map<string, string>()
 
-  remember(id: string, words: string): void {
-    const former = formerId(words)
-    if (former !== id) this.#former.set(id, former)
+  remember(id: string, label: string): void {
+    const legacy = toLegacyId(label)
+    if (legacy !== id) this.#legacy.set(id, legacy)
   }
 
   /** Adds anchors for legacy ids that are not in use. @param html - the output of `sanitize.ts`. */
   addTo(html: string): string {
-    if (this.#former.size === 0) return html
+    if (this.#legacy.size === 0) return html
     const taken = new Set([...html.matchAll(/ id="([^"]*)"/g)].map(([, id]) => id))
     return html.replace(/<h[1-6] id="([^"]*)">/g, (tag, id: string) => {
-      const [, base = id, number = ''] = this.#former.has(id)
+      const [, base = id, number = ''] = this.#legacy.has(id)
         ? []
         : (/^(.*?)(-\d+)$/.exec(id) ?? [])
-      const former = this.#former.get(base)
-      if (former === undefined || taken.has(former + number)) return tag
-      taken.add(former + number)
-      return `${tag}<span id="${former}${number}"></span>`
+      const legacy = this.#legacy.get(base)
+      if (legacy === undefined || taken.has(legacy + number)) return tag
+      taken.add(legacy + number)
+      return `${tag}<span id="${legacy}${number}"></span>`
     })
   }
 }
@@ -169,24 +169,25 @@ function withReadableMath(html: string): string {
   return html.replace(formula, (source) => {
     const handler = new DomHandler()
     new Parser(handler, { decodeEntities: true }).end(source)
-    return `<span>${all(handler.root.children, 0).trim()}</span>`
+    return `<span>${renderMathNodes(handler.root.children, 0).trim()}</span>`
   })
 }
 
-const all = (nodes: readonly Node[], depth: number): string =>
-  nodes.map((node) => readable(node, depth + 1)).join('')
+const renderMathNodes = (nodes: readonly Node[], depth: number): string =>
+  nodes.map((node) => renderMathNode(node, depth + 1)).join('')
 
-function readable(node: Node, depth: number): string {
+function renderMathNode(node: Node, depth: number): string {
   if (node.nodeType === 3) return 'data' in node ? escapeHtml(node.data.replace(/\s+/g, ' ')) : ''
   if (!('attribs' in node) || depth > depthMax) return ''
   const parts = node.children.filter((child) => 'attribs' in child)
-  const part = (at: number): string => all(parts.slice(at, at + 1), depth)
-  const whole = (): string => all(parts.length > 0 ? parts : node.children, depth)
+  const part = (at: number): string => renderMathNodes(parts.slice(at, at + 1), depth)
+  const renderChildren = (): string =>
+    renderMathNodes(parts.length > 0 ? parts : node.children, depth)
   switch (node.name) {
     case 'mfrac':
       return `${grouped(part(0))}/${grouped(part(1))}`
     case 'msqrt':
-      return `√${grouped(whole())}`
+      return `√${grouped(renderChildren())}`
     case 'mroot':
       return `<sup>${part(1)}</sup>√${grouped(part(0))}`
     case 'msup':
@@ -199,17 +200,17 @@ function readable(node: Node, depth: number): string {
     case 'munderover':
       return `${part(0)}<sub>${part(1)}</sub><sup>${part(2)}</sup>`
     case 'mfenced':
-      return `(${parts.map((each) => readable(each, depth)).join(', ')})`
+      return `(${parts.map((each) => renderMathNode(each, depth)).join(', ')})`
     case 'mo':
-      return spacedSign(all(node.children, depth).trim())
+      return padOperator(renderMathNodes(node.children, depth).trim())
     case 'mtable':
-      return parts.map((row) => readable(row, depth)).join('; ')
+      return parts.map((row) => renderMathNode(row, depth)).join('; ')
     case 'mtr':
-      return parts.map((cell) => readable(cell, depth)).join(', ')
+      return parts.map((cell) => renderMathNode(cell, depth)).join(', ')
     case 'mspace':
       return ' '
     case 'mtext':
-      return all(node.children, depth)
+      return renderMathNodes(node.children, depth)
     case 'semantics':
       return part(0)
     case 'annotation':
@@ -218,7 +219,7 @@ function readable(node: Node, depth: number): string {
     case 'style':
       return ''
     default:
-      return parts.length > 0 ? whole() : all(node.children, depth).trim()
+      return parts.length > 0 ? renderChildren() : renderMathNodes(node.children, depth).trim()
   }
 }
 
@@ -226,8 +227,8 @@ function readable(node: Node, depth: number): string {
 const grouped = (html: string): string =>
   /^(?:\p{L}|[\p{N}.,]*)$/u.test(html) ? html : `(${html})`
 
-const spacedSign = (sign: string): string =>
-  /^(?:[=+−≤≥≠≈→←⇒⇔∈±×·-]|&lt;|&gt;)$/.test(sign) ? ` ${sign} ` : sign
+const padOperator = (operator: string): string =>
+  /^(?:[=+−≤≥≠≈→←⇒⇔∈±×·-]|&lt;|&gt;)$/.test(operator) ? ` ${operator} ` : operator
 
 /**
  * Repairs fragment links that use another platform's heading ids:
@@ -239,31 +240,32 @@ const heading = /<h[1-6] id="([^"]*)">(.*?)<\/h[1-6]>/gs
 const link = /(<a (?:[^<>]*? )?href="#)([^"]+)("[^<>]*>)(.*?)(?=<\/a>)/gs
 
 /** @param html - the output of `sanitize.ts`. */
-function withOwnLinks(html: string): string {
+function repairFragmentLinks(html: string): string {
   const ids = new Set(
     Array.from(html.matchAll(/ id="([^"]*)"/g), ([, id = '']) => unescapeHtml(id)),
   )
-  const isThere = (fragment: string): boolean => ids.has(fragment) || ids.has(decodeUri(fragment))
-  const isWhole = [...html.matchAll(link)].every(([, , to = '']) => isThere(unescapeHtml(to)))
-  if (isWhole) return html
+  const hasTarget = (fragment: string): boolean => ids.has(fragment) || ids.has(decodeUri(fragment))
+  const areAllValid = [...html.matchAll(link)].every(([, , to = '']) => hasTarget(unescapeHtml(to)))
+  if (areAllValid) return html
   const headings = new Map<string, string>()
-  for (const [, id = '', words = ''] of html.matchAll(heading)) {
-    for (const key of [keyOf(id), keyOf(wordsOf(words))]) {
+  for (const [, id = '', label = ''] of html.matchAll(heading)) {
+    for (const key of [toMatchKey(id), toMatchKey(stripTags(label))]) {
       if (!headings.has(key)) headings.set(key, id)
     }
   }
-  return html.replace(link, (whole, start: string, to: string, end: string, words: string) => {
+  return html.replace(link, (match, start: string, to: string, end: string, label: string) => {
     const fragment = unescapeHtml(to)
-    if (isThere(fragment)) return whole
-    const id = headings.get(keyOf(decodeUri(fragment))) ?? headings.get(keyOf(wordsOf(words)))
-    return id === undefined ? whole : start + id + end + words
+    if (hasTarget(fragment)) return match
+    const id =
+      headings.get(toMatchKey(decodeUri(fragment))) ?? headings.get(toMatchKey(stripTags(label)))
+    return id === undefined ? match : start + id + end + label
   })
 }
 
-const wordsOf = (html: string): string => unescapeHtml(html.replace(/<[^<>]*>/g, ''))
+const stripTags = (html: string): string => unescapeHtml(html.replace(/<[^<>]*>/g, ''))
 
 /** Keeps only letters and digits, and strips accents from Latin letters. */
-const keyOf = (text: string): string =>
+const toMatchKey = (text: string): string =>
   text
     .normalize('NFKD')
     .toLowerCase()
@@ -282,21 +284,21 @@ const punctuation = /[\u3000-\u3002\u3008-\u3011\uff01\uff08\uff09\uff0c\uff1a\u
 
 const eastern = `(?:${letter.source}|${punctuation.source})`
 const easternAtMark = new RegExp(`${eastern}[*~]|[*~]${eastern}`)
-const marks = '(?:\\*{1,9}|~~)'
+const delimiters = '(?:\\*{1,9}|~~)'
 const other = '[^\\s*~]'
 /** Matches the characters around a delimiter if either is East Asian. Such a delimiter may open or close a span. */
 const neighbour = new RegExp(
   [
-    `${eastern}(?=${marks}${other})`,
-    `${other}(?=${marks}${eastern})`,
-    `(?<=${other}${marks})${eastern}`,
-    `(?<=${eastern}${marks})${other}`,
+    `${eastern}(?=${delimiters}${other})`,
+    `${other}(?=${delimiters}${eastern})`,
+    `(?<=${other}${delimiters})${eastern}`,
+    `(?<=${eastern}${delimiters})${other}`,
   ].join('|'),
   'g',
 )
 
 /** `API**「甲」**` */
-const beforeSign = new RegExp(`^\\*{1,9}${punctuation.source}`)
+const beforePunctuation = new RegExp(`^\\*{1,9}${punctuation.source}`)
 
 /** Masks a letter while delimiters are matched. */
 const hyphen = '\u2010'
@@ -309,7 +311,7 @@ const emphasis: MarkedExtension = {
       while (masked[at - 1] === '_') at -= 1
       // `用__attr__修饰` contains no emphasis, just like `snake_case`.
       if (source.startsWith('_') && masked[at - 1] === hyphen) return undefined
-      const previous = beforeSign.test(source) ? hyphen : before?.replace(letter, hyphen)
+      const previous = beforePunctuation.test(source) ? hyphen : before?.replace(letter, hyphen)
       return Tokenizer.prototype.emStrong.call(this, source, masked, previous)
     },
   },
@@ -318,13 +320,13 @@ const emphasis: MarkedExtension = {
 /** `(見る:https://a.example/b)を`: the parenthesis was opened before the URL. */
 const inBrackets = new RegExp(`^[^()]*(?:\\([^()]*\\)[^()]*)*(?=\\)${letter.source})`)
 
-const addresses: MarkedExtension = {
+const autolinks: MarkedExtension = {
   tokenizer: {
     url(source) {
       const found = Tokenizer.prototype.url.call(this, source)
       if (found === undefined) return undefined
-      const [address = ''] = found.raw.split(punctuation, 1)
-      const [inner = address] = inBrackets.exec(address) ?? []
+      const [href = ''] = found.raw.split(punctuation, 1)
+      const [inner = href] = inBrackets.exec(href) ?? []
       if (inner === found.raw) return found
       return Tokenizer.prototype.url.call(this, source.slice(0, inner.length))
     },
@@ -335,6 +337,6 @@ const addresses: MarkedExtension = {
 function eastAsian(text: string): readonly MarkedExtension[] {
   return [
     ...(easternAtMark.test(text) ? [emphasis] : []),
-    ...(punctuation.test(text) ? [addresses] : []),
+    ...(punctuation.test(text) ? [autolinks] : []),
   ]
 }

@@ -12,7 +12,7 @@ import { upperFirst, escapeHtml } from '../../kernel/text.ts'
 const highlightCharsMax = 65_536
 
 /** Languages besides the 36 of highlight.js/common. */
-const further =
+const extraLanguages =
   'apache awk clojure cmake dart dockerfile elixir erlang erlang-repl fsharp haskell ' +
   'http julia lisp nginx ocaml powershell prolog properties protobuf scala scheme vim'
 
@@ -23,7 +23,7 @@ function loadHighlighter(): HLJSApi {
   if (loaded !== undefined) return loaded
   const require = createRequire(import.meta.url)
   const highlighter = require('highlight.js/lib/common') as HLJSApi
-  for (const name of further.split(' ')) {
+  for (const name of extraLanguages.split(' ')) {
     highlighter.registerLanguage(name, require(`highlight.js/lib/languages/${name}`) as LanguageFn)
   }
   return (loaded = highlighter)
@@ -113,32 +113,33 @@ const rules: MarkedExtension = {
   renderer: {
     code: renderCode,
     table(token) {
-      const cell = (each: Tokens.TableCell): string => {
-        const content = this.parser.parseInline(each.tokens)
+      const cell = (tableCell: Tokens.TableCell): string => {
+        const content = this.parser.parseInline(tableCell.tokens)
         // Screen readers would announce an empty header.
-        const tag = each.header && content.trim() !== '' ? 'th' : 'td'
-        const align = each.align && each.align !== 'left' ? ` class="to-${each.align}"` : ''
+        const tag = tableCell.header && content.trim() !== '' ? 'th' : 'td'
+        const align =
+          tableCell.align && tableCell.align !== 'left' ? ` class="to-${tableCell.align}"` : ''
         return `<${tag}${tag === 'th' ? ' scope="col"' : ''}${align}>${content}</${tag}>`
       }
       const row = (cells: readonly Tokens.TableCell[]): string =>
         `<tr>${cells.map(cell).join('')}</tr>\n`
       // Skip an attribute list directly below the table.
-      const rows = token.rows.filter(([first]) => !ofBlock.test(first?.text ?? ''))
+      const rows = token.rows.filter(([first]) => !blockAttributes.test(first?.text ?? ''))
       const body = rows.length > 0 ? `<tbody>\n${rows.map(row).join('')}</tbody>\n` : ''
       const isHeadless = body !== '' && token.header.every(({ text }) => text.trim() === '')
       const head = isHeadless ? '' : `<thead>\n${row(token.header)}</thead>\n`
       return `<div class="scroll" tabindex="0"><table>\n${head}${body}</table></div>\n`
     },
     paragraph({ tokens }) {
-      const pictures = picturesOf(tokens)
-      const [first, ...others] = pictures
-      if (others.length > 0) return galleryOf(pictures)
+      const images = collectImages(tokens)
+      const [first, ...others] = images
+      if (others.length > 0) return renderGallery(images)
       if (!first?.image.title) return `<p>${this.parser.parseInline(tokens)}</p>\n`
-      return `${figureOf(first)}\n`
+      return `${renderFigure(first)}\n`
     },
     checkbox({ checked }) {
-      const [mark, words] = checked ? ['☑', 'done'] : ['☐', 'to do']
-      return `<span class="task" role="img" aria-label="${words}">${mark}</span> `
+      const [mark, label] = checked ? ['☑', 'done'] : ['☐', 'to do']
+      return `<span class="task" role="img" aria-label="${label}">${mark}</span> `
     },
     blockquote(token) {
       const mark = alertMark.exec(token.text)
@@ -246,24 +247,24 @@ interface LinkedImage {
  *     [![B](b.jpg)](b-large.jpg)   ──▶  │ A  │ │ B  │
  *                                       └One─┘ └────┘
  */
-export function galleryOf(pictures: readonly LinkedImage[]): string {
-  return `<div class="gallery">\n${pictures.map(figureOf).join('\n')}\n</div>\n`
+export function renderGallery(images: readonly LinkedImage[]): string {
+  return `<div class="gallery">\n${images.map(renderFigure).join('\n')}\n</div>\n`
 }
 
 /** @returns the paragraph's images, or none if it also contains text. */
-export function picturesOf(tokens: readonly Token[]): readonly LinkedImage[] {
-  const shown: LinkedImage[] = []
+export function collectImages(tokens: readonly Token[]): readonly LinkedImage[] {
+  const images: LinkedImage[] = []
   for (const token of tokens) {
     const isGap = token.type === 'br' || token.type === 'spanAttributes'
     if (isGap || (token.type === 'text' && token.raw.trim() === '')) continue
-    const found = pictureOf(token)
+    const found = toLinkedImage(token)
     if (found === undefined) return []
-    shown.push(found)
+    images.push(found)
   }
-  return shown
+  return images
 }
 
-function pictureOf(token: Token): LinkedImage | undefined {
+function toLinkedImage(token: Token): LinkedImage | undefined {
   if (token.type === 'image') return { image: token as Tokens.Image, link: undefined }
   if (token.type !== 'link') return undefined
   const link = token as Tokens.Link
@@ -272,21 +273,21 @@ function pictureOf(token: Token): LinkedImage | undefined {
   return { image: only as Tokens.Image, link }
 }
 
-function figureOf({ image: { href, text, title }, link }: LinkedImage): string {
-  const picture = `<img src="${escapeHtml(href)}" alt="${escapeHtml(text)}">`
-  const linked = link === undefined ? picture : `<a href="${escapeHtml(link.href)}">${picture}</a>`
-  const words = title == null || title === '' ? '' : `<figcaption>${escapeHtml(title)}</figcaption>`
-  return `<figure>${linked}${words}</figure>`
+function renderFigure({ image: { href, text, title }, link }: LinkedImage): string {
+  const img = `<img src="${escapeHtml(href)}" alt="${escapeHtml(text)}">`
+  const linked = link === undefined ? img : `<a href="${escapeHtml(link.href)}">${img}</a>`
+  const label = title == null || title === '' ? '' : `<figcaption>${escapeHtml(title)}</figcaption>`
+  return `<figure>${linked}${label}</figure>`
 }
 
-const ofBlock =
+const blockAttributes =
   /^ {0,3}\{(:[^{}\n]{0,500}|[ \t]*(?:[.#][\w-]|[\w-]+=["\d])[^{}\n]{0,500})\}[ \t]*(?:\n+|$)/
-const ofSpan = /^\{(?::[^{}\n]{0,500}|[ \t]*(?:[.#][\w-]|[\w-]+=)[^{}\n]{0,500})\}/
+const spanAttributes = /^\{(?::[^{}\n]{0,500}|[ \t]*(?:[.#][\w-]|[\w-]+=)[^{}\n]{0,500})\}/
 /** kramdown also drops attribute lists after plain text. */
-const ofWords =
+const textAttributes =
   /^\{:[ \t]*(?:[.#][\w-]+|[\w-]+=(?:"[^"{}\n]*"|'[^'{}\n]*'))(?:[ \t][^{}\n]{0,500})?\}/
-const ofHeading = /\s*\{(?::[^{}\n]{0,500}|[ \t]*[.#-][^{}\n]{0,500})\}\s*$/
-const idIn = /(?:^|[\s{:])#([^\s{}#.="'<>&]{1,200})/
+const headingAttributes = /\s*\{(?::[^{}\n]{0,500}|[ \t]*[.#-][^{}\n]{0,500})\}\s*$/
+const idPattern = /(?:^|[\s{:])#([^\s{}#.="'<>&]{1,200})/
 const spans = new Set(['link', 'image', 'strong', 'em', 'codespan', 'del'])
 
 /**
@@ -302,9 +303,9 @@ export const attributeLists: MarkedExtension = {
       level: 'block',
       start: (source) => lineStart(source, /\n {0,3}\{[^{}\n]{1,500}\}[ \t]*(?:\n|$)/),
       tokenizer(source) {
-        const match = ofBlock.exec(source)
+        const match = blockAttributes.exec(source)
         if (!match) return undefined
-        return { type: 'blockAttributes', raw: match[0], id: idIn.exec(match[1] ?? '')?.[1] }
+        return { type: 'blockAttributes', raw: match[0], id: idPattern.exec(match[1] ?? '')?.[1] }
       },
       renderer: () => '',
     },
@@ -316,7 +317,9 @@ export const attributeLists: MarkedExtension = {
         return at === -1 ? undefined : at
       },
       tokenizer(source, tokens) {
-        const match = (spans.has(tokens.at(-1)?.type ?? '') ? ofSpan : ofWords).exec(source)
+        const match = (spans.has(tokens.at(-1)?.type ?? '') ? spanAttributes : textAttributes).exec(
+          source,
+        )
         return match ? { type: 'spanAttributes', raw: match[0] } : undefined
       },
       renderer: () => '',
@@ -324,14 +327,14 @@ export const attributeLists: MarkedExtension = {
   ],
 }
 
-export function statedId(heading: Tokens.Heading): string | undefined {
+export function getExplicitId(heading: Tokens.Heading): string | undefined {
   return 'id' in heading && typeof heading.id === 'string' ? heading.id : undefined
 }
 
 /** Moves ids from attribute lists to the elements they belong to. */
-export function settleAttributes(tokens: Token[]): void {
+export function applyAttributeIds(tokens: Token[]): void {
   for (const [at, token] of tokens.entries()) {
-    if (token.type === 'heading') takeFromWords(token as Tokens.Heading)
+    if (token.type === 'heading') extractHeadingId(token as Tokens.Heading)
     if (token.type !== 'blockAttributes' || typeof token['id'] !== 'string') continue
     const before = tokens.slice(0, at).findLast(({ type }) => type !== 'space')
     if (before?.type === 'heading') Object.assign(before, { id: token['id'] })
@@ -343,17 +346,17 @@ export function settleAttributes(tokens: Token[]): void {
   }
 }
 
-function takeFromWords(heading: Tokens.Heading): void {
+function extractHeadingId(heading: Tokens.Heading): void {
   const { tokens } = heading
-  const own = tokens.at(-1)?.type === 'spanAttributes' ? tokens.pop() : undefined
-  const stated = idIn.exec(own?.raw ?? '')?.[1]
-  if (stated !== undefined) Object.assign(heading, { id: stated })
+  const attributes = tokens.at(-1)?.type === 'spanAttributes' ? tokens.pop() : undefined
+  const explicitId = idPattern.exec(attributes?.raw ?? '')?.[1]
+  if (explicitId !== undefined) Object.assign(heading, { id: explicitId })
   const last = tokens.at(-1)
   if (last?.type !== 'text') return
-  const found = ofHeading.exec(last.raw)
+  const found = headingAttributes.exec(last.raw)
   if (found === null) return
-  const id = idIn.exec(found[0])?.[1]
-  const words = last.raw.slice(0, found.index)
-  Object.assign(last, { raw: words, text: words })
+  const id = idPattern.exec(found[0])?.[1]
+  const label = last.raw.slice(0, found.index)
+  Object.assign(last, { raw: label, text: label })
   if (id !== undefined) Object.assign(heading, { id })
 }

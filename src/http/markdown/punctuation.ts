@@ -10,7 +10,7 @@ import type { SiteSettings } from '../../store/blog/blog.ts'
 /**
  * Outer and inner quotation marks by language. Hebrew is omitted because it uses these characters for other purposes.
  */
-const marksOfLanguages: Readonly<Record<string, string>> = {
+const languagesByQuotes: Readonly<Record<string, string>> = {
   '“”‘’': 'en hi id ko nl pt tr vi zh',
   '„“‚‘': 'cs de sk',
   '»«›‹': 'da',
@@ -23,8 +23,8 @@ const marksOfLanguages: Readonly<Record<string, string>> = {
   '„”»«': 'hu',
   '「」『』': 'ja zh-Hant zh-HK zh-TW',
 }
-const marksOf = new Map(
-  Object.entries(marksOfLanguages).flatMap(([marks, tags]) =>
+const quotesByLanguage = new Map(
+  Object.entries(languagesByQuotes).flatMap(([marks, tags]) =>
     tags.split(' ').map((tag) => [tag, marks] as const),
   ),
 )
@@ -41,15 +41,15 @@ interface Paragraph {
 const newParagraph = (): Paragraph => ({ last: ' ', isInDouble: false, isInSingle: false })
 
 /** Matches URLs and formulas, which are skipped, or captures punctuation to convert. */
-const signs =
+const punctuationPattern =
   /(?:https?:\/\/|www\.)(?:(?!&quot;)[^\s"])+|\$\$[^$]{1,2000}\$\$|\$[^\s$][^$\n]{0,200}(?<!\s)\$|&lt;!--|(&quot;|&#39;|["']|-{2,}|\.{3,})/g
 /** An apostrophe at the beginning of a word: ’90s, ’tis, rock ’n’ roll, the Dutch ’s. */
 const elided = /^(?:\d\d(?!\d)|(?:em|n|s|t|til|tis|twas|cause)(?![\p{L}]))/iu
-const isLetter = (sign: string): boolean => /[\p{L}\p{M}]/u.test(sign)
+const isLetter = (symbol: string): boolean => /[\p{L}\p{M}]/u.test(symbol)
 /** Chinese and Japanese have no spaces around quotations, and no apostrophes. */
-const withoutBlanks = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}，：；！？（]/u
-const isInWord = (sign: string): boolean => isLetter(sign) && !withoutBlanks.test(sign)
-const isDigit = (sign: string): boolean => /\d/.test(sign)
+const unspacedScript = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}，：；！？（]/u
+const isInWord = (symbol: string): boolean => isLetter(symbol) && !unspacedScript.test(symbol)
+const isDigit = (symbol: string): boolean => /\d/.test(symbol)
 
 /** How far to look ahead for a closing quotation mark. */
 const lookaheadChars = 200
@@ -66,20 +66,20 @@ function startsQuotedNumber(after: string): boolean {
 const isElision = (after: string): boolean => elided.test(after) && !startsQuotedNumber(after)
 
 /** @param after - the following text, or empty before an element. @returns undefined to leave the quote unchanged. */
-function quoteOf(
+function convertQuote(
   kind: 'isInDouble' | 'isInSingle',
   after: string,
   paragraph: Paragraph,
   language: string,
 ): string | undefined {
-  const marks = marksOf.get(language) ?? marksOf.get(language.split('-')[0] ?? '')
+  const marks = quotesByLanguage.get(language) ?? quotesByLanguage.get(language.split('-')[0] ?? '')
   if (marks === undefined) return undefined
   const { last } = paragraph
   const next = after[0] ?? ''
   const isSingle = kind === 'isInSingle'
-  const isGap = /[\s([{—–/“‘„‚«»‹›”]/.test(last) || withoutBlanks.test(last)
+  const isGap = /[\s([{—–/“‘„‚«»‹›”]/.test(last) || unspacedScript.test(last)
   // Corner brackets do not suit an English sentence in a Japanese text.
-  const isSuited = !withoutBlanks.test(marks) || withoutBlanks.test(last + next)
+  const isSuited = !unspacedScript.test(marks) || unspacedScript.test(last + next)
   const mayOpen = isGap && isSuited && !/\s/.test(next)
   if (isSingle && (mayOpen ? isElision(after) : isInWord(next) && /[\p{L}\d]/u.test(last))) {
     return '’'
@@ -99,7 +99,7 @@ function quoteOf(
 }
 
 /** Options such as `--force` stay, and so does `i--`. */
-function dashOf(
+function convertDash(
   hyphens: string,
   after: string,
   paragraph: Paragraph,
@@ -110,36 +110,40 @@ function dashOf(
   const followsQuotation = /[”“’‘»«›‹]/.test(last) && !isInDouble && !isInSingle
   const followsText = isLetter(last) || /[\d?!)]/.test(last) || followsQuotation
   const precedesText = isLetter(next) || /^(?:["'“”„‘’«»]|&quot;|&#39;)/.test(after)
-  const isApart = /\s/.test(last) && /\s/.test(next)
+  const isSpaced = /\s/.test(last) && /\s/.test(next)
   if (isDigit(last) && isDigit(next) && hyphens === '--') return '–'
-  if (hyphens.length > 3 || !(isApart || (followsText && precedesText))) return undefined
+  if (hyphens.length > 3 || !(isSpaced || (followsText && precedesText))) return undefined
   const isLong = hyphens === '---' || /^(?:ru|uk)\b/.test(language)
-  return isLong || (!isApart && /^en\b/.test(language)) ? '—' : '–'
+  return isLong || (!isSpaced && /^en\b/.test(language)) ? '—' : '–'
 }
 
-function inText(text: string, paragraph: Paragraph, language: string): string {
+function convertText(text: string, paragraph: Paragraph, language: string): string {
   let end = 0
-  const set = text.replace(signs, (whole, sign: string | undefined, at: number) => {
-    if (at > end) paragraph.last = text.charAt(at - 1)
-    end = at + whole.length
-    const after = text.slice(end, end + lookaheadChars)
-    const made = sign === undefined ? undefined : signOf(sign, after, paragraph, language)
-    paragraph.last = (made ?? whole).trimEnd().slice(-1)
-    return made ?? whole
-  })
+  const converted = text.replace(
+    punctuationPattern,
+    (match, symbol: string | undefined, at: number) => {
+      if (at > end) paragraph.last = text.charAt(at - 1)
+      end = at + match.length
+      const after = text.slice(end, end + lookaheadChars)
+      const replacement =
+        symbol === undefined ? undefined : convertSymbol(symbol, after, paragraph, language)
+      paragraph.last = (replacement ?? match).trimEnd().slice(-1)
+      return replacement ?? match
+    },
+  )
   if (end < text.length) paragraph.last = text.slice(-1)
-  return set
+  return converted
 }
 
-function signOf(sign: string, after: string, paragraph: Paragraph, language: string) {
+function convertSymbol(symbol: string, after: string, paragraph: Paragraph, language: string) {
   const { last } = paragraph
   const next = after[0] ?? ''
-  if (sign.startsWith('-')) return dashOf(sign, after, paragraph, language)
+  if (symbol.startsWith('-')) return convertDash(symbol, after, paragraph, language)
   // `main...topic` is a Git range.
-  if (sign.startsWith('.'))
-    return sign === '...' && !(isInWord(last) && isInWord(next)) ? '…' : undefined
-  const isDouble = sign === '"' || sign === '&quot;'
-  return quoteOf(isDouble ? 'isInDouble' : 'isInSingle', after, paragraph, language)
+  if (symbol.startsWith('.'))
+    return symbol === '...' && !(isInWord(last) && isInWord(next)) ? '…' : undefined
+  const isDouble = symbol === '"' || symbol === '&quot;'
+  return convertQuote(isDouble ? 'isInDouble' : 'isInSingle', after, paragraph, language)
 }
 
 /** An element that changes the language or disables conversion. */
@@ -152,18 +156,18 @@ interface Scope {
 }
 
 /** Matches the containers of authored text: posts, post lists and navigation. */
-const ofAuthors = /<(?:article class="(?:post|entry)|ol class="entries|nav )/g
+const contentStart = /<(?:article class="(?:post|entry)|ol class="entries|nav )/g
 const tagName = /\/?[a-z0-9]*/y
-const hasSign = /["']|&quot;|&#39;|--|\.\.\./
+const hasPunctuation = /["']|&quot;|&#39;|--|\.\.\./
 const names = (list: string): ReadonlySet<string> => new Set(list.split(' '))
-const asTyped = names('code pre kbd samp var tt textarea script style')
-const withinLine = names(
+const verbatimTags = names('code pre kbd samp var tt textarea script style')
+const inlineTags = names(
   'a abbr b bdi cite code del em i ins kbd mark s small span strong sub sup u',
 )
-const withoutEnd = names('br col hr img input source track wbr')
+const voidTags = names('br col hr img input source track wbr')
 
 /** @returns the index after the match, or -1. */
-function endOf(pattern: RegExp, text: string, from: number): number {
+function findMatchEnd(pattern: RegExp, text: string, from: number): number {
   pattern.lastIndex = from
   return pattern.test(text) ? pattern.lastIndex : -1
 }
@@ -175,41 +179,43 @@ function endOf(pattern: RegExp, text: string, from: number): number {
  */
 export function withPunctuation(
   html: string,
-  { language: ofBlog, look }: Pick<SiteSettings, 'language' | 'look'>,
+  { language: siteLanguage, look }: Pick<SiteSettings, 'language' | 'look'>,
 ): string {
   if (look.punctuation === 'typed') return html
   const scopes: Scope[] = []
   let paragraph = newParagraph()
-  let done = ''
+  let output = ''
   let doneUpTo = 0
   for (let at = 0; ;) {
     const scope = scopes.at(-1)
-    const next = scope ? html.indexOf('<', at) : endOf(ofAuthors, html, at)
-    if (next === -1) return done + html.slice(doneUpTo)
+    const next = scope ? html.indexOf('<', at) : findMatchEnd(contentStart, html, at)
+    if (next === -1) return output + html.slice(doneUpTo)
     const start = html.lastIndexOf('<', scope ? next : next - 1)
     if (scope && start > at) {
       const text = html.slice(at, start)
       if (scope.language === undefined) paragraph.last = 'x'
-      else if (!hasSign.test(text)) paragraph.last = text.slice(-1)
+      else if (!hasPunctuation.test(text)) paragraph.last = text.slice(-1)
       else {
-        done += html.slice(doneUpTo, at) + inText(text, paragraph, scope.language)
+        output += html.slice(doneUpTo, at) + convertText(text, paragraph, scope.language)
         doneUpTo = start
       }
     }
     at = html.indexOf('>', start) + 1 || html.length
     const isEnd = html[start + 1] === '/'
-    const nameEnd = endOf(tagName, html, start + 1)
+    const nameEnd = findMatchEnd(tagName, html, start + 1)
     const name = html.slice(start + (isEnd ? 2 : 1), nameEnd)
     if (name === 'br') paragraph.last = ' '
-    else if (!withinLine.has(name)) paragraph = newParagraph()
+    else if (!inlineTags.has(name)) paragraph = newParagraph()
     if (isEnd) {
       if (scope?.name === name && --scope.depth === 0) scopes.pop()
       continue
     }
-    const own = / lang="([^"]+)"/.exec(html.slice(nameEnd, at))?.[1]
-    const language = asTyped.has(name) ? undefined : (own ?? scope?.language ?? ofBlog)
-    const isOther = !scope || (scope.language !== undefined && language !== scope.language)
-    if (isOther && !withoutEnd.has(name)) scopes.push({ name, language, depth: 1 })
+    const langAttribute = / lang="([^"]+)"/.exec(html.slice(nameEnd, at))?.[1]
+    const language = verbatimTags.has(name)
+      ? undefined
+      : (langAttribute ?? scope?.language ?? siteLanguage)
+    const opensScope = !scope || (scope.language !== undefined && language !== scope.language)
+    if (opensScope && !voidTags.has(name)) scopes.push({ name, language, depth: 1 })
     else if (scope?.name === name) scope.depth++
   }
 }

@@ -36,21 +36,21 @@ export function createRenderWorker(
   options: { readonly msMax?: number; readonly file?: URL } = {},
 ): RenderWorker {
   const { msMax = renderWorkerMsMax, file = workerFile } = options
-  const inTurn = limitConcurrency(1)
+  const enqueue = limitConcurrency(1)
   let worker: Worker | undefined
   /** Resolves when the worker has started or exited. The timeout begins only then. */
   let ready: Promise<unknown> = Promise.resolve()
   /** Receives the result of the current task. */
-  let settle: (answer: RenderResult) => void = () => undefined
+  let settle: (result: RenderResult) => void = () => undefined
   let hasEverStarted = false
   let isUnusable = false
   let isClosed = false
 
-  async function end(ending: Worker | undefined, error: string): Promise<void> {
-    if (worker !== ending) return
+  async function terminate(target: Worker | undefined, error: string): Promise<void> {
+    if (worker !== target) return
     worker = undefined
     settle({ error })
-    await ending?.terminate()
+    await target?.terminate()
   }
 
   function start(): Worker {
@@ -59,16 +59,16 @@ export function createRenderWorker(
       resourceLimits: { maxOldGenerationSizeMb: 256 },
     })
     ready = Promise.race([once(started, 'message'), once(started, 'exit')]).catch(() => undefined)
-    started.on('message', (answer: RenderResult | 'started') => {
+    started.on('message', (result: RenderResult | 'started') => {
       hasEverStarted = true
       // A terminated worker may still deliver the result of a task that was already rejected.
-      if (answer !== 'started' && worker === started) settle(answer)
+      if (result !== 'started' && worker === started) settle(result)
     })
     started.on('error', (error) => {
-      void end(started, error instanceof Error ? error.message : String(error))
+      void terminate(started, error instanceof Error ? error.message : String(error))
     })
     started.on('exit', () => {
-      void end(started, 'the renderer ended')
+      void terminate(started, 'the renderer ended')
     })
     // After the listeners: each `on('message')` would keep the process alive again.
     started.unref()
@@ -79,15 +79,18 @@ export function createRenderWorker(
     if (isUnusable) return runTask(task, source)
     const running = (worker ??= start())
     let timer: Timer | undefined
-    const answered = new Promise<RenderResult>((resolve) => {
+    const pendingResult = new Promise<RenderResult>((resolve) => {
       settle = resolve
       running.postMessage([task, source])
     })
     void ready.then(() => {
       if (worker !== running) return
-      timer = deps.clock.after(msMax, () => void end(running, `not rendered within ${msMax} ms`))
+      timer = deps.clock.after(
+        msMax,
+        () => void terminate(running, `not rendered within ${msMax} ms`),
+      )
     })
-    const { output, error } = await answered
+    const { output, error } = await pendingResult
     timer?.cancel()
     if (output !== undefined) return output
     if (hasEverStarted || isClosed) throw new Error(error)
@@ -98,13 +101,13 @@ export function createRenderWorker(
 
   return {
     render: (source, task = 'markdownToHtml') =>
-      inTurn(async () => {
+      enqueue(async () => {
         if (isClosed) throw new Error(closed)
         return await render(source, task)
       }),
     async close() {
       isClosed = true
-      await end(worker, closed)
+      await terminate(worker, closed)
     },
   }
 }

@@ -13,21 +13,21 @@ import { InvalidInputError } from '../../kernel/errors.ts'
 import type { Clock, Log, ImageScaler } from '../../kernel/ports.ts'
 import type { Media, PostView } from '../../store/blog/blog.ts'
 import { escapeHtml } from '../../kernel/text.ts'
-import { atHome, excerpt, leadText, plainText } from './html-cuts.ts'
+import { resolveAgainstOriginal, excerpt, leadText, plainText } from './html-fragments.ts'
 import { isHeavy, renderPostMarkdown } from './markdown.ts'
-import { createPictureSizes } from './picture-sizes.ts'
+import { createImageSizer } from './image-sizes.ts'
 import { runTask, type HtmlTask } from './render-tasks.ts'
 import { createRenderWorker } from './render-worker-pool.ts'
 
 /** A failed render is retried after this delay, because the machine may just have been busy. */
-const renderAgainMs = 600_000
+const retryDelayMs = 600_000
 /** Cache of rendered posts. */
 const renderedCacheBytesMax = 67_108_864
 const conversionsWaitingMax = 8
 
 const compress = promisify(gzip)
 
-export interface RenderedPost extends AtAGlance {
+export interface RenderedPost extends PostOverview {
   /** Sanitised HTML, with headings from h2. */
   readonly html: string
   /** The author's summary, else the first words. One line of plain text. */
@@ -71,33 +71,35 @@ export function createRenderedPosts(
   },
   share = 1,
 ): RenderedPosts {
-  const kept = new LRUCache<string, RenderedPost>({
+  const cache = new LRUCache<string, RenderedPost>({
     maxSize: renderedCacheBytesMax * share,
     sizeCalculation: ({ html, description }) => textBytes(html) + textBytes(description) + 512,
   })
-  const underway = new Map<string, Promise<Rendering>>()
+  const inFlight = new Map<string, Promise<Rendering>>()
   const worker = createRenderWorker(deps)
-  const inTurn = limitConcurrency(1)
+  const enqueue = limitConcurrency(1)
   // One at a time, so that a page waits for at most one conversion.
   const queueConversion = limitConcurrency(
     1,
     conversionsWaitingMax,
     'too many HTML conversions are waiting',
   )
-  const pictures = createPictureSizes({ ...deps, media: deps.blog.media })
+  const imageSizer = createImageSizer({ ...deps, media: deps.blog.media })
 
-  async function make(post: Omit<RenderedInput, 'revision'>): Promise<Rendering> {
-    const shown = await renderSafely(post)
-    const made = shown ?? `<pre tabindex="0"><code>${escapeHtml(post.body)}</code></pre>`
-    const { html, isWhole } = await pictures.put(post.home ? atHome(made, post.home.url) : made)
-    const words = post.summary.trim() !== '' ? post.summary : leadText(html)
+  async function renderUncached(post: Omit<RenderedInput, 'revision'>): Promise<Rendering> {
+    const output = await renderSafely(post)
+    const body = output ?? `<pre tabindex="0"><code>${escapeHtml(post.body)}</code></pre>`
+    const { html, isWhole } = await imageSizer.put(
+      post.home ? resolveAgainstOriginal(body, post.home.url) : body,
+    )
+    const summary = post.summary.trim() !== '' ? post.summary : leadText(html)
     const rendered = {
       html,
-      description: excerpt(words.replace(/\s+/g, ' ').trim(), 200),
-      ...atAGlance(html, post.summary),
+      description: excerpt(summary.replace(/\s+/g, ' ').trim(), 200),
+      ...buildOverview(html, post.summary),
       gzipBytes: (await compress(html, { level: 1 })).length,
     }
-    return { rendered, isWhole, isRawSource: shown === undefined }
+    return { rendered, isWhole, isRawSource: output === undefined }
   }
 
   /** @returns undefined if rendering fails. */
@@ -106,7 +108,7 @@ export function createRenderedPosts(
   ): Promise<string | undefined> {
     try {
       if (isHeavy(post.body)) return await worker.render(post.body)
-      return await inTurn(async () => {
+      return await enqueue(async () => {
         await new Promise<void>((resolve) => deps.clock.afterTurn(resolve))
         return renderPostMarkdown(post.body)
       })
@@ -121,15 +123,15 @@ export function createRenderedPosts(
       // The key includes the lengths, because a merge can change without a new revision while its base is unreadable.
       const at = `${post.id}/${post.revision}/${post.home?.url ?? ''}/${post.home?.revision ?? ''}`
       const key = `${at}/${post.body.length}/${post.summary.length}`
-      const known = kept.get(key)
-      if (known) return known
-      const begun = underway.get(key) ?? make(post).finally(() => underway.delete(key))
-      underway.set(key, begun)
-      const { rendered, isWhole, isRawSource } = await begun
-      if (isWhole) kept.set(key, rendered, isRawSource ? { ttl: renderAgainMs } : {})
+      const cached = cache.get(key)
+      if (cached) return cached
+      const pending = inFlight.get(key) ?? renderUncached(post).finally(() => inFlight.delete(key))
+      inFlight.set(key, pending)
+      const { rendered, isWhole, isRawSource } = await pending
+      if (isWhole) cache.set(key, rendered, isRawSource ? { ttl: retryDelayMs } : {})
       return rendered
     },
-    preview: async (text) => (await make(text)).rendered,
+    preview: async (text) => (await renderUncached(text)).rendered,
     async convert(html, task) {
       const reject = (error: unknown): never => {
         throw new InvalidInputError([
@@ -150,13 +152,13 @@ export function createRenderedPosts(
 /** The reading speed for the reading time estimate. */
 const wordsPerMinute = 230
 /** Chinese and Japanese have no spaces, so about this many characters count as a word. */
-const lettersPerWord = 2
+const charsPerWord = 2
 const unspaced = /[\u3040-\u30ff\u3400-\u9fff]+/g
 
 /** A longer summary is not shown below the title. */
 const standfirstCharsMax = 300
 
-interface AtAGlance {
+interface PostOverview {
   /** The summary shown below the title. Empty if there is none or the body begins with it. */
   readonly standfirst: string
   /** The reading time, excluding code. */
@@ -165,10 +167,10 @@ interface AtAGlance {
 
 const lettersOnly = (text: string): string => text.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '')
 
-function atAGlance(html: string, summary: string): AtAGlance {
+function buildOverview(html: string, summary: string): PostOverview {
   const text = plainText(html)
   const unspacedLetters = text.length - text.replace(unspaced, '').length
-  const words = text.split(' ').length + unspacedLetters / lettersPerWord
+  const words = text.split(' ').length + unspacedLetters / charsPerWord
   const line = summary.replace(/\s+/g, ' ').trim()
   // Other platforms fill the summary with the start of the body.
   const isRepeated = lettersOnly(text.slice(0, 1_000)).includes(lettersOnly(line).slice(0, 30))

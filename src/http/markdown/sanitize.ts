@@ -11,7 +11,7 @@ import sanitizeHtml from 'sanitize-html'
 import { parseMediaId } from '../../../buckets/media/urls.ts'
 import { contentTypeFromName } from '../../../buckets/media/file-types.ts'
 import { parseUrl } from '../../kernel/text.ts'
-import { playerOf } from './players.ts'
+import { findEmbedCard } from './embeds.ts'
 
 export type Flavour = 'post' | 'comment'
 
@@ -30,7 +30,7 @@ const blocks = [
   ...['ruby', 'rt', 'rp', 'img'],
 ]
 /** Elements that are replaced by a plainer one. */
-const successors: Readonly<Record<string, string>> = {
+const replacementTags: Readonly<Record<string, string>> = {
   strike: 's',
   tt: 'code',
   big: 'span',
@@ -81,12 +81,12 @@ function createOutline(): (level: number) => number {
 function createIds(): (wanted: string) => string {
   const taken = new Set<string>()
   /** The last number tried: thousands of equal headings must not be counted from 1 each time. */
-  const counted = new Map<string, number>()
+  const lastSuffixes = new Map<string, number>()
   return (wanted) => {
-    let n = counted.get(wanted) ?? 0
+    let n = lastSuffixes.get(wanted) ?? 0
     let id = wanted
     while (taken.has(id) || pageIds.test(id)) id = `${wanted}-${++n}`
-    counted.set(wanted, n)
+    lastSuffixes.set(wanted, n)
     taken.add(id)
     return id
   }
@@ -94,18 +94,19 @@ function createIds(): (wanted: string) => string {
 
 function imageAttributes(attributes: Attributes, isFirst: boolean): Attributes {
   const { src = '', alt = '', title, width, height, srcset, sizes } = attributes
-  const kept: Attributes = {}
-  if (!src.trim().toLowerCase().startsWith('data:') || safeImage.test(src.trim())) kept['src'] = src
-  kept['alt'] = alt
-  if (title !== undefined && title !== '') kept['title'] = title
-  if (width !== undefined && /^\d{1,5}$/.test(width)) kept['width'] = width
-  if (height !== undefined && /^\d{1,5}$/.test(height)) kept['height'] = height
-  if (srcset !== undefined) kept['srcset'] = srcset
-  if (sizes !== undefined && srcset !== undefined) kept['sizes'] = sizes
+  const allowed: Attributes = {}
+  if (!src.trim().toLowerCase().startsWith('data:') || safeImage.test(src.trim()))
+    allowed['src'] = src
+  allowed['alt'] = alt
+  if (title !== undefined && title !== '') allowed['title'] = title
+  if (width !== undefined && /^\d{1,5}$/.test(width)) allowed['width'] = width
+  if (height !== undefined && /^\d{1,5}$/.test(height)) allowed['height'] = height
+  if (srcset !== undefined) allowed['srcset'] = srcset
+  if (sizes !== undefined && srcset !== undefined) allowed['sizes'] = sizes
   // The first image is often above the fold, so it is loaded eagerly.
-  if (!isFirst) kept['loading'] = 'lazy'
-  kept['decoding'] = 'async'
-  return kept
+  if (!isFirst) allowed['loading'] = 'lazy'
+  allowed['decoding'] = 'async'
+  return allowed
 }
 
 /** @returns undefined unless the element is an audio or video player with a source that it can play. */
@@ -115,7 +116,7 @@ function playerAttributes(tagName: string, attributes: Attributes): Attributes |
   if (parseMediaId(src) !== undefined)
     return { src, controls: '', preload: tagName === 'video' ? 'metadata' : 'none' }
   const url = parseUrl(src.replace(/^\/\//, 'https://'))
-  if (url === undefined || !/^https?:$/.test(url.protocol) || playerOf(src) !== undefined)
+  if (url === undefined || !/^https?:$/.test(url.protocol) || findEmbedCard(src) !== undefined)
     return undefined
   if ((type || contentTypeFromName(url.pathname))?.startsWith(tagName) === false) return undefined
   return {
@@ -137,8 +138,8 @@ function transforms(flavour: Flavour): Record<string, string | sanitizeHtml.Tran
     const { id, ...rest } = attributes
     return id !== undefined && /^[^\s"'<>&]{1,200}$/.test(id) ? { ...rest, id: uniqueId(id) } : rest
   }
-  const framed = (href: string): Attributes => {
-    const player = flavour === 'post' ? playerOf(href) : undefined
+  const embedAttributes = (href: string): Attributes => {
+    const player = flavour === 'post' ? findEmbedCard(href) : undefined
     if (player === undefined) return {}
     const { kind, frame } = player
     return { 'data-card': kind, ...(frame === undefined ? {} : { 'data-frame': frame }) }
@@ -148,14 +149,18 @@ function transforms(flavour: Flavour): Record<string, string | sanitizeHtml.Tran
     const player = flavour === 'post' ? playerAttributes(tagName, attribs) : undefined
     if (player !== undefined) return { tagName, attribs: player }
     if (href === '') return { tagName: 'span', attribs: {} }
-    const text = playerOf(href)?.name ?? href
+    const text = findEmbedCard(href)?.name ?? href
     // Providers' embed snippets use either the video's title or a generic player name.
     const { title = 'player' } = attribs
     const titled = /player$/i.test(title) ? {} : { title }
-    return { tagName: 'a', attribs: { href, class: 'embed', ...titled, ...framed(href) }, text }
+    return {
+      tagName: 'a',
+      attribs: { href, class: 'embed', ...titled, ...embedAttributes(href) },
+      text,
+    }
   }
   return {
-    ...successors,
+    ...replacementTags,
     ...Object.fromEntries(embeds.map((tag) => [tag, embed])),
     // KaTeX's HTML duplicates its MathML. Renaming it to `option`, which is in `nonTextTags`, drops it.
     span: (tagName, attribs) =>
@@ -168,7 +173,7 @@ function transforms(flavour: Flavour): Record<string, string | sanitizeHtml.Tran
       const { name, 'data-frame': _, 'data-card': _kind, ...rest } = attribs
       const anchored = name !== undefined && rest['id'] === undefined ? { ...rest, id: name } : rest
       const rel = flavour === 'comment' ? { rel: 'nofollow ugc noopener' } : {}
-      const frame = attribs['class'] === 'embed' ? framed(attribs['href'] ?? '') : {}
+      const frame = attribs['class'] === 'embed' ? embedAttributes(attribs['href'] ?? '') : {}
       return { tagName, attribs: { ...anchored, ...rel, ...frame } }
     },
     '*': (tagName, attribs) => {
@@ -207,36 +212,36 @@ const postAttributes: sanitizeHtml.IOptions['allowedAttributes'] = {
 }
 
 /** Raw-text elements. An unclosed one would swallow the rest of the document. */
-const swallowing = new Set('script style title textarea template noscript option xmp'.split(' '))
-const readable = new Set([...inline, ...blocks, ...embeds, ...Object.keys(successors)])
+const rawTextTags = new Set('script style title textarea template noscript option xmp'.split(' '))
+const knownTags = new Set([...inline, ...blocks, ...embeds, ...Object.keys(replacementTags)])
 const openingTag = /<([a-z][\w.-]*)(?=[\s/>])([^<>]*)/gi
 const closingTag = /<\/([a-z][\w.-]*)/gi
 
 /** Escapes unclosed tags that are meant as prose, such as <title>, List<String> or <your name>. */
-function withNamedTags(html: string): string {
+function escapeProseTags(html: string): string {
   const ends = new Map<string, number>()
   for (const { 1: name = '', index } of html.matchAll(closingTag)) {
     ends.set(name.toLowerCase(), index)
   }
-  return html.replace(openingTag, (tag, written: string, rest: string, at: number) => {
-    const name = written.toLowerCase()
+  return html.replace(openingTag, (tag, rawName: string, rest: string, at: number) => {
+    const name = rawName.toLowerCase()
     if (at < (ends.get(name) ?? -1)) return tag
-    const isNoElement = !readable.has(name) && !/=|\/\s*$/.test(rest)
-    return swallowing.has(name) || isNoElement ? `&lt;${tag.slice(1)}` : tag
+    const isNoElement = !knownTags.has(name) && !/=|\/\s*$/.test(rest)
+    return rawTextTags.has(name) || isNoElement ? `&lt;${tag.slice(1)}` : tag
   })
 }
 
-const wholeEmbed =
+const embedElement =
   /<(iframe|video|audio)(\s[^<>]*)?(?<!\/)>((?:(?!<\/?\1\b)[^]){1,4000})<\/\1\s*>/gi
-const sourceAddress = /<source\b[^<>]*?(\ssrc=(?:"[^"<>]*"|'[^'<>]*'))/i
+const sourceAttribute = /<source\b[^<>]*?(\ssrc=(?:"[^"<>]*"|'[^'<>]*'))/i
 
 /** Removes the fallback content of iframes and media elements, and hoists `src` from a nested `<source>`. */
 function withoutFallbacks(html: string): string {
   return html.replace(
-    wholeEmbed,
-    (whole, name: string, own: string | undefined, within: string) => {
-      const source = /\ssrc=/i.test(own ?? '') ? '' : sourceAddress.exec(within)?.[1]
-      return source === undefined ? whole : `<${name}${own ?? ''}${source}></${name}>`
+    embedElement,
+    (match, name: string, attributes: string | undefined, content: string) => {
+      const source = /\ssrc=/i.test(attributes ?? '') ? '' : sourceAttribute.exec(content)?.[1]
+      return source === undefined ? match : `<${name}${attributes ?? ''}${source}></${name}>`
     },
   )
 }
@@ -244,7 +249,7 @@ function withoutFallbacks(html: string): string {
 /** @returns HTML that is well formed and safe to put into a page; elements are closed, text escaped. */
 export function sanitize(html: string, flavour: Flavour): string {
   const isPost = flavour === 'post'
-  return sanitizeHtml(withNamedTags(withoutFallbacks(html)), {
+  return sanitizeHtml(escapeProseTags(withoutFallbacks(html)), {
     allowedTags: isPost
       ? [...inline, ...blocks, 'audio', 'video']
       : 'p br a em strong code pre blockquote ul ol li del hr span'.split(' '),

@@ -42,13 +42,13 @@ async function subBlocksEnd(file: FileWindow, from: number): Promise<number> {
   let at = from
   while (at < file.byteLength) {
     const bytes = await file.buffered(at)
-    let within = 0
-    while (within < bytes.length) {
-      const length = bytes[within] ?? 0
-      within += 1 + length
-      if (length === 0) return at + within
+    let offset = 0
+    while (offset < bytes.length) {
+      const length = bytes[offset] ?? 0
+      offset += 1 + length
+      if (length === 0) return at + offset
     }
-    at += within
+    at += offset
   }
   return file.byteLength
 }
@@ -60,9 +60,9 @@ function zeroSubBlocks(byteLength: number): Uint8Array {
   while (byteLength - at > 2) {
     // A sub-block takes two bytes at least, and one is kept for the end.
     const left = byteLength - at - 1
-    const whole = left === 257 ? 255 : Math.min(left, 256)
-    bytes[at] = whole - 1
-    at += whole
+    const blockLength = left === 257 ? 255 : Math.min(left, 256)
+    bytes[at] = blockLength - 1
+    at += blockLength
   }
   return bytes
 }

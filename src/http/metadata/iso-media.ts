@@ -10,7 +10,7 @@
  */
 
 import { patch, type FileWindow, type Patch } from './patch.ts'
-import { bareTiff } from './tiff.ts'
+import { buildOrientationTiff } from './tiff.ts'
 
 interface Box {
   readonly name: string
@@ -21,7 +21,7 @@ interface Box {
 }
 
 /** In a truncated or corrupt file, the remainder is yielded as one unnamed box. */
-async function* boxesOf(file: FileWindow, from: number, end: number): AsyncGenerator<Box> {
+async function* readBoxes(file: FileWindow, from: number, end: number): AsyncGenerator<Box> {
   let at = from
   while (at + 8 <= end) {
     const head = await file.read(at, 16)
@@ -39,26 +39,26 @@ async function* boxesOf(file: FileWindow, from: number, end: number): AsyncGener
   }
 }
 
-const emptied: ReadonlySet<string> = new Set(['', 'uuid', 'udta', 'free', 'skip'])
+const strippedBoxes: ReadonlySet<string> = new Set(['', 'uuid', 'udta', 'free', 'skip'])
 
-function empty({ name, at, body, end }: Box): readonly Patch[] {
+function stripBox({ name, at, body, end }: Box): readonly Patch[] {
   if (name === '') return [patch(at, end)]
   return [patch(at + 4, at + 8, Buffer.from('free')), patch(body, end)]
 }
 
 /** @throws Error if the metadata cannot be located. */
 export async function* isoPatches(file: FileWindow): AsyncGenerator<Patch> {
-  for await (const box of boxesOf(file, 0, file.byteLength)) {
-    if (emptied.has(box.name)) yield* empty(box)
+  for await (const box of readBoxes(file, 0, file.byteLength)) {
+    if (strippedBoxes.has(box.name)) yield* stripBox(box)
     else if (box.name === 'meta') yield* itemPatches(file, box)
-    else if (box.name === 'moov') yield* filmPatches(file, box)
+    else if (box.name === 'moov') yield* moviePatches(file, box)
   }
 }
 
-async function* filmPatches(file: FileWindow, film: Box): AsyncGenerator<Patch> {
-  for await (const box of boxesOf(file, film.body, film.end)) {
-    if (emptied.has(box.name) || box.name === 'meta') yield* empty(box)
-    else if (box.name === 'trak') yield* filmPatches(file, box)
+async function* moviePatches(file: FileWindow, movie: Box): AsyncGenerator<Patch> {
+  for await (const box of readBoxes(file, movie.body, movie.end)) {
+    if (strippedBoxes.has(box.name) || box.name === 'meta') yield* stripBox(box)
+    else if (box.name === 'trak') yield* moviePatches(file, box)
   }
 }
 
@@ -85,11 +85,11 @@ async function* itemPatches(file: FileWindow, meta: Box): AsyncGenerator<Patch> 
   const metadata = new Map<number, string>()
   let locations: Buffer | undefined
   let idatAt = 0
-  for await (const box of boxesOf(file, meta.body + 4, meta.end)) {
+  for await (const box of readBoxes(file, meta.body + 4, meta.end)) {
     if (box.name === 'iinf') {
       const [version = 0] = await file.read(box.body, 1)
       const first = box.body + (version === 0 ? 6 : 8)
-      for await (const item of boxesOf(file, first, box.end)) {
+      for await (const item of readBoxes(file, first, box.end)) {
         const entry = new NumberReader(await file.read(item.body, 16))
         const idBytes = entry.next(1) === 3 ? 4 : 2
         entry.at = 4
@@ -100,20 +100,20 @@ async function* itemPatches(file: FileWindow, meta: Box): AsyncGenerator<Patch> 
     } else if (box.name === 'iloc') {
       locations = await file.read(box.body, box.end - box.body)
     } else if (box.name === 'idat') idatAt = box.body
-    else if (emptied.has(box.name)) yield* empty(box)
+    else if (strippedBoxes.has(box.name)) yield* stripBox(box)
   }
   if (metadata.size === 0) return
   if (locations === undefined) throw new Error('the iloc box is missing')
-  for (const { id, from, end } of extentsOf(locations, idatAt)) {
+  for (const { id, from, end } of readExtents(locations, idatAt)) {
     const type = metadata.get(id)
     // The first four bytes are the TIFF header's offset, here 0.
-    const bare = Buffer.concat([Buffer.alloc(4), bareTiff(1)])
+    const bare = Buffer.concat([Buffer.alloc(4), buildOrientationTiff(1)])
     if (type !== undefined) yield patch(from, end, type === 'Exif' ? bare : undefined)
   }
 }
 
 /** @param idatAt - offset of the box `idat`, for items that are stored there. */
-function* extentsOf(
+function* readExtents(
   locations: Buffer,
   idatAt: number,
 ): Generator<{ readonly id: number; readonly from: number; readonly end: number }> {

@@ -10,20 +10,20 @@
  */
 
 import { patch, type FileWindow, type Patch } from './patch.ts'
-import { exifMark, turnOnly } from './tiff.ts'
+import { exifHeader, keepOnlyOrientation } from './tiff.ts'
 
 /** The first bytes of the segments that are kept, by marker. */
-const kept: ReadonlyMap<number, string> = new Map([
+const preservedSegments: ReadonlyMap<number, string> = new Map([
   [0xe0, 'JFIF\0'],
   [0xe2, 'ICC_PROFILE\0'],
   [0xee, 'Adobe'],
 ])
 const isApplication = (marker: number): boolean => (marker & 0xf0) === 0xe0 || marker === 0xfe
-const standsAlone = (marker: number): boolean => marker === 0x01 || (marker & 0xf8) === 0xd0
+const isStandalone = (marker: number): boolean => marker === 0x01 || (marker & 0xf8) === 0xd0
 
 export async function* jpegPatches(file: FileWindow): AsyncGenerator<Patch> {
   let at = 2
-  let isTurned = false
+  let hasSeenExif = false
   while (at < file.byteLength) {
     const head = await file.read(at, 4)
     const [first, marker = 0] = head
@@ -36,18 +36,19 @@ export async function* jpegPatches(file: FileWindow): AsyncGenerator<Patch> {
     else if (marker === 0xd9) {
       yield patch(at + 2, file.byteLength)
       return
-    } else if (standsAlone(marker)) at += 2
+    } else if (isStandalone(marker)) at += 2
     else if (head.length < 4) return
     else {
       const end = at + 2 + Math.max(2, head.readUInt16BE(2))
       if (isApplication(marker)) {
         const body = await file.read(at + 4, end - at - 4)
-        const begins = (word: string): boolean => body.toString('latin1', 0, word.length) === word
-        const word = kept.get(marker)
-        if (marker === 0xe1 && !isTurned && begins(exifMark)) {
-          isTurned = true
-          yield patch(at + 4, end, turnOnly(body))
-        } else if (word === undefined || !begins(word)) yield patch(at + 4, end)
+        const begins = (signature: string): boolean =>
+          body.toString('latin1', 0, signature.length) === signature
+        const signature = preservedSegments.get(marker)
+        if (marker === 0xe1 && !hasSeenExif && begins(exifHeader)) {
+          hasSeenExif = true
+          yield patch(at + 4, end, keepOnlyOrientation(body))
+        } else if (signature === undefined || !begins(signature)) yield patch(at + 4, end)
       }
       at = marker === 0xda ? await nextMarker(file, end) : end
     }

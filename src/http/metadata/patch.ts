@@ -34,11 +34,14 @@ export class FileWindow {
     const end = Math.min(at + length, this.byteLength)
     if (at >= end) return this.#bytes.subarray(0, 0)
     if (at < this.#at || end > this.#at + this.#bytes.length) {
-      const chunk = limits.mediaChunkBytesMax
-      const to = Math.min(this.byteLength, Math.max(end, (Math.floor(at / chunk) + 1) * chunk))
-      const pieces: Uint8Array[] = []
-      for await (const piece of this.#file.bytes(at, to)) pieces.push(piece)
-      this.#bytes = Buffer.concat(pieces)
+      const chunkSize = limits.mediaChunkBytesMax
+      const to = Math.min(
+        this.byteLength,
+        Math.max(end, (Math.floor(at / chunkSize) + 1) * chunkSize),
+      )
+      const buffers: Uint8Array[] = []
+      for await (const buffer of this.#file.bytes(at, to)) buffers.push(buffer)
+      this.#bytes = Buffer.concat(buffers)
       this.#at = at
     }
     return this.#bytes.subarray(at - this.#at, end - this.#at)
@@ -52,23 +55,23 @@ export class FileWindow {
 }
 
 /** @param from - the file offset of the first chunk. */
-export async function* patched(
-  pieces: AsyncIterable<Uint8Array>,
+export async function* applyPatches(
+  buffers: AsyncIterable<Uint8Array>,
   from: number,
   patches: readonly Patch[],
 ): AsyncGenerator<Uint8Array> {
   let at = from
-  for await (const piece of pieces) {
-    const end = at + piece.length
-    const within = patches.filter((each) => each.at < end && each.end > at)
+  for await (const buffer of buffers) {
+    const end = at + buffer.length
+    const overlapping = patches.filter((edit) => edit.at < end && edit.end > at)
     // Copy the chunk, because the store may share it with other readers.
-    const sent = within.length === 0 ? piece : Uint8Array.from(piece)
-    for (const each of within) {
-      sent.fill(0, Math.max(0, each.at - at), Math.min(sent.length, each.end - at))
-      const shown = each.bytes.subarray(Math.max(0, at - each.at), Math.max(0, end - each.at))
-      if (shown.length > 0) sent.set(shown, Math.max(0, each.at - at))
+    const output = overlapping.length === 0 ? buffer : Uint8Array.from(buffer)
+    for (const edit of overlapping) {
+      output.fill(0, Math.max(0, edit.at - at), Math.min(output.length, edit.end - at))
+      const replacement = edit.bytes.subarray(Math.max(0, at - edit.at), Math.max(0, end - edit.at))
+      if (replacement.length > 0) output.set(replacement, Math.max(0, edit.at - at))
     }
-    yield sent
+    yield output
     at = end
   }
 }

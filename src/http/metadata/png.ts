@@ -7,9 +7,9 @@
 import { crc32 } from 'node:zlib'
 
 import { patch, type FileWindow, type Patch } from './patch.ts'
-import { bareTiff, orientationOf, tiffBytesMax } from './tiff.ts'
+import { buildOrientationTiff, readOrientation, tiffBytesMax } from './tiff.ts'
 
-const kept: ReadonlySet<string> = new Set([
+const preservedChunks: ReadonlySet<string> = new Set([
   ...['IHDR', 'PLTE', 'IDAT', 'IEND', 'tRNS', 'bKGD', 'hIST', 'pHYs', 'sPLT'],
   ...['cHRM', 'gAMA', 'iCCP', 'sBIT', 'sRGB', 'cICP', 'mDCV', 'cLLI'],
   ...['acTL', 'fcTL', 'fdAT'],
@@ -26,7 +26,7 @@ export async function* pngPatches(file: FileWindow): AsyncGenerator<Patch> {
       yield patch(at, file.byteLength)
       return
     }
-    if (!kept.has(name)) yield* emptied(file, name, at + 4, end)
+    if (!preservedChunks.has(name)) yield* stripChunk(file, name, at + 4, end)
     at = end
     if (name === 'IEND') yield patch(at, file.byteLength)
     if (name === 'IEND') return
@@ -34,7 +34,7 @@ export async function* pngPatches(file: FileWindow): AsyncGenerator<Patch> {
 }
 
 /** @param at - the offset of the chunk type. @param end - the offset after the CRC. */
-async function* emptied(
+async function* stripChunk(
   file: FileWindow,
   name: string,
   at: number,
@@ -42,12 +42,15 @@ async function* emptied(
 ): AsyncGenerator<Patch> {
   const orientation =
     name === 'eXIf'
-      ? orientationOf(await file.read(at + 4, Math.min(tiffBytesMax, end - at - 8)))
+      ? readOrientation(await file.read(at + 4, Math.min(tiffBytesMax, end - at - 8)))
       : 1
   const bytes =
     orientation === 1
       ? Buffer.from('noNe')
-      : Buffer.concat([Buffer.from(name), bareTiff(orientation)]).subarray(0, end - at - 4)
+      : Buffer.concat([Buffer.from(name), buildOrientationTiff(orientation)]).subarray(
+          0,
+          end - at - 4,
+        )
   yield patch(at, end - 4, bytes)
   let sum = crc32(bytes)
   for (let left = end - 4 - at - bytes.length; left > 0; left -= zeros.length) {

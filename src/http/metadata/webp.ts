@@ -5,39 +5,47 @@
  */
 
 import { patch, type FileWindow, type Patch } from './patch.ts'
-import { tiffBytesMax, turnOnly } from './tiff.ts'
+import { tiffBytesMax, keepOnlyOrientation } from './tiff.ts'
 
-const kept: ReadonlySet<string> = new Set(['VP8X', 'VP8 ', 'VP8L', 'ALPH', 'ANIM', 'ANMF', 'ICCP'])
+const preservedChunks: ReadonlySet<string> = new Set([
+  'VP8X',
+  'VP8 ',
+  'VP8L',
+  'ALPH',
+  'ANIM',
+  'ANMF',
+  'ICCP',
+])
 const exifFlag = 0x08
 const xmpFlag = 0x04
 
 export async function* webpPatches(file: FileWindow): AsyncGenerator<Patch> {
   const riff = await file.read(0, 12)
-  const whole = Math.min(file.byteLength, 8 + riff.readUInt32LE(4))
+  const riffEnd = Math.min(file.byteLength, 8 + riff.readUInt32LE(4))
   let at = 12
   let flagsAt: number | undefined
-  let isTurned = false
-  while (at + 8 <= whole) {
+  let hasOrientation = false
+  while (at + 8 <= riffEnd) {
     const head = await file.read(at, 8)
     const name = head.toString('latin1', 0, 4)
     const length = head.readUInt32LE(4)
-    const end = Math.min(whole, at + 8 + length + (length % 2))
+    const end = Math.min(riffEnd, at + 8 + length + (length % 2))
     if (name === 'VP8X') flagsAt = at + 8
-    if (!kept.has(name)) {
-      const turn =
-        name === 'EXIF' && !isTurned
-          ? turnOnly(await file.read(at + 8, Math.min(tiffBytesMax, length)))
+    if (!preservedChunks.has(name)) {
+      const orientation =
+        name === 'EXIF' && !hasOrientation
+          ? keepOnlyOrientation(await file.read(at + 8, Math.min(tiffBytesMax, length)))
           : undefined
-      if (turn === undefined) yield patch(at, at + 4, Buffer.from('JUNK'))
-      else isTurned = true
-      yield patch(at + 8, end, turn)
+      if (orientation === undefined) yield patch(at, at + 4, Buffer.from('JUNK'))
+      else hasOrientation = true
+      yield patch(at + 8, end, orientation)
     }
     at = end
   }
   if (flagsAt !== undefined) {
     const [flags = 0] = await file.read(flagsAt, 1)
-    const left = flags & ~xmpFlag & (isTurned ? 0xff : ~exifFlag)
-    yield patch(flagsAt, flagsAt + 1, Uint8Array.of(left))
+    const remainingFlags = flags & ~xmpFlag & (hasOrientation ? 0xff : ~exifFlag)
+    yield patch(flagsAt, flagsAt + 1, Uint8Array.of(remainingFlags))
   }
   yield patch(at, file.byteLength)
 }

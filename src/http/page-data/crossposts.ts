@@ -60,9 +60,9 @@ export function hasOtherSites(library: Library | undefined): boolean {
 }
 
 /** The maximum concurrent reads of originals for one listing. */
-const crosspostsAtOnce = 8
+const readConcurrency = 8
 /** The number of displayed crossposts that are tracked for cache invalidation. */
-const crosspostsRemembered = 1_000
+const trackedCrosspostsMax = 1_000
 
 export interface Crossposts {
   /**
@@ -89,23 +89,23 @@ type ListedPost = Pick<PostEntry, 'id' | 'slug' | 'tags' | 'publishedAt'>
 
 export function openCrossposts({ clock, library }: Deps): Crossposts {
   /** The displayed crossposts, keyed by their original. */
-  const shown = createLruCache<ListedPost>(crosspostsRemembered)
+  const shown = createLruCache<ListedPost>(trackedCrosspostsMax)
 
   /** Returns the original, or the status to use locally if it is not public. */
-  const homeOf = async (
+  const readOriginal = async (
     { id, slug, tags, publishedAt }: PostEntry | PostView,
     carries: Crosspost,
     at: Library,
   ): Promise<PostView | 'deleted' | 'draft'> => {
     const seen = { id, slug, tags, publishedAt: publishedAt ?? '' }
-    shown.set(homeKey(carries.site, carries.post), seen)
+    shown.set(originalKey(carries.site, carries.post), seen)
     if (!at.sites().some(({ name }) => name === carries.site)) return 'draft'
-    const home = await at.post(carries)
+    const original = await at.post(carries)
     // A crosspost of a crosspost is not allowed.
-    if (home === undefined || home.status === 'deleted' || home.carries !== undefined) {
+    if (original === undefined || original.status === 'deleted' || original.carries !== undefined) {
       return 'deleted'
     }
-    return isListed(home, clock.nowMs()) ? home : 'draft'
+    return isListed(original, clock.nowMs()) ? original : 'draft'
   }
 
   const settings = new PromiseCache<SiteSettings>(clock, {
@@ -113,97 +113,99 @@ export function openCrossposts({ clock, library }: Deps): Crossposts {
     ms: limits.crosspostFreshMs,
   })
   /** Read once for all posts of a page. */
-  const settingsOf = (site: string, at: Library): Promise<SiteSettings> =>
+  const readSettings = (site: string, at: Library): Promise<SiteSettings> =>
     settings.getOrLoad(site, async () => (await at.open(site)).settings())
 
-  const show = async (own: PostView): Promise<PostView> => {
-    const { carries } = own
-    if (carries === undefined || library === undefined) return own
-    const home = await homeOf(own, carries, library)
-    if (typeof home === 'string') return { ...own, status: home }
+  const resolvePost = async (local: PostView): Promise<PostView> => {
+    const { carries } = local
+    if (carries === undefined || library === undefined) return local
+    const original = await readOriginal(local, carries, library)
+    if (typeof original === 'string') return { ...local, status: original }
     const site = library.sites().find(({ name }) => name === carries.site)?.url ?? ''
-    const { type, data = {} } = home
-    const { kinds } = type === undefined ? {} : await settingsOf(carries.site, library)
+    const { type, data = {} } = original
+    const { kinds } = type === undefined ? {} : await readSettings(carries.site, library)
     const kind = kinds?.find(({ name }) => name === type)
     return {
-      ...own,
-      ...wordsOf(own, home),
-      body: home.body,
+      ...local,
+      ...mergeMetadata(local, original),
+      body: original.body,
       ...(type === undefined ? {} : { type, data }),
-      ...(home.feedId === undefined ? {} : { feedId: home.feedId }),
-      isPending: own.isPending || home.isPending,
+      ...(original.feedId === undefined ? {} : { feedId: original.feedId }),
+      isPending: local.isPending || original.isPending,
       home: {
-        url: site + postPath(home),
+        url: site + postPath(original),
         site,
-        id: home.id,
-        revision: home.revision,
+        id: original.id,
+        revision: original.revision,
         ...(kind === undefined ? {} : { kind }),
       },
     }
   }
 
-  const entryOf = async (entry: PostEntry): Promise<PostEntry | undefined> => {
+  const resolveEntry = async (entry: PostEntry): Promise<PostEntry | undefined> => {
     const { carries } = entry
     if (carries === undefined || library === undefined) return entry
-    const home = await homeOf(entry, carries, library)
-    return typeof home === 'string' ? undefined : { ...entry, ...wordsOf(entry, home) }
+    const original = await readOriginal(entry, carries, library)
+    return typeof original === 'string'
+      ? undefined
+      : { ...entry, ...mergeMetadata(entry, original) }
   }
 
   const listeners = new Listeners<[StoreChange]>()
-  const stopHearing = library?.onTold((site, postId) => {
-    const own = shown.get(homeKey(site, postId))
-    if (own === undefined) return
-    const month = own.publishedAt.slice(0, 7)
-    const tags = own.tags.map((tag) => ({ kind: 'tag', tag }) as const)
+  const unsubscribe = library?.onTold((site, postId) => {
+    const local = shown.get(originalKey(site, postId))
+    if (local === undefined) return
+    const month = local.publishedAt.slice(0, 7)
+    const tags = local.tags.map((tag) => ({ kind: 'tag', tag }) as const)
     const listings = [{ kind: 'all' } as const, ...tags, { kind: 'month', month } as const]
-    listeners.emit({ kind: 'post', id: own.id, slugs: [own.slug], listings })
+    listeners.emit({ kind: 'post', id: local.id, slugs: [local.slug], listings })
   })
 
   return {
-    post: show,
+    post: resolvePost,
 
     async entries(entries) {
       if (!entries.some(({ carries }) => carries !== undefined)) return entries
       let failure: StoreError | undefined
-      const found = await mapConcurrent(entries, crosspostsAtOnce, async (entry) => {
+      const found = await mapConcurrent(entries, readConcurrency, async (entry) => {
         try {
-          return await entryOf(entry)
+          return await resolveEntry(entry)
         } catch (error) {
           if (!(error instanceof StoreError)) throw error
           failure = error
           return undefined
         }
       })
-      const left = found.filter((entry) => entry !== undefined)
+      const visible = found.filter((entry) => entry !== undefined)
       // An empty listing would be served as a 404.
-      if (left.length === 0 && failure !== undefined) throw failure
-      return left
+      if (visible.length === 0 && failure !== undefined) throw failure
+      return visible
     },
 
     onChange: listeners.add,
     isInUse: () => shown.size > 0,
-    close: () => stopHearing?.(),
+    close: () => unsubscribe?.(),
   }
 }
 
-const homeKey = (site: string, postId: string): string => `${site}/${postId}`
+const originalKey = (site: string, postId: string): string => `${site}/${postId}`
 
 /** A local title or summary overrides the original's. */
-function wordsOf(
-  own: Pick<PostEntry, 'title' | 'summary' | 'updatedAt' | 'carries'>,
-  home: PostView,
+function mergeMetadata(
+  local: Pick<PostEntry, 'title' | 'summary' | 'updatedAt' | 'carries'>,
+  original: PostView,
 ): Pick<PostEntry, 'title' | 'summary' | 'author' | 'updatedAt'> {
   return {
-    title: own.title === own.carries?.title ? home.title : own.title,
-    summary: own.summary === '' ? home.summary : own.summary,
-    author: home.author,
-    updatedAt: own.updatedAt > home.updatedAt ? own.updatedAt : home.updatedAt,
+    title: local.title === local.carries?.title ? original.title : local.title,
+    summary: local.summary === '' ? original.summary : local.summary,
+    author: original.author,
+    updatedAt: local.updatedAt > original.updatedAt ? local.updatedAt : original.updatedAt,
   }
 }
 
 /** Wraps the store so that public reads resolve crossposts. */
 export function withCrossposts(blog: Blog, crossposts: Crossposts): Blog {
-  const answer = async (found: SlugResolution): Promise<SlugResolution> => {
+  const resolveLookup = async (found: SlugResolution): Promise<SlugResolution> => {
     if (found.kind !== 'post') return found
     const post = await crossposts.post(found.post)
     if (post.status === 'published') return { kind: 'post', post }
@@ -213,8 +215,8 @@ export function withCrossposts(blog: Blog, crossposts: Crossposts): Blog {
     ...blog,
     posts: {
       ...blog.posts,
-      bySlug: async (slug, tuning) => answer(await blog.posts.bySlug(slug, tuning)),
-      byAlias: async (path) => answer(await blog.posts.byAlias(path)),
+      bySlug: async (slug, tuning) => resolveLookup(await blog.posts.bySlug(slug, tuning)),
+      byAlias: async (path) => resolveLookup(await blog.posts.byAlias(path)),
     },
     listings: {
       ...blog.listings,

@@ -11,18 +11,18 @@ import type { Clock, Log } from '../../kernel/ports.ts'
 import { tryDecodeUri } from '../../kernel/text.ts'
 import { emptySettings, defaultColophon, defaultTagline } from '../../store/blog/blog.ts'
 import type { Blog, ListingPage, PostEntry, SiteSettings, TagCount } from '../../store/blog/blog.ts'
-import { sizeOfPicture, type PictureSize } from '../markdown/picture-sizes.ts'
-import { englishIn, speechFor, type Speech } from '../words/speech.ts'
+import { readImageSize, type ImageDimensions } from '../markdown/image-sizes.ts'
+import { createEnglishLocale, loadLocale, type Locale } from '../words/locale.ts'
 import { postPath } from '../urls/links.ts'
 
-export interface Frame {
+export interface LayoutData {
   readonly settings: SiteSettings
   /** The locale for the site's language and time zone. */
-  readonly speech: Speech
+  readonly speech: Locale
   /** Links of the menu that readers can follow. */
   readonly menu: SiteSettings['menu']
   /** The logo's dimensions, if known, to prevent layout shift. */
-  readonly logoSize: PictureSize | undefined
+  readonly logoSize: ImageDimensions | undefined
   readonly tags: readonly TagCount[]
   /** The newest posts, for error pages. */
   readonly newest: readonly PostEntry[]
@@ -35,11 +35,11 @@ export interface Frame {
   readonly isWhole: boolean
 }
 
-export interface Frames {
+export interface LayoutCache {
   /** Never throws. Falls back to the last values if the store fails. */
-  load(): Promise<Frame>
+  load(): Promise<LayoutData>
   /** As `load`, for pages that read nothing else. @throws the store's error if the data has never been loaded. */
-  demand(): Promise<Frame>
+  demand(): Promise<LayoutData>
   /** The settings alone, for a request that should not wait for the sidebar. Never throws. */
   settings(): Promise<SiteSettings>
   /** False until the settings have been read once. The layout data contains placeholders until then. */
@@ -47,7 +47,7 @@ export interface Frames {
   /** As `hasSettings`, after another attempt to read them. */
   ensureSettings(): Promise<boolean>
   /** Returns the last loaded data without querying the store. */
-  known(): Frame
+  known(): LayoutData
   /** Whether a tag or a menu link has disappeared since the last call. Every cached page may still show it. */
   takeRemoval(): boolean
   /** Months in which something was published, `yyyy-mm`, newest first. @throws what the store throws. */
@@ -57,7 +57,10 @@ export interface Frames {
 }
 
 /** Translates the default tagline and colophon into the site's language. */
-export function inItsWords(settings: SiteSettings, { words, isEnglish }: Speech): SiteSettings {
+export function localiseDefaults(
+  settings: SiteSettings,
+  { words, isEnglish }: Locale,
+): SiteSettings {
   if (isEnglish) return settings
   const { tagline, colophon } = settings
   return {
@@ -67,17 +70,17 @@ export function inItsWords(settings: SiteSettings, { words, isEnglish }: Speech)
   }
 }
 
-export function createFrames(deps: {
+export function createLayoutCache(deps: {
   readonly blog: Blog
   readonly clock: Clock
   readonly log: Log
   readonly hasSpamCheck: boolean
-}): Frames {
+}): LayoutCache {
   const { blog, clock, log, hasSpamCheck } = deps
   /** Used until the settings have been read. */
-  const first: Frame = {
+  const placeholder: LayoutData = {
     settings: { ...emptySettings, title: blog.site },
-    speech: englishIn('UTC'),
+    speech: createEnglishLocale('UTC'),
     menu: [],
     logoSize: undefined,
     tags: [],
@@ -87,26 +90,26 @@ export function createFrames(deps: {
     hasSpamCheck,
     isWhole: false,
   }
-  let last = first
-  let lastSettings = first.settings
-  const hasSettings = (): boolean => last.settings !== first.settings
+  let last = placeholder
+  let lastSettings = placeholder.settings
+  const hasSettings = (): boolean => last.settings !== placeholder.settings
   let freshUntilMs = -Infinity
   let drops = 0
   let hasRemoval = false
-  let underway: Promise<Frame> | undefined
-  let spamHere: number | undefined
+  let inFlight: Promise<LayoutData> | undefined
+  let localSpamCount: number | undefined
   /** Loaded lazily, and invalidated with the rest of the layout data. */
   let months: Promise<readonly string[]> | undefined
-  let logo: { readonly address: string; readonly size: PictureSize | undefined } | undefined
+  let logo: { readonly address: string; readonly size: ImageDimensions | undefined } | undefined
 
-  async function sizeOfLogo(address: string): Promise<PictureSize | undefined> {
-    const mark = parseMediaId(address)
-    if (mark === undefined) return undefined
+  async function readLogoSize(address: string): Promise<ImageDimensions | undefined> {
+    const mediaId = parseMediaId(address)
+    if (mediaId === undefined) return undefined
     if (logo?.address === address) return logo.size
     try {
-      const bytes = await blog.media.beginning(mark)
+      const bytes = await blog.media.beginning(mediaId)
       if (bytes === undefined) return undefined
-      logo = { address, size: sizeOfPicture(bytes) }
+      logo = { address, size: readImageSize(bytes) }
       return logo.size
     } catch (error) {
       log.write('debug', 'the size of the logo could not be read', { error: String(error) })
@@ -115,18 +118,18 @@ export function createFrames(deps: {
   }
 
   /** Reuses the locale unless the language or time zone changed, so that unchanged layout data compares equal. */
-  function speechOf({ language, timeZone }: SiteSettings): Speech | Promise<Speech> {
+  function resolveLocale({ language, timeZone }: SiteSettings): Locale | Promise<Locale> {
     const { settings, speech } = last
     const isSame = settings.language === language && settings.timeZone === timeZone
-    return isSame ? speech : speechFor(language, timeZone)
+    return isSame ? speech : loadLocale(language, timeZone)
   }
 
-  async function readOr<T>(reading: Promise<T>, before: () => T): Promise<T> {
+  async function readOr<T>(reading: Promise<T>, fallback: () => T): Promise<T> {
     try {
       return await reading
     } catch (error) {
       log.write('warn', 'the sidebar could not be read', { error: String(error) })
-      return before()
+      return fallback()
     }
   }
 
@@ -135,8 +138,8 @@ export function createFrames(deps: {
     return lastSettings
   }
 
-  async function read(): Promise<Frame> {
-    const begunAt = drops
+  async function read(): Promise<LayoutData> {
+    const dropsAtStart = drops
     months = undefined
     const [settings, tags, listing, spam] = await Promise.all([
       readSettings(),
@@ -148,37 +151,37 @@ export function createFrames(deps: {
       readOr(blog.spamReport(), () => undefined),
     ])
     // The counter only grows, so a smaller value comes from a stale replica.
-    if (spam !== undefined) spamHere = Math.max(spamHere ?? 0, spam.killed)
+    if (spam !== undefined) localSpamCount = Math.max(localSpamCount ?? 0, spam.killed)
     const [speech, menu, logoSize] = await Promise.all([
-      speechOf(settings),
-      shownMenu(blog, settings.menu),
-      sizeOfLogo(settings.look.logo ?? ''),
+      resolveLocale(settings),
+      resolveMenu(blog, settings.menu),
+      readLogoSize(settings.look.logo ?? ''),
     ])
-    const read: Frame = {
-      settings: inItsWords(settings, speech),
+    const read: LayoutData = {
+      settings: localiseDefaults(settings, speech),
       speech,
       menu,
       logoSize,
       tags,
       newest: listing.entries,
       nextPublicationMs: listing.nextPublicationMs,
-      spamKilled: spamHere === undefined ? undefined : spamHere + settings.spamBefore,
+      spamKilled: localSpamCount === undefined ? undefined : localSpamCount + settings.spamBefore,
       hasSpamCheck,
-      isWhole: settings !== first.settings && tags !== first.tags,
+      isWhole: settings !== placeholder.settings && tags !== placeholder.tags,
     }
     hasRemoval ||= hasLostLink(last, read)
     // Keep the object's identity if nothing changed, so that memoised renders stay valid.
     if (!hasSettings() || !isDeepStrictEqual(read, last)) last = read
     const freshMs = last.isWhole ? limits.pageFreshMs : limits.missingPageFreshMs
-    if (drops === begunAt) freshUntilMs = clock.monotonicMs() + freshMs
+    if (drops === dropsAtStart) freshUntilMs = clock.monotonicMs() + freshMs
     return last
   }
 
-  function load(): Promise<Frame> {
+  function load(): Promise<LayoutData> {
     const isPast = clock.nowMs() >= (last.nextPublicationMs ?? Infinity)
     if (clock.monotonicMs() < freshUntilMs && !isPast) return Promise.resolve(last)
-    const reading = (underway ??= read().finally(() => {
-      if (underway === reading) underway = undefined
+    const reading = (inFlight ??= read().finally(() => {
+      if (inFlight === reading) inFlight = undefined
     }))
     return reading
   }
@@ -227,13 +230,13 @@ export function createFrames(deps: {
       }
       months = undefined
       freshUntilMs = -Infinity
-      underway = undefined
+      inFlight = undefined
     },
   }
 }
 
-function hasLostLink(before: Frame, after: Frame): boolean {
-  const listLinks = ({ tags, menu }: Frame) => [
+function hasLostLink(before: LayoutData, after: LayoutData): boolean {
+  const listLinks = ({ tags, menu }: LayoutData) => [
     ...tags.map(({ tag }) => tag),
     ...menu.map(({ url }) => url),
   ]
@@ -252,16 +255,16 @@ export function pageSlug(url: string): string | undefined {
 }
 
 /** Removes links to hidden pages and updates links to renamed ones. */
-async function shownMenu({ posts }: Pick<Blog, 'posts'>, menu: Menu): Promise<Menu> {
+async function resolveMenu({ posts }: Pick<Blog, 'posts'>, menu: Menu): Promise<Menu> {
   const shown = await Promise.all(
     menu.map(async (link) => {
       const slug = pageSlug(link.url)
       if (slug === undefined) return [link]
       // A link stays if its page cannot be read just now.
-      const answer = await posts.bySlug(slug).catch(() => undefined)
-      if (answer?.kind === 'gone' || answer?.kind === 'hidden') return []
-      if (answer?.kind !== 'moved') return [link]
-      return [{ ...link, url: postPath({ slug: answer.slug, kind: answer.kindOfPost }) }]
+      const resolution = await posts.bySlug(slug).catch(() => undefined)
+      if (resolution?.kind === 'gone' || resolution?.kind === 'hidden') return []
+      if (resolution?.kind !== 'moved') return [link]
+      return [{ ...link, url: postPath({ slug: resolution.slug, kind: resolution.kindOfPost }) }]
     }),
   )
   return shown.flat()

@@ -14,7 +14,7 @@ import type {
   SlugResolution,
 } from '../../store/blog/blog.ts'
 import type { Crossposts } from './crossposts.ts'
-import type { Frame, Frames } from './layout-data.ts'
+import type { LayoutData, LayoutCache } from './layout-data.ts'
 
 // Related posts share tags with the post. Rare tags weigh more, and ties are broken by title similarity, then by
 // closeness in time.
@@ -29,37 +29,37 @@ import type { Frame, Frames } from './layout-data.ts'
 const relatedPosts = 4
 /** Candidates come from this many of the post's rarest tags. */
 export const relatedTags = 3
-const relatedOfTag = 40
+const candidatesPerTag = 40
 export const relatedMs = 60_000
-const relatedRemembered = 2_000
+const cacheSizeMax = 2_000
 
 export interface Related {
   /** Finds related posts, ignoring read errors. @param around - already loaded posts of the same month. */
   of(
     post: PostView,
-    frame: Pick<Frame, 'tags' | 'nextPublicationMs'>,
+    frame: Pick<LayoutData, 'tags' | 'nextPublicationMs'>,
     around: readonly PostEntry[],
   ): Promise<readonly PostEntry[]>
   /** Lists the newest posts of a `yyyy-mm` month, with crossposts unresolved. Store errors propagate. */
   month(name: string): Promise<readonly PostEntry[]>
   /** @param language - the site's language. @returns undefined if the relations are unreadable. */
-  relations(post: PostView, language: string): Promise<RelatedToPost | undefined>
+  relations(post: PostView, language: string): Promise<PostRelations | undefined>
   readonly forget: (postId: string) => void
 }
 
 /** How much a shared tag counts: 1 for the blog's most frequent tag, more for rarer ones. */
-function weigh(tags: Frame['tags']): (tag: string) => number {
+function createTagWeight(tags: LayoutData['tags']): (tag: string) => number {
   const counts = new Map(tags.map(({ tag, count }) => [tag, Math.max(1, count)]))
   const most = Math.max(1, ...counts.values())
   return (tag) => 1 + Math.log(most / (counts.get(tag) ?? 1))
 }
 
-function wordsOf(title: string): ReadonlySet<string> {
+function tokenise(title: string): ReadonlySet<string> {
   return new Set(title.toLowerCase().match(/[\p{L}\p{N}]+/gu))
 }
 
 /** The Jaccard similarity of two titles' words, from 0 to 1. */
-function likeness(a: ReadonlySet<string>, b: ReadonlySet<string>): number {
+function similarity(a: ReadonlySet<string>, b: ReadonlySet<string>): number {
   const common = [...a].filter((word) => b.has(word)).length
   return common === 0 ? 0 : common / (a.size + b.size - common)
 }
@@ -72,21 +72,23 @@ function likeness(a: ReadonlySet<string>, b: ReadonlySet<string>): number {
 function rankRelated(
   post: PostView,
   candidates: readonly PostEntry[],
-  tags: Frame['tags'],
+  tags: LayoutData['tags'],
   neighbours: ReadonlySet<string> = new Set(),
 ): readonly PostEntry[] {
-  const weight = weigh(tags)
-  const own = new Set(post.tags)
-  const title = wordsOf(post.title)
+  const weight = createTagWeight(tags)
+  const postTags = new Set(post.tags)
+  const title = tokenise(post.title)
   const atMs = Date.parse(post.publishedAt ?? post.updatedAt)
   const scored = [...new Map(candidates.map((entry) => [entry.id, entry])).values()]
     .filter((entry) => entry.id !== post.id && entry.kind === 'post')
     .map((entry) => {
-      const shared = entry.tags.filter((tag) => own.has(tag)).reduce((sum, t) => sum + weight(t), 0)
+      const shared = entry.tags
+        .filter((tag) => postTags.has(tag))
+        .reduce((sum, t) => sum + weight(t), 0)
       return {
         entry,
         isNeighbour: neighbours.has(entry.id) ? 1 : 0,
-        score: shared === 0 ? 0 : shared + likeness(title, wordsOf(entry.title)),
+        score: shared === 0 ? 0 : shared + similarity(title, tokenise(entry.title)),
         apartMs: Math.abs(Date.parse(entry.publishedAt) - atMs),
       }
     })
@@ -107,16 +109,20 @@ export function createRelated(deps: {
   readonly log: Log
 }): Related {
   const { blog, clock, log } = deps
-  const kept = createLruCache<{
+  const cache = createLruCache<{
     readonly entries: readonly PostEntry[]
     readonly untilMs: number
-  }>(relatedRemembered)
+  }>(cacheSizeMax)
   // An erasure or a bulk change on another server is announced without post ids.
-  blog.changes.onMany(() => kept.clear())
+  blog.changes.onMany(() => cache.clear())
 
   /** Reads all posts of a rare tag, and those of a frequent tag that were published before this post. */
-  async function ofTag(post: PostView, tag: string, count: number): Promise<readonly PostEntry[]> {
-    const limit = relatedOfTag
+  async function readTagCandidates(
+    post: PostView,
+    tag: string,
+    count: number,
+  ): Promise<readonly PostEntry[]> {
+    const limit = candidatesPerTag
     const olderThan = count > limit && post.publishedAt !== null ? post.publishedAt : undefined
     const at = { limit, olderThan }
     return (await blog.listings.page({ kind: 'tag', tag }, at)).entries
@@ -124,7 +130,7 @@ export function createRelated(deps: {
 
   async function read(
     post: PostView,
-    tags: Frame['tags'],
+    tags: LayoutData['tags'],
     around: readonly PostEntry[],
   ): Promise<readonly PostEntry[]> {
     const counts = new Map(tags.map(({ tag, count }) => [tag, count]))
@@ -133,7 +139,9 @@ export function createRelated(deps: {
       .filter(({ count }) => count > 1)
       .sort((a, b) => a.count - b.count || compareText(a.tag, b.tag))
       .slice(0, relatedTags)
-    const found = await Promise.all(rarest.map(({ tag, count }) => ofTag(post, tag, count)))
+    const found = await Promise.all(
+      rarest.map(({ tag, count }) => readTagCandidates(post, tag, count)),
+    )
     const at = around.findIndex(({ id }) => id === post.id)
     const neighbours = [around[at - 1], around[at + 1]].flatMap((entry) => entry?.id ?? [])
     const candidates = [...around, ...found.flat()]
@@ -145,15 +153,15 @@ export function createRelated(deps: {
       if (post.kind === 'page' || post.tags.length === 0) return []
       // The key changes with each scheduled publication, because the new post may be a better match.
       const key = `${post.id}/${post.revision}/${nextPublicationMs ?? ''}`
-      const known = kept.get(key)
-      if (known && clock.monotonicMs() < known.untilMs) return known.entries
+      const cached = cache.get(key)
+      if (cached && clock.monotonicMs() < cached.untilMs) return cached.entries
       try {
         const entries = await read(post, tags, around)
-        kept.set(key, { entries, untilMs: clock.monotonicMs() + relatedMs })
+        cache.set(key, { entries, untilMs: clock.monotonicMs() + relatedMs })
         return entries
       } catch (error) {
         log.write('debug', 'related posts could not be read', { id: post.id, error: String(error) })
-        return known?.entries ?? []
+        return cached?.entries ?? []
       }
     },
     async month(month) {
@@ -161,10 +169,10 @@ export function createRelated(deps: {
       const at = { limit: limits.apiLimitMax }
       return (await blog.listings.page({ kind: 'month', month }, at, tuning)).entries
     },
-    relations: (post, language) => relatedToPost({ blog, log, language }, post),
+    relations: (post, language) => loadRelations({ blog, log, language }, post),
     forget(postId) {
-      for (const [key, { entries }] of kept.entries()) {
-        if (entries.some(({ id }) => id === postId)) kept.delete(key)
+      for (const [key, { entries }] of cache.entries()) {
+        if (entries.some(({ id }) => id === postId)) cache.delete(key)
       }
     },
   }
@@ -178,7 +186,7 @@ export interface Neighbours {
 }
 
 /** Resolves crossposts, whose originals may have been renamed or removed. */
-export async function asShown(
+export async function resolveCrosspostLinks(
   crossposts: Crossposts,
   neighbours: Neighbours,
   related: readonly PostEntry[],
@@ -202,7 +210,7 @@ const none: Neighbours = { older: undefined, newer: undefined, around: [] }
  * reads. Read errors are ignored.
  */
 export async function findNeighbours(
-  { related, frames }: { readonly related: Related; readonly frames: Frames },
+  { related, frames }: { readonly related: Related; readonly frames: LayoutCache },
   post: PostView,
 ): Promise<Neighbours> {
   if (post.publishedAt === null || post.kind === 'page') return none
@@ -217,14 +225,14 @@ export async function findNeighbours(
     const names = await frames.months()
     const at = names.indexOf(month)
     if (at === -1) return { newer, older, around }
-    const postsOf = async (name: string | undefined): Promise<readonly PostEntry[]> =>
+    const readMonth = async (name: string | undefined): Promise<readonly PostEntry[]> =>
       name === undefined ? [] : related.month(name)
     // If the month's listing is truncated, the previous post is unknown.
-    const isCut = around.length >= limits.apiLimitMax
+    const isTruncated = around.length >= limits.apiLimitMax
     return {
       around,
-      newer: newer ?? (await postsOf(names[at - 1])).at(-1),
-      older: older ?? (isCut ? undefined : (await postsOf(names[at + 1]))[0]),
+      newer: newer ?? (await readMonth(names[at - 1])).at(-1),
+      older: older ?? (isTruncated ? undefined : (await readMonth(names[at + 1]))[0]),
     }
   } catch {
     return none
@@ -242,24 +250,24 @@ export async function findNeighbours(
 const mentionsShown = 6
 const seriesShown = 3
 
-type Named = Pick<PostEntry, 'slug' | 'kind' | 'title'>
+type PostLink = Pick<PostEntry, 'slug' | 'kind' | 'title'>
 
 export interface Series {
   readonly title: string
   /** The post that introduces the series, if any. */
-  readonly about: Named | undefined
+  readonly about: PostLink | undefined
   /** The number of this part, if it has one. */
   readonly place: number | undefined
-  readonly before: Named | undefined
-  readonly after: Named | undefined
+  readonly before: PostLink | undefined
+  readonly after: PostLink | undefined
 }
 
-export interface Translation extends Named {
+export interface Translation extends PostLink {
   /** BCP 47. */
   readonly language: string
 }
 
-export interface RelatedToPost {
+export interface PostRelations {
   readonly mentions: readonly RelatedEntry[]
   readonly mentionsTotal: number
   readonly parts: readonly RelatedEntry[]
@@ -270,7 +278,7 @@ export interface RelatedToPost {
   readonly slugs: readonly string[]
 }
 
-export const unrelated: RelatedToPost = {
+export const unrelated: PostRelations = {
   mentions: [],
   mentionsTotal: 0,
   parts: [],
@@ -287,7 +295,7 @@ interface Deps {
 }
 
 /** @returns undefined on a read error. The page is then shown without relations. */
-async function relatedToPost(deps: Deps, post: PostView): Promise<RelatedToPost | undefined> {
+async function loadRelations(deps: Deps, post: PostView): Promise<PostRelations | undefined> {
   try {
     return await read(deps, post)
   } catch (error) {
@@ -296,28 +304,29 @@ async function relatedToPost(deps: Deps, post: PostView): Promise<RelatedToPost 
   }
 }
 
-async function read(deps: Deps, post: PostView): Promise<RelatedToPost> {
+async function read(deps: Deps, post: PostView): Promise<PostRelations> {
   const { relations } = deps.blog
   const names = await relations.namesOf(post)
   const own = post.relations ?? []
   const original = own.find(({ type, to }) => type === translationOf && slugOfTarget(to))
-  const [toIt, series, siblings] = await Promise.all([
+  const [incoming, series, siblings] = await Promise.all([
     relations.to(names, mentionsShown),
     Promise.all(
       own
         .filter(({ type }) => type === partOf)
         .slice(0, seriesShown)
-        .map((relation) => seriesOf(deps, post, relation)),
+        .map((relation) => loadSeries(deps, post, relation)),
     ),
-    original && translationsOf(deps, original.to),
+    original && loadTranslations(deps, original.to),
   ])
   const translations =
-    siblings ?? (toIt.translations.length === 0 ? [] : withOriginal(deps, post, toIt.translations))
+    siblings ??
+    (incoming.translations.length === 0 ? [] : withOriginal(deps, post, incoming.translations))
   return {
     // A post may link to one of its own former slugs.
-    mentions: toIt.others.filter(({ id }) => id !== post.id),
-    mentionsTotal: toIt.total,
-    parts: toIt.parts,
+    mentions: incoming.others.filter(({ id }) => id !== post.id),
+    mentionsTotal: incoming.total,
+    parts: incoming.parts,
     series,
     translations,
     slugs: names.flatMap((name) => slugOfTarget(name) ?? []),
@@ -325,32 +334,32 @@ async function read(deps: Deps, post: PostView): Promise<RelatedToPost> {
 }
 
 /** The post that a target names, and all its names. */
-async function postAt({ blog }: Deps, target: string) {
+async function resolveTarget({ blog }: Deps, target: string) {
   const slug = slugOfTarget(target)
   if (slug === undefined) return { names: [target] }
-  const answer = await answerAt(blog, slug)
-  if (answer.kind !== 'post' || answer.post.unlisted === true) return { names: [target] }
-  const names = new Set([target, ...(await blog.relations.namesOf(answer.post))])
-  return { post: answer.post, names: [...names] }
+  const resolution = await followSlug(blog, slug)
+  if (resolution.kind !== 'post' || resolution.post.unlisted === true) return { names: [target] }
+  const names = new Set([target, ...(await blog.relations.namesOf(resolution.post))])
+  return { post: resolution.post, names: [...names] }
 }
 
-async function seriesOf(deps: Deps, post: PostView, part: Relation): Promise<Series> {
-  const { post: about, names } = await postAt(deps, part.to)
+async function loadSeries(deps: Deps, post: PostView, part: Relation): Promise<Series> {
+  const { post: about, names } = await resolveTarget(deps, part.to)
   const { before, after } = await deps.blog.relations.beside(names, { ...post, relations: [part] })
-  const title = about?.title ?? titleOf(part.to)
+  const title = about?.title ?? titleFromTarget(part.to)
   const place = part.properties?.['place']
   return { title, about, place: typeof place === 'number' ? place : undefined, before, after }
 }
 
 /** `post:riak-from-scratch` → `Riak from scratch`. */
-function titleOf(target: string): string {
+function titleFromTarget(target: string): string {
   return upperFirst(target.replace(/^[a-z]+:/, '').replaceAll('-', ' '))
 }
 
-async function translationsOf(deps: Deps, target: string): Promise<readonly Translation[]> {
-  const { post, names } = await postAt(deps, target)
+async function loadTranslations(deps: Deps, target: string): Promise<readonly Translation[]> {
+  const { post, names } = await resolveTarget(deps, target)
   const { translations } = await deps.blog.relations.to(names, 0)
-  return post === undefined ? inLanguages(translations) : withOriginal(deps, post, translations)
+  return post === undefined ? toTranslations(translations) : withOriginal(deps, post, translations)
 }
 
 function withOriginal(
@@ -359,27 +368,27 @@ function withOriginal(
   translations: readonly RelatedEntry[],
 ): readonly Translation[] {
   const { slug, kind, title } = post
-  return [{ slug, kind, title, language }, ...inLanguages(translations)]
+  return [{ slug, kind, title, language }, ...toTranslations(translations)]
 }
 
-function inLanguages(translations: readonly RelatedEntry[]): readonly Translation[] {
+function toTranslations(translations: readonly RelatedEntry[]): readonly Translation[] {
   return translations.flatMap(({ slug, kind, title, relations }) => {
-    const language = languageOf(relations)
+    const language = getTranslationLanguage(relations)
     return language === undefined ? [] : [{ slug, kind, title, language }]
   })
 }
 
 /** Returns a translation's language, if it declares a valid one. */
-export function languageOf(relations: readonly Relation[] = []): string | undefined {
-  const said = relations.find(({ type }) => type === translationOf)?.properties?.['language']
-  return typeof said === 'string' ? languageTag(said) : undefined
+export function getTranslationLanguage(relations: readonly Relation[] = []): string | undefined {
+  const declared = relations.find(({ type }) => type === translationOf)?.properties?.['language']
+  return typeof declared === 'string' ? languageTag(declared) : undefined
 }
 
 /** Looks up a slug and follows one redirect. */
-export async function answerAt(
+export async function followSlug(
   { posts }: Pick<Blog, 'posts'>,
   slug: string,
 ): Promise<SlugResolution> {
-  const answer = await posts.bySlug(slug)
-  return answer.kind === 'moved' ? posts.bySlug(answer.slug) : answer
+  const resolution = await posts.bySlug(slug)
+  return resolution.kind === 'moved' ? posts.bySlug(resolution.slug) : resolution
 }

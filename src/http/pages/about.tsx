@@ -4,29 +4,29 @@ import { raw } from 'hono/html'
 
 import { isPublic } from '../../../buckets/post-fields.ts'
 import type { Page } from '../cache/cached-page.ts'
-import { inWordsOf } from '../markdown/localize-html.ts'
-import type { Web } from '../context/app-context.ts'
-import { fill } from '../words/words.ts'
-import { rebase } from '../markdown/html-cuts.ts'
+import { localiseHtml } from '../markdown/localize-html.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { fill } from '../words/messages.ts'
+import { rebase } from '../markdown/html-fragments.ts'
 import { renderPostMarkdown } from '../markdown/markdown.ts'
 import { missingPage } from './error-pages.tsx'
 import { htmlPage } from './layout.tsx'
 import { postPage } from './post.tsx'
 import { Prose } from './entry.tsx'
 
-export async function aboutPage(web: Web): Promise<Page> {
-  const answer = await web.blog.posts.bySlug('about')
-  if (answer.kind === 'post' && isPublic(answer.post, web.clock.nowMs())) {
-    const page = await postPage(web, answer.post)
+export async function aboutPage(web: AppContext): Promise<Page> {
+  const resolution = await web.blog.posts.bySlug('about')
+  if (resolution.kind === 'post' && isPublic(resolution.post, web.clock.nowMs())) {
+    const page = await postPage(web, resolution.post)
     return { ...page, dependsOn: [...page.dependsOn, 'slug:about'] }
   }
-  return (await ownWords(web)) ?? missingPage(web, dependsOn)
+  return (await aboutPageFromSettings(web)) ?? missingPage(web, dependsOn)
 }
 
 const dependsOn = ['slug:about', 'settings']
 
 /** @returns undefined if the settings have no about text or colophon. */
-export async function ownWords(web: Web): Promise<Page | undefined> {
+export async function aboutPageFromSettings(web: AppContext): Promise<Page | undefined> {
   const frame = await web.frames.load()
   const { about, colophon, title } = frame.settings
   if (about === '' && colophon === '') return undefined
@@ -50,7 +50,7 @@ export async function ownWords(web: Web): Promise<Page | undefined> {
       {colophon === '' ? null : (
         <div class="prose" dir="auto">
           <h2>{words.about.colophon}</h2>
-          {raw(inWordsOf(frame.speech, html(colophon)))}
+          {raw(localiseHtml(frame.speech, html(colophon)))}
         </div>
       )}
     </article>,

@@ -5,9 +5,9 @@ import type { Child } from 'hono/jsx'
 import type { ListingPage } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
 import { monthPath } from '../urls/links.ts'
-import type { Web } from '../context/app-context.ts'
-import { counted, useSpeech } from '../words/speech.ts'
-import { fill } from '../words/words.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { formatPlural, useLocale } from '../words/locale.ts'
+import { fill } from '../words/messages.ts'
 import { EntryList } from './entry.tsx'
 import { missingPage } from './error-pages.tsx'
 import { htmlPage } from './layout.tsx'
@@ -32,7 +32,7 @@ const sum = (months: readonly Month[]): number =>
 /** All twelve months of a year, including those without posts. */
 function YearRow({ year, months }: { year: string; months: readonly Month[] }): Child {
   const counts = new Map(months.map(({ month, count }) => [month, count]))
-  const speech = useSpeech()
+  const speech = useLocale()
   const numbers = Array.from({ length: 12 }, (_, index) => String(index + 1).padStart(2, '0'))
   return (
     <ol class="year">
@@ -46,7 +46,7 @@ function YearRow({ year, months }: { year: string; months: readonly Month[] }): 
             ) : (
               <a
                 href={`/archive/${year}/${number}`}
-                title={counted(speech, speech.words.list.posts, count)}
+                title={formatPlural(speech, speech.words.list.posts, count)}
               >
                 {name} <span class="meta">{speech.number(count)}</span>
               </a>
@@ -63,26 +63,26 @@ function YearRow({ year, months }: { year: string; months: readonly Month[] }): 
  */
 export function monthDependencies(month: string, timeZone: string): readonly string[] {
   if (timeZone === 'UTC') return [`listing:month/${month}`]
-  return [-1, 0, 1].map((away) => {
+  return [-1, 0, 1].map((offset) => {
     const near = new Date(`${month}-01T00:00:00Z`)
-    near.setUTCMonth(near.getUTCMonth() + away)
+    near.setUTCMonth(near.getUTCMonth() + offset)
     return `listing:month/${near.toISOString().slice(0, 7)}`
   })
 }
 
-async function readMonths(web: Web) {
+async function readMonths(web: AppContext) {
   const frame = await web.frames.load()
   return { frame, months: await web.blog.listings.months(frame.settings.timeZone) }
 }
 
-export async function archivePage(web: Web): Promise<Page> {
+export async function archivePage(web: AppContext): Promise<Page> {
   const read = await readMonths(web)
   const { frame, months } = read
   const years = byYear(months)
   const { speech } = frame
   const { words } = speech
   const [newest] = years
-  if (newest !== undefined && years.length === 1) return pageOfYear(web, newest[0], read)
+  if (newest !== undefined && years.length === 1) return renderYear(web, newest[0], read)
   return htmlPage(
     web,
     frame,
@@ -90,15 +90,17 @@ export async function archivePage(web: Web): Promise<Page> {
     <>
       <h1 class="listing-title">{words.frame.archive}</h1>
       <p class="meta">
-        {months.length === 0 ? words.archive.empty : counted(speech, words.list.posts, sum(months))}
+        {months.length === 0
+          ? words.archive.empty
+          : formatPlural(speech, words.list.posts, sum(months))}
       </p>
-      {years.map(([year, ofYear]) => (
+      {years.map(([year, yearMonths]) => (
         <section>
           <h2>
             <a href={`/archive/${year}`}>{speech.dates.year(year)}</a>
-            <span class="meta"> {counted(speech, words.list.posts, sum(ofYear))}</span>
+            <span class="meta"> {formatPlural(speech, words.list.posts, sum(yearMonths))}</span>
           </h2>
-          <YearRow year={year} months={ofYear} />
+          <YearRow year={year} months={yearMonths} />
         </section>
       ))}
     </>,
@@ -109,12 +111,12 @@ export async function archivePage(web: Web): Promise<Page> {
 /** The maximum number of posts per month on a year page. */
 const yearPageMonthPosts = 12
 
-export async function yearPage(web: Web, year: string): Promise<Page> {
-  return pageOfYear(web, year, await readMonths(web))
+export async function yearPage(web: AppContext, year: string): Promise<Page> {
+  return renderYear(web, year, await readMonths(web))
 }
 
-async function pageOfYear(
-  web: Web,
+async function renderYear(
+  web: AppContext,
   year: string,
   { frame, months }: Awaited<ReturnType<typeof readMonths>>,
 ): Promise<Page> {
@@ -122,14 +124,14 @@ async function pageOfYear(
   const { speech } = frame
   const { words, dates } = speech
   const time = dates.year(year)
-  const ofYear = months.filter(({ month }) => month.startsWith(`${year}-`))
-  if (ofYear.length === 0) return missingPage(web, ['months', 'settings'])
+  const yearMonths = months.filter(({ month }) => month.startsWith(`${year}-`))
+  if (yearMonths.length === 0) return missingPage(web, ['months', 'settings'])
   const listings = await Promise.all(
-    ofYear.map(({ month }) =>
+    yearMonths.map(({ month }) =>
       web.blog.listings.page({ kind: 'month', month, timeZone }, { limit: yearPageMonthPosts }),
     ),
   )
-  const sections = ofYear.map((each, index) => ({ ...each, listing: listings[index] }))
+  const sections = yearMonths.map((each, index) => ({ ...each, listing: listings[index] }))
   const years = byYear(months).map(([name]) => name)
   const [newerYear, olderYear] = neighbours(years, year)
   return htmlPage(
@@ -137,7 +139,7 @@ async function pageOfYear(
     frame,
     {
       title: fill(words.archive.year, { year: time }),
-      description: counted(speech, words.archive.from, sum(ofYear), { time }),
+      description: formatPlural(speech, words.archive.from, sum(yearMonths), { time }),
       canonical: `/archive/${year}`,
       prev: newerYear === undefined ? undefined : `/archive/${newerYear}`,
       next: olderYear === undefined ? undefined : `/archive/${olderYear}`,
@@ -145,7 +147,7 @@ async function pageOfYear(
     <>
       <h1 class="listing-title">{time}</h1>
       <p class="meta">
-        {counted(speech, words.list.posts, sum(ofYear))}
+        {formatPlural(speech, words.list.posts, sum(yearMonths))}
         {years.length === 1 ? null : (
           <>
             {' · '}
@@ -157,7 +159,7 @@ async function pageOfYear(
         <section>
           <h2>
             <a href={monthPath(month)}>{upperFirst(dates.monthOfYear(month.slice(5)))}</a>
-            <span class="meta"> {counted(speech, words.list.posts, count)}</span>
+            <span class="meta"> {formatPlural(speech, words.list.posts, count)}</span>
           </h2>
           <EntryList entries={listing?.entries ?? []} show="day" />
           {listing?.next == null ? null : (
@@ -174,7 +176,7 @@ async function pageOfYear(
       dependsOn: [
         'months',
         'settings',
-        ...new Set(ofYear.flatMap(({ month }) => monthDependencies(month, timeZone))),
+        ...new Set(yearMonths.flatMap(({ month }) => monthDependencies(month, timeZone))),
       ],
       expiresAtMs: earliest(listings),
     },
@@ -195,7 +197,7 @@ function earliest(listings: readonly ListingPage[]): number | undefined {
   return times.length === 0 ? undefined : Math.min(...times)
 }
 
-export async function monthPage(web: Web, month: string, page: number): Promise<Page> {
+export async function monthPage(web: AppContext, month: string, page: number): Promise<Page> {
   const { settings, speech } = await web.frames.load()
   const { timeZone } = settings
   const { words, dates } = speech

@@ -5,12 +5,18 @@ import type { Child } from 'hono/jsx'
 import type { CommentView } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
 import { commentPath, editCommentPath } from '../urls/links.ts'
-import type { Web } from '../context/app-context.ts'
-import { BodyField, FormErrors, Honeypot, Preview, SendButtons } from '../comments/comment-form.tsx'
-import { NotSaved } from './error-pages.tsx'
+import type { AppContext } from '../context/app-context.ts'
+import {
+  BodyField,
+  FormErrors,
+  Honeypot,
+  Preview,
+  SubmitButtons,
+} from '../comments/comment-form.tsx'
+import { UnsavedText } from './error-pages.tsx'
 import { htmlPage } from './layout.tsx'
-import { useSpeech } from '../words/speech.ts'
-import { fill, fillWith } from '../words/words.ts'
+import { useLocale } from '../words/locale.ts'
+import { fill, fillWith } from '../words/messages.ts'
 
 export interface EditProps {
   /** Path of the post's page. */
@@ -26,7 +32,7 @@ export interface EditProps {
 export function EditForm(props: EditProps): Child {
   const { path, id, untilMs, stamp, body, errors, preview } = props
   const action = editCommentPath(path, id)
-  const { words, dates } = useSpeech()
+  const { words, dates } = useLocale()
   const { edit, form } = words
   return (
     <section id="respond" aria-label={edit.title}>
@@ -40,7 +46,7 @@ export function EditForm(props: EditProps): Child {
         <input type="hidden" name="stamp" value={stamp} />
         <BodyField value={body} error={errors.get('body')} isFocused={errors.has('body')} />
         <Honeypot />
-        <SendButtons send={form.save} />
+        <SubmitButtons send={form.save} />
       </form>
       <form method="post" action={action} class="respond">
         <details>
@@ -57,7 +63,7 @@ export function EditForm(props: EditProps): Child {
   )
 }
 
-function page(web: Web, title: string, status: number, children: Child): Page {
+function page(web: AppContext, title: string, status: number, children: Child): Page {
   return htmlPage(
     web,
     web.frames.known(),
@@ -70,13 +76,13 @@ function page(web: Web, title: string, status: number, children: Child): Page {
   )
 }
 
-export function editPage(web: Web, props: EditProps, status: number = 200): Page {
+export function editPage(web: AppContext, props: EditProps, status: number = 200): Page {
   return page(web, web.frames.known().speech.words.edit.title, status, <EditForm {...props} />)
 }
 
 /** Shown if the edit window has closed or the comment is someone else's. @param about.typed - the unsaved text. */
 export function editClosedPage(
-  web: Web,
+  web: AppContext,
   about: { readonly path: string; readonly id: string; readonly typed: string },
 ): Page {
   const { path, id, typed } = about
@@ -92,13 +98,13 @@ export function editClosedPage(
           form: (text) => <a href={`${path}#respond`}>{text}</a>,
         })}
       </p>
-      <NotSaved typed={typed} />
+      <UnsavedText typed={typed} />
     </>,
   )
 }
 
 /** Shown if the comment has been deleted. @param typed - the unsaved text, displayed for copying. */
-export function editGonePage(web: Web, path: string, typed: string): Page {
+export function editGonePage(web: AppContext, path: string, typed: string): Page {
   const { gone, goneWhy } = web.frames.known().speech.words.edit
   return page(
     web,
@@ -110,7 +116,7 @@ export function editGonePage(web: Web, path: string, typed: string): Page {
           comments: (text) => <a href={`${path}#comments`}>{text}</a>,
         })}
       </p>
-      <NotSaved typed={typed} />
+      <UnsavedText typed={typed} />
     </>,
   )
 }

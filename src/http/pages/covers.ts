@@ -2,35 +2,37 @@
 
 import { isListed } from '../../../buckets/post-fields.ts'
 import type { PostEntry, PostView } from '../../store/blog/blog.ts'
-import type { Web } from '../context/app-context.ts'
+import type { AppContext } from '../context/app-context.ts'
 import type { RenderedPost } from '../markdown/rendered-posts.ts'
-import { isStoreAway } from '../request/problem.ts'
+import { isStoreOutage } from '../request/problem.ts'
 
 export interface ReadPost {
   readonly post: PostEntry | PostView
   readonly rendered: RenderedPost | undefined
 }
 
-export async function readPost(web: Web, entry: PostEntry): Promise<ReadPost> {
+export async function readPost(web: AppContext, entry: PostEntry): Promise<ReadPost> {
   try {
     const { posts, changes } = web.blog
-    const known = await posts.read(entry.id, { unchangedSinceMs: changes.unchangedSinceMs('post') })
+    const cached = await posts.read(entry.id, {
+      unchangedSinceMs: changes.unchangedSinceMs('post'),
+    })
     // The listing may reflect a save that the change feed has not yet reported.
-    const stored = known?.revision === entry.revision ? known : await posts.read(entry.id)
+    const stored = cached?.revision === entry.revision ? cached : await posts.read(entry.id)
     const post = stored && (await web.crossposts.post(stored))
     if (!post || !isListed(post, web.clock.nowMs())) return { post: entry, rendered: undefined }
     return { post, rendered: await web.rendered.render(post) }
   } catch (error) {
     // Fall back to the summary if this post is unreadable.
-    if (!isStoreAway(error)) throw error
+    if (!isStoreOutage(error)) throw error
     return { post: entry, rendered: undefined }
   }
 }
 
-export const anyPicture: RegExp = /<picture[ >].*?<\/picture>|<img [^>]*>/s
+export const imageElementPattern: RegExp = /<picture[ >].*?<\/picture>|<img [^>]*>/s
 
 /** Returns the HTML of a post's first image. @param width - its display width on large screens, in px. */
-export function pictureOf(rendered: RenderedPost, width: number): string {
-  const [tag = ''] = anyPicture.exec(rendered.html) ?? []
+export function findCoverImage(rendered: RenderedPost, width: number): string {
+  const [tag = ''] = imageElementPattern.exec(rendered.html) ?? []
   return tag.replace(/ sizes="[^"]*"/, ` sizes="(min-width: 44em) ${width}px, 92vw"`)
 }

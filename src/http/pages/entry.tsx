@@ -13,11 +13,11 @@ import {
 import { upperFirst } from '../../kernel/text.ts'
 import type { PostEntry, PostView } from '../../store/blog/blog.ts'
 import { postPath, tagPath, authorPath } from '../urls/links.ts'
-import { inWordsOf } from '../markdown/localize-html.ts'
-import type { Web } from '../context/app-context.ts'
-import { excerpt } from '../markdown/html-cuts.ts'
-import { isoSeconds, useDates, counted, useSpeech } from '../words/speech.ts'
-import { fill } from '../words/words.ts'
+import { localiseHtml } from '../markdown/localize-html.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { excerpt } from '../markdown/html-fragments.ts'
+import { isoSeconds, useDates, formatPlural, useLocale } from '../words/locale.ts'
+import { fill } from '../words/messages.ts'
 
 /** A date, capitalised for the start of a line. */
 export function DateLine({ at, property }: { at: string; property?: string }): Child {
@@ -33,11 +33,11 @@ const startsLong = /^\s*<p>[^<]{160}/
 
 /** @param html - sanitised HTML. Nothing is rendered if it is empty. @param property - a microformats class. */
 export function Prose({ html, property }: { html: string; property?: string }): Child {
-  const speech = useSpeech()
+  const speech = useLocale()
   const classes = ['prose', startsLong.test(html) && 'long-start', property]
   return html === '' ? null : (
     <div class={classes.filter(Boolean).join(' ')} dir="auto">
-      {raw(inWordsOf(speech, html))}
+      {raw(localiseHtml(speech, html))}
     </div>
   )
 }
@@ -46,16 +46,16 @@ export function Prose({ html, property }: { html: string; property?: string }): 
  * A post's tags. Two are joined by a comma, because a plus would look like a sum. The stored order suits only English.
  */
 export function TagLine({ of }: { of: Tagged }): Child {
-  const { isEnglish, compare } = useSpeech()
+  const { isEnglish, compare } = useLocale()
   if (of.tags.length === 0) return null
   const byName = (a: string, b: string): number => compare(tagName(of, a), tagName(of, b))
   const tags = isEnglish ? of.tags : [...of.tags].sort(byName)
-  const joint = tags.length > 2 ? ' + ' : ', '
+  const separator = tags.length > 2 ? ' + ' : ', '
   return (
     <span class="tags">
       {tags.map((tag, index) => (
         <>
-          {index === 0 ? null : joint}
+          {index === 0 ? null : separator}
           <a href={tagPath(tag)} rel="tag">
             {tagName(of, tag)}
           </a>
@@ -68,7 +68,7 @@ export function TagLine({ of }: { of: Tagged }): Child {
 function Pinned(): Child {
   return (
     <>
-      <b class="pinned">{useSpeech().words.list.pinned}</b> ·{' '}
+      <b class="pinned">{useLocale().words.list.pinned}</b> ·{' '}
     </>
   )
 }
@@ -89,7 +89,7 @@ export interface EntryProps {
 export function Entry(props: EntryProps): Child {
   const { post, lead = '', html, isCut, commentCount = 0, isPinned = false } = props
   const path = postPath(post)
-  const speech = useSpeech()
+  const speech = useLocale()
   const { list } = speech.words
   return (
     <article class="entry">
@@ -118,7 +118,7 @@ export function Entry(props: EntryProps): Child {
           <TagLine of={post} />
           {commentCount === 0 ? null : (
             <a class="count" href={`${path}#comments`}>
-              {counted(speech, list.comments, commentCount)}
+              {formatPlural(speech, list.comments, commentCount)}
             </a>
           )}
         </footer>
@@ -136,13 +136,13 @@ export function EntryList(props: {
 }): Child {
   const { show = 'words', pinned = 0 } = props
   const dates = useDates()
-  const say = (iso: string): string =>
+  const formatDate = (iso: string): string =>
     show === 'day' ? dates.shortDate(iso) : dates.shortDateOfYear(iso)
   return (
     <ol class="entries">
       {props.entries.map((entry, at) => (
         <li>
-          <time datetime={isoSeconds(entry.publishedAt)}>{say(entry.publishedAt)}</time>
+          <time datetime={isoSeconds(entry.publishedAt)}>{formatDate(entry.publishedAt)}</time>
           <div dir="auto">
             {at < pinned ? <Pinned /> : null}
             <a href={postPath(entry)}>{entry.title}</a>
@@ -166,9 +166,9 @@ export function Pager(props: {
   readonly names?: readonly [before: string, after: string]
 }): Child {
   const { newer, older, page, pages } = props
-  const { words, isRightToLeft, number } = useSpeech()
+  const { words, isRightToLeft, number } = useLocale()
   const { names = [words.list.newer, words.list.older] } = props
-  const [back, on] = isRightToLeft ? ['→', '←'] : ['←', '→']
+  const [back, forward] = isRightToLeft ? ['→', '←'] : ['←', '→']
   if (newer === undefined && older === undefined) return null
   return (
     <nav class="pager" aria-label={words.list.pages}>
@@ -184,28 +184,28 @@ export function Pager(props: {
         <span></span>
       ) : (
         <a href={older} rel="next">
-          {names[1]} {on}
+          {names[1]} {forward}
         </a>
       )}
     </nav>
   )
 }
 
-type Signed = Pick<PostView, 'author' | 'kind' | 'unlisted'>
+type AuthoredPost = Pick<PostView, 'author' | 'kind' | 'unlisted'>
 
 /** Splits a byline into authors. Pages and unlisted posts get no links, because the author's page may not exist. */
-function signers({ author, kind, unlisted = false }: Signed) {
+function listAuthors({ author, kind, unlisted = false }: AuthoredPost) {
   return namesInByline(author).map((name) => {
     const key = kind === 'post' && !unlisted ? authorKey(name) : ''
     return { name, path: key === '' ? undefined : authorPath(key) }
   })
 }
 
-export function AuthorLinks({ post }: { post: Signed }): Child {
+export function AuthorLinks({ post }: { post: AuthoredPost }): Child {
   const separators = separatorsInByline(post.author)
   return (
     <>
-      {signers(post).map(({ name, path }, at) => (
+      {listAuthors(post).map(({ name, path }, at) => (
         <>
           {separators[at - 1]}
           {path === undefined ? (
@@ -222,8 +222,8 @@ export function AuthorLinks({ post }: { post: Signed }): Child {
 }
 
 /** `author` of schema.org: a person, or several. */
-export function authorData({ links }: Web, post: Signed): object {
-  const people = signers(post).flatMap(({ name, path }) =>
+export function authorData({ links }: AppContext, post: AuthoredPost): object {
+  const people = listAuthors(post).flatMap(({ name, path }) =>
     path === undefined ? [] : [{ '@type': 'Person', name, url: links.absolute(path) }],
   )
   return people.length > 1 ? people : { '@type': 'Person', ...people[0], name: post.author }

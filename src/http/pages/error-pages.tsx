@@ -5,17 +5,17 @@ import type { Child } from 'hono/jsx'
 import { withHeaders, type Page } from '../cache/cached-page.ts'
 import { escapeHtml } from '../../kernel/text.ts'
 import { describeError } from '../request/problem.ts'
-import type { Web } from '../context/app-context.ts'
-import { useWords, type Speech } from '../words/speech.ts'
-import { fill, fillWith } from '../words/words.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { useMessages, type Locale } from '../words/locale.ts'
+import { fill, fillWith } from '../words/messages.ts'
 import { EntryList } from './entry.tsx'
-import type { Frame } from '../page-data/layout-data.ts'
+import type { LayoutData } from '../page-data/layout-data.ts'
 import { htmlPage } from './layout.tsx'
 import { SearchBox } from './search-box.tsx'
 
 /** Renders with the cached layout data, so it does not query the store. */
-function wordsPage(
-  web: Web,
+function messagePage(
+  web: AppContext,
   about: { readonly title: string; readonly heading?: string },
   children: Child,
   options: Parameters<typeof htmlPage>[4],
@@ -34,8 +34,8 @@ function wordsPage(
 }
 
 /** Links to the search, the archive and the newest posts. */
-function WaysOn({ frame }: { frame: Frame }): Child {
-  const { missing } = useWords()
+function Suggestions({ frame }: { frame: LayoutData }): Child {
+  const { missing } = useMessages()
   return (
     <>
       <SearchBox />
@@ -56,49 +56,57 @@ function WaysOn({ frame }: { frame: Frame }): Child {
 }
 
 /** 404. @param dependsOn - a write to any of these may create the page. */
-export function missingPage(web: Web, dependsOn: readonly string[], children: Child = null): Page {
+export function missingPage(
+  web: AppContext,
+  dependsOn: readonly string[],
+  children: Child = null,
+): Page {
   const { title, heading, text } = web.frames.known().speech.words.missing
-  return wordsPage(
+  return messagePage(
     web,
     { title, heading },
     <>
       <p>{text}</p>
       {children}
-      <WaysOn frame={web.frames.known()} />
+      <Suggestions frame={web.frames.known()} />
     </>,
     { status: 404, dependsOn, isMissing: true },
   )
 }
 
 /** 410: the post was deleted. */
-export function gonePage(web: Web, dependsOn: readonly string[], children: Child = null): Page {
+export function gonePage(
+  web: AppContext,
+  dependsOn: readonly string[],
+  children: Child = null,
+): Page {
   const { goneTitle, goneHeading, goneText } = web.frames.known().speech.words.missing
-  return wordsPage(
+  return messagePage(
     web,
     { title: goneTitle, heading: goneHeading },
     <>
       <p>{goneText}</p>
       {children}
-      <WaysOn frame={web.frames.known()} />
+      <Suggestions frame={web.frames.known()} />
     </>,
     { status: 410, dependsOn, isMissing: true },
   )
 }
 
 /** The banner on a stale page. @param fromMs - the render time of a page restored from disk. */
-export function awayNotice(fromMs: number | undefined, { words, dates }: Speech): string {
+export function renderOutageNotice(fromMs: number | undefined, { words, dates }: Locale): string {
   const { copy, copyOf } = words.away
-  const said =
+  const message =
     fromMs === undefined
       ? copy
       : fill(copyOf, { time: dates.exactDate(new Date(fromMs).toISOString()) })
-  return `<p class="notice away" role="status">${escapeHtml(said)}</p>`
+  return `<p class="notice away" role="status">${escapeHtml(message)}</p>`
 }
 
 /** The home page during a store outage if nothing is cached. The 503 makes search engines keep their copy. */
-export function frontAwayPage(web: Web, error: unknown): Page {
+export function homeOutagePage(web: AppContext, error: unknown): Page {
   const { title, text, meanwhile } = web.frames.known().speech.words.away
-  const page = wordsPage(
+  const page = messagePage(
     web,
     { title },
     <>
@@ -111,12 +119,12 @@ export function frontAwayPage(web: Web, error: unknown): Page {
 }
 
 /** Shows unsaved text for copying, after its post or comment has been removed. */
-export function NotSaved({ typed }: { readonly typed: string }): Child {
+export function UnsavedText({ typed }: { readonly typed: string }): Child {
   if (typed === '') return null
   return (
     <>
       <p>
-        <label for="typed">{useWords().edit.unsaved}</label>
+        <label for="typed">{useMessages().edit.unsaved}</label>
       </p>
       <textarea id="typed" rows={8} dir="auto" readonly>
         {/* Browsers drop the first line break of a text area. */}
@@ -127,27 +135,27 @@ export function NotSaved({ typed }: { readonly typed: string }): Child {
 }
 
 /** Renders the page for any error. @param children - shown below the message, such as the submitted form. */
-export function errorPage(web: Web, error: unknown, children: Child = null): Page {
+export function errorPage(web: AppContext, error: unknown, children: Child = null): Page {
   const { problem, headers } = describeError(error)
   if (problem.status === 404) return missingPage(web, [], children)
   if (problem.status === 410) return gonePage(web, [], children)
   const { words, isEnglish } = web.frames.known().speech
   if (problem.code === 'BLOG_COMMENTS_CLOSED') {
     const options = { status: problem.status, dependsOn: [], isKept: false }
-    return wordsPage(web, { title: words.comments.closed }, children, options)
+    return messagePage(web, { title: words.comments.closed }, children, options)
   }
   const { frontPage, other, ...known } = words.errors
   const byStatus: Readonly<Record<string, typeof other>> = known
   // Other statuses are rare and have specific titles only in English.
-  const said = byStatus[problem.status] ?? {
+  const message = byStatus[problem.status] ?? {
     ...other,
     ...(isEnglish ? { title: problem.title } : {}),
   }
-  const page = wordsPage(
+  const page = messagePage(
     web,
-    said,
+    message,
     <>
-      <p>{isEnglish && problem.code === 'BLOG_CROSS_SITE' ? problem.detail : said.text}</p>
+      <p>{isEnglish && problem.code === 'BLOG_CROSS_SITE' ? problem.detail : message.text}</p>
       {children}
       {problem.status < 500 ? null : (
         <p>{fillWith(frontPage, { home: (text) => <a href="/">{text}</a> })}</p>

@@ -9,15 +9,20 @@ import { assert } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { normaliseLocalPath, normaliseUrlOrPath, escapeHtml } from '../../kernel/text.ts'
 import type { SiteSettings } from '../../store/blog/blog.ts'
-import { noticeSlot, visitorSlot, type Page } from '../cache/cached-page.ts'
-import type { Frame } from '../page-data/layout-data.ts'
+import { noticeSlot, adminBarSlot, type Page } from '../cache/cached-page.ts'
+import type { LayoutData } from '../page-data/layout-data.ts'
 import { appLinks, webmentionPath } from '../urls/links.ts'
-import { styleOf, type LookStyle } from '../themes/themes.ts'
-import type { Web } from '../context/app-context.ts'
+import { buildThemeStyle, type ThemeStyle } from '../themes/themes.ts'
+import type { AppContext } from '../context/app-context.ts'
 import { withPunctuation } from '../markdown/punctuation.ts'
-import { framesIn, playedFrom, contentHash, contentSecurityPolicy } from '../request/security.ts'
-import { englishIn, spoken, useWords, type Speech } from '../words/speech.ts'
-import { isRightToLeft, english, type Words } from '../words/words.ts'
+import {
+  collectFrameSources,
+  collectMediaSources,
+  contentHash,
+  contentSecurityPolicy,
+} from '../request/security.ts'
+import { createEnglishLocale, withLocale, useMessages, type Locale } from '../words/locale.ts'
+import { isRightToLeft, english, type Messages } from '../words/messages.ts'
 import { Sidebar } from './sidebar.tsx'
 
 /** The built-in navigation entries. */
@@ -35,32 +40,32 @@ interface Link {
 /**
  * Whether a custom menu entry replaces a built-in one, by having its URL or linking to a page with its slug or name.
  */
-function isInPlaceOf({ url, name }: Link, section: Link): boolean {
+function replacesSection({ url, name }: Link, section: Link): boolean {
   if (url === section.url || url === `/pages${section.url}`) return true
   return url.startsWith('/pages/') && name.toLowerCase() === section.name.toLowerCase()
 }
 
 /** All entries that the navigation can have, in the order of the theme. */
-export function navigationOf(
+export function buildNavigation(
   { menu, look }: Pick<SiteSettings, 'menu' | 'look'>,
-  { frame, search }: Pick<Words, 'frame' | 'search'> = english,
+  { frame, search }: Pick<Messages, 'frame' | 'search'> = english,
 ): readonly NavigationEntry[] {
   const named = look.menu ?? []
   const names = { ...frame, search: search.title }
-  const own = sections.map((section) => ({ url: `/${section}`, name: names[section] }))
-  const all = [...own.slice(0, 3), ...menu, ...own.slice(3)].filter(
-    (entry) => !own.includes(entry) || !menu.some((link) => isInPlaceOf(link, entry)),
+  const builtIn = sections.map((section) => ({ url: `/${section}`, name: names[section] }))
+  const all = [...builtIn.slice(0, 3), ...menu, ...builtIn.slice(3)].filter(
+    (entry) => !builtIn.includes(entry) || !menu.some((link) => replacesSection(link, entry)),
   )
   const urls = named.map(({ url }) => url)
   return sortByIdOrder(all, ({ url }) => url, urls).map(({ url, name }) => ({
     url,
     name,
-    isHidden: named.some((each) => each.url === url && each.isHidden === true),
+    isHidden: named.some((item) => item.url === url && item.isHidden === true),
   }))
 }
 
 interface MastheadProps {
-  readonly frame: Frame
+  readonly frame: LayoutData
   readonly navigation: readonly NavigationEntry[]
   /** The path of the page. */
   readonly path: string
@@ -74,8 +79,8 @@ const menuLineCharsMax = 42
 function Masthead({ frame, navigation, path, isFront }: MastheadProps): Child {
   const { title, tagline, look } = frame.settings
   const logo = normaliseLocalPath(look.logo ?? '')
-  const picture = <img class="logo" src={logo} alt={title} {...frame.logoSize} />
-  const name = <a href="/">{logo === undefined ? title : picture}</a>
+  const logoImage = <img class="logo" src={logo} alt={title} {...frame.logoSize} />
+  const name = <a href="/">{logo === undefined ? title : logoImage}</a>
   const isInMenu = frame.menu.some(({ url }) => url === path)
   const section = isInMenu ? path : /^\/[a-z]+/.exec(path)?.[0]
   const { words, admin } = frame.speech
@@ -84,7 +89,7 @@ function Masthead({ frame, navigation, path, isFront }: MastheadProps): Child {
   const entries = navigation.filter(
     ({ url, isHidden }) => !isHidden && (url !== '/tags' || hasTags),
   )
-  const isLong = entries.map((each) => each.name).join('  ').length > menuLineCharsMax
+  const isLong = entries.map((item) => item.name).join('  ').length > menuLineCharsMax
   return (
     <header class={isLong ? 'masthead folded' : 'masthead'}>
       <div class="brand">
@@ -122,20 +127,21 @@ function Masthead({ frame, navigation, path, isFront }: MastheadProps): Child {
  *
  * @param locale - a locale, or a time zone for English. Defaults to that of the page being rendered.
  */
-export function renderToText(node: Child, speech?: Speech | string): string {
+export function renderToText(node: Child, speech?: Locale | string): string {
   assert(isValidElement(node), 'expected a JSX element')
   const buffer: StringBufferWithCallbacks = Object.assign([''], { callbacks: [] })
-  const own = typeof speech === 'string' ? englishIn(speech) : speech
-  spoken(own, () => node.toStringToBuffer(buffer))
+  const resolvedLocale = typeof speech === 'string' ? createEnglishLocale(speech) : speech
+  withLocale(resolvedLocale, () => node.toStringToBuffer(buffer))
   const [text] = buffer
-  const isWhole = buffer.length === 1 && buffer.callbacks.length === 0 && typeof text === 'string'
-  assert(isWhole, 'components must be synchronous; load data before rendering')
+  const isSynchronous =
+    buffer.length === 1 && buffer.callbacks.length === 0 && typeof text === 'string'
+  assert(isSynchronous, 'components must be synchronous; load data before rendering')
   // Hono's JSX writes `<br/>`; `<br>` is shorter. No text holds an unescaped `/>`.
   return text.replaceAll('/>', '>')
 }
 
-function Foot({ frame }: { frame: Frame }): Child {
-  const { archive, subscribe } = useWords().frame
+function Footer({ frame }: { frame: LayoutData }): Child {
+  const { archive, subscribe } = useMessages().frame
   return (
     <footer class="foot">
       <p>
@@ -146,22 +152,22 @@ function Foot({ frame }: { frame: Frame }): Child {
   )
 }
 
-interface RenderedFrame {
+interface RenderedLayout {
   readonly navigation: readonly NavigationEntry[]
   readonly sidebar: string
-  readonly style: LookStyle
+  readonly style: ThemeStyle
 }
 
 /** Rendered once for all pages: sidebar and stylesheet are most of the HTML around a text. */
-const renderedFrames = new WeakMap<Frame, RenderedFrame>()
+const renderedLayouts = new WeakMap<LayoutData, RenderedLayout>()
 
-function renderFrame(web: Web, frame: Frame): RenderedFrame {
-  const rendered = renderedFrames.get(frame) ?? {
-    navigation: navigationOf({ ...frame.settings, menu: frame.menu }, frame.speech.words),
+function renderLayout(web: AppContext, frame: LayoutData): RenderedLayout {
+  const rendered = renderedLayouts.get(frame) ?? {
+    navigation: buildNavigation({ ...frame.settings, menu: frame.menu }, frame.speech.words),
     sidebar: renderToText(<Sidebar frame={frame} />, frame.speech),
-    style: styleOf(web.assets, frame.settings.look),
+    style: buildThemeStyle(web.assets, frame.settings.look),
   }
-  renderedFrames.set(frame, rendered)
+  renderedLayouts.set(frame, rendered)
   return rendered
 }
 
@@ -173,25 +179,27 @@ export function documentLanguage(language: string): {
 }
 
 /** Serialises the translations for `src/browser/shared/messages.ts`, which has English built in. */
-function scriptWords({ isEnglish, words }: Speech): string | undefined {
+function serialiseScriptMessages({ isEnglish, words }: Locale): string | undefined {
   return isEnglish ? undefined : JSON.stringify(words.scripts)
 }
 
 /** @returns the `<body>` element. */
 function renderBody(
-  web: Web,
-  frame: Frame,
+  web: AppContext,
+  frame: LayoutData,
   head: Head,
   children: Child,
   around: { readonly isFront: boolean; readonly aside: Child },
 ): string {
-  const { navigation, sidebar } = renderFrame(web, frame)
+  const { navigation, sidebar } = renderLayout(web, frame)
   const body = (
-    <body data-words={head.script === undefined ? undefined : scriptWords(frame.speech)}>
+    <body
+      data-words={head.script === undefined ? undefined : serialiseScriptMessages(frame.speech)}
+    >
       <a class="skip" href="#main">
         {frame.speech.words.frame.skip}
       </a>
-      {raw(visitorSlot)}
+      {raw(adminBarSlot)}
       <Masthead
         frame={frame}
         navigation={navigation}
@@ -206,7 +214,7 @@ function renderBody(
         {around.aside}
         {raw(sidebar)}
       </div>
-      <Foot frame={frame} />
+      <Footer frame={frame} />
     </body>
   )
   return withPunctuation(renderToText(body, frame.speech), frame.settings)
@@ -225,8 +233,8 @@ function cacheControl(isShared: boolean, isBrief: boolean, staleSeconds: number)
 
 /** Renders a page in the site's layout. */
 export function htmlPage(
-  web: Web,
-  frame: Frame,
+  web: AppContext,
+  frame: LayoutData,
   head: Head,
   children: Child,
   options: Omit<Partial<Page>, 'body' | 'headers'> & {
@@ -247,11 +255,11 @@ export function htmlPage(
   )
   const jsonLd = head.jsonLd === undefined ? undefined : scriptJson(head.jsonLd)
   const freshMs = options.freshMs ?? (frame.isWhole ? undefined : limits.missingPageFreshMs)
-  const { style } = renderFrame(web, frame)
+  const { style } = renderLayout(web, frame)
   // Render the body separately, so that scans for punctuation, iframes and media skip the long inline stylesheet.
-  const shown = renderBody(web, frame, head, children, { isFront, aside })
+  const bodyHtml = renderBody(web, frame, head, children, { isFront, aside })
   const html = tag('html', documentLanguage(frame.settings.language))
-  const body = `<!DOCTYPE html>${html}${headTags(web, frame, head, style, jsonLd)}${shown}</html>`
+  const body = `<!DOCTYPE html>${html}${headTags(web, frame, head, style, jsonLd)}${bodyHtml}</html>`
   // Other caches must not show the old page after a scheduled publication.
   const staleSeconds = expiresAtMs - nowMs < 120_000 ? 0 : 30
   const isBrief =
@@ -263,8 +271,8 @@ export function htmlPage(
       scripts: jsonLd === undefined ? [] : [contentHash(jsonLd)],
       style: style.hash,
       hasOwnScript: head.script !== undefined,
-      frames: framesIn(shown),
-      played: playedFrom(shown),
+      frames: collectFrameSources(bodyHtml),
+      played: collectMediaSources(bodyHtml),
     }),
   }
   return { ...rest, expiresAtMs, freshMs, status, headers, body }
@@ -331,35 +339,36 @@ function tag(name: 'html' | 'meta' | 'link', attributes: Readonly<Record<string,
 const named = (name: string, content: string): string => tag('meta', { name, content })
 const property = (name: string, content: string): string => tag('meta', { property: name, content })
 /** Browsers and feed readers list the feeds of a page by their titles. */
-const feedMarks = { 'atom+xml': '', 'rss+xml': ' (RSS)', 'feed+json': ' (JSON Feed)' }
+const feedTitleSuffixes = { 'atom+xml': '', 'rss+xml': ' (RSS)', 'feed+json': ' (JSON Feed)' }
 const feed = ({ type = 'atom+xml', title: name, path }: FeedLink): string => {
-  const title = name + feedMarks[type]
+  const title = name + feedTitleSuffixes[type]
   return tag('link', { rel: 'alternate', type: `application/${type}`, title, href: path })
 }
 
-const beginning =
+const headStart =
   '<head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">'
 
-function colours({ papers }: LookStyle): string {
+function colours({ backgrounds }: ThemeStyle): string {
   const themeColours = (['light', 'dark'] as const).map((scheme) => {
     const media = `(prefers-color-scheme: ${scheme})`
-    return tag('meta', { name: 'theme-color', media, content: papers[scheme] })
+    return tag('meta', { name: 'theme-color', media, content: backgrounds[scheme] })
   })
   return named('color-scheme', 'light dark') + themeColours.join('')
 }
 
 /** Links to the site's icon, or to Ringpost's by default. */
-function iconLink(web: Web, frame: Frame): string {
-  const own = normaliseLocalPath(frame.settings.look.icon ?? '')
-  if (own === undefined) {
+function iconLink(web: AppContext, frame: LayoutData): string {
+  const customIcon = normaliseLocalPath(frame.settings.look.icon ?? '')
+  if (customIcon === undefined) {
     return tag('link', { rel: 'icon', href: web.assets.icon.path, type: 'image/svg+xml' })
   }
   return (
-    tag('link', { rel: 'icon', href: own }) + tag('link', { rel: 'apple-touch-icon', href: own })
+    tag('link', { rel: 'icon', href: customIcon }) +
+    tag('link', { rel: 'apple-touch-icon', href: customIcon })
   )
 }
 
-function links(web: Web, frame: Frame, head: Head): readonly string[] {
+function links(web: AppContext, frame: LayoutData, head: Head): readonly string[] {
   const { canonical, prev, next } = head
   const site = frame.settings.title
   return [
@@ -388,7 +397,12 @@ function links(web: Web, frame: Frame, head: Head): readonly string[] {
 }
 
 /** Open Graph and Twitter cards: how other sites show a link to the page. */
-function cards(web: Web, frame: Frame, head: Head, description: string): readonly string[] {
+function socialMetaTags(
+  web: AppContext,
+  frame: LayoutData,
+  head: Head,
+  description: string,
+): readonly string[] {
   const { article, canonical } = head
   const { title: site, language, look } = frame.settings
   const card = normaliseLocalPath(look.card ?? '')
@@ -404,30 +418,30 @@ function cards(web: Web, frame: Frame, head: Head, description: string): readonl
     image === undefined ? '' : property('og:image', image),
     article?.publishedAt == null ? '' : property('article:published_time', article.publishedAt),
     article ? property('article:modified_time', article.updatedAt) : '',
-    ...(article?.tags ?? []).map((each) => property('article:tag', each)),
+    ...(article?.tags ?? []).map((item) => property('article:tag', item)),
     named('twitter:card', image === undefined ? 'summary' : 'summary_large_image'),
   ]
 }
 
 /** @param jsonLd - already escaped for a script element. */
 function headTags(
-  web: Web,
-  frame: Frame,
+  web: AppContext,
+  frame: LayoutData,
   head: Head,
-  style: LookStyle,
+  style: ThemeStyle,
   jsonLd: string | undefined,
 ): string {
   const site = frame.settings.title
   const title = head.title === undefined ? site : `${head.title} : ${site}`
   const description = head.description ?? frame.settings.tagline
   return [
-    beginning,
+    headStart,
     `<title>${escapeHtml(title)}</title>`,
     description === '' ? '' : named('description', description),
     colours(style),
     head.isUnlisted === true ? named('robots', 'noindex') : '',
     ...links(web, frame, head),
-    ...cards(web, frame, head, description),
+    ...socialMetaTags(web, frame, head, description),
     // These are built-in asset paths, so they need no escaping.
     ...style.fonts.map(
       (path) => `<link rel="preload" as="font" type="font/woff2" href="${path}" crossorigin>`,

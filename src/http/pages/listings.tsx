@@ -8,9 +8,9 @@ import { upperFirst } from '../../kernel/text.ts'
 import type { AnyListing } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
 import { pagePath, tagPath, authorPath } from '../urls/links.ts'
-import type { Web } from '../context/app-context.ts'
-import { counted } from '../words/speech.ts'
-import { fill, type Forms, type Gaps } from '../words/words.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { formatPlural } from '../words/locale.ts'
+import { fill, type PluralForms, type PlaceholderValues } from '../words/messages.ts'
 import { EntryList, Pager } from './entry.tsx'
 import { missingPage } from './error-pages.tsx'
 import { htmlPage, type FeedLink } from './layout.tsx'
@@ -18,27 +18,27 @@ import { TagCloud } from './sidebar.tsx'
 
 /** Renders the post count, the entries and pagination. @returns a 404 if the page has no posts. */
 export async function listingPage(
-  web: Web,
-  asked: { readonly name: AnyListing; readonly page: number },
-  shown: {
+  web: AppContext,
+  requested: { readonly name: AnyListing; readonly page: number },
+  view: {
     readonly title: string
     /** The path of the first page. */
     readonly path: string
     readonly dependsOn: readonly string[]
     /** The message and values for the meta description, such as `2 posts about Riak.` */
-    readonly about: readonly [Forms, Gaps]
+    readonly about: readonly [PluralForms, PlaceholderValues]
     readonly feeds?: readonly FeedLink[]
     /** Shown beside the count. */
     readonly links: Child
   },
 ): Promise<Page> {
-  const { name, page } = asked
-  const { title, path, about, feeds } = shown
+  const { name, page } = requested
+  const { title, path, about, feeds } = view
   const [frame, listing] = await Promise.all([
     web.frames.load(),
     web.blog.listings.page(name, { limit: limits.listingPosts, page }),
   ])
-  const dependsOn = [...shown.dependsOn, 'settings']
+  const dependsOn = [...view.dependsOn, 'settings']
   if (listing.entries.length === 0) return missingPage(web, dependsOn)
   const newer = page > 1 ? pagePath(path, page - 1) : undefined
   const older = listing.next === null ? undefined : pagePath(path, page + 1)
@@ -49,7 +49,7 @@ export async function listingPage(
     frame,
     {
       title: page > 1 ? fill(words.frame.pageTitle, { title, page: number(page) }) : title,
-      description: upperFirst(counted(speech, about[0], listing.total, about[1])),
+      description: upperFirst(formatPlural(speech, about[0], listing.total, about[1])),
       canonical: pagePath(path, page),
       prev: newer,
       next: older,
@@ -60,7 +60,7 @@ export async function listingPage(
         {title}
       </h1>
       <p class="meta">
-        {counted(speech, words.list.posts, listing.total)} · {shown.links}
+        {formatPlural(speech, words.list.posts, listing.total)} · {view.links}
       </p>
       <EntryList entries={listing.entries} />
       <Pager
@@ -78,7 +78,7 @@ export async function listingPage(
 
 const cloudMax = 60
 
-export async function tagsPage(web: Web): Promise<Page> {
+export async function tagsPage(web: AppContext): Promise<Page> {
   const [frame, tags] = await Promise.all([web.frames.load(), web.blog.listings.tags()])
   const { words, compare, number } = frame.speech
   const sorted = [...tags].sort((a, b) => compare(a.name, b.name))
@@ -109,7 +109,7 @@ export async function tagsPage(web: Web): Promise<Page> {
 }
 
 /** Returns the tag's display name. */
-export async function nameOfTag(web: Web, tag: string): Promise<string> {
+export async function loadTagName(web: AppContext, tag: string): Promise<string> {
   const { tags } = await web.frames.load()
   return tags.find((each) => each.tag === tag)?.name ?? tag
 }
@@ -119,25 +119,28 @@ export async function nameOfTag(web: Web, tag: string): Promise<string> {
  *
  * @returns undefined unless there is exactly one match.
  */
-export async function tagAlike(web: Web, asked: string): Promise<string | undefined> {
-  const plain = slugify(asked)
+export async function findTagRedirect(
+  web: AppContext,
+  requested: string,
+): Promise<string | undefined> {
+  const plain = slugify(requested)
   const { tags } = await web.frames.load()
   const redirects = await web.blog.tagRedirects()
   const inUse = new Set(tags.map(({ tag }) => tag))
   // Iterating a set visits each added tag once, so a cycle ends.
-  const chain = new Set([asked])
+  const chain = new Set([requested])
   for (const tag of chain) {
-    if (tag !== asked && inUse.has(tag)) return tag
+    if (tag !== requested && inUse.has(tag)) return tag
     chain.add(redirects.get(tag) ?? tag)
   }
-  const alike =
-    plain === '' ? [] : tags.filter(({ tag }) => tag !== asked && slugify(tag) === plain)
-  return alike.length === 1 ? alike[0]?.tag : undefined
+  const matches =
+    plain === '' ? [] : tags.filter(({ tag }) => tag !== requested && slugify(tag) === plain)
+  return matches.length === 1 ? matches[0]?.tag : undefined
 }
 
-export async function tagPage(web: Web, tag: string, page: number): Promise<Page> {
+export async function tagPage(web: AppContext, tag: string, page: number): Promise<Page> {
   const path = tagPath(tag)
-  const name = await nameOfTag(web, tag)
+  const name = await loadTagName(web, tag)
   const { words } = (await web.frames.load()).speech
   return listingPage(
     web,
@@ -168,7 +171,10 @@ export async function tagPage(web: Web, tag: string, page: number): Promise<Page
 const dependsOn = ['listing:all']
 
 /** Returns the name as spelled in the author's newest post, or undefined if they have no public posts. */
-export async function authorName({ blog }: Web, author: string): Promise<string | undefined> {
+export async function authorName(
+  { blog }: AppContext,
+  author: string,
+): Promise<string | undefined> {
   if (author === '' || author.length > 2 * limits.authorCharsMax) return undefined
   // Read several entries, because crossposts may be filtered out.
   const at = { limit: limits.homePosts }
@@ -178,7 +184,7 @@ export async function authorName({ blog }: Web, author: string): Promise<string 
   )
 }
 
-export async function authorPage(web: Web, author: string, page: number): Promise<Page> {
+export async function authorPage(web: AppContext, author: string, page: number): Promise<Page> {
   const [name, { speech }] = await Promise.all([authorName(web, author), web.frames.load()])
   if (name === undefined) return missingPage(web, dependsOn)
   const path = authorPath(author)

@@ -6,7 +6,7 @@
  * They are stateless: any server can verify them, and they expire automatically.
  */
 
-import { isSignedBy, signatureOf } from '../request/security.ts'
+import { verifySignature, createSignature } from '../request/security.ts'
 import { dayMs } from '../../kernel/time-zone.ts'
 
 export const previewLinkDays = 7
@@ -22,12 +22,12 @@ export interface PreviewLink {
 /** Returns the same link throughout a UTC day. */
 export function previewLink(postId: string, nowMs: number, secret: string): PreviewLink {
   const day = Math.floor(nowMs / dayMs) + previewLinkDays + 1
-  const key = `${day}.${signatureOf(purpose, `${postId} ${day}`, secret)}`
+  const key = `${day}.${createSignature(purpose, `${postId} ${day}`, secret)}`
   return { path: `/preview/${postId}?key=${key}`, untilMs: day * dayMs }
 }
 
 /** @returns the expiry time, or undefined if the link is expired or invalid. */
-export function openPreviewLink(
+export function verifyPreviewLink(
   postId: string,
   key: string,
   nowMs: number,
@@ -35,6 +35,6 @@ export function openPreviewLink(
 ): number | undefined {
   const [, day = '', signature = ''] = /^(\d{1,9})\.([\w-]{27})$/.exec(key) ?? []
   const untilMs = Number(day) * dayMs
-  if (!isSignedBy(signature, purpose, `${postId} ${day}`, secret)) return undefined
+  if (!verifySignature(signature, purpose, `${postId} ${day}`, secret)) return undefined
   return untilMs > nowMs ? untilMs : undefined
 }

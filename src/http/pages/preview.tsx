@@ -3,15 +3,15 @@
 import type { Child } from 'hono/jsx'
 
 import { withHeaders, type Page } from '../cache/cached-page.ts'
-import { descriptionIn } from '../markdown/localize-html.ts'
+import { localiseDescription } from '../markdown/localize-html.ts'
 import type { RenderedPost } from '../markdown/rendered-posts.ts'
-import type { Web } from '../context/app-context.ts'
+import type { AppContext } from '../context/app-context.ts'
 import { htmlPage } from './layout.tsx'
 import { codeScript, PostText, type ShownPost } from './post.tsx'
 
 /** The page is never cached or indexed, and its links send no referrer. */
 export async function previewPage(
-  web: Web,
+  web: AppContext,
   post: ShownPost,
   rendered: RenderedPost,
   notice: Child,
@@ -22,7 +22,7 @@ export async function previewPage(
     frame,
     {
       title: post.title,
-      description: descriptionIn(frame.speech, rendered),
+      description: localiseDescription(frame.speech, rendered),
       isUnlisted: true,
       ...codeScript(web, rendered.html),
     },

@@ -4,22 +4,22 @@ import type { Child } from 'hono/jsx'
 
 import { formatRelationType, mentions as plainMention } from '../../../buckets/relations.ts'
 import type { RelatedEntry, PostEntry } from '../../store/blog/blog.ts'
-import { isoSeconds, useDates, counted, useSpeech, useWords } from '../words/speech.ts'
+import { isoSeconds, useDates, formatPlural, useLocale, useMessages } from '../words/locale.ts'
 import { languageName } from '../../kernel/languages.ts'
 import { postPath } from '../urls/links.ts'
-import type { RelatedToPost, Series, Translation } from '../page-data/related-posts.ts'
-import { fill, fillWith, type Words } from '../words/words.ts'
-import { descriptionIn } from '../markdown/localize-html.ts'
-import type { Web } from '../context/app-context.ts'
+import type { PostRelations, Series, Translation } from '../page-data/related-posts.ts'
+import { fill, fillWith, type Messages } from '../words/messages.ts'
+import { localiseDescription } from '../markdown/localize-html.ts'
+import type { AppContext } from '../context/app-context.ts'
 import { unescapeHtml } from '../../kernel/text.ts'
-import { excerpt } from '../markdown/html-cuts.ts'
-import { smallerPath } from '../markdown/picture-set.ts'
+import { excerpt } from '../markdown/html-fragments.ts'
+import { resizedImagePath } from '../markdown/image-srcset.ts'
 import type { RenderedPost } from '../markdown/rendered-posts.ts'
 import { readPost } from './covers.ts'
 
 /** Shows the post's series and part number above the body. */
-export function SeriesLine({ series }: Pick<RelatedToPost, 'series'>): Child {
-  const { part, partNumber } = useWords().relations
+export function SeriesLine({ series }: Pick<PostRelations, 'series'>): Child {
+  const { part, partNumber } = useMessages().relations
   return series.map(({ title, about, place }) => (
     <p class="meta in-series">
       {fillWith(place === undefined ? part : partNumber, {
@@ -32,7 +32,7 @@ export function SeriesLine({ series }: Pick<RelatedToPost, 'series'>): Child {
 
 function SeriesNeighbours({ title, before, after }: Series): Child {
   if (before === undefined && after === undefined) return null
-  const { moreOf, previousPart, nextPart } = useWords().relations
+  const { moreOf, previousPart, nextPart } = useMessages().relations
   return (
     <nav class="related series" aria-label={fill(moreOf, { series: title })}>
       <h2>{fillWith(moreOf, { series: <cite>{title}</cite> })}</h2>
@@ -48,11 +48,11 @@ function SeriesNeighbours({ title, before, after }: Series): Child {
   )
 }
 
-function Parts({ parts }: Pick<RelatedToPost, 'parts'>): Child {
+function Parts({ parts }: Pick<PostRelations, 'parts'>): Child {
   if (parts.length === 0) return null
   return (
     <nav class="related series" aria-labelledby="parts-title">
-      <h2 id="parts-title">{useWords().relations.parts}</h2>
+      <h2 id="parts-title">{useMessages().relations.parts}</h2>
       <ol>
         {parts.map((part) => (
           <li dir="auto">
@@ -79,20 +79,25 @@ export function TranslationLine(props: {
       </a>
     </>
   ))
-  return <p class="meta translations">{fillWith(useWords().relations.alsoIn, { languages })}</p>
+  return <p class="meta translations">{fillWith(useMessages().relations.alsoIn, { languages })}</p>
 }
 
 /** Describes how a post refers to this one. Empty for a plain link. */
-function howRelated({ relations }: RelatedEntry, { how, types }: Words['relations']): string {
-  const known = new Map(Object.entries(types))
-  const own = relations.map(({ type }) => type).filter((type) => type !== plainMention)
-  const said = own.map((type) => known.get(type) ?? formatRelationType(type)).join(', ')
-  return said === '' ? '' : fill(how, { how: said })
+function describeRelation(
+  { relations }: RelatedEntry,
+  { how, types }: Messages['relations'],
+): string {
+  const labels = new Map(Object.entries(types))
+  const relationTypes = relations.map(({ type }) => type).filter((type) => type !== plainMention)
+  const description = relationTypes
+    .map((type) => labels.get(type) ?? formatRelationType(type))
+    .join(', ')
+  return description === '' ? '' : fill(how, { how: description })
 }
 
-function Mentions({ mentions, mentionsTotal }: RelatedToPost): Child {
+function Mentions({ mentions, mentionsTotal }: PostRelations): Child {
   if (mentions.length === 0) return null
-  const speech = useSpeech()
+  const speech = useLocale()
   const words = speech.words.relations
   const dates = useDates()
   const more = mentionsTotal - mentions.length
@@ -101,7 +106,7 @@ function Mentions({ mentions, mentionsTotal }: RelatedToPost): Child {
       <h2 id="mentions-title">{words.mentionedIn}</h2>
       <ol class="entries">
         {mentions.map((entry) => {
-          const how = howRelated(entry, words)
+          const how = describeRelation(entry, words)
           return (
             <li>
               <time datetime={isoSeconds(entry.publishedAt)}>
@@ -115,13 +120,13 @@ function Mentions({ mentions, mentionsTotal }: RelatedToPost): Child {
           )
         })}
       </ol>
-      {more > 0 ? <p class="hint">{counted(speech, words.earlier, more)}</p> : null}
+      {more > 0 ? <p class="hint">{formatPlural(speech, words.earlier, more)}</p> : null}
     </nav>
   )
 }
 
 /** The series navigation and backlinks below the body. */
-export function RelationLists({ related }: { related: RelatedToPost }): Child {
+export function RelationLists({ related }: { related: PostRelations }): Child {
   return (
     <>
       <Parts parts={related.parts} />
@@ -136,7 +141,7 @@ export function RelationLists({ related }: { related: RelatedToPost }): Child {
 /* "Related posts" below a post: a card each, with its title, its first words and its date. */
 
 /** Matches an upload with resized variants, so that cards load no large or remote images. */
-const scaledPicture = /<picture[ >][^]*?<img src="(\/media\/[^"]+)"/
+const resizableImage = /<picture[ >][^]*?<img src="(\/media\/[^"]+)"/
 
 interface Card {
   readonly entry: PostEntry
@@ -149,23 +154,25 @@ interface Card {
  * Their cards show the authors' summaries.
  */
 export async function readCards(
-  web: Web,
+  web: AppContext,
   { html }: RenderedPost,
   entries: readonly PostEntry[],
 ): Promise<readonly Card[]> {
   const read = async (entry: PostEntry): Promise<Card> => {
     const rendered = html.includes('<picture') ? (await readPost(web, entry)).rendered : undefined
     if (rendered === undefined) return { entry, summary: entry.summary }
-    const path = scaledPicture.exec(rendered.html)?.[1]
+    const path = resizableImage.exec(rendered.html)?.[1]
     const card = { entry, summary: rendered.description }
-    return path === undefined ? card : { ...card, thumbnail: smallerPath(unescapeHtml(path), 480) }
+    return path === undefined
+      ? card
+      : { ...card, thumbnail: resizedImagePath(unescapeHtml(path), 480) }
   }
   return Promise.all(entries.map(read))
 }
 
 export function RelatedCards({ cards }: { cards: readonly Card[] }): Child {
   if (cards.length === 0) return null
-  const speech = useSpeech()
+  const speech = useLocale()
   return (
     <nav class="related" aria-labelledby="related-title">
       <h2 id="related-title">{speech.words.post.related}</h2>
@@ -178,7 +185,9 @@ export function RelatedCards({ cards }: { cards: readonly Card[] }): Child {
             <div dir="auto">
               <a href={postPath(entry)}>{entry.title}</a>{' '}
               {summary === '' ? null : (
-                <p class="meta">{excerpt(descriptionIn(speech, { description: summary }), 100)}</p>
+                <p class="meta">
+                  {excerpt(localiseDescription(speech, { description: summary }), 100)}
+                </p>
               )}
               <time class="meta" datetime={isoSeconds(entry.publishedAt)}>
                 {speech.dates.shortDateOfYear(entry.publishedAt)}

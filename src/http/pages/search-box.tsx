@@ -3,12 +3,12 @@
 import type { Child } from 'hono/jsx'
 
 import { limits } from '../../kernel/limits.ts'
-import { useWords } from '../words/speech.ts'
+import { useMessages } from '../words/locale.ts'
 
 /** @param value - the current search terms. @param isFocused - whether to autofocus the input. */
 export function SearchBox(props: { readonly value?: string; readonly isFocused?: boolean }): Child {
   const { value = '', isFocused = false } = props
-  const words = useWords().searchBox
+  const words = useMessages().searchBox
   return (
     <form class="search" role="search" action="/search">
       <input

@@ -7,12 +7,19 @@ import { SearchUnavailableError } from '../../search/search-thread.ts'
 import type { Piece } from '../../search/query/excerpt.ts'
 import type { Search, SearchResponse, SearchResult } from '../../search/search.ts'
 import { withHeaders, type Page } from '../cache/cached-page.ts'
-import { isoSeconds, useDates, counted, useSpeech, useWords, type Speech } from '../words/speech.ts'
+import {
+  isoSeconds,
+  useDates,
+  formatPlural,
+  useLocale,
+  useMessages,
+  type Locale,
+} from '../words/locale.ts'
 import { postPath } from '../urls/links.ts'
-import { describeError, isStoreAway } from '../request/problem.ts'
+import { describeError, isStoreOutage } from '../request/problem.ts'
 import { isTooLong, searchPath } from '../cache/page-key.ts'
-import type { Web } from '../context/app-context.ts'
-import { fill, fillWith, type Words } from '../words/words.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { fill, fillWith, type Messages } from '../words/messages.ts'
 import { TagLine, Pager } from './entry.tsx'
 import { htmlPage } from './layout.tsx'
 import { SearchBox } from './search-box.tsx'
@@ -24,46 +31,47 @@ export const pagesMax: number = Math.ceil(limits.searchResultsMax / searchPagePo
 
 /** @param query.words - normalised by `parseSearchTerms`. */
 export async function searchPage(
-  web: Web,
-  asked: { readonly words: string; readonly page: number; readonly signal?: AbortSignal },
+  web: AppContext,
+  query: { readonly words: string; readonly page: number; readonly signal?: AbortSignal },
 ): Promise<Page> {
-  const { words, page, signal } = asked
+  const { words, page, signal } = query
   if (words === '') {
     await web.frames.demand()
-    return loadResults(web, asked, <Hints />, {})
+    return renderSearchPage(web, query, <Hints />, {})
   }
-  if (isTooLong(words)) return loadResults(web, asked, <TooLong />, { status: 400, isKept: false })
+  if (isTooLong(words))
+    return renderSearchPage(web, query, <TooLong />, { status: 400, isKept: false })
   try {
     const offset = (page - 1) * searchPagePosts
-    const answer = await searchOf(web).find(words, { offset, limit: searchPagePosts }, signal)
+    const answer = await requireSearch(web).find(words, { offset, limit: searchPagePosts }, signal)
     const dependsOn = answer.results.map(({ post }) => `post:${post.id}`)
-    const found = <SearchOutcome {...asked} answer={answer} />
+    const found = <SearchOutcome {...query} answer={answer} />
     const { isWhole, unread } = answer.state
     if (answer.total === 0 && !isWhole && unread === 0) {
-      const early = new SearchUnavailableError(
+      const notReady = new SearchUnavailableError(
         'BLOG_UNAVAILABLE',
         'The search index is still being built.',
       )
-      return await notNow(web, asked, found, early)
+      return await unavailablePage(web, query, found, notReady)
     }
-    return await loadResults(web, asked, found, {
+    return await renderSearchPage(web, query, found, {
       dependsOn: ['listing:all', ...dependsOn],
       isUnbounded: true,
     })
   } catch (error) {
     if (!(error instanceof SearchUnavailableError)) throw error
-    return notNow(web, asked, <NotNow error={error} />, error)
+    return unavailablePage(web, query, <UnavailableNotice error={error} />, error)
   }
 }
 
 /** The page for a search that failed because of a store outage. */
-export async function searchFailed(web: Web, words: string, error: unknown): Promise<Page> {
-  if (!isStoreAway(error)) throw error
-  return notNow(web, { words, page: 1 }, <NotNow error={error} />, error)
+export async function searchFailed(web: AppContext, words: string, error: unknown): Promise<Page> {
+  if (!isStoreOutage(error)) throw error
+  return unavailablePage(web, { words, page: 1 }, <UnavailableNotice error={error} />, error)
 }
 
 /** @throws SearchAwayError where no search runs on this server. */
-export function searchOf(web: Web): Pick<Search, 'find'> {
+export function requireSearch(web: AppContext): Pick<Search, 'find'> {
   const { search, crossposts } = web
   if (search === undefined)
     throw new SearchUnavailableError('BLOG_UNAVAILABLE', 'Search is not enabled on this server.')
@@ -86,31 +94,31 @@ export function searchOf(web: Web): Pick<Search, 'find'> {
 
 const plainPiece = (text: string): Piece => ({ text, isMatch: false })
 
-async function notNow(
-  web: Web,
-  asked: { readonly words: string; readonly page: number },
+async function unavailablePage(
+  web: AppContext,
+  query: { readonly words: string; readonly page: number },
   children: Child,
   error: unknown,
 ): Promise<Page> {
-  const page = await loadResults(web, asked, children, { status: 503, isKept: false })
+  const page = await renderSearchPage(web, query, children, { status: 503, isKept: false })
   return withHeaders(page, describeError(error).headers)
 }
 
-async function loadResults(
-  web: Web,
+async function renderSearchPage(
+  web: AppContext,
   { words, page }: { readonly words: string; readonly page: number },
   children: Child,
   options: Omit<Partial<Page>, 'body' | 'headers'>,
 ): Promise<Page> {
   const frame = options.status === 503 ? web.frames.known() : await web.frames.load()
-  const { words: own, number } = frame.speech
-  const { search } = own
+  const { words: siteMessages, number } = frame.speech
+  const { search } = siteMessages
   const title = words === '' ? search.title : fill(search.titleOf, { words })
   return htmlPage(
     web,
     frame,
     {
-      title: page > 1 ? fill(own.frame.pageTitle, { title, page: number(page) }) : title,
+      title: page > 1 ? fill(siteMessages.frame.pageTitle, { title, page: number(page) }) : title,
       description: search.description,
       isUnlisted: true,
     },
@@ -131,20 +139,20 @@ function SearchOutcome(props: {
   const { words, page, answer } = props
   const { results, total, isLoose, meant } = answer
   const pages = Math.min(pagesMax, Math.ceil(total / searchPagePosts))
-  const speech = useSpeech()
+  const speech = useLocale()
   const { search } = speech.words
   return (
     <>
       <p class="meta" role="status">
         {total === 0
           ? fill(search.nothing, { words })
-          : counted(speech, search.found, total, { words })}
+          : formatPlural(speech, search.found, total, { words })}
         {isLoose && total > 0 ? ` ${search.loose}` : null}
         {meant === undefined ? null : (
           <> {fillWith(search.meant, { words: <a href={searchPath(meant, 1)}>{meant}</a> })}</>
         )}
       </p>
-      <StillReading answer={answer} />
+      <IndexingNotice answer={answer} />
       {total === 0 ? <Hints isAfter /> : null}
       {results.length === 0 ? null : (
         <ol class="entries results">
@@ -171,22 +179,22 @@ function SearchOutcome(props: {
   )
 }
 
-function StillReading({ answer }: { readonly answer: SearchResponse }): Child {
-  const speech = useSpeech()
+function IndexingNotice({ answer }: { readonly answer: SearchResponse }): Child {
+  const speech = useLocale()
   return answer.state.isWhole ? null : (
     <p class="notice" role="status">
-      {progressOf(answer, speech)}
+      {describeProgress(answer, speech)}
     </p>
   )
 }
 
-function progressOf({ state }: SearchResponse, speech: Speech): string {
+function describeProgress({ state }: SearchResponse, speech: Locale): string {
   const { known, archive, unread } = state
   const { search } = speech.words
-  if (unread > 0) return counted(speech, search.unread, unread)
+  if (unread > 0) return formatPlural(speech, search.unread, unread)
   const isTotalKnown = archive !== undefined && archive >= known
-  if (!isTotalKnown) return counted(speech, search.reading, known)
-  return counted(speech, search.readingOf, archive, { known: speech.number(known) })
+  if (!isTotalKnown) return formatPlural(speech, search.reading, known)
+  return formatPlural(speech, search.readingOf, archive, { known: speech.number(known) })
 }
 
 function Result({ post, title, text }: SearchResult): Child {
@@ -196,11 +204,11 @@ function Result({ post, title, text }: SearchResult): Child {
       <time datetime={isoSeconds(at)}>{useDates().shortDateOfYear(at)}</time>
       <div dir="auto">
         <a href={postPath(post)}>
-          <Pieces of={title} />
+          <HighlightedText of={title} />
         </a>
         {text.length === 0 ? null : (
           <p class="found">
-            <Pieces of={text} />
+            <HighlightedText of={text} />
           </p>
         )}
         {post.tags.length === 0 || post.kind === 'page' ? null : (
@@ -214,13 +222,13 @@ function Result({ post, title, text }: SearchResult): Child {
 }
 
 /** Plain text, escaped like any other. */
-function Pieces({ of }: { readonly of: readonly Piece[] }): Child {
+function HighlightedText({ of }: { readonly of: readonly Piece[] }): Child {
   // defence: words-found
   return <>{of.map(({ text, isMatch }) => (isMatch ? <mark>{text}</mark> : text))}</>
 }
 
 function Hints({ isAfter = false }: { readonly isAfter?: boolean }): Child {
-  const { search } = useWords()
+  const { search } = useMessages()
   return (
     <div class="prose">
       <p>{isAfter ? search.hintsAfter : search.hints}</p>
@@ -235,23 +243,23 @@ function Hints({ isAfter = false }: { readonly isAfter?: boolean }): Child {
 }
 
 function TooLong(): Child {
-  const speech = useSpeech()
+  const speech = useLocale()
   return (
     <p class="notice" role="status">
-      {counted(speech, speech.words.search.tooLong, limits.searchQueryCharsMax)}
+      {formatPlural(speech, speech.words.search.tooLong, limits.searchQueryCharsMax)}
     </p>
   )
 }
 
-function NotNow({ error }: { readonly error: unknown }): Child {
+function UnavailableNotice({ error }: { readonly error: unknown }): Child {
   return (
     <p class="notice" role="status">
-      {whyNot(error, useWords())}
+      {describeUnavailability(error, useMessages())}
     </p>
   )
 }
 
-function whyNot(error: unknown, { search }: Words): string {
+function describeUnavailability(error: unknown, { search }: Messages): string {
   if (!(error instanceof SearchUnavailableError)) return search.storeAway
   return error.code === 'BLOG_UNAVAILABLE' ? search.starting : search.busy
 }

@@ -12,14 +12,14 @@ import {
 } from '../../../buckets/sites/theme.ts'
 import { normaliseUrlOrPath } from '../../kernel/text.ts'
 import type { SiteSettings, TagCount } from '../../store/blog/blog.ts'
-import type { Frame } from '../page-data/layout-data.ts'
+import type { LayoutData } from '../page-data/layout-data.ts'
 import { tagPath } from '../urls/links.ts'
-import { inWordsOf } from '../markdown/localize-html.ts'
-import { deepenHeadings, rebase } from '../markdown/html-cuts.ts'
+import { localiseHtml } from '../markdown/localize-html.ts'
+import { deepenHeadings, rebase } from '../markdown/html-fragments.ts'
 import { renderPostMarkdown } from '../markdown/markdown.ts'
-import { smallerPath } from '../markdown/picture-set.ts'
-import { counted, useSpeech, useWords, type Speech } from '../words/speech.ts'
-import { fillWith } from '../words/words.ts'
+import { resizedImagePath } from '../markdown/image-srcset.ts'
+import { formatPlural, useLocale, useMessages, type Locale } from '../words/locale.ts'
+import { fillWith } from '../words/messages.ts'
 
 const tagsShown = 36
 const cloudSteps = 5
@@ -33,25 +33,25 @@ interface CloudTag extends TagCount {
 
 /** The most used tags, in alphabetical order. */
 function tagCloud(
-  tags: Frame['tags'],
+  tags: LayoutData['tags'],
   max: number,
-  { compare }: Pick<Speech, 'compare'>,
+  { compare }: Pick<Locale, 'compare'>,
 ): readonly CloudTag[] {
-  const most = [...tags].sort((a, b) => b.count - a.count).slice(0, max)
-  const weights = most.map((each) => Math.log(Math.max(1, each.count)))
+  const topTags = [...tags].sort((a, b) => b.count - a.count).slice(0, max)
+  const weights = topTags.map((entry) => Math.log(Math.max(1, entry.count)))
   const low = Math.min(...weights)
   const span = Math.max(...weights) - low
-  return most
-    .map((each) => {
-      if (most.length < sizedTagsMin) return { ...each, step: 2 }
-      const share = span === 0 ? 0 : (Math.log(Math.max(1, each.count)) - low) / span
-      return { ...each, step: 1 + Math.round(share * (cloudSteps - 1)) }
+  return topTags
+    .map((entry) => {
+      if (topTags.length < sizedTagsMin) return { ...entry, step: 2 }
+      const share = span === 0 ? 0 : (Math.log(Math.max(1, entry.count)) - low) / span
+      return { ...entry, step: 1 + Math.round(share * (cloudSteps - 1)) }
     })
     .sort((a, b) => compare(a.name, b.name))
 }
 
-export function TagCloud({ tags, max }: { tags: Frame['tags']; max: number }): Child {
-  const speech = useSpeech()
+export function TagCloud({ tags, max }: { tags: LayoutData['tags']; max: number }): Child {
+  const speech = useLocale()
   return (
     <ul class="cloud">
       {tagCloud(tags, max, speech).map(({ tag, name, count, step }) => (
@@ -59,7 +59,7 @@ export function TagCloud({ tags, max }: { tags: Frame['tags']; max: number }): C
           <a
             class={`t${step}`}
             href={tagPath(tag)}
-            title={counted(speech, speech.words.list.posts, count)}
+            title={formatPlural(speech, speech.words.list.posts, count)}
           >
             {name}
           </a>
@@ -70,8 +70,8 @@ export function TagCloud({ tags, max }: { tags: Frame['tags']; max: number }): C
 }
 
 /** Renders a Markdown setting, with its headings nested below the block's heading. */
-function Words({ text }: { text: string }): Child {
-  const html = inWordsOf(useSpeech(), rebase(deepenHeadings(renderPostMarkdown(text), 1), '/'))
+function MarkdownBlock({ text }: { text: string }): Child {
+  const html = localiseHtml(useLocale(), rebase(deepenHeadings(renderPostMarkdown(text), 1), '/'))
   return (
     <div class="words" dir="auto">
       {raw(html)}
@@ -80,44 +80,44 @@ function Words({ text }: { text: string }): Child {
 }
 
 /** Shows the number of comments marked as spam. */
-function SpamReport({ frame, killed }: { frame: Frame; killed: number }): Child {
+function SpamReport({ frame, killed }: { frame: LayoutData; killed: number }): Child {
   const { spamSince } = frame.settings
-  const { words, form, number, dates } = useSpeech()
+  const { words, form, number, dates } = useLocale()
   const { killedSinceBy, killedSince, killedBy, killed: plain } = words.sidebar
   const [since, ever] = frame.hasSpamCheck ? [killedSinceBy, killedBy] : [killedSince, plain]
-  const gaps = {
+  const values = {
     count: number(killed),
     year: spamSince === null ? '' : dates.year(String(spamSince)),
     by: <a href="https://akismet.com/">Akismet</a>,
   }
-  return <p>{fillWith(form(spamSince === null ? ever : since, killed), gaps)}</p>
+  return <p>{fillWith(form(spamSince === null ? ever : since, killed), values)}</p>
 }
 
 export function Portrait({ src }: { src: string }): Child {
-  const isOurs = parseMediaId(src) !== undefined && /\.(?:jpe?g|png|webp|avif)$/i.test(src)
-  const path = isOurs ? smallerPath(src, 240) : src
+  const isUpload = parseMediaId(src) !== undefined && /\.(?:jpe?g|png|webp|avif)$/i.test(src)
+  const path = isUpload ? resizedImagePath(src, 240) : src
   return <img class="portrait" src={path} alt="" width="96" height="96" decoding="async" />
 }
 
 /** Links only to valid web URLs, because another client may have stored anything. */
 function Tool({ name, url }: { name: string; url: string }): Child {
-  const address = normaliseUrlOrPath(url)
-  return address === undefined ? <>{name}</> : <a href={address}>{name}</a>
+  const href = normaliseUrlOrPath(url)
+  return href === undefined ? <>{name}</> : <a href={href}>{name}</a>
 }
 
 /** Renders each block, or null if it is empty. */
-function blocksOf(frame: Frame): Readonly<Record<BlockName, Child>> {
+function renderBlocks(frame: LayoutData): Readonly<Record<BlockName, Child>> {
   const { speech } = frame
   const { about, colophon, stuff } = frame.settings
   const sorted = [...stuff].sort((a, b) => speech.compare(a.name, b.name))
   const killed = frame.spamKilled ?? 0
-  const picture = normaliseUrlOrPath(frame.settings.aboutPicture)
+  const portrait = normaliseUrlOrPath(frame.settings.aboutPicture)
   return {
     about:
-      about === '' && picture === undefined ? null : (
+      about === '' && portrait === undefined ? null : (
         <>
-          {picture === undefined ? null : <Portrait src={picture} />}
-          {about === '' ? null : <Words text={about} />}
+          {portrait === undefined ? null : <Portrait src={portrait} />}
+          {about === '' ? null : <MarkdownBlock text={about} />}
         </>
       ),
     tags:
@@ -126,7 +126,9 @@ function blocksOf(frame: Frame): Readonly<Record<BlockName, Child>> {
           <TagCloud tags={frame.tags} max={tagsShown} />
           {frame.tags.length > tagsShown ? (
             <p>
-              <a href="/tags">{counted(speech, speech.words.sidebar.allTags, frame.tags.length)}</a>
+              <a href="/tags">
+                {formatPlural(speech, speech.words.sidebar.allTags, frame.tags.length)}
+              </a>
             </p>
           ) : null}
         </>
@@ -142,7 +144,7 @@ function blocksOf(frame: Frame): Readonly<Record<BlockName, Child>> {
         </ul>
       ),
     spam: killed === 0 ? null : <SpamReport frame={frame} killed={killed} />,
-    colophon: colophon === '' ? null : <Words text={colophon} />,
+    colophon: colophon === '' ? null : <MarkdownBlock text={colophon} />,
   }
 }
 
@@ -152,18 +154,18 @@ export function blocksInOrder(
 ): readonly (ThemeBlock & { readonly id: BlockName })[] {
   const { blocks = [] } = settings.look
   // The spam report is hidden by default, unless its settings are filled in.
-  const isAsked = settings.spamSince !== null || settings.spamBefore > 0
+  const hasSpamSettings = settings.spamSince !== null || settings.spamBefore > 0
   const ids = blocks.map(({ id }) => id)
   return sortByIdOrder(blockNames, (id) => id, ids).map((id) => ({
     ...(blocks.find((block) => block.id === id) ??
-      (id === 'spam' && !isAsked ? { isHidden: true } : {})),
+      (id === 'spam' && !hasSpamSettings ? { isHidden: true } : {})),
     id,
   }))
 }
 
-export function Sidebar({ frame }: { frame: Frame }): Child {
-  const blocks = blocksOf(frame)
-  const { sidebar } = useWords()
+export function Sidebar({ frame }: { frame: LayoutData }): Child {
+  const blocks = renderBlocks(frame)
+  const { sidebar } = useMessages()
   const shown = blocksInOrder(frame.settings).filter(
     ({ id, isHidden }) => blocks[id] !== null && isHidden !== true,
   )

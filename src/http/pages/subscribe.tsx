@@ -4,17 +4,17 @@ import type { Child } from 'hono/jsx'
 
 import type { Page } from '../cache/cached-page.ts'
 import { tagPath } from '../urls/links.ts'
-import type { Web } from '../context/app-context.ts'
-import { fill, fillWith } from '../words/words.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { fill, fillWith } from '../words/messages.ts'
 import { htmlPage } from './layout.tsx'
 import { SubscribeForm } from './subscription.tsx'
 
 /** The page expires after this long, because another server may have turned the newsletter on or off. */
-const switchMs = 60_000
+const newsletterStateTtlMs = 60_000
 
 /** @param tag - omit it for the whole blog. */
 export async function subscribePage(
-  web: Web,
+  web: AppContext,
   tag?: { readonly key: string; readonly name: string },
 ): Promise<Page> {
   const frame = await web.frames.demand()
@@ -26,7 +26,7 @@ export async function subscribePage(
   const heading =
     tag === undefined ? words.frame.subscribe : fill(subscribe.toTag, { tag: tag.name })
   const mayMail = tag === undefined && web.config.sendsMail === true
-  const isMailed = mayMail && (await web.blog.newsletter.read()).isOn
+  const hasNewsletter = mayMail && (await web.blog.newsletter.read()).isOn
   const linkTo =
     (path: string) =>
     (text: string): Child => <a href={path}>{text}</a>
@@ -42,7 +42,7 @@ export async function subscribePage(
     <>
       <h1 class="title listing-title">{heading}</h1>
       <div class="prose">
-        {isMailed ? (
+        {hasNewsletter ? (
           <>
             <h2>{words.newsletter.title}</h2>
             <SubscribeForm />
@@ -78,7 +78,7 @@ export async function subscribePage(
     </>,
     {
       dependsOn: ['settings', ...(tag === undefined ? [] : [`listing:tag/${tag.key}`])],
-      expiresAtMs: mayMail ? web.clock.nowMs() + switchMs : undefined,
+      expiresAtMs: mayMail ? web.clock.nowMs() + newsletterStateTtlMs : undefined,
     },
   )
 }

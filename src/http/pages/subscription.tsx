@@ -5,10 +5,10 @@ import type { Child } from 'hono/jsx'
 import type { Frequency, Subscriber } from '../../store/blog/blog.ts'
 import { withHeaders, type Page } from '../cache/cached-page.ts'
 import { Honeypot } from '../comments/comment-form.tsx'
-import type { Web } from '../context/app-context.ts'
-import { secretAddress } from '../request/security.ts'
-import { useWords } from '../words/speech.ts'
-import { fill } from '../words/words.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { secretUrlHeaders } from '../request/security.ts'
+import { useMessages } from '../words/locale.ts'
+import { fill } from '../words/messages.ts'
 import { htmlPage } from './layout.tsx'
 
 const frequencies = ['each', 'weekly'] as const
@@ -20,7 +20,7 @@ export interface SubscribeFormProps {
 }
 
 export function SubscribeForm({ email, frequency = 'each', error }: SubscribeFormProps): Child {
-  const { newsletter, mail, frame } = useWords()
+  const { newsletter, mail, frame } = useMessages()
   return (
     <form method="post" action="/subscribe">
       <div class={error === undefined ? 'field' : 'field wrong'}>
@@ -40,10 +40,10 @@ export function SubscribeForm({ email, frequency = 'each', error }: SubscribeFor
           {error ?? mail.wantHint}
         </p>
       </div>
-      {frequencies.map((each) => (
+      {frequencies.map((option) => (
         <label class="remember">
-          <input type="radio" name="frequency" value={each} checked={each === frequency} />
-          <span>{newsletter[each]}</span>
+          <input type="radio" name="frequency" value={option} checked={option === frequency} />
+          <span>{newsletter[option]}</span>
         </label>
       ))}
       <Honeypot />
@@ -55,7 +55,7 @@ export function SubscribeForm({ email, frequency = 'each', error }: SubscribeFor
 }
 
 /** An uncached page with the newsletter heading. */
-export function newsletterPage(web: Web, children: Child, status = 200): Page {
+export function newsletterPage(web: AppContext, children: Child, status = 200): Page {
   const frame = web.frames.known()
   const { title } = frame.speech.words.newsletter
   const section = (
@@ -67,7 +67,7 @@ export function newsletterPage(web: Web, children: Child, status = 200): Page {
   const options = { dependsOn: [], isKept: false, status }
   return withHeaders(
     htmlPage(web, frame, { title, isUnlisted: true }, section, options),
-    secretAddress,
+    secretUrlHeaders,
   )
 }
 
@@ -78,7 +78,7 @@ export function SubscriptionChoices(props: {
   readonly action: string
 }): Child {
   const { subscriber, site, action } = props
-  const { newsletter: words, frame } = useWords()
+  const { newsletter: words, frame } = useMessages()
   if (subscriber === undefined) {
     return (
       <>
@@ -90,18 +90,22 @@ export function SubscriptionChoices(props: {
     )
   }
   const { state, email, question } = subscriber
-  const gets = frequencies.find((each) => each === state)
+  const currentFrequency = frequencies.find((option) => option === state)
   const buttons =
     state === 'unconfirmed'
       ? [[question?.frequency ?? 'each', words.confirm]]
       : [
-          ...(gets === undefined ? [] : [['left', words.leave]]),
-          ...frequencies.filter((each) => each !== gets).map((each) => [each, words[each]]),
+          ...(currentFrequency === undefined ? [] : [['left', words.leave]]),
+          ...frequencies
+            .filter((option) => option !== currentFrequency)
+            .map((option) => [option, words[option]]),
         ]
   return (
     <>
       <p role="status">
-        {state === 'unconfirmed' ? fill(words.question, { site }) : words.gets[gets ?? 'none']}
+        {state === 'unconfirmed'
+          ? fill(words.question, { site })
+          : words.gets[currentFrequency ?? 'none']}
       </p>
       <p>
         <bdi>{email}</bdi>

@@ -25,8 +25,8 @@ import { parseUrl } from '../../kernel/text.ts'
 import { isId } from '../../kernel/ids.ts'
 import type { PostEntry, PostView } from '../../store/blog/blog.ts'
 import { postPath, tagPath } from '../urls/links.ts'
-import { answerAt } from '../page-data/related-posts.ts'
-import type { Web } from '../context/app-context.ts'
+import { followSlug } from '../page-data/related-posts.ts'
+import type { AppContext } from '../context/app-context.ts'
 
 /** The limits on store calls and duration per traversal. */
 const graphCallsMax = 2_000
@@ -67,7 +67,7 @@ export interface Graph {
   readonly unfinished: readonly string[]
 }
 
-type GraphSources = Pick<Web, 'blog' | 'clock' | 'links'>
+type GraphSources = Pick<AppContext, 'blog' | 'clock' | 'links'>
 
 /**
  * @param post - the start post, which need not be public.
@@ -90,12 +90,12 @@ export async function walkGraph(
 }
 
 /** Returns a predicate that recognises this blog's host. */
-export function isOwnHost({ links }: Pick<Web, 'links'>): (host: string) => boolean {
+export function isOwnHost({ links }: Pick<AppContext, 'links'>): (host: string) => boolean {
   const own = parseUrl(links.publicUrl)?.host
   return (host) => host === own
 }
 
-type Named = Pick<PostEntry, 'id' | 'slug' | 'kind' | 'title'>
+type PostRef = Pick<PostEntry, 'id' | 'slug' | 'kind' | 'title'>
 
 class GraphWalk {
   readonly #web: GraphSources
@@ -116,7 +116,7 @@ class GraphWalk {
   async start(known?: PostView): Promise<GraphNode | undefined> {
     const { from } = this.#request
     if (known !== undefined) this.#posts.set(known.id, known)
-    const post = await this.#postOf(from)
+    const post = await this.#readPost(from)
     if (post !== undefined) return this.#addPost(post, 0)
     return this.#target(targetKey(from), 0)
   }
@@ -141,37 +141,37 @@ class GraphWalk {
   async #expand(node: GraphNode, depth: number): Promise<void> {
     const { direction } = this.#request
     try {
-      const isWhole = await Promise.all([
-        direction === 'in' ? true : this.#follow(node, depth),
-        direction === 'out' ? true : this.#followBack(node, depth),
+      const completed = await Promise.all([
+        direction === 'in' ? true : this.#followOutgoing(node, depth),
+        direction === 'out' ? true : this.#followIncoming(node, depth),
       ])
-      if (!this.#isOver && isWhole.every(Boolean)) this.#unfinished.delete(node.id)
+      if (!this.#isOver && completed.every(Boolean)) this.#unfinished.delete(node.id)
     } catch (error) {
       ignoreStoreError(error)
     }
   }
 
   /** Follows outgoing relations. @returns whether all were added. */
-  async #follow(node: GraphNode, depth: number): Promise<boolean> {
-    const post = await this.#postOf(node.id)
-    if (post === undefined) return node.kind !== 'post' || postIdIn(node.id) === undefined
+  async #followOutgoing(node: GraphNode, depth: number): Promise<boolean> {
+    const post = await this.#readPost(node.id)
+    if (post === undefined) return node.kind !== 'post' || parseNodePostId(node.id) === undefined
     const wanted = collectAllRelations(post, isOwnHost(this.#web)).filter(({ type }) =>
       this.#isWanted(type),
     )
-    const taken = await mapConcurrent(wanted, limits.storeConcurrency, async (relation) => {
+    const added = await mapConcurrent(wanted, limits.storeConcurrency, async (relation) => {
       if (!this.#mayCall()) return false
       const target = await this.#target(relation.to, depth, post)
       return target === undefined || this.#relate(node, target, relation)
     })
-    return taken.every(Boolean)
+    return added.every(Boolean)
   }
 
   /** Follows incoming relations. @returns whether all were added. */
-  async #followBack(node: GraphNode, depth: number): Promise<boolean> {
+  async #followIncoming(node: GraphNode, depth: number): Promise<boolean> {
     const { blog } = this.#web
-    const post = await this.#postOf(node.id)
+    const post = await this.#readPost(node.id)
     const names = post === undefined ? [node.id] : await blog.relations.namesOf(post)
-    const taken = await Promise.all([
+    const added = await Promise.all([
       ...names.map((name) => this.#pages(node, depth, (at) => blog.relations.page(name, at))),
       node.kind === 'tag' && this.#request.follow.includes(tagged)
         ? this.#pages(node, depth, async (at) => {
@@ -182,14 +182,14 @@ class GraphWalk {
           })
         : true,
     ])
-    return taken.every(Boolean)
+    return added.every(Boolean)
   }
 
   async #pages(
     node: GraphNode,
     depth: number,
     read: (at: { readonly limit: number; readonly cursor?: string | undefined }) => Promise<{
-      readonly entries: readonly (Named & { readonly relations: readonly Relation[] })[]
+      readonly entries: readonly (PostRef & { readonly relations: readonly Relation[] })[]
       readonly next: string | null
     }>,
   ): Promise<boolean> {
@@ -230,8 +230,8 @@ class GraphWalk {
   }
 
   /** Returns the node's post, or undefined if it is missing or not listed. */
-  async #postOf(node: string): Promise<PostView | undefined> {
-    const id = postIdIn(node)
+  async #readPost(node: string): Promise<PostView | undefined> {
+    const id = parseNodePostId(node)
     if (id === undefined) return undefined
     const known = this.#posts.get(id)
     if (known !== undefined) return known
@@ -245,18 +245,18 @@ class GraphWalk {
   async #target(to: string, depth: number, by?: PostView): Promise<GraphNode | undefined> {
     const slug = slugOfTarget(to)
     if (slug !== undefined) {
-      const answer = await answerAt(this.#web.blog, slug)
-      if (answer.kind === 'post' && answer.post.unlisted !== true) {
-        this.#posts.set(answer.post.id, answer.post)
-        return this.#addPost(answer.post, depth)
+      const resolution = await followSlug(this.#web.blog, slug)
+      if (resolution.kind === 'post' && resolution.post.unlisted !== true) {
+        this.#posts.set(resolution.post.id, resolution.post)
+        return this.#addPost(resolution.post, depth)
       }
       // The start must exist; a relation may lead to a post that is still to be written.
-      if (answer.kind !== 'none' || depth === 0) return undefined
+      if (resolution.kind !== 'none' || depth === 0) return undefined
     }
-    return to === '' ? undefined : this.#add(nodeOfTarget(to, depth, by))
+    return to === '' ? undefined : this.#add(createTargetNode(to, depth, by))
   }
 
-  #addPost({ id, slug, kind, title }: Named, depth: number): GraphNode | undefined {
+  #addPost({ id, slug, kind, title }: PostRef, depth: number): GraphNode | undefined {
     return this.#add({
       id: `post:${id}`,
       kind: 'post',
@@ -276,13 +276,13 @@ class GraphWalk {
 }
 
 /** Extracts the id from `post:ID`. Undefined for any other node. */
-export function postIdIn(node: string): string | undefined {
+export function parseNodePostId(node: string): string | undefined {
   const name = slugOfTarget(node)
   return name !== undefined && isId(name) ? name : undefined
 }
 
 /** @param by - a referring post, which supplies a tag's display name. */
-function nodeOfTarget(to: string, depth: number, by: PostView | undefined): GraphNode {
+function createTargetNode(to: string, depth: number, by: PostView | undefined): GraphNode {
   const kind = kindOfTarget(to)
   const name = kind === 'web' ? to : to.slice(kind.length + 1)
   if (kind === 'web') return { id: to, kind, title: to, path: to, depth }

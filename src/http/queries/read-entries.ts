@@ -5,16 +5,16 @@
 
 import { StoreError } from '../../kernel/errors.ts'
 import type { PostEntry, PostView } from '../../store/blog/blog.ts'
-import type { Web } from '../context/app-context.ts'
+import type { AppContext } from '../context/app-context.ts'
 
 /**
  * @returns `posts` in entry order, with undefined for missing or unreadable ones, and the unreadable ids as `unread`.
  * @throws OperationError if no post is readable or the store is unavailable.
  */
 export async function readEntries(
-  { blog, crossposts }: Pick<Web, 'blog' | 'crossposts'>,
+  { blog, crossposts }: Pick<AppContext, 'blog' | 'crossposts'>,
   entries: readonly PostEntry[],
-  tuning?: Parameters<Web['blog']['posts']['read']>[1],
+  tuning?: Parameters<AppContext['blog']['posts']['read']>[1],
 ): Promise<{ posts: readonly (PostView | undefined)[]; unread: readonly string[] }> {
   const reads = await Promise.allSettled(
     entries.map(async ({ id }) => {

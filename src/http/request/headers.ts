@@ -13,7 +13,7 @@ import { WebError } from './problem.ts'
 const quoted = /^(?:W\/)?"([\x21\x23-\x7e\x80-\xff]*)"$/
 
 /** Whether `If-None-Match` names one of the tags, compared weakly. @param tags - opaque parts, without quotes. */
-export function matchesNone(header: string | undefined, tags: readonly string[]): boolean {
+export function matchesIfNoneMatch(header: string | undefined, tags: readonly string[]): boolean {
   if (header === undefined || header === '') return false
   if (header.trim() === '*') return true
   return header.split(',').some((part) => {
@@ -54,7 +54,7 @@ export function readIfMatch(header: string | undefined): readonly string[] | '*'
 export type Encoding = 'br' | 'gzip' | 'identity'
 
 /** In order of preference, smallest output first. */
-const ours: readonly Encoding[] = ['br', 'gzip', 'identity']
+const supportedEncodings: readonly Encoding[] = ['br', 'gzip', 'identity']
 /** The weight of an unlisted `identity`: acceptable, but below every listed encoding. */
 const unnamedIdentity = 0.0001
 
@@ -65,22 +65,26 @@ const unnamedIdentity = 0.0001
  */
 export function acceptedEncodings(header: string): readonly Encoding[] {
   // Fast path for the usual browser values. Parsing would take 4% of a cache hit.
-  if (header === 'gzip, deflate, br, zstd' || header === 'gzip, deflate, br') return ours
-  const named = new Map(
+  if (header === 'gzip, deflate, br, zstd' || header === 'gzip, deflate, br')
+    return supportedEncodings
+  const weights = new Map(
     parseAccept(header).map(({ type, q }) => [type.toLowerCase().replace(/^x-(?=gzip$)/, ''), q]),
   )
-  const others = named.get('*')
-  const weight = (each: Encoding): number => {
-    const unnamed = each === 'identity' ? Math.min(others ?? 1, unnamedIdentity) : (others ?? 0)
-    return named.get(each) ?? unnamed
+  const wildcard = weights.get('*')
+  const weight = (encoding: Encoding): number => {
+    const unnamed =
+      encoding === 'identity' ? Math.min(wildcard ?? 1, unnamedIdentity) : (wildcard ?? 0)
+    return weights.get(encoding) ?? unnamed
   }
-  return ours.filter((each) => weight(each) > 0).toSorted((a, b) => weight(b) - weight(a))
+  return supportedEncodings
+    .filter((encoding) => weight(encoding) > 0)
+    .toSorted((a, b) => weight(b) - weight(a))
 }
 
 const languagesMax = 20
 
 /** The tags of `Accept-Language`, the best first: `de-CH, en;q=0.5, fr;q=0.8` gives de-CH, fr, en. */
-export function likedLanguages(header: string | null | undefined): readonly string[] {
+export function parseAcceptLanguage(header: string | null | undefined): readonly string[] {
   return parseAccept(header ?? '')
     .filter(({ q }) => q > 0)
     .slice(0, languagesMax)

@@ -12,7 +12,7 @@ import type { Fault, Reason } from '../../kernel/faults.ts'
 import type { Log } from '../../kernel/ports.ts'
 import type { Env } from './env.ts'
 
-interface Kind {
+interface ProblemType {
   readonly status: number
   readonly title: string
 }
@@ -44,7 +44,7 @@ const webProblems = {
 
 export type WebErrorCode = keyof typeof webProblems
 
-export const problems: Readonly<Record<StoreErrorCode | WebErrorCode, Kind>> = {
+export const problems: Readonly<Record<StoreErrorCode | WebErrorCode, ProblemType>> = {
   BLOG_QUORUM_UNMET: { status: 503, title: 'Too few replicas responded' },
   BLOG_TIMEOUT: { status: 503, title: 'The database timed out' },
   BLOG_UNAVAILABLE: { status: 503, title: 'The database is unavailable' },
@@ -85,7 +85,7 @@ export class WebError extends Error {
 }
 
 /** Returns the value. @throws WebError BLOG_NOT_FOUND if it is undefined. */
-export function existing<T>(found: T | undefined, detail?: string): T {
+export function requireFound<T>(found: T | undefined, detail?: string): T {
   if (found === undefined) throw new WebError('BLOG_NOT_FOUND', detail)
   return found
 }
@@ -104,7 +104,7 @@ export interface Problem {
 /** Seconds after which a client may try again. */
 const retryAfterSeconds = '5'
 
-function codeOf(error: unknown): Problem['code'] {
+function getErrorCode(error: unknown): Problem['code'] {
   if (error instanceof ErasedPostError) return 'BLOG_GONE'
   return error instanceof StoreError || error instanceof WebError ? error.code : 'BLOG_INTERNAL'
 }
@@ -114,16 +114,16 @@ export function describeError(error: unknown): {
   readonly problem: Problem
   readonly headers: Readonly<Record<string, string>>
 } {
-  const code = codeOf(error)
-  const kind = problems[code]
+  const code = getErrorCode(error)
+  const problemType = problems[code]
   const detail = code === 'BLOG_INTERNAL' ? '' : (error as Error).message
   const problem: Problem = {
     type: `urn:ringpost:problem:${code.slice('BLOG_'.length).toLowerCase().replaceAll('_', '-')}`,
-    title: kind.title,
-    status: kind.status,
+    title: problemType.title,
+    status: problemType.status,
     code,
     ...(detail === '' ? {} : { detail }),
-    ...(error instanceof StoreError && kind.status >= 500 ? { outcome: error.outcome } : {}),
+    ...(error instanceof StoreError && problemType.status >= 500 ? { outcome: error.outcome } : {}),
     ...(error instanceof InvalidInputError
       ? { errors: error.issues.map(({ field, message }) => ({ field, message })) }
       : {}),
@@ -131,12 +131,13 @@ export function describeError(error: unknown): {
   const headers = error instanceof WebError ? error.headers : {}
   return {
     problem,
-    headers: kind.status === 503 ? { 'retry-after': retryAfterSeconds, ...headers } : headers,
+    headers:
+      problemType.status === 503 ? { 'retry-after': retryAfterSeconds, ...headers } : headers,
   }
 }
 
 /** Whether the error is a store outage, in which a stale page may be served. */
-export function isStoreAway(error: unknown): boolean {
+export function isStoreOutage(error: unknown): boolean {
   return error instanceof StoreError && problems[error.code].status === 503
 }
 
@@ -155,10 +156,10 @@ const unreachable: ReadonlySet<StoreErrorCode> = new Set([
 /** @param translations - replacements for the English text. */
 export function problemResponse(
   error: unknown,
-  words: Partial<Pick<Problem, 'title' | 'detail' | 'errors'>> = {},
+  translations: Partial<Pick<Problem, 'title' | 'detail' | 'errors'>> = {},
 ): Response {
   const { problem, headers } = describeError(error)
-  return new Response(JSON.stringify({ ...problem, ...words }), {
+  return new Response(JSON.stringify({ ...problem, ...translations }), {
     status: problem.status,
     headers: {
       'content-type': 'application/problem+json',

@@ -9,7 +9,7 @@ import { limitJsonValues, parseForm } from './parse-body.ts'
 import { WebError } from './problem.ts'
 
 /** Reports a connection that broke during the body as a client error. */
-export function brokeOff(): never {
+export function throwTruncatedBody(): never {
   throw new WebError(
     'BLOG_BAD_FORM',
     'The connection closed before the body was complete. Send it again.',
@@ -35,7 +35,7 @@ export async function readBody(
   let buffer = Buffer.allocUnsafeSlow(expected)
   let length = 0
   if (request.body === null) return buffer.subarray(0, 0)
-  for await (const value of piecesOf(request.body)) {
+  for await (const value of readChunks(request.body)) {
     const needed = length + value.byteLength
     // defence: bytes-of-a-body
     if (needed > bytesMax) throw tooLarge()
@@ -50,11 +50,11 @@ export async function readBody(
   return buffer.subarray(0, length)
 }
 
-async function* piecesOf(body: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+async function* readChunks(body: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   try {
     yield* body
   } catch {
-    brokeOff()
+    throwTruncatedBody()
   }
 }
 
@@ -62,11 +62,11 @@ async function* piecesOf(body: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8A
  * Reads a form or JSON body. Streaming costs 10% of a comment request, and is skipped if Node.js enforces the declared
  * length.
  */
-async function readWhole({ req, env }: Context<Env>, bytesMax: number): Promise<Uint8Array> {
+async function readBuffered({ req, env }: Context<Env>, bytesMax: number): Promise<Uint8Array> {
   const isFromNode = (env as Env['Bindings'] | undefined)?.incoming !== undefined
   const isBounded = isFromNode && Number(req.header('content-length')) <= bytesMax
   if (!isBounded) return readBody(req.raw, bytesMax)
-  return new Uint8Array(await req.raw.arrayBuffer().catch(brokeOff))
+  return new Uint8Array(await req.raw.arrayBuffer().catch(throwTruncatedBody))
 }
 
 /** @throws WebError BLOG_NOT_JSON, BLOG_BODY_TOO_LARGE, BLOG_BAD_JSON */
@@ -78,7 +78,7 @@ export async function readJsonObject(
   if (!/^application\/(?:[\w.+-]+\+)?json$/.test(type)) {
     throw new WebError('BLOG_NOT_JSON', 'Send the header Content-Type: application/json.')
   }
-  const bytes = await readWhole(c, bytesMax)
+  const bytes = await readBuffered(c, bytesMax)
   limitJsonValues(bytes)
   let value: unknown
   try {
@@ -92,7 +92,7 @@ export async function readJsonObject(
 
 /** A form as browsers send it (`application/x-www-form-urlencoded`). */
 export async function readFields(c: Context<Env>, bytesMax: number): Promise<URLSearchParams> {
-  return parseForm(await readWhole(c, bytesMax))
+  return parseForm(await readBuffered(c, bytesMax))
 }
 
 /** As `readFields`, but keeps only the first value of each field. */

@@ -32,13 +32,13 @@ const commonHeaders: Readonly<Record<string, string>> = {
  * would send `Origin: null` like forged ones (Fetch, "append a request Origin header"), and over plain HTTP browsers
  * send no other evidence of their source.
  */
-export const secretAddress: Readonly<Record<string, string>> = {
+export const secretUrlHeaders: Readonly<Record<string, string>> = {
   // defence: first-link-as-referrer
   'referrer-policy': 'strict-origin',
 }
 
 /** @param isHttps - whether the public URL uses HTTPS, which enables HSTS for a year. */
-export function headersOfAll(isHttps: boolean): Readonly<Record<string, string>> {
+export function defaultSecurityHeaders(isHttps: boolean): Readonly<Record<string, string>> {
   if (!isHttps) return commonHeaders
   return { ...commonHeaders, 'strict-transport-security': 'max-age=31536000' }
 }
@@ -82,20 +82,18 @@ export function contentSecurityPolicy(options: {
 }
 
 /** The `media-src` sources for external audio and video. Schemes, not origins: podcast hosts redirect to their CDNs. */
-export function playedFrom(html: string): readonly string[] {
+export function collectMediaSources(html: string): readonly string[] {
   const schemes = html.matchAll(/<(?:audio|video) src="(https?:)/g)
   return [...new Set(Array.from(schemes, ([, scheme = '']) => scheme))]
 }
 
 /** Returns the `frame-src` sources that the embeds in this HTML need. */
-export function framesIn(html: string): readonly string[] {
+export function collectFrameSources(html: string): readonly string[] {
   if (!html.includes(' data-frame="')) return []
-  const sources = [...html.matchAll(/<a [^>]*?data-frame="([^"]+)"/g)].flatMap(
-    ([, address = '']) => {
-      const url = parseUrl(unescapeHtml(address))
-      return url === undefined ? [] : [url.origin + url.pathname]
-    },
-  )
+  const sources = [...html.matchAll(/<a [^>]*?data-frame="([^"]+)"/g)].flatMap(([, href = '']) => {
+    const url = parseUrl(unescapeHtml(href))
+    return url === undefined ? [] : [url.origin + url.pathname]
+  })
   return [...new Set(sources)]
 }
 
@@ -132,18 +130,18 @@ export function checkSameSite(
   if (site === null && origin === null && !withRights) return
   // Sharing the registrable domain is not enough.
   if (!withRights && origin === publicOrigin) return
-  if (site === null && isOurs(origin ?? headers.get('referer'), headers, publicOrigin)) return
-  const why = whyRefused(site === null ? origin : null, publicOrigin)
+  if (site === null && isSameHost(origin ?? headers.get('referer'), headers, publicOrigin)) return
+  const explanation = explainRejection(site === null ? origin : null, publicOrigin)
   // defence: foreign-forms
-  throw new WebError('BLOG_CROSS_SITE', why)
+  throw new WebError('BLOG_CROSS_SITE', explanation)
 }
 
 /**
  * Whether the URL has the public origin or the request's host, which allows aliases such as localhost. Behind a proxy
  * the host is in `X-Forwarded-Host`, which a page cannot make a browser send.
  */
-function isOurs(address: string | null, headers: Headers, publicOrigin: string): boolean {
-  const url = parseUrl(address ?? '')
+function isSameHost(href: string | null, headers: Headers, publicOrigin: string): boolean {
+  const url = parseUrl(href ?? '')
   if (url === undefined) return false
   const { origin, host, protocol } = url
   if (origin === publicOrigin) return true
@@ -158,27 +156,32 @@ function isOurs(address: string | null, headers: Headers, publicOrigin: string):
  *
  * @param origin - the `Origin` header, or null if the browser itself flagged the request as cross-site.
  */
-function whyRefused(origin: string | null, publicOrigin: string): string {
-  const again = 'Open the page on this site and submit the form from there.'
-  if (origin === null) return again
+function explainRejection(origin: string | null, publicOrigin: string): string {
+  const advice = 'Open the page on this site and submit the form from there.'
+  if (origin === null) return advice
   const from = parseUrl(origin)?.origin
   if (from === undefined) {
-    return `${again} If you did, your browser is hiding the origin of the form. Allow it to send referrers to this site.`
+    return `${advice} If you did, your browser is hiding the origin of the form. Allow it to send referrers to this site.`
   }
   return (
-    `The form was sent from ${from}, but the URL of this blog is ${publicOrigin}. If both are this blog, ask the\u0020` +
+    `The form was sent from ${from}, but the URL of this blog is ${publicOrigin}. If both are this blog, ask the ` +
     `server administrator to set RINGPOST_URL=${from} and restart the server.`
   )
 }
 
 /** @param purpose - prevents reuse of the signature in another context. @returns 27 base64url characters (162 bits). */
-export function signatureOf(purpose: string, text: string, secret: string): string {
+export function createSignature(purpose: string, text: string, secret: string): string {
   return createHmac('sha256', secret).update(`${purpose} ${text}`).digest('base64url').slice(0, 27)
 }
 
 /** Verifies a signature in constant time. */
-export function isSignedBy(given: string, purpose: string, text: string, secret: string): boolean {
-  const expected = Buffer.from(signatureOf(purpose, text, secret))
+export function verifySignature(
+  given: string,
+  purpose: string,
+  text: string,
+  secret: string,
+): boolean {
+  const expected = Buffer.from(createSignature(purpose, text, secret))
   const signature = Buffer.from(given)
   // defence: signatures
   return signature.length === expected.length && timingSafeEqual(signature, expected)

@@ -26,7 +26,7 @@ export interface Sender extends CommentVisitor {
 }
 
 /** @param trustProxy - the number of trusted proxies. */
-export function senderOf(c: Context<Env>, trustProxy: number): Sender {
+export function identifySender(c: Context<Env>, trustProxy: number): Sender {
   const { headers } = c.req.raw
   const address = clientAddress(headers, c.env, trustProxy)
   return {
@@ -48,29 +48,30 @@ export function clientAddress(
   hops: number,
 ): string {
   const peer = bindings?.incoming?.socket.remoteAddress ?? 'unknown'
-  const own = bareAddress(peer) ?? peer
-  if (hops <= 0) return own
-  const seen = trimmedParts(headers.get('x-forwarded-for') ?? '', ',')
+  const peerAddress = normaliseIp(peer) ?? peer
+  if (hops <= 0) return peerAddress
+  const forwarded = trimmedParts(headers.get('x-forwarded-for') ?? '', ',')
   // defence: forwarded-addresses
-  return bareAddress(seen[Math.max(0, seen.length - hops)] ?? '') ?? own
+  return normaliseIp(forwarded[Math.max(0, forwarded.length - hops)] ?? '') ?? peerAddress
 }
 
 /** Strips the port, brackets or quotes that some proxies add. @returns undefined for an invalid IP address. */
-function bareAddress(text: string): string | undefined {
+function normaliseIp(text: string): string | undefined {
   const [, bracketed, , dotted] =
     /^"?(?:\[([^\]]*)\](:\d+)?|(\d+\.\d+\.\d+\.\d+):\d+)"?$/.exec(text) ?? []
   const bare = ((bracketed ?? dotted ?? text).split('%', 1)[0] ?? '').toLowerCase()
   const bytes = isIP(bare) === 0 ? undefined : ipBytes(bare)
-  const isMapped = bytes?.length === 16 && mapped.equals(bytes.subarray(0, mapped.length))
-  return isMapped ? bytes.subarray(mapped.length).join('.') : bytes && bare
+  const isMapped =
+    bytes?.length === 16 && mappedPrefix.equals(bytes.subarray(0, mappedPrefix.length))
+  return isMapped ? bytes.subarray(mappedPrefix.length).join('.') : bytes && bare
 }
 
 /** The prefix of an IPv4-mapped IPv6 address. */
-const mapped = Buffer.from('00000000000000000000ffff', 'hex')
+const mappedPrefix = Buffer.from('00000000000000000000ffff', 'hex')
 
 /** Returns the rate limit key. IPv6 addresses are grouped by /64, which is typically one household. */
 export function addressGroup(address: string): string {
-  const bare = bareAddress(address)
+  const bare = normaliseIp(address)
   if (bare === undefined || isIPv4(bare)) return bare ?? address
   const bytes = Buffer.from(ipBytes(bare) ?? [])
   const network = [0, 2, 4, 6].map((at) => bytes.readUInt16BE(at).toString(16))
@@ -87,17 +88,17 @@ export interface RateLimit {
   /** Takes a token. @returns 0 on success, otherwise the seconds until one is available. */
   take(address: string): number
   /** Returns the token of a request that failed with a server error. */
-  giveBack(address: string): void
+  refund(address: string): void
 }
 
 /** The rate limits for anonymous commenters. */
-export interface CommentBudgets {
+export interface CommentRateLimits {
   readonly comments: RateLimit
   /** Previews of new and of changed comments. */
   readonly previews: RateLimit
 }
 
-export function createCommentBudgets(clock: Clock): CommentBudgets {
+export function createCommentRateLimits(clock: Clock): CommentRateLimits {
   const addressesMax = limits.rateAddressesMax
   const budget = (burst: number, refillMs: number): RateLimit =>
     createRateLimit({ clock, burst, refillMs, addressesMax })
@@ -125,7 +126,7 @@ export function createRateLimit(options: {
       buckets.set(address, { left: left - 1, atMs: now })
       return 0
     },
-    giveBack(address) {
+    refund(address) {
       const bucket = buckets.get(address)
       if (bucket) buckets.set(address, { ...bucket, left: Math.min(burst, bucket.left + 1) })
     },

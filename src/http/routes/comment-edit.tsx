@@ -13,18 +13,18 @@ import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import { withHeaders } from '../cache/cached-page.ts'
 import {
-  bodyOf,
-  faultWords,
-  faultsOf,
+  readCommentBody,
+  localiseCommentErrors,
+  validateComment,
   isHoneypotFilled,
-  previewOf,
+  buildCommentPreview,
   type Form,
 } from '../comments/comment-draft.ts'
-import { judgeStamp, keepStamp, commentedPost } from '../comments/admission.ts'
-import { backToPost, redirectAfterComment, readOwnComments } from '../comments/own-comments.ts'
+import { classifyStamp, reuseOrCreateStamp, readCommentTarget } from '../comments/admission.ts'
+import { redirectToPost, redirectAfterComment, readOwnComments } from '../comments/own-comments.ts'
 import { postPath } from '../urls/links.ts'
-import type { Web } from '../context/app-context.ts'
-import { counted } from '../words/speech.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { formatPlural } from '../words/locale.ts'
 import {
   EditForm,
   editClosedPage,
@@ -33,7 +33,7 @@ import {
   type EditProps,
 } from '../pages/comment-edit.tsx'
 import { errorPage } from '../pages/error-pages.tsx'
-import { senderOf, type CommentBudgets } from '../request/sender.ts'
+import { identifySender, type CommentRateLimits } from '../request/sender.ts'
 import type { Env } from '../request/env.ts'
 import { describeError, logFailure } from '../request/problem.ts'
 import { readForm } from '../request/read-body.ts'
@@ -43,50 +43,60 @@ import { checkSameSite } from '../request/security.ts'
 type Edit = Exclude<Awaited<ReturnType<typeof openEdit>>, Response>
 
 /** Shows the error together with the submitted text. */
-function notSaved(web: Web, c: Context<Env>, error: unknown, props: EditProps): Promise<Response> {
+function notSaved(
+  web: AppContext,
+  c: Context<Env>,
+  error: unknown,
+  props: EditProps,
+): Promise<Response> {
   logFailure(web, c, error)
-  const { notSaved: words } = web.frames.known().speech.words.faults
-  const form = <EditForm {...props} errors={new Map([['form', words]])} />
+  const { notSaved: message } = web.frames.known().speech.words.faults
+  const form = <EditForm {...props} errors={new Map([['form', message]])} />
   return web.pages.privately(c, errorPage(web, error, form))
 }
 
-function formOf(
+function buildFormProps(
   { web, path, comment, untilMs }: Edit,
   typed: { readonly body: string; readonly stamp: string },
   rest: Partial<EditProps> = {},
 ): EditProps {
-  const stamp = keepStamp(typed.stamp, comment.postId, web.clock.nowMs(), web.config.secret)
+  const stamp = reuseOrCreateStamp(
+    typed.stamp,
+    comment.postId,
+    web.clock.nowMs(),
+    web.config.secret,
+  )
   const { body } = typed
   const { id } = comment
   return { path, id, untilMs, body, errors: new Map(), preview: undefined, ...rest, stamp }
 }
 
 /** Saves the edit. The spam check decides whether it is published or held. */
-async function save(edit: Edit, form: Form, budgets: CommentBudgets): Promise<Response> {
+async function save(edit: Edit, form: Form, rateLimits: CommentRateLimits): Promise<Response> {
   const { web, c, path, comment } = edit
-  const typed = { body: bodyOf(form), stamp: form.get('stamp') ?? '' }
+  const typed = { body: readCommentBody(form), stamp: form.get('stamp') ?? '' }
   const { speech } = web.frames.known()
   const changed = { ...comment, body: typed.body }
-  const again = (status: number, rest: Partial<EditProps>, headers = {}): Promise<Response> => {
-    const page = editPage(web, formOf(edit, typed, rest), status)
+  const redisplay = (status: number, rest: Partial<EditProps>, headers = {}): Promise<Response> => {
+    const page = editPage(web, buildFormProps(edit, typed, rest), status)
     return web.pages.privately(c, withHeaders(page, headers))
   }
-  const fault = faultsOf(changed, speech).get('body')
-  if (fault !== undefined) return again(422, { errors: new Map([['body', fault]]) })
-  const sender = senderOf(c, web.config.trustProxy)
+  const fault = validateComment(changed, speech).get('body')
+  if (fault !== undefined) return redisplay(422, { errors: new Map([['body', fault]]) })
+  const sender = identifySender(c, web.config.trustProxy)
   const isPreview = form.has('preview')
-  const wait = budgets[isPreview ? 'previews' : 'comments'].take(sender.addressGroup)
+  const wait = rateLimits[isPreview ? 'previews' : 'comments'].take(sender.addressGroup)
   if (wait > 0) {
     const { manyPreviews, manyEdits } = speech.words.faults
-    const words = counted(speech, isPreview ? manyPreviews : manyEdits, wait)
-    return again(429, { errors: new Map([['form', words]]) }, { 'retry-after': String(wait) })
+    const message = formatPlural(speech, isPreview ? manyPreviews : manyEdits, wait)
+    return redisplay(429, { errors: new Map([['form', message]]) }, { 'retry-after': String(wait) })
   }
-  if (isPreview) return again(200, { preview: previewOf(changed, web.clock) })
+  if (isPreview) return redisplay(200, { preview: buildCommentPreview(changed, web.clock) })
   try {
     const { postId } = comment
     const writer = await web.writer(c.req.raw.headers)
-    const stamp = judgeStamp(typed.stamp, postId, web.clock.nowMs(), web.config.secret)
-    const { verdict, ...said } =
+    const stamp = classifyStamp(typed.stamp, postId, web.clock.nowMs(), web.config.secret)
+    const { verdict, ...checkResult } =
       writer === undefined || comment.byAccount !== true
         ? await web.spam.classify(changed, {
             ...sender,
@@ -96,45 +106,49 @@ async function save(edit: Edit, form: Form, budgets: CommentBudgets): Promise<Re
             isEdit: true,
           })
         : { verdict: 'approved' as const, account: writer.name }
-    const judged = { ...said, verdict: verdict === 'discard' ? ('spam' as const) : verdict }
-    const edited = await web.blog.comments.edit(comment.id, { body: typed.body }, judged)
+    const moderation = {
+      ...checkResult,
+      verdict: verdict === 'discard' ? ('spam' as const) : verdict,
+    }
+    const edited = await web.blog.comments.edit(comment.id, { body: typed.body }, moderation)
     if (edited === undefined) {
       return await web.pages.privately(c, editGonePage(web, path, typed.body))
     }
-    return backToPost(web, path, redirectAfterComment(edited), undefined)
+    return redirectToPost(web, path, redirectAfterComment(edited), undefined)
   } catch (error) {
-    if (error instanceof InvalidInputError) return again(422, { errors: faultWords(error, speech) })
-    if (describeError(error).problem.status >= 500) budgets.comments.giveBack(sender.addressGroup)
-    return notSaved(web, c, error, formOf(edit, typed))
+    if (error instanceof InvalidInputError)
+      return redisplay(422, { errors: localiseCommentErrors(error, speech) })
+    if (describeError(error).problem.status >= 500) rateLimits.comments.refund(sender.addressGroup)
+    return notSaved(web, c, error, buildFormProps(edit, typed))
   }
 }
 
 async function remove({ web, path, own, comment }: Edit): Promise<Response> {
   await web.blog.comments.moderate(comment.id, 'deleted', systemActors.author)
   const others = own.filter(({ id }) => id !== comment.id)
-  return backToPost(web, path, '?comment=deleted#comment-notice', others)
+  return redirectToPost(web, path, '?comment=deleted#comment-notice', others)
 }
 
 /** @returns the editable comment, or an error response if this visitor cannot edit it. */
-async function openEdit(web: Web, c: Context<Env>, form: Form | undefined) {
+async function openEdit(web: AppContext, c: Context<Env>, form: Form | undefined) {
   const slug = c.req.param('slug') ?? ''
   const path = postPath({ slug, kind: 'post' })
   const id = c.req.param('id') ?? ''
   const own = readOwnComments(c.req.header('cookie'), web.clock.nowMs(), web.config.secret)
-  const named = own.find((each) => each.id === id)
-  const typed = form === undefined ? '' : bodyOf(form)
-  if (named === undefined) {
+  const cookieEntry = own.find((each) => each.id === id)
+  const typed = form === undefined ? '' : readCommentBody(form)
+  if (cookieEntry === undefined) {
     return web.pages.privately(c, editClosedPage(web, { path, id, typed }))
   }
-  const { untilMs } = named
+  const { untilMs } = cookieEntry
   try {
     const postId = await web.blog.posts.findOwnerId({ slug }).catch(ignoreStoreError)
     const comment = await web.blog.comments.read(id, postId)
-    const isThere = comment !== undefined && comment.status !== 'deleted'
+    const exists = comment !== undefined && comment.status !== 'deleted'
     // Deleting the comment is allowed even if its post is gone.
-    const isSeen =
-      typed === '' || (isThere && typeof (await commentedPost(web, comment.postId)) !== 'string')
-    if (!isThere || !isSeen) {
+    const isAllowed =
+      typed === '' || (exists && typeof (await readCommentTarget(web, comment.postId)) !== 'string')
+    if (!exists || !isAllowed) {
       return await web.pages.privately(c, editGonePage(web, path, typed))
     }
     return { web, c, path, own, comment, untilMs }
@@ -146,22 +160,22 @@ async function openEdit(web: Web, c: Context<Env>, form: Form | undefined) {
   }
 }
 
-export async function showCommentEdit(web: Web, c: Context<Env>): Promise<Response> {
+export async function showCommentEdit(web: AppContext, c: Context<Env>): Promise<Response> {
   await web.frames.load()
   const edit = await openEdit(web, c, undefined)
   if (edit instanceof Response) return edit
-  const form = formOf(edit, { body: edit.comment.body, stamp: '' })
+  const form = buildFormProps(edit, { body: edit.comment.body, stamp: '' })
   return web.pages.privately(c, editPage(web, form))
 }
 
 export async function receiveCommentEdit(
-  web: Web,
+  web: AppContext,
   c: Context<Env>,
-  budgets: CommentBudgets,
+  rateLimits: CommentRateLimits,
 ): Promise<Response> {
   checkSameSite(c.req.raw.headers, web.links.origin)
   const form = await readForm(c, limits.formBytesMax)
   const edit = await openEdit(web, c, form)
   if (edit instanceof Response) return edit
-  return form.has('delete') ? remove(edit) : save(edit, form, budgets)
+  return form.has('delete') ? remove(edit) : save(edit, form, rateLimits)
 }

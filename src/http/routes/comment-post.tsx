@@ -9,105 +9,112 @@ import { limits } from '../../kernel/limits.ts'
 import type { CommentView, PostView, ReadTuning } from '../../store/blog/blog.ts'
 import { withHeaders, type Page } from '../cache/cached-page.ts'
 import {
-  draftOf,
-  faultWords,
-  faultsOfDraft,
-  inputOf,
+  parseCommentDraft,
+  localiseCommentErrors,
+  validateCommentDraft,
+  toCommentInput,
   isHoneypotFilled,
-  previewOf,
+  buildCommentPreview,
 } from '../comments/comment-draft.ts'
 import { CommentForm, type CommentDraft } from '../comments/comment-form.tsx'
-import type { Visit } from '../comments/comment-section.tsx'
-import { thanks, visitOf, type Senders } from '../comments/own-comments.ts'
+import type { VisitorState } from '../comments/comment-section.tsx'
+import { acknowledgeComment, readVisitorState, type Senders } from '../comments/own-comments.ts'
 import {
-  demandOpen,
-  judgeStamp,
-  keepStamp,
-  makeStamp,
-  openTicket,
+  requireCommentsOpen,
+  classifyStamp,
+  reuseOrCreateStamp,
+  createFormStamp,
+  verifyTicket,
   signPostId,
-  commentedPost,
+  readCommentTarget,
 } from '../comments/admission.ts'
 import { postPath } from '../urls/links.ts'
-import type { Web, Writer } from '../context/app-context.ts'
-import { counted } from '../words/speech.ts'
-import type { Words } from '../words/words.ts'
-import { errorPage, NotSaved } from '../pages/error-pages.tsx'
+import type { AppContext, Writer } from '../context/app-context.ts'
+import { formatPlural } from '../words/locale.ts'
+import type { Messages } from '../words/messages.ts'
+import { errorPage, UnsavedText } from '../pages/error-pages.tsx'
 import { postPage } from '../pages/post.tsx'
 import type { Env } from '../request/env.ts'
-import { describeError, existing, WebError, logFailure } from '../request/problem.ts'
+import { describeError, requireFound, WebError, logFailure } from '../request/problem.ts'
 import { readForm } from '../request/read-body.ts'
 import { checkSameSite } from '../request/security.ts'
-import { senderOf, type CommentBudgets, type RateLimit } from '../request/sender.ts'
+import { identifySender, type CommentRateLimits, type RateLimit } from '../request/sender.ts'
 
-type CommentSubmission = Awaited<ReturnType<typeof readSent>>
+type CommentSubmission = Awaited<ReturnType<typeof readSubmission>>
 
-async function readSent(web: Web, c: Context<Env>, writer: Writer | undefined) {
+async function readSubmission(web: AppContext, c: Context<Env>, writer: Writer | undefined) {
   const form = await readForm(c, limits.formBytesMax)
   const slug = c.req.param('slug') ?? ''
-  const draft = draftOf(form)
+  const draft = parseCommentDraft(form)
   return {
     web,
     c,
     slug,
     path: postPath({ slug, kind: 'post' }),
-    sender: senderOf(c, web.config.trustProxy),
-    draft: writer === undefined ? draft : draftOfWriter(draft, writer),
+    sender: identifySender(c, web.config.trustProxy),
+    draft: writer === undefined ? draft : withAccountIdentity(draft, writer),
     writer,
     /** The post id from a valid ticket. */
-    knownId: openTicket(form.get('ticket') ?? '', web.config.secret),
+    knownId: verifyTicket(form.get('ticket') ?? '', web.config.secret),
     isHoneypotFilled: isHoneypotFilled(form),
     isPreview: form.has('preview'),
   }
 }
 
 /** A signed-in user comments under their display name and gets no reply notifications. */
-function draftOfWriter(draft: CommentDraft, { displayName }: Writer): CommentDraft {
+function withAccountIdentity(draft: CommentDraft, { displayName }: Writer): CommentDraft {
   return { ...draft, author: displayName, email: '', url: '', wantsAnswers: false }
 }
 
 /** The errors, status and headers of a redisplayed form. */
-interface Again extends Pick<Visit, 'errors' | 'status'> {
+interface FormState extends Pick<VisitorState, 'errors' | 'status'> {
   readonly headers?: Page['headers']
 }
 
-function previewIn(
+function buildPreview(
   { web, draft, isPreview }: CommentSubmission,
-  { errors }: Again,
+  { errors }: FormState,
 ): CommentView | undefined {
-  return isPreview && errors === undefined ? previewOf(draft, web.clock) : undefined
+  return isPreview && errors === undefined ? buildCommentPreview(draft, web.clock) : undefined
 }
 
 /** Shows the post with the submitted form, or only the form if the post is unreadable. */
-async function showAgain(sent: CommentSubmission, again: Again): Promise<Response> {
-  const { web, c, draft } = sent
-  const { headers = {}, ...rest } = again
+async function redisplayForm(
+  submission: CommentSubmission,
+  formState: FormState,
+): Promise<Response> {
+  const { web, c, draft } = submission
+  const { headers = {}, ...rest } = formState
   try {
-    const post = await postAt(sent)
-    const usual = await visitOf(web, c, post.id)
-    const visit = { ...usual, ...rest, preview: previewIn(sent, again), draft }
+    const post = await requirePublicPost(submission)
+    const visitorState = await readVisitorState(web, c, post.id)
+    const visit = { ...visitorState, ...rest, preview: buildPreview(submission, formState), draft }
     const page = await postPage(web, post, visit)
     return await web.pages.privately(c, withHeaders(page, headers))
-  } catch (reading) {
-    return formAlone(sent, again, reading)
+  } catch (error) {
+    return showFormOnly(submission, formState, error)
   }
 }
 
-async function formAlone(sent: CommentSubmission, again: Again, error: unknown): Promise<Response> {
-  const { web, c, path, draft, knownId } = sent
+async function showFormOnly(
+  submission: CommentSubmission,
+  formState: FormState,
+  error: unknown,
+): Promise<Response> {
+  const { web, c, path, draft, knownId } = submission
   logFailure(web, c, error)
   if (error instanceof WebError && isFinal(error)) {
-    return web.pages.privately(c, errorPage(web, error, <NotSaved typed={draft.body} />))
+    return web.pages.privately(c, errorPage(web, error, <UnsavedText typed={draft.body} />))
   }
   const { secret } = web.config
-  const stamp = knownId && keepStamp(draft.stamp, knownId, web.clock.nowMs(), secret)
+  const stamp = knownId && reuseOrCreateStamp(draft.stamp, knownId, web.clock.nowMs(), secret)
   const form = (
     <CommentForm
       action={`${path}/comments`}
       ticket={knownId === undefined ? '' : signPostId(knownId, secret)}
       draft={{ ...draft, stamp: stamp ?? '' }}
-      errors={again.errors}
-      preview={previewIn(sent, again)}
+      errors={formState.errors}
+      preview={buildPreview(submission, formState)}
       sendsMail={web.config.sendsMail === true}
       cancel={path}
     />
@@ -120,7 +127,7 @@ const isFinal = ({ code }: WebError): boolean =>
   code === 'BLOG_GONE' || code === 'BLOG_NOT_FOUND' || code === 'BLOG_COMMENTS_CLOSED'
 
 /** @throws WebError BLOG_GONE, BLOG_NOT_FOUND */
-async function postAt({ web, slug }: CommentSubmission): Promise<PostView> {
+async function requirePublicPost({ web, slug }: CommentSubmission): Promise<PostView> {
   const found = isSlug(slug) ? await web.blog.posts.bySlug(slug) : undefined
   if (found?.kind === 'gone') throw new WebError('BLOG_GONE')
   if (found?.kind !== 'post' || !isPublic(found.post, web.clock.nowMs())) {
@@ -130,18 +137,18 @@ async function postAt({ web, slug }: CommentSubmission): Promise<PostView> {
 }
 
 /** @throws WebError BLOG_GONE, BLOG_NOT_FOUND, BLOG_COMMENTS_CLOSED */
-async function findPost(sent: CommentSubmission): Promise<string> {
-  const { web, knownId } = sent
+async function findPost(submission: CommentSubmission): Promise<string> {
+  const { web, knownId } = submission
   if (knownId === undefined) {
-    const post = await postAt(sent)
-    await demandOpen(web, post)
+    const post = await requirePublicPost(submission)
+    await requireCommentsOpen(web, post)
     return post.id
   }
   const admit = async (tuning?: ReadTuning): Promise<void> => {
-    const post = await commentedPost(web, knownId, tuning)
+    const post = await readCommentTarget(web, knownId, tuning)
     if (post === 'gone') throw new WebError('BLOG_GONE')
     if (post === 'hidden') throw new WebError('BLOG_NOT_FOUND')
-    await demandOpen(web, post)
+    await requireCommentsOpen(web, post)
   }
   // A cached post is enough to accept a comment but not to reject one: another server may just have opened comments.
   await admit({ unchangedSinceMs: web.blog.changes.unchangedSinceMs('post') }).catch(() => admit())
@@ -149,25 +156,31 @@ async function findPost(sent: CommentSubmission): Promise<string> {
 }
 
 /** @returns undefined if the spam check discarded the comment. */
-async function takeComment(sent: CommentSubmission, postId: string, senders: Senders) {
-  const { web, path, draft } = sent
-  const input = inputOf(draft)
-  const stamp = judgeStamp(draft.stamp, postId, web.clock.nowMs(), web.config.secret)
-  const { verdict, ...judged } =
-    sent.writer === undefined
+async function storeComment(submission: CommentSubmission, postId: string, senders: Senders) {
+  const { web, path, draft } = submission
+  const input = toCommentInput(draft)
+  const stamp = classifyStamp(draft.stamp, postId, web.clock.nowMs(), web.config.secret)
+  const { verdict, ...moderation } =
+    submission.writer === undefined
       ? await web.spam.classify(input, {
-          ...sent.sender,
+          ...submission.sender,
           postId,
           permalink: web.links.absolute(path),
-          traps: { honeypot: sent.isHoneypotFilled, stamp },
+          traps: { honeypot: submission.isHoneypotFilled, stamp },
         })
-      : { verdict: 'approved' as const, account: sent.writer.name }
+      : { verdict: 'approved' as const, account: submission.writer.name }
   if (verdict === 'discard') return undefined
-  const sender = { ...sent.sender, email: draft.email }
+  const sender = { ...submission.sender, email: draft.email }
   try {
     const { wantsAnswers = false } = draft
-    const options = { ...judged, verdict, wantsAnswers, postIsKnown: true, listsHeldLater: true }
-    const added = existing(await web.blog.comments.add(postId, input, options))
+    const options = {
+      ...moderation,
+      verdict,
+      wantsAnswers,
+      postIsKnown: true,
+      listsHeldLater: true,
+    }
+    const added = requireFound(await web.blog.comments.add(postId, input, options))
     if (added.changed) senders.note(postId, draft, sender)
     // Only the original sender may edit the comment.
     const isOwn = added.changed || senders.isFirst(postId, draft, sender)
@@ -178,76 +191,79 @@ async function takeComment(sent: CommentSubmission, postId: string, senders: Sen
   }
 }
 
-function notStored(error: unknown, { faults }: Words): string {
+function notStored(error: unknown, { faults }: Messages): string {
   const { status } = describeError(error).problem
   return status < 500 ? faults.notStored : faults.notStoredNow
 }
 
 /** Over the rate limit, only the form is shown, because rendering the post is the cost being limited. */
-function showPreview(sent: CommentSubmission, previews: RateLimit): Promise<Response> {
-  const wait = previews.take(sent.sender.addressGroup)
-  if (wait === 0) return showAgain(sent, {})
-  const { speech } = sent.web.frames.known()
-  const words = counted(speech, speech.words.faults.manyPreviews, wait)
-  const refused = new WebError('BLOG_TOO_MANY_REQUESTS', words, { 'retry-after': String(wait) })
-  return formAlone(sent, { errors: new Map([['form', words]]) }, refused)
+function showPreview(submission: CommentSubmission, previews: RateLimit): Promise<Response> {
+  const wait = previews.take(submission.sender.addressGroup)
+  if (wait === 0) return redisplayForm(submission, {})
+  const { speech } = submission.web.frames.known()
+  const message = formatPlural(speech, speech.words.faults.manyPreviews, wait)
+  const rejection = new WebError('BLOG_TOO_MANY_REQUESTS', message, { 'retry-after': String(wait) })
+  return showFormOnly(submission, { errors: new Map([['form', message]]) }, rejection)
 }
 
 export async function receiveComment(
-  web: Web,
+  web: AppContext,
   c: Context<Env>,
-  budgets: CommentBudgets,
+  rateLimits: CommentRateLimits,
   senders: Senders,
 ): Promise<Response> {
-  const { headers: asked } = c.req.raw
-  checkSameSite(asked, web.links.origin)
-  const writer = await web.writer(asked)
+  const { headers: requestHeaders } = c.req.raw
+  checkSameSite(requestHeaders, web.links.origin)
+  const writer = await web.writer(requestHeaders)
   // defence: foreign-comments-of-accounts
-  checkSameSite(asked, web.links.origin, { withRights: writer !== undefined })
-  const sent = await readSent(web, c, writer)
+  checkSameSite(requestHeaders, web.links.origin, { withRights: writer !== undefined })
+  const submission = await readSubmission(web, c, writer)
   const { speech } = web.frames.known()
-  const errors = faultsOfDraft(sent.draft, speech)
+  const errors = validateCommentDraft(submission.draft, speech)
   if (errors.size > 0) {
     // Bots get the normal success response, so they learn nothing.
-    if (sent.isHoneypotFilled) return thanks(web, c, sent.path, undefined)
-    return showAgain(sent, { errors, status: 422 })
+    if (submission.isHoneypotFilled) return acknowledgeComment(web, c, submission.path, undefined)
+    return redisplayForm(submission, { errors, status: 422 })
   }
-  if (sent.isPreview) return showPreview(sent, budgets.previews)
+  if (submission.isPreview) return showPreview(submission, rateLimits.previews)
   const fail = (error: unknown): Promise<Response> =>
-    formAlone(sent, { errors: new Map([['form', notStored(error, speech.words)]]) }, error)
+    showFormOnly(submission, { errors: new Map([['form', notStored(error, speech.words)]]) }, error)
   // A comment on a post that is not there does not count towards the limit.
-  const postId = await findPost(sent).catch(fail)
+  const postId = await findPost(submission).catch(fail)
   if (postId instanceof Response) return postId
-  const { addressGroup } = sent.sender
-  const wait = writer === undefined ? budgets.comments.take(addressGroup) : 0
+  const { addressGroup } = submission.sender
+  const wait = writer === undefined ? rateLimits.comments.take(addressGroup) : 0
   if (wait > 0) {
-    const words = counted(speech, speech.words.faults.manyComments, wait)
+    const message = formatPlural(speech, speech.words.faults.manyComments, wait)
     const headers = { 'retry-after': String(wait) }
-    return showAgain(sent, { errors: new Map([['form', words]]), status: 429, headers })
+    return redisplayForm(submission, { errors: new Map([['form', message]]), status: 429, headers })
   }
   try {
-    const taken = await takeComment(sent, postId, senders)
-    if (taken?.comment.status === 'deleted') {
+    const accepted = await storeComment(submission, postId, senders)
+    if (accepted?.comment.status === 'deleted') {
       // An identical comment within ten minutes is a duplicate, even if the first was deleted.
       const errors = new Map([['body', speech.words.faults.alreadyDeleted]])
-      return await showAgain(sent, { errors, status: 422 })
+      return await redisplayForm(submission, { errors, status: 422 })
     }
-    return thanks(web, c, sent.path, taken)
+    return acknowledgeComment(web, c, submission.path, accepted)
   } catch (error) {
     if (error instanceof InvalidInputError) {
-      return showAgain(sent, { errors: faultWords(error, speech), status: 422 })
+      return redisplayForm(submission, {
+        errors: localiseCommentErrors(error, speech),
+        status: 422,
+      })
     }
     // A retry after a server error does not count towards the rate limit.
-    if (describeError(error).problem.status >= 500) budgets.comments.giveBack(addressGroup)
+    if (describeError(error).problem.status >= 500) rateLimits.comments.refund(addressGroup)
     return fail(error)
   }
 }
 
 /** Issues a signed timestamp to the page's script, for the post in the ticket. */
-export function answerStamp(web: Web, c: Context<Env>): Response {
+export function handleStampRequest(web: AppContext, c: Context<Env>): Response {
   const { secret } = web.config
-  const postId = existing(openTicket(c.req.query('ticket') ?? '', secret))
-  return new Response(makeStamp(postId, web.clock.nowMs(), secret), {
+  const postId = requireFound(verifyTicket(c.req.query('ticket') ?? '', secret))
+  return new Response(createFormStamp(postId, web.clock.nowMs(), secret), {
     headers: { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' },
   })
 }

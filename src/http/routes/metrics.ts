@@ -11,11 +11,11 @@ export interface Metrics {
   readonly contentType: string
   /** @param seconds - the time from the start of the request to the response headers. */
   observe(kind: string, method: string, status: number, seconds: number): void
-  storeAnswers(answers: boolean): void
+  recordReadiness(isReachable: boolean): void
   /** Records a spam check. @param said - the verdict. @param isOther - whether an additional site requested it. */
-  spamAsked(said: string, tookMs: number, isOther?: boolean): void
+  recordSpamCheck(said: string, tookMs: number, isOther?: boolean): void
   /** Includes an additional site's cache counts. @returns a function to call when that site closes. */
-  countAlso(counts: () => CacheCounts): () => void
+  addCacheCounts(counts: () => CacheCounts): () => void
   show(): Promise<string>
 }
 
@@ -33,12 +33,12 @@ export function createMetrics(
     buckets: [0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5],
     registers: [registry],
   })
-  const away = new Counter({
+  const failedChecks = new Counter({
     name: 'ringpost_store_away_total',
     help: 'Readiness checks in which the store was unreachable.',
     registers: [registry],
   })
-  const counted = new Set([cacheCounts])
+  const countSources = new Set([cacheCounts])
   /** Retains the counts of closed sites, because a counter must not decrease. */
   let closed: CacheCounts = { hits: 0, misses: 0, stale: 0 }
   const lookups = new Counter({
@@ -47,7 +47,7 @@ export function createMetrics(
     labelNames: ['result'] as const,
     registers: [registry],
     collect() {
-      const counts = [closed, ...[...counted].map((each) => each())].reduce(sumOf)
+      const counts = [closed, ...[...countSources].map((each) => each())].reduce(addCounts)
       lookups.reset()
       lookups.inc({ result: 'hit' }, counts.hits)
       lookups.inc({ result: 'miss' }, counts.misses)
@@ -67,8 +67,8 @@ export function createMetrics(
     },
   )
   const site = { site: blog.site }
-  addGauges(registry, site, gaugesOf(blog))
-  if (search !== undefined) addGauges(registry, site, gaugesOfSearch(search))
+  addGauges(registry, site, storeGauges(blog))
+  if (search !== undefined) addGauges(registry, site, searchGauges(search))
   const spamChecks = new Counter({
     name: 'ringpost_spam_checks_total',
     help: 'Akismet checks by verdict; unknown means no response.',
@@ -86,24 +86,24 @@ export function createMetrics(
     observe(kind, method, status, took) {
       seconds.observe({ kind, method, status }, took)
     },
-    storeAnswers(answers) {
-      if (!answers) away.inc()
+    recordReadiness(isReachable) {
+      if (!isReachable) failedChecks.inc()
     },
-    spamAsked(said, tookMs, isOther = false) {
+    recordSpamCheck(said, tookMs, isOther = false) {
       spamChecks.inc({ site: isOther ? otherSites : blog.site, said })
       spamSeconds.observe(tookMs / 1_000)
     },
-    countAlso(counts) {
-      counted.add(counts)
+    addCacheCounts(counts) {
+      countSources.add(counts)
       return () => {
-        if (counted.delete(counts)) closed = sumOf(closed, counts())
+        if (countSources.delete(counts)) closed = addCounts(closed, counts())
       }
     },
     show: () => registry.metrics(),
   }
 }
 
-function sumOf(a: CacheCounts, b: CacheCounts): CacheCounts {
+function addCounts(a: CacheCounts, b: CacheCounts): CacheCounts {
   return { hits: a.hits + b.hits, misses: a.misses + b.misses, stale: a.stale + b.stale }
 }
 
@@ -136,14 +136,14 @@ function addGauges(
 }
 
 /** Defines a counter and its deprecated gauge alias. */
-function total(former: string, help: string, read: () => number): Gauges {
+function counterWithAlias(former: string, help: string, read: () => number): Gauges {
   const name = `${former}_total`
   return { [name]: [help, read], [former]: [`Deprecated alias of ${name}.`, read] }
 }
 
 const inSeconds = (ms: number | undefined): number | undefined => ms && ms / 1_000
 
-function gaugesOf(blog: Pick<Blog, 'indexScheduler' | 'ring' | 'siblings' | 'reports'>): Gauges {
+function storeGauges(blog: Pick<Blog, 'indexScheduler' | 'ring' | 'siblings' | 'reports'>): Gauges {
   const { indexScheduler, ring, reports } = blog
   return {
     ringpost_index_verified_timestamp_seconds: [
@@ -185,12 +185,12 @@ function gaugesOf(blog: Pick<Blog, 'indexScheduler' | 'ring' | 'siblings' | 'rep
         return otherCentres && inSeconds(Math.max(...otherCentres.map(({ ageMs }) => ageMs)))
       },
     ],
-    ...total(
+    ...counterWithAlias(
       'ringpost_sibling_merges',
       'Objects whose siblings this server has merged.',
       () => blog.siblings().merges,
     ),
-    ...total(
+    ...counterWithAlias(
       'ringpost_siblings_refused',
       'Puts that Riak rejected for too many siblings and that were retried against the stored value.',
       () => blog.siblings().refused,
@@ -206,7 +206,7 @@ function gaugesOf(blog: Pick<Blog, 'indexScheduler' | 'ring' | 'siblings' | 'rep
   }
 }
 
-function gaugesOfSearch(search: Pick<Search, 'state'>): Gauges {
+function searchGauges(search: Pick<Search, 'state'>): Gauges {
   return {
     ringpost_search_posts: ['Posts in the search index.', () => search.state().posts],
     ringpost_search_ready: [

@@ -2,11 +2,11 @@
 
 import type { Hono } from 'hono'
 
-import { acceptedEncodings, matchesNone } from '../request/headers.ts'
+import { acceptedEncodings, matchesIfNoneMatch } from '../request/headers.ts'
 import type { Asset } from '../files/assets.ts'
 import type { Metrics } from './metrics.ts'
 import { mediaPolicy } from '../request/security.ts'
-import type { Web } from '../context/app-context.ts'
+import type { AppContext } from '../context/app-context.ts'
 import type { BlogHealth } from '../../store/blog/blog.ts'
 import type { Env } from '../request/env.ts'
 
@@ -23,20 +23,20 @@ function sendAsset(asset: Asset, accept: string, ifNoneMatch: string | undefined
     vary: 'accept-encoding',
     etag: `"${tag}"`,
   }
-  if (matchesNone(ifNoneMatch, [tag])) return new Response(null, { status: 304, headers })
+  if (matchesIfNoneMatch(ifNoneMatch, [tag])) return new Response(null, { status: 304, headers })
   const [encoding = 'identity'] = acceptedEncodings(accept)
   const body = encoding === 'identity' ? asset.bytes : asset[encoding]
   if (encoding !== 'identity') headers['content-encoding'] = encoding
   return new Response(body as Buffer<ArrayBuffer>, { headers })
 }
 
-export function routeOperations(app: Hono<Env>, web: Web, metrics: Metrics): void {
+export function routeOperations(app: Hono<Env>, web: AppContext, metrics: Metrics): void {
   app.get('/healthz', (c) => c.json({ status: 'ok' }, 200, noStore))
 
   app.get('/readyz', async (c) => {
-    const away: BlogHealth = { answers: false, isSettled: false }
-    const { answers, isSettled, refusal } = await web.blog.health().catch(() => away)
-    metrics.storeAnswers(answers)
+    const unreachable: BlogHealth = { answers: false, isSettled: false }
+    const { answers, isSettled, refusal } = await web.blog.health().catch(() => unreachable)
+    metrics.recordReadiness(answers)
     // A read-only server still returns 200. Otherwise the proxy would stop sending it readers.
     const status = refusal === undefined ? 'ready' : 'read-only'
     if (answers) return c.json({ status, isSettled }, 200, noStore)

@@ -7,18 +7,18 @@ import { isSlug } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { PostView, SlugResolution } from '../../store/blog/blog.ts'
 import type { Page } from '../cache/cached-page.ts'
-import type { Visit } from '../comments/comment-section.tsx'
+import type { VisitorState } from '../comments/comment-section.tsx'
 import { commentAnchor, postPath } from '../urls/links.ts'
-import type { Web } from '../context/app-context.ts'
-import { fill } from '../words/words.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { fill } from '../words/messages.ts'
 import { commentsFeed } from '../feeds/atom.ts'
 import { gonePage, missingPage } from '../pages/error-pages.tsx'
 import { postPage } from '../pages/post.tsx'
-import { openPreviewLink } from '../pages/preview-link.ts'
+import { verifyPreviewLink } from '../pages/preview-link.ts'
 import { previewPage } from '../pages/preview.tsx'
 import type { Env } from '../request/env.ts'
 import { WebError } from '../request/problem.ts'
-import { visitOf } from '../comments/own-comments.ts'
+import { readVisitorState } from '../comments/own-comments.ts'
 
 /** Newest comments in a post's feed. */
 export const feedComments = 100
@@ -33,16 +33,20 @@ export function redirectPage(location: string, dependsOn: readonly string[]): Pa
   }
 }
 
-async function pageOfAnswer(
-  web: Web,
-  answer: SlugResolution,
-  asked: { readonly dependsOn: string; readonly kind?: 'post' | 'page'; readonly suffix?: string },
+async function renderResolution(
+  web: AppContext,
+  resolution: SlugResolution,
+  request: {
+    readonly dependsOn: string
+    readonly kind?: 'post' | 'page'
+    readonly suffix?: string
+  },
   show: (post: PostView) => Promise<Page>,
 ): Promise<Page> {
-  const { dependsOn, kind, suffix = '' } = asked
-  switch (answer.kind) {
+  const { dependsOn, kind, suffix = '' } = request
+  switch (resolution.kind) {
     case 'post': {
-      const { post } = answer
+      const { post } = resolution
       const ids = [dependsOn, `post:${post.id}`]
       if (!isPublic(post, web.clock.nowMs())) return missingPage(web, ids)
       if (kind !== undefined && post.kind !== kind)
@@ -52,10 +56,10 @@ async function pageOfAnswer(
       return others.length === 0 ? page : { ...page, dependsOn: [...page.dependsOn, ...others] }
     }
     case 'moved':
-      return redirectPage(postPath({ slug: answer.slug, kind: answer.kindOfPost }) + suffix, [
-        dependsOn,
-        `slug:${answer.slug}`,
-      ])
+      return redirectPage(
+        postPath({ slug: resolution.slug, kind: resolution.kindOfPost }) + suffix,
+        [dependsOn, `slug:${resolution.slug}`],
+      )
     case 'gone':
       return gonePage(web, [dependsOn])
     case 'hidden':
@@ -68,49 +72,54 @@ async function pageOfAnswer(
  * Autolinkers may include trailing punctuation, as in `/posts/x).`, and pasted URLs may end in a normal or zero-width
  * space.
  */
-const signsAtEnd = /(?<![\p{P}\p{S}\p{Z}\p{Cf}])[\p{P}\p{S}\p{Z}\p{Cf}]+$/u
+const trailingPunctuation = /(?<![\p{P}\p{S}\p{Z}\p{Cf}])[\p{P}\p{S}\p{Z}\p{Cf}]+$/u
 
 /** Replaces a 404 with a redirect to the slug without trailing punctuation. */
-function withoutSigns(page: Page, kind: 'post' | 'page', slug: string, suffix: string): Page {
-  const bare = slug.replace(signsAtEnd, '')
+function redirectTrimmedSlug(
+  page: Page,
+  kind: 'post' | 'page',
+  slug: string,
+  suffix: string,
+): Page {
+  const bare = slug.replace(trailingPunctuation, '')
   if (page.status !== 404 || bare === slug || !isSlug(bare)) return page
   return redirectPage(postPath({ slug: bare, kind }) + suffix, page.dependsOn)
 }
 
 export async function slugPage(
-  web: Web,
+  web: AppContext,
   kind: 'post' | 'page',
   slug: string,
   options: { readonly suffix?: string; readonly show: (post: PostView) => Promise<Page> },
 ): Promise<Page> {
   const { suffix = '' } = options
-  if (!isSlug(slug)) return withoutSigns(missingPage(web, []), kind, slug, suffix)
+  if (!isSlug(slug)) return redirectTrimmedSlug(missingPage(web, []), kind, slug, suffix)
   // Slugs are lower case.
   const key = slug.normalize('NFC').toLowerCase()
   const dependsOn = `slug:${key}`
-  const answer = await web.blog.posts.bySlug(key)
-  if (answer.kind === 'post' && key !== slug) {
-    return redirectPage(postPath(answer.post) + suffix, [dependsOn])
+  const resolution = await web.blog.posts.bySlug(key)
+  if (resolution.kind === 'post' && key !== slug) {
+    return redirectPage(postPath(resolution.post) + suffix, [dependsOn])
   }
-  if (answer.kind === 'none' && options.suffix === undefined) {
+  if (resolution.kind === 'none' && options.suffix === undefined) {
     // `/posts/…` may also be an imported alias.
     const page = await aliasPage(web, [`${kind}s/${slug}`], [dependsOn])
-    return withoutSigns(page, kind, slug, suffix)
+    return redirectTrimmedSlug(page, kind, slug, suffix)
   }
-  return pageOfAnswer(web, answer, { ...options, dependsOn, kind }, options.show)
+  return renderResolution(web, resolution, { ...options, dependsOn, kind }, options.show)
 }
 
 /** Redirects from an imported alias. @param paths - without a leading slash, most likely first. */
 export async function aliasPage(
-  web: Web,
+  web: AppContext,
   paths: readonly string[],
   dependsOn: readonly string[],
 ): Promise<Page> {
   const depends = [...dependsOn, ...paths.map((path) => `alias:${path}`)]
   for (const path of paths) {
-    const answer = await web.blog.posts.byAlias(path)
-    if (answer.kind === 'none') continue
-    return pageOfAnswer(web, answer, { dependsOn: `alias:${path}` }, (post) =>
+    const resolution = await web.blog.posts.byAlias(path)
+    if (resolution.kind === 'none') continue
+    return renderResolution(web, resolution, { dependsOn: `alias:${path}` }, (post) =>
       Promise.resolve(redirectPage(postPath(post), [`post:${post.id}`])),
     )
   }
@@ -122,15 +131,15 @@ export async function aliasPage(
  *
  * @param visitor - lets the author reach a comment that is still pending.
  */
-async function commentPlace(
-  web: Web,
+async function redirectToComment(
+  web: AppContext,
   post: PostView,
   id: string,
-  visit: Visit | undefined,
+  visitor: VisitorState | undefined,
 ): Promise<Page> {
   const dependsOn = [`thread:${post.id}`]
   const path = postPath(post)
-  const own = visit?.own?.find(({ comment }) => comment.id === id)
+  const own = visitor?.own?.find(({ comment }) => comment.id === id)
   if (own !== undefined && own.comment.status !== 'approved') {
     const held = `${path}?comment=held#comment-notice`
     return { ...redirectPage(held, []), status: 302, isKept: false }
@@ -149,46 +158,60 @@ async function commentPlace(
 }
 
 /** @param isPrivate - whether to personalise the page. */
-export function pageOfSlug(
-  web: Web,
+export function handlePost(
+  web: AppContext,
   kind: PostKind,
   c: Context<Env>,
-  isOwn: boolean,
+  isPrivate: boolean,
 ): Promise<Page> {
   return slugPage(web, kind, c.req.param('slug') ?? '', {
-    show: async (post) => postPage(web, post, isOwn ? await visitOf(web, c, post.id) : undefined),
+    show: async (post) =>
+      postPage(web, post, isPrivate ? await readVisitorState(web, c, post.id) : undefined),
   })
 }
 
-export function feedOfComments(web: Web, slug: string): Promise<Page> {
+export function handleCommentFeed(web: AppContext, slug: string): Promise<Page> {
   return slugPage(web, 'post', slug, {
     suffix: '/comments.atom',
     show: async (post) => {
       await web.frames.load()
-      const asked = { limit: feedComments, order: 'newest first' } as const
-      return commentsFeed(web, post, await web.blog.comments.ofPost(post.id, asked))
+      const request = { limit: feedComments, order: 'newest first' } as const
+      return commentsFeed(web, post, await web.blog.comments.ofPost(post.id, request))
     },
   })
 }
 
 /** Handles a GET of the form's action URL, for example after a reload. */
-export function backToComments(slug: string): Promise<Page> {
+export function redirectToComments(slug: string): Promise<Page> {
   return Promise.resolve(redirectPage(`/posts/${encodeURIComponent(slug)}#comments`, []))
 }
 
-export function pageOfComment(web: Web, c: Context<Env>, isOwn: boolean): Promise<Page> {
+export function handleCommentPermalink(
+  web: AppContext,
+  c: Context<Env>,
+  isPrivate: boolean,
+): Promise<Page> {
   const { slug = '', id = '' } = c.req.param()
   return slugPage(web, 'post', slug, {
     suffix: `/comments/${id}`,
     show: async (post) =>
-      commentPlace(web, post, id, isOwn ? await visitOf(web, c, post.id) : undefined),
+      redirectToComment(
+        web,
+        post,
+        id,
+        isPrivate ? await readVisitorState(web, c, post.id) : undefined,
+      ),
   })
 }
 
 /** `/preview/ID?key=…`: a post that is not published yet, for whoever has the link. */
-export async function answerPreview(web: Web, c: Context<Env>, id: string): Promise<Response> {
+export async function handlePreview(
+  web: AppContext,
+  c: Context<Env>,
+  id: string,
+): Promise<Response> {
   const nowMs = web.clock.nowMs()
-  const untilMs = openPreviewLink(id, c.req.query('key') ?? '', nowMs, web.config.secret)
+  const untilMs = verifyPreviewLink(id, c.req.query('key') ?? '', nowMs, web.config.secret)
   const post = untilMs === undefined ? undefined : await web.blog.posts.read(id)
   if (untilMs === undefined || post === undefined) throw new WebError('BLOG_NOT_FOUND')
   if (post.status === 'deleted') throw new WebError('BLOG_GONE')

@@ -6,9 +6,9 @@ import type { Page } from '../cache/cached-page.ts'
 import { xmlText } from '../feeds/feed-source.ts'
 import { missingPage } from '../pages/error-pages.tsx'
 import { pagesMax, searchFailed, searchPage } from '../pages/search.tsx'
-import { pageNumber, searchPath, searchWords } from '../cache/page-key.ts'
-import type { Web } from '../context/app-context.ts'
-import { fill } from '../words/words.ts'
+import { pageNumber, searchPath, parseSearchTerms } from '../cache/page-key.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { fill } from '../words/messages.ts'
 import type { Env } from '../request/env.ts'
 
 interface Group {
@@ -17,7 +17,7 @@ interface Group {
 }
 
 /** Counts the clients waiting for each search, so that it is aborted when all have disconnected. */
-export class Askers {
+export class SearchWaiters {
   readonly #groups = new Map<string, Group>()
 
   /**
@@ -27,25 +27,25 @@ export class Askers {
    */
   join(
     key: string,
-    gone: AbortSignal,
+    clientSignal: AbortSignal,
   ): { readonly signal: AbortSignal; readonly leave: () => void } {
     const group = this.#groups.get(key) ?? { controller: new AbortController(), present: 0 }
     this.#groups.set(key, group)
     group.present += 1
-    let isHere = true
-    const leave = (isGone: boolean): void => {
-      if (!isHere) return
-      isHere = false
-      gone.removeEventListener('abort', onGone)
+    let isWaiting = true
+    const leave = (hasDisconnected: boolean): void => {
+      if (!isWaiting) return
+      isWaiting = false
+      clientSignal.removeEventListener('abort', onDisconnect)
       group.present -= 1
       if (group.present > 0) return
       if (this.#groups.get(key) === group) this.#groups.delete(key)
       // A background revalidation continues even though no client is waiting.
-      if (isGone) group.controller.abort()
+      if (hasDisconnected) group.controller.abort()
     }
-    const onGone = (): void => leave(true)
-    gone.addEventListener('abort', onGone)
-    if (gone.aborted) leave(true)
+    const onDisconnect = (): void => leave(true)
+    clientSignal.addEventListener('abort', onDisconnect)
+    if (clientSignal.aborted) leave(true)
     return {
       signal: group.controller.signal,
       leave: () => leave(false),
@@ -53,10 +53,14 @@ export class Askers {
   }
 }
 
-export async function answerSearch(web: Web, c: Context<Env>, askers: Askers): Promise<Response> {
-  const words = searchWords(new URL(c.req.url).search)
+export async function handleSearch(
+  web: AppContext,
+  c: Context<Env>,
+  waiters: SearchWaiters,
+): Promise<Response> {
+  const words = parseSearchTerms(new URL(c.req.url).search)
   const page = pageNumber(c.req.url)
-  const { signal, leave } = askers.join(searchPath(words, page), c.req.raw.signal)
+  const { signal, leave } = waiters.join(searchPath(words, page), c.req.raw.signal)
   try {
     const find = web.pages.cached(async () =>
       page > pagesMax ? missingPage(web, []) : await searchPage(web, { words, page, signal }),
@@ -70,7 +74,7 @@ export async function answerSearch(web: Web, c: Context<Env>, askers: Askers): P
 }
 
 /** OpenSearch 1.1: with it browsers offer this search in their address bar. */
-export async function openSearchDescription(web: Web): Promise<Page> {
+export async function openSearchDescription(web: AppContext): Promise<Page> {
   const { settings, speech } = await web.frames.demand()
   const template = `${web.links.absolute('/search')}?q={searchTerms}`
   // The standard allows 16 characters.

@@ -15,28 +15,28 @@ import { isPlainEmailAddress, normaliseEmail } from '../../kernel/text.ts'
 import type { Subscriber } from '../../store/blog/blog.ts'
 import { withHeaders } from '../cache/cached-page.ts'
 import { isHoneypotFilled } from '../comments/comment-draft.ts'
-import { readerOfKey, subscriptionLink } from '../comments/mail-link.ts'
-import type { Web } from '../context/app-context.ts'
+import { decryptSubscriptionKey, subscriptionLink } from '../comments/mail-link.ts'
+import type { AppContext } from '../context/app-context.ts'
 import { newsletterPage, SubscribeForm, SubscriptionChoices } from '../pages/subscription.tsx'
 import type { Env } from '../request/env.ts'
-import { existing } from '../request/problem.ts'
+import { requireFound } from '../request/problem.ts'
 import { readForm } from '../request/read-body.ts'
 import { checkSameSite } from '../request/security.ts'
-import { createRateLimit, senderOf, type RateLimit } from '../request/sender.ts'
+import { createRateLimit, identifySender, type RateLimit } from '../request/sender.ts'
 
 /** `ana+1@` and `a.na@` reach the mailbox of `ana@` at many providers. */
-function mailboxOf(email: string): string {
+function canonicalMailbox(email: string): string {
   return normaliseEmail(email).replace(/^[^@]*/, (name) => name.replace(/\+.*|\./g, ''))
 }
 
-export function subscribeHandler(web: Web): (c: Context<Env>) => Promise<Response> {
+export function subscribeHandler(web: AppContext): (c: Context<Env>) => Promise<Response> {
   const { blog, clock, config } = web
-  const budget = (burst: number, refillMs: number): RateLimit =>
+  const createLimit = (burst: number, refillMs: number): RateLimit =>
     createRateLimit({ clock, burst, refillMs, addressesMax: limits.rateAddressesMax })
-  const senders = budget(5, 600_000)
-  const mailboxes = budget(3, limits.replyConfirmationIntervalMs)
+  const senders = createLimit(5, 600_000)
+  const mailboxes = createLimit(3, limits.replyConfirmationIntervalMs)
   // A global limit protects the mail server's reputation from distributed abuse.
-  const everybody = budget(300, 12_000)
+  const globalLimit = createLimit(300, 12_000)
 
   return async (c) => {
     checkSameSite(c.req.raw.headers, web.links.origin)
@@ -50,19 +50,21 @@ export function subscribeHandler(web: Web): (c: Context<Env>) => Promise<Respons
     const { words } = web.frames.known().speech
     const email = (form.get('email') ?? '').trim()
     const frequency = form.get('frequency') === 'weekly' ? 'weekly' : 'each'
-    const again = (error: string): Child => <SubscribeForm {...{ email, frequency, error }} />
+    const formWithError = (error: string): Child => (
+      <SubscribeForm {...{ email, frequency, error }} />
+    )
     if (!isPlainEmailAddress(email)) {
-      return web.pages.privately(c, newsletterPage(web, again(words.faults.email), 422))
+      return web.pages.privately(c, newsletterPage(web, formWithError(words.faults.email), 422))
     }
     const waitSeconds =
-      senders.take(senderOf(c, config.trustProxy).addressGroup) || everybody.take('')
+      senders.take(identifySender(c, config.trustProxy).addressGroup) || globalLimit.take('')
     if (waitSeconds > 0) {
-      const page = newsletterPage(web, again(words.errors[429].text), 429)
+      const page = newsletterPage(web, formWithError(words.errors[429].text), 429)
       return web.pages.privately(c, withHeaders(page, { 'retry-after': String(waitSeconds) }))
     }
-    if (!isHoneypotFilled(form) && mailboxes.take(mailboxOf(email)) === 0) {
+    if (!isHoneypotFilled(form) && mailboxes.take(canonicalMailbox(email)) === 0) {
       await blog.subscribers.requestConfirmation(email, frequency).catch((error: unknown) => {
-        mailboxes.giveBack(mailboxOf(email))
+        mailboxes.refund(canonicalMailbox(email))
         throw error
       })
     }
@@ -71,12 +73,12 @@ export function subscribeHandler(web: Web): (c: Context<Env>) => Promise<Respons
 }
 
 async function show(
-  web: Web,
+  web: AppContext,
   c: Context<Env>,
   find: (reader: string) => Promise<Subscriber | undefined>,
 ): Promise<Response> {
   const { secret } = web.config
-  const reader = existing(readerOfKey(c.req.query('key') ?? '', secret))
+  const reader = requireFound(decryptSubscriptionKey(c.req.query('key') ?? '', secret))
   const choices = (
     <SubscriptionChoices
       subscriber={await find(reader)}
@@ -87,11 +89,11 @@ async function show(
   return web.pages.privately(c, newsletterPage(web, choices))
 }
 
-export function showSubscription(web: Web, c: Context<Env>): Promise<Response> {
+export function showSubscription(web: AppContext, c: Context<Env>): Promise<Response> {
   return show(web, c, (reader) => web.blog.subscribers.read(reader))
 }
 
-export async function receiveSubscription(web: Web, c: Context<Env>): Promise<Response> {
+export async function receiveSubscription(web: AppContext, c: Context<Env>): Promise<Response> {
   const choice = (await readForm(c, limits.formBytesMax)).get('choice')
   const subscription = choice === 'each' || choice === 'weekly' ? choice : 'left'
   return show(web, c, (reader) =>

@@ -17,17 +17,17 @@ import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import type { Downloads, Timer } from '../../kernel/ports.ts'
 import { decodeUri, parseUrl } from '../../kernel/text.ts'
-import { demandOpen } from '../comments/admission.ts'
-import { bareHost, mentionLink, titleOfMention } from '../comments/mention.ts'
-import type { Web } from '../context/app-context.ts'
+import { requireCommentsOpen } from '../comments/admission.ts'
+import { bareHost, mentionLink, readMentionTitle } from '../comments/mention.ts'
+import type { AppContext } from '../context/app-context.ts'
 import type { Env } from '../request/env.ts'
 import { describeError, WebError } from '../request/problem.ts'
 import { readForm } from '../request/read-body.ts'
-import { senderOf, type CommentBudgets } from '../request/sender.ts'
+import { identifySender, type CommentRateLimits } from '../request/sender.ts'
 
 const mentionsWaitingMax = 100
 /** After this long, the sender gets a 202 and verification continues in the background. */
-export const mentionAnswerMs = 3_000
+export const mentionResponseMs = 3_000
 
 interface Mention {
   readonly source: URL
@@ -35,14 +35,18 @@ interface Mention {
   readonly postId: string
 }
 
-function say(status: number, text: string, headers: Readonly<Record<string, string>> = {}) {
+function textResponse(
+  status: number,
+  text: string,
+  headers: Readonly<Record<string, string>> = {},
+) {
   const type = { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' }
   return new Response(`${text}\n`, { status, headers: { ...type, ...headers } })
 }
 
 /** Follows local redirects to a public post and returns its id. @param open - requests a path anonymously. */
-async function postAt(
-  web: Web,
+async function resolveTargetPost(
+  web: AppContext,
   target: URL,
   open: (path: string) => Promise<Response>,
 ): Promise<string | undefined> {
@@ -65,8 +69,8 @@ async function postAt(
 }
 
 /** Fetches the source and updates the comment to match it. */
-async function follow(
-  web: Web,
+async function verifyMention(
+  web: AppContext,
   downloads: Downloads,
   { source, target, postId }: Mention,
 ): Promise<Response> {
@@ -85,38 +89,40 @@ async function follow(
   })
   const isRead = bytes instanceof Uint8Array
   if (!isRead && bytes.status !== 404 && bytes.status !== 410) {
-    return say(400, `source cannot be read: ${bytes.reason}.`)
+    return textResponse(400, `source cannot be read: ${bytes.reason}.`)
   }
-  const title = isRead ? titleOfMention({ bytes, address, type }, target.href) : undefined
-  const known = await comments.withKey(postId, idempotencyKey)
+  const title = isRead ? readMentionTitle({ bytes, address, type }, target.href) : undefined
+  const stored = await comments.withKey(postId, idempotencyKey)
   if (title === undefined) {
-    const why = isRead ? 'source has no link to target.' : `source cannot be read: ${bytes.reason}.`
-    if (known === undefined) return say(400, why)
-    const isShown = known.status === 'approved' || known.status === 'pending'
+    const reason = isRead
+      ? 'source has no link to target.'
+      : `source cannot be read: ${bytes.reason}.`
+    if (stored === undefined) return textResponse(400, reason)
+    const isShown = stored.status === 'approved' || stored.status === 'pending'
     if (isShown) {
       // Change the body too, so that the mention needs moderation again if the page returns.
-      await comments.edit(known.id, { body: `${mentionedIn}: ${source.host}` })
-      await comments.moderate(known.id, 'deleted', systemActors.author, { postId })
+      await comments.edit(stored.id, { body: `${mentionedIn}: ${source.host}` })
+      await comments.moderate(stored.id, 'deleted', systemActors.author, { postId })
     }
-    return say(200, `The mention was removed: ${why}`)
+    return textResponse(200, `The mention was removed: ${reason}`)
   }
   const link = mentionLink(title === '' ? source.host : title, source.href)
   const body = `${mentionedIn}: ${link}`
   const author = source.host.slice(0, limits.commentAuthorCharsMax)
-  if (known === undefined) {
-    await demandOpen(web, await web.blog.posts.read(postId).catch(ignoreStoreError))
+  if (stored === undefined) {
+    await requireCommentsOpen(web, await web.blog.posts.read(postId).catch(ignoreStoreError))
     const comment = { author, url: source.href, body }
     await comments.add(postId, comment, { verdict: 'pending', idempotencyKey })
-  } else if (known.body !== body) await comments.edit(known.id, { body })
-  return say(200, 'Thank you. New or changed mentions appear after moderation.')
+  } else if (stored.body !== body) await comments.edit(stored.id, { body })
+  return textResponse(200, 'Thank you. New or changed mentions appear after moderation.')
 }
 
 export function mentionHandler(
   app: Pick<Hono<Env>, 'request'>,
-  web: Web,
-  { comments: budget }: CommentBudgets,
+  web: AppContext,
+  { comments: budget }: CommentRateLimits,
 ): (c: Context<Env>) => Promise<Response> {
-  const turn = limitConcurrency(
+  const enqueue = limitConcurrency(
     limits.mentionConcurrency,
     mentionsWaitingMax,
     'too many webmentions are queued',
@@ -128,24 +134,26 @@ export function mentionHandler(
     const form = await readForm(c, limits.formBytesMax)
     const source = parseUrl(form.get('source') ?? '')
     const target = parseUrl(form.get('target') ?? '')
-    const areOfWeb = [source, target].every((url) => /^https?:$/.test(url?.protocol ?? ''))
-    if (source === undefined || target === undefined || !areOfWeb) {
-      return say(400, 'source and target must be HTTP or HTTPS URLs.')
+    const areHttpUrls = [source, target].every((url) => /^https?:$/.test(url?.protocol ?? ''))
+    if (source === undefined || target === undefined || !areHttpUrls) {
+      return textResponse(400, 'source and target must be HTTP or HTTPS URLs.')
     }
-    if (source.href.length > limits.urlCharsMax) return say(400, 'source is too long.')
+    if (source.href.length > limits.urlCharsMax) return textResponse(400, 'source is too long.')
     const home = bareHost(new URL(web.links.origin))
-    if (bareHost(source) === home) return say(400, 'source must be on another site.')
-    const { addressGroup } = senderOf(c, web.config.trustProxy)
+    if (bareHost(source) === home) return textResponse(400, 'source must be on another site.')
+    const { addressGroup } = identifySender(c, web.config.trustProxy)
     const wait = budget.take(addressGroup)
-    if (wait > 0) return say(429, `Try again in ${wait} s.`, { 'retry-after': String(wait) })
+    if (wait > 0)
+      return textResponse(429, `Try again in ${wait} s.`, { 'retry-after': String(wait) })
     let isLate = false
     let timer: Timer | undefined
     try {
       const open = async (path: string): Promise<Response> => app.request(path)
-      const postId = bareHost(target) === home ? await postAt(web, target, open) : undefined
-      if (postId === undefined) return say(400, 'target is not a post on this blog.')
-      const followed = turn(() => follow(web, downloads, { source, target, postId }))
-      followed.catch((error: unknown) => {
+      const postId =
+        bareHost(target) === home ? await resolveTargetPost(web, target, open) : undefined
+      if (postId === undefined) return textResponse(400, 'target is not a post on this blog.')
+      const verification = enqueue(() => verifyMention(web, downloads, { source, target, postId }))
+      verification.catch((error: unknown) => {
         if (isLate)
           log.write('warn', 'failed to process a webmention', {
             source: source.href,
@@ -154,14 +162,14 @@ export function mentionHandler(
       })
       // Without a deadline, a sender that serves the page only after this request would deadlock.
       const late = new Promise<Response>((resolve) => {
-        timer = clock.after(mentionAnswerMs, () => {
+        timer = clock.after(mentionResponseMs, () => {
           isLate = true
-          resolve(say(202, 'Thank you. The source is still being verified.'))
+          resolve(textResponse(202, 'Thank you. The source is still being verified.'))
         })
       })
-      return await Promise.race([followed, late])
+      return await Promise.race([verification, late])
     } catch (error) {
-      if (describeError(error).problem.status >= 500) budget.giveBack(addressGroup)
+      if (describeError(error).problem.status >= 500) budget.refund(addressGroup)
       throw error
     } finally {
       timer?.cancel()

@@ -91,7 +91,7 @@ interface FontPair {
   readonly heads: string
   readonly text: string
   /** The fallback font stacks. */
-  readonly spare: { readonly heads: string; readonly text: string }
+  readonly fallback: { readonly heads: string; readonly text: string }
   /** Whether small text also uses the body font. */
   readonly hasSmall: boolean
   /** The column width in rem that gives 62 to 72 characters per line. */
@@ -104,21 +104,21 @@ export const fontPairs: Readonly<Record<FontsName, FontPair>> = {
     text: 'lora',
     column: 31.6,
     hasSmall: false,
-    spare: { heads: 'Georgia,serif', text: 'Georgia,serif' },
+    fallback: { heads: 'Georgia,serif', text: 'Georgia,serif' },
   },
   modern: {
     heads: 'bricolage-grotesque',
     text: 'figtree',
     column: 31,
     hasSmall: true,
-    spare: { heads: 'system-ui,sans-serif', text: 'system-ui,sans-serif' },
+    fallback: { heads: 'system-ui,sans-serif', text: 'system-ui,sans-serif' },
   },
   typewriter: {
     heads: 'jetbrains-mono',
     text: 'karla',
     column: 31,
     hasSmall: true,
-    spare: { heads: 'ui-monospace,monospace', text: 'system-ui,sans-serif' },
+    fallback: { heads: 'ui-monospace,monospace', text: 'system-ui,sans-serif' },
   },
 }
 
@@ -145,7 +145,7 @@ function fontRules(assets: Assets, pair: FontPair): string {
     ...files(pair.heads).map((file) => fontFace(assets, 'heads', file)),
     ...files(pair.text).map((file) => fontFace(assets, 'words', file)),
   ]
-  const { heads, text } = pair.spare
+  const { heads, text } = pair.fallback
   const small = pair.hasSmall ? `;--sans:words,${text}` : ''
   return (
     `${faces.join('')}:root{--heads:heads,${heads};--serif:words,${text}${small};--column:${pair.column}rem}` +
@@ -154,91 +154,101 @@ function fontRules(assets: Assets, pair: FontPair): string {
 }
 
 /** Returns the selected or default font pair, or undefined for system fonts. */
-function pairOf(look: ThemeSettings): FontPair | undefined {
-  const chosen = fontNames.find((name) => name === look.fonts)
-  const name = chosen ?? (look.fonts === deviceFonts ? undefined : presetOf(look).fonts)
+function resolveFontPair(theme: ThemeSettings): FontPair | undefined {
+  const chosen = fontNames.find((name) => name === theme.fonts)
+  const name = chosen ?? (theme.fonts === deviceFonts ? undefined : resolvePreset(theme).fonts)
   return name === undefined ? undefined : fontPairs[name]
 }
 
-const presetOf = (look: ThemeSettings): Preset => presets[knownOrDefault(presetNames, look.preset)]
+const resolvePreset = (theme: ThemeSettings): Preset =>
+  presets[knownOrDefault(presetNames, theme.preset)]
 
-export const leadWidthsOf = (look: ThemeSettings): Preset['leadWidths'] => presetOf(look).leadWidths
+export const getCoverWidths = (theme: ThemeSettings): Preset['leadWidths'] =>
+  resolvePreset(theme).leadWidths
 
 /** Returns the accent colour if it is valid. */
-function accentOf({ accent = '' }: ThemeSettings): string | undefined {
+function parseAccent({ accent = '' }: ThemeSettings): string | undefined {
   return /^#[0-9a-f]{6}$/i.test(accent) ? accent : undefined
 }
 
 /** Returns the preset's colours, with the accent adjusted for contrast. */
-export function paletteOf(look: ThemeSettings, scheme: 'light' | 'dark'): Palette {
-  const { isTinted = false, [scheme]: own } = presetOf(look)
-  const accent = accentOf(look)
-  if (accent === undefined) return own
+export function buildPalette(theme: ThemeSettings, scheme: 'light' | 'dark'): Palette {
+  const { isTinted = false, [scheme]: base } = resolvePreset(theme)
+  const accent = parseAccent(theme)
+  if (accent === undefined) return base
   // Tinting a dark background with a dark accent would make cards invisible.
-  const ground = scheme === 'light' ? own.paper : own.raised
-  const tint = { raised: mixed(ground, accent, 0.08), line: mixed(own.paper, accent, 0.2) }
-  const palette = isTinted ? { ...own, ...tint } : own
+  const ground = scheme === 'light' ? base.paper : base.raised
+  const tint = {
+    raised: mixColours(ground, accent, 0.08),
+    line: mixColours(base.paper, accent, 0.2),
+  }
+  const palette = isTinted ? { ...base, ...tint } : base
   const towards = scheme === 'light' ? '#000000' : '#ffffff'
-  return { ...palette, link: readable(accent, [palette.paper, palette.raised], towards) }
+  return { ...palette, link: ensureContrast(accent, [palette.paper, palette.raised], towards) }
 }
 
-function colourRules(look: ThemeSettings): string {
+function colourRules(theme: ThemeSettings): string {
   const rules = (['light', 'dark'] as const).map((scheme) => {
-    const colours = Object.entries(paletteOf(look, scheme)).map(([name, hex]) => `--${name}:${hex}`)
+    const colours = Object.entries(buildPalette(theme, scheme)).map(
+      ([name, hex]) => `--${name}:${hex}`,
+    )
     return `:root{${colours.join(';')}}`
   })
   // The accent as a background for white text, in both light and dark mode.
-  const band = `:root{--band:${paletteOf(look, 'light').link}}`
+  const band = `:root{--band:${buildPalette(theme, 'light').link}}`
   return `${rules[0] ?? ''}${band}@media screen and (prefers-color-scheme:dark){${rules[1] ?? ''}}`
 }
 
 /** Escapes CSS so that it cannot close its style element or imitate a placeholder (`cache/cached-page.ts`). */
-function embeddable(css: string): string {
+function escapeInlineCss(css: string): string {
   // defence: own-rules
   return css.replace(/<(?=[/!?a-z])/gi, '\\3c ').replaceAll('/>', '/ >')
 }
 
-export interface LookStyle {
+export interface ThemeStyle {
   readonly element: string
   readonly hash: ContentHash
   /** Paths of fonts that every page needs. */
   readonly fonts: readonly string[]
-  readonly papers: { readonly light: string; readonly dark: string }
+  readonly backgrounds: { readonly light: string; readonly dark: string }
 }
 
-export function styleOf(assets: Assets, look: ThemeSettings): LookStyle {
+export function buildThemeStyle(assets: Assets, theme: ThemeSettings): ThemeStyle {
   const { looks, fonts, stylesheet, inlineStyle } = assets
-  const name = knownOrDefault(presetNames, look.preset)
-  const pair = pairOf(look)
-  const own = [
-    name === 'quiet' && accentOf(look) === undefined ? '' : colourRules(look),
+  const name = knownOrDefault(presetNames, theme.preset)
+  const pair = resolveFontPair(theme)
+  const extraCss = [
+    name === 'quiet' && parseAccent(theme) === undefined ? '' : colourRules(theme),
     pair === undefined ? '' : fontRules(assets, pair),
-    knownOrDefault(homeNames, look.home) === 'full' ? '' : looks.home,
-    (look.logo ?? '') === '' ? '' : looks.logo,
+    knownOrDefault(homeNames, theme.home) === 'full' ? '' : looks.home,
+    (theme.logo ?? '') === '' ? '' : looks.logo,
     looks[name],
-    embeddable(look.css ?? ''),
+    escapeInlineCss(theme.css ?? ''),
   ].join('')
-  const papers = { light: paletteOf(look, 'light').paper, dark: paletteOf(look, 'dark').paper }
-  if (own === '') return { ...inlineStyle, fonts: [], papers }
-  const style = `${stylesheet.bytes.toString()}${own}`
+  const papers = {
+    light: buildPalette(theme, 'light').paper,
+    dark: buildPalette(theme, 'dark').paper,
+  }
+  if (extraCss === '') return { ...inlineStyle, fonts: [], backgrounds: papers }
+  const style = `${stylesheet.bytes.toString()}${extraCss}`
   const files = pair === undefined ? [] : [pair.heads, pair.text]
   return {
     element: `<style>${style}</style>`,
     hash: contentHash(style),
     fonts: files.flatMap((file) => fonts.get(`${file}-latin-normal`)?.path ?? []),
-    papers,
+    backgrounds: papers,
   }
 }
 
 type Colour = readonly [red: number, green: number, blue: number]
 
 /** @param hex - `#rrggbb`. */
-function colourOf(hex: string): Colour {
+function parseColour(hex: string): Colour {
   const part = (at: number): number => Number.parseInt(hex.slice(at, at + 2), 16)
   return [part(1), part(3), part(5)]
 }
 
-const hexOf = (colour: Colour): string =>
+const toHex = (colour: Colour): string =>
   `#${colour.map((part) => Math.round(part).toString(16).padStart(2, '0')).join('')}`
 
 /** WCAG 2.2, "relative luminance". */
@@ -252,18 +262,18 @@ function luminance(colour: Colour): number {
 
 /** From 1 to 21. */
 export function contrast(a: string, b: string): number {
-  const [light = 0, dark = 0] = [luminance(colourOf(a)), luminance(colourOf(b))].sort(
+  const [light = 0, dark = 0] = [luminance(parseColour(a)), luminance(parseColour(b))].sort(
     (x, y) => y - x,
   )
   return (light + 0.05) / (dark + 0.05)
 }
 
 /** @param share - the weight of the second colour, from 0 to 1. */
-export function mixed(first: string, second: string, share: number): string {
-  const from = colourOf(first)
-  const to = colourOf(second)
+export function mixColours(first: string, second: string, share: number): string {
+  const from = parseColour(first)
+  const to = parseColour(second)
   const part = (at: 0 | 1 | 2): number => from[at] + (to[at] - from[at]) * share
-  return hexOf([part(0), part(1), part(2)])
+  return toHex([part(0), part(1), part(2)])
 }
 
 /**
@@ -271,14 +281,14 @@ export function mixed(first: string, second: string, share: number): string {
  *
  * @param towards - black for light backgrounds, white for dark ones.
  */
-export function readable(
+export function ensureContrast(
   hex: string,
-  behind: readonly string[],
+  backgrounds: readonly string[],
   towards: '#000000' | '#ffffff',
 ): string {
   for (let step = 0; step <= 50; step++) {
-    const found = mixed(hex, towards, step / 50)
-    if (behind.every((each) => contrast(found, each) >= 4.6)) return found
+    const found = mixColours(hex, towards, step / 50)
+    if (backgrounds.every((background) => contrast(found, background) >= 4.6)) return found
   }
   return towards
 }

@@ -34,7 +34,7 @@ export function tagPath(tag: string): string {
 }
 
 /** Normalises a tag from a URL to its key. Undefined if it cannot be a valid tag. */
-export function tagAsked(text: string): string | undefined {
+export function parseTagSegment(text: string): string | undefined {
   const key = tagKey(text)
   // Lower-casing can make a string longer.
   return isBlank(text) || key.length > limits.tagCharsMax * 4 ? undefined : key

@@ -7,7 +7,7 @@ import { isbot } from 'isbot'
 
 import type { Views } from '../../store/blog/blog.ts'
 import type { PageServerOptions } from '../cache/serve-page.ts'
-import type { Frames } from '../page-data/layout-data.ts'
+import type { LayoutCache } from '../page-data/layout-data.ts'
 
 /** No real browser has a longer user agent. */
 const agentCharsMax = 400
@@ -32,7 +32,7 @@ function isRobot(agent: string | undefined): boolean {
 
 export function viewCounter(
   views: Views,
-  frames: Frames,
+  frames: LayoutCache,
   publicUrl: string,
 ): PageServerOptions['onDocument'] {
   const ownSite = siteOfReferrer.exec(publicUrl)?.[1]

@@ -9,8 +9,8 @@ import '../../store/collaboration/working-copy.ts'
 
 import { openMentions } from '../../server/site-workers.ts'
 import { getClusterRequirements } from '../../commands/store/open-store.ts'
-import { createApp, createSubscriberLetters, type AppWithParts } from '../../http/app.tsx'
-import { createAnswerLetters } from '../../http/comments/answer-letters.ts'
+import { createApp, createSubscriberEmails, type AppWithParts } from '../../http/app.tsx'
+import { createReplyEmails } from '../../http/comments/reply-emails.ts'
 import type { PeerNetwork, AtomicFile } from '../../kernel/ports.ts'
 import { createReplyMail } from '../../mail/reply-mail.ts'
 import { createCommentMail } from '../../mail/comment-mail.ts'
@@ -87,7 +87,7 @@ function startWorkers(
   const source = { blog, url: blogUrl, secret: sessionSecret, rendered: app.parts.web.rendered }
   const mailer = services.mailer(clock)
   const shared = { clock, random, log, blog, mailer }
-  const bulk = { ...shared, letters: createSubscriberLetters(source), openMailer: () => mailer }
+  const bulk = { ...shared, letters: createSubscriberEmails(source), openMailer: () => mailer }
   const workers = [
     blog.sweeper,
     blog.indexScheduler,
@@ -96,7 +96,7 @@ function startWorkers(
     createReplyMail({
       ...shared,
       answers: blog.replyNotifications,
-      letters: createAnswerLetters(source),
+      letters: createReplyEmails(source),
     }),
     createConfirmationMail(bulk),
     createPostMail(bulk),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sizeOfPicture } from '../../../src/http/markdown/picture-sizes.ts'
+import { readImageSize } from '../../../src/http/markdown/image-sizes.ts'
 import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { cpuMs } from '../../support/cpu-ms.ts'
 import { gif, png, svg, turnedJpeg, webp } from '../../support/image-headers.ts'
@@ -10,7 +10,7 @@ test('reads the dimensions of 500 corrupt images within the CPU time budget', ()
   for (let n = 0; n < 500; n++) {
     const noise = Buffer.from(random.bytes(400))
     ;[png, gif, svg, webp, turnedJpeg][n % 5]!.subarray(0, 16).copy(noise)
-    sizeOfPicture(noise)
+    readImageSize(noise)
   }
   expect(cpuMs() - began).toBeLessThan(10_000)
 })

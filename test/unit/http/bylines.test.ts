@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { plainText } from '../../../src/http/markdown/html-cuts.ts'
+import { plainText } from '../../../src/http/markdown/html-fragments.ts'
 import { openTestApp } from '../../support/test-app.ts'
 
 test.each([

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 
-import { rangeOf } from '../../../src/http/files/media.ts'
+import { parseByteRange } from '../../../src/http/files/media.ts'
 
 const of = (range: string | undefined, ifRange?: string, length = 100): unknown => {
-  const found = rangeOf({ range, ifRange }, length, 'tag')
+  const found = parseByteRange({ range, ifRange }, length, 'tag')
   return found.kind === 'part' ? [found.start, found.end] : found.kind
 }
 

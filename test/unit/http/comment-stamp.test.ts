@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 
 import {
-  judgeStamp,
-  keepStamp,
-  makeStamp,
+  classifyStamp,
+  reuseOrCreateStamp,
+  createFormStamp,
   commentStampMsMin,
   commentStampMsMax,
 } from '../../../src/http/comments/admission.ts'
@@ -11,7 +11,7 @@ import {
 const nowMs = 1_800_000_000_000
 const secret = 'a secret of tests'
 const judge = (stamp: string, atMs: number, postId = 'p'): string =>
-  judgeStamp(stamp, postId, atMs, secret)
+  classifyStamp(stamp, postId, atMs, secret)
 
 describe('the stamp of a form', () => {
   test.each([
@@ -22,10 +22,10 @@ describe('the stamp of a form', () => {
     [commentStampMsMax + 1, 'old'],
     [-60_000, 'young'],
   ])('%i ms later is %s', (ageMs, state) => {
-    expect(judge(makeStamp('p', nowMs, secret), nowMs + ageMs)).toBe(state)
+    expect(judge(createFormStamp('p', nowMs, secret), nowMs + ageMs)).toBe(state)
   })
 
-  const stamp = makeStamp('p', nowMs, secret)
+  const stamp = createFormStamp('p', nowMs, secret)
   const earlier = (nowMs - 60_000).toString(36)
   test.each([
     ['', 'absent'],
@@ -33,7 +33,7 @@ describe('the stamp of a form', () => {
     [stamp.slice(0, -1), 'forged'],
     [`${earlier}.${stamp.split('.')[1]}`, 'forged'],
     [`${stamp}.x`, 'forged'],
-    [makeStamp('p', nowMs, 'another secret'), 'forged'],
+    [createFormStamp('p', nowMs, 'another secret'), 'forged'],
     [`${'9'.repeat(5_000)}.x`, 'forged'],
   ])('%j is %s', (text, state) => {
     expect(judge(text, nowMs + 10_000)).toBe(state)
@@ -44,9 +44,10 @@ describe('the stamp of a form', () => {
   })
 
   test('of a form given back counts from the first one, as long as that is any good', () => {
-    const again = (text: string, atMs: number): string => keepStamp(text, 'p', atMs, secret)
+    const again = (text: string, atMs: number): string =>
+      reuseOrCreateStamp(text, 'p', atMs, secret)
     expect(again(stamp, nowMs + 1_000)).toBe(stamp)
-    for (const useless of ['', 'x', makeStamp('p', nowMs - 2 * commentStampMsMax, secret)]) {
+    for (const useless of ['', 'x', createFormStamp('p', nowMs - 2 * commentStampMsMax, secret)]) {
       expect(judge(again(useless, nowMs), nowMs)).toBe('young')
     }
   })

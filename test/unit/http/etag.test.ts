@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 
-import { matchesNone, readIfMatch } from '../../../src/http/request/headers.ts'
+import { matchesIfNoneMatch, readIfMatch } from '../../../src/http/request/headers.ts'
 
 describe('If-None-Match', () => {
   test.each([
@@ -14,7 +14,7 @@ describe('If-None-Match', () => {
     ['', false],
     [undefined, false],
   ])('%s names the tag a: %s', (header, expected) => {
-    expect(matchesNone(header, ['a'])).toBe(expected)
+    expect(matchesIfNoneMatch(header, ['a'])).toBe(expected)
   })
 })
 

@@ -4,7 +4,7 @@ import { beforeEach, expect, test } from 'vitest'
 
 import type { PostData } from '../../../buckets/post-fields.ts'
 import { buildStarterTypes } from '../../../src/http/admin/kinds/starters.ts'
-import { english } from '../../../src/http/words/words.ts'
+import { english } from '../../../src/http/words/messages.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'
 
 let app: TestApp

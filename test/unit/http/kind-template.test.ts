@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { fillTemplate, type AroundText } from '../../../src/http/pages/kind-fields.tsx'
+import { fillTemplate, type AroundText } from '../../../src/http/pages/custom-fields.tsx'
 
 const filled = (template: string, data: Record<string, readonly string[]>): AroundText =>
   fillTemplate(template, (name) => data[name] ?? [])

@@ -11,7 +11,7 @@ import {
   presetNames,
   type ThemeSettings,
 } from '../../../buckets/sites/theme.ts'
-import { contrast, paletteOf } from '../../../src/http/themes/themes.ts'
+import { contrast, buildPalette } from '../../../src/http/themes/themes.ts'
 import { loadAssets } from '../../../src/http/files/assets.ts'
 import { png } from '../../support/files.ts'
 import { fillSampleBlog } from '../../support/sample-blog.ts'
@@ -48,7 +48,7 @@ describe('colours', () => {
   test.each(presetNames.flatMap((preset) => schemes.map((scheme) => [preset, scheme] as const)))(
     'of %s can be read in the %s',
     (preset, scheme) => {
-      const { paper, raised, ink, soft, link } = paletteOf({ preset }, scheme)
+      const { paper, raised, ink, soft, link } = buildPalette({ preset }, scheme)
       expect(shared(scheme)).toHaveLength(6)
       for (const text of [ink, soft, link, ...shared(scheme)]) {
         for (const behind of [paper, raised]) {
@@ -62,13 +62,13 @@ describe('colours', () => {
     for (const accent of ['#ffff00', '#000000', '#ffffff', '#777777', '#ff0000', '#00ff88']) {
       for (const preset of presetNames) {
         for (const scheme of schemes) {
-          const { paper, raised, link } = paletteOf({ preset, accent }, scheme)
+          const { paper, raised, link } = buildPalette({ preset, accent }, scheme)
           expect(contrast(link, paper)).toBeGreaterThanOrEqual(4.5)
           expect(contrast(link, raised)).toBeGreaterThanOrEqual(4.5)
         }
       }
     }
-    expect(paletteOf({ accent: '#123456' }, 'light').link).toBe('#123456')
+    expect(buildPalette({ accent: '#123456' }, 'light').link).toBe('#123456')
   })
 })
 

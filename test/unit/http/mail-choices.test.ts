@@ -2,7 +2,7 @@
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { mailKeyOf } from '../../../src/http/comments/mail-link.ts'
+import { createMailKey } from '../../../src/http/comments/mail-link.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import type { MailedComment } from '../../../src/store/blog/blog.ts'
 import { htmlFaults } from '../../support/html-faults.ts'
@@ -78,7 +78,7 @@ describe('the link in a mail', () => {
 
   beforeEach(async () => {
     comment = await published()
-    path = `/mail?key=${mailKeyOf({ reader: comment.reader, commentId: comment.id }, testSecret)}`
+    path = `/mail?key=${createMailKey({ reader: comment.reader, commentId: comment.id }, testSecret)}`
   })
 
   test('changes nothing by being opened; its buttons do', async () => {

@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import {
-  boundaryOf,
-  parameterOf,
+  parseBoundary,
+  getDispositionParameter,
   parseMultipart,
   streamMultipart,
 } from '../../../src/http/files/multipart.ts'
@@ -35,7 +35,7 @@ describe('a form with files', () => {
           else data.append(field, new File([Uint8Array.from(bytes)], file))
         }
         const sent = new Response(data)
-        const boundary = boundaryOf(sent.headers.get('content-type')) ?? ''
+        const boundary = parseBoundary(sent.headers.get('content-type')) ?? ''
         const got = await parseMultipart(Buffer.from(await sent.arrayBuffer()), boundary)
         expect(got.map((each) => [each.name, each.fileName, [...each.bytes]])).toEqual(
           parts.map(({ field, file, bytes }) => [
@@ -109,11 +109,11 @@ describe('a form with files', () => {
 })
 
 test('names as curl, Chrome and a path of Windows write them', () => {
-  expect(parameterOf('; name="a"; filename="x\\"y.png"', 'filename')).toBe('x"y.png')
-  expect(parameterOf('; name="a"; filename="x%22y.png"', 'filename')).toBe('x"y.png')
-  expect(parameterOf('; filename="C:\\new\\a.png"', 'filename')).toBe('C:\\new\\a.png')
-  expect(parameterOf('attachment; filename=a.png', 'filename')).toBe('a.png')
-  expect(parameterOf('; name="a"', 'filename')).toBeUndefined()
-  expect(boundaryOf('multipart/form-data; boundary="a b"')).toBe('a b')
-  expect(boundaryOf('image/png')).toBeUndefined()
+  expect(getDispositionParameter('; name="a"; filename="x\\"y.png"', 'filename')).toBe('x"y.png')
+  expect(getDispositionParameter('; name="a"; filename="x%22y.png"', 'filename')).toBe('x"y.png')
+  expect(getDispositionParameter('; filename="C:\\new\\a.png"', 'filename')).toBe('C:\\new\\a.png')
+  expect(getDispositionParameter('attachment; filename=a.png', 'filename')).toBe('a.png')
+  expect(getDispositionParameter('; name="a"', 'filename')).toBeUndefined()
+  expect(parseBoundary('multipart/form-data; boundary="a b"')).toBe('a b')
+  expect(parseBoundary('image/png')).toBeUndefined()
 })

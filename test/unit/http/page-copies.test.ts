@@ -3,8 +3,11 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import { pageRetryMs, pageStaleMs } from '../../../src/http/cache/page-cache.ts'
-import { pageCopiesMs, pageCopyAgeMsMax } from '../../../src/http/cache/page-copies.ts'
-import { pageRegularMs } from '../../../src/http/cache/page-shelf.ts'
+import {
+  pageSnapshotIntervalMs,
+  pageSnapshotAgeMsMax,
+} from '../../../src/http/cache/page-snapshots.ts'
+import { pagePromotionMs } from '../../../src/http/cache/segmented-lru.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 import { memoryFile, type MemoryFile } from '../../support/open-search.ts'
@@ -43,7 +46,7 @@ async function serverInTheDark(settings: Settings = {}): Promise<TestApp> {
 /** Reads a page as people do who come back to it. */
 async function comeBackTo(app: TestApp, path: string): Promise<string> {
   await app.get(path)
-  app.clock.advance(pageRegularMs)
+  app.clock.advance(pagePromotionMs)
   await app.get(path)
   await new Promise(setImmediate)
   return (await app.get(path)).text()
@@ -58,7 +61,7 @@ const keysOf = (kept: MemoryFile): readonly string[] => {
 
 const turn = (app: TestApp): Promise<unknown> => {
   const before = file.replacements
-  app.clock.advance(pageCopiesMs)
+  app.clock.advance(pageSnapshotIntervalMs)
   return until('the copies are kept', 30_000, () => file.replacements > before)
 }
 
@@ -122,7 +125,7 @@ describe('a server restarted while the store is away', () => {
     await comeBackTo(before, '/posts/short')
     await before.close()
     const between = await serverInTheDark()
-    between.clock.advance(pageCopiesMs)
+    between.clock.advance(pageSnapshotIntervalMs)
     await between.close()
     const after = await serverInTheDark()
     expect((await after.get('/')).headers.get('ringpost-stale')).toBe('1')
@@ -147,7 +150,7 @@ describe('a server restarted while the store is away', () => {
     await before.close()
     const after = openTestApp({ copies: { file, version: '1.0.0' } })
     await fillSampleBlog(after.blog)
-    after.clock.advance(pageCopyAgeMsMax + pageStaleMs)
+    after.clock.advance(pageSnapshotAgeMsMax + pageStaleMs)
     await after.start()
     after.blog.failure = away
     expect((await after.get('/posts/short')).status).toBe(503)
@@ -188,7 +191,7 @@ describe('the copies on disk', () => {
       await comeBackTo(app, path)
     }
     await app.get('/archive', own)
-    app.clock.advance(pageRegularMs)
+    app.clock.advance(pagePromotionMs)
     await app.get('/archive', own)
     await turn(app)
     await app.close()
@@ -213,12 +216,12 @@ describe('the copies on disk', () => {
   test('are not written where nothing has changed, and again after a disk that was full', async () => {
     const app = await serverOf()
     file.failure = new Error('ENOSPC')
-    app.clock.advance(pageCopiesMs)
+    app.clock.advance(pageSnapshotIntervalMs)
     await until('the failure is told', 5_000, () => app.logged.join().includes('ENOSPC'))
     file.failure = undefined
     await turn(app)
     const { replacements } = file
-    app.clock.advance(pageCopiesMs)
+    app.clock.advance(pageSnapshotIntervalMs)
     await app.close()
     expect(file.replacements).toBe(replacements)
   })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { everybodysKey, pageText, sharedKey } from '../../../src/http/cache/page-key.ts'
+import { publicPageKey, getPageParameter, sharedKey } from '../../../src/http/cache/page-key.ts'
 
 describe('the key of a page', () => {
   test.each([
@@ -39,14 +39,14 @@ describe('the key of a page', () => {
     "a post's page with ?%s is one visitor's own; everybody's stands in for it",
     (query) => {
       expect(sharedKey(`/posts/one?${query}`)).toBeUndefined()
-      expect(everybodysKey(`/posts/one?${query}`)).toBe('/posts/one')
+      expect(publicPageKey(`/posts/one?${query}`)).toBe('/posts/one')
       // Elsewhere it means nothing, and takes nobody past the cache.
       expect(sharedKey(`/?${query}`)).toBe('/')
     },
   )
 
   test('the page number is what stands after page=, and not after another name', () => {
-    expect(pageText('/?page=2&page=3')).toBe('2')
-    expect(pageText('/?homepage=2')).toBeUndefined()
+    expect(getPageParameter('/?page=2&page=3')).toBe('2')
+    expect(getPageParameter('/?homepage=2')).toBeUndefined()
   })
 })

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { PageShelf, pageRegularMs } from '../../../src/http/cache/page-shelf.ts'
+import { SegmentedLru, pagePromotionMs } from '../../../src/http/cache/segmented-lru.ts'
 
 interface Value {
   readonly text: string
@@ -8,14 +8,14 @@ interface Value {
   readonly sinceMs: number
 }
 
-const later = pageRegularMs
+const later = pagePromotionMs
 
 let gone: string[]
-let shelf: PageShelf<Value>
+let shelf: SegmentedLru<Value>
 beforeEach(() => {
   gone = []
   // 25 for newcomers, 75 for regulars.
-  shelf = new PageShelf<Value>(100, (key, { text }) => gone.push(`${key}:${text}`))
+  shelf = new SegmentedLru<Value>(100, (key, { text }) => gone.push(`${key}:${text}`))
 })
 
 const put = (key: string, bytes = 10, text = 'v1'): void => {
@@ -57,7 +57,7 @@ describe('a shelf of pages', () => {
     put('moment')
     shelf.get('moment', later - 1)
     putRegular('regular')
-    expect([...shelf.regulars()]).toEqual(['regular'])
+    expect([...shelf.protectedKeys()]).toEqual(['regular'])
     for (let n = 0; n < 50; n++) {
       put(`crawled ${n}`)
       shelf.get(`crawled ${n}`, later - 1)
@@ -69,7 +69,7 @@ describe('a shelf of pages', () => {
 
   test('a regular for which there is no more room is a newcomer again, and not gone at once', () => {
     for (let n = 0; n < 8; n++) putRegular(`r${n}`)
-    expect([...shelf.regulars()]).toHaveLength(7)
+    expect([...shelf.protectedKeys()]).toHaveLength(7)
     expect([shelf.peek('r0')?.text, gone]).toEqual(['v1', []])
     for (const key of ['x', 'y', 'z']) put(key)
     expect([shelf.peek('r0'), gone]).toEqual([undefined, ['r0:v1', 'x:v1']])
@@ -92,7 +92,7 @@ describe('a shelf of pages', () => {
     put('b', 10, 'v2')
     expect(['a', 'b'].map((key) => shelf.peek(key)?.text)).toEqual(['v2', 'v2'])
     expect(gone).toEqual(['a:v1', 'b:v1'])
-    expect([...shelf.regulars()]).toEqual(['b'])
+    expect([...shelf.protectedKeys()]).toEqual(['b'])
   })
 
   test('one larger than all there is room for is not held, nor does it push others out', () => {

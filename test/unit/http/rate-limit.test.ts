@@ -20,10 +20,10 @@ describe('the rate limit', () => {
     const limit = createRateLimit({ clock, burst: 2, refillMs: 10_000, addressesMax: 10 })
     for (let n = 0; n < 5; n++) {
       expect(limit.take('a')).toBe(0)
-      limit.giveBack('a')
+      limit.refund('a')
     }
-    limit.giveBack('a')
-    limit.giveBack('b')
+    limit.refund('a')
+    limit.refund('b')
     expect([limit.take('a'), limit.take('a'), limit.take('a')]).toEqual([0, 0, 10])
   })
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 
-import { Askers } from '../../../src/http/routes/search-routes.tsx'
+import { SearchWaiters } from '../../../src/http/routes/search-routes.tsx'
 
 describe('who waits for a search', () => {
   test('nobody any more, once all who asked the same have gone', () => {
-    const askers = new Askers()
+    const askers = new SearchWaiters()
     const [ann, bob] = [new AbortController(), new AbortController()]
     const { signal } = askers.join('otter', ann.signal)
     expect(askers.join('otter', bob.signal).signal).toBe(signal)
@@ -16,7 +16,7 @@ describe('who waits for a search', () => {
   })
 
   test('others, who asked for something else, are not concerned', () => {
-    const askers = new Askers()
+    const askers = new SearchWaiters()
     const ann = new AbortController()
     const { signal } = askers.join('heron', new AbortController().signal)
     askers.join('otter', ann.signal)
@@ -25,7 +25,7 @@ describe('who waits for a search', () => {
   })
 
   test('one who was answered has not gone, even if the connection ends then', () => {
-    const askers = new Askers()
+    const askers = new SearchWaiters()
     const ann = new AbortController()
     const { signal, leave } = askers.join('otter', ann.signal)
     leave()
@@ -34,7 +34,7 @@ describe('who waits for a search', () => {
   })
 
   test('one who had left before anything was looked for', () => {
-    const { signal } = new Askers().join('otter', AbortSignal.abort())
+    const { signal } = new SearchWaiters().join('otter', AbortSignal.abort())
     expect(signal.aborted).toBe(true)
   })
 })

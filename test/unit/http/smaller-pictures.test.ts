@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 
-import { scalesWaitingMax } from '../../../src/http/files/smaller-pictures.ts'
+import { resizeQueueMax } from '../../../src/http/files/resized-images.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 import type { ImageScaler } from '../../../src/kernel/ports.ts'
 import { png } from '../../support/files.ts'
@@ -171,7 +171,7 @@ describe('a smaller picture', () => {
     pictures.wait = new Promise<void>((resolve) => (go = resolve))
     const app = openTestApp({ pictures })
     const hashes: string[] = []
-    for (let n = 0; n <= scalesWaitingMax; n++) hashes.push(await upload(app, photo(2_000, n)))
+    for (let n = 0; n <= resizeQueueMax; n++) hashes.push(await upload(app, photo(2_000, n)))
     const answers = hashes.map((hash) => app.get(`/media/${hash}/480/a.jpg`))
     expect((await answers.at(-1))?.status).toBe(302)
     go()

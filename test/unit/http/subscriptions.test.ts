@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
-import { mailKeyOf, subscriptionLink } from '../../../src/http/comments/mail-link.ts'
+import { createMailKey, subscriptionLink } from '../../../src/http/comments/mail-link.ts'
 import { htmlFaults } from '../../support/html-faults.ts'
 import { openTestApp, testSecret, type TestApp } from '../../support/test-app.ts'
 
@@ -104,7 +104,7 @@ describe('the link in a letter', () => {
 
   test('“No mail at all” in a mail about answers ends the subscription, too', async () => {
     await app.form(link, { choice: 'each' })
-    const key = mailKeyOf({ reader: hashEmail(ana), commentId: '0'.repeat(26) }, testSecret)
+    const key = createMailKey({ reader: hashEmail(ana), commentId: '0'.repeat(26) }, testSecret)
     await app.form(`/mail?key=${key}`, { choice: 'none' })
     expect(await stateOfAna()).toBe('left')
   })

@@ -2,7 +2,7 @@
 
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
-import { mentionAnswerMs } from '../../../src/http/routes/webmention.ts'
+import { mentionResponseMs } from '../../../src/http/routes/webmention.ts'
 import { commentRefillMs } from '../../../src/http/request/sender.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 import { fillSampleBlog } from '../../support/sample-blog.ts'
@@ -173,7 +173,7 @@ describe('a mention', () => {
       pages.set(`${source}?${at}`, `<a href="${target}">Read</a>`)
     }
     await vi.waitFor(() => {
-      app.clock.advance(mentionAnswerMs)
+      app.clock.advance(mentionResponseMs)
       expect(statuses).toEqual([202, 202, 202, 202, 202])
     })
     come()

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 
-import { urnOf } from '../../../src/http/feeds/feed-source.ts'
+import { toUrn } from '../../../src/http/feeds/feed-source.ts'
 import { openImport } from '../../../src/import/open-import.ts'
 import { systemActors } from '../../../src/kernel/reserved-names.ts'
 import { hears, importInto, postAt, writeInto } from '../../support/import-into.ts'
@@ -121,7 +121,7 @@ test('a post first imported without a feed id keeps its generated id', async () 
   await importInto(older.blog, join(root, 'blog.xml'))
   const feed = await (await older.get('/feed.rss')).text()
   expect(feed).toContain('Pears alone.')
-  expect(feed).toContain(`>${urnOf(imported.id)}</guid>`)
+  expect(feed).toContain(`>${toUrn(imported.id)}</guid>`)
 })
 
 describe('feed id and modification date', () => {

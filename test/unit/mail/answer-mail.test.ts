@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
-import { createAnswerLetters } from '../../../src/http/comments/answer-letters.ts'
-import { openMailKey } from '../../../src/http/comments/mail-link.ts'
+import { createReplyEmails } from '../../../src/http/comments/reply-emails.ts'
+import { decryptMailKey } from '../../../src/http/comments/mail-link.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 import {
   createReplyMail,
@@ -43,7 +43,7 @@ let postId: string
 const mailOf = (of: Blog): MailWorker =>
   createReplyMail({
     answers: of.replyNotifications,
-    letters: createAnswerLetters({ blog: of, url: 'https://blog.example', secret }),
+    letters: createReplyEmails({ blog: of, url: 'https://blog.example', secret }),
     mailer: {
       send(letter, to, signal) {
         tries += 1
@@ -101,7 +101,7 @@ async function nextMails(by: MailWorker = mail): Promise<readonly Sent[]> {
 /** Presses a button of the page behind the link in a letter. */
 async function press(letter: EmailMessage | undefined, choice: ReaderChoice): Promise<void> {
   const key = new URL(letter!.leave!).searchParams.get('key')!
-  const { reader, commentId } = openMailKey(key, secret)!
+  const { reader, commentId } = decryptMailKey(key, secret)!
   clock.advance(1_000)
   await blog.replyNotifications.choose(
     reader,

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import { createRenderedPosts } from '../../../src/http/markdown/rendered-posts.ts'
-import { createSubscriberLetters } from '../../../src/http/subscribers/letters.ts'
+import { createSubscriberEmails } from '../../../src/http/subscribers/emails.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 import type { EmailMessage } from '../../../src/mail/email-message.ts'
 import { MailboxMissing, EmailDeferred, EmailRejected } from '../../../src/mail/mailer.ts'
@@ -35,7 +35,7 @@ function optionsFor(of: Blog): SubscriberMailOptions {
   return {
     ...shared,
     random: seededRandom(7),
-    letters: createSubscriberLetters({
+    letters: createSubscriberEmails({
       blog: of,
       rendered: createRenderedPosts(shared),
       url: 'https://blog.example',

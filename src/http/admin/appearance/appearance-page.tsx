@@ -11,11 +11,11 @@ import {
   type ThemeSettings,
 } from '../../../../buckets/sites/theme.ts'
 import type { SiteSettings } from '../../../store/blog/blog.ts'
-import { paletteOf } from '../../themes/themes.ts'
-import { navigationOf } from '../../pages/layout.tsx'
+import { buildPalette } from '../../themes/themes.ts'
+import { buildNavigation } from '../../pages/layout.tsx'
 import { blocksInOrder } from '../../pages/sidebar.tsx'
-import { useAdminWords, useWords } from '../../words/speech.ts'
-import { fill, fillWith } from '../../words/words.ts'
+import { useAdminMessages, useMessages } from '../../words/locale.ts'
+import { fill, fillWith } from '../../words/messages.ts'
 import { Button, Field } from '../common/field.tsx'
 import { linkTo } from '../common/components.tsx'
 
@@ -39,7 +39,7 @@ function Choice(
 
 /** Shows the blog's live home page in each theme, so there are no screenshots to keep up to date. */
 function Themes({ look }: { look: ThemeSettings }): Child {
-  const messages = useAdminWords().appearance
+  const messages = useAdminMessages().appearance
   const chosen = knownOrDefault(presetNames, look.preset)
   return (
     <fieldset class="themes">
@@ -58,7 +58,7 @@ function Themes({ look }: { look: ThemeSettings }): Child {
               name="preset"
               value={preset}
               checked={preset === chosen}
-              data-accent={paletteOf({ preset }, 'light').link}
+              data-accent={buildPalette({ preset }, 'light').link}
             />
             {messages.themes[preset].label}
           </label>
@@ -79,7 +79,7 @@ function SortableItem(props: {
   readonly children?: Child
 }): Child {
   const { id, place, name, isShown, children } = props
-  const messages = useAdminWords().appearance
+  const messages = useAdminMessages().appearance
   return (
     <li>
       <input type="hidden" name={`${id}-place`} value={String(place)} />
@@ -98,7 +98,7 @@ function SortableItem(props: {
 
 /** Options for the preview. They are submitted with the form, but are not part of the theme. */
 function PreviewOptions({ hasPost }: { hasPost: boolean }): Child {
-  const messages = useAdminWords().appearance
+  const messages = useAdminMessages().appearance
   return (
     <p class="preview-choices">
       {hasPost ? (
@@ -116,8 +116,8 @@ function PreviewOptions({ hasPost }: { hasPost: boolean }): Child {
 }
 
 function Blocks({ settings }: { settings: SiteSettings }): Child {
-  const messages = useAdminWords().appearance
-  const titles = useWords().sidebar
+  const messages = useAdminMessages().appearance
+  const titles = useMessages().sidebar
   return (
     <fieldset>
       <legend>{messages.sidebar}</legend>
@@ -145,13 +145,13 @@ function Blocks({ settings }: { settings: SiteSettings }): Child {
 }
 
 function Menu({ settings }: { settings: SiteSettings }): Child {
-  const messages = useAdminWords().appearance
+  const messages = useAdminMessages().appearance
   return (
     <fieldset>
       <legend>{messages.menu}</legend>
       <p class="hint">{fillWith(messages.menuHint, { settings: linkTo('/admin/settings') })}</p>
       <ol class="order">
-        {navigationOf(settings, useWords()).map(({ url, name, isHidden }, at) => (
+        {buildNavigation(settings, useMessages()).map(({ url, name, isHidden }, at) => (
           <SortableItem id={`menu-${at}`} place={at + 1} name={name} isShown={!isHidden}>
             <input type="hidden" name={`menu-${at}-url`} value={url} />
           </SortableItem>
@@ -168,7 +168,7 @@ export function AppearanceForm(props: {
 }): Child {
   const { settings, was, hasPost } = props
   const { look } = settings
-  const messages = useAdminWords().appearance
+  const messages = useAdminMessages().appearance
   const fontChoices = [
     ['', messages.fontsOfTheme] as const,
     ...fontNames.map((name) => [name, messages.fontPairs[name]] as const),
@@ -209,7 +209,7 @@ export function AppearanceForm(props: {
             type="color"
             name="accent"
             id="accent"
-            value={look.accent ?? paletteOf(look, 'light').link}
+            value={look.accent ?? buildPalette(look, 'light').link}
             aria-label={messages.colour}
           />
         </fieldset>

@@ -20,9 +20,9 @@ import { InvalidInputError } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
 import type { SiteSettings } from '../../../store/blog/blog.ts'
 import { parseThemeJson } from '../../../store/blog/settings-text.ts'
-import { styleOf, type LookStyle } from '../../themes/themes.ts'
+import { buildThemeStyle, type ThemeStyle } from '../../themes/themes.ts'
 import { homePage } from '../../pages/home.tsx'
-import { navigationOf } from '../../pages/layout.tsx'
+import { buildNavigation } from '../../pages/layout.tsx'
 import { postPage } from '../../pages/post.tsx'
 import { blocksInOrder } from '../../pages/sidebar.tsx'
 import { contentHash, contentSecurityPolicy } from '../../request/security.ts'
@@ -80,7 +80,7 @@ function themeWithDefaults(settings: SiteSettings): ThemeSettings {
     preset: knownOrDefault(presetNames, look.preset),
     home: knownOrDefault(homeNames, look.home),
     blocks: blocksInOrder(settings),
-    menu: navigationOf(settings).map(({ url, isHidden }) => ({
+    menu: buildNavigation(settings).map(({ url, isHidden }) => ({
       url,
       ...(isHidden ? { isHidden } : {}),
     })),
@@ -223,7 +223,7 @@ export function save(context: AdminFormContext): Promise<Response> {
 const inertCss = 'a,form{pointer-events:none;interactivity:inert}'
 
 /** Returns a page's CSS, forced to the given colour scheme regardless of the device's preference. */
-function forceColorScheme({ element }: LookStyle, scheme: string | null): string {
+function forceColorScheme({ element }: ThemeStyle, scheme: string | null): string {
   const rules = element.slice('<style>'.length, -'</style>'.length)
   if (scheme !== 'light' && scheme !== 'dark') return rules
   const chosen = rules.replace(/\(prefers-color-scheme: ?(\w+)\)/g, (_all, requested) =>
@@ -248,7 +248,7 @@ async function preview(
   const page = await (found?.kind === 'post'
     ? postPage(themed, found.post, {})
     : homePage(themed, 1))
-  const style = styleOf(assets, look)
+  const style = buildThemeStyle(assets, look)
   const rules = forceColorScheme(style, view.get('scheme'))
   const body = (typeof page.body === 'string' ? page.body : await page.body.text()).replace(
     style.element,
@@ -282,7 +282,7 @@ export async function previewPreset(context: AdminContext): Promise<Response> {
 /** The stylesheet of the editor's preview. */
 export async function sendStyle({ web }: AdminContext): Promise<Response> {
   const { settings } = await web.frames.load()
-  const style = styleOf({ ...web.assets, fontDisplay: 'block' }, settings.look)
+  const style = buildThemeStyle({ ...web.assets, fontDisplay: 'block' }, settings.look)
   return new Response(forceColorScheme(style, null), {
     headers: { 'content-type': 'text/css; charset=utf-8', 'cache-control': 'private, no-store' },
   })

@@ -7,7 +7,7 @@
 import { limits } from '../../../kernel/limits.ts'
 import { parseUrl } from '../../../kernel/text.ts'
 import type { AppGrant, AuthorView } from '../../../store/blog/blog.ts'
-import type { Web } from '../../context/app-context.ts'
+import type { AppContext } from '../../context/app-context.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 
 export const allGrants = ['create', 'draft', 'update', 'delete', 'media', 'read'] as const
@@ -72,7 +72,7 @@ export interface Code
 }
 
 export function createCode(
-  { blog, clock, config }: Web,
+  { blog, clock, config }: AppContext,
   { client, redirect, challenge, grants }: AuthorizationRequest,
   { name, account, generation }: AuthorView,
 ): string {
@@ -83,7 +83,7 @@ export function createCode(
 }
 
 /** @returns undefined if the code is forged or expired. */
-export function verifyCode({ clock, config }: Web, text: string): Code | undefined {
+export function verifyCode({ clock, config }: AppContext, text: string): Code | undefined {
   // A code must have a single valid encoding, because its token is derived from it.
   if (text.split('.').length !== 2) return undefined
   const code = openSealed(purpose, text, config.secret) as Code | undefined
@@ -91,6 +91,6 @@ export function verifyCode({ clock, config }: Web, text: string): Code | undefin
 }
 
 /** The issuer identifier (RFC 9207). */
-export function getIssuer({ links }: Web): string {
+export function getIssuer({ links }: AppContext): string {
   return links.absolute('/')
 }

@@ -5,9 +5,9 @@ import type { Child } from 'hono/jsx'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { formatMs, compareText } from '../../../kernel/text.ts'
 import type { RingState } from '../../../store/blog/blog.ts'
-import type { AnswerTimes, ClusterReport, ReportedNode } from '../../context/app-context.ts'
-import { useAdminWords, counted, useSpeech, type Speech } from '../../words/speech.ts'
-import { type AdminWords, fill, fillWith } from '../../words/words.ts'
+import type { ResponseTimes, ClusterReport, ReportedNode } from '../../context/app-context.ts'
+import { useAdminMessages, formatPlural, useLocale, type Locale } from '../../words/locale.ts'
+import { type AdminMessages, fill, fillWith } from '../../words/messages.ts'
 import { adminPage, type AdminContext } from '../common/admin-page.tsx'
 import { Stats, InEnglish, Svg } from '../common/components.tsx'
 import { groupBy } from '../../../kernel/group-by.ts'
@@ -54,14 +54,14 @@ function segmentPath(from: number, to: number): string {
 function RingDiagram({ owners, shares }: { owners: Owners; shares: readonly RingShare[] }): Child {
   const hueOf = new Map(shares.map(({ node, hue }) => [node, hue]))
   const segmentSize = 1 / owners.length
-  const locale = useSpeech()
-  const messages = useAdminWords().cluster
+  const locale = useLocale()
+  const messages = useAdminMessages().cluster
   return (
     <Svg
       class="ring"
       viewBox="0 0 200 200"
       role="img"
-      aria-label={counted(locale, messages.ring, owners.length)}
+      aria-label={formatPlural(locale, messages.ring, owners.length)}
     >
       {owners.map((owner, partition) => {
         const hue = owner === undefined ? undefined : hueOf.get(owner)
@@ -78,7 +78,7 @@ function RingDiagram({ owners, shares }: { owners: Owners; shares: readonly Ring
   )
 }
 
-type Messages = AdminWords['cluster']
+type Messages = AdminMessages['cluster']
 
 export async function show(context: AdminContext): Promise<Response> {
   const { web, locale } = context
@@ -125,7 +125,7 @@ const isUnreachable = ({ name }: ReportedNode): boolean => name === undefined
 
 /** Explains whether a "not found" from the store is currently reliable. */
 function describeRingState(
-  locale: Speech,
+  locale: Locale,
   state: RingState,
   report: ClusterReport | undefined,
 ): string {
@@ -137,13 +137,13 @@ function describeRingState(
       ? messages.notWhole
       : troubleAgeMs < 60_000
         ? messages.away
-        : counted(locale, messages.wasAway, Math.round(troubleAgeMs / 60_000))
+        : formatPlural(locale, messages.wasAway, Math.round(troubleAgeMs / 60_000))
   return fill(messages.unsettled, { why })
 }
 
 function Report({ report }: { report: ClusterReport }): Child {
   const { nodes, findings, admin, isEmbedded } = report
-  const messages = useAdminWords().cluster
+  const messages = useAdminMessages().cluster
   return (
     <>
       {findings.length === 0 ? null : (
@@ -182,7 +182,7 @@ function Report({ report }: { report: ClusterReport }): Child {
 }
 
 function Nodes({ nodes }: { nodes: readonly ReportedNode[] }): Child {
-  const messages = useAdminWords().cluster
+  const messages = useAdminMessages().cluster
 
   return (
     <section class="wide" tabindex={0} aria-label={messages.nodes}>
@@ -220,7 +220,7 @@ function Nodes({ nodes }: { nodes: readonly ReportedNode[] }): Child {
   )
 }
 
-function formatLatencies(times: AnswerTimes | undefined, { tooFew }: Messages): string {
+function formatLatencies(times: ResponseTimes | undefined, { tooFew }: Messages): string {
   return times === undefined ? tooFew : `${formatMs(times.median)}, ${formatMs(times.slow)}`
 }
 
@@ -228,7 +228,7 @@ function formatLatencies(times: AnswerTimes | undefined, { tooFew }: Messages): 
 function formatCounters({ name, numbers }: ReportedNode, messages: Messages): string {
   if (name === undefined) return ''
   if (numbers === undefined) return messages.notTold
-  const { number } = useSpeech()
+  const { number } = useLocale()
   const { gets, puts, readRepairs } = numbers
   return fill(messages.counters, {
     gets: number(gets),
@@ -239,8 +239,8 @@ function formatCounters({ name, numbers }: ReportedNode, messages: Messages): st
 
 function Ownership({ owners, nodes }: ClusterReport): Child {
   const shares = computeShares(owners)
-  const locale = useSpeech()
-  const messages = useAdminWords().cluster
+  const locale = useLocale()
+  const messages = useAdminMessages().cluster
   if (owners.length === 0) return <p>{messages.noOwners}</p>
   if (shares.length === 0) return <p>{messages.ownersLate}</p>
   const unknown = owners.filter((owner) => owner === undefined).length
@@ -263,7 +263,7 @@ function Ownership({ owners, nodes }: ClusterReport): Child {
         ))}
         {unknown === 0 ? null : (
           <li>
-            {counted(
+            {formatPlural(
               locale,
               nodes.some(isUnreachable) ? messages.ofAway : messages.unseen,
               unknown,

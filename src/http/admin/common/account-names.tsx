@@ -8,7 +8,7 @@ import type { Child } from 'hono/jsx'
 
 import { accountName, isAccountName } from '../../../../buckets/authors/bucket.ts'
 import { isReservedName } from '../../../kernel/reserved-names.ts'
-import { type Speech, useAdminWords } from '../../words/speech.ts'
+import { type Locale, useAdminMessages } from '../../words/locale.ts'
 import { toFieldErrors, Field, createFieldProps, type FieldErrors } from './field.tsx'
 
 export interface AccountNames {
@@ -31,7 +31,7 @@ export function newAccount({ name, account }: AccountNames): {
 }
 
 /** Maps validation errors to the fields in which the user can fix them. @throws any other error. */
-export function toNameErrors(error: unknown, typed: AccountNames, locale: Speech): FieldErrors {
+export function toNameErrors(error: unknown, typed: AccountNames, locale: Locale): FieldErrors {
   const { name, account } = typed
   const errors = [...toFieldErrors(error, locale)].map(([field, messages]): [string, string] => {
     if (field === 'displayName') return ['name', messages]
@@ -52,7 +52,7 @@ export function AccountField(props: {
   const { typed, errors, isAlwaysRendered = false } = props
   const isNeeded = needsUsername(typed.name)
   if (!isNeeded && !isAlwaysRendered) return null
-  const messages = useAdminWords().names
+  const messages = useAdminMessages().names
   const state: Readonly<Record<string, string>> = isNeeded ? {} : { hidden: 'hidden' }
 
   return (

@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { isStoreAway } from '../../request/problem.ts'
+import { isStoreOutage } from '../../request/problem.ts'
 import { adminPage, type AdminContext } from './admin-page.tsx'
 import { Notice } from './components.tsx'
 
@@ -16,7 +16,7 @@ export function showActionResult(
   error: unknown,
   page: { readonly title: string; readonly result: Child },
 ): Promise<Response> {
-  if (!isStoreAway(error) || context.c.req.query('done') === undefined) throw error
+  if (!isStoreOutage(error) || context.c.req.query('done') === undefined) throw error
   return adminPage(context, {
     title: page.title,
     children: (

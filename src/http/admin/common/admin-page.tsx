@@ -3,17 +3,17 @@
 import type { Context } from 'hono'
 
 import type { BoundedCount } from '../../../store/blog/blog.ts'
-import type { Web } from '../../context/app-context.ts'
+import type { AppContext } from '../../context/app-context.ts'
 import type { Env } from '../../request/env.ts'
-import { type AdminSpeech, speechTo } from '../../words/speech.ts'
-import { type AdminWords, fill } from '../../words/words.ts'
+import { type AdminLocale, loadAdminLocale } from '../../words/locale.ts'
+import { type AdminMessages, fill } from '../../words/messages.ts'
 import type { LoginLimit } from './login-limit.ts'
 import { type SignedIn, hasRole } from './signed-in.ts'
 import type { Child } from 'hono/jsx'
 import { raw } from 'hono/html'
 import { escapeHtml } from '../../../kernel/text.ts'
 import { documentLanguage, renderToText } from '../../pages/layout.tsx'
-import { likedLanguages } from '../../request/headers.ts'
+import { parseAcceptLanguage } from '../../request/headers.ts'
 import { contentSecurityPolicy } from '../../request/security.ts'
 import { accountPath, openConflictsPath } from './paths.ts'
 import { Tabs, formatCount } from './components.tsx'
@@ -21,10 +21,10 @@ import { waitAtMost } from '../../../kernel/async.ts'
 
 /** The context of a request that need not be authenticated. */
 export interface GuestContext {
-  readonly web: Web
+  readonly web: AppContext
   readonly c: Context<Env>
   /** The locale negotiated from `Accept-Language`. */
-  readonly locale: AdminSpeech
+  readonly locale: AdminLocale
   /** The rate limiter for password attempts. */
   readonly logins: LoginLimit
 }
@@ -51,7 +51,7 @@ export function wantsJson(c: Context<Env>): boolean {
 
 export interface MenuEntry {
   readonly path: string
-  readonly name: keyof AdminWords['menu']
+  readonly name: keyof AdminMessages['menu']
   readonly under?: string | undefined
 }
 
@@ -64,7 +64,7 @@ export interface AdminPage {
   /** Path of the page's script, a module. */
   readonly script?: string | undefined
   /** The message groups that are passed to the script, such as `uploading`. */
-  readonly scriptMessages?: readonly (keyof AdminWords)[]
+  readonly scriptMessages?: readonly (keyof AdminMessages)[]
   /** Uses the full window width and hides the heading visually, as the editor does. */
   readonly isFullWidth?: boolean
 }
@@ -75,11 +75,11 @@ export interface AdminPage {
  * @param zone - the time zone for formatting. Defaults to the blog's.
  */
 export function negotiateLocale(
-  { frames }: Web,
+  { frames }: AppContext,
   c: Context<Env>,
   zone: string = frames.known().settings.timeZone,
-): Promise<AdminSpeech> {
-  return speechTo(likedLanguages(c.req.header('accept-language')), zone)
+): Promise<AdminLocale> {
+  return loadAdminLocale(parseAcceptLanguage(c.req.header('accept-language')), zone)
 }
 
 /** The `lang` attribute for the blog's content, or undefined if it matches the language of the admin page. */
@@ -198,14 +198,18 @@ export function barePage(
 }
 
 /** Renders a page that is not translated. */
-export async function englishPage(web: Web, c: Context<Env>, page: AdminPage): Promise<Response> {
-  return barePage({ web, c, locale: await speechTo([], 'UTC') }, page)
+export async function englishPage(
+  web: AppContext,
+  c: Context<Env>,
+  page: AdminPage,
+): Promise<Response> {
+  return barePage({ web, c, locale: await loadAdminLocale([], 'UTC') }, page)
 }
 
 /** Messages for `src/browser/shared/messages.ts`, which has the English messages of public pages built in. */
 function serializeScriptMessages(
   { script, scriptMessages = [] }: AdminPage,
-  { isEnglish, words, admin }: AdminSpeech,
+  { isEnglish, words, admin }: AdminLocale,
 ): string | undefined {
   if (script === undefined || (isEnglish && scriptMessages.length === 0)) return undefined
   const groups = Object.fromEntries(scriptMessages.map((name) => [name, admin[name]]))
@@ -213,9 +217,9 @@ function serializeScriptMessages(
 }
 
 function renderDocument(
-  web: Web,
+  web: AppContext,
   page: AdminPage,
-  locale: AdminSpeech,
+  locale: AdminLocale,
   [menu, tabs]: Child[],
 ): string {
   const { title, children, script, isFullWidth = false } = page

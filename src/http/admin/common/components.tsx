@@ -2,10 +2,10 @@
 
 import type { Child } from 'hono/jsx'
 
-import { isoSeconds, useDates, useSpeech, useAdminWords } from '../../words/speech.ts'
+import { isoSeconds, useDates, useLocale, useAdminMessages } from '../../words/locale.ts'
 import type { BoundedCount } from '../../../store/blog/blog.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
-import { type Forms, fillWith } from '../../words/words.ts'
+import { type PluralForms, fillWith } from '../../words/messages.ts'
 
 /** A banner above a page or form. It is styled as a success by default. */
 export function Notice(props: {
@@ -33,7 +33,7 @@ export function SavedAt({ at }: { at: string }): Child {
 
 /** Marks untranslated text, such as command output, as English for screen readers. */
 export function InEnglish({ children }: { children: Child }): Child {
-  if (useSpeech().isEnglish) return <>{children}</>
+  if (useLocale().isEnglish) return <>{children}</>
   return (
     <span lang="en" dir="ltr">
       {children}
@@ -121,11 +121,11 @@ export function Pagination({
   first?: PageLink | NoLink
   next: PageLink | NoLink
 }): Child {
-  const { isRightToLeft } = useSpeech()
+  const { isRightToLeft } = useLocale()
   const [back, forward] = isRightToLeft ? ['→', '←'] : ['←', '→']
   if (!first && !next) return null
   return (
-    <nav class="pages" aria-label={useAdminWords().frame.pages}>
+    <nav class="pages" aria-label={useAdminMessages().frame.pages}>
       {first ? (
         <a href={first[0]}>
           {back} {first[1]}
@@ -207,11 +207,11 @@ export function UnreadableNotice({
   gap,
 }: {
   ids: readonly string[]
-  phrase: Forms
+  phrase: PluralForms
   gap: string
 }): Child {
   if (ids.length === 0) return null
-  const { form, number } = useSpeech()
+  const { form, number } = useLocale()
   const command = <code>ringpost doctor</code>
   const values = { count: number(ids.length), [gap]: ids.slice(0, 5).join(', '), command }
   return <Notice isBad>{fillWith(form(phrase, ids.length), values)}</Notice>

@@ -2,10 +2,10 @@
 
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { isReservedName, systemActors } from '../../../kernel/reserved-names.ts'
-import type { AdminWords } from '../../words/words.ts'
+import type { AdminMessages } from '../../words/messages.ts'
 import type { GuestContext } from './admin-page.tsx'
 
-const systemLabels: Readonly<Record<string, keyof AdminWords['people']>> = {
+const systemLabels: Readonly<Record<string, keyof AdminMessages['people']>> = {
   [systemActors.merge]: 'server',
   [systemActors.slugs]: 'server',
   [systemActors.importer]: 'import',

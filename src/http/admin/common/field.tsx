@@ -5,8 +5,14 @@ import type { Child, JSX } from 'hono/jsx'
 import { InvalidInputError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { upperFirst } from '../../../kernel/text.ts'
-import { counted, reasonWords, useAdminWords, useSpeech, type Speech } from '../../words/speech.ts'
-import { fill } from '../../words/words.ts'
+import {
+  formatPlural,
+  localiseReason,
+  useAdminMessages,
+  useLocale,
+  type Locale,
+} from '../../words/locale.ts'
+import { fill } from '../../words/messages.ts'
 
 export interface FieldProps {
   readonly name: string
@@ -199,15 +205,15 @@ export function Submit({ label, does }: { label: string; does?: string }): Child
 /** Fields for a new password and its confirmation. @param label - the label of the first field. */
 export function NewPassword({ label, errors }: { label: string; errors: FieldErrors }): Child {
   const fieldProps = createFieldProps<'password' | 'again'>({}, errors)
-  const locale = useSpeech()
-  const messages = useAdminWords().fields
+  const locale = useLocale()
+  const messages = useAdminMessages().fields
   return (
     <>
       <Field
         {...fieldProps('password')}
         label={label}
         type="password"
-        hint={counted(locale, messages.passwordHint, limits.passwordCharsMin)}
+        hint={formatPlural(locale, messages.passwordHint, limits.passwordCharsMin)}
         autocomplete="new-password"
         isRequired
       />
@@ -259,14 +265,16 @@ function toSentence(text: string): string {
 }
 
 /** Converts a validation error to one sentence per field. @throws any other error. */
-export function toFieldErrors(error: unknown, locale: Speech): ReadonlyMap<string, string> {
+export function toFieldErrors(error: unknown, locale: Locale): ReadonlyMap<string, string> {
   if (!(error instanceof InvalidInputError)) throw error
-  return new Map(error.issues.map((issue) => [issue.field, toSentence(reasonWords(locale, issue))]))
+  return new Map(
+    error.issues.map((issue) => [issue.field, toSentence(localiseReason(locale, issue))]),
+  )
 }
 
 /** Converts a validation error to a single sentence. @throws any other error. */
-export function formatValidationError(error: unknown, locale: Speech): string {
+export function formatValidationError(error: unknown, locale: Locale): string {
   if (!(error instanceof InvalidInputError)) throw error
-  const reasons = error.issues.map((issue) => reasonWords(locale, issue).replace(/[.。।]$/, ''))
+  const reasons = error.issues.map((issue) => localiseReason(locale, issue).replace(/[.。।]$/, ''))
   return fill(locale.admin.fields.refused, { why: reasons.join('; ') })
 }

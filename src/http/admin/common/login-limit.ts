@@ -88,7 +88,7 @@ export function createLoginLimit({ clock }: { readonly clock: Clock }): LoginLim
         const nameWait = names.take(attempt.name)
         // defence: tries-of-a-name
         if (nameWait > 0) {
-          addresses.giveBack(attempt.addressGroup)
+          addresses.refund(attempt.addressGroup)
           return nameWait
         }
       }
@@ -112,8 +112,8 @@ export function createLoginLimit({ clock }: { readonly clock: Clock }): LoginLim
 
   function refundBuckets({ device, addressGroup, name }: LoginAttempt): void {
     if (device !== undefined) return
-    addresses.giveBack(addressGroup)
-    names.giveBack(name)
+    addresses.refund(addressGroup)
+    names.refund(name)
   }
 }
 

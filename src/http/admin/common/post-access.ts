@@ -4,14 +4,14 @@ import { setCookie } from 'hono/cookie'
 
 import type { PostView } from '../../../store/blog/blog.ts'
 import { cookieOptions, readCookie } from '../../request/cookies.ts'
-import { existing, WebError } from '../../request/problem.ts'
+import { requireFound, WebError } from '../../request/problem.ts'
 import type { AdminFormContext, AdminContext } from './admin-page.tsx'
 import { requirePostAccess } from './signed-in.ts'
 import { ignoreUnsettled } from '../../../kernel/errors.ts'
 import { reason } from '../../../kernel/faults.ts'
 
 export function getPostId({ c }: Pick<AdminContext, 'c'>): string {
-  return existing(c.req.param('id'))
+  return requireFound(c.req.param('id'))
 }
 
 /** @returns undefined if the post has not been saved yet. @throws WebError BLOG_ROLE_TOO_LOW */
@@ -34,7 +34,7 @@ export function readEditableOrNewPost(
 
 /** @throws WebError BLOG_NOT_FOUND, BLOG_ROLE_TOO_LOW */
 export async function requireEditablePost(context: AdminContext): Promise<PostView> {
-  return existing(await readEditablePost(context))
+  return requireFound(await readEditablePost(context))
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Signed values for URLs. They pass the result of a form to the next page without server-side state. */
 
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib'
-import { isSignedBy, signatureOf } from '../../request/security.ts'
+import { verifySignature, createSignature } from '../../request/security.ts'
 
 /** Longer values are compressed, because nginx accepts only 4 KB of response headers, including `Location`. */
 const plainCharsMax = 1_000
@@ -15,13 +15,13 @@ export function seal(purpose: string, value: unknown, secret: string): string {
     json.length <= plainCharsMax
       ? Buffer.from(json).toString('base64url')
       : compressedPrefix + brotliCompressSync(json).toString('base64url')
-  return `${text}.${signatureOf(purpose, text, secret)}`
+  return `${text}.${createSignature(purpose, text, secret)}`
 }
 
 /** @returns undefined if the signature is invalid. */
 export function openSealed(purpose: string, sealed: string, secret: string): unknown {
   const [text = '', signature = ''] = sealed.split('.')
-  if (!isSignedBy(signature, purpose, text, secret)) return undefined
+  if (!verifySignature(signature, purpose, text, secret)) return undefined
   const isCompressed = text.startsWith(compressedPrefix)
   const bytes = Buffer.from(isCompressed ? text.slice(compressedPrefix.length) : text, 'base64url')
   return JSON.parse((isCompressed ? brotliDecompressSync(bytes) : bytes).toString())

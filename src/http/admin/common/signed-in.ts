@@ -7,7 +7,7 @@ import type { AuthorView, Role, PostView } from '../../../store/blog/blog.ts'
 import { reason } from '../../../kernel/faults.ts'
 import { cookieOptions, readCookie } from '../../request/cookies.ts'
 import { WebError } from '../../request/problem.ts'
-import type { Web } from '../../context/app-context.ts'
+import type { AppContext } from '../../context/app-context.ts'
 import type { Env } from '../../request/env.ts'
 import { loginPath } from './paths.ts'
 import { limits } from '../../../kernel/limits.ts'
@@ -29,7 +29,7 @@ export function hasRole(role: Role, needed: Role): boolean {
 
 /** @returns undefined without a valid session. @throws StoreError if the session cannot be read. */
 export async function readSession(
-  web: Pick<Web, 'blog'>,
+  web: Pick<AppContext, 'blog'>,
   headers: Headers,
 ): Promise<SignedIn | undefined> {
   const token = sessionToken(headers)
@@ -44,7 +44,7 @@ export async function readSession(
 
 /** @throws WebError BLOG_SIGNED_OUT, with a `location` that returns here after login; BLOG_ROLE_TOO_LOW. */
 export async function requireRole(
-  web: Pick<Web, 'blog'>,
+  web: Pick<AppContext, 'blog'>,
   c: Context<Env>,
   role: Role,
 ): Promise<SignedIn> {

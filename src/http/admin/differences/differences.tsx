@@ -5,12 +5,12 @@ import type { Child } from 'hono/jsx'
 import { diffTexts, type DiffPiece, type DiffBlock } from '../../../../buckets/text/diff.ts'
 import { splitLines } from '../../../../buckets/text/hunks.ts'
 import {
-  useAdminWords,
-  counted,
-  useSpeech,
-  type AdminSpeech,
+  useAdminMessages,
+  formatPlural,
+  useLocale,
+  type AdminLocale,
   useDates,
-} from '../../words/speech.ts'
+} from '../../words/locale.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
 import {
   isFlag,
@@ -24,7 +24,7 @@ import { formatRelation } from '../../../../buckets/relations.ts'
 import { tagDisplayNames } from '../../../../buckets/names.ts'
 import { customFieldName, type ConflictField } from '../../../../buckets/posts/changed-fields.ts'
 import type { ContentType } from '../../../../buckets/sites/content-types.ts'
-import { type AdminWords, fill } from '../../words/words.ts'
+import { type AdminMessages, fill } from '../../words/messages.ts'
 
 /** Lines shown before and after a change. */
 const contextLines = 3
@@ -100,12 +100,12 @@ function collapseUnchanged(blocks: readonly DiffBlock[]): readonly Part[] {
 }
 
 function UnchangedLines({ head, skipped, tail }: Part): Child {
-  const locale = useSpeech()
-  const { alike } = useAdminWords().differences
+  const locale = useLocale()
+  const { alike } = useAdminMessages().differences
   return (
     <>
       {head === '' ? null : <div class="source">{head}</div>}
-      {skipped === 0 ? null : <p class="skipped">{counted(locale, alike, skipped)}</p>}
+      {skipped === 0 ? null : <p class="skipped">{formatPlural(locale, alike, skipped)}</p>}
       {tail === '' ? null : <div class="source">{tail}</div>}
     </>
   )
@@ -124,11 +124,11 @@ export function TextDifferences({ before, after, view, names }: TextDifferencesP
   const changed = all.filter(({ block }) => block.isChanged)
   const last = changed.length > changedBlocksMax ? changed[changedBlocksMax] : undefined
   const shown = last === undefined ? all : all.slice(0, all.indexOf(last))
-  const locale = useSpeech()
-  const { more } = useAdminWords().differences
+  const locale = useLocale()
+  const { more } = useAdminMessages().differences
   const rest =
     last === undefined ? null : (
-      <p class="notice ask">{counted(locale, more, changed.length - changedBlocksMax)}</p>
+      <p class="notice ask">{formatPlural(locale, more, changed.length - changedBlocksMax)}</p>
     )
   if (view === 'one') {
     return (
@@ -183,7 +183,7 @@ export function TextDifferences({ before, after, view, names }: TextDifferencesP
 
 /** The notice shown while a post's replicas disagree or some are unreachable. */
 export function SyncNotice({ post }: { post: Pick<PostView, 'isPending' | 'isSpreading'> }): Child {
-  const { spreading, pending } = useAdminWords().differences
+  const { spreading, pending } = useAdminMessages().differences
   if (post.isSpreading !== true && !post.isPending) return null
   return (
     <p class="notice ask" role="status">
@@ -208,11 +208,11 @@ const listFields: readonly (readonly [ChangedName, (fields: PostFields) => reado
 ]
 
 function fieldText(fields: PostFields, name: PostFieldName): string {
-  if (name === 'status') return useAdminWords().differences.status[fields.status]
+  if (name === 'status') return useAdminMessages().differences.status[fields.status]
   if (name === 'commentsClosed') {
-    return useAdminWords().settingsPage[fields.commentsClosed === true ? 'closed' : 'open']
+    return useAdminMessages().settingsPage[fields.commentsClosed === true ? 'closed' : 'open']
   }
-  if (isFlag(name)) return useAdminWords().editor[fields[name] === true ? 'yes' : 'no']
+  if (isFlag(name)) return useAdminMessages().editor[fields[name] === true ? 'yes' : 'no']
   if (name === 'publishedAt') {
     return fields.publishedAt === null ? '' : useDates().exactDate(fields.publishedAt)
   }
@@ -223,7 +223,7 @@ function fieldText(fields: PostFields, name: PostFieldName): string {
 function Field(props: { name: ChangedName; children: Child }): Child {
   return (
     <div>
-      <dt>{fieldTitle(props.name, useAdminWords())}</dt>
+      <dt>{fieldTitle(props.name, useAdminMessages())}</dt>
       <dd>{props.children}</dd>
     </div>
   )
@@ -266,9 +266,9 @@ type Names = Readonly<Record<Exclude<ChangedName, TextFieldName>, string>>
 /** Returns a text field's label and hint, falling back to those in its declaration. */
 export function textFieldLabels(
   name: TextFieldName,
-  admin: AdminWords,
+  admin: AdminMessages,
 ): { readonly label: string; readonly hint: string } {
-  const known: Readonly<Record<string, AdminWords['textFields']['summary']>> = admin.textFields
+  const known: Readonly<Record<string, AdminMessages['textFields']['summary']>> = admin.textFields
   return known[name] ?? textFields[name]
 }
 
@@ -278,7 +278,7 @@ function lookUpLabel(names: Names, name: ChangedName): string {
 }
 
 /** The field's name as a heading. */
-function fieldTitle(name: ChangedName, { differences }: AdminWords): string {
+function fieldTitle(name: ChangedName, { differences }: AdminMessages): string {
   return lookUpLabel(differences.titles, name)
 }
 
@@ -286,7 +286,7 @@ function fieldTitle(name: ChangedName, { differences }: AdminWords): string {
 export function conflictName(
   { field, part }: ConflictField,
   kind: ContentType | undefined,
-  { differences }: AdminWords,
+  { differences }: AdminMessages,
 ): string {
   const name = customFieldName(part)
   if (name === undefined) return lookUpLabel(differences.fields, field)
@@ -295,7 +295,7 @@ export function conflictName(
 
 /** Joins field names for use in a sentence, such as "the title and the tags". */
 export function formatFieldList(
-  { list, admin }: Pick<AdminSpeech, 'list' | 'admin'>,
+  { list, admin }: Pick<AdminLocale, 'list' | 'admin'>,
   fields: readonly ChangedName[],
 ): string {
   return list(fields.map((field) => lookUpLabel(admin.differences.fields, field)))

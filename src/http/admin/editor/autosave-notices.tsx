@@ -8,8 +8,8 @@ import type { Child } from 'hono/jsx'
 import { defaultFields, type PostFields } from '../../../../buckets/post-fields.ts'
 import type { DraftVersion, PostView } from '../../../store/blog/blog.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
-import { useAdminWords } from '../../words/speech.ts'
-import { fillWith, type AdminWords } from '../../words/words.ts'
+import { useAdminMessages } from '../../words/locale.ts'
+import { fillWith, type AdminMessages } from '../../words/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { historyPath, editorPath, postsPath } from '../common/paths.ts'
 import { TextDifferences, FieldDifferences } from '../differences/differences.tsx'
@@ -69,7 +69,7 @@ export function AutosaveDiff(props: {
   const { version, post } = props
   const { fields } = version
   const before = post ?? { ...defaultFields, author: fields.author }
-  const messages = useAdminWords().unsaved
+  const messages = useAdminMessages().unsaved
   return (
     <details>
       <summary>{messages.different}</summary>
@@ -103,7 +103,7 @@ function LoadedAutosave({
   post: PostView | undefined
 }): Child {
   const time = <SavedAt at={version.savedAt} />
-  const messages = useAdminWords().unsaved
+  const messages = useAdminMessages().unsaved
   if (post === undefined) {
     return (
       <>
@@ -140,7 +140,7 @@ function OfferedAutosave({
   version: DraftVersion
   post: PostView | undefined
 }): Child {
-  const messages = useAdminWords().unsaved
+  const messages = useAdminMessages().unsaved
   return (
     <>
       <p>
@@ -182,7 +182,7 @@ export function AutosaveNotice({
       )}
       {isMore ? (
         <p>
-          {fillWith(useAdminWords().unsaved.earlier, {
+          {fillWith(useAdminMessages().unsaved.earlier, {
             history: linkTo(`${historyPath(postId)}#typed`),
           })}
         </p>
@@ -205,7 +205,7 @@ export interface Unfinished {
 /** Labels an autosave with its title or its first words. */
 export function draftName(
   { title, body }: Pick<PostFields, 'title' | 'body'>,
-  { unsaved }: AdminWords,
+  { unsaved }: AdminMessages,
 ): string {
   const excerpt = oneLine(body.slice(0, 300).replace(/[#*_`>|~]+/g, ' '))
   return oneLine(title) || Array.from(excerpt).slice(0, 60).join('') || unsaved.untitled
@@ -241,7 +241,7 @@ export function UnfinishedPosts({ texts }: { texts: readonly Unfinished[] }): Ch
 
   return (
     <div class="notice ask">
-      <p>{fillWith(useAdminWords().unsaved.unfinished, { posts: linkTo(postsPath) })}</p>
+      <p>{fillWith(useAdminMessages().unsaved.unfinished, { posts: linkTo(postsPath) })}</p>
       <ul>
         {texts.map(({ postId, title, at }) => (
           <li>

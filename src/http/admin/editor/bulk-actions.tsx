@@ -13,7 +13,7 @@ import { ignoreStoreError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { isId } from '../../../kernel/ids.ts'
 import type { PostInput, PostView } from '../../../store/blog/blog.ts'
-import { counted, useAdminWords, useSpeech } from '../../words/speech.ts'
+import { formatPlural, useAdminMessages, useLocale } from '../../words/locale.ts'
 import type { AdminFormContext, AdminContext } from '../common/admin-page.tsx'
 import { Button } from '../common/field.tsx'
 import { requireRole, mayWrite } from '../common/signed-in.ts'
@@ -255,9 +255,9 @@ export function BulkActionNotice({
     <div class={failed > 0 ? 'notice bad' : 'notice'} role={failed > 0 ? 'alert' : 'status'}>
       <p>
         {changed + failed + scheduled === 0 ? messages.unchanged : null}
-        {changed + failed === 0 ? null : counted(locale, summary, changed)}{' '}
-        {scheduled === 0 ? null : `${counted(locale, messages.stillScheduled, scheduled)} `}
-        {failed === 0 ? null : counted(locale, messages.failed, failed)}{' '}
+        {changed + failed === 0 ? null : formatPlural(locale, summary, changed)}{' '}
+        {scheduled === 0 ? null : `${formatPlural(locale, messages.stillScheduled, scheduled)} `}
+        {failed === 0 ? null : formatPlural(locale, messages.failed, failed)}{' '}
         {isMore
           ? renamed?.cursor === undefined
             ? messages.renameAgain
@@ -275,14 +275,14 @@ export function BulkActionNotice({
 
 /** The bulk action buttons. @param props.ids - the ids of all selectable posts on the page. */
 export function BulkActionBar({ view, ids }: { view: ListView; ids: readonly string[] }): Child {
-  const locale = useSpeech()
-  const { posts: messages, bar, moderation } = useAdminWords()
+  const locale = useLocale()
+  const { posts: messages, bar, moderation } = useAdminMessages()
   const isDeleted = view.shelf === 'deleted'
   return (
     <fieldset class="bar">
       <legend class="unseen">{moderation.several}</legend>
       <input type="checkbox" id="every" name="every" value={ids.join(' ')} />
-      <label for="every">{counted(locale, messages.every, ids.length)}</label>
+      <label for="every">{formatPlural(locale, messages.every, ids.length)}</label>
       <div class="for-ticked">
         <span class="acts">
           {/* First, because Enter in the field presses the first button. */}
@@ -315,7 +315,7 @@ export function BulkActionBar({ view, ids }: { view: ListView; ids: readonly str
 
 export function RenameTag(props: { context: AdminContext; view: ListView; name: string }): Child {
   const { context, view, name } = props
-  const messages = useAdminWords().posts
+  const messages = useAdminMessages().posts
   return (
     <form method="post" action={listPath(view)} class="find rename">
       <input type="hidden" name="begun" value={context.c.req.query('done')} />

@@ -7,7 +7,7 @@
  */
 
 import { loadCollaborationScript } from '../../files/assets.ts'
-import { existing } from '../../request/problem.ts'
+import { requireFound } from '../../request/problem.ts'
 import { negotiateLocale, type AdminFormContext } from '../common/admin-page.tsx'
 import { loadDisplayNames } from '../common/display-names.ts'
 import { requireSameUser, getPostId } from '../common/post-access.ts'
@@ -20,7 +20,7 @@ export async function syncEditor(context: AdminFormContext): Promise<Response> {
   const { web, c, form, signedIn } = context
   requireSameUser(context)
   const report = readSyncRequest(form, signedIn.name)
-  const { post, offer, shared, others } = existing(
+  const { post, offer, shared, others } = requireFound(
     await web.blog.collaboration.sync(getPostId(context), report, (open) =>
       requirePostAccess(signedIn, open),
     ),

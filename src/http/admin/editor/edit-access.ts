@@ -8,7 +8,7 @@ import { getCookie, setCookie } from 'hono/cookie'
 import { ignoreUnsettled } from '../../../kernel/errors.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
 import { cookieOptions } from '../../request/cookies.ts'
-import { isSignedBy, signatureOf } from '../../request/security.ts'
+import { verifySignature, createSignature } from '../../request/security.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { getPostId, getSeenRevisions } from '../common/post-access.ts'
 import { requirePostAccess, mayWrite, hasRole } from '../common/signed-in.ts'
@@ -34,7 +34,7 @@ export function recordAccess(context: AdminContext, post: PostView | undefined):
   const { c, web, signedIn } = context
   if (hasRole(signedIn.role, 'editor') || post?.isPending !== false || !mayWrite(signedIn, post))
     return
-  const signature = signatureOf(purpose, describeAccess(context), web.config.secret)
+  const signature = createSignature(purpose, describeAccess(context), web.config.secret)
   const value = [...new Set([signature, ...readSignatures(context)])].slice(0, postsMax).join('~')
   setCookie(
     c,
@@ -50,7 +50,7 @@ export function recordAccess(context: AdminContext, post: PostView | undefined):
 
 function hasAccess(context: AdminContext): boolean {
   const isValid = (signature: string): boolean =>
-    isSignedBy(signature, purpose, describeAccess(context), context.web.config.secret)
+    verifySignature(signature, purpose, describeAccess(context), context.web.config.secret)
   return hasRole(context.signedIn.role, 'editor') || readSignatures(context).some(isValid)
 }
 

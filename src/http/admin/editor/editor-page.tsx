@@ -9,8 +9,8 @@ import { limits } from '../../../kernel/limits.ts'
 import type { PostView, SiteSettings, TagCount } from '../../../store/blog/blog.ts'
 import { getInputType } from '../../../store/blog/custom-fields.ts'
 import { documentLanguage } from '../../pages/layout.tsx'
-import { useAdminWords } from '../../words/speech.ts'
-import { fill, fillWith } from '../../words/words.ts'
+import { useAdminMessages } from '../../words/locale.ts'
+import { fill, fillWith } from '../../words/messages.ts'
 import { editorPath, themeStylePath, adminPreviewPath } from '../common/paths.ts'
 import { contentLanguage, type AdminContext } from '../common/admin-page.tsx'
 import {
@@ -88,7 +88,7 @@ function Input(props: {
     )
   }
   if (inputType === 'tick' || inputType === 'choice') {
-    const { yes, no } = useAdminWords().editor
+    const { yes, no } = useAdminMessages().editor
     const choices =
       inputType === 'tick'
         ? ([['yes', yes]] as const)
@@ -154,7 +154,7 @@ interface FormProps {
 }
 
 function TitleField({ typed, errors, lang }: FormProps): Child {
-  const label = useAdminWords().editor.title
+  const label = useAdminMessages().editor.title
   const labelProps = { name: 'title', label, error: errors.get('title') }
   return (
     <div class="title-line">
@@ -178,7 +178,7 @@ function TitleField({ typed, errors, lang }: FormProps): Child {
 }
 
 function BodyField({ typed, errors, settings, lang: contentLang }: FormProps): Child {
-  const label = useAdminWords().editor.text
+  const label = useAdminMessages().editor.text
   const labelProps = { name: 'body', label, error: errors.get('body') }
   const { lang, dir = 'ltr' } = documentLanguage(settings.language)
   return (
@@ -205,7 +205,7 @@ function ContentType(form: FormProps): Child {
       <small>{hint}</small>
     </label>
   )
-  const messages = useAdminWords().editor
+  const messages = useAdminMessages().editor
   return (
     <fieldset class="kind">
       <legend>{messages.kind}</legend>
@@ -237,7 +237,7 @@ export function EditorPage({ context, ...state }: EditorState & { context: Admin
   const bar = toolbarProps(context, post)
   const form = { typed, errors, settings, lang: contentLanguage(context) }
   const fieldProps = createFieldProps<FormFieldName>(typed, errors)
-  const admin = useAdminWords()
+  const admin = useAdminMessages()
   const messages = admin.editor
   /** The post settings, in display order. */
   const settingsFields: Readonly<Record<Exclude<FormFieldName, SeparateField>, Child>> = {

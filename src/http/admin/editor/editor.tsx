@@ -22,10 +22,10 @@ import {
 import { reason } from '../../../kernel/faults.ts'
 import { isId } from '../../../kernel/ids.ts'
 import type { DraftVersion, PostInput, PostView, SaveResult } from '../../../store/blog/blog.ts'
-import { checkKind } from '../../content-types/validate-fields.ts'
-import { existing, WebError, logFailure } from '../../request/problem.ts'
-import { useAdminWords, counted, useSpeech, reasonWords } from '../../words/speech.ts'
-import { fill, fillWith } from '../../words/words.ts'
+import { validateCustomFields } from '../../content-types/validate-fields.ts'
+import { requireFound, WebError, logFailure } from '../../request/problem.ts'
+import { useAdminMessages, formatPlural, useLocale, localiseReason } from '../../words/locale.ts'
+import { fill, fillWith } from '../../words/messages.ts'
 import {
   adminPage,
   wantsJson,
@@ -91,10 +91,10 @@ function renderEditor(context: AdminContext, state: EditorState, status = 200): 
 function Conflicts({ post }: { post: PostView }): Child {
   const { id, conflicts } = post
   if (conflicts.length === 0) return null
-  const locale = useSpeech()
-  const messages = useAdminWords().editor
+  const locale = useLocale()
+  const messages = useAdminMessages().editor
   const settle = (
-    <a href={conflictsPath(id)}>{counted(locale, messages.settle, conflicts.length)}</a>
+    <a href={conflictsPath(id)}>{formatPlural(locale, messages.settle, conflicts.length)}</a>
   )
   return (
     <div class="notice bad">
@@ -144,7 +144,7 @@ async function autosaveNotice(
 async function readDuplicatedFields({ web, c, signedIn }: AdminContext): Promise<PostInput> {
   const id = c.req.query('like')
   if (id === undefined) return {}
-  const post = existing(await web.blog.posts.read(id))
+  const post = requireFound(await web.blog.posts.read(id))
   requirePostAccess(signedIn, post)
   return { ...post, slug: '', aliases: [], publishedAt: null, relations: [], pinned: false }
 }
@@ -194,7 +194,7 @@ async function buildInput(
   const { kinds } = (await web.frames.load()).settings
   const { author, ...input } = toPostInput(readFormValues(form), kinds, post)
   const { type = '', data: typed } = input
-  const data = typed && { data: checkKind(kinds, type, typed, `data.${type}`) }
+  const data = typed && { data: validateCustomFields(kinds, type, typed, `data.${type}`) }
   const isChosen = hasRole(signedIn.role, 'editor') && author !== undefined
   const after = statusAfter(readSaveAction(form), web.clock.nowMs())
   return { ...input, ...data, ...(isChosen ? { author } : {}), ...after }
@@ -227,7 +227,7 @@ async function createOrUpdate(context: AdminFormContext): Promise<SaveResult> {
     isForm: true,
     ...collaboration,
   } as const
-  return existing(await web.blog.posts.save(id, input, options))
+  return requireFound(await web.blog.posts.save(id, input, options))
 }
 
 const writersMsMax = 1_000
@@ -291,7 +291,7 @@ async function showRejectedForm(context: AdminFormContext, error: unknown): Prom
   if (!isOtherUser && !isRejected) throw error
   const why = isRejected
     ? messages.refused
-    : fill(messages.otherWriter, { why: reasonWords(locale, error) })
+    : fill(messages.otherWriter, { why: localiseReason(locale, error) })
   const state = {
     post: readBaseRevisions(form).length === 0 ? undefined : (await readForSave(context)).post,
     typed: readFormValues(form),

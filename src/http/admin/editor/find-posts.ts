@@ -17,7 +17,7 @@ import type {
   PostView,
   PostStatusFilter,
 } from '../../../store/blog/blog.ts'
-import type { Web } from '../../context/app-context.ts'
+import type { AppContext } from '../../context/app-context.ts'
 import { WebError } from '../../request/problem.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { mayWrite, hasRole } from '../common/signed-in.ts'
@@ -55,7 +55,7 @@ const toListEntry = (post: PostView): AdminPostEntry => ({
 /**
  * @returns undefined if the index is unavailable or has no full match. The fallback scan also matches partial words.
  */
-async function fromSearch({ search }: Web, { find, cursor = '0' }: ListView) {
+async function fromSearch({ search }: AppContext, { find, cursor = '0' }: ListView) {
   if (search === undefined || !/^\d+$/.test(cursor)) return undefined
   const offset = Number(cursor)
   const query = find.slice(0, limits.searchQueryCharsMax)
@@ -67,7 +67,7 @@ async function fromSearch({ search }: Web, { find, cursor = '0' }: ListView) {
   return { posts, next: isMore ? String(offset + limit) : null, searched: posts.length, unread: [] }
 }
 
-async function fromListing({ blog }: Web, name: ListingName, cursor: string | undefined) {
+async function fromListing({ blog }: AppContext, name: ListingName, cursor: string | undefined) {
   const { entries, next } = await blog.listings.page(name, { limit, cursor })
   const read = await mapConcurrent(entries, limits.storeConcurrency, ({ id }) =>
     blog.posts.read(id).catch(ignoreStoreError),

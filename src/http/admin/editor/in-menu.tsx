@@ -9,9 +9,9 @@ import type { Child } from 'hono/jsx'
 import type { PostView } from '../../../store/blog/blog.ts'
 import { postPath } from '../../urls/links.ts'
 import { pageSlug } from '../../page-data/layout-data.ts'
-import type { Web } from '../../context/app-context.ts'
+import type { AppContext } from '../../context/app-context.ts'
 import { renderToText } from '../../pages/layout.tsx'
-import { useAdminWords } from '../../words/speech.ts'
+import { useAdminMessages } from '../../words/locale.ts'
 import { editorPath } from '../common/paths.ts'
 import { wantsJson, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { requireEditablePost } from '../common/post-access.ts'
@@ -43,13 +43,13 @@ export function MenuSwitch({ postId, isOn }: { postId: string; isOn: boolean }):
       formaction={`${editorPath(postId)}/menu`}
       name="menu"
       value={isOn ? 'hidden' : 'shown'}
-      label={useAdminWords().editor.showInMenu}
+      label={useAdminMessages().editor.showInMenu}
     />
   )
 }
 
 /** Whether the URL is a current or former URL of the post. */
-async function isUrlOfPost({ blog }: Web, post: PostView, url: string): Promise<boolean> {
+async function isUrlOfPost({ blog }: AppContext, post: PostView, url: string): Promise<boolean> {
   const slug = pageSlug(url)
   return slug !== undefined && (await blog.posts.findOwnerId({ slug })) === post.id
 }

@@ -5,7 +5,7 @@
 
 import { fileNameFromUrl } from '../../../../buckets/media/urls.ts'
 import { limits } from '../../../kernel/limits.ts'
-import { fileShape, takeFile } from '../../files/uploads.ts'
+import { toMediaJson, storeUpload } from '../../files/uploads.ts'
 import { WebError } from '../../request/problem.ts'
 import type { AdminFormContext } from '../common/admin-page.tsx'
 
@@ -22,7 +22,7 @@ export function copyImage({ web, c, form, signedIn }: AdminFormContext): Promise
       throw new WebError('BLOG_NOT_MEDIA', bytes?.reason ?? 'this server downloads no files')
     }
     const upload = { name: fileNameFromUrl(url) ?? 'picture', bytes }
-    const { file } = await takeFile(web.blog.media, upload, signedIn.name)
-    return c.json(fileShape(file))
+    const { file } = await storeUpload(web.blog.media, upload, signedIn.name)
+    return c.json(toMediaJson(file))
   })
 }

@@ -13,9 +13,9 @@ import type {
   AdminPostPage,
   DraftView,
 } from '../../../store/blog/blog.ts'
-import { useDates, useAdminWords, counted, useSpeech } from '../../words/speech.ts'
+import { useDates, useAdminMessages, formatPlural, useLocale } from '../../words/locale.ts'
 import { postPath } from '../../urls/links.ts'
-import { fill, fillWith } from '../../words/words.ts'
+import { fill, fillWith } from '../../words/messages.ts'
 import { editorPath, newPostPath, adminPreviewPath, postsPath } from '../common/paths.ts'
 import { showActionResult } from '../common/action-result.tsx'
 import { adminPage, contentLanguage, type AdminContext } from '../common/admin-page.tsx'
@@ -170,7 +170,7 @@ type EntryProps = PostListProps & { readonly post: AdminPostEntry }
 /** Shows the date relevant to the post's status, and who saved it last if that was another user. */
 function PostDate({ post, ...props }: EntryProps): Child {
   const status = getDisplayStatus(post, props.context.web.clock.nowMs())
-  const messages = useAdminWords().posts
+  const messages = useAdminMessages().posts
   if (status === 'scheduled' && post.publishedAt !== null) {
     return <>{fillWith(messages.appears, { time: <SavedAt at={post.publishedAt} /> })}</>
   }
@@ -194,8 +194,8 @@ function Entry(props: EntryProps): Child {
   const { post, view } = props
   const status = getDisplayStatus(post, props.context.web.clock.nowMs())
   const isPublished = status === 'published'
-  const locale = useSpeech()
-  const { posts: messages, bar, differences } = useAdminWords()
+  const locale = useLocale()
+  const { posts: messages, bar, differences } = useAdminMessages()
   return (
     <li>
       {post.carries === undefined ? (
@@ -225,7 +225,7 @@ function Entry(props: EntryProps): Child {
         )}
         {post.conflicts === 0 ? null : (
           <a class="shelf conflicted" href={`${editorPath(post.id)}/conflicts`}>
-            {counted(locale, messages.conflicts, post.conflicts)}
+            {formatPlural(locale, messages.conflicts, post.conflicts)}
           </a>
         )}
       </h3>
@@ -256,15 +256,17 @@ function Entry(props: EntryProps): Child {
 /** Notices about unreadable posts and an incomplete search. */
 function Notes({ page, isSettled }: PostListProps): Child {
   const { posts, next, searched, unread } = page
-  const locale = useSpeech()
-  const messages = useAdminWords().posts
+  const locale = useLocale()
+  const messages = useAdminMessages().posts
   return (
     <>
       {isSettled ? null : <Notice isNeutral>{messages.storeAway}</Notice>}
       <UnreadableNotice ids={unread} phrase={messages.unread} gap="texts" />
       {next !== null && posts.length < limits.adminPagePosts ? (
         <p>
-          {counted(locale, messages.searched, searched, { found: locale.number(posts.length) })}
+          {formatPlural(locale, messages.searched, searched, {
+            found: locale.number(posts.length),
+          })}
         </p>
       ) : null}
     </>
@@ -276,7 +278,7 @@ const isUnfiltered = (view: ListView): boolean =>
   view.find === '' && !hasFilters(view) && view.cursor === undefined
 
 function Empty({ view }: Pick<PostListProps, 'view'>): Child {
-  const messages = useAdminWords().posts
+  const messages = useAdminMessages().posts
   const notFound =
     view.shelf === 'all'
       ? messages.noneFound
@@ -294,7 +296,7 @@ function PostList(props: PostListProps): Child {
     ...selectVisibleLists(statusFilters, view.shelf as StatusFilter, { counts, isSettled }),
   ] as const
   const isShort = page.posts.length <= shortListMax && page.next === null
-  const messages = useAdminWords().posts
+  const messages = useAdminMessages().posts
   return (
     <>
       <p class="begin">

@@ -9,10 +9,10 @@ import type { Child } from 'hono/jsx'
 import { LRUCache } from 'lru-cache'
 
 import { ignoreStoreError } from '../../../kernel/errors.ts'
-import type { Web } from '../../context/app-context.ts'
+import type { AppContext } from '../../context/app-context.ts'
 import { renderToText } from '../../pages/layout.tsx'
-import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
-import type { Forms } from '../../words/words.ts'
+import { useAdminMessages, formatPlural, useLocale } from '../../words/locale.ts'
+import type { PluralForms } from '../../words/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { getPostId, readEditablePost } from '../common/post-access.ts'
 import { loadDisplayNames } from '../common/display-names.ts'
@@ -31,9 +31,9 @@ interface OtherEditors {
 
 /** When each account had a post open last, by post. */
 type Presence = LRUCache<string, Map<string, number>>
-const presences = new WeakMap<Web, Presence>()
+const presences = new WeakMap<AppContext, Presence>()
 
-function getPresence(web: Web, postId: string): Map<string, number> {
+function getPresence(web: AppContext, postId: string): Map<string, number> {
   const presence: Presence = presences.get(web) ?? new LRUCache({ max: openPostsMax })
   presences.set(web, presence)
   const lastSeen = presence.get(postId) ?? new Map<string, number>()
@@ -59,11 +59,11 @@ export async function readOtherEditors(context: AdminContext, id: string): Promi
 
 export function PresenceNotice({ writers: { now, before } }: { writers: OtherEditors }): Child {
   if (now.length + before.length === 0) return <></>
-  const locale = useSpeech()
-  const { othersNow, othersBefore } = useAdminWords().editor
-  const paragraph = (forms: Forms, names: readonly string[]): Child =>
+  const locale = useLocale()
+  const { othersNow, othersBefore } = useAdminMessages().editor
+  const paragraph = (forms: PluralForms, names: readonly string[]): Child =>
     names.length === 0 ? null : (
-      <p>{counted(locale, forms, names.length, { names: locale.list(names) })}</p>
+      <p>{formatPlural(locale, forms, names.length, { names: locale.list(names) })}</p>
     )
   return (
     <div class="notice ask" role="status">

@@ -6,9 +6,9 @@ import type { Child } from 'hono/jsx'
 
 import { slugify, slugKey } from '../../../../buckets/names.ts'
 import type { IncomingSave, MergeOutcome, PostView, SaveResult } from '../../../store/blog/blog.ts'
-import { useDates, useAdminWords, listedWith, useSpeech } from '../../words/speech.ts'
+import { useDates, useAdminMessages, formatElementList, useLocale } from '../../words/locale.ts'
 import { postPath } from '../../urls/links.ts'
-import { fill, fillWith } from '../../words/words.ts'
+import { fill, fillWith } from '../../words/messages.ts'
 import { conflictsPath } from '../common/paths.ts'
 import { type AdminContext, negotiateLocale } from '../common/admin-page.tsx'
 import { loadDisplayNames } from '../common/display-names.ts'
@@ -93,7 +93,7 @@ export const openSave = (sealed: string, secret: string): SaveOutcome | undefine
 function StatusMessage({ outcome, post, nowMs }: NoticeProps): Child {
   const status = getDisplayStatus(post, nowMs)
   const at = post.publishedAt
-  const messages = useAdminWords().saves
+  const messages = useAdminMessages().saves
   const dates = useDates()
   if (status === 'scheduled' && at !== null) {
     return <p>{fill(messages.scheduled, { time: dates.exactDate(at) })}</p>
@@ -119,8 +119,8 @@ interface NoticeProps {
 
 /** "Ana (the text, at 14:03) and Ben (…)". */
 function Savers({ cameIn }: Pick<SaveOutcome, 'cameIn'>): Child {
-  const locale = useSpeech()
-  const { somebody, saver, saverOnly } = useAdminWords().saves
+  const locale = useLocale()
+  const { somebody, saver, saverOnly } = useAdminMessages().saves
   if (cameIn.length === 0) return <>{somebody}</>
   const savers = cameIn.map(({ who, savedAt, what }) =>
     fillWith(what === '' ? saverOnly : saver, {
@@ -129,11 +129,11 @@ function Savers({ cameIn }: Pick<SaveOutcome, 'cameIn'>): Child {
       time: <SavedAt at={savedAt} />,
     }),
   )
-  return <>{listedWith(locale, savers)}</>
+  return <>{formatElementList(locale, savers)}</>
 }
 
 function MergeMessage({ outcome, post }: NoticeProps): Child {
-  const messages = useAdminWords().saves
+  const messages = useAdminMessages().saves
   if (outcome.merge === 'none') return null
   if (outcome.merge === 'pending') return <p>{messages.pending}</p>
   return (
@@ -153,7 +153,7 @@ export function IncomingChangesNotice(props: {
   /** Whether the signed-in user made all of these saves. */
   isOwn: boolean
 }): Child {
-  const { cameIn, cameInConflict, mergedOwn } = useAdminWords().saves
+  const { cameIn, cameInConflict, mergedOwn } = useAdminMessages().saves
   if (props.isMerged && props.isOwn) return <Notice>{mergedOwn}</Notice>
   const savers = <Savers cameIn={props.cameIn} />
   return <Notice>{fillWith(props.isMerged ? cameIn : cameInConflict, { savers })}</Notice>
@@ -161,7 +161,7 @@ export function IncomingChangesNotice(props: {
 
 export function SaveNotice(props: NoticeProps): Child {
   const { outcome, post } = props
-  const { lostAddress } = useAdminWords().saves
+  const { lostAddress } = useAdminMessages().saves
   return (
     <div class={outcome.merge === 'conflict' ? 'notice bad' : 'notice'} role="status">
       <StatusMessage {...props} />

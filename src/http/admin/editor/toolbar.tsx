@@ -3,11 +3,11 @@
 import type { Child } from 'hono/jsx'
 
 import type { PostView } from '../../../store/blog/blog.ts'
-import { useDates, useAdminWords, type Speech } from '../../words/speech.ts'
+import { useDates, useAdminMessages, type Locale } from '../../words/locale.ts'
 import { hasOtherSites } from '../../page-data/crossposts.ts'
 import { postPath } from '../../urls/links.ts'
 import { previewLink, type PreviewLink } from '../../pages/preview-link.ts'
-import { type AdminWords, fill, fillWith } from '../../words/words.ts'
+import { type AdminMessages, fill, fillWith } from '../../words/messages.ts'
 import {
   relatedPostsPath,
   erasePath,
@@ -25,7 +25,7 @@ import { renderToText } from '../../pages/layout.tsx'
 
 interface ToolbarAction {
   readonly action: SaveAction
-  readonly name: keyof AdminWords['bar']['acts']
+  readonly name: keyof AdminMessages['bar']['acts']
   readonly variant?: 'strong' | 'danger'
 }
 
@@ -64,7 +64,7 @@ const actionsByStatus: Readonly<
 }
 
 function ActionButton({ action, name, variant }: ToolbarAction): Child {
-  const { acts: names, withdrawHint } = useAdminWords().bar
+  const { acts: names, withdrawHint } = useAdminMessages().bar
   return (
     <button type="submit" name="do" value={action} class={variant} id={`do-${action}`}>
       {names[name]} {name === 'withdraw' ? <small>{withdrawHint}</small> : null}
@@ -104,7 +104,7 @@ export function toolbarProps(
 function PostStatus({ post, nowMs, isInMenu: isOn }: ToolbarProps): Child {
   const status = shownStatus(post, nowMs)
   const at = post?.publishedAt
-  const messages = useAdminWords().bar
+  const messages = useAdminMessages().bar
   return (
     <>
       <strong class={`shelf ${status}`}>{messages.shelves[status]}</strong>
@@ -130,7 +130,7 @@ function PostStatus({ post, nowMs, isInMenu: isOn }: ToolbarProps): Child {
 /** The buttons. The script replaces them after a save. */
 function Actions({ post, nowMs, link, mayErase, isShared }: ToolbarProps): Child {
   const { primary, overflow } = actionsByStatus[shownStatus(post, nowMs)]
-  const messages = useAdminWords().bar
+  const messages = useAdminMessages().bar
   const dates = useDates()
   return (
     <>
@@ -168,11 +168,11 @@ function Actions({ post, nowMs, link, mayErase, isShared }: ToolbarProps): Child
 /** Repeats the primary button below the last field. The script replaces it after a save. */
 export function BottomAction({ post, nowMs }: ToolbarProps): Child {
   const { action, name } = actionsByStatus[shownStatus(post, nowMs)].primary.at(-1) ?? publish
-  return <Button name="do" value={action} id="do-last" label={useAdminWords().bar.acts[name]} />
+  return <Button name="do" value={action} id="do-last" label={useAdminMessages().bar.acts[name]} />
 }
 
 export function EditorToolbar(props: ToolbarProps & { readonly previewPath: string }): Child {
-  const messages = useAdminWords().bar
+  const messages = useAdminMessages().bar
   return (
     <div class="writing-bar">
       <p class="standing">
@@ -202,7 +202,7 @@ export function EditorToolbar(props: ToolbarProps & { readonly previewPath: stri
 /** The parts of the bar that the script replaces, by the ids of their elements. */
 export function renderToolbarParts(
   bar: ToolbarProps,
-  locale: Speech,
+  locale: Locale,
 ): Record<'standing' | 'acts' | 'last-act', string> {
   return {
     standing: renderToText(<PostStatus {...bar} />, locale),

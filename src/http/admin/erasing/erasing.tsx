@@ -20,13 +20,13 @@ import type {
 } from '../../../store/blog/blog.ts'
 import {
   useDates,
-  type AdminSpeech,
-  useAdminWords,
-  counted,
-  type Speech,
-  useSpeech,
-} from '../../words/speech.ts'
-import { english, fill, fillWith } from '../../words/words.ts'
+  type AdminLocale,
+  useAdminMessages,
+  formatPlural,
+  type Locale,
+  useLocale,
+} from '../../words/locale.ts'
+import { english, fill, fillWith } from '../../words/messages.ts'
 import { erasingPath } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Button, Field, Submit, Hidden } from '../common/field.tsx'
@@ -64,7 +64,7 @@ interface FormState {
 }
 
 /** Accepts the confirmation word in the page's language or in English. */
-function isConfirmed(typed: string, { admin, language }: AdminSpeech): boolean {
+function isConfirmed(typed: string, { admin, language }: AdminLocale): boolean {
   const accepted = [admin.erasing.word, english.admin.erasing.word]
   return accepted.includes(typed.toLocaleLowerCase(language))
 }
@@ -79,18 +79,18 @@ const names = [
   'subscriptions',
 ] as const
 
-function formatCounts(counts: ErasureCounts, locale: Speech): string {
+function formatCounts(counts: ErasureCounts, locale: Locale): string {
   const messages = locale.admin.erasing
   const parts = names
     .filter((name) => (counts[name] ?? 0) > 0)
-    .map((name) => counted(locale, messages.counts[name], counts[name] ?? 0))
+    .map((name) => formatPlural(locale, messages.counts[name], counts[name] ?? 0))
   return parts.length === 0 ? messages.nothingMore : parts.join(locale.comma)
 }
 
 function Running({ erasure }: { erasure: RunningErasure }): Child {
   const { counts, commentsErased, hasFailed } = erasure
-  const locale = useSpeech()
-  const messages = useAdminWords().erasing
+  const locale = useLocale()
+  const messages = useAdminMessages().erasing
   const what = formatCounts(counts, locale)
   if (hasFailed) return <Notice isBad>{fill(messages.endedEarly, { what })}</Notice>
   return (
@@ -111,8 +111,8 @@ function Confirm({
   isUnconfirmed: boolean
 }): Child {
   const { kind, title, counts, accounts, postsLeft, isRepeated } = found
-  const locale = useSpeech()
-  const messages = useAdminWords().erasing
+  const locale = useLocale()
+  const messages = useAdminMessages().erasing
   const { word } = messages
   const target = (
     <Hidden kind={kind} id={found.id} posts={found.withPosts === true ? 'yes' : undefined} />
@@ -131,7 +131,7 @@ function Confirm({
         <form method="post" action={erasingPath}>
           {target}
           <p>
-            {counted(locale, messages.postsStay, postsLeft)}{' '}
+            {formatPlural(locale, messages.postsStay, postsLeft)}{' '}
             <Button name="do" value="with-posts" label={messages.withPosts} />
           </p>
         </form>
@@ -156,8 +156,8 @@ function Confirm({
 
 function Records({ records }: { records: readonly ErasureRecord[] }): Child {
   const dates = useDates()
-  const locale = useSpeech()
-  const messages = useAdminWords().erasing
+  const locale = useLocale()
+  const messages = useAdminMessages().erasing
   if (records.length === 0) return null
   return (
     <>
@@ -244,7 +244,7 @@ export async function submit(context: AdminFormContext): Promise<Response> {
   const action = field('do')
   if (action === 'again') {
     const written = await web.blog.erasures.reapply()
-    const summary = counted(locale, messages.cameBack, written)
+    const summary = formatPlural(locale, messages.cameBack, written)
     return show(context, { notice: written === 0 ? messages.noneCameBack : summary })
   }
   if (action === 'find')

@@ -9,8 +9,8 @@ import { ignoreStoreError, OperationError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import type { ImportResult, ImportState } from '../../context/app-context.ts'
 import { describeError, WebError } from '../../request/problem.ts'
-import { useAdminWords, counted, useSpeech, reasonWords } from '../../words/speech.ts'
-import { fill, fillWith, type Forms } from '../../words/words.ts'
+import { useAdminMessages, formatPlural, useLocale, localiseReason } from '../../words/locale.ts'
+import { fill, fillWith, type PluralForms } from '../../words/messages.ts'
 import { exportPath, importPath, postsPath } from '../common/paths.ts'
 import {
   adminPage,
@@ -43,7 +43,7 @@ const sources = {
 const sourceNames = Object.keys(sources) as readonly (keyof typeof sources)[]
 
 function Form({ encodings }: { readonly encodings: readonly string[] }): Child {
-  const messages = useAdminWords().importing
+  const messages = useAdminMessages().importing
   return (
     <form
       class="drop"
@@ -99,7 +99,7 @@ const isMoreThanPosts = (results: readonly ImportResult[]): boolean =>
 function State({ last }: { last: ImportState }): Child {
   const { state, file, lines, results = [] } = last
   const isRunning = state === 'arriving' || state === 'running'
-  const messages = useAdminWords().importing
+  const messages = useAdminMessages().importing
   return (
     <section
       class={state === 'failed' ? 'notice bad' : 'notice'}
@@ -127,20 +127,20 @@ function State({ last }: { last: ImportState }): Child {
 
 /** Formats progress as `120 of 500 posts`. Must be called during rendering. */
 function formatProgress({ done, total, what }: NonNullable<ImportState['progress']>): string {
-  const locale = useSpeech()
-  const { amounts, amountsOf } = useAdminWords().importing
+  const locale = useLocale()
+  const { amounts, amountsOf } = useAdminMessages().importing
   const hasTotal = total > 0
-  const known: Readonly<Record<string, Forms>> = hasTotal ? amountsOf : amounts
+  const known: Readonly<Record<string, PluralForms>> = hasTotal ? amountsOf : amounts
   const amount = known[what] ?? {
     other: hasTotal ? `{done} of {count} ${what}` : `{count} ${what}`,
   }
-  return counted(locale, amount, hasTotal ? total : done, { done: locale.number(done) })
+  return formatPlural(locale, amount, hasTotal ? total : done, { done: locale.number(done) })
 }
 
 function ImportProgress({ last }: { last: ImportState }): Child {
   const { file, progress, dryRun, isUndo = false } = last
   const isCounted = progress !== undefined && progress.total > 0
-  const messages = useAdminWords().importing
+  const messages = useAdminMessages().importing
   const fileLabel = <strong>{file}</strong>
   const heading =
     dryRun === undefined ? (isUndo ? messages.undoing : messages.begins) : messages.looking
@@ -163,7 +163,7 @@ function ImportProgress({ last }: { last: ImportState }): Child {
 function ImportOutcome({ last }: { last: ImportState }): Child {
   const { state, file, results = [], dryRun, isUndo = false } = last
   if (isUndo) return <UndoResult last={last} />
-  const messages = useAdminWords().importing
+  const messages = useAdminMessages().importing
   const fileLabel = <strong>{file}</strong>
   if (state === 'failed') {
     const message =
@@ -198,8 +198,8 @@ function Counts({ results }: { results: readonly ImportResult[] }): Child {
   const sum = (name: Exclude<keyof ImportResult, 'brings' | 'isStopped'>): number =>
     results.reduce((all, each) => all + (each[name] ?? 0), 0)
   const hasComments = results.some(({ brings }) => brings === 'comments')
-  const locale = useSpeech()
-  const messages = useAdminWords().importing
+  const locale = useLocale()
+  const messages = useAdminMessages().importing
   const others = [
     [messages.changed, sum('updated')],
     [messages.asBefore, sum('unchanged')],
@@ -209,8 +209,10 @@ function Counts({ results }: { results: readonly ImportResult[] }): Child {
     [messages.incomplete, sum('incomplete')],
   ] as const
   const parts = [
-    counted(locale, hasComments ? messages.newComments : messages.newPosts, sum('created')),
-    ...others.flatMap(([message, count]) => (count > 0 ? [counted(locale, message, count)] : [])),
+    formatPlural(locale, hasComments ? messages.newComments : messages.newPosts, sum('created')),
+    ...others.flatMap(([message, count]) =>
+      count > 0 ? [formatPlural(locale, message, count)] : [],
+    ),
   ]
   return parts.join(locale.comma) + locale.stop
 }
@@ -232,7 +234,7 @@ export async function show(
     scriptMessages: ['uploading', 'importScript'],
     children: (
       <>
-        <Notice isBad>{rejection && reasonWords(locale, rejection)}</Notice>
+        <Notice isBad>{rejection && localiseReason(locale, rejection)}</Notice>
         <div id="import-state">{last === undefined ? null : <State last={last} />}</div>
         {imports !== undefined ? (
           <Form encodings={last?.encodings ?? []} />

@@ -4,8 +4,8 @@ import type { Child } from 'hono/jsx'
 
 import type { LoggedImport } from '../../../store/blog/blog.ts'
 import type { ImportState } from '../../context/app-context.ts'
-import { counted, useAdminWords, useSpeech } from '../../words/speech.ts'
-import { fillWith } from '../../words/words.ts'
+import { formatPlural, useAdminMessages, useLocale } from '../../words/locale.ts'
+import { fillWith } from '../../words/messages.ts'
 import { editorPath, importPath } from '../common/paths.ts'
 import { Button } from '../common/field.tsx'
 import { SavedAt } from '../common/components.tsx'
@@ -15,7 +15,7 @@ export const nextStepPath: string = `${importPath}/next`
 
 export function EarlierImports({ imports }: { imports: readonly LoggedImport[] }): Child {
   if (imports.length === 0) return null
-  const messages = useAdminWords().importing
+  const messages = useAdminMessages().importing
   return (
     <form method="post" action={nextStepPath}>
       <h2>{messages.earlier}</h2>
@@ -46,8 +46,8 @@ export function Confirm({ last, label }: { last: ImportState; label: string }): 
 }
 
 export function UndoResult({ last }: { last: ImportState }): Child {
-  const locale = useSpeech()
-  const messages = useAdminWords().importing
+  const locale = useLocale()
+  const messages = useAdminMessages().importing
   const file = <strong>{last.file}</strong>
   if (last.undone === undefined) return <p>{fillWith(messages.undoFailed, { file })}</p>
   const { deleted, restored, kept, staying, comments, settings, subscribers } = last.undone
@@ -58,8 +58,8 @@ export function UndoResult({ last }: { last: ImportState }): Child {
     [messages.subscribersRemoved, subscribers],
   ] as const
   const parts = [
-    counted(locale, messages.deleted, deleted),
-    ...others.flatMap(([forms, count]) => (count > 0 ? [counted(locale, forms, count)] : [])),
+    formatPlural(locale, messages.deleted, deleted),
+    ...others.flatMap(([forms, count]) => (count > 0 ? [formatPlural(locale, forms, count)] : [])),
   ]
   return (
     <>
@@ -69,7 +69,7 @@ export function UndoResult({ last }: { last: ImportState }): Child {
       </p>
       {kept === 0 ? null : (
         <>
-          <p>{counted(locale, messages.kept, kept)}</p>
+          <p>{formatPlural(locale, messages.kept, kept)}</p>
           <ul>
             {staying.map(({ id, title }) => (
               <li>

@@ -3,7 +3,7 @@
 import { reason } from '../../../kernel/faults.ts'
 import { limits } from '../../../kernel/limits.ts'
 import {
-  boundaryOf,
+  parseBoundary,
   formPartsMax,
   streamMultipart,
   type MultipartEvent,
@@ -33,7 +33,7 @@ const tooLarge = (): WebError =>
 
 /** @throws WebError BLOG_BAD_FORM, BLOG_BODY_TOO_LARGE; `bytes` throws them, too. */
 export async function openUpload(request: Request): Promise<StreamedForm> {
-  const boundary = boundaryOf(request.headers.get('content-type'))
+  const boundary = parseBoundary(request.headers.get('content-type'))
   if (boundary === undefined || boundary === '' || request.body === null) throw truncatedError()
   if (Number(request.headers.get('content-length')) > limits.importFileBytesMax) throw tooLarge()
   const reader = new FormReader(request.body, boundary)

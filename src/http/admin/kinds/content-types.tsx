@@ -10,8 +10,8 @@ import {
   type ContentTypeSchema,
 } from '../../../../buckets/sites/content-types.ts'
 import { slugify } from '../../../../buckets/names.ts'
-import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
-import { fill, fillWith, type AdminWords } from '../../words/words.ts'
+import { useAdminMessages, formatPlural, useLocale } from '../../words/locale.ts'
+import { fill, fillWith, type AdminMessages } from '../../words/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import {
   Button,
@@ -68,7 +68,7 @@ export async function show(
 }
 
 function ContentTypeList({ kinds }: { kinds: readonly ContentType[] }): Child {
-  const { kinds: messages, starters } = useAdminWords()
+  const { kinds: messages, starters } = useAdminMessages()
   const others = buildStarterTypes(starters).filter(
     ({ name }) => !kinds.some((kind) => kind.name === name),
   )
@@ -130,7 +130,7 @@ function ContentTypeForm({
   kind: ContentType
   was: string | undefined
 }): Child {
-  const messages = useAdminWords().kinds
+  const messages = useAdminMessages().kinds
   const empty: Row = { name: '', title: '', use: 'line' }
   const rows = [...toRows(kind), ...Array.from({ length: rowsToAdd }, () => empty)]
   return (
@@ -154,7 +154,7 @@ function ContentTypeForm({
 }
 
 function Template({ kind: { schema } }: { kind: ContentType }): Child {
-  const messages = useAdminWords().kinds
+  const messages = useAdminMessages().kinds
   return (
     <>
       <TextArea
@@ -182,8 +182,8 @@ function Template({ kind: { schema } }: { kind: ContentType }): Child {
 }
 
 function FieldRow({ row, index }: { row: Row; index: number }): Child {
-  const locale = useSpeech()
-  const messages = useAdminWords().kinds
+  const locale = useLocale()
+  const messages = useAdminMessages().kinds
   return (
     <p>
       <input type="hidden" name={`field-${index}`} value={row.name} />
@@ -191,10 +191,13 @@ function FieldRow({ row, index }: { row: Row; index: number }): Child {
         type="text"
         name={`title-${index}`}
         value={row.title}
-        aria-label={counted(locale, messages.nameOfField, index + 1)}
+        aria-label={formatPlural(locale, messages.nameOfField, index + 1)}
         autocomplete="off"
       />{' '}
-      <select name={`use-${index}`} aria-label={counted(locale, messages.useOfField, index + 1)}>
+      <select
+        name={`use-${index}`}
+        aria-label={formatPlural(locale, messages.useOfField, index + 1)}
+      >
         {row.use === 'choice' ? (
           <option value="choice" selected>
             {messages.uses.choice}
@@ -299,7 +302,7 @@ function toRows({ schema }: ContentType): readonly Row[] {
 function mergeFormChanges(
   form: URLSearchParams,
   now: ContentTypeSchema,
-  messages: Pick<AdminWords['starters'], 'perLine'>,
+  messages: Pick<AdminMessages['starters'], 'perLine'>,
 ): ContentTypeSchema {
   // `was` holds the schema that the form was rendered from.
   const shown = contentTypeSchema.safeParse(tryParseJson(form.get('was') ?? '')).data ?? now
@@ -325,7 +328,7 @@ function mergeFormChanges(
 function readSchemaForm(
   form: URLSearchParams,
   before: ContentTypeSchema,
-  { perLine }: Pick<AdminWords['starters'], 'perLine'>,
+  { perLine }: Pick<AdminMessages['starters'], 'perLine'>,
 ): ContentTypeSchema {
   const schemas = schemasByInputType(perLine)
   const properties: Record<string, ContentTypeField> = {}

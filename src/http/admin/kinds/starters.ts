@@ -4,7 +4,7 @@
  */
 
 import type { ContentType, ContentTypeField } from '../../../../buckets/sites/content-types.ts'
-import type { AdminWords } from '../../words/words.ts'
+import type { AdminMessages } from '../../words/messages.ts'
 
 const text = (title: string, description?: string): ContentTypeField => ({
   type: 'string',
@@ -29,7 +29,7 @@ const minutes = (title: string): ContentTypeField => ({ type: 'integer', title, 
 export function buildStarterTypes({
   perLine,
   ...messages
-}: AdminWords['starters']): readonly ContentType[] {
+}: AdminMessages['starters']): readonly ContentType[] {
   const { recipe, event, review, job } = messages
   return [
     {

@@ -5,9 +5,9 @@ import type { Child } from 'hono/jsx'
 import { tagDisplayNames } from '../../../../buckets/names.ts'
 import type { PostInput, PostView } from '../../../store/blog/blog.ts'
 import { postPath } from '../../urls/links.ts'
-import { existing } from '../../request/problem.ts'
-import { useAdminWords } from '../../words/speech.ts'
-import { fill, fillWith } from '../../words/words.ts'
+import { requireFound } from '../../request/problem.ts'
+import { useAdminMessages } from '../../words/locale.ts'
+import { fill, fillWith } from '../../words/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { crosspostPath, editorPath, postLibraryPath } from '../common/paths.ts'
 import {
@@ -79,7 +79,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
 
 /** @param props.seen - the post as readers see it. */
 function CrosspostStatus({ post, seen }: Record<'post' | 'seen', PostView>): Child {
-  const messages = useAdminWords().crosspost
+  const messages = useAdminMessages().crosspost
   if (post.status !== 'published' || seen.home === undefined) {
     const site = post.carries?.site ?? ''
     return (
@@ -122,7 +122,7 @@ export async function save(context: AdminFormContext): Promise<Response> {
   }
   try {
     const options = { ifMatch: readBaseRevisions(form), mode: 'change', by: signedIn.name } as const
-    existing(await web.blog.posts.save(post.id, input, options))
+    requireFound(await web.blog.posts.save(post.id, input, options))
     return c.redirect(`${crosspostPath(post.id)}?done`, 303)
   } catch (error) {
     return show(context, { typed, was: field('was'), errors: toFieldErrors(error, context.locale) })

@@ -13,11 +13,17 @@ import { ignoreUnsettled, OperationError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { derivedId } from '../../../kernel/ids.ts'
 import type { Blog, OtherSite, PostInput, PostView } from '../../../store/blog/blog.ts'
-import { isoSeconds, useDates, useAdminWords, counted, useSpeech } from '../../words/speech.ts'
+import {
+  isoSeconds,
+  useDates,
+  useAdminMessages,
+  formatPlural,
+  useLocale,
+} from '../../words/locale.ts'
 import { postPath } from '../../urls/links.ts'
-import { excerpt } from '../../markdown/html-cuts.ts'
+import { excerpt } from '../../markdown/html-fragments.ts'
 import { WebError } from '../../request/problem.ts'
-import { fill, fillWith } from '../../words/words.ts'
+import { fill, fillWith } from '../../words/messages.ts'
 import { crosspostPath, postLibraryPath, withQuery } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Options, ButtonForm } from '../common/field.tsx'
@@ -89,8 +95,8 @@ function SearchForm(props: {
   find: string | undefined
 }): Child {
   const { sites, site, find } = props
-  const locale = useSpeech()
-  const messages = useAdminWords().library
+  const locale = useLocale()
+  const messages = useAdminMessages().library
   return (
     <>
       <form class="find" role="search" action={postLibraryPath}>
@@ -112,7 +118,7 @@ function SearchForm(props: {
         <button type="submit">{messages.show}</button>
       </form>
       {site !== undefined || find !== undefined || sites.length <= librarySites ? null : (
-        <p class="hint">{counted(locale, messages.firstSites, librarySites)}</p>
+        <p class="hint">{formatPlural(locale, messages.firstSites, librarySites)}</p>
       )}
     </>
   )
@@ -126,7 +132,7 @@ function PostList({
   only: string | undefined
 }): Child {
   const dates = useDates()
-  const messages = useAdminWords().library
+  const messages = useAdminMessages().library
   return (
     <ul class="sessions">
       {offers.map(({ site, post, shownAs }) => (

@@ -8,8 +8,8 @@ import { limits } from '../../../kernel/limits.ts'
 import { parseHostName } from '../../../kernel/site-names.ts'
 import { decodeUri, parseUrl } from '../../../kernel/text.ts'
 import type { Blog, OtherSite, PostEntry, PostView } from '../../../store/blog/blog.ts'
-import { answerAt } from '../../page-data/related-posts.ts'
-import { fill } from '../../words/words.ts'
+import { followSlug } from '../../page-data/related-posts.ts'
+import { fill } from '../../words/messages.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 
 /** A post on its original site. */
@@ -127,7 +127,7 @@ async function findOriginal(
 }
 
 async function postAt(blog: Blog, slug: string): Promise<PostView | undefined> {
-  const response = await answerAt(blog, slug.toLowerCase())
+  const response = await followSlug(blog, slug.toLowerCase())
   const post = response.kind === 'post' ? response.post : undefined
   return post?.kind === 'post' && post.unlisted !== true ? post : undefined
 }

@@ -3,8 +3,8 @@
 import type { Child } from 'hono/jsx'
 
 import type { SessionView, Passkey } from '../../../store/blog/blog.ts'
-import { useDates, useAdminWords, counted } from '../../words/speech.ts'
-import { fill, fillWith } from '../../words/words.ts'
+import { useDates, useAdminMessages, formatPlural } from '../../words/locale.ts'
+import { fill, fillWith } from '../../words/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { hasRole } from '../common/signed-in.ts'
 import {
@@ -112,7 +112,7 @@ export async function show(context: AdminContext, rejected: RejectedForm = {}): 
 }
 
 function Session({ session, isOwn }: { session: SessionView; isOwn: boolean }): Child {
-  const messages = useAdminWords().account
+  const messages = useAdminMessages().account
   const dates = useDates()
   const browser = browserName(session.agent, messages)
   const start = dates.commentDate(session.startedAt)
@@ -142,7 +142,7 @@ function SessionList({
   sessions: readonly SessionView[] | undefined
   own: string
 }): Child {
-  const messages = useAdminWords().account
+  const messages = useAdminMessages().account
   return (
     <section aria-labelledby="sessions">
       <h2 id="sessions">{messages.sessions}</h2>
@@ -226,7 +226,7 @@ function PasskeyList(props: {
   errors: FieldErrors
 }): Child {
   const { passkeys, isOffered, errors } = props
-  const { passkeys: messages, account } = useAdminWords()
+  const { passkeys: messages, account } = useAdminMessages()
   return (
     <section aria-labelledby="passkeys">
       <h2 id="passkeys">{messages.title}</h2>
@@ -252,7 +252,7 @@ function PasskeyList(props: {
 }
 
 function PasskeyRow({ id, agent, addedAtMs, usedAtMs }: Passkey): Child {
-  const { passkeys: messages, account } = useAdminWords()
+  const { passkeys: messages, account } = useAdminMessages()
   const dates = useDates()
   const browser = browserName(agent, account)
   const start = dates.commentDate(new Date(addedAtMs).toISOString())
@@ -326,7 +326,7 @@ async function checkCurrentPassword(
   const attempt = { addressGroup: '', name: signedIn.name, device: `session ${signedIn.sessionId}` }
   const wait = logins.take(attempt)
   // defence: tries-of-an-old-password
-  if (wait > 0) return fieldError(field, counted(locale, messages.wait, wait), 429)
+  if (wait > 0) return fieldError(field, formatPlural(locale, messages.wait, wait), 429)
   const verified = await web.blog.authors.verify(signedIn.name, form.get(field) ?? '')
   if (verified === undefined) return fieldError(field, messages.notYours)
   logins.recordSuccess(attempt)

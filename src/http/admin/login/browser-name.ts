@@ -1,6 +1,6 @@
 /** Derives a label for a session or passkey from its user agent. */
 
-import { english, fill, type AdminWords } from '../../words/words.ts'
+import { english, fill, type AdminMessages } from '../../words/messages.ts'
 
 const browsers: readonly (readonly [RegExp, string])[] = [
   [/\bEdg(?:e|A|iOS)?\//, 'Edge'],
@@ -24,7 +24,7 @@ const systems: readonly (readonly [RegExp, string])[] = [
 /** @param agent - the `User-Agent` header. @returns a label such as `Firefox on Linux`. */
 export function browserName(
   agent: string,
-  messages: AdminWords['account'] = english.admin.account,
+  messages: AdminMessages['account'] = english.admin.account,
 ): string {
   const browser = browsers.find(([pattern]) => pattern.test(agent))?.[1]
   const system = systems.find(([pattern]) => pattern.test(agent))?.[1]

@@ -10,16 +10,16 @@ import { accountName, isAccountName } from '../../../../buckets/authors/bucket.t
 import { limits } from '../../../kernel/limits.ts'
 import { parseUrl } from '../../../kernel/text.ts'
 import type { AuthorView } from '../../../store/blog/blog.ts'
-import type { Web } from '../../context/app-context.ts'
+import type { AppContext } from '../../context/app-context.ts'
 import { cookieOptions, readCookie } from '../../request/cookies.ts'
 import type { Env } from '../../request/env.ts'
 import { hashTag } from '../../../kernel/ids.ts'
-import { isStoreAway, logFailure } from '../../request/problem.ts'
+import { isStoreOutage, logFailure } from '../../request/problem.ts'
 import { readForm } from '../../request/read-body.ts'
-import { isSignedBy, signatureOf } from '../../request/security.ts'
-import { senderOf } from '../../request/sender.ts'
-import { type AdminSpeech, counted, useAdminWords } from '../../words/speech.ts'
-import { fillWith } from '../../words/words.ts'
+import { verifySignature, createSignature } from '../../request/security.ts'
+import { identifySender } from '../../request/sender.ts'
+import { type AdminLocale, formatPlural, useAdminMessages } from '../../words/locale.ts'
+import { fillWith } from '../../words/messages.ts'
 import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import { Field, Submit, Hidden, CurrentPassword } from '../common/field.tsx'
 import type { LoginAttempt } from '../common/login-limit.ts'
@@ -48,12 +48,14 @@ function knownDevice(headers: Headers, account: string, secret: string): string 
   const value = readCookie(headers.get('cookie'), deviceCookieName) ?? ''
   const [, device = '', signature = ''] = /^([\w-]{22})\.([\w-]{27})$/.exec(value) ?? []
   if (device === '') return undefined
-  return isSignedBy(signature, devicePurpose, `${account} ${device}`, secret) ? device : undefined
+  return verifySignature(signature, devicePurpose, `${account} ${device}`, secret)
+    ? device
+    : undefined
 }
 
 /** @param device - the browser's id, from its cookie or new. */
 function rememberDevice({ web, c }: GuestContext, account: string, device: string): void {
-  const signed = `${device}.${signatureOf(devicePurpose, `${account} ${device}`, web.config.secret)}`
+  const signed = `${device}.${createSignature(devicePurpose, `${account} ${device}`, web.config.secret)}`
   const seconds = Math.floor(knownDeviceMs / 1_000)
   setCookie(
     c,
@@ -127,10 +129,10 @@ function loginPage(context: GuestContext, form: LoginForm): Promise<Response> {
 }
 
 /** Explains how to reset a password without email. */
-export function ManualResetHint({ web }: { web: Web }): Child {
+export function ManualResetHint({ web }: { web: AppContext }): Child {
   const site = web.isFurtherSite ? ' --site SITE' : ''
   const command = <code>ringpost author password NAME{site}</code>
-  return <>{fillWith(useAdminWords().login.forgotten, { command })}</>
+  return <>{fillWith(useAdminMessages().login.forgotten, { command })}</>
 }
 
 export async function showLogin(context: GuestContext): Promise<Response> {
@@ -147,16 +149,16 @@ export async function showLogin(context: GuestContext): Promise<Response> {
 function buildAttempt({ web, c }: GuestContext, username: string): LoginAttempt {
   const known = accountName(username)
   const name = isAccountName(known) ? known : ''
-  const { addressGroup } = senderOf(c, web.config.trustProxy)
+  const { addressGroup } = identifySender(c, web.config.trustProxy)
   const device = knownDevice(c.req.raw.headers, name, web.config.secret)
   return { addressGroup, name, device }
 }
 
-export function formatWaitMessage(locale: AdminSpeech, seconds: number): string {
+export function formatWaitMessage(locale: AdminLocale, seconds: number): string {
   const { waitSeconds, waitMinutes } = locale.admin.login
   return seconds < 90
-    ? counted(locale, waitSeconds, seconds)
-    : counted(locale, waitMinutes, Math.ceil(seconds / 60))
+    ? formatPlural(locale, waitSeconds, seconds)
+    : formatPlural(locale, waitMinutes, Math.ceil(seconds / 60))
 }
 
 export async function signIn(context: GuestContext): Promise<Response> {
@@ -186,7 +188,7 @@ export async function signIn(context: GuestContext): Promise<Response> {
     logins.recordSuccess(attempt)
     return await startSession(context, account, { next: formState.next, device: attempt.device })
   } catch (error) {
-    if (!isStoreAway(error)) throw error
+    if (!isStoreOutage(error)) throw error
     logins.refund(attempt)
     return unavailablePage(context, formState, error)
   }
@@ -208,7 +210,7 @@ async function signInByPasskey(
     const { device } = buildAttempt(context, account.name)
     return await startSession(context, account, { next: formState.next, device })
   } catch (error) {
-    if (!isStoreAway(error)) throw error
+    if (!isStoreOutage(error)) throw error
     return unavailablePage(context, formState, error)
   }
 }
@@ -286,7 +288,7 @@ export async function signOut({ web, c }: GuestContext): Promise<Response> {
     const signedIn = await readSession(web, c.req.raw.headers)
     if (signedIn !== undefined) await web.blog.sessions.revoke(signedIn.name, signedIn.sessionId)
   } catch (error) {
-    if (!isStoreAway(error)) throw error
+    if (!isStoreOutage(error)) throw error
     logFailure(web, c, error)
     signed = 'here'
   }

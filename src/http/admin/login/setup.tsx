@@ -16,11 +16,11 @@ import {
   defaultSiteTitle,
   type AuthorView,
 } from '../../../store/blog/blog.ts'
-import { isStoreAway, logFailure } from '../../request/problem.ts'
+import { isStoreOutage, logFailure } from '../../request/problem.ts'
 import { readForm } from '../../request/read-body.ts'
-import { likedLanguages } from '../../request/headers.ts'
-import { secretAddress } from '../../request/security.ts'
-import type { SetupOffer, Web } from '../../context/app-context.ts'
+import { parseAcceptLanguage } from '../../request/headers.ts'
+import { secretUrlHeaders } from '../../request/security.ts'
+import type { SetupOffer, AppContext } from '../../context/app-context.ts'
 import type { Env } from '../../request/env.ts'
 import { firstPostPath } from '../common/paths.ts'
 import {
@@ -29,7 +29,7 @@ import {
   newAccount,
   type AccountNames,
 } from '../common/account-names.tsx'
-import { fillWith } from '../../words/words.ts'
+import { fillWith } from '../../words/messages.ts'
 import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import {
   Field,
@@ -61,7 +61,7 @@ interface SetupValues extends AccountNames {
 }
 
 /** The link also becomes invalid when the first account is created with the CLI. */
-async function getLinkState(web: Web, token: string): Promise<Closed | 'open'> {
+async function getLinkState(web: AppContext, token: string): Promise<Closed | 'open'> {
   const { setup } = web.config
   if (setup === undefined) return 'none'
   const state = setup.stateOf(token)
@@ -75,7 +75,7 @@ function closedPage(context: GuestContext, state: Closed): Promise<Response> {
   return barePage(context, {
     title: messages.closed,
     status: statuses[state],
-    headers: secretAddress,
+    headers: secretUrlHeaders,
     children: (
       <p>
         {fillWith(messages[state], {
@@ -105,7 +105,7 @@ export async function showSetup(context: GuestContext): Promise<Response> {
 
 /** Picks the browser's most preferred common language: `ar-EG,ar;q=0.9` → `ar`. */
 function preferredLanguage(c: Context<Env>): string {
-  const accepted = likedLanguages(c.req.header('accept-language'))
+  const accepted = parseAcceptLanguage(c.req.header('accept-language'))
   const tags = accepted.flatMap((tag) => [tag, tag.replace(/-.*/, '')])
   return (
     tags.find((tag) => commonLanguages().some(([usual]) => usual === tag)) ?? emptySettings.language
@@ -125,7 +125,7 @@ function setupPage(
     title: messages.title,
     script: web.assets.setupScript.path,
     status,
-    headers: secretAddress,
+    headers: secretUrlHeaders,
     children: (
       <form class="narrow" method="post" action="/admin/setup">
         <Notice isBad>{notice}</Notice>
@@ -187,7 +187,7 @@ export async function submitSetup(context: GuestContext): Promise<Response> {
         status: 422,
       })
     }
-    if (!isStoreAway(error)) throw error
+    if (!isStoreOutage(error)) throw error
     logFailure(web, c, error)
     const notice = locale.admin.setup.away
     return setupPage(context, values, { notice, status: 503 })
@@ -208,7 +208,7 @@ function validateSetup(values: SetupValues, password: string, again: string): vo
 
 /** Saves the settings first: that step can be retried, whereas the account can be created only once. */
 async function createFirstAccount(
-  web: Web,
+  web: AppContext,
   values: SetupValues,
   password: string,
 ): Promise<AuthorView> {
@@ -239,7 +239,7 @@ async function welcome(context: GuestContext, account: AuthorView): Promise<Resp
   try {
     return await startSession(context, account, { next: firstPostPath })
   } catch (error) {
-    if (!isStoreAway(error)) throw error
+    if (!isStoreOutage(error)) throw error
     logFailure(web, c, error)
     return c.redirect('/admin/login?signed=ready', 303)
   }

@@ -6,11 +6,17 @@ import { mediaPath } from '../../../../buckets/media/urls.ts'
 import { InvalidInputError, StoreError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import type { MediaFile } from '../../../store/blog/blog.ts'
-import { fileShape, type SentFile, takeFile } from '../../files/uploads.ts'
-import { isPhoto, smallerPath } from '../../markdown/picture-set.ts'
-import { describeError, isStoreAway, WebError } from '../../request/problem.ts'
-import { useAdminWords, counted, type Speech, useSpeech, reasonWords } from '../../words/speech.ts'
-import { type AdminWords, fill } from '../../words/words.ts'
+import { toMediaJson, type UploadedFile, storeUpload } from '../../files/uploads.ts'
+import { isPhoto, resizedImagePath } from '../../markdown/image-srcset.ts'
+import { describeError, isStoreOutage, WebError } from '../../request/problem.ts'
+import {
+  useAdminMessages,
+  formatPlural,
+  type Locale,
+  useLocale,
+  localiseReason,
+} from '../../words/locale.ts'
+import { type AdminMessages, fill } from '../../words/messages.ts'
 import { withQuery } from '../common/paths.ts'
 import { adminPage, type AdminContext, wantsJson } from '../common/admin-page.tsx'
 import { Pagination, Notice } from '../common/components.tsx'
@@ -73,7 +79,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
         <SearchForm find={find} />
         <div id="library">
           {page.unread.length === 0 ? null : (
-            <Notice isBad>{counted(locale, messages.unread, page.unread.length)}</Notice>
+            <Notice isBad>{formatPlural(locale, messages.unread, page.unread.length)}</Notice>
           )}
           {page.files.length === 0 ? (
             <p class="empty">{find === '' ? noFiles : notFound}</p>
@@ -95,11 +101,11 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
 }
 
 function UploadedFiles({ files }: { files: readonly MediaFile[] }): Child {
-  const locale = useSpeech()
-  const messages = useAdminWords().media
+  const locale = useLocale()
+  const messages = useAdminMessages().media
   return (
     <div class="notice" role="status">
-      <p>{counted(locale, messages.added, files.length)}</p>
+      <p>{formatPlural(locale, messages.added, files.length)}</p>
       <ul>
         {files.map((file) => (
           <li>
@@ -126,8 +132,8 @@ function RejectedFiles({ refused }: { refused: readonly RejectedFile[] }): Child
 }
 
 function UploadForm(): Child {
-  const locale = useSpeech()
-  const messages = useAdminWords().media
+  const locale = useLocale()
+  const messages = useAdminMessages().media
   return (
     <form
       class="drop"
@@ -158,7 +164,7 @@ function UploadForm(): Child {
 }
 
 function SearchForm({ find }: { find: string }): Child {
-  const { media: messages, lists } = useAdminWords()
+  const { media: messages, lists } = useAdminMessages()
   return (
     <form class="find" method="get" action={path} role="search">
       <label for="find">{messages.findByName}</label>
@@ -173,8 +179,8 @@ function FileCard({ file, names }: { file: MediaFile; names: DisplayNames }): Ch
   const { hash, name, width, height, addedAt, by, contentType } = file
   const id = `markdown-${hash.slice(0, 12)}`
   const url = mediaPath(file)
-  const locale = useSpeech()
-  const messages = useAdminWords().media
+  const locale = useLocale()
+  const messages = useAdminMessages().media
   const details = [
     ...(width === undefined ? [] : [`${width} × ${height}`]),
     formatSize(file.byteLength, locale),
@@ -211,7 +217,7 @@ function FileCard({ file, names }: { file: MediaFile; names: DisplayNames }): Ch
 function thumbnailPath(file: MediaFile): string {
   const url = mediaPath(file)
   const isLarge = file.byteLength >= limits.scaledBytesMin
-  return isLarge && isPhoto(file.contentType) ? smallerPath(url, 480) : url
+  return isLarge && isPhoto(file.contentType) ? resizedImagePath(url, 480) : url
 }
 
 /** Builds the markup that embeds a file: an image with placeholder alt text, a video or audio player, or a link. */
@@ -223,15 +229,15 @@ function toMarkdown(file: MediaFile, description: string): string {
   return `[${file.name.replace(/[[\]\\]/g, '\\$&')}](${url})`
 }
 
-function mediaTypeLabel(contentType: string, kinds: AdminWords['media']['kinds']): string {
+function mediaTypeLabel(contentType: string, kinds: AdminMessages['media']['kinds']): string {
   if (contentType.startsWith('video/')) return kinds.film
   if (contentType.startsWith('audio/')) return kinds.sound
   return contentType === 'application/pdf' ? 'PDF' : kinds.file
 }
 
-function formatSize(bytes: number, locale: Speech): string {
+function formatSize(bytes: number, locale: Locale): string {
   const { size } = locale.admin.media
-  if (bytes < 1_024) return counted(locale, size.bytes, bytes)
+  if (bytes < 1_024) return formatPlural(locale, size.bytes, bytes)
   const kib = bytes / 1_024
   return kib < 1_000
     ? fill(size.kb, { size: locale.number(Math.ceil(kib)) })
@@ -247,7 +253,7 @@ export async function uploadFiles(context: AdminContext): Promise<Response> {
     if (!(error instanceof WebError)) throw error
     const { problem } = describeError(error)
     return show(context, {
-      refused: [{ message: reasonWords(context.locale, error) }],
+      refused: [{ message: localiseReason(context.locale, error) }],
       status: problem.status,
     })
   }
@@ -256,15 +262,15 @@ export async function uploadFiles(context: AdminContext): Promise<Response> {
 /** @returns the file as JSON. */
 async function uploadOne(
   { web, c, signedIn }: AdminContext,
-  [upload]: readonly SentFile[],
+  [upload]: readonly UploadedFile[],
 ): Promise<Response> {
   if (upload === undefined) throw new InvalidInputError([{ field: 'file', message: 'is missing' }])
-  const { file, isNew } = await takeFile(web.blog.media, upload, signedIn.name)
+  const { file, isNew } = await storeUpload(web.blog.media, upload, signedIn.name)
   const headers = { location: web.links.absolute(mediaPath(file)) }
-  return c.json(fileShape(file), isNew ? 201 : 200, headers)
+  return c.json(toMediaJson(file), isNew ? 201 : 200, headers)
 }
 
-async function uploadAll(context: AdminContext, files: readonly SentFile[]): Promise<Response> {
+async function uploadAll(context: AdminContext, files: readonly UploadedFile[]): Promise<Response> {
   const { web, c, signedIn, locale } = context
   if (files.length === 0) {
     return show(context, { refused: [{ message: locale.admin.media.chooseFirst }], status: 422 })
@@ -273,14 +279,14 @@ async function uploadAll(context: AdminContext, files: readonly SentFile[]): Pro
   const refused: RejectedFile[] = []
   for (const upload of files) {
     try {
-      added.push((await takeFile(web.blog.media, upload, signedIn.name)).file.hash)
+      added.push((await storeUpload(web.blog.media, upload, signedIn.name)).file.hash)
     } catch (error) {
       const isExpected = error instanceof WebError || error instanceof StoreError
-      if (!isExpected || isStoreAway(error)) throw error
+      if (!isExpected || isStoreOutage(error)) throw error
       const isEmpty = error instanceof InvalidInputError
       refused.push({
         name: upload.name,
-        message: isEmpty ? locale.admin.uploading.empty : reasonWords(locale, error),
+        message: isEmpty ? locale.admin.uploading.empty : localiseReason(locale, error),
       })
     }
   }

@@ -11,8 +11,8 @@
 import type { Child } from 'hono/jsx'
 
 import type { ConflictView, PostView, ConflictSide } from '../../../store/blog/blog.ts'
-import { existing } from '../../request/problem.ts'
-import { fill, fillWith } from '../../words/words.ts'
+import { requireFound } from '../../request/problem.ts'
+import { fill, fillWith } from '../../words/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { postsPath, conflictsPath, comparePath, editorPath, historyPath } from '../common/paths.ts'
 import { recordSeenRevision, getSeenRevisions, requireEditablePost } from '../common/post-access.ts'
@@ -33,7 +33,7 @@ import { isTextField } from '../../../../buckets/post-fields.ts'
 import type { ContentType } from '../../../../buckets/sites/content-types.ts'
 import { diffTexts } from '../../../../buckets/text/diff.ts'
 import { splitLines } from '../../../../buckets/text/hunks.ts'
-import { useDates, useAdminWords, counted, useSpeech } from '../../words/speech.ts'
+import { useDates, useAdminMessages, formatPlural, useLocale } from '../../words/locale.ts'
 import { Pieces, SyncNotice, conflictName } from '../differences/differences.tsx'
 import { SavedAt, linkTo, NoticeLine } from '../common/components.tsx'
 import { Submit } from '../common/field.tsx'
@@ -44,7 +44,7 @@ async function readConflicts(
   { id }: PostView,
 ): Promise<readonly ConflictView[]> {
   const seen = getSeenRevisions(c.req.raw.headers, id)
-  const conflicts = existing(await web.blog.posts.conflicts(id, { seen }))
+  const conflicts = requireFound(await web.blog.posts.conflicts(id, { seen }))
   const position = ({ field, at }: ConflictView): number =>
     field === 'body' ? (at?.[0] ?? Infinity) : -1
   return conflicts.toSorted((a, b) => position(a) - position(b) || 0)
@@ -88,7 +88,7 @@ export async function show(
             <p>{messages.what}</p>
             {conflicts.length <= conflictsMax ? null : (
               <p>
-                {counted(locale, messages.firstOf, conflicts.length, {
+                {formatPlural(locale, messages.firstOf, conflicts.length, {
                   shown: locale.number(conflictsMax),
                 })}
               </p>
@@ -159,7 +159,7 @@ function conflictHeading(
   kind: ContentType | undefined,
 ): string {
   const { field, hidden, shown } = conflict
-  const admin = useAdminWords()
+  const admin = useAdminMessages()
   const { deletedBy, changedBy, changedTwice, sameWords } = admin.conflicts
   const people = { name: displayNameOf(hidden.by), other: displayNameOf(shown.by) }
   if (isDeletion(conflict)) return fill(deletedBy, people)
@@ -170,7 +170,7 @@ function conflictHeading(
 }
 
 function sideText({ field }: ConflictView, { text }: ConflictSide): string {
-  const statuses: Readonly<Record<string, string>> = useAdminWords().differences.status
+  const statuses: Readonly<Record<string, string>> = useAdminMessages().differences.status
   if (field === 'status') return statuses[text] ?? text
   if (field === 'publishedAt') return text === '' ? '' : useDates().exactDate(text)
   return text
@@ -179,7 +179,7 @@ function sideText({ field }: ConflictView, { text }: ConflictSide): string {
 /** Highlights one side's changes if the base text is available. */
 function SideText({ conflict, side }: { conflict: ConflictView; side: ConflictSide }): Child {
   const { base } = conflict
-  const messages = useAdminWords().conflicts
+  const messages = useAdminMessages().conflicts
   if (side.isUnreadable) return <em>{messages.unreadable}</em>
   const text = sideText(conflict, side)
   if (base !== null && !base.isUnreadable && base !== side) {
@@ -211,7 +211,7 @@ function listResolutions(
   displayNameOf: DisplayNames,
 ): readonly (readonly [Resolution, string])[] {
   const { hidden, shown } = conflict
-  const messages = useAdminWords().conflicts
+  const messages = useAdminMessages().conflicts
   const later = ['later', messages.later] as const
   if (!isInPlace(conflict)) return [later, ['shown', messages.rightNow]]
   const theirs = { name: displayNameOf(hidden.by) }
@@ -234,7 +234,7 @@ function listResolutions(
 function CustomTextField({ conflict, choice, kind }: ConflictProps): Child {
   const { id, field, shown } = conflict
   const text = choice?.own ?? shown.text.trim()
-  const admin = useAdminWords()
+  const admin = useAdminMessages()
   const label = fill(admin.conflicts.yourVersion, { field: conflictName(conflict, kind, admin) })
   return (
     <div class="own">
@@ -269,7 +269,7 @@ interface ConflictProps extends Pick<ConflictPageProps, 'post' | 'displayNameOf'
 function Sides({ post, conflict, displayNameOf }: ConflictProps): Child {
   const { base, hidden, shown } = conflict
   const [before, after] = surroundingLines(post, conflict)
-  const messages = useAdminWords().conflicts
+  const messages = useAdminMessages().conflicts
   const side = (label: string, text: ConflictSide): Child => (
     <section class="side">
       <h3>{label}</h3>
@@ -302,7 +302,7 @@ function Conflict(props: ConflictProps): Child {
   const { post, conflict, choice, displayNameOf, kind } = props
   const { id, hidden, shown } = conflict
   const chosen = choice?.answer ?? 'later'
-  const messages = useAdminWords().conflicts
+  const messages = useAdminMessages().conflicts
   return (
     <article class="conflict">
       <h2>{conflictHeading(conflict, displayNameOf, kind)}</h2>
@@ -351,13 +351,13 @@ function ResolutionNotices({ post, conflicts, settled, choices }: ConflictPagePr
   const hasUnapplied = conflicts.some(
     ({ id }) => choices.has(id) && choices.get(id)?.answer !== 'later',
   )
-  const locale = useSpeech()
-  const messages = useAdminWords().conflicts
+  const locale = useLocale()
+  const messages = useAdminMessages().conflicts
   return (
     <>
       {settled === 0 ? null : (
         <NoticeLine>
-          {counted(locale, messages.settled, settled)}
+          {formatPlural(locale, messages.settled, settled)}
           {conflicts.length === 0 ? ` ${messages.nothingLeft}` : null}
         </NoticeLine>
       )}
@@ -370,7 +370,7 @@ function ResolutionNotices({ post, conflicts, settled, choices }: ConflictPagePr
 /** Shows custom text entered for a conflict that someone else has since resolved or edited. */
 function OrphanedTexts({ conflicts, choices, post }: ConflictPageProps): Child {
   const open = new Set(conflicts.filter(isInPlace).map(({ id }) => id))
-  const messages = useAdminWords().conflicts
+  const messages = useAdminMessages().conflicts
   const orphans = [...choices].filter(([id, choice]) => choice.answer === 'own' && !open.has(id))
   return (
     <>

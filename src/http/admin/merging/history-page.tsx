@@ -4,8 +4,14 @@ import type { Child } from 'hono/jsx'
 
 import { systemActors } from '../../../kernel/reserved-names.ts'
 import type { PostView, RevisionSummary } from '../../../store/blog/blog.ts'
-import { useDates, useAdminWords, counted, listedWith, useSpeech } from '../../words/speech.ts'
-import { fill, fillWith } from '../../words/words.ts'
+import {
+  useDates,
+  useAdminMessages,
+  formatPlural,
+  formatElementList,
+  useLocale,
+} from '../../words/locale.ts'
+import { fill, fillWith } from '../../words/messages.ts'
 import { comparePath, conflictsPath, editorPath, historyPath, withQuery } from '../common/paths.ts'
 import { Pagination, SavedAt, Svg, NoticeLine } from '../common/components.tsx'
 import type { DisplayNames } from '../common/display-names.ts'
@@ -141,7 +147,7 @@ const revisionAnchor = (revision: string): string => `r-${revision.slice(0, 12)}
 
 /** A short label such as "Ana’s revision from 14:05". */
 function revisionLabel({ by, savedAt }: RevisionSummary, displayNameOf: DisplayNames): string {
-  const { save, mergeOf } = useAdminWords().history
+  const { save, mergeOf } = useAdminMessages().history
   const time = useDates().timeOfDay(Date.parse(savedAt))
   return by === systemActors.merge
     ? fill(mergeOf, { time })
@@ -152,10 +158,10 @@ const isMerge = ({ parents }: RevisionSummary): boolean => parents.length > 1
 
 function ChangeSummary({ revision, known }: Pick<RowProps, 'revision' | 'known'>): Child {
   const { by, parents, changed, opened, settled, slug } = revision
-  const locale = useSpeech()
-  const admin = useAdminWords()
+  const locale = useLocale()
+  const admin = useAdminMessages()
   const messages = admin.history
-  const conflictNote = opened === 0 ? '' : counted(locale, messages.clash, opened)
+  const conflictNote = opened === 0 ? '' : formatPlural(locale, messages.clash, opened)
   if (by === systemActors.merge) return <p>{sentences(messages.merged, conflictNote)}</p>
   if (by === systemActors.slugs) {
     const before = known.get(parents[0] ?? '')?.slug
@@ -168,7 +174,7 @@ function ChangeSummary({ revision, known }: Pick<RowProps, 'revision' | 'known'>
     )
   }
   if (parents.length === 0) return <p>{messages.first}</p>
-  const resolvedNote = settled === 0 ? '' : counted(locale, messages.settled, settled)
+  const resolvedNote = settled === 0 ? '' : formatPlural(locale, messages.settled, settled)
   const fields = formatFieldList({ list: locale.list, admin }, [
     ...changed,
     ...(revision.isRelated ? (['relations'] as const) : []),
@@ -194,8 +200,8 @@ function BasedOn({ revision, revisions, at, known, displayNameOf }: RowProps): C
   const { parents } = revision
   if (parents.length === 0) return null
   const isLinear = parents.length === 1 && parents[0] === revisions[at + 1]?.id
-  const locale = useSpeech()
-  const messages = useAdminWords().history
+  const locale = useLocale()
+  const messages = useAdminMessages().history
   const bases = parents.map((id) => {
     const parent = known.get(id)
     if (parent === undefined) return messages.olderOne
@@ -207,14 +213,14 @@ function BasedOn({ revision, revisions, at, known, displayNameOf }: RowProps): C
   })
   return (
     <p class={isLinear ? 'unseen' : 'based'}>
-      {fillWith(messages.basedOn, { saves: <>{listedWith(locale, bases)}</> })}
+      {fillWith(messages.basedOn, { saves: <>{formatElementList(locale, bases)}</> })}
     </p>
   )
 }
 
 /** Radio buttons that select two revisions to compare. The newest two are preselected. */
 function Choices({ revision, displayNameOf, at }: RowProps): Child {
-  const { from, to } = useAdminWords().history
+  const { from, to } = useAdminMessages().history
   const radio = (name: string, message: string, checked: boolean): Child => (
     <input
       type="radio"
@@ -235,7 +241,7 @@ function Row(props: RowProps): Child {
   const save = revisionLabel(revision, displayNameOf)
   const { id, by, savedAt, parents } = revision
   const [parent] = parents
-  const messages = useAdminWords().history
+  const messages = useAdminMessages().history
   return (
     <li id={revisionAnchor(id)}>
       {row && <GraphRail row={row} rails={graph.rails} isMerge={isMerge(revision)} />}
@@ -244,7 +250,7 @@ function Row(props: RowProps): Child {
         <h2>
           {by === systemActors.merge
             ? messages.merge
-            : useSpeech().list([by, ...(revision.with ?? [])].map(displayNameOf))}
+            : useLocale().list([by, ...(revision.with ?? [])].map(displayNameOf))}
           {isHead ? (
             <>
               {' '}
@@ -281,8 +287,8 @@ export function HistoryPage(props: HistoryPageProps): Child {
   const graph = layOutGraph(revisions, isContinued)
   const known = new Map(revisions.map((revision) => [revision.id, revision]))
 
-  const locale = useSpeech()
-  const messages = useAdminWords().history
+  const locale = useLocale()
+  const messages = useAdminMessages().history
   const compare = <button type="submit">{messages.compare}</button>
   return (
     <>
@@ -292,7 +298,7 @@ export function HistoryPage(props: HistoryPageProps): Child {
           <>
             {' · '}
             <a href={conflictsPath(post.id)}>
-              {counted(locale, messages.toSettle, post.conflicts.length)}
+              {formatPlural(locale, messages.toSettle, post.conflicts.length)}
             </a>
           </>
         )}

@@ -16,10 +16,10 @@ import { pickEditableFields } from '../../../../buckets/post-fields.ts'
 import type { PostFields } from '../../../../buckets/posts/schema.ts'
 import type { PostInput, PostView } from '../../../store/blog/blog.ts'
 import type { RevisionView } from '../../../store/blog/revision-views.ts'
-import type { Web } from '../../context/app-context.ts'
-import { existing, WebError } from '../../request/problem.ts'
-import { useAdminWords } from '../../words/speech.ts'
-import { type AdminWords, fill, fillWith } from '../../words/words.ts'
+import type { AppContext } from '../../context/app-context.ts'
+import { requireFound, WebError } from '../../request/problem.ts'
+import { useAdminMessages } from '../../words/locale.ts'
+import { type AdminMessages, fill, fillWith } from '../../words/messages.ts'
 import { comparePath, editorPath, historyPath } from '../common/paths.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import {
@@ -47,7 +47,7 @@ function AutosaveHistory({
   texts,
 }: Awaited<ReturnType<typeof readAutosaveHistory>>): Child {
   if (texts.length === 0) return null
-  const messages = useAdminWords().history
+  const messages = useAdminMessages().history
   return (
     <section id="typed" aria-labelledby="typed-title">
       <h2 id="typed-title">{messages.typed}</h2>
@@ -84,7 +84,7 @@ interface PostVersion {
 }
 
 function VersionLabel({ text, label }: { text: PostVersion; label: string }): Child {
-  const { current, version } = useAdminWords().compare
+  const { current, version } = useAdminMessages().compare
   const time = <SavedAt at={text.savedAt} />
   return (
     <div>
@@ -96,7 +96,7 @@ function VersionLabel({ text, label }: { text: PostVersion; label: string }): Ch
 
 /** The button is shown only next to the differences that it would make. */
 function RestoreForm({ post, restore }: { post: PostView; restore: string }): Child {
-  const messages = useAdminWords().compare
+  const messages = useAdminMessages().compare
   return (
     <form method="post" action={historyPath(post.id)} class="bring-back">
       <Hidden was={post.revision} restore={restore} />
@@ -110,7 +110,7 @@ function RestoreForm({ post, restore }: { post: PostView; restore: string }): Ch
   )
 }
 
-function quoteTitle({ title }: PostView, { history: messages }: AdminWords): string {
+function quoteTitle({ title }: PostView, { history: messages }: AdminMessages): string {
   return title === '' ? messages.untitled : fill(messages.quoted, { title })
 }
 
@@ -151,7 +151,7 @@ export async function showHistory(context: AdminContext): Promise<Response> {
     seen: getSeenRevisions(c.req.raw.headers, post.id),
     cursor,
   })
-  const page = existing(found)
+  const page = requireFound(found)
   return adminPage(context, {
     title: fill(locale.admin.history.title, { post: quoteTitle(post, locale.admin) }),
     children: (
@@ -171,8 +171,12 @@ export async function showHistory(context: AdminContext): Promise<Response> {
   })
 }
 
-const requireRevision = async ({ blog }: Web, post: PostView, id: string): Promise<RevisionView> =>
-  existing(await blog.posts.revisionAt(post.id, id), 'This post has no such revision.')
+const requireRevision = async (
+  { blog }: AppContext,
+  post: PostView,
+  id: string,
+): Promise<RevisionView> =>
+  requireFound(await blog.posts.revisionAt(post.id, id), 'This post has no such revision.')
 
 /** @param requested - a revision id, or `now`. */
 async function readVersion(

@@ -17,7 +17,7 @@ import type {
 import { WebError } from '../../request/problem.ts'
 import { withQuery } from '../common/paths.ts'
 import { openSealed, seal } from '../common/sealed.ts'
-import type { AdminWords } from '../../words/words.ts'
+import type { AdminMessages } from '../../words/messages.ts'
 
 /** The maximum number of comments in one bulk action. */
 export const queueSelectionMax = 100
@@ -159,7 +159,7 @@ export function isStatus(text: string): text is CommentStatus {
 export interface Action {
   readonly to: CommentStatus
   /** The key of its label in `moderation.actions`. */
-  readonly act: keyof AdminWords['moderation']['actions']
+  readonly act: keyof AdminMessages['moderation']['actions']
   readonly look?: 'strong' | 'danger'
 }
 

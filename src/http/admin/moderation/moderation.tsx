@@ -48,8 +48,8 @@ import {
   UnreadableNotice,
 } from '../common/components.tsx'
 import { Button, Hidden } from '../common/field.tsx'
-import { useAdminWords, counted, useSpeech } from '../../words/speech.ts'
-import { fill, fillWith } from '../../words/words.ts'
+import { useAdminMessages, formatPlural, useLocale } from '../../words/locale.ts'
+import { fill, fillWith } from '../../words/messages.ts'
 
 /** The page size. The outcome of a bulk action on a full page must fit into a URL. */
 export const queuePageComments = 50
@@ -171,7 +171,7 @@ function ModerationPage(props: ModerationPageProps): Child {
   // Show the outcome above the next comment, so that the moderator keeps their position.
   const next = context.c.req.query('next')
   const isWithin = page.comments.some(({ id }) => id === next)
-  const { moderation: messages, lists } = useAdminWords()
+  const { moderation: messages, lists } = useAdminMessages()
   const findPath = (find: string): string => viewPath({ ...view, find, cursor: undefined })
   return (
     <>
@@ -239,14 +239,14 @@ function ViewFields({ view }: { view: QueueView }): Child {
 
 /** One sentence for each kind of result. */
 function describeOutcome(outcome: ModerationOutcome): readonly string[] {
-  const locale = useSpeech()
-  const messages = useAdminWords().moderation
+  const locale = useLocale()
+  const messages = useAdminMessages().moderation
   const { to, done, isUndo } = outcome
-  const summary = counted(locale, messages.done[to], done.length)
+  const summary = formatPlural(locale, messages.done[to], done.length)
   const others = (['changed', 'gone', 'failed'] as const).filter((kind) => outcome[kind].length > 0)
   return [
     ...(done.length > 0 ? [isUndo ? fill(messages.undone, { done: summary }) : summary] : []),
-    ...others.map((kind) => counted(locale, messages[kind], outcome[kind].length)),
+    ...others.map((kind) => formatPlural(locale, messages[kind], outcome[kind].length)),
   ]
 }
 
@@ -258,7 +258,7 @@ function Outcome(
 ): Child {
   const { context, view, outcome, reply, isWithin = false } = props
   const sealed = context.c.req.query('done')
-  const messages = useAdminWords().moderation
+  const messages = useAdminMessages().moderation
   if (outcome === undefined) {
     if (context.c.req.query('nothing') === undefined) return null
     return (
@@ -302,7 +302,7 @@ function Outcome(
 }
 
 function SearchForm({ view }: { view: QueueView }): Child {
-  const { moderation: messages, lists } = useAdminWords()
+  const { moderation: messages, lists } = useAdminMessages()
   return (
     <form class="find" role="search" action={queuePath}>
       <input type="hidden" name="status" value={view.status} />
@@ -326,7 +326,7 @@ function SpamCheckError({ why }: { why: string }): Child {
   return (
     <div class="notice bad" role="status">
       <p>
-        {fillWith(useAdminWords().moderation.refused, {
+        {fillWith(useAdminMessages().moderation.refused, {
           why: <InEnglish>{why}</InEnglish>,
           page: <code>akismet.com/account</code>,
           command: <code>ringpost doctor</code>,
@@ -339,13 +339,15 @@ function SpamCheckError({ why }: { why: string }): Child {
 /** Notes about the search, about comments that could not be read, and about an empty list. */
 function QueueNotes({ view, page, isSettled }: ModerationPageProps): Child {
   const { comments: found, next, searched, unread } = page
-  const locale = useSpeech()
-  const { moderation: messages } = useAdminWords()
+  const locale = useLocale()
+  const { moderation: messages } = useAdminMessages()
   return (
     <>
       <UnreadableNotice ids={unread} phrase={messages.unread} gap="ids" />
       {view.find !== '' && next !== null ? (
-        <p>{counted(locale, messages.found, searched, { found: locale.number(found.length) })}</p>
+        <p>
+          {formatPlural(locale, messages.found, searched, { found: locale.number(found.length) })}
+        </p>
       ) : null}
       {found.length === 0 && next === null ? (
         <p class="empty">{emptyListMessage(view, isSettled)}</p>
@@ -355,7 +357,7 @@ function QueueNotes({ view, page, isSettled }: ModerationPageProps): Child {
 }
 
 function emptyListMessage({ status, find, cursor }: QueueView, isSettled: boolean): string {
-  const { moderation: messages, lists } = useAdminWords()
+  const { moderation: messages, lists } = useAdminMessages()
   if (find !== '') {
     return fill(cursor === undefined ? messages.notFound : messages.notFoundFromHere, {
       label: find,
@@ -371,13 +373,13 @@ function BulkActionBar({
   place,
 }: ModerationPageProps & { place: 'above' | 'below' }): Child {
   const every = `every-${place}`
-  const locale = useSpeech()
-  const messages = useAdminWords().moderation
+  const locale = useLocale()
+  const messages = useAdminMessages().moderation
   return (
     <fieldset class="bar">
       <legend class="unseen">{messages.several}</legend>
       <input type="checkbox" id={every} name={every} value="yes" />
-      <label for={every}>{counted(locale, messages.all, page.comments.length)}</label>
+      <label for={every}>{formatPlural(locale, messages.all, page.comments.length)}</label>
       <span class="acts">
         {actions[view.status].map(({ to, act }) => (
           <Button

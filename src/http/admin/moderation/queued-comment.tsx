@@ -6,11 +6,11 @@ import type { CommentStatus, QueuedComment, QueuedPost } from '../../../store/bl
 import {
   isoSeconds,
   useDates,
-  useAdminWords,
-  counted,
-  useSpeech,
-  useWords,
-} from '../../words/speech.ts'
+  useAdminMessages,
+  formatPlural,
+  useLocale,
+  useMessages,
+} from '../../words/locale.ts'
 import { commentAnchor, commentPath, postPath, replyPath } from '../../urls/links.ts'
 import { escapeHtml } from '../../../kernel/text.ts'
 import { renderCommentMarkdown } from '../../markdown/markdown.ts'
@@ -20,7 +20,7 @@ import type { AdminContext } from '../common/admin-page.tsx'
 import { hasRole } from '../common/signed-in.ts'
 import type { DisplayNames } from '../common/display-names.ts'
 import { encodeSelection, actions } from './moderation-form.ts'
-import { fill, fillWith, type AdminWords } from '../../words/words.ts'
+import { fill, fillWith, type AdminMessages } from '../../words/messages.ts'
 import { Prose } from '../../pages/entry.tsx'
 import { systemActors } from '../../../kernel/reserved-names.ts'
 import { Button } from '../common/field.tsx'
@@ -45,8 +45,8 @@ interface EntryProps {
 
 export function QueueEntry(props: EntryProps): Child {
   const { context, comment, status, checkbox, findPath } = props
-  const name = commenterName(comment, useWords())
-  const messages = useAdminWords().moderation
+  const name = commenterName(comment, useMessages())
+  const messages = useAdminMessages().moderation
   const anchor = commentAnchor(comment.id)
   return (
     <li>
@@ -106,7 +106,7 @@ export function QueueEntry(props: EntryProps): Child {
 }
 
 function PostLink({ post }: { post: QueuedPost | undefined }): Child {
-  const messages = useAdminWords().moderation
+  const messages = useAdminMessages().moderation
   if (post === undefined) return messages.unreadPost
   if (post.status !== 'published') {
     const message = post.status === 'deleted' ? messages.deletedPost : messages.unpublishedPost
@@ -130,7 +130,7 @@ function PublicLinks({
   const { post, parent } = comment
   if (post?.status !== 'published') return null
   const path = postPath(post)
-  const messages = useAdminWords().moderation
+  const messages = useAdminMessages().moderation
   return (
     <>
       {status === 'approved' ? (
@@ -147,8 +147,8 @@ function PublicLinks({
 /** Collapses a long comment to an excerpt. */
 function CommentBody({ comment }: { comment: QueuedComment }): Child {
   const { body } = comment
-  const locale = useSpeech()
-  const messages = useAdminWords().moderation
+  const locale = useLocale()
+  const messages = useAdminMessages().moderation
   const isLong = body.length > queueTextChars || body.split('\n').length > queueTextLines
   const html = renderCommentMarkdown(body)
   // defence: words-in-the-queue
@@ -162,7 +162,7 @@ function CommentBody({ comment }: { comment: QueuedComment }): Child {
             {excerptBody(body)}
           </p>
           <details>
-            <summary>{counted(locale, messages.whole, body.length)}</summary>
+            <summary>{formatPlural(locale, messages.whole, body.length)}</summary>
             {text}
           </details>
         </>
@@ -186,7 +186,7 @@ function excerptBody(body: string): string {
 
 /** The sender's details are untrusted, so they link to searches instead of their targets. */
 function Sender({ comment, findPath }: Pick<EntryProps, 'comment' | 'findPath'>): Child {
-  const messages = useAdminWords().moderation
+  const messages = useAdminMessages().moderation
   const details = [
     { term: messages.email, text: comment.email },
     { term: messages.website, text: comment.url },
@@ -228,7 +228,7 @@ function ModerationNotes({ context: { web }, comment, names }: EntryProps): Chil
 /** Akismet only accepts reports about comments that it checked within this time. */
 const akismetLearnsMs = 864_000_000
 
-type Messages = AdminWords['moderation']
+type Messages = AdminMessages['moderation']
 
 function moderatorName(by: string, names: DisplayNames, messages: Messages): string {
   if (by === systemActors.check) return messages.byCheck
@@ -237,7 +237,7 @@ function moderatorName(by: string, names: DisplayNames, messages: Messages): str
 
 /** Describes the last decision, if any. Like the functions below, it must be called during rendering. */
 function describeDecision({ decision }: QueuedComment, names: DisplayNames): string | undefined {
-  const messages = useAdminWords().moderation
+  const messages = useAdminMessages().moderation
   const { status, by, at, isOfThisText } = decision
   if (by === systemActors.server) return undefined
   const templates = isOfThisText ? messages.decided : messages.decidedThenChanged
@@ -249,7 +249,7 @@ function describeDecision({ decision }: QueuedComment, names: DisplayNames): str
 
 /** Describes the spam check's results. @param hasSpamCheck - if false, unchecked comments are not flagged. */
 function describeSpamCheck({ check }: QueuedComment, hasSpamCheck: boolean): readonly string[] {
-  const messages = useAdminWords().moderation
+  const messages = useAdminMessages().moderation
   if (check === undefined) return hasSpamCheck ? [messages.unchecked] : []
   const { said, reason, would, isLogOnly, traps, isOfThisText } = check
   const { stamp } = traps
@@ -265,7 +265,7 @@ function describeSpamCheck({ check }: QueuedComment, hasSpamCheck: boolean): rea
 
 function describeReport({ report }: QueuedComment): string | undefined {
   if (report === undefined || report.state === 'withdrawn') return undefined
-  return useAdminWords().moderation.report[report.state][report.want === 'spam' ? 'spam' : 'ham']
+  return useAdminMessages().moderation.report[report.state][report.want === 'spam' ? 'spam' : 'ham']
 }
 
 /** Akismet learns only from decisions within ten days. */
@@ -277,6 +277,6 @@ function describeLateReport(
   if (check === undefined || (check.said === 'unknown' && !isDecided)) return undefined
   const decidedMs = isDecided ? Date.parse(decision.at) : nowMs
   if (decidedMs - check.atMs <= akismetLearnsMs) return undefined
-  const messages = useAdminWords().moderation
+  const messages = useAdminMessages().moderation
   return isDecided ? messages.toldLate : messages.late
 }

@@ -2,7 +2,7 @@
 
 import type { Child } from 'hono/jsx'
 
-import { useAdminWords } from '../../words/speech.ts'
+import { useAdminMessages } from '../../words/locale.ts'
 import { Button } from '../common/field.tsx'
 
 const hidden: Readonly<Record<string, string>> = { hidden: 'hidden' }
@@ -26,7 +26,7 @@ export function PasskeyForm(props: {
       <input type="hidden" name="credential" value="" />
       {children}
       <p class="error" role="alert" {...hidden}>
-        {useAdminWords().passkeys.cancelled}
+        {useAdminMessages().passkeys.cancelled}
       </p>
       <p>
         <Button label={label} />

@@ -17,7 +17,7 @@ import { z } from 'zod'
 
 import { tryParseJson } from '../../../kernel/json.ts'
 import type { AuthorView, Passkey } from '../../../store/blog/blog.ts'
-import type { Web } from '../../context/app-context.ts'
+import type { AppContext } from '../../context/app-context.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 import type { SignedIn } from '../common/signed-in.ts'
 
@@ -35,22 +35,22 @@ const toBase64Url = (bytes: string | Uint8Array): string => Buffer.from(bytes).t
 const fromBase64Url = (text: string): string => Buffer.from(text, 'base64url').toString()
 
 /** The relying party id comes from the configured public URL, never from the request. */
-const hostname = ({ links }: Web): string => new URL(links.origin).hostname
+const hostname = ({ links }: AppContext): string => new URL(links.origin).hostname
 
 /** Browsers support passkeys only on localhost, or over HTTPS with a domain name. */
-export function supportsPasskeys(web: Web): boolean {
+export function supportsPasskeys(web: AppContext): boolean {
   const host = hostname(web)
   if (/(?:^|\.)localhost$/.test(host)) return true
   return web.links.isHttps && isIP(host) === 0 && !host.startsWith('[')
 }
 
-function newChallenge({ clock, config }: Web, purpose: string): string {
+function newChallenge({ clock, config }: AppContext, purpose: string): string {
   return toBase64Url(seal(purpose, clock.nowMs(), config.secret))
 }
 
 /** @returns the challenge's creation time, or undefined if it is forged or expired. */
 function challengeTime(
-  { clock, config }: Web,
+  { clock, config }: AppContext,
   purpose: string,
   challenge: string,
 ): number | undefined {
@@ -58,7 +58,7 @@ function challengeTime(
   return typeof atMs === 'number' && clock.nowMs() - atMs < challengeMs ? atMs : undefined
 }
 
-export function requestOptions(web: Web): PublicKeyCredentialRequestOptionsJSON {
+export function requestOptions(web: AppContext): PublicKeyCredentialRequestOptionsJSON {
   return {
     challenge: newChallenge(web, signInPurpose),
     rpId: hostname(web),
@@ -68,7 +68,7 @@ export function requestOptions(web: Web): PublicKeyCredentialRequestOptionsJSON 
 
 /** Requests a discoverable credential: the authenticator stores the username and returns it at sign-in. */
 export function creationOptions(
-  web: Web,
+  web: AppContext,
   signedIn: SignedIn,
   known: readonly Passkey[],
 ): PublicKeyCredentialCreationOptionsJSON {
@@ -102,7 +102,7 @@ const assertion = credentialSchema({
 
 /** Options common to registration and authentication. The library requires user verification by default. */
 function expectations<Credential extends { readonly id: string }>(
-  web: Web,
+  web: AppContext,
   credential: Credential,
 ) {
   return {
@@ -119,7 +119,7 @@ function expectations<Credential extends { readonly id: string }>(
 
 /** @returns the new passkey, or undefined if verification fails. */
 export async function verifyCreation(
-  web: Web,
+  web: AppContext,
   signedIn: SignedIn,
   json: string,
 ): Promise<Pick<Passkey, 'id' | 'publicKey' | 'counter'> | undefined> {
@@ -153,7 +153,10 @@ export async function verifyCreation(
 }
 
 /** @returns the authenticated account, or undefined if verification fails. @throws StoreError */
-export async function verifyAssertion(web: Web, json: string): Promise<AuthorView | undefined> {
+export async function verifyAssertion(
+  web: AppContext,
+  json: string,
+): Promise<AuthorView | undefined> {
   const credential = assertion.safeParse(tryParseJson(json)).data
   if (credential === undefined) return undefined
   const name = fromBase64Url(credential.response.userHandle)

@@ -8,7 +8,7 @@
  */
 
 import type { AuthorView } from '../../../store/blog/blog.ts'
-import type { Web } from '../../context/app-context.ts'
+import type { AppContext } from '../../context/app-context.ts'
 import { hashTag } from '../../../kernel/ids.ts'
 import { openSealed, seal } from '../common/sealed.ts'
 
@@ -34,24 +34,24 @@ interface Invitation {
   readonly mailedTo?: string
 }
 
-function linkTo(web: Web, path: LinkPath, invitation: Invitation): string {
+function linkTo(web: AppContext, path: LinkPath, invitation: Invitation): string {
   return web.links.absolute(`${path}?key=${seal(purposes[path], invitation, web.config.secret)}`)
 }
 
 /** @returns an absolute URL. */
-export function createInvitationUrl(web: Web, { name, generation }: AuthorView): string {
+export function createInvitationUrl(web: AppContext, { name, generation }: AuthorView): string {
   const untilMs = web.clock.nowMs() + invitationMs
   return linkTo(web, joinPath, { name, generation, untilMs })
 }
 
-export function createResetUrl(web: Web, { name, generation, email }: AuthorView): string {
+export function createResetUrl(web: AppContext, { name, generation, email }: AuthorView): string {
   const untilMs = web.clock.nowMs() + resetMs
   return linkTo(web, resetPath, { name, generation, untilMs, mailedTo: hashTag(email) })
 }
 
 /** @returns the link's account, or `dead` if the link is used, expired or invalidated. @throws StoreError */
 export async function verifyInvitation(
-  web: Web,
+  web: AppContext,
   path: LinkPath,
   key: string,
 ): Promise<AuthorView | 'dead'> {

@@ -5,10 +5,10 @@
 import { InvalidInputError } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import type { AuthorView } from '../../../store/blog/blog.ts'
-import { isStoreAway, logFailure } from '../../request/problem.ts'
+import { isStoreOutage, logFailure } from '../../request/problem.ts'
 import { readForm } from '../../request/read-body.ts'
-import { secretAddress } from '../../request/security.ts'
-import { fill, fillWith } from '../../words/words.ts'
+import { secretUrlHeaders } from '../../request/security.ts'
+import { fill, fillWith } from '../../words/messages.ts'
 import { accountPath } from '../common/paths.ts'
 import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import { toFieldErrors, Field, NewPassword, Submit, type FormErrors } from '../common/field.tsx'
@@ -31,7 +31,7 @@ function invalidLinkPage(context: GuestContext, path: LinkPath): Promise<Respons
   return barePage(context, {
     title,
     status: 410,
-    headers: secretAddress,
+    headers: secretUrlHeaders,
     children:
       path === resetPath ? (
         <p>{fillWith(locale.admin.forgotten.dead, { again: linkTo(forgottenPath) })}</p>
@@ -58,7 +58,7 @@ function joinPage(context: GuestContext, form: JoinForm): Promise<Response> {
     title:
       path === resetPath ? forgotten.title : fill(messages.title, { name: account.displayName }),
     status,
-    headers: secretAddress,
+    headers: secretUrlHeaders,
     children: (
       <form class="narrow" method="post" action={path}>
         <Notice isBad>{notice}</Notice>
@@ -110,7 +110,7 @@ export async function join(context: GuestContext, path: LinkPath): Promise<Respo
     if (error instanceof InvalidInputError) {
       return joinPage(context, { ...formState, errors: toFieldErrors(error, locale), status: 422 })
     }
-    if (!isStoreAway(error)) throw error
+    if (!isStoreOutage(error)) throw error
     logFailure(web, c, error)
     const notice = locale.admin.join.away
     return joinPage(context, { ...formState, notice, status: 503 })

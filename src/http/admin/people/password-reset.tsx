@@ -9,12 +9,12 @@ import { limitConcurrency } from '../../../kernel/async.ts'
 import { limits } from '../../../kernel/limits.ts'
 import { normaliseEmail } from '../../../kernel/text.ts'
 import type { AuthorView } from '../../../store/blog/blog.ts'
-import type { Web } from '../../context/app-context.ts'
+import type { AppContext } from '../../context/app-context.ts'
 import { hashTag } from '../../../kernel/ids.ts'
 import { readForm } from '../../request/read-body.ts'
-import { createRateLimit, senderOf, type RateLimit } from '../../request/sender.ts'
-import type { AdminSpeech } from '../../words/speech.ts'
-import { fill } from '../../words/words.ts'
+import { createRateLimit, identifySender, type RateLimit } from '../../request/sender.ts'
+import type { AdminLocale } from '../../words/locale.ts'
+import { fill } from '../../words/messages.ts'
 import { barePage, type GuestContext } from '../common/admin-page.tsx'
 import { Field, Submit } from '../common/field.tsx'
 import { Notice } from '../common/components.tsx'
@@ -28,7 +28,7 @@ const perAccount = { burst: 3, refillMs: 1_200_000 }
 const waitingMax = 100
 
 /** Creates the form handler, which owns the rate limiters. */
-export function createResetHandler(web: Web): (context: GuestContext) => Promise<Response> {
+export function createResetHandler(web: AppContext): (context: GuestContext) => Promise<Response> {
   const { clock, log } = web
   const addressesMax = limits.rateAddressesMax
   const addressLimit = createRateLimit({ clock, addressesMax, ...perAddress })
@@ -43,7 +43,7 @@ export function createResetHandler(web: Web): (context: GuestContext) => Promise
     const form = await readForm(c, limits.loginFormBytesMax)
     const typed = (form.get('name') ?? '').trim()
     if (web.sendLetter === undefined) return forgottenPage(context)
-    const wait = addressLimit.take(senderOf(c, web.config.trustProxy).addressGroup)
+    const wait = addressLimit.take(identifySender(c, web.config.trustProxy).addressGroup)
     // defence: resets-of-an-address
     if (wait > 0) return forgottenPage(context, wait)
     enqueue(() => findAccounts(web, typed))
@@ -56,7 +56,7 @@ export function createResetHandler(web: Web): (context: GuestContext) => Promise
 }
 
 /** Finds active accounts that have an email address. @param typed - a username or email address. */
-async function findAccounts({ blog }: Web, typed: string): Promise<readonly AuthorView[]> {
+async function findAccounts({ blog }: AppContext, typed: string): Promise<readonly AuthorView[]> {
   const accounts = typed.includes('@')
     ? (await blog.authors.list()).filter(
         ({ email }) => normaliseEmail(email) === normaliseEmail(typed),
@@ -68,9 +68,9 @@ async function findAccounts({ blog }: Web, typed: string): Promise<readonly Auth
 }
 
 async function sendResetLink(
-  web: Web,
+  web: AppContext,
   account: AuthorView,
-  locale: AdminSpeech,
+  locale: AdminLocale,
   emailLimit: RateLimit,
 ): Promise<void> {
   // defence: resets-of-an-account

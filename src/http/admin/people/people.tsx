@@ -8,9 +8,9 @@ import type { Child } from 'hono/jsx'
 
 import { parseUrl } from '../../../kernel/text.ts'
 import type { AuthorView, Role } from '../../../store/blog/blog.ts'
-import { useDates, useAdminWords } from '../../words/speech.ts'
-import { secretAddress } from '../../request/security.ts'
-import { fill, fillWith, type AdminWords } from '../../words/words.ts'
+import { useDates, useAdminMessages } from '../../words/locale.ts'
+import { secretUrlHeaders } from '../../request/security.ts'
+import { fill, fillWith, type AdminMessages } from '../../words/messages.ts'
 import {
   AccountField,
   toNameErrors,
@@ -49,13 +49,13 @@ const roles: readonly Role[] = ['author', 'editor', 'admin']
 
 /** The options of the role selector. Must be called during rendering. */
 const roleOptions = (): readonly (readonly [Role, string])[] => {
-  const messages = useAdminWords().accounts.roles
+  const messages = useAdminMessages().accounts.roles
   return roles.map((role) => [role, messages[role]])
 }
 
 /** @param done - the unvalidated `?done=` parameter. */
 function successMessage(
-  { accounts, roles: names }: AdminWords,
+  { accounts, roles: names }: AdminMessages,
   done: string,
   account: AuthorView,
 ): string | undefined {
@@ -66,7 +66,7 @@ function successMessage(
 }
 
 function InvitationLink({ to, address, here }: NonNullable<FormState['link']>): Child {
-  const messages = useAdminWords().accounts
+  const messages = useAdminMessages().accounts
   const name = to.displayName
   return (
     <CopyableValue
@@ -90,7 +90,7 @@ function InvitationLink({ to, address, here }: NonNullable<FormState['link']>): 
 
 function Person({ account, isOwn }: { account: AuthorView; isOwn: boolean }): Child {
   const { name, displayName, role, createdAt, hasPassword, setAside } = account
-  const { accounts: messages, roles: roleNames } = useAdminWords()
+  const { accounts: messages, roles: roleNames } = useAdminMessages()
   const state = role === 'none' ? 'closed' : hasPassword ? 'active' : 'invited'
   return (
     <li>
@@ -117,7 +117,7 @@ function Person({ account, isOwn }: { account: AuthorView; isOwn: boolean }): Ch
 function AccountActions({ account, role }: { account: AuthorView; role: Role }): Child {
   const { name, displayName, hasPassword } = account
   const id = `role-${name}`
-  const messages = useAdminWords().accounts
+  const messages = useAdminMessages().accounts
   const button = (action: string, label: string, isDanger = false): Child => (
     <ButtonForm
       action={path}
@@ -154,7 +154,7 @@ function AccountActions({ account, role }: { account: AuthorView; role: Role }):
 
 function Invite({ errors = new Map(), typed }: FormState): Child {
   const fieldProps = createFieldProps({ name: typed?.name ?? '' }, errors)
-  const { invite: messages, role } = useAdminWords().accounts
+  const { invite: messages, role } = useAdminMessages().accounts
   return (
     <form method="post" action={path} class="narrow">
       <h2>{messages.title}</h2>
@@ -188,7 +188,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
   return adminPage(context, {
     title: locale.admin.menu.people.label,
     status: outcome.errors === undefined && outcome.refusal === undefined ? 200 : 422,
-    headers: outcome.link && secretAddress,
+    headers: outcome.link && secretUrlHeaders,
     script: outcome.link && web.assets.copyScript.path,
     children: (
       <>

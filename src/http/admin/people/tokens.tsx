@@ -5,8 +5,8 @@ import type { Child } from 'hono/jsx'
 
 import { InvalidInputError, OperationError } from '../../../kernel/errors.ts'
 import type { Scope, TokenView } from '../../../store/blog/blog.ts'
-import { useAdminWords, useSpeech } from '../../words/speech.ts'
-import { fill } from '../../words/words.ts'
+import { useAdminMessages, useLocale } from '../../words/locale.ts'
+import { fill } from '../../words/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import {
   toFieldErrors,
@@ -56,7 +56,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
 
 export function TokenToCopy({ name, token }: { name: string; token: string }): Child {
   return (
-    <CopyableValue id="made" value={token} label={fill(useAdminWords().tokens.made, { name })} />
+    <CopyableValue id="made" value={token} label={fill(useAdminMessages().tokens.made, { name })} />
   )
 }
 
@@ -68,8 +68,8 @@ export function TokenList({
   tokens: readonly TokenView[]
   action: string
 }): Child {
-  const messages = useAdminWords().tokens
-  const { comma, dates } = useSpeech()
+  const messages = useAdminMessages().tokens
+  const { comma, dates } = useLocale()
   const describeToken = ({ createdAt, usedAt, expiresAt }: TokenView): readonly string[] => {
     const { made, unused, used, expires } = messages.facts
     return [
@@ -106,7 +106,7 @@ export function TokenList({
 }
 
 function NewToken({ errors = new Map(), typed, secret }: FormState & { secret: string }): Child {
-  const messages = useAdminWords().tokens
+  const messages = useAdminMessages().tokens
   return (
     <form method="post" action={path} class="narrow">
       <h2>{messages.create}</h2>

@@ -4,11 +4,11 @@ import type { Child } from 'hono/jsx'
 
 import { isPublic } from '../../../../buckets/post-fields.ts'
 import { formatRelationType } from '../../../../buckets/relations.ts'
-import { type Graph, type GraphNode, postIdIn, walkGraph } from '../../queries/graph-walk.ts'
+import { type Graph, type GraphNode, parseNodePostId, walkGraph } from '../../queries/graph-walk.ts'
 import { postPath } from '../../urls/links.ts'
-import { existing } from '../../request/problem.ts'
-import { useAdminWords } from '../../words/speech.ts'
-import { fill } from '../../words/words.ts'
+import { requireFound } from '../../request/problem.ts'
+import { useAdminMessages } from '../../words/locale.ts'
+import { fill } from '../../words/messages.ts'
 import { relatedPostsPath, editorPath } from '../common/paths.ts'
 import { adminPage, type AdminContext } from '../common/admin-page.tsx'
 import { getPostId } from '../common/post-access.ts'
@@ -32,7 +32,7 @@ interface Row {
 
 /** Must be called during rendering. @param end - the end of each relation at which the neighbour is. */
 function buildRows(graph: Graph, centre: string, end: 'from' | 'to'): readonly Row[] {
-  const { types: names, notWritten } = useAdminWords().relations
+  const { types: names, notWritten } = useAdminMessages().relations
   const messages: Readonly<Record<string, string>> = names
   const other = end === 'from' ? 'to' : 'from'
   return graph.nodes.flatMap((node) => {
@@ -52,7 +52,7 @@ function truncateTitle(title: string, charsMax = titleCharsMax): string {
 }
 
 function nodeUrl({ id, path }: GraphNode): string | undefined {
-  const postId = postIdIn(id)
+  const postId = parseNodePostId(id)
   return postId === undefined ? (path ?? undefined) : relatedPostsPath(postId)
 }
 
@@ -93,7 +93,7 @@ function Neighbourhood({ graph, centre }: { graph: Graph; centre: GraphNode }): 
       width="100%"
       height={height}
       role="group"
-      aria-label={fill(useAdminWords().relations.around, { post: centre.title })}
+      aria-label={fill(useAdminMessages().relations.around, { post: centre.title })}
     >
       <g class="lines">
         {before.length === 0 ? null : <path d={`M${spinePx} ${first + 12}V${middle}`} />}
@@ -127,14 +127,14 @@ function Neighbourhood({ graph, centre }: { graph: Graph; centre: GraphNode }): 
 export async function showRelatedPosts(context: AdminContext): Promise<Response> {
   const { web, signedIn, locale } = context
   const messages = locale.admin.relations
-  const post = existing(await web.blog.posts.read(getPostId(context)))
+  const post = requireFound(await web.blog.posts.read(getPostId(context)))
   const isPublished = isPublic(post, web.clock.nowMs())
   // Every user may explore the relations of a public post.
   if (!isPublished) requirePostAccess(signedIn, post)
   const from = `post:${post.id}`
   const query = { from, follow: [], direction: 'both', depth: 1, limit: nodesMax } as const
-  const graph = existing(await walkGraph(web, query, post))
-  const centre = existing(graph.nodes[0])
+  const graph = requireFound(await walkGraph(web, query, post))
+  const centre = requireFound(graph.nodes[0])
   return adminPage(context, {
     title: fill(messages.title, { post: post.title }),
     children: (

@@ -3,9 +3,9 @@
 import type { Child } from 'hono/jsx'
 
 import type { OtherSite } from '../../../store/blog/blog.ts'
-import { secretAddress } from '../../request/security.ts'
-import { useAdminWords } from '../../words/speech.ts'
-import { fill } from '../../words/words.ts'
+import { secretUrlHeaders } from '../../request/security.ts'
+import { useAdminMessages } from '../../words/locale.ts'
+import { fill } from '../../words/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import {
   toFieldErrors,
@@ -35,7 +35,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
   return adminPage(context, {
     title: menu.sites.label,
     status: outcome.errors === undefined && outcome.refusal === undefined ? 200 : 422,
-    headers: hasSecret ? secretAddress : undefined,
+    headers: hasSecret ? secretUrlHeaders : undefined,
     script: hasSecret ? web.assets.copyScript.path : undefined,
     children: (
       <>
@@ -68,7 +68,7 @@ export async function show(context: AdminContext, outcome: FormState = {}): Prom
 
 function Added({ site, invitation }: NonNullable<FormState['added']>): Child {
   const { name, url } = site
-  const messages = useAdminWords().sites
+  const messages = useAdminMessages().sites
   if (invitation === undefined) return <Notice>{fill(messages.added, { name, url })}</Notice>
   return (
     <CopyableValue id="made" value={invitation} label={fill(messages.addedNew, { name, url })} />
@@ -76,7 +76,7 @@ function Added({ site, invitation }: NonNullable<FormState['added']>): Child {
 }
 
 function List({ others }: { others: readonly OtherSite[] }): Child {
-  const messages = useAdminWords().sites
+  const messages = useAdminMessages().sites
   return (
     <>
       <ul class="sessions">

@@ -4,8 +4,8 @@ import type { Child } from 'hono/jsx'
 
 import { isEmailHash } from '../../../../buckets/subscribers/reader.ts'
 import type { Announcement, BoundedCount, NewsletterState } from '../../../store/blog/blog.ts'
-import { counted, useSpeech, type Speech } from '../../words/speech.ts'
-import { fill } from '../../words/words.ts'
+import { formatPlural, useLocale, type Locale } from '../../words/locale.ts'
+import { fill } from '../../words/messages.ts'
 import type { AdminFormContext, AdminContext } from '../common/admin-page.tsx'
 import { ButtonForm } from '../common/field.tsx'
 import { formatCount } from '../common/components.tsx'
@@ -23,7 +23,7 @@ interface PostDelivery extends Announcement {
 /** @returns undefined unless delivery is paused. */
 export function describePause(
   { isOn, nodeWait, sending }: NewsletterState,
-  locale: Speech,
+  locale: Locale,
 ): string | undefined {
   const messages = locale.admin.subscribers
   if (!isOn) return undefined
@@ -59,7 +59,7 @@ export function Deliveries({
   posts: readonly PostDelivery[]
   action: string
 }): Child {
-  const messages = useSpeech().admin.subscribers
+  const messages = useLocale().admin.subscribers
   if (posts.length === 0) return null
   return (
     <ul class="sessions">
@@ -103,7 +103,7 @@ export async function restoreOrResend({
       work,
       'restoring subscribers ended early: restore them again',
     )
-    return count === undefined ? messages.continues : counted(locale, messages.restored, count)
+    return count === undefined ? messages.continues : formatPlural(locale, messages.restored, count)
   }
   if (resend === '') return undefined
   const { isOn, posts } = await newsletter.read()
@@ -116,5 +116,5 @@ export async function restoreOrResend({
     subscribers.resend(post),
     'resending a post ended early: resend it again',
   )
-  return count === undefined ? messages.continues : counted(locale, messages.queued, count)
+  return count === undefined ? messages.continues : formatPlural(locale, messages.queued, count)
 }

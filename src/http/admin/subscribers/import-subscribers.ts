@@ -9,7 +9,7 @@ import { prefetch, retryWhileBusy } from '../../../kernel/async.ts'
 import { ignoreUnsettled } from '../../../kernel/errors.ts'
 import { limits } from '../../../kernel/limits.ts'
 import type { SubscriberRow } from '../../../store/blog/blog.ts'
-import { boundaryOf, parseMultipart } from '../../files/multipart.ts'
+import { parseBoundary, parseMultipart } from '../../files/multipart.ts'
 import { readBody } from '../../request/read-body.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { awaitOrDetach } from './background.ts'
@@ -74,7 +74,7 @@ async function* selectRows(files: readonly SubscriberFile[], getsEmail: boolean)
 
 export async function importSubscribers({ web, c }: AdminContext): Promise<SubscriberImport> {
   const { blog, clock } = web
-  const boundary = boundaryOf(c.req.raw.headers.get('content-type')) ?? ''
+  const boundary = parseBoundary(c.req.raw.headers.get('content-type')) ?? ''
   const files: SubscriberFile[] = []
   const body = await readBody(c.req.raw, filesBytesMax)
   for (const { fileName, bytes } of await parseMultipart(body, boundary)) {

@@ -3,13 +3,13 @@
 import type { Child } from 'hono/jsx'
 
 import type { SubscriberFile } from '../../../import/csv/subscriber-csv.ts'
-import { counted, useSpeech } from '../../words/speech.ts'
-import { fill } from '../../words/words.ts'
+import { formatPlural, useLocale } from '../../words/locale.ts'
+import { fill } from '../../words/messages.ts'
 import { InEnglish, Notice } from '../common/components.tsx'
 import type { ProblemRows, SubscriberImport } from './import-subscribers.ts'
 
 export function ImportSummary({ result }: { result: SubscriberImport }): Child {
-  const locale = useSpeech()
+  const locale = useLocale()
   const messages = locale.admin.subscribers
   if (result.kind === 'rejected') {
     return (
@@ -44,14 +44,14 @@ export function ImportSummary({ result }: { result: SubscriberImport }): Child {
       {files.some((file) => file.mayHideUnsubscribes) ? (
         <Notice isNeutral>{messages.listmonk}</Notice>
       ) : null}
-      <Problems {...skipped} title={counted(locale, messages.unread, skipped.count)} />
-      <Problems {...undated} title={counted(locale, messages.undated, undated.count)} />
+      <Problems {...skipped} title={formatPlural(locale, messages.unread, skipped.count)} />
+      <Problems {...undated} title={formatPlural(locale, messages.undated, undated.count)} />
     </>
   )
 }
 
 function FileColumns({ file }: { file: SubscriberFile }): Child {
-  const locale = useSpeech()
+  const locale = useLocale()
   const messages = locale.admin.subscribers
   const listColumns = (message: string, columns: readonly string[]): string =>
     columns.length === 0 ? '' : fill(message, { columns: columns.join(locale.comma) })

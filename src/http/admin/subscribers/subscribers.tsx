@@ -5,8 +5,8 @@ import type { Child } from 'hono/jsx'
 import { isEmailHash, hashEmail } from '../../../../buckets/subscribers/reader.ts'
 import { isFrequency } from '../../../../buckets/subscribers/subscriber.ts'
 import type { Subscriber, SubscriberState } from '../../../store/blog/blog.ts'
-import { useAdminWords, useSpeech } from '../../words/speech.ts'
-import { fill, fillWith } from '../../words/words.ts'
+import { useAdminMessages, useLocale } from '../../words/locale.ts'
+import { fill, fillWith } from '../../words/messages.ts'
 import { adminPage, type AdminFormContext, type AdminContext } from '../common/admin-page.tsx'
 import { Button, Labelled } from '../common/field.tsx'
 import { InEnglish, Notice, Pagination, Tabs, linkTo } from '../common/components.tsx'
@@ -91,7 +91,7 @@ export async function show(
 }
 
 function Switch({ isOn }: { isOn: boolean }): Child {
-  const messages = useAdminWords().subscribers
+  const messages = useAdminMessages().subscribers
 
   return (
     <form method="post" action={path}>
@@ -109,7 +109,7 @@ function Switch({ isOn }: { isOn: boolean }): Child {
 }
 
 function RestoreAll(): Child {
-  const messages = useAdminWords().subscribers
+  const messages = useAdminMessages().subscribers
   return (
     <form method="post" action={path}>
       <p>{messages.restoreHint}</p>
@@ -121,7 +121,7 @@ function RestoreAll(): Child {
 }
 
 function LastFailure({ state, delivery, missed = [] }: Subscriber): Child {
-  const { admin, dates } = useSpeech()
+  const { admin, dates } = useLocale()
   if (delivery.reply === '') return null
   const retries = [delivery.againMs, ...missed.map(({ retryMs }) => retryMs)].filter(
     (ms) => ms !== null,
@@ -149,7 +149,7 @@ function List({ people }: { people: readonly Subscriber[] }): Child {
 }
 
 function Row(subscriber: Subscriber): Child {
-  const { admin, words: publicMessages, dates, comma } = useSpeech()
+  const { admin, words: publicMessages, dates, comma } = useLocale()
   const { reader, email, state, createdMs, isRestorable = false } = subscriber
   return (
     <li>
@@ -177,7 +177,7 @@ function Row(subscriber: Subscriber): Child {
 }
 
 function ImportForm(): Child {
-  const { subscribers: messages, importing, menu } = useAdminWords()
+  const { subscribers: messages, importing, menu } = useAdminMessages()
 
   return (
     <form method="post" action={filePath} enctype="multipart/form-data" class="narrow">

@@ -8,7 +8,7 @@ import { mapConcurrent, waitAtMost } from '../../../kernel/async.ts'
 import { limits } from '../../../kernel/limits.ts'
 import type { ViewReport } from '../../../store/blog/blog.ts'
 import { postPath } from '../../urls/links.ts'
-import { counted, useAdminWords, useSpeech } from '../../words/speech.ts'
+import { formatPlural, useAdminMessages, useLocale } from '../../words/locale.ts'
 import type { AdminContext } from '../common/admin-page.tsx'
 import { Svg, Tabs } from '../common/components.tsx'
 import { mayWrite } from '../common/signed-in.ts'
@@ -72,7 +72,7 @@ export async function viewsSection(context: AdminContext): Promise<JSX.Element |
   )
   const tabs = periods.map((days) => ({
     path: `/admin?days=${days}#views`,
-    label: counted(locale, messages.days, days),
+    label: formatPlural(locale, messages.days, days),
     isCurrent: days === period,
   }))
   return (
@@ -87,14 +87,14 @@ export async function viewsSection(context: AdminContext): Promise<JSX.Element |
 }
 
 function Report({ days, posts, referrers }: Readership): Child {
-  const locale = useSpeech()
-  const messages = useAdminWords().views
+  const locale = useLocale()
+  const messages = useAdminMessages().views
   const total = days.reduce((sum, { views }) => sum + views, 0)
   if (total === 0) return <p class="hint">{messages.none}</p>
   const daily = days.map(({ day, views }) => ({ name: locale.dates.wholeDay(day), views }))
   return (
     <>
-      <p class="total">{counted(locale, messages.count, total)}</p>
+      <p class="total">{formatPlural(locale, messages.count, total)}</p>
       <Chart daily={daily} />
       <div class="rankings">
         <Ranking caption={messages.posts} rows={posts} />
@@ -119,7 +119,7 @@ const percent = (part: number): string => `${Math.round(part * 10_000) / 100}%`
 
 /** Measured in percent, so that it fills any width without stretching. Screen readers have the table of days instead. */
 function Chart({ daily }: { daily: readonly Row[] }): Child {
-  const locale = useSpeech()
+  const locale = useLocale()
   const top = scaleTop(Math.max(...daily.map(({ views }) => views)))
   const gap = daily.length > 100 ? 0 : 0.22
   return (
@@ -153,14 +153,14 @@ function Chart({ daily }: { daily: readonly Row[] }): Child {
         ))}
       </Svg>
       <p class="ends">
-        <span>{daily[0]?.name}</span> <span>{useAdminWords().views.today}</span>
+        <span>{daily[0]?.name}</span> <span>{useAdminMessages().views.today}</span>
       </p>
     </div>
   )
 }
 
 function Ranking({ caption, rows }: { caption?: string; rows: readonly Row[] }): Child {
-  const { number } = useSpeech()
+  const { number } = useLocale()
   const max = Math.max(...rows.map(({ views }) => views))
   if (rows.length === 0) return null
   return (

@@ -3,10 +3,10 @@
 import type { RevisionAccess } from '../../../../buckets/tokens/accesses.ts'
 import { ignoreStoreError } from '../../../kernel/errors.ts'
 import type { PostView, TokenHolder } from '../../../store/blog/blog.ts'
-import type { Web } from '../../context/app-context.ts'
+import type { AppContext } from '../../context/app-context.ts'
 
 export interface AppVisit {
-  readonly web: Web
+  readonly web: AppContext
   readonly holder: TokenHolder
 }
 

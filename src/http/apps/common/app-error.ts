@@ -3,7 +3,7 @@
 import type { Context } from 'hono'
 import type { z } from 'zod'
 
-import type { Web } from '../../context/app-context.ts'
+import type { AppContext } from '../../context/app-context.ts'
 import type { Env } from '../../request/env.ts'
 import { describeError, logFailure } from '../../request/problem.ts'
 
@@ -52,7 +52,7 @@ export interface Failure {
 }
 
 /** What an app is told of any error. Faults of ours are logged. */
-export function failureOf(web: Web, c: Context<Env>, error: unknown): Failure {
+export function failureOf(web: AppContext, c: Context<Env>, error: unknown): Failure {
   if (error instanceof AppError) {
     const { code, message: description } = error
     const why = code === 'unauthorized' ? '' : `, error="${code}"`
@@ -80,7 +80,7 @@ export function reply(
   return new Response(JSON.stringify(value), { status, headers: typed })
 }
 
-export type Handler = (web: Web, c: Context<Env>) => Promise<Response>
+export type Handler = (web: AppContext, c: Context<Env>) => Promise<Response>
 
 export function withJsonErrors(handle: Handler): Handler {
   return async (web, c) => {

@@ -2,8 +2,8 @@
 
 import type { PostInput, PostView, SaveResult } from '../../../store/blog/blog.ts'
 import { postPath } from '../../urls/links.ts'
-import type { Web } from '../../context/app-context.ts'
-import { excerpt, plainText } from '../../markdown/html-cuts.ts'
+import type { AppContext } from '../../context/app-context.ts'
+import { excerpt, plainText } from '../../markdown/html-fragments.ts'
 import { renderPostMarkdown } from '../../markdown/markdown.ts'
 import { recordAccesses, type AppVisit } from './accesses.ts'
 import { AppError } from './app-error.ts'
@@ -22,12 +22,12 @@ export function firstWords(markdown: string): string {
 }
 
 /** A draft has no page yet, and apps open this address in a browser: it is that of the editor. */
-export function addressOf({ links }: Web, post: PostView): string {
+export function addressOf({ links }: AppContext, post: PostView): string {
   return links.absolute(post.status === 'draft' ? `/admin/posts/${post.id}` : postPath(post))
 }
 
 /** Pages have smaller copies of a picture, and exports take it along, where a text names it by its path. */
-export function withOwnPaths({ links }: Web, text: string): string {
+export function withOwnPaths({ links }: AppContext, text: string): string {
   return text.replace(/(?<=\]\(<?|\bsrc=["'])https?:\/\/[^\s/]+(?=\/media\/)/g, (origin) =>
     origin === links.origin ? '' : origin,
   )

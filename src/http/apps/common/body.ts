@@ -3,9 +3,9 @@
 import { limits } from '../../../kernel/limits.ts'
 import { decodeUri, unique } from '../../../kernel/text.ts'
 import type { TokenHolder } from '../../../store/blog/blog.ts'
-import type { Web } from '../../context/app-context.ts'
+import type { AppContext } from '../../context/app-context.ts'
 import { WebError } from '../../request/problem.ts'
-import { brokeOff } from '../../request/read-body.ts'
+import { throwTruncatedBody } from '../../request/read-body.ts'
 import { bearerToken, demandGrant, demandHolder, toUpload } from './rights.ts'
 
 /** The token of a body that is larger than a post's form must be within this many bytes of its start. */
@@ -16,7 +16,7 @@ const tokenPattern = /ringpost(?:_|%5f)(?:[\w-]|%5f|%2d){43,47}/gi
 const tokensTriedMax = 4
 
 /** Finds a valid token without parsing the body. @throws AppError */
-async function authenticate(web: Web, request: Request, body: Buffer): Promise<TokenHolder> {
+async function authenticate(web: AppContext, request: Request, body: Buffer): Promise<TokenHolder> {
   const inHeader = bearerToken(request.headers)
   if (inHeader !== undefined) return demandHolder(web, inHeader)
   const tokens = unique(body.toString('latin1').match(tokenPattern) ?? [])
@@ -34,7 +34,7 @@ async function authenticate(web: Web, request: Request, body: Buffer): Promise<T
  * must allow uploads, and the bytes count towards the limit for all uploads while `act` runs.
  */
 export async function withBody<T>(
-  web: Web,
+  web: AppContext,
   request: Request,
   bytesMax: number,
   act: (body: Buffer) => Promise<T>,
@@ -47,7 +47,7 @@ export async function withBody<T>(
   let length = 0
   const endsWithin = async (bytes: number): Promise<boolean> => {
     while (length <= bytes) {
-      const piece = (await reader?.read().catch(brokeOff))?.value
+      const piece = (await reader?.read().catch(throwTruncatedBody))?.value
       if (piece === undefined) return true
       pieces.push(piece)
       length += piece.length

@@ -4,7 +4,7 @@ import { isPublic } from '../../../../buckets/post-fields.ts'
 import type { PostInput, PostView, TokenHolder } from '../../../store/blog/blog.ts'
 import { allGrants, type Grant } from '../../admin/apps/authorization.ts'
 import { mayWrite } from '../../admin/common/signed-in.ts'
-import type { Web } from '../../context/app-context.ts'
+import type { AppContext } from '../../context/app-context.ts'
 import { AppError } from './app-error.ts'
 
 /** Any of these lets an app read what is not published, and upload: it could not do its work without. */
@@ -16,7 +16,10 @@ export function bearerToken(headers: Headers): string | undefined {
 }
 
 /** @throws AppError */
-export async function demandHolder({ blog }: Web, token: string | undefined): Promise<TokenHolder> {
+export async function demandHolder(
+  { blog }: AppContext,
+  token: string | undefined,
+): Promise<TokenHolder> {
   if (token === undefined) {
     throw new AppError('unauthorized', 'Send the header Authorization: Bearer TOKEN.')
   }

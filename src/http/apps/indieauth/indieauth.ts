@@ -12,14 +12,14 @@ import { limits } from '../../../kernel/limits.ts'
 import type { AuthorView } from '../../../store/blog/blog.ts'
 import { allGrants, getIssuer, verifyCode } from '../../admin/apps/authorization.ts'
 import { appPaths } from '../../urls/links.ts'
-import type { Web } from '../../context/app-context.ts'
+import type { AppContext } from '../../context/app-context.ts'
 import { readForm } from '../../request/read-body.ts'
 import { AppError, reply, withJsonErrors, type Handler } from '../common/app-error.ts'
 import { bearerToken, demandHolder, grantsOf } from '../common/rights.ts'
 
 type Form = ReadonlyMap<string, string>
 
-export function metadata(web: Web): Response {
+export function metadata(web: AppContext): Response {
   const { links } = web
   return reply({
     issuer: getIssuer(web),
@@ -37,13 +37,13 @@ export function metadata(web: Web): Response {
 }
 
 /** Other sites take this address for the person: only administrators are the blog itself. */
-function profileAddress({ links }: Web, account: AuthorView | undefined): string {
+function profileAddress({ links }: AppContext, account: AuthorView | undefined): string {
   const isBlog = account === undefined || account.role === 'admin'
   return links.absolute(isBlog ? '/' : `/?account=${encodeURIComponent(account.name)}`)
 }
 
 /** Spends the code. @param isForToken - else the token is ended at once, and only marks the code as used. */
-async function redeem(web: Web, form: Form, isForToken: boolean): Promise<Response> {
+async function redeem(web: AppContext, form: Form, isForToken: boolean): Promise<Response> {
   if ((form.get('grant_type') ?? 'authorization_code') !== 'authorization_code') {
     throw new AppError('unsupported_grant_type', 'grant_type must be authorization_code.')
   }
@@ -71,7 +71,7 @@ async function redeem(web: Web, form: Form, isForToken: boolean): Promise<Respon
 }
 
 /** A token that is not valid is answered like one that was (RFC 7009 §2.2). */
-async function endToken({ blog }: Web, form: Form): Promise<Response> {
+async function endToken({ blog }: AppContext, form: Form): Promise<Response> {
   const holder = await blog.apps.holder(form.get('token') ?? '')
   if (holder !== undefined) await blog.tokens.revoke(holder.id)
   return reply({})

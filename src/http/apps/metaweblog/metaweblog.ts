@@ -12,8 +12,8 @@ import { mediaPath } from '../../../../buckets/media/urls.ts'
 import { defaultFields } from '../../../../buckets/post-fields.ts'
 import type { Grant } from '../../admin/apps/authorization.ts'
 import { appPaths, tagPath } from '../../urls/links.ts'
-import type { Web } from '../../context/app-context.ts'
-import { takeFile } from '../../files/uploads.ts'
+import type { AppContext } from '../../context/app-context.ts'
+import { storeUpload } from '../../files/uploads.ts'
 import { escapeHtml } from '../../../kernel/text.ts'
 import type { Env } from '../../request/env.ts'
 import { AppError, checked, failureOf } from '../common/app-error.ts'
@@ -106,7 +106,7 @@ const getCategories: Run = async ({ web: { blog, links } }) =>
 const newMediaObject: Run = async ({ web, holder }, [struct]) => {
   const { name, bits } = checked(z.object({ name: z.string(), bits: z.string() }), struct)
   const sent = { name, bytes: Buffer.from(bits, 'base64') }
-  const { file } = await takeFile(web.blog.media, sent, holder.name)
+  const { file } = await storeUpload(web.blog.media, sent, holder.name)
   return { url: web.links.absolute(mediaPath(file)), file: file.name, type: file.contentType }
 }
 
@@ -123,7 +123,7 @@ const methods: ReadonlyMap<string, Method> = new Map<string, Method>([
   ['metaWeblog.newMediaObject', { run: newMediaObject, grants: toUpload }],
 ])
 
-async function carryOut(web: Web, body: Buffer): Promise<string> {
+async function carryOut(web: AppContext, body: Buffer): Promise<string> {
   const { method, params } = readCall(body)
   const { run, grants, leading = 1 } = methods.get(method) ?? {}
   if (run === undefined) {
@@ -141,7 +141,7 @@ function xmlResponse(xml: string, type: string): Response {
 }
 
 /** A fault is answered with 200, and has the status of HTTP for its code. Apps ask for the password again at 403. */
-export async function call(web: Web, c: Context<Env>): Promise<Response> {
+export async function call(web: AppContext, c: Context<Env>): Promise<Response> {
   const xml = await withBody(web, c.req.raw, callBytesMax, (body) => carryOut(web, body)).catch(
     (error: unknown) => {
       const { status, code, description } = failureOf(web, c, error)
@@ -158,7 +158,7 @@ export async function call(web: Web, c: Context<Env>): Promise<Response> {
   return xmlResponse(xml, 'text/xml')
 }
 
-export function rsd({ blog, links }: Web): Response {
+export function rsd({ blog, links }: AppContext): Response {
   const [home, api] = ['/', appPaths.xmlRpc].map((path) => escapeHtml(links.absolute(path)))
   const xml = `<rsd version="1.0" xmlns="http://archipelago.phrasewise.com/rsd"><service>
 <engineName>Ringpost</engineName><engineLink>${home}</engineLink><homePageLink>${home}</homePageLink>

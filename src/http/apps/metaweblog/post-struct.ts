@@ -14,7 +14,7 @@ import { limits } from '../../../kernel/limits.ts'
 import { trimmedParts } from '../../../kernel/text.ts'
 import type { PostInput, PostView } from '../../../store/blog/blog.ts'
 import { postPath } from '../../urls/links.ts'
-import type { Web } from '../../context/app-context.ts'
+import type { AppContext } from '../../context/app-context.ts'
 import { checked } from '../common/app-error.ts'
 import { addressOf, withOwnPaths } from '../common/app-posts.ts'
 import { rejectPassword } from '../common/rights.ts'
@@ -43,7 +43,7 @@ const postStruct = z
   .partial()
 
 /** A draft without a date has that of its last save: apps need one. */
-export function structOf(web: Web, post: PostView): XmlStruct {
+export function structOf(web: AppContext, post: PostView): XmlStruct {
   const date = new Date(post.publishedAt ?? post.savedAt)
   return {
     postid: post.id,
@@ -69,7 +69,7 @@ const secondOf = (time: Date | string): number => Math.floor(new Date(time).getT
  * @param givenTimes - times that the app may have been given for this post.
  */
 export function changesOf(
-  web: Web,
+  web: AppContext,
   struct: unknown,
   isToPublish: boolean,
   known: PostFields,

@@ -18,7 +18,7 @@ import {
   normaliseWebUrl,
 } from '../../../kernel/text.ts'
 import { responseSymbols as signs } from '../../urls/links.ts'
-import type { Web } from '../../context/app-context.ts'
+import type { AppContext } from '../../context/app-context.ts'
 import { AppError } from '../common/app-error.ts'
 import type { Properties } from './request.ts'
 
@@ -56,7 +56,7 @@ function addressIn(property: string, value: unknown): string {
 
 /** Checks sizes, and replaces each value of `content` with its Markdown. Plain text counts as Markdown, which most apps send. */
 export async function convertContent(
-  { rendered }: Web,
+  { rendered }: AppContext,
   entry: Properties = {},
 ): Promise<Properties> {
   const { content } = entry

@@ -4,7 +4,7 @@ import type { PostFields } from '../../../../buckets/post-fields.ts'
 import { tagDisplayNames, tagKey } from '../../../../buckets/names.ts'
 import { isSameData } from '../../../kernel/json.ts'
 import type { PostInput } from '../../../store/blog/blog.ts'
-import type { Web } from '../../context/app-context.ts'
+import type { AppContext } from '../../context/app-context.ts'
 import { AppError } from '../common/app-error.ts'
 import { firstWords, withOwnPaths } from '../common/app-posts.ts'
 import { rejectPassword } from '../common/rights.ts'
@@ -19,7 +19,7 @@ function noteTitle(entry: Properties): string {
 }
 
 /** A note has no `name`. */
-export function entryOf({ links }: Web, post: PostFields): Properties {
+export function entryOf({ links }: AppContext, post: PostFields): Properties {
   const text = splitText(post.body, links.origin)
   const all = {
     ...text,
@@ -52,7 +52,7 @@ function timeIn(text: string): string | null {
 
 /** The fields in which a post of this entry differs from one of the entry `before`, and those of the `stated` properties. */
 export function fieldsFrom(
-  web: Web,
+  web: AppContext,
   entry: Properties,
   before: Properties = {},
   stated: readonly string[] = [],

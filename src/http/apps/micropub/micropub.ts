@@ -13,9 +13,9 @@ import { limits } from '../../../kernel/limits.ts'
 import { containsAll, decodeUri, parseUrl, parseSearchTerms } from '../../../kernel/text.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
 import { appPaths } from '../../urls/links.ts'
-import type { Web } from '../../context/app-context.ts'
-import { boundaryOf } from '../../files/multipart.ts'
-import { takeFile, type SentFile } from '../../files/uploads.ts'
+import type { AppContext } from '../../context/app-context.ts'
+import { parseBoundary } from '../../files/multipart.ts'
+import { storeUpload, type UploadedFile } from '../../files/uploads.ts'
 import type { Env } from '../../request/env.ts'
 import {
   AppError,
@@ -58,7 +58,7 @@ async function postAt(visit: AppVisit, address: string): Promise<PostView> {
   return posts.demandPost(visit, id ?? '')
 }
 
-function sourceOf(web: Web, post: PostView, wanted: readonly string[] = []): object {
+function sourceOf(web: AppContext, post: PostView, wanted: readonly string[] = []): object {
   const properties = { ...entryOf(web, post), url: [posts.addressOf(web, post)] }
   if (wanted.length === 0) return { type: ['h-entry'], properties }
   const chosen = Object.entries(properties).filter(([name]) => wanted.includes(name))
@@ -107,7 +107,7 @@ export const query: Handler = withJsonErrors(async (web, c) => {
 
 /** A token in the header is checked before a byte is read. */
 async function receive(
-  web: Web,
+  web: AppContext,
   { req: { raw: request } }: Context<Env>,
   act: (visit: AppVisit, submission: Submission) => Promise<Response>,
 ): Promise<Response> {
@@ -115,7 +115,7 @@ async function receive(
   const byHeader = token === undefined ? undefined : await demandHolder(web, token)
   const type = request.headers.get('content-type')
   const withFiles = limits.mediaBytesMax + limits.uploadFormBytesMax
-  const bytesMax = boundaryOf(type) === undefined ? limits.requestBytesMax : withFiles
+  const bytesMax = parseBoundary(type) === undefined ? limits.requestBytesMax : withFiles
   return withBody(web, request, bytesMax, async (body) => {
     const submission = await readSubmission(type, body)
     if (token !== undefined && (submission.token ?? token) !== token) throw new TwoTokensError()
@@ -124,8 +124,8 @@ async function receive(
 }
 
 /** @returns its address. */
-async function store({ web, holder }: AppVisit, sent: SentFile): Promise<string> {
-  const { file } = await takeFile(web.blog.media, sent, holder.name)
+async function store({ web, holder }: AppVisit, sent: UploadedFile): Promise<string> {
+  const { file } = await storeUpload(web.blog.media, sent, holder.name)
   return web.links.absolute(mediaPath(file))
 }
 

@@ -4,8 +4,8 @@ import { z } from 'zod'
 
 import { tryParseJson } from '../../../kernel/json.ts'
 import { limits } from '../../../kernel/limits.ts'
-import { boundaryOf, parseMultipart } from '../../files/multipart.ts'
-import type { SentFile } from '../../files/uploads.ts'
+import { parseBoundary, parseMultipart } from '../../files/multipart.ts'
+import type { UploadedFile } from '../../files/uploads.ts'
 import { limitJsonValues, parseForm } from '../../request/parse-body.ts'
 import { AppError, checked } from '../common/app-error.ts'
 
@@ -41,7 +41,7 @@ const requestSchema: z.ZodType<MicropubRequest> = z.object({
 export interface Submission {
   /** The field `access_token`. */
   readonly token: string | undefined
-  readonly files: readonly (SentFile & { readonly property: string })[]
+  readonly files: readonly (UploadedFile & { readonly property: string })[]
   /** Called once the token is checked. @throws AppError */
   readonly request: () => MicropubRequest
 }
@@ -70,7 +70,7 @@ export async function readSubmission(
   contentType: string | null,
   body: Buffer,
 ): Promise<Submission> {
-  const boundary = boundaryOf(contentType)
+  const boundary = parseBoundary(contentType)
   if (boundary !== undefined) {
     const parts = await parseMultipart(body, boundary)
     const texts = parts.filter(({ fileName }) => fileName === undefined)

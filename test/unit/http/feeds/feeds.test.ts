@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 
-import { urnOf } from '../../../../src/http/feeds/feed-source.ts'
+import { toUrn } from '../../../../src/http/feeds/feed-source.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 import { parseXml, type XmlElement } from '../../../support/xml.ts'
@@ -222,15 +222,15 @@ describe('Atom', () => {
     )
     const text = await (await other.get('/feed.atom')).text()
     expect(text).toContain('http://elsewhere.example/blog/posts/renamed')
-    expect(text).toContain(urnOf(ids.get('short') ?? ''))
-    expect(await (await app.get('/feed.atom')).text()).toContain(urnOf(ids.get('short') ?? ''))
+    expect(text).toContain(toUrn(ids.get('short') ?? ''))
+    expect(await (await app.get('/feed.atom')).text()).toContain(toUrn(ids.get('short') ?? ''))
   })
 
   test('a ULID is written as the UUID of the same 128 bits', () => {
-    expect(urnOf('01ARZ3NDEKTSV4RRFFQ69G5FAV')).toBe(
+    expect(toUrn('01ARZ3NDEKTSV4RRFFQ69G5FAV')).toBe(
       'urn:uuid:01563e3a-b5d3-d676-4c61-efb99302bd5b',
     )
-    expect(urnOf('not a ulid')).toMatch(urn)
+    expect(toUrn('not a ulid')).toMatch(urn)
   })
 })
 

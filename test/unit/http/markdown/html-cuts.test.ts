@@ -7,7 +7,7 @@ import {
   plainText,
   rebase,
   splitBlocks,
-} from '../../../../src/http/markdown/html-cuts.ts'
+} from '../../../../src/http/markdown/html-fragments.ts'
 import { renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
 import { makeText, seeded } from '../../../bench/blog-data.ts'
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
-import { leadText } from '../../../../src/http/markdown/html-cuts.ts'
+import { leadText } from '../../../../src/http/markdown/html-fragments.ts'
 import { lineStart, commentHighlightCharsMax } from '../../../../src/http/markdown/marked-rules.ts'
 import {
   renderCommentMarkdown,

@@ -2,10 +2,10 @@ import { Buffer } from 'node:buffer'
 import { describe, expect, test } from 'vitest'
 
 import {
-  createPictureSizes,
-  sizeOfPicture,
-  picturesSized,
-} from '../../../../src/http/markdown/picture-sizes.ts'
+  createImageSizer,
+  readImageSize,
+  imageLookupsMax,
+} from '../../../../src/http/markdown/image-sizes.ts'
 import { createRenderedPosts } from '../../../../src/http/markdown/rendered-posts.ts'
 import { createVirtualClock } from '../../../support/virtual-clock.ts'
 import { gif, png, svg, turnedJpeg, webp } from '../../../support/image-headers.ts'
@@ -23,7 +23,7 @@ function sizes(bytes: Uint8Array | Error | undefined): {
     if (bytes instanceof Error) throw bytes
     return bytes
   }
-  const made = createPictureSizes({ media: { beginning }, log: { write: () => undefined } })
+  const made = createImageSizer({ media: { beginning }, log: { write: () => undefined } })
   return { put: (html) => made.put(html), reads: () => reads }
 }
 
@@ -35,13 +35,13 @@ describe('sizes of pictures', () => {
     ['WebP', webp, { width: 30, height: 20 }],
     ['JPEG that lies on its side', turnedJpeg, { width: 4, height: 8 }],
   ])('are read from the first bytes: %s', (_name, bytes, size) => {
-    expect(sizeOfPicture(bytes)).toEqual(size)
+    expect(readImageSize(bytes)).toEqual(size)
   })
 
   test('are unknown for truncated images and other files', () => {
-    expect(sizeOfPicture(Buffer.from('hello'))).toBeUndefined()
-    expect(sizeOfPicture(png.subarray(0, 10))).toBeUndefined()
-    expect(sizeOfPicture(new Uint8Array(0))).toBeUndefined()
+    expect(readImageSize(Buffer.from('hello'))).toBeUndefined()
+    expect(readImageSize(png.subarray(0, 10))).toBeUndefined()
+    expect(readImageSize(new Uint8Array(0))).toBeUndefined()
   })
 
   test('stand in the text, once read, for ever', async () => {
@@ -66,7 +66,7 @@ describe('sizes of pictures', () => {
       own.replace(hash, String(n).padStart(64, '0')),
     )
     await put(many.join(''))
-    expect(reads()).toBe(picturesSized)
+    expect(reads()).toBe(imageLookupsMax)
   })
 
   test('that cannot be read now are read the next time the post is shown', async () => {

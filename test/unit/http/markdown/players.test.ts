@@ -6,8 +6,8 @@ import {
   renderCommentMarkdown,
   renderPostMarkdown,
 } from '../../../../src/http/markdown/markdown.ts'
-import { playerOf } from '../../../../src/http/markdown/players.ts'
-import { framesIn } from '../../../../src/http/request/security.ts'
+import { findEmbedCard } from '../../../../src/http/markdown/embeds.ts'
+import { collectFrameSources } from '../../../../src/http/request/security.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 
 const video = 'https://www.youtube.com/watch?v=jNQXAC9IVRw'
@@ -54,7 +54,7 @@ test.each([
   ['https://gist.github.com/ann/123456', 'https://gist.github.com/ann/123456.pibb'],
   ['https://codepen.io/ann/pen/abcDEF', 'https://codepen.io/ann/embed/abcDEF?default-tab=result'],
 ])('%s is shown from %s', (address, shown) => {
-  expect(playerOf(address)?.frame).toBe(shown)
+  expect(findEmbedCard(address)?.frame).toBe(shown)
 })
 
 test.each([
@@ -68,7 +68,7 @@ test.each([
   'https://blog.example/@ann/hello',
   'javascript:alert(1)//youtu.be/jNQXAC9IVRw',
 ])('%s is a link as any other', (address) => {
-  expect(playerOf(address)).toBeUndefined()
+  expect(findEmbedCard(address)).toBeUndefined()
 })
 
 describe('in a post', () => {
@@ -118,7 +118,7 @@ describe('in a post', () => {
       `<a ${own} href="/x">x</a> <a class="embed" ${own} href="/x">x</a>`,
     )
     expect(html).not.toContain('evil.example')
-    expect(framesIn(html)).toEqual([])
+    expect(collectFrameSources(html)).toEqual([])
   })
 
   test('its page may frame that video and nothing else; a feed has a plain link', async () => {

@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
-import { titleOfMention } from '../../../../src/http/comments/mention.ts'
+import { readMentionTitle } from '../../../../src/http/comments/mention.ts'
 import { limitJsonValues, parseForm } from '../../../../src/http/request/parse-body.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { apiToken, micropubClient, sendXml, xmlCall } from '../../../support/app-client.ts'
@@ -124,7 +124,7 @@ test('a webmention link is found behind deep nesting and many other links', () =
   const target = 'https://blog.example/posts/tides'
   const html = `<title>Deep</title>${'<b><a href="/other">'.repeat(20_000)}<a href="${target}">`
   expect(
-    titleOfMention(
+    readMentionTitle(
       { bytes: Buffer.from(html), address: 'https://other.example/', type: '' },
       target,
     ),

@@ -4,8 +4,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 
 import { commonLanguages } from '../../../../src/kernel/languages.ts'
 import { listTimeZones } from '../../../../src/kernel/time-zone.ts'
-import { speechTo } from '../../../../src/http/words/speech.ts'
-import { english, spokenIn } from '../../../../src/http/words/words.ts'
+import { loadAdminLocale } from '../../../../src/http/words/locale.ts'
+import { english, loadCatalogue } from '../../../../src/http/words/messages.ts'
 import { adminRoomStates } from '../../../support/admin-room-states.ts'
 import { adminStates } from '../../../support/admin-states.ts'
 import { latinIn, latinWords } from '../../../support/latin-texts.ts'
@@ -23,7 +23,7 @@ function greek(phrases: object): object {
 }
 
 /** The speech that every page in Japanese has. Other tests in this process read real Japanese. */
-const speech = await speechTo(['ja'], 'UTC')
+const speech = await loadAdminLocale(['ja'], 'UTC')
 const { admin } = speech
 beforeAll(() => void Object.assign(speech, { admin: greek(english.admin) }))
 afterAll(() => void Object.assign(speech, { admin }))
@@ -44,7 +44,7 @@ test('no page says anything in English, in whatever state', async () => {
   const known = new Set([
     ...names,
     ...latinWords(listed.join(' ')),
-    ...latinWords(JSON.stringify({ ...(await spokenIn('ja'))?.words, admin: {} })),
+    ...latinWords(JSON.stringify({ ...(await loadCatalogue('ja'))?.words, admin: {} })),
   ])
   /** Text → the page that says it. */
   const found = new Map(

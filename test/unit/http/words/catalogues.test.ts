@@ -7,7 +7,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
-import { translated, completed } from '../../../../src/http/words/words.ts'
+import { translatedLanguages, withFallbacks } from '../../../../src/http/words/messages.ts'
 import { groupBy } from '../../../../src/kernel/group-by.ts'
 
 const folder = new URL('../../../../src/http/locales/', import.meta.url)
@@ -40,10 +40,10 @@ const counts = Array.from({ length: 1_000 }, (_, count) => count)
 
 test('each catalogue is a language that a blog can choose, and the other way round', () => {
   const tags = readdirSync(folder).flatMap((file) => /^(.+)\.json$/.exec(file)?.[1] ?? [])
-  expect(tags.sort()).toEqual(['en', ...translated].sort())
+  expect(tags.sort()).toEqual(['en', ...translatedLanguages].sort())
 })
 
-describe.each(['en', ...translated])('%s', (tag) => {
+describe.each(['en', ...translatedLanguages])('%s', (tag) => {
   const phrases = phrasesOf(tag)
   const rules = new Intl.PluralRules(tag)
 
@@ -123,7 +123,7 @@ test('English has a form for one wherever a noun follows the count', () => {
 test('a phrase that a language lacks is said in English', () => {
   const all = { list: { newer: 'Newer', older: 'Older', posts: { one: 'a post', other: 'posts' } } }
   const own = { list: { newer: 'Neuere', posts: { other: 'Beiträge' } } }
-  expect(completed(own, all)).toEqual({
+  expect(withFallbacks(own, all)).toEqual({
     list: { newer: 'Neuere', older: 'Older', posts: { other: 'Beiträge' } },
   })
 })

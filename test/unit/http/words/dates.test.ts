@@ -2,12 +2,12 @@
 
 import { expect, test } from 'vitest'
 
-import { datesOf } from '../../../../src/http/words/speech.ts'
+import { createDateFormatters } from '../../../../src/http/words/locale.ts'
 
 const at = '2018-03-26T18:35:00.000Z'
 
 test('a Persian blog dates its posts by the calendar of Iran, and has the archive that its addresses say', () => {
-  const dates = datesOf('fa', 'UTC')
+  const dates = createDateFormatters('fa', 'UTC')
   expect(dates.longDate(at)).toBe('دوشنبه ۶ فروردین ۱۳۹۷')
   expect(dates.shortDateOfYear(at)).toBe('۶ فروردین ۱۳۹۷')
   expect(dates.commentDate(at)).toContain('۶ فروردین ۱۳۹۷')
@@ -19,15 +19,15 @@ test('a Persian blog dates its posts by the calendar of Iran, and has the archiv
 
 test('no clock says "PM" in letters that its readers do not use', () => {
   for (const tag of ['ko', 'hi', 'ja', 'zh-Hant', 'ar', 'el']) {
-    expect(datesOf(tag, 'UTC').exactTime(Date.parse(at))).not.toMatch(/[ap]m/i)
+    expect(createDateFormatters(tag, 'UTC').exactTime(Date.parse(at))).not.toMatch(/[ap]m/i)
   }
   // Which one it is depends on the version of Node.js.
-  expect(datesOf('ko', 'UTC').timeOfDay(Date.parse(at))).toMatch(/^(18:35|오후 6:35)$/)
+  expect(createDateFormatters('ko', 'UTC').timeOfDay(Date.parse(at))).toMatch(/^(18:35|오후 6:35)$/)
 })
 
 test('months and years have their own form where they stand alone', () => {
-  expect(datesOf('el', 'UTC').monthOfYear('03')).toBe('Μάρτιος')
-  expect(datesOf('el', 'UTC').month('2018-03')).toBe('Μάρτιος 2018')
-  expect(datesOf('hu', 'UTC').year('2018')).toBe('2018')
-  expect(datesOf('hu', 'UTC').month('2018-03')).toBe('2018. március')
+  expect(createDateFormatters('el', 'UTC').monthOfYear('03')).toBe('Μάρτιος')
+  expect(createDateFormatters('el', 'UTC').month('2018-03')).toBe('Μάρτιος 2018')
+  expect(createDateFormatters('hu', 'UTC').year('2018')).toBe('2018')
+  expect(createDateFormatters('hu', 'UTC').month('2018-03')).toBe('2018. március')
 })

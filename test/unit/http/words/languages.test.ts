@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest'
 
 import { loadBundle } from '../../../../src/bundler/load.ts'
-import { counted, speechFor } from '../../../../src/http/words/speech.ts'
-import { nearest, spokenIn, english, fill } from '../../../../src/http/words/words.ts'
+import { formatPlural, loadLocale } from '../../../../src/http/words/locale.ts'
+import { matchLanguage, loadCatalogue, english, fill } from '../../../../src/http/words/messages.ts'
 
 describe('the language of a blog', () => {
   const some = ['de', 'nb', 'pt-BR', 'pt-PT', 'sr', 'zh-CN', 'zh-TW']
@@ -23,26 +23,26 @@ describe('the language of a blog', () => {
     ['sr-Latn', undefined],
     ['la', undefined],
   ])('%s is spoken as %s', (asked, found) => {
-    expect(nearest(asked, some)).toBe(found)
+    expect(matchLanguage(asked, some)).toBe(found)
   })
 
   test.each(['en', 'en-GB', 'la', 'german!', ''])(
     '“%s” is English around the text',
     async (tag) => {
-      expect(await spokenIn(tag)).toBeUndefined()
-      expect((await speechFor(tag, 'UTC')).words).toBe(english)
+      expect(await loadCatalogue(tag)).toBeUndefined()
+      expect((await loadLocale(tag, 'UTC')).words).toBe(english)
     },
   )
 
   test('dates and numbers are those of the country', async () => {
-    const speech = await speechFor('de-AT', 'Europe/Vienna')
+    const speech = await loadLocale('de-AT', 'Europe/Vienna')
     expect(speech.dates.longDate('2018-01-02T23:30:00Z')).toBe('Mittwoch, 3. Jänner 2018')
     expect(speech.dates.longDate('soon')).toBe('soon')
-    expect((await speechFor('de', 'UTC')).number(1_234)).toBe('1.234')
+    expect((await loadLocale('de', 'UTC')).number(1_234)).toBe('1.234')
   })
 
   test('a time zone that is not known here is UTC', async () => {
-    const { dates } = await speechFor('de', 'Mars/Olympus')
+    const { dates } = await loadLocale('de', 'Mars/Olympus')
     expect(dates.commentDate('2018-01-02T23:30:00Z')).toContain('23:30')
   })
 })
@@ -60,8 +60,8 @@ describe('a phrase', () => {
   })
 
   test('has the form of its count', async () => {
-    const speech = await speechFor('en', 'UTC')
-    const say = (count: number): string => counted(speech, english.list.comments, count)
+    const speech = await loadLocale('en', 'UTC')
+    const say = (count: number): string => formatPlural(speech, english.list.comments, count)
     expect([0, 1, 2, 1_234].map(say)).toEqual([
       '0 comments',
       '1 comment',
@@ -73,8 +73,8 @@ describe('a phrase', () => {
 
 test('each count has its form: 21 is as 1 in Russian, and as 5 in Polish', async () => {
   const say = async (tag: string): Promise<readonly string[]> => {
-    const speech = await speechFor(tag, 'UTC')
-    return [1, 2, 5, 21].map((count) => counted(speech, speech.words.list.comments, count))
+    const speech = await loadLocale(tag, 'UTC')
+    return [1, 2, 5, 21].map((count) => formatPlural(speech, speech.words.list.comments, count))
   }
   expect(await say('ru')).toEqual([
     '1 комментарий',

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 
-import { spokenIn } from '../../../../src/http/words/words.ts'
+import { loadCatalogue } from '../../../../src/http/words/messages.ts'
 import { latinIn, latinWords } from '../../../support/latin-texts.ts'
 import { readerStates } from '../../../support/reader-states.ts'
 import { openTestApp } from '../../../support/test-app.ts'
@@ -32,7 +32,7 @@ test('no page of a Japanese blog, in whatever state, says anything in English', 
   const pages = await readerStates('ja')
   const known = new Set([
     ...names,
-    ...latinWords(JSON.stringify({ ...(await spokenIn('ja'))?.words, admin: {} })),
+    ...latinWords(JSON.stringify({ ...(await loadCatalogue('ja'))?.words, admin: {} })),
   ])
   /** Text → the page that says it. */
   const found = new Map(

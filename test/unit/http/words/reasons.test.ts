@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 
-import { speechTo, reasonWords } from '../../../../src/http/words/speech.ts'
-import { english } from '../../../../src/http/words/words.ts'
+import { loadAdminLocale, localiseReason } from '../../../../src/http/words/locale.ts'
+import { english } from '../../../../src/http/words/messages.ts'
 import { faults, reason } from '../../../../src/kernel/faults.ts'
 import { upperFirst } from '../../../../src/kernel/text.ts'
 
@@ -20,13 +20,13 @@ test('translators read the same as programs, as a sentence', () => {
 })
 
 test('people read it in their language: with its plural, its numbers and its names of roles', async () => {
-  const german = await speechTo(['de'], 'UTC')
+  const german = await loadAdminLocale(['de'], 'UTC')
   const role = reason('role', { needed: 'editor', role: 'author' })
   expect(role.message).toBe('This requires the editor role. Your role is author.')
-  expect(reasonWords(german, role)).toContain(german.admin.roles.editor)
-  expect(reasonWords(german, reason('bytes', { count: 16_384 }))).toContain('16.384')
-  const polish = await speechTo(['pl'], 'UTC')
-  const said = [1, 2, 5].map((count) => reasonWords(polish, reason('tooLong', { count })))
+  expect(localiseReason(german, role)).toContain(german.admin.roles.editor)
+  expect(localiseReason(german, reason('bytes', { count: 16_384 }))).toContain('16.384')
+  const polish = await loadAdminLocale(['pl'], 'UTC')
+  const said = [1, 2, 5].map((count) => localiseReason(polish, reason('tooLong', { count })))
   const { one, few, other } = polish.admin.faults.tooLong
   expect(said).toEqual([
     one?.replace('{count}', '1'),
@@ -36,8 +36,10 @@ test('people read it in their language: with its plural, its numbers and its nam
 })
 
 test('what has no code is said as it is, and English is what programs read', async () => {
-  const german = await speechTo(['de'], 'UTC')
-  const english = await speechTo(['en'], 'UTC')
-  expect(reasonWords(german, { message: 'not a ULID' })).toBe('not a ULID')
-  expect(reasonWords(english, reason('tooLong', { count: 1_000 }))).toBe('at most 1000 characters')
+  const german = await loadAdminLocale(['de'], 'UTC')
+  const english = await loadAdminLocale(['en'], 'UTC')
+  expect(localiseReason(german, { message: 'not a ULID' })).toBe('not a ULID')
+  expect(localiseReason(english, reason('tooLong', { count: 1_000 }))).toBe(
+    'at most 1000 characters',
+  )
 })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 
 import { siteSecret } from '../../../../src/bootstrap/session-secret.ts'
-import { createApp, inviteFirst, type BlogApp } from '../../../../src/http/app.tsx'
+import { createApp, inviteFirstAdmin, type BlogApp } from '../../../../src/http/app.tsx'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { openBlog } from '../../../../src/store/open-blog.ts'
 import { cheapPasswords } from '../../../../src/simulator/world/cheap-passwords.ts'
@@ -117,17 +117,17 @@ describe('two sites of one server', () => {
 
   test('a new site gets one first account, by a link to its own address; another link, until one was used', async () => {
     const { garden, gardenApp, firstApp } = await twoSites()
-    const link = (await inviteFirst(gardenApp, 'ada', 'root')) ?? ''
+    const link = (await inviteFirstAdmin(gardenApp, 'ada', 'root')) ?? ''
     expect(link).toMatch(/^https:\/\/garden\.example\/admin\/join\?key=/)
     const path = link.slice('https://garden.example'.length)
     expect((await read(gardenApp, path)).text).toContain('Welcome, ada')
     expect((await read(firstApp, path)).status).toBe(410)
-    const again = (await inviteFirst(gardenApp, 'bob', 'root')) ?? ''
+    const again = (await inviteFirstAdmin(gardenApp, 'bob', 'root')) ?? ''
     expect((await read(gardenApp, again.slice('https://garden.example'.length))).text).toContain(
       'Welcome, ada',
     )
     await garden.authors.setPassword('ada', password, 'ada')
-    expect(await inviteFirst(gardenApp, 'bob', 'root')).toBeUndefined()
+    expect(await inviteFirstAdmin(gardenApp, 'bob', 'root')).toBeUndefined()
   })
 
   test('only the first has the page of sites and the measurements, in which both are counted', async () => {

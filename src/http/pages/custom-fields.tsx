@@ -15,9 +15,9 @@ import {
 import { normaliseWebUrl } from '../../kernel/text.ts'
 import type { PostView, SiteSettings } from '../../store/blog/blog.ts'
 import { getInputType } from '../../store/blog/custom-fields.ts'
-import { inWordsOf } from '../markdown/localize-html.ts'
+import { localiseHtml } from '../markdown/localize-html.ts'
 import { renderPostMarkdown } from '../markdown/markdown.ts'
-import { type Speech, useSpeech } from '../words/speech.ts'
+import { type Locale, useLocale } from '../words/locale.ts'
 import { Prose } from './entry.tsx'
 import { renderToText } from './layout.tsx'
 
@@ -41,49 +41,52 @@ export interface AroundText {
  */
 export function fillTemplate(
   template: string,
-  wordsOf: (field: string) => readonly string[],
+  formatValues: (field: string) => readonly string[],
 ): AroundText {
   const [above = '', ...below] = template.split(bodyPlaceholderPattern)
-  const render = (part: string, place: string): string => {
-    const source = part.split('\n').flatMap((line) => fillLine(line, wordsOf))
+  const render = (part: string, prefix: string): string => {
+    const source = part.split('\n').flatMap((line) => fillLine(line, formatValues))
     // Prefix the ids, because the body may have the same headings.
-    return renderPostMarkdown(source.join('\n')).replace(/( id="| href="#)/g, `$1${place}-`)
+    return renderPostMarkdown(source.join('\n')).replace(/( id="| href="#)/g, `$1${prefix}-`)
   }
   return { above: render(above, 'above'), below: render(below.join('\n'), 'below') }
 }
 
-function fillLine(line: string, wordsOf: (field: string) => readonly string[]): readonly string[] {
-  const lists = [...line.matchAll(slot)].map(([, name = '']) => wordsOf(name))
+function fillLine(
+  line: string,
+  formatValues: (field: string) => readonly string[],
+): readonly string[] {
+  const lists = [...line.matchAll(slot)].map(([, name = '']) => formatValues(name))
   if (lists.length === 0) return [line]
-  if (lists.some((words) => words.length === 0)) return []
-  const times = Math.max(...lists.map((words) => words.length))
+  if (lists.some((values) => values.length === 0)) return []
+  const times = Math.max(...lists.map((values) => values.length))
   return Array.from({ length: times }, (_, entry) => {
-    const words = lists.map((list) => list[entry] ?? list.at(-1) ?? '')
+    const values = lists.map((list) => list[entry] ?? list.at(-1) ?? '')
     return line.replace(slot, (_match, _name, at: number) => {
-      const text = (words.shift() ?? '').trim()
-      return webPage.test(text) && line[at - 1] !== '(' ? `<${text}>` : literal(text)
+      const text = (values.shift() ?? '').trim()
+      return webPage.test(text) && line[at - 1] !== '(' ? `<${text}>` : escapeMarkdown(text)
     })
   })
 }
 
 /** Escapes Markdown punctuation. */
-function literal(text: string): string {
+function escapeMarkdown(text: string): string {
   return text.replace(/\s+/g, ' ').replace(/[!-/:-@[-`{-~]/g, String.raw`\$&`)
 }
 
 /** Returns the post body with its custom fields, for feeds. */
-export function withKindFields(
+export function withCustomFields(
   html: string,
-  post: KindFieldsSource['post'],
+  post: FieldSource['post'],
   { kinds }: Pick<SiteSettings, 'kinds'>,
-  speech: Speech,
+  speech: Locale,
 ): string {
-  const said = inWordsOf(speech, html)
-  if (post.data === undefined) return said
+  const localised = localiseHtml(speech, html)
+  if (post.data === undefined) return localised
   return renderToText(
-    <WithKind post={post} kinds={kinds}>
-      {raw(said)}
-    </WithKind>,
+    <WithCustomFields post={post} kinds={kinds}>
+      {raw(localised)}
+    </WithCustomFields>,
     speech,
   )
 }
@@ -95,60 +98,62 @@ interface FieldValue {
   readonly value: DataValue
 }
 
-interface KindFieldsSource {
+interface FieldSource {
   readonly post: Pick<PostView, 'type' | 'data' | 'home'>
   readonly kinds: readonly ContentType[]
 }
 
-export const kindOf = ({ post, kinds }: KindFieldsSource): ContentType | undefined =>
+export const findContentType = ({ post, kinds }: FieldSource): ContentType | undefined =>
   kinds.find(({ name }) => name === post.type) ?? post.home?.kind
 
 /** Returns the non-empty fields in schema order. Fields outside the schema have no display format and are omitted. */
-function saidIn(of: KindFieldsSource): readonly FieldValue[] {
-  const { data = {} } = of.post
-  const kind = kindOf(of)
-  return Object.entries(kind?.schema.properties ?? {}).flatMap(([name, field]) => {
+function listFilledFields(source: FieldSource): readonly FieldValue[] {
+  const { data = {} } = source.post
+  const contentType = findContentType(source)
+  return Object.entries(contentType?.schema.properties ?? {}).flatMap(([name, field]) => {
     const value = data[name]
-    const isSaid = value !== undefined && value !== false && value !== ''
-    return isSaid ? [{ name, title: field.title ?? name, field, value }] : []
+    const isFilled = value !== undefined && value !== false && value !== ''
+    return isFilled ? [{ name, title: field.title ?? name, field, value }] : []
   })
 }
 
 const isList = ({ field }: FieldValue): boolean => getInputType(field) === 'lines'
 
 /** @returns undefined if the content type has no template. */
-function templated(of: KindFieldsSource): AroundText | undefined {
-  const template = kindOf(of)?.schema['x-template']
+function renderTemplate(source: FieldSource): AroundText | undefined {
+  const template = findContentType(source)?.schema['x-template']
   if (template === undefined) return undefined
-  const said = new Map(saidIn(of).map((each) => [each.name, wordsOf(each)]))
-  return fillTemplate(template, (name) => said.get(name) ?? [])
+  const valuesByField = new Map(
+    listFilledFields(source).map((each) => [each.name, formatValues(each)]),
+  )
+  return fillTemplate(template, (name) => valuesByField.get(name) ?? [])
 }
 
 /** Wraps the post body in its custom fields. */
-export function WithKind({
+export function WithCustomFields({
   children,
-  ...of
-}: KindFieldsSource & { readonly children: Child }): Child {
-  const around = templated(of)
+  ...source
+}: FieldSource & { readonly children: Child }): Child {
+  const around = renderTemplate(source)
   return (
     <>
-      {around === undefined ? <KindFacts {...of} /> : <Prose html={around.above} />}
+      {around === undefined ? <ScalarFields {...source} /> : <Prose html={around.above} />}
       {children}
-      {around === undefined ? <KindLists {...of} /> : <Prose html={around.below} />}
+      {around === undefined ? <ListFields {...source} /> : <Prose html={around.below} />}
     </>
   )
 }
 
-function KindFacts(of: KindFieldsSource): Child {
-  const facts = saidIn(of).filter((said) => !isList(said))
+function ScalarFields(source: FieldSource): Child {
+  const facts = listFilledFields(source).filter((fact) => !isList(fact))
   if (facts.length === 0) return null
   return (
     <dl class="facts">
-      {facts.map((said) => (
+      {facts.map((fact) => (
         <div>
-          <dt>{said.title}</dt>
+          <dt>{fact.title}</dt>
           <dd dir="auto">
-            <Value {...said} />
+            <Value {...fact} />
           </dd>
         </div>
       ))}
@@ -156,8 +161,8 @@ function KindFacts(of: KindFieldsSource): Child {
   )
 }
 
-function KindLists(of: KindFieldsSource): Child {
-  return saidIn(of)
+function ListFields(source: FieldSource): Child {
+  return listFilledFields(source)
     .filter(isList)
     .map(({ name, title, value }) => {
       const lines = typeof value === 'object' ? value : [String(value)]
@@ -175,22 +180,26 @@ function KindLists(of: KindFieldsSource): Child {
 const ordered: ReadonlySet<string> = new Set(['recipeInstructions', 'step'])
 
 /** The value as plain text, one for each entry of a list. */
-function wordsOf({ field, value }: FieldValue): readonly string[] {
+function formatValues({ field, value }: FieldValue): readonly string[] {
   if (typeof value === 'object') return value
   const text = String(value)
-  const use = getInputType(field)
-  const { words, dates } = useSpeech()
-  if (use === 'tick') return [words.post.yes]
-  if (use === 'date') return [dates.wholeDay(text)]
-  return [use === 'time' ? dates.commentDate(text) : text]
+  const inputType = getInputType(field)
+  const { words, dates } = useLocale()
+  if (inputType === 'tick') return [words.post.yes]
+  if (inputType === 'date') return [dates.wholeDay(text)]
+  return [inputType === 'time' ? dates.commentDate(text) : text]
 }
 
-function Value(said: FieldValue): Child {
-  const text = wordsOf(said).join(useSpeech().comma)
-  const use = getInputType(said.field)
-  if (use === 'address') {
+function Value(fieldValue: FieldValue): Child {
+  const text = formatValues(fieldValue).join(useLocale().comma)
+  const inputType = getInputType(fieldValue.field)
+  if (inputType === 'address') {
     const url = normaliseWebUrl(text)
     return url === undefined ? text : <a href={url}>{url.replace(/^https?:\/\/|\/$/g, '')}</a>
   }
-  return use === 'date' || use === 'time' ? <time datetime={String(said.value)}>{text}</time> : text
+  return inputType === 'date' || inputType === 'time' ? (
+    <time datetime={String(fieldValue.value)}>{text}</time>
+  ) : (
+    text
+  )
 }

@@ -9,28 +9,28 @@ const voidTags = new Set(['br', 'hr', 'img', 'source', 'wbr', 'col'])
 
 /** Splits HTML into top-level elements, each with the text that precedes it. */
 export function splitBlocks(html: string): string[] {
-  const pieces: string[] = []
+  const blocks: string[] = []
   const tag = /<(\/?)([a-z][a-z0-9]*)\b[^>]*>/g
   let depth = 0
   let from = 0
   for (let match = tag.exec(html); match; match = tag.exec(html)) {
-    const [whole, slash, name = ''] = match
+    const [tagText, slash, name = ''] = match
     if (!voidTags.has(name)) depth += slash === '/' ? -1 : 1
     if (depth > 0) continue
-    const to = match.index + whole.length
-    pieces.push(html.slice(from, to))
+    const to = match.index + tagText.length
+    blocks.push(html.slice(from, to))
     from = to
   }
   const rest = html.slice(from)
-  if (rest.trim() !== '') pieces.push(rest)
-  return pieces
+  if (rest.trim() !== '') blocks.push(rest)
+  return blocks
 }
 
 /** Move headings `by` levels down; h6 stays. */
 export function deepenHeadings(html: string, by: number): string {
   return html.replace(
     /(<\/?)h([1-6])\b/g,
-    (_whole, open: string, level: string) => `${open}h${Math.min(6, Number(level) + by)}`,
+    (_match, open: string, level: string) => `${open}h${Math.min(6, Number(level) + by)}`,
   )
 }
 
@@ -43,21 +43,19 @@ export function deepenHeadings(html: string, by: number): string {
 export function rebase(html: string, base: string): string {
   const isPath = base.startsWith('/')
   // Feed readers do not run the embed script.
-  const own = isPath
+  const source = isPath
     ? html
     : html.replace(/(<a [^>]*?) data-card="\w+"(?: data-frame="[^"]*")?/g, '$1')
-  const bare = own
+  const bare = source
     .replace(/<span id="[^"]*"><\/span>/g, '')
     .replace(/<a class="self"[^>]*>([\s\S]*?)<\/a>/g, '$1')
-    .replace(/(<[a-z][^>]*?) id="[^"]*"/g, (_whole, open: string) => open)
-  return withAddresses(bare, (value) =>
-    value.startsWith('#') ? base + value : resolved(base, value),
-  )
+    .replace(/(<[a-z][^>]*?) id="[^"]*"/g, (_match, open: string) => open)
+  return mapUrls(bare, (value) => (value.startsWith('#') ? base + value : resolved(base, value)))
 }
 
 /** Resolves a crosspost's relative URLs, except fragments. @param url - the original post's URL. */
-export function atHome(html: string, url: string): string {
-  return withAddresses(html, (value) => (value.startsWith('#') ? value : resolved(url, value)))
+export function resolveAgainstOriginal(html: string, url: string): string {
+  return mapUrls(html, (value) => (value.startsWith('#') ? value : resolved(url, value)))
 }
 
 /** @param base - absolute URL, or a path of this site. */
@@ -69,16 +67,16 @@ function resolved(base: string, value: string): string {
   return isPath ? url.pathname + url.search + url.hash : url.href
 }
 
-function withAddresses(html: string, resolve: (value: string) => string): string {
+function mapUrls(html: string, resolve: (value: string) => string): string {
   return html
     .replace(
       /(<[a-z][^>]*? (?:href|src|cite)=")([^"]*)"/g,
-      (_whole, open: string, value: string) =>
+      (_match, open: string, value: string) =>
         `${open}${escapeAttribute(resolve(unescapeHtml(value)))}"`,
     )
-    .replace(/(<(?:img|source) [^>]*?srcset=")([^"]*)"/g, (_whole, open: string, set: string) => {
+    .replace(/(<(?:img|source) [^>]*?srcset=")([^"]*)"/g, (_match, open: string, set: string) => {
       const candidates = unescapeHtml(set).split(/,\s+/)
-      const resolved = candidates.map((each) => each.trim().replace(/^\S+/, resolve))
+      const resolved = candidates.map((candidate) => candidate.trim().replace(/^\S+/, resolve))
       return `${open}${escapeAttribute(resolved.join(', '))}"`
     })
 }
@@ -88,14 +86,14 @@ function escapeAttribute(value: string): string {
 }
 
 /** References to footnotes and the notes themselves: left out of excerpts. */
-const notes =
+const footnotePattern =
   /<sup\b[^>]*>\s*<a href="#[^"]*"[^>]*>[^<]{0,20}<\/a>\s*<\/sup>|<div class="footnotes">[\s\S]*$/g
 
 /** The text without markup, on one line. */
 export function plainText(html: string): string {
   return unescapeHtml(
     html
-      .replace(notes, '')
+      .replace(footnotePattern, '')
       .replace(/<pre[\s\S]*?<\/pre>/g, ' ')
       .replace(/<[^>]*>/g, (tag) =>
         /^<\/?(?:p|li|h\d|div|td|th|dt|dd|br|blockquote)/.test(tag) ? ' ' : '',
@@ -110,16 +108,16 @@ export function leadText(html: string): string {
   const paragraphs =
     html
       .slice(0, 40_000)
-      .replace(notes, '')
+      .replace(footnotePattern, '')
       .match(/<p>[\s\S]*?<\/p>/g) ?? []
-  const words = plainText(paragraphs.slice(0, 4).join(' '))
-  return words === '' ? plainText(html.slice(0, 40_000)) : words
+  const text = plainText(paragraphs.slice(0, 4).join(' '))
+  return text === '' ? plainText(html.slice(0, 40_000)) : text
 }
 
 /** The first words, at most `charsMax` characters. */
 export function excerpt(text: string, charsMax: number): string {
   if (text.length <= charsMax) return text
-  const cut = text.slice(0, charsMax)
-  const space = cut.lastIndexOf(' ')
-  return `${(space > charsMax / 2 ? cut.slice(0, space) : cut).replace(/[\s.,;:!?-]+$/, '')}…`
+  const truncated = text.slice(0, charsMax)
+  const space = truncated.lastIndexOf(' ')
+  return `${(space > charsMax / 2 ? truncated.slice(0, space) : truncated).replace(/[\s.,;:!?-]+$/, '')}…`
 }

@@ -11,28 +11,28 @@ import { ignoreStoreError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { systemActors } from '../../kernel/reserved-names.ts'
 import type { ReaderChoice } from '../../store/blog/blog.ts'
-import { openMailKey } from '../comments/mail-link.ts'
-import type { Web } from '../context/app-context.ts'
-import { mailChoicesPage, type MailChoicesProps } from '../pages/mail-choices.tsx'
+import { decryptMailKey } from '../comments/mail-link.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { emailPreferencesPage, type EmailPreferencesProps } from '../pages/email-preferences.tsx'
 import type { Env } from '../request/env.ts'
-import { existing } from '../request/problem.ts'
+import { requireFound } from '../request/problem.ts'
 import { readForm } from '../request/read-body.ts'
 
-async function readComment(web: Web, id: string): Promise<MailChoicesProps['comment']> {
+async function readComment(web: AppContext, id: string): Promise<EmailPreferencesProps['comment']> {
   const comment = await web.blog.comments.read(id)
   const post = comment && (await web.blog.posts.read(comment.postId))
   if (comment === undefined || post === undefined) return undefined
   return { id, postId: post.id, postTitle: post.title }
 }
 
-const choiceOf = (sent: string | undefined): ReaderChoice =>
+const parseChoice = (sent: string | undefined): ReaderChoice =>
   sent === 'mail' || sent === 'post' ? sent : 'none'
 
 /** @param choice - omit it to show the page without changing anything. */
-async function answer(web: Web, c: Context<Env>, choice?: ReaderChoice): Promise<Response> {
+async function respond(web: AppContext, c: Context<Env>, choice?: ReaderChoice): Promise<Response> {
   const { replyNotifications, subscribers } = web.blog
   const key = c.req.query('key') ?? ''
-  const { reader, commentId } = existing(openMailKey(key, web.config.secret))
+  const { reader, commentId } = requireFound(decryptMailKey(key, web.config.secret))
   // The comment lookup uses an index query, which fails while several nodes are down. Unsubscribing does not need it.
   const reading = readComment(web, commentId)
   const needsPost = choice === 'mail' || choice === 'post'
@@ -42,12 +42,13 @@ async function answer(web: Web, c: Context<Env>, choice?: ReaderChoice): Promise
     choice === undefined
       ? await replyNotifications.choicesOf(reader)
       : await replyNotifications.choose(reader, choice, comment?.postId)
-  return web.pages.privately(c, mailChoicesPage(web, { key, choices, comment }))
+  return web.pages.privately(c, emailPreferencesPage(web, { key, choices, comment }))
 }
 
-export const showMailChoices = (web: Web, c: Context<Env>): Promise<Response> => answer(web, c)
+export const showEmailPreferences = (web: AppContext, c: Context<Env>): Promise<Response> =>
+  respond(web, c)
 
-export async function receiveMailChoice(web: Web, c: Context<Env>): Promise<Response> {
+export async function updateEmailPreferences(web: AppContext, c: Context<Env>): Promise<Response> {
   const form = await readForm(c, limits.formBytesMax)
-  return answer(web, c, choiceOf(form.get('choice')))
+  return respond(web, c, parseChoice(form.get('choice')))
 }

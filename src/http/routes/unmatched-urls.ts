@@ -14,14 +14,20 @@ import { mediaPath } from '../../../buckets/media/urls.ts'
 import { contentTypeFromName } from '../../../buckets/media/file-types.ts'
 import type { MediaFile } from '../../store/blog/blog.ts'
 import { withHeaders, type Page } from '../cache/cached-page.ts'
-import { addressAbove, meantBy, postPart, slugGuess, usualAddress } from './old-addresses.ts'
-import { slashedTagPage, tagsNamedIn } from './public-routes.ts'
+import {
+  getParentPath,
+  resolveLegacyQuery,
+  classifySubresource,
+  guessSlug,
+  resolveLegacyPath,
+} from './legacy-urls.ts'
+import { slashedTagPage, loadTagAliases } from './public-routes.ts'
 import { aliasPage, redirectPage } from './post-routes.tsx'
-import { isMeantByQuery, pageNumber } from '../cache/page-key.ts'
+import { isLegacyQuery, pageNumber } from '../cache/page-key.ts'
 import { missingPage } from '../pages/error-pages.tsx'
 import { postPath } from '../urls/links.ts'
 import { WebError } from '../request/problem.ts'
-import type { Web } from '../context/app-context.ts'
+import type { AppContext } from '../context/app-context.ts'
 import type { Env } from '../request/env.ts'
 import { tryDecodeUri } from '../../kernel/text.ts'
 
@@ -30,7 +36,7 @@ const pathCharsMax = 1_024
 
 /** @param hasRoute - whether a GET route matches a path. */
 export async function serveUnknown(
-  web: Web,
+  web: AppContext,
   c: Context<Env>,
   hasRoute: (path: string) => boolean,
 ): Promise<Response> {
@@ -39,70 +45,73 @@ export async function serveUnknown(
   if ((method !== 'GET' && method !== 'HEAD') || isApi) throw new WebError('BLOG_NOT_FOUND')
   // Not decoded: a decoded path may hold characters that are not allowed in a header.
   const { pathname, search } = new URL(c.req.url)
-  const tidied = tidy(pathname)
+  const normalised = normalisePath(pathname)
   // defence: corrected-addresses
-  if (tidied !== pathname && hasRoute(tidied)) return c.redirect(tidied + search, 301)
-  if (isMeantByQuery(pathname + search)) {
+  if (normalised !== pathname && hasRoute(normalised)) return c.redirect(normalised + search, 301)
+  if (isLegacyQuery(pathname + search)) {
     const isFront = pathname === '/index.php'
     if (isFront) return c.redirect(`/${search}`, 301)
-    return c.redirect(meantBy(new URLSearchParams(search), await tagsNamedIn(web, search)), 301)
+    return c.redirect(
+      resolveLegacyQuery(new URLSearchParams(search), await loadTagAliases(web, search)),
+      301,
+    )
   }
-  const file = await formerFile(web, path)
+  const file = await findImportedFile(web, path)
   if (file !== undefined) return c.redirect(mediaPath(file), 301)
-  return web.pages.cached(() => oldPage(web, path, pageNumber(c.req.url)))(c)
+  return web.pages.cached(() => resolveUnmatchedPath(web, path, pageNumber(c.req.url)))(c)
 }
 
 /** Finds an imported file by its old path, which other sites may still link to or embed. */
-async function formerFile(web: Web, path: string): Promise<MediaFile | undefined> {
+async function findImportedFile(web: AppContext, path: string): Promise<MediaFile | undefined> {
   const former = tryDecodeUri(path)?.normalize('NFC').slice(1) ?? ''
   if (former.length > pathCharsMax || contentTypeFromName(former) === undefined) return undefined
   return web.blog.media.findByFormerPath(former)
 }
 
 /** Normalises leading and trailing slashes, and lower-cases built-in route names. */
-function tidy(path: string): string {
+function normalisePath(path: string): string {
   const bare = `/${path.replace(/^\/+|\/+$/g, '')}`
   return bare.replace(
     /^\/(?:posts|pages|tags|archive|about|search|feed\.(?:atom|rss|json)|sitemap\.xml)(?=\/|$)/i,
-    (words) => words.toLowerCase(),
+    (prefix) => prefix.toLowerCase(),
   )
 }
 
-async function oldPage(web: Web, path: string, number: number): Promise<Page> {
+async function resolveUnmatchedPath(web: AppContext, path: string, number: number): Promise<Page> {
   const old = tryDecodeUri(path)?.slice(1)
   if (old === undefined || old.length > pathCharsMax) return missingPage(web, [])
   const bare = old.replace(/^\/+|\/+$/g, '')
   const imported = await aliasPage(web, [...new Set([old, bare])], [])
   if (imported.status !== 404 || bare === '') return imported
-  const ofTag = await slashedTagPage(web, bare, number)
-  if (ofTag !== undefined) return ofTag
-  const known = usualAddress(bare.normalize('NFC'), await tagsNamedIn(web, bare))
-  if (known !== undefined && known !== path) {
-    return redirectPage(known, [...imported.dependsOn, 'settings'])
+  const tagListing = await slashedTagPage(web, bare, number)
+  if (tagListing !== undefined) return tagListing
+  const legacyTarget = resolveLegacyPath(bare.normalize('NFC'), await loadTagAliases(web, bare))
+  if (legacyTarget !== undefined && legacyTarget !== path) {
+    return redirectPage(legacyTarget, [...imported.dependsOn, 'settings'])
   }
-  const part = postPart(bare)
-  const ownFirst = part === undefined
-  const own = ownFirst ? await guessedPage(web, bare, imported) : imported
-  const above = own.status === 404 ? addressAbove(bare) : undefined
-  if (above === undefined) return own
-  const ofPost = await aliasPage(web, [above], own.dependsOn)
-  const page = ofPost.status === 404 ? await guessedPage(web, above, ofPost) : ofPost
-  if (page.status === 404 && !ownFirst) return await guessedPage(web, bare, page)
+  const part = classifySubresource(bare)
+  const triesSlugFirst = part === undefined
+  const direct = triesSlugFirst ? await guessedPage(web, bare, imported) : imported
+  const parent = direct.status === 404 ? getParentPath(bare) : undefined
+  if (parent === undefined) return direct
+  const parentPage = await aliasPage(web, [parent], direct.dependsOn)
+  const page = parentPage.status === 404 ? await guessedPage(web, parent, parentPage) : parentPage
+  if (page.status === 404 && !triesSlugFirst) return await guessedPage(web, bare, page)
   const location = page.headers['location']
   const isFeed = part === 'feed' && location?.startsWith('/posts/') === true
   return isFeed ? withHeaders(page, { location: `${location}/comments.atom` }) : page
 }
 
 /** Tries the last path segment as a slug. @param missing - returned if there is no such post. */
-async function guessedPage(web: Web, path: string, missing: Page): Promise<Page> {
-  const slug = slugGuess(path)
+async function guessedPage(web: AppContext, path: string, missing: Page): Promise<Page> {
+  const slug = guessSlug(path)
   if (slug === undefined) return missing
-  const answer = await web.blog.posts.bySlug(slug)
+  const resolution = await web.blog.posts.bySlug(slug)
   const dependsOn = [...missing.dependsOn, `slug:${slug}`]
-  if (answer.kind === 'post') return redirectPage(postPath(answer.post), dependsOn)
-  if (answer.kind === 'moved') {
-    const target = postPath({ slug: answer.slug, kind: answer.kindOfPost })
-    return redirectPage(target, [...dependsOn, `slug:${answer.slug}`])
+  if (resolution.kind === 'post') return redirectPage(postPath(resolution.post), dependsOn)
+  if (resolution.kind === 'moved') {
+    const target = postPath({ slug: resolution.slug, kind: resolution.kindOfPost })
+    return redirectPage(target, [...dependsOn, `slug:${resolution.slug}`])
   }
   return { ...missing, dependsOn }
 }

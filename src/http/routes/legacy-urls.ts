@@ -6,9 +6,9 @@
  */
 
 import { isSlug } from '../../../buckets/names.ts'
-import { tagAsked, tagPath } from '../urls/links.ts'
+import { parseTagSegment, tagPath } from '../urls/links.ts'
 
-const usualNames: Readonly<Record<string, readonly string[]>> = {
+const legacyPathsByTarget: Readonly<Record<string, readonly string[]>> = {
   // WordPress, Jekyll, Blogger, Movable Type.
   '/feed.atom': [
     ...['atom', 'atom.xml', 'feed.xml', 'feed/atom', 'feeds/posts/default', 'feed/index'],
@@ -29,67 +29,72 @@ const usualNames: Readonly<Record<string, readonly string[]>> = {
   '/about': ['about.html', 'about-me', 'about/me'],
 }
 
-const usual: ReadonlyMap<string, string> = new Map(
-  Object.entries(usualNames).flatMap(([path, names]) => names.map((name) => [name, path])),
+const redirects: ReadonlyMap<string, string> = new Map(
+  Object.entries(legacyPathsByTarget).flatMap(([path, names]) => names.map((name) => [name, path])),
 )
 
 /** WordPress nests categories: the last one counts. Blogger has `search/label`, Tumblr `tagged`, Pelican `.html`. */
-const tagAddress =
+const tagPattern =
   /^(?:blog\/)?(?:tags?|category|categories|topics?|labels?|search\/label|tagged)\/(?:[^/]+\/)*?([^/]+?)(?:\.html)?(\/(?:feed(?:\/(?:rss2?|atom))?|rss|index\.xml|feed\.xml|atom\.xml|rss\.xml))?$/
 /** Tag feeds of Blogger and Pelican. */
-const feedAddress = /^feeds\/(?:posts\/default\/-\/([^/]+)|([^/]+)\.atom\.xml)$/
+const tagFeedPattern = /^feeds\/(?:posts\/default\/-\/([^/]+)|([^/]+)\.atom\.xml)$/
 /** WordPress and Ghost. */
-const authorAddress = /^author\/([\p{L}\p{N}_-]+)(\/(?:feed|rss))?$/u
-const dateAddress = /^(?:blog\/|archives\/)?(\d{4})(?:\/(\d{1,2})(?:\/\d{1,2})?)?$/
+const authorPattern = /^author\/([\p{L}\p{N}_-]+)(\/(?:feed|rss))?$/u
+const datePattern = /^(?:blog\/|archives\/)?(\d{4})(?:\/(\d{1,2})(?:\/\d{1,2})?)?$/
 /** `/page/2`, `/category/news/page/2`. */
-const numbered = /^(?:(.+)\/)?page\/(\d{1,6})$/
+const paginationPattern = /^(?:(.+)\/)?page\/(\d{1,6})$/
 
 /**
  * @param path - decoded, without leading or trailing slashes.
  * @param tags - imported tag aliases. @returns a local path, or undefined if no rule matches.
  */
-export function usualAddress(
+export function resolveLegacyPath(
   path: string,
   tags: ReadonlyMap<string, string> = new Map(),
 ): string | undefined {
-  const [isNumbered, listing = '', number = ''] = numbered.exec(path) ?? []
+  const [isNumbered, listing = '', number = ''] = paginationPattern.exec(path) ?? []
   if (isNumbered !== undefined) {
-    const target = listing === '' ? '/' : usualAddress(listing, tags)
+    const target = listing === '' ? '/' : resolveLegacyPath(listing, tags)
     return target === undefined || /\.\w+$/.test(target) ? target : `${target}?page=${number}`
   }
   const lower = path.toLowerCase()
-  const known = usual.get(lower)
+  const known = redirects.get(lower)
   if (known !== undefined) return known
   if (/^feed\/podcast(?:\/[^/]+)?$/.test(lower)) return '/feed.rss'
-  const [, label, file = label] = feedAddress.exec(lower) ?? []
-  if (file !== undefined) return usualAddress(`tag/${file}/feed/atom`, tags)
-  const [isTag, name = '', feed] = tagAddress.exec(lower) ?? []
+  const [, label, file = label] = tagFeedPattern.exec(lower) ?? []
+  if (file !== undefined) return resolveLegacyPath(`tag/${file}/feed/atom`, tags)
+  const [isTag, name = '', feed] = tagPattern.exec(lower) ?? []
   if (isTag !== undefined) {
-    const tag = tags.get(name) ?? tagAsked(name)
+    const tag = tags.get(name) ?? parseTagSegment(name)
     const target = tag === undefined ? undefined : tagPath(tag)
     if (target === undefined || feed === undefined) return target
     return target + (feed.includes('atom') ? '/feed.atom' : '/feed.rss')
   }
-  const [, author, ofFeed] = authorAddress.exec(path) ?? []
+  const [, author, feedSuffix] = authorPattern.exec(path) ?? []
   if (author !== undefined)
-    return `/authors/${encodeURIComponent(author)}${ofFeed ? '/feed.rss' : ''}`
-  const [isDate, year = '', month] = dateAddress.exec(path) ?? []
+    return `/authors/${encodeURIComponent(author)}${feedSuffix ? '/feed.rss' : ''}`
+  const [isDate, year = '', month] = datePattern.exec(path) ?? []
   if (isDate === undefined) return undefined
   if (month === undefined) return `/archive/${year}`
-  const ofYear = Number(month)
-  return ofYear >= 1 && ofYear <= 12 ? `/archive/${year}/${month.padStart(2, '0')}` : undefined
+  const monthNumber = Number(month)
+  return monthNumber >= 1 && monthNumber <= 12
+    ? `/archive/${year}/${month.padStart(2, '0')}`
+    : undefined
 }
 
 /** Returns the redirect target for a query that `isLegacyQuery` accepts. */
-export function meantBy(query: URLSearchParams, tags?: ReadonlyMap<string, string>): string {
-  const words = query.get('s')
-  if (words !== null) return `/search?q=${encodeURIComponent(words)}`
+export function resolveLegacyQuery(
+  query: URLSearchParams,
+  tags?: ReadonlyMap<string, string>,
+): string {
+  const terms = query.get('s')
+  if (terms !== null) return `/search?q=${encodeURIComponent(terms)}`
   const feed = query.get('feed') ?? query.get('format')
   if (feed !== null) return feed === 'atom' ? '/feed.atom' : '/feed.rss'
   const tag = query.get('tag') ?? query.get('category_name')
-  if (tag !== null) return usualAddress(`tag/${tag}`, tags) ?? '/tags'
+  if (tag !== null) return resolveLegacyPath(`tag/${tag}`, tags) ?? '/tags'
   const [, year = '', month] = /^(\d{4})(\d{2})?(?:\d{2})?$/.exec(query.get('m') ?? '') ?? []
-  return usualAddress(month === undefined ? year : `${year}/${month}`) ?? '/archive'
+  return resolveLegacyPath(month === undefined ? year : `${year}/${month}`) ?? '/archive'
 }
 
 /**
@@ -97,22 +102,22 @@ export function meantBy(query: URLSearchParams, tags?: ReadonlyMap<string, strin
  *
  *     2017/12/name/feed, 2017/12/name/comment-page-2, 2017/12/name/a-picture  ──▶  2017/12/name
  */
-export function addressAbove(path: string): string | undefined {
-  const above = (partOfPost.exec(path) ?? /^(.+)\/[^/.]+$/.exec(path))?.[1]
-  return above === undefined || ownPlaces.test(path.toLowerCase()) ? undefined : above
+export function getParentPath(path: string): string | undefined {
+  const parent = (subresourcePattern.exec(path) ?? /^(.+)\/[^/.]+$/.exec(path))?.[1]
+  return parent === undefined || reservedPrefixes.test(path.toLowerCase()) ? undefined : parent
 }
 
-const partOfPost =
+const subresourcePattern =
   /^(.+?)\/(?:(feed)(?:\/(?:atom|rss2?|rdf))?|amp|embed|trackback|comment-page-\d{1,6})$/
 
 /** Detects a known sub-resource suffix, which takes precedence over a post with that slug. */
-export function postPart(path: string): 'feed' | 'other' | undefined {
-  const match = partOfPost.exec(path)
+export function classifySubresource(path: string): 'feed' | 'other' | undefined {
+  const match = subresourcePattern.exec(path)
   return match === null ? undefined : match[2] === 'feed' ? 'feed' : 'other'
 }
 
 /** Prefixes that are never post URLs. Scanners request many of them, so they skip the slug lookup. */
-const ownPlaces = /^(?:admin|api|assets|media|search|metrics|\.well-known|wp-[a-z]+)(?:\/|$)/
+const reservedPrefixes = /^(?:admin|api|assets|media|search|metrics|\.well-known|wp-[a-z]+)(?:\/|$)/
 const pageEnding = /\.(?:html?|php|aspx?|md)$/
 const fileEnding = /\.[a-z]{2,5}$/
 
@@ -121,9 +126,9 @@ const fileEnding = /\.[a-z]{2,5}$/
  *
  * @param path - decoded, without leading or trailing slashes.
  */
-export function slugGuess(path: string): string | undefined {
+export function guessSlug(path: string): string | undefined {
   const lower = path.normalize('NFC').toLowerCase()
-  if (ownPlaces.test(lower)) return undefined
+  if (reservedPrefixes.test(lower)) return undefined
   const parts = lower.split('/')
   const last = (parts.at(-1) === 'index.html' ? parts.at(-2) : parts.at(-1)) ?? ''
   const slug = last.replace(pageEnding, '')

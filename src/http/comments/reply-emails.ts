@@ -4,15 +4,15 @@ import { quoteForEmail } from '../../kernel/text.ts'
 import type { ReplyTemplates } from '../../mail/email-message.ts'
 import type { Blog, MailedComment } from '../../store/blog/blog.ts'
 import { commentPath } from '../urls/links.ts'
-import { speechFor } from '../words/speech.ts'
-import { fill, type Words } from '../words/words.ts'
+import { loadLocale } from '../words/locale.ts'
+import { fill, type Messages } from '../words/messages.ts'
 import { commenterName } from './comment-list.tsx'
-import { mailKeyOf, mailPath } from './mail-link.ts'
+import { createMailKey, mailPath } from './mail-link.ts'
 
 /** The maximum length of the quoted reply. */
-const answerTextCharsMax = 2_000
+const quoteCharsMax = 2_000
 
-export function createAnswerLetters(options: {
+export function createReplyEmails(options: {
   readonly blog: Pick<Blog, 'settings'>
   /** The blog's public URL. */
   readonly url: string
@@ -21,46 +21,58 @@ export function createAnswerLetters(options: {
 }): ReplyTemplates {
   const { blog, url, secret } = options
 
-  const blogWords = async (): Promise<{ readonly title: string; readonly words: Words }> => {
+  const loadMessages = async (): Promise<{ readonly title: string; readonly words: Messages }> => {
     const { title, language, timeZone } = await blog.settings()
-    return { title, words: (await speechFor(language, timeZone)).words }
+    return { title, words: (await loadLocale(language, timeZone)).words }
   }
   const commentLink = ({ postId, id }: MailedComment): string =>
     url + commentPath(`/posts/${postId}`, id)
-  const choicesLink = ({ reader, id }: MailedComment): string =>
-    `${url}${mailPath}?key=${mailKeyOf({ reader, commentId: id }, secret)}`
+  const preferencesLink = ({ reader, id }: MailedComment): string =>
+    `${url}${mailPath}?key=${createMailKey({ reader, commentId: id }, secret)}`
 
   return {
     async question({ comment, postTitle: post }) {
-      const { title, words } = await blogWords()
+      const { title, words } = await loadMessages()
       const { mail } = words
-      const leave = choicesLink(comment)
+      const unsubscribeUrl = preferencesLink(comment)
       const lines = [
         `${fill(mail.published, { post })}\n${commentLink(comment)}`,
-        `${mail.confirm}\n${leave}`,
+        `${mail.confirm}\n${unsubscribeUrl}`,
         mail.notAsked,
       ]
       const subject = mail.question
-      return { id: `question.${comment.id}`, blog: title, subject, text: letterText(lines), leave }
+      return {
+        id: `question.${comment.id}`,
+        blog: title,
+        subject,
+        text: joinParagraphs(lines),
+        leave: unsubscribeUrl,
+      }
     },
 
     async answer({ comment, answered = comment, postTitle: post }) {
-      const { title, words } = await blogWords()
+      const { title, words } = await loadMessages()
       const { mail } = words
-      const leave = choicesLink(answered)
+      const unsubscribeUrl = preferencesLink(answered)
       const subject = fill(mail.answered, { name: commenterName(comment, words), post })
       const lines = [
         subject,
-        quoteForEmail(comment.body, answerTextCharsMax),
+        quoteForEmail(comment.body, quoteCharsMax),
         commentLink(comment),
-        `${mail.leave}\n${leave}`,
+        `${mail.leave}\n${unsubscribeUrl}`,
       ]
-      return { id: `answer.${comment.id}`, blog: title, subject, text: letterText(lines), leave }
+      return {
+        id: `answer.${comment.id}`,
+        blog: title,
+        subject,
+        text: joinParagraphs(lines),
+        leave: unsubscribeUrl,
+      }
     },
   }
 }
 
 /** Links go on their own lines, because a right-to-left sentence would wrap them in bidi control characters. */
-function letterText(paragraphs: readonly string[]): string {
+function joinParagraphs(paragraphs: readonly string[]): string {
   return `${paragraphs.join('\n\n')}\n`
 }

@@ -11,7 +11,7 @@ import type { MarkedExtension } from 'marked'
 import { parseUrl, escapeHtml } from '../../kernel/text.ts'
 import { lineStart } from './marked-rules.ts'
 
-export interface Player {
+export interface EmbedCard {
   /** The card's label. */
   readonly name: string
   /** Determines the card's icon and the shape of the card and iframe. */
@@ -20,19 +20,19 @@ export interface Player {
   readonly frame: string | undefined
 }
 
-const sites = [
+const providers = [
   ...[youTube, vimeo, spotify, soundCloud, streetMap, googleMap],
   ...[mastodon, bluesky, twitter, instagram, gist, codePen],
 ]
 
 /** @returns undefined if no provider matches the URL. */
-export function playerOf(address: string): Player | undefined {
-  const url = parseUrl(address.replace(/^\/\//, 'https://'))
+export function findEmbedCard(href: string): EmbedCard | undefined {
+  const url = parseUrl(href.replace(/^\/\//, 'https://'))
   if (url === undefined || !/^https?:$/.test(url.protocol) || url.port !== '') return undefined
-  return sites.map((site) => site(url)).find((player) => player !== undefined)
+  return providers.map((provider) => provider(url)).find((card) => card !== undefined)
 }
 
-function youTube({ hostname, pathname, searchParams }: URL): Player | undefined {
+function youTube({ hostname, pathname, searchParams }: URL): EmbedCard | undefined {
   const isShort = hostname === 'youtu.be'
   if (!isShort && !/^(?:www\.|m\.)?youtube(?:-nocookie)?\.com$/.test(hostname)) return undefined
   const [, inPath] =
@@ -43,29 +43,29 @@ function youTube({ hostname, pathname, searchParams }: URL): Player | undefined 
   const [, hours = 0, minutes = 0, seconds = 0] =
     /^(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s?)?$/.exec(from) ?? []
   const start = Number(hours) * 3600 + Number(minutes) * 60 + Number(seconds)
-  const asked = start > 0 ? `&start=${start}` : ''
+  const query = start > 0 ? `&start=${start}` : ''
   return {
     name: 'Video on YouTube',
     kind: 'film',
-    frame: `https://www.youtube-nocookie.com/embed/${id}?autoplay=1${asked}`,
+    frame: `https://www.youtube-nocookie.com/embed/${id}?autoplay=1${query}`,
   }
 }
 
-function vimeo({ hostname, pathname, searchParams }: URL): Player | undefined {
+function vimeo({ hostname, pathname, searchParams }: URL): EmbedCard | undefined {
   if (!/^(?:www\.|player\.)?vimeo\.com$/.test(hostname)) return undefined
   const [, id, inPath] = /^\/(?:video\/)?(\d+)(?:\/([0-9a-f]+))?$/.exec(pathname) ?? []
   if (id === undefined) return undefined
   // Only unlisted videos have a key.
   const key = inPath ?? /^[0-9a-f]+$/.exec(searchParams.get('h') ?? '')?.[0]
-  const asked = key === undefined ? '' : `&h=${key}`
+  const query = key === undefined ? '' : `&h=${key}`
   return {
     name: 'Video on Vimeo',
     kind: 'film',
-    frame: `https://player.vimeo.com/video/${id}?autoplay=1&dnt=1${asked}`,
+    frame: `https://player.vimeo.com/video/${id}?autoplay=1&dnt=1${query}`,
   }
 }
 
-function spotify({ hostname, pathname }: URL): Player | undefined {
+function spotify({ hostname, pathname }: URL): EmbedCard | undefined {
   const [, path] =
     /^(?:\/intl-[a-z-]+|\/embed)?\/((?:track|album|playlist|artist|episode|show)\/\w{22})$/.exec(
       pathname,
@@ -78,64 +78,66 @@ function spotify({ hostname, pathname }: URL): Player | undefined {
 const noTrack =
   /^\/(?:pages|discover|you|search|tags|charts)\/|\/(?:tracks|albums|sets|reposts|likes|followers|following|comments|popular-tracks)$/
 
-function soundCloud({ hostname, pathname }: URL): Player | undefined {
+function soundCloud({ hostname, pathname }: URL): EmbedCard | undefined {
   if (!/^(?:www\.|m\.)?soundcloud\.com$/.test(hostname)) return undefined
   if (!/^\/[\w-]+\/(?:sets\/)?[\w-]+$/.test(pathname) || noTrack.test(pathname)) return undefined
-  const asked = new URLSearchParams({ url: `https://soundcloud.com${pathname}`, auto_play: 'true' })
+  const query = new URLSearchParams({ url: `https://soundcloud.com${pathname}`, auto_play: 'true' })
   return {
     name: 'SoundCloud',
     kind: 'sound',
-    frame: `https://w.soundcloud.com/player/?${asked.toString()}`,
+    frame: `https://w.soundcloud.com/player/?${query.toString()}`,
   }
 }
 
-function streetMap({ hostname, pathname, searchParams, hash }: URL): Player | undefined {
+function streetMap({ hostname, pathname, searchParams, hash }: URL): EmbedCard | undefined {
   if (!/^(?:www\.)?openstreetmap\.org$/.test(hostname) || pathname !== '/') return undefined
-  const [, zoom = 15, ...middle] = /map=(\d+)\/(-?[\d.]+)\/(-?[\d.]+)/.exec(hash) ?? []
+  const [, zoom = 15, ...centre] = /map=(\d+)\/(-?[\d.]+)\/(-?[\d.]+)/.exec(hash) ?? []
   const marker = [searchParams.get('mlat'), searchParams.get('mlon')]
-  const [lat, lon] = (middle.length > 0 ? middle : marker).map((each) => Number(each ?? Number.NaN))
+  const [lat, lon] = (centre.length > 0 ? centre : marker).map((value) =>
+    Number(value ?? Number.NaN),
+  )
   if (lat === undefined || lon === undefined || Number.isNaN(lat + lon)) return undefined
   // The bounding box for a 512 by 384 pixel iframe.
   const width = (360 * 512) / (256 * 2 ** Number(zoom))
   const height = (width * 0.75 * Math.cos((lat * Math.PI) / 180)) / 2
   const box = [lon - width / 2, lat - height, lon + width / 2, lat + height]
-  const asked = new URLSearchParams({
-    bbox: box.map((each) => each.toFixed(5)).join(),
+  const query = new URLSearchParams({
+    bbox: box.map((value) => value.toFixed(5)).join(),
     layer: 'mapnik',
   })
-  if (marker.every((each) => /^-?[\d.]+$/.test(each ?? ''))) asked.set('marker', marker.join())
+  if (marker.every((value) => /^-?[\d.]+$/.test(value ?? ''))) query.set('marker', marker.join())
   return {
     name: 'Map on OpenStreetMap',
     kind: 'map',
-    frame: `https://www.openstreetmap.org/export/embed.html?${asked.toString()}`,
+    frame: `https://www.openstreetmap.org/export/embed.html?${query.toString()}`,
   }
 }
 
-function googleMap({ hostname, pathname, searchParams }: URL): Player | undefined {
+function googleMap({ hostname, pathname, searchParams }: URL): EmbedCard | undefined {
   const isMap =
     /^maps\.google\.[a-z.]+$/.test(hostname) ||
     (/^(?:www\.)?google\.[a-z.]+$/.test(hostname) && /^\/maps(?:\/|$)/.test(pathname))
   if (!isMap) return undefined
   const [, lat, lon, zoom] = /@(-?[\d.]+),(-?[\d.]+),(\d+)/.exec(pathname) ?? []
   const [, place] = /\/(?:place|search)\/([^/@]+)/.exec(pathname) ?? []
-  const middle = lat === undefined || lon === undefined ? undefined : `${lat},${lon}`
-  const sought =
+  const centre = lat === undefined || lon === undefined ? undefined : `${lat},${lon}`
+  const searchTerm =
     (place === undefined ? undefined : new URLSearchParams(`q=${place}`).get('q')) ??
     searchParams.get('q') ??
-    middle
-  if (sought === undefined) return undefined
-  const asked = new URLSearchParams({ q: sought, output: 'embed' })
-  if (middle !== undefined) asked.set('ll', middle)
-  if (zoom !== undefined) asked.set('z', zoom)
+    centre
+  if (searchTerm === undefined) return undefined
+  const query = new URLSearchParams({ q: searchTerm, output: 'embed' })
+  if (centre !== undefined) query.set('ll', centre)
+  if (zoom !== undefined) query.set('z', zoom)
   return {
     name: 'Map on Google Maps',
     kind: 'map',
-    frame: `https://www.google.com/maps?${asked.toString()}`,
+    frame: `https://www.google.com/maps?${query.toString()}`,
   }
 }
 
 /** Mastodon runs on any host, so it is recognised by the path alone. */
-function mastodon({ hostname, pathname, protocol }: URL): Player | undefined {
+function mastodon({ hostname, pathname, protocol }: URL): EmbedCard | undefined {
   const [, user, id] = /^\/@(\w{1,60})\/(\d{15,20})$/.exec(pathname) ?? []
   if (user === undefined || id === undefined || protocol !== 'https:') return undefined
   return {
@@ -145,16 +147,17 @@ function mastodon({ hostname, pathname, protocol }: URL): Player | undefined {
   }
 }
 
-function bluesky({ hostname, pathname }: URL): Player | undefined {
-  const [, who, id] = /^\/profile\/([\w.:-]+)\/post\/(\w+)$/.exec(pathname) ?? []
-  if (hostname !== 'bsky.app' || who === undefined || id === undefined) return undefined
+function bluesky({ hostname, pathname }: URL): EmbedCard | undefined {
+  const [, account, id] = /^\/profile\/([\w.:-]+)\/post\/(\w+)$/.exec(pathname) ?? []
+  if (hostname !== 'bsky.app' || account === undefined || id === undefined) return undefined
   // Embeds require the account's DID, and only Bluesky can resolve a handle to one.
-  if (!who.startsWith('did:')) return { name: `Post by @${who}`, kind: 'post', frame: undefined }
-  const frame = `https://embed.bsky.app/embed/${who}/app.bsky.feed.post/${id}`
+  if (!account.startsWith('did:'))
+    return { name: `Post by @${account}`, kind: 'post', frame: undefined }
+  const frame = `https://embed.bsky.app/embed/${account}/app.bsky.feed.post/${id}`
   return { name: 'Bluesky', kind: 'post', frame }
 }
 
-function twitter({ hostname, pathname }: URL): Player | undefined {
+function twitter({ hostname, pathname }: URL): EmbedCard | undefined {
   if (!/^(?:www\.|mobile\.)?(?:twitter|x)\.com$/.test(hostname)) return undefined
   const [, user, id] = /^\/(\w{1,15})\/status(?:es)?\/(\d{1,20})$/.exec(pathname) ?? []
   if (user === undefined || id === undefined) return undefined
@@ -166,19 +169,19 @@ function twitter({ hostname, pathname }: URL): Player | undefined {
   }
 }
 
-function instagram({ hostname, pathname }: URL): Player | undefined {
+function instagram({ hostname, pathname }: URL): EmbedCard | undefined {
   const [, path] = /^(?:\/[\w.]+)?\/((?:p|reel)\/[\w-]+)\/?$/.exec(pathname) ?? []
   if (!/^(?:www\.)?instagram\.com$/.test(hostname) || path === undefined) return undefined
   return { name: 'Instagram', kind: 'post', frame: `https://www.instagram.com/${path}/embed/` }
 }
 
-function gist({ hostname, pathname }: URL): Player | undefined {
+function gist({ hostname, pathname }: URL): EmbedCard | undefined {
   const [path] = /^(?:\/[\w-]+)?\/(?:\d{4,}|[0-9a-f]{20,32})$/.exec(pathname) ?? []
   if (hostname !== 'gist.github.com' || path === undefined) return undefined
   return { name: 'GitHub Gist', kind: 'code', frame: `https://gist.github.com${path}.pibb` }
 }
 
-function codePen({ hostname, pathname }: URL): Player | undefined {
+function codePen({ hostname, pathname }: URL): EmbedCard | undefined {
   const [, user, id] = /^\/([\w-]+)\/(?:pen|embed|full)\/(\w+)\/?$/.exec(pathname) ?? []
   if (hostname !== 'codepen.io' || user === undefined || id === undefined) return undefined
   return {
@@ -192,7 +195,7 @@ const aloneOnLine =
   /^ {0,3}(?:<?(https?:\/\/[^\s<>]+)>?|!\[([^\]\n]{0,300})\]\((https?:\/\/[^\s<>()]+)\))[ \t]*(?:\n+|$)/
 
 /** Used only for posts. In comments, a URL remains a link. */
-export const playerLines: MarkedExtension = {
+export const embedLines: MarkedExtension = {
   extensions: [
     {
       name: 'playerLine',
@@ -201,9 +204,9 @@ export const playerLines: MarkedExtension = {
       tokenizer(source) {
         const [raw, bare, title = '', titled = ''] = aloneOnLine.exec(source) ?? []
         const address = bare ?? titled
-        const player = raw === undefined ? undefined : playerOf(address)
-        return player && raw !== undefined
-          ? { type: 'playerLine', raw, address, title, name: player.name }
+        const card = raw === undefined ? undefined : findEmbedCard(address)
+        return card && raw !== undefined
+          ? { type: 'playerLine', raw, address, title, name: card.name }
           : undefined
       },
       // `sanitize.ts` adds the iframe URL, so authors cannot supply their own.

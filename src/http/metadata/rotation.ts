@@ -4,7 +4,7 @@
  * `image-size` handles JPEG, and Chromium ignores Exif in WebP.
  */
 
-import { orientationOf } from './tiff.ts'
+import { readOrientation } from './tiff.ts'
 
 /** @returns the Exif of a PNG; empty where it has none. */
 function pngExif(png: Buffer): Buffer {
@@ -22,9 +22,9 @@ function avifQuarterTurns(bytes: Buffer): number {
   return at === -1 ? 0 : (bytes[at + 4] ?? 0) & 3
 }
 
-export function isTurnedSideways(picture: Uint8Array): boolean {
-  const bytes = Buffer.from(picture.buffer, picture.byteOffset, picture.byteLength)
+export function isRotatedSideways(image: Uint8Array): boolean {
+  const bytes = Buffer.from(image.buffer, image.byteOffset, image.byteLength)
   const head = bytes.toString('latin1', 0, 12)
-  if (head.startsWith('\x89PNG')) return orientationOf(pngExif(bytes)) >= 5
+  if (head.startsWith('\x89PNG')) return readOrientation(pngExif(bytes)) >= 5
   return head.slice(4, 8) === 'ftyp' && avifQuarterTurns(bytes) % 2 === 1
 }

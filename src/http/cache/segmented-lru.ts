@@ -15,88 +15,88 @@ import type { CachedPage } from './cached-page.ts'
 
 export const pageCacheBytesMax = 67_108_864
 /** A page that is requested again after this long is promoted to the protected segment. */
-export const pageRegularMs = 5_000
+export const pagePromotionMs = 5_000
 /** 404 pages have a separate cache, so that unknown URLs do not evict real pages. */
 export const missingPagesBytesMax = 8_388_608
 
-export interface Shelved {
+export interface SegmentEntry {
   readonly bytes: number
   /** The monotonic time at which this key entered the cache. */
   readonly sinceMs: number
 }
 
-export class PageShelf<V extends Shelved> {
-  readonly #newcomers: LRUCache<string, V>
-  readonly #regulars: LRUCache<string, V>
-  readonly #onGone: (key: string, value: V) => void
+export class SegmentedLru<V extends SegmentEntry> {
+  readonly #probation: LRUCache<string, V>
+  readonly #protected: LRUCache<string, V>
+  readonly #onRemove: (key: string, value: V) => void
 
   /** @param onRemove - called when a value is evicted, deleted or replaced. */
-  constructor(bytesMax: number, onGone: (key: string, value: V) => void) {
+  constructor(bytesMax: number, onRemove: (key: string, value: V) => void) {
     const sizeCalculation = (value: V): number => value.bytes
-    const newcomersBytes = Math.floor(bytesMax / 4)
-    const newcomers = new LRUCache<string, V>({
-      maxSize: newcomersBytes,
+    const probationBytes = Math.floor(bytesMax / 4)
+    const probation = new LRUCache<string, V>({
+      maxSize: probationBytes,
       sizeCalculation,
       dispose: (value, key, reason) => {
-        if (reason !== 'delete') onGone(key, value)
+        if (reason !== 'delete') onRemove(key, value)
       },
     })
-    this.#newcomers = newcomers
-    this.#regulars = new LRUCache<string, V>({
-      maxSize: bytesMax - newcomersBytes,
+    this.#probation = probation
+    this.#protected = new LRUCache<string, V>({
+      maxSize: bytesMax - probationBytes,
       sizeCalculation,
       dispose: (value, key, reason) => {
-        if (reason === 'set') onGone(key, value)
-        else if (reason === 'evict') newcomers.set(key, value)
+        if (reason === 'set') onRemove(key, value)
+        else if (reason === 'evict') probation.set(key, value)
       },
     })
-    this.#onGone = onGone
+    this.#onRemove = onRemove
   }
 
   /** Returns the value without updating its recency. */
   peek(key: string): V | undefined {
-    return this.#regulars.peek(key) ?? this.#newcomers.peek(key)
+    return this.#protected.peek(key) ?? this.#probation.peek(key)
   }
 
   /** Returns the value, and promotes it if it is old enough. @param nowMs - monotonic time. */
   get(key: string, nowMs: number): V | undefined {
-    const regular = this.#regulars.get(key)
-    if (regular) return regular
-    const newcomer = this.#newcomers.get(key)
+    const promoted = this.#protected.get(key)
+    if (promoted) return promoted
+    const candidate = this.#probation.get(key)
     // defence: crawlers
-    if (newcomer && nowMs - newcomer.sinceMs >= pageRegularMs) {
-      this.#newcomers.delete(key)
-      this.#regulars.set(key, newcomer)
+    if (candidate && nowMs - candidate.sinceMs >= pagePromotionMs) {
+      this.#probation.delete(key)
+      this.#protected.set(key, candidate)
     }
-    return newcomer
+    return candidate
   }
 
   /** The keys of the protected segment, most recently used first. */
-  regulars(): IterableIterator<string> {
-    return this.#regulars.keys()
+  protectedKeys(): IterableIterator<string> {
+    return this.#protected.keys()
   }
 
   /** The most used first. */
   entries(): readonly (readonly [string, V])[] {
-    return [...this.#regulars.entries(), ...this.#newcomers.entries()]
+    return [...this.#protected.entries(), ...this.#probation.entries()]
   }
 
   /** Replaces the value in its current segment. A new key starts on probation. */
   set(key: string, value: V): void {
-    const shelf = this.#regulars.has(key) ? this.#regulars : this.#newcomers
-    shelf.set(key, value)
+    const segment = this.#protected.has(key) ? this.#protected : this.#probation
+    segment.set(key, value)
   }
 
   delete(key: string): void {
     const value = this.peek(key)
     if (value === undefined) return
-    this.#regulars.delete(key)
-    this.#newcomers.delete(key)
-    this.#onGone(key, value)
+    this.#protected.delete(key)
+    this.#probation.delete(key)
+    this.#onRemove(key, value)
   }
 }
 
-export interface KeptEntry extends Shelved {
+export interface PageCacheEntry extends SegmentEntry {
   readonly page: CachedPage
   readonly dependsOn: readonly string[]
   /** Epoch ms. */
@@ -106,7 +106,7 @@ export interface KeptEntry extends Shelved {
   /** False if part of the page could not be read or had just changed. */
   readonly isWhole: boolean
   /** Monotonic ms. */
-  readonly keptAtMs: number
+  readonly cachedAtMs: number
   /** The number of `outdate` calls before the render began. */
   readonly edition: number
   /** A shorter lifetime, without stale-while-revalidate. */
@@ -120,40 +120,40 @@ export interface KeptEntry extends Shelved {
 }
 
 /** All cached pages, indexed by key and by dependency. */
-export class KeptPages {
-  readonly #pages: PageShelf<KeptEntry>
-  readonly #missing: LRUCache<string, KeptEntry>
+export class PageEntries {
+  readonly #pages: SegmentedLru<PageCacheEntry>
+  readonly #missing: LRUCache<string, PageCacheEntry>
   readonly #dependents = new Map<string, Set<string>>()
 
   /** @param share - the fraction of the default memory limit to use. */
   constructor(share = 1) {
-    const forget = (key: string, entry: KeptEntry): void => this.#forget(key, entry)
-    this.#pages = new PageShelf(pageCacheBytesMax * share, forget)
+    const unindex = (key: string, entry: PageCacheEntry): void => this.#unindex(key, entry)
+    this.#pages = new SegmentedLru(pageCacheBytesMax * share, unindex)
     this.#missing = new LRUCache({
       maxSize: missingPagesBytesMax * share,
       sizeCalculation: (entry) => entry.bytes,
-      dispose: (entry, key) => forget(key, entry),
+      dispose: (entry, key) => unindex(key, entry),
     })
   }
 
   /** Returns the entry without updating its recency. Ignores 404 pages. */
-  peek(key: string): KeptEntry | undefined {
+  peek(key: string): PageCacheEntry | undefined {
     return this.#pages.peek(key)
   }
 
-  get(key: string, nowMs: number): KeptEntry | undefined {
+  get(key: string, nowMs: number): PageCacheEntry | undefined {
     return this.#pages.get(key, nowMs) ?? this.#missing.get(key)
   }
 
-  regulars(): IterableIterator<string> {
-    return this.#pages.regulars()
+  protectedKeys(): IterableIterator<string> {
+    return this.#pages.protectedKeys()
   }
 
-  entries(): readonly (readonly [string, KeptEntry])[] {
+  entries(): readonly (readonly [string, PageCacheEntry])[] {
     return this.#pages.entries()
   }
 
-  put(key: string, entry: KeptEntry, isMissing: boolean): void {
+  put(key: string, entry: PageCacheEntry, isMissing: boolean): void {
     if (isMissing) {
       this.#pages.delete(key)
       this.#missing.set(key, entry)
@@ -189,7 +189,7 @@ export class KeptPages {
     }
   }
 
-  #forget(key: string, entry: KeptEntry): void {
+  #unindex(key: string, entry: PageCacheEntry): void {
     for (const dependency of entry.dependsOn) {
       const keys = this.#dependents.get(dependency)
       keys?.delete(key)

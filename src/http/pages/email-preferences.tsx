@@ -6,13 +6,13 @@ import type { ReaderChoices } from '../../store/blog/blog.ts'
 import { withHeaders, type Page } from '../cache/cached-page.ts'
 import { mailPath } from '../comments/mail-link.ts'
 import { commentPath } from '../urls/links.ts'
-import type { Web } from '../context/app-context.ts'
-import { secretAddress } from '../request/security.ts'
-import { useWords } from '../words/speech.ts'
-import { fill } from '../words/words.ts'
+import type { AppContext } from '../context/app-context.ts'
+import { secretUrlHeaders } from '../request/security.ts'
+import { useMessages } from '../words/locale.ts'
+import { fill } from '../words/messages.ts'
 import { htmlPage } from './layout.tsx'
 
-export interface MailChoicesProps {
+export interface EmailPreferencesProps {
   /** The signed key in the link. */
   readonly key: string
   readonly choices: ReaderChoices
@@ -22,8 +22,8 @@ export interface MailChoicesProps {
     | undefined
 }
 
-function MailChoices({ key, choices, comment }: MailChoicesProps): Child {
-  const { mail } = useWords()
+function EmailPreferences({ key, choices, comment }: EmailPreferencesProps): Child {
+  const { mail } = useMessages()
   const { wants, stopped } = choices
   const isStoppedHere = comment !== undefined && stopped.has(comment.postId)
   const post = comment?.postTitle ?? ''
@@ -68,12 +68,12 @@ function MailChoices({ key, choices, comment }: MailChoicesProps): Child {
   )
 }
 
-export function mailChoicesPage(web: Web, props: MailChoicesProps): Page {
+export function emailPreferencesPage(web: AppContext, props: EmailPreferencesProps): Page {
   const frame = web.frames.known()
   const head = { title: frame.speech.words.mail.title, isUnlisted: true }
-  const page = htmlPage(web, frame, head, <MailChoices {...props} />, {
+  const page = htmlPage(web, frame, head, <EmailPreferences {...props} />, {
     dependsOn: [],
     isKept: false,
   })
-  return withHeaders(page, secretAddress)
+  return withHeaders(page, secretUrlHeaders)
 }

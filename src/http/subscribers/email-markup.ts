@@ -8,8 +8,8 @@
 import { Parser } from 'htmlparser2'
 import sanitizeHtml from 'sanitize-html'
 
-export const letterWidth = 600
-export const letterFont = 'font-family:Georgia,serif;font-size:17px;line-height:1.5'
+export const emailWidth = 600
+export const emailFont = 'font-family:Georgia,serif;font-size:17px;line-height:1.5'
 
 const code = 'font-family:Consolas,Menlo,monospace;font-size:14px'
 const cell = 'padding:4px 8px;border:1px solid #bbbbbb'
@@ -31,21 +31,21 @@ const styles: Readonly<Record<string, string>> = {
 /** Word ignores these HTML5 elements. */
 const blocks = ['figure', 'figcaption', 'section', 'details', 'summary']
 
-function picture({ src = '', alt = '', width }: sanitizeHtml.Attributes): sanitizeHtml.Tag {
+function transformImage({ src = '', alt = '', width }: sanitizeHtml.Attributes): sanitizeHtml.Tag {
   // Few email clients display `data:` images.
   if (src.startsWith('data:')) return { tagName: 'span', attribs: {}, text: alt }
-  const size = width === undefined ? {} : { width: String(Math.min(Number(width), letterWidth)) }
+  const size = width === undefined ? {} : { width: String(Math.min(Number(width), emailWidth)) }
   return { tagName: 'img', attribs: { src, alt, ...size } }
 }
 
-const player: sanitizeHtml.Transformer = (_name, { src = '' }) => ({
+const mediaToLink: sanitizeHtml.Transformer = (_name, { src = '' }) => ({
   tagName: 'a',
   attribs: { href: src },
   text: src,
 })
 
 /** @param html - sanitised, with absolute URLs. */
-export function letterHtml(html: string): string {
+export function toEmailHtml(html: string): string {
   // Highlighting has no colours without the stylesheet, and triples the length.
   const tags = sanitizeHtml.defaults.allowedTags.filter((name) => name !== 'span')
   return sanitizeHtml(html, {
@@ -61,9 +61,9 @@ export function letterHtml(html: string): string {
     parseStyleAttributes: false,
     transformTags: {
       ...Object.fromEntries(blocks.map((name) => [name, 'div'])),
-      img: (_name, attribs) => picture(attribs),
-      audio: player,
-      video: player,
+      img: (_name, attribs) => transformImage(attribs),
+      audio: mediaToLink,
+      video: mediaToLink,
       '*': (tagName, attribs) => {
         const style = styles[tagName]
         return { tagName, attribs: style === undefined ? attribs : { ...attribs, style } }
@@ -73,20 +73,20 @@ export function letterHtml(html: string): string {
 }
 
 /** Preserves paragraphs, lists and code. Links are followed by their URL, and images become their alt text. */
-export function letterText(html: string): string {
+export function toEmailText(html: string): string {
   const paragraph = /^(?:p|h\d|pre|blockquote|ul|ol|dl|table|div|hr)$/
   /** A stack of output buffers: the document, and each open blockquote or link. */
-  const texts = ['']
-  const addresses: string[] = []
+  const buffers = ['']
+  const urls: string[] = []
   /** The next item number of each open list, or NaN for a bulleted list. */
   const numbers: number[] = []
   let isCode = false
-  const write = (text: string): void => void texts.push((texts.pop() ?? '') + text)
+  const write = (text: string): void => void buffers.push((buffers.pop() ?? '') + text)
   const endLine = (breaks: string): void => {
-    if (texts.at(-1)?.endsWith('\n\n') === true) return
-    const text = (texts.pop() ?? '').trimEnd()
+    if (buffers.at(-1)?.endsWith('\n\n') === true) return
+    const text = (buffers.pop() ?? '').trimEnd()
     const isItem = numbers.length > 0 && /(?:^|\n) *(?:-|\d+\.)$/.test(text.slice(-40))
-    texts.push(text === '' ? '' : text + (isItem ? ' ' : numbers.length > 0 ? '\n' : breaks))
+    buffers.push(text === '' ? '' : text + (isItem ? ' ' : numbers.length > 0 ? '\n' : breaks))
   }
   new Parser({
     onopentag(name, { href = '', alt = '', start = '1' }) {
@@ -100,25 +100,25 @@ export function letterText(html: string): string {
         numbers.push(number + 1)
       }
       if (name === 'img' && alt !== '') write(`[${alt}]`)
-      if (name === 'a') addresses.push(href)
-      if (name === 'a' || name === 'blockquote') texts.push('')
+      if (name === 'a') urls.push(href)
+      if (name === 'a' || name === 'blockquote') buffers.push('')
     },
     ontext(text) {
-      const isLineBegun = !/[\n ]$/.test((texts.at(-1) ?? '').slice(-1) || '\n')
-      const words = text.replace(/[ \t\n]+/g, ' ')
-      write(isCode ? text : isLineBegun ? words : words.trimStart())
+      const isLineBegun = !/[\n ]$/.test((buffers.at(-1) ?? '').slice(-1) || '\n')
+      const content = text.replace(/[ \t\n]+/g, ' ')
+      write(isCode ? text : isLineBegun ? content : content.trimStart())
     },
     onclosetag(name) {
       if (name === 'a') {
-        const [words, address] = [texts.pop() ?? '', addresses.pop() ?? '']
-        write(address === '' || words === address ? words : `${words} <${address}>`.trimStart())
+        const [content, url] = [buffers.pop() ?? '', urls.pop() ?? '']
+        write(url === '' || content === url ? content : `${content} <${url}>`.trimStart())
       }
-      if (name === 'blockquote') write((texts.pop() ?? '').trim().replace(/^/gm, '> '))
+      if (name === 'blockquote') write((buffers.pop() ?? '').trim().replace(/^/gm, '> '))
       if (name === 'td' || name === 'th') write('\t')
       if (name === 'pre') isCode = false
       if (name === 'ul' || name === 'ol') numbers.pop()
       if (paragraph.test(name)) endLine('\n\n')
     },
   }).end(html)
-  return texts.join('').trim()
+  return buffers.join('').trim()
 }

@@ -21,9 +21,9 @@ import { webpPatches } from './webp.ts'
 /** A file that needs more patches is treated as corrupt. */
 const mediaPatchesMax = 2_000
 /** The total number of cached patches across all files. */
-const mediaPatchesKept = 50_000
+const cachedPatchesMax = 50_000
 
-export interface PrivateBytes {
+export interface MetadataScanner {
   /** Returns the ranges to overwrite. @throws StoreError if the file is unreadable. */
   of(file: OpenMedia): Promise<readonly Patch[]>
 }
@@ -39,9 +39,9 @@ function patchFinderFor(head: string): PatchFinder | undefined {
   return head.slice(4, 8) === 'ftyp' ? isoPatches : undefined
 }
 
-export function createPrivateBytes(log: Log): PrivateBytes {
-  const known = new LRUCache<string, readonly Patch[]>({
-    maxSize: mediaPatchesKept,
+export function createMetadataScanner(log: Log): MetadataScanner {
+  const cache = new LRUCache<string, readonly Patch[]>({
+    maxSize: cachedPatchesMax,
     sizeCalculation: (patches) => 1 + patches.length,
   })
 
@@ -49,14 +49,14 @@ export function createPrivateBytes(log: Log): PrivateBytes {
     async of(file) {
       const { hash, name, byteLength, contentType } = file
       if (!/^(?:image|video)\/|octet-stream/.test(contentType)) return []
-      const found = known.get(hash)
-      if (found !== undefined) return found
+      const cached = cache.get(hash)
+      if (cached !== undefined) return cached
       const fileWindow = new FileWindow(file)
       const findPatches = patchFinderFor((await fileWindow.read(0, 12)).toString('latin1'))
       const patches: Patch[] = []
       try {
-        for await (const each of findPatches?.(fileWindow) ?? []) {
-          if (each.end > each.at) patches.push(each)
+        for await (const edit of findPatches?.(fileWindow) ?? []) {
+          if (edit.end > edit.at) patches.push(edit)
           if (patches.length < mediaPatchesMax) continue
           throw new RangeError(`the file has more than ${mediaPatchesMax} metadata segments`)
         }
@@ -69,7 +69,7 @@ export function createPrivateBytes(log: Log): PrivateBytes {
         })
         patches.push(patch(Math.max(32, ...patches.map(({ end }) => end)), byteLength))
       }
-      known.set(hash, patches)
+      cache.set(hash, patches)
       return patches
     },
   }

@@ -8,15 +8,15 @@
 import { limits } from '../../kernel/limits.ts'
 
 /** 240 is for avatars and the media library, 1200 for 3x phone screens, and 1600 for large 2x screens. */
-export const pictureWidths = [240, 480, 800, 1_200, 1_600] as const
-export type PictureWidth = (typeof pictureWidths)[number]
+export const imageWidths = [240, 480, 800, 1_200, 1_600] as const
+export type ImageWidth = (typeof imageWidths)[number]
 
-export function isPictureWidth(width: number): width is PictureWidth {
-  return (pictureWidths as readonly number[]).includes(width)
+export function isImageWidth(width: number): width is ImageWidth {
+  return (imageWidths as readonly number[]).includes(width)
 }
 
 /** @param path - the original's path, from `mediaPath`. */
-export function smallerPath(path: string, width: PictureWidth): string {
+export function resizedImagePath(path: string, width: ImageWidth): string {
   return path.replace(/[^/]+$/, (name) => `${width}/${name}`)
 }
 
@@ -46,22 +46,22 @@ function isAnimated(bytes: Uint8Array): boolean {
  * @param tag - a sanitised `<img>` with a width.
  * @param path - the original's path. @param size - the original's dimensions.
  */
-export function withSmaller(
+export function withSrcset(
   tag: string,
   path: string,
   { width, height }: { readonly width: number; readonly height: number },
 ): string {
   const set: string[] = []
-  for (const each of pictureWidths) {
-    if (each < 480) continue
-    set.push(`${smallerPath(path, each)} ${Math.min(each, width)}w`)
-    if (each >= width) break
+  for (const variantWidth of imageWidths) {
+    if (variantWidth < 480) continue
+    set.push(`${resizedImagePath(path, variantWidth)} ${Math.min(variantWidth, width)}w`)
+    if (variantWidth >= width) break
   }
-  const shown = Number(/\swidth="(\d+)"/.exec(tag)?.[1] ?? width)
+  const displayWidth = Number(/\swidth="(\d+)"/.exec(tag)?.[1] ?? width)
   // A large landscape image may be wider than the text column. A taller one would overflow the viewport.
-  const isWide = shown >= 1_200 && width >= 1.3 * height
+  const isWide = displayWidth >= 1_200 && width >= 1.3 * height
   // The text column is 42 em wide, at the browser's default font size.
-  const sizes = `${isWide ? '(min-width: 60em) 1100px, ' : ''}(min-width: 44em) ${Math.min(shown, 672)}px, 92vw`
+  const sizes = `${isWide ? '(min-width: 60em) 1100px, ' : ''}(min-width: 44em) ${Math.min(displayWidth, 672)}px, 92vw`
   const shape = isWide ? ' class="wide"' : height > width ? ' class="tall"' : ''
   return `<picture${shape}><source type="image/webp" srcset="${set.join(', ')}" sizes="${sizes}">${tag}</picture>`
 }

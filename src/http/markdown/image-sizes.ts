@@ -9,20 +9,20 @@ import { disableTypes, imageSize } from 'image-size'
 import { parseMediaId } from '../../../buckets/media/urls.ts'
 import type { Log, ImageScaler } from '../../kernel/ports.ts'
 import type { Media } from '../../store/blog/blog.ts'
-import { isTurnedSideways } from '../metadata/turn.ts'
+import { isRotatedSideways } from '../metadata/rotation.ts'
 import { createLruCache } from '../../kernel/promise-cache.ts'
-import { isScalable, withSmaller } from './picture-set.ts'
+import { isScalable, withSrcset } from './image-srcset.ts'
 
 /** The maximum number of size lookups per post. */
-export const picturesSized = 100
-const pictureSizesMax = 10_000
+export const imageLookupsMax = 100
+const cachedSizesMax = 10_000
 
-export interface PictureSize {
+export interface ImageDimensions {
   readonly width: number
   readonly height: number
 }
 
-export interface PictureSizes {
+export interface ImageSizer {
   /** Adds the known sizes to sanitised HTML. `isWhole` is false if an image could not be read. */
   put(html: string): Promise<{ readonly html: string; readonly isWhole: boolean }>
 }
@@ -34,52 +34,52 @@ disableTypes([
 ])
 
 /** Exif orientations that swap width and height. */
-const turned = new Set([5, 6, 7, 8])
+const rotatedOrientations = new Set([5, 6, 7, 8])
 
 /** @returns undefined if the bytes are not an image with an intrinsic size. */
-export function sizeOfPicture(bytes: Uint8Array): PictureSize | undefined {
+export function readImageSize(bytes: Uint8Array): ImageDimensions | undefined {
   try {
     const { width, height, orientation = 1 } = imageSize(bytes)
     if (!(width >= 1 && height >= 1 && width < 100_000 && height < 100_000)) return undefined
     const w = Math.round(width)
     const h = Math.round(height)
-    const isTurned = turned.has(orientation) || isTurnedSideways(bytes)
-    return isTurned ? { width: h, height: w } : { width: w, height: h }
+    const isRotated = rotatedOrientations.has(orientation) || isRotatedSideways(bytes)
+    return isRotated ? { width: h, height: w } : { width: w, height: h }
   } catch {
     return undefined
   }
 }
 
-const picture = /<img src="(https?:\/\/[^"/]+)?(\/media\/[^"]+)"[^>]*>/g
+const imagePattern = /<img src="(https?:\/\/[^"/]+)?(\/media\/[^"]+)"[^>]*>/g
 const hasSize = /\s(?:width|height)="/
-const hasOwnSet = /\ssrcset="/
+const hasSrcset = /\ssrcset="/
 
-interface PictureMark {
+interface ImageRef {
   readonly mark: string
   /** Whether the URL has no host. */
   readonly isLocal: boolean
 }
 
 /** `size` is null if the file has no intrinsic size. */
-interface PictureFacts {
-  readonly size: PictureSize | null
+interface ImageInfo {
+  readonly size: ImageDimensions | null
   readonly isScalable: boolean
 }
 
-export function createPictureSizes(deps: {
+export function createImageSizer(deps: {
   readonly media: Pick<Media, 'beginning'>
   readonly log: Log
   readonly pictures?: ImageScaler
-}): PictureSizes {
-  const known = createLruCache<PictureFacts>(pictureSizesMax)
+}): ImageSizer {
+  const cache = createLruCache<ImageInfo>(cachedSizesMax)
 
   /** @returns false if the lookup should be retried later. */
-  async function read({ mark, isLocal }: PictureMark): Promise<boolean> {
+  async function read({ mark, isLocal }: ImageRef): Promise<boolean> {
     try {
       const bytes = await deps.media.beginning(mark)
       // A local file may still arrive, for example from an import. A remote one will not.
       if (bytes === undefined) return !isLocal
-      known.set(mark, { size: sizeOfPicture(bytes) ?? null, isScalable: isScalable(bytes) })
+      cache.set(mark, { size: readImageSize(bytes) ?? null, isScalable: isScalable(bytes) })
       return true
     } catch (error) {
       deps.log.write('debug', 'failed to read an image size', {
@@ -92,28 +92,28 @@ export function createPictureSizes(deps: {
 
   return {
     async put(html) {
-      const found = [...html.matchAll(picture)].flatMap(([tag, host, path = '']) => {
+      const found = [...html.matchAll(imagePattern)].flatMap(([tag, host, path = '']) => {
         const mark = parseMediaId(path)
         return mark === undefined ? [] : [{ tag, mark, isLocal: host === undefined }]
       })
       if (found.length === 0) return { html, isWhole: true }
       const canScale = (await deps.pictures?.canScale()) ?? false
-      const unknown = new Map<string, PictureMark>()
-      for (const each of found) {
-        const isAsked = !hasSize.test(each.tag) || (canScale && !hasOwnSet.test(each.tag))
-        if (isAsked && !known.has(each.mark)) unknown.set(each.mark, each)
+      const unknown = new Map<string, ImageRef>()
+      for (const image of found) {
+        const needsLookup = !hasSize.test(image.tag) || (canScale && !hasSrcset.test(image.tag))
+        if (needsLookup && !cache.has(image.mark)) unknown.set(image.mark, image)
       }
-      const asked = [...unknown.values()].slice(0, picturesSized)
-      const isWhole = (await Promise.all(asked.map(read))).every(Boolean)
-      const sized = html.replace(picture, (tag: string, _host: string, path: string) => {
-        const { size = null, isScalable = false } = known.get(parseMediaId(path) ?? '') ?? {}
+      const lookups = [...unknown.values()].slice(0, imageLookupsMax)
+      const isWhole = (await Promise.all(lookups.map(read))).every(Boolean)
+      const sized = html.replace(imagePattern, (tag: string, _host: string, path: string) => {
+        const { size = null, isScalable = false } = cache.get(parseMediaId(path) ?? '') ?? {}
         if (size === null) return tag
         const sizes = ` width="${size.width}" height="${size.height}"`
-        const whole = hasSize.test(tag)
+        const sizedTag = hasSize.test(tag)
           ? tag
           : tag.replace(/^<img src="[^"]*"/, (start) => start + sizes)
-        const isOffered = canScale && isScalable && !hasOwnSet.test(tag)
-        return isOffered ? withSmaller(whole, path, size) : whole
+        const addsSrcset = canScale && isScalable && !hasSrcset.test(tag)
+        return addsSrcset ? withSrcset(sizedTag, path, size) : sizedTag
       })
       return { html: sized, isWhole }
     },

@@ -16,21 +16,21 @@ import { z } from 'zod'
 
 import { limitConcurrency, recurring, type Recurring } from '../../kernel/async.ts'
 import type { Clock, Log, AtomicFile } from '../../kernel/ports.ts'
-import type { PageCache, PageCopy } from './page-cache.ts'
+import type { PageCache, PageSnapshot } from './page-cache.ts'
 
-const pageCopiesMax = 100
+const snapshotsMax = 100
 /** The maximum total size, compressed. */
-const pageCopiesBytesMax = 4_194_304
+const totalBytesMax = 4_194_304
 /** The maximum size of one page, uncompressed. */
-const pageCopyBytesMax = 16_777_216
+const snapshotBytesMax = 16_777_216
 /** The delay between startup and the first save. */
-const pageCopiesFirstMs = 5_000
+const firstSaveDelayMs = 5_000
 /** How often the home page is requested, so that it has a snapshot. */
-export const pageCopiesMs = 60_000
+export const pageSnapshotIntervalMs = 60_000
 /** Older snapshots are discarded, because the post may have been deleted. */
-export const pageCopyAgeMsMax = 604_800_000
+export const pageSnapshotAgeMsMax = 604_800_000
 
-const unpack = promisify(gunzip)
+const decompress = promisify(gunzip)
 const format = 1
 
 const fileSchema = z.object({
@@ -48,54 +48,60 @@ const fileSchema = z.object({
   ),
 })
 
-export interface PageCopiesOptions {
-  readonly cache: Pick<PageCache, 'copyOf' | 'holds' | 'knows' | 'regulars' | 'restore'>
+export interface PageSnapshotsOptions {
+  readonly cache: Pick<
+    PageCache,
+    'copyOf' | 'hasValid' | 'isCachedOrRendering' | 'protectedKeys' | 'restore'
+  >
   readonly clock: Clock
   readonly log: Log
   readonly file: AtomicFile
   /** A fingerprint of the rendering inputs other than stored data. Snapshots with another stamp are ignored. */
   readonly stamp: string
   /** Requests the home page as a reader would. Never throws. */
-  readonly askForFrontPage: () => Promise<void>
+  readonly requestHomePage: () => Promise<void>
 }
 
 /** @returns the unexpired snapshots, or none if the file has another stamp. */
-function parse(bytes: Uint8Array, stamp: string, nowMs: number): readonly PageCopy[] {
+function parse(bytes: Uint8Array, stamp: string, nowMs: number): readonly PageSnapshot[] {
   const text = Buffer.from(bytes).toString()
   const file = fileSchema.parse(JSON.parse(text))
   if (file.stamp !== stamp) return []
-  return file.pages.filter(({ madeAtMs }) => nowMs - madeAtMs < pageCopyAgeMsMax)
+  return file.pages.filter(({ madeAtMs }) => nowMs - madeAtMs < pageSnapshotAgeMsMax)
 }
 
-function encode(copies: Iterable<PageCopy>, stamp: string): Uint8Array {
-  const pages = Array.from(copies, (copy) => ({ ...copy, gzip: copy.gzip.toString('base64') }))
+function encode(snapshots: Iterable<PageSnapshot>, stamp: string): Uint8Array {
+  const pages = Array.from(snapshots, (snapshot) => ({
+    ...snapshot,
+    gzip: snapshot.gzip.toString('base64'),
+  }))
   return Buffer.from(JSON.stringify({ format, stamp, pages }))
 }
 
-function tagsOf(copies: ReadonlyMap<string, PageCopy>): string {
-  return Array.from(copies.values(), ({ key, tag }) => `${key} ${tag}`).join('\n')
+function computeFingerprint(snapshots: ReadonlyMap<string, PageSnapshot>): string {
+  return Array.from(snapshots.values(), ({ key, tag }) => `${key} ${tag}`).join('\n')
 }
 
-export class PageCopies {
-  readonly #options: PageCopiesOptions
+export class PageSnapshots {
+  readonly #options: PageSnapshotsOptions
   /** What the file holds, or will hold once it is written. */
-  #copies = new Map<string, PageCopy>()
+  #snapshots = new Map<string, PageSnapshot>()
   /** Pages that were in the file and are still cached: they return to it once they are rendered again. */
   #savedKeys: readonly string[] = []
   /** The fingerprint of the file's current content. */
   #written = ''
-  readonly #inTurn = limitConcurrency(1)
-  readonly #turns: Recurring
+  readonly #enqueueWrite = limitConcurrency(1)
+  readonly #schedule: Recurring
   readonly #startedAtMs: number
   #isStopped = false
 
-  constructor(options: PageCopiesOptions) {
+  constructor(options: PageSnapshotsOptions) {
     this.#options = options
     this.#startedAtMs = options.clock.nowMs()
-    this.#turns = recurring(
+    this.#schedule = recurring(
       options.clock,
-      () => pageCopiesMs,
-      () => this.#turn(),
+      () => pageSnapshotIntervalMs,
+      () => this.#refresh(),
     )
   }
 
@@ -104,27 +110,27 @@ export class PageCopies {
     const { cache, clock, file, log, stamp } = this.#options
     try {
       const bytes = await file.read()
-      const copies = bytes === undefined ? [] : parse(bytes, stamp, clock.nowMs())
-      for (const copy of copies) {
-        const body = await unpack(copy.gzip, { maxOutputLength: pageCopyBytesMax })
-        await cache.restore(copy, body.toString())
-        this.#copies.set(copy.key, copy)
+      const snapshots = bytes === undefined ? [] : parse(bytes, stamp, clock.nowMs())
+      for (const snapshot of snapshots) {
+        const body = await decompress(snapshot.gzip, { maxOutputLength: snapshotBytesMax })
+        await cache.restore(snapshot, body.toString())
+        this.#snapshots.set(snapshot.key, snapshot)
       }
-      this.#written = tagsOf(this.#copies)
-      this.#savedKeys = [...this.#copies.keys()]
+      this.#written = computeFingerprint(this.#snapshots)
+      this.#savedKeys = [...this.#snapshots.keys()]
     } catch (error) {
       log.write('warn', 'failed to read the page snapshots; they will be recreated', {
         error: String(error),
       })
     }
-    if (!this.#isStopped) this.#turns.start(pageCopiesFirstMs)
+    if (!this.#isStopped) this.#schedule.start(firstSaveDelayMs)
   }
 
   /** Removes the snapshots of invalidated pages. @param write - `later` defers the write to the next `collect`. */
   changed(write: 'now' | 'later' = 'now'): void {
     const { cache } = this.#options
-    const gone = [...this.#copies.keys()].filter((key) => !cache.holds(key))
-    for (const key of gone) this.#copies.delete(key)
+    const invalidated = [...this.#snapshots.keys()].filter((key) => !cache.hasValid(key))
+    for (const key of invalidated) this.#snapshots.delete(key)
     if (write === 'now') void this.#write()
   }
 
@@ -132,44 +138,44 @@ export class PageCopies {
   async stop(): Promise<void> {
     if (this.#isStopped) return
     this.#isStopped = true
-    void this.#turns.stop()
+    void this.#schedule.stop()
     await this.collect()
   }
 
-  async #turn(): Promise<void> {
-    await this.#options.askForFrontPage()
+  async #refresh(): Promise<void> {
+    await this.#options.requestHomePage()
     if (!this.#isStopped) await this.collect()
   }
 
   /** Saves the most used pages. While a page is incomplete its last copy stays, unless that predates this process. */
   async collect(): Promise<void> {
     const { cache } = this.#options
-    const next = new Map<string, PageCopy>()
+    const next = new Map<string, PageSnapshot>()
     let bytes = 0
-    for (const key of new Set(['/', ...cache.regulars(), ...this.#savedKeys])) {
-      const last = this.#copies.get(key)
+    for (const key of new Set(['/', ...cache.protectedKeys(), ...this.#savedKeys])) {
+      const last = this.#snapshots.get(key)
       const isLastValid =
-        last !== undefined && last.madeAtMs >= this.#startedAtMs && cache.holds(key)
-      const copy = cache.copyOf(key) ?? (isLastValid ? last : undefined)
-      if (copy === undefined || bytes + copy.gzip.length > pageCopiesBytesMax) continue
-      bytes += copy.gzip.length
-      next.set(key, copy)
-      if (next.size >= pageCopiesMax) break
+        last !== undefined && last.madeAtMs >= this.#startedAtMs && cache.hasValid(key)
+      const snapshot = cache.copyOf(key) ?? (isLastValid ? last : undefined)
+      if (snapshot === undefined || bytes + snapshot.gzip.length > totalBytesMax) continue
+      bytes += snapshot.gzip.length
+      next.set(key, snapshot)
+      if (next.size >= snapshotsMax) break
     }
-    this.#copies = next
-    const cachedKeys = this.#savedKeys.filter((key) => cache.knows(key))
-    this.#savedKeys = [...new Set([...next.keys(), ...cachedKeys])].slice(0, pageCopiesMax)
+    this.#snapshots = next
+    const cachedKeys = this.#savedKeys.filter((key) => cache.isCachedOrRendering(key))
+    this.#savedKeys = [...new Set([...next.keys(), ...cachedKeys])].slice(0, snapshotsMax)
     await this.#write()
   }
 
   /** Writes the file if its content has changed. */
   #write(): Promise<void> {
     const { file, log, stamp } = this.#options
-    return this.#inTurn(async () => {
-      const tags = tagsOf(this.#copies)
+    return this.#enqueueWrite(async () => {
+      const tags = computeFingerprint(this.#snapshots)
       if (tags === this.#written) return
       try {
-        await file.replace(encode(this.#copies.values(), stamp))
+        await file.replace(encode(this.#snapshots.values(), stamp))
         this.#written = tags
       } catch (error) {
         log.write('warn', 'failed to save the page snapshots', { error: String(error) })

@@ -19,13 +19,27 @@ import {
   weekdayNames,
   zoneAbbreviation,
 } from '../../kernel/time-zone.ts'
-import { isRightToLeft, nearest, spokenIn, translated, english, fill, fillWith } from './words.ts'
-import type { Spoken, AdminWords, Forms, Gaps, Words } from './words.ts'
+import {
+  isRightToLeft,
+  matchLanguage,
+  loadCatalogue,
+  translatedLanguages,
+  english,
+  fill,
+  fillWith,
+} from './messages.ts'
+import type {
+  Catalogue,
+  AdminMessages,
+  PluralForms,
+  PlaceholderValues,
+  Messages,
+} from './messages.ts'
 
-export interface Speech {
-  readonly words: Words
+export interface Locale {
+  readonly words: Messages
   /** The messages of the admin interface. */
-  readonly admin: AdminWords
+  readonly admin: AdminMessages
   readonly dates: SiteDates
   readonly isEnglish: boolean
   /** Whether the site's language is right-to-left, even if the interface falls back to English. */
@@ -33,7 +47,7 @@ export interface Speech {
   /** `1,234,567`. */
   readonly number: (count: number) => string
   /** Selects the plural form for a count, without filling its placeholders. */
-  readonly form: (forms: Forms, count: number) => string
+  readonly form: (forms: PluralForms, count: number) => string
   /** `a, b and c`. */
   readonly list: (texts: readonly string[]) => string
   /** The separator for lists without a conjunction: `a, b, c`. */
@@ -45,7 +59,7 @@ export interface Speech {
 }
 
 /** @param zone - an IANA name. */
-export function englishIn(zone: string, isRtl = false): Speech {
+export function createEnglishLocale(zone: string, isRtl = false): Locale {
   return {
     words: english,
     admin: english.admin,
@@ -61,13 +75,13 @@ export function englishIn(zone: string, isRtl = false): Speech {
   }
 }
 
-function speechOf({ tag, words }: Spoken, zone: string): Speech {
+function createLocale({ tag, words }: Catalogue, zone: string): Locale {
   const numbers = new Intl.NumberFormat(tag)
   const plurals = new Intl.PluralRules(tag)
   return {
     words,
     admin: words.admin,
-    dates: datesOf(tag, zone),
+    dates: createDateFormatters(tag, zone),
     isEnglish: false,
     isRightToLeft: isRightToLeft(tag),
     number: (count) => numbers.format(count),
@@ -80,93 +94,98 @@ function speechOf({ tag, words }: Spoken, zone: string): Speech {
 }
 
 /** Cache the result: creating its formatters takes longer than rendering a page. */
-export async function speechFor(language: string, zone: string): Promise<Speech> {
-  const spoken = await spokenIn(language)
-  return spoken === undefined ? englishIn(zone, isRightToLeft(language)) : speechOf(spoken, zone)
+export async function loadLocale(language: string, zone: string): Promise<Locale> {
+  const catalogue = await loadCatalogue(language)
+  return catalogue === undefined
+    ? createEnglishLocale(zone, isRightToLeft(language))
+    : createLocale(catalogue, zone)
 }
 
 /** The admin interface's locale, chosen from the browser's preferred languages. */
-export interface AdminSpeech extends Speech {
+export interface AdminLocale extends Locale {
   /** The BCP 47 tag for the `lang` attribute. */
   readonly language: string
 }
 
 /** Returns the first supported language. @param preferred - language tags in order of preference. */
-function firstOf(liked: readonly string[]): string {
-  for (const tag of liked) {
+function negotiateLanguage(preferred: readonly string[]): string {
+  for (const tag of preferred) {
     if (/^en\b/.test(tag)) return 'en'
-    const near = nearest(tag, translated)
+    const near = matchLanguage(tag, translatedLanguages)
     if (near !== undefined) return near
   }
   return 'en'
 }
 
 /** Creating a locale takes longer than rendering a page. */
-const made = createLruCache<AdminSpeech>(100)
+const adminLocales = createLruCache<AdminLocale>(100)
 
 /** @param preferred - language tags in order of preference. @param zone - an IANA name. */
-export async function speechTo(liked: readonly string[], zone: string): Promise<AdminSpeech> {
-  const language = firstOf(liked)
+export async function loadAdminLocale(
+  preferred: readonly string[],
+  zone: string,
+): Promise<AdminLocale> {
+  const language = negotiateLanguage(preferred)
   const key = `${language} ${zone}`
-  const known = made.get(key)
-  if (known !== undefined) return known
-  const speech = { ...(await speechFor(language, zone)), language }
-  made.set(key, speech)
+  const cached = adminLocales.get(key)
+  if (cached !== undefined) return cached
+  const speech = { ...(await loadLocale(language, zone)), language }
+  adminLocales.set(key, speech)
   return speech
 }
 
 /** Formats a plural message such as `2 comments`, filling `{count}`. */
-export function counted(
-  { form, number }: Speech,
-  forms: Forms,
+export function formatPlural(
+  { form, number }: Locale,
+  forms: PluralForms,
   count: number,
-  gaps: Gaps = {},
+  placeholders: PlaceholderValues = {},
 ): string {
-  return fill(form(forms, count), { count: number(count), ...gaps })
+  return fill(form(forms, count), { count: number(count), ...placeholders })
 }
 
 /** Translates an error reason. Returns the original message for English or if there is no code. */
-export function reasonWords(speech: Speech, { message, fault }: Reason): string {
+export function localiseReason(speech: Locale, { message, fault }: Reason): string {
   if (speech.isEnglish || fault === undefined) return message
-  const faults: Readonly<Record<FaultCode, string | Forms>> = speech.admin.faults
-  const roles: Gaps = speech.admin.roles
+  const faults: Readonly<Record<FaultCode, string | PluralForms>> = speech.admin.faults
+  const roles: PlaceholderValues = speech.admin.roles
   const { code, values } = fault
-  const gaps = Object.entries(values).map(([name, value]) => {
+  const placeholders = Object.entries(values).map(([name, value]) => {
     const text = String(value)
     return [name, code === 'role' ? (roles[text] ?? text) : text] as const
   })
-  const { count, ...others }: Gaps = Object.fromEntries(gaps)
-  const phrase = faults[code]
-  return typeof phrase === 'string'
-    ? fill(phrase, others)
-    : counted(speech, phrase, Number(count), others)
+  const { count, ...others }: PlaceholderValues = Object.fromEntries(placeholders)
+  const template = faults[code]
+  return typeof template === 'string'
+    ? fill(template, others)
+    : formatPlural(speech, template, Number(count), others)
 }
 
 /** Joins JSX elements as `a, b and c`. */
-export function listedWith({ list }: Speech, elements: readonly Child[]): Child {
-  const places = elements.map((_element, at) => `{${at}}`)
-  return fillWith(list(places), Object.fromEntries(elements.entries()))
+export function formatElementList({ list }: Locale, elements: readonly Child[]): Child {
+  const slots = elements.map((_element, at) => `{${at}}`)
+  return fillWith(list(slots), Object.fromEntries(elements.entries()))
 }
 
-const context = createContext(englishIn('UTC'))
+const context = createContext(createEnglishLocale('UTC'))
 
 /** In components only: elsewhere it returns English in UTC. */
-export function useSpeech(): Speech {
+export function useLocale(): Locale {
   return useContext(context)
 }
 
 /** In components only. */
-export function useWords(): Words {
-  return useSpeech().words
+export function useMessages(): Messages {
+  return useLocale().words
 }
 
 /** In components only. */
-export function useAdminWords(): AdminWords {
-  return useSpeech().admin
+export function useAdminMessages(): AdminMessages {
+  return useLocale().admin
 }
 
 /** Renders with a locale. If it is undefined, the enclosing page's locale applies. */
-export function spoken<T>(speech: Speech | undefined, render: () => T): T {
+export function withLocale<T>(speech: Locale | undefined, render: () => T): T {
   if (speech === undefined) return render()
   context.values.push(speech)
   try {
@@ -191,7 +210,7 @@ export function isoSeconds(iso: string): string {
 
 /** Returns the page's date formatters. Use it only in components. */
 export function useDates(): SiteDates {
-  return useSpeech().dates
+  return useLocale().dates
 }
 
 // Displayed dates use the site's time zone, so pages can be cached. An invalid date is returned unchanged.
@@ -232,24 +251,25 @@ function ordinal(day: number): string {
 /** @param zone - an IANA name. */
 function englishDates(zone: string): SiteDates {
   /** The UTC fields of `at` hold the local time of the zone. */
-  const shown = (iso: string, show: (at: Date) => string, of = zone): string => {
+  const formatIso = (iso: string, show: (at: Date) => string, timeZone = zone): string => {
     const ms = Date.parse(iso)
-    return Number.isNaN(ms) ? iso : show(new Date(wallMs(ms, of)))
+    return Number.isNaN(ms) ? iso : show(new Date(wallMs(ms, timeZone)))
   }
-  const monthOf = (at: Date): string => monthNames[at.getUTCMonth()] ?? ''
-  const dayOf = (at: Date): string =>
-    `${monthOf(at)} ${ordinal(at.getUTCDate())}, ${at.getUTCFullYear()}`
-  const longDay = (at: Date): string => `${weekdayNames[at.getUTCDay()] ?? ''}, ${dayOf(at)}`
-  const shortDay = (at: Date): string => `${monthOf(at).slice(0, 3)} ${at.getUTCDate()}`
-  const clockOf = (at: Date): string => at.toISOString().slice(-13, -8)
-  const commentDate = (iso: string): string => shown(iso, (at) => `${dayOf(at)} at ${clockOf(at)}`)
-  const timeOfDay = (ms: number): string => clockOf(new Date(wallMs(ms, zone)))
+  const formatMonth = (at: Date): string => monthNames[at.getUTCMonth()] ?? ''
+  const formatDay = (at: Date): string =>
+    `${formatMonth(at)} ${ordinal(at.getUTCDate())}, ${at.getUTCFullYear()}`
+  const longDay = (at: Date): string => `${weekdayNames[at.getUTCDay()] ?? ''}, ${formatDay(at)}`
+  const shortDay = (at: Date): string => `${formatMonth(at).slice(0, 3)} ${at.getUTCDate()}`
+  const formatTime = (at: Date): string => at.toISOString().slice(-13, -8)
+  const commentDate = (iso: string): string =>
+    formatIso(iso, (at) => `${formatDay(at)} at ${formatTime(at)}`)
+  const timeOfDay = (ms: number): string => formatTime(new Date(wallMs(ms, zone)))
   const monthOfYear = (number: string): string => monthNames[Number(number) - 1] ?? number
   return {
-    longDate: (iso) => shown(iso, longDay),
-    wholeDay: (date) => shown(date, longDay, 'UTC'),
-    shortDate: (iso) => shown(iso, shortDay),
-    shortDateOfYear: (iso) => shown(iso, (at) => `${shortDay(at)}, ${at.getUTCFullYear()}`),
+    longDate: (iso) => formatIso(iso, longDay),
+    wholeDay: (date) => formatIso(date, longDay, 'UTC'),
+    shortDate: (iso) => formatIso(iso, shortDay),
+    shortDateOfYear: (iso) => formatIso(iso, (at) => `${shortDay(at)}, ${at.getUTCFullYear()}`),
     commentDate,
     exactDate: (iso) => `${commentDate(iso)} ${zoneAbbreviation(zone, Date.parse(iso))}`,
     timeOfDay,
@@ -268,26 +288,29 @@ const shortDay = { month: 'short', day: 'numeric' } as const
 const weekday = { weekday: 'long' } as const
 
 /** Uses 24 hours where a 12-hour clock would put "PM" between letters of another script, as in Korean. */
-function clockOf(tag: string): Parts {
+function getHourCycle(tag: string): Parts {
   const hour = new Intl.DateTimeFormat(tag, { hour: 'numeric' }).format(0)
   const isForeign = /[ap]m/i.test(hour) && new Intl.Locale(tag).maximize().script !== 'Latn'
   return isForeign ? { hourCycle: 'h23' } : {}
 }
 
 /** Creates the date formatters for a language other than English. @param zone - an IANA name. */
-export function datesOf(tag: string, zone: string): SiteDates {
-  const ownZone = isZone(zone) ? zone : 'UTC'
+export function createDateFormatters(tag: string, zone: string): SiteDates {
+  const validZone = isZone(zone) ? zone : 'UTC'
   /** Each formatter is made once, when a page first needs it. */
-  const format = (parts: Parts, timeZone = ownZone): ((ms: number) => string) => {
-    let made: Intl.DateTimeFormat | undefined
+  const format = (parts: Parts, timeZone = validZone): ((ms: number) => string) => {
+    let formatter: Intl.DateTimeFormat | undefined
     return (ms) => {
       // The archive uses Gregorian months in every language.
-      made ??= new Intl.DateTimeFormat(tag, { calendar: 'gregory', ...parts, timeZone })
-      return made.format(ms)
+      formatter ??= new Intl.DateTimeFormat(tag, { calendar: 'gregory', ...parts, timeZone })
+      return formatter.format(ms)
     }
   }
   /** @param parts - several formats are joined with spaces. */
-  const of = (parts: Parts | readonly Parts[], timeZone?: string): ((iso: string) => string) => {
+  const isoFormatter = (
+    parts: Parts | readonly Parts[],
+    timeZone?: string,
+  ): ((iso: string) => string) => {
     const shows = [parts].flat().map((each) => format(each, timeZone))
     return (iso) => {
       const ms = Date.parse(iso)
@@ -295,33 +318,33 @@ export function datesOf(tag: string, zone: string): SiteDates {
     }
   }
   /** Formats the zone name, such as `UTC`, or `UTC+9` in French. */
-  let letters: Intl.DateTimeFormat | undefined
-  const zoneOf = (ms: number): string => {
-    letters ??= new Intl.DateTimeFormat(tag, { timeZone: ownZone, timeZoneName: 'short' })
-    return letters.formatToParts(ms).find(({ type }) => type === 'timeZoneName')?.value ?? ''
+  let zoneFormatter: Intl.DateTimeFormat | undefined
+  const formatZone = (ms: number): string => {
+    zoneFormatter ??= new Intl.DateTimeFormat(tag, { timeZone: validZone, timeZoneName: 'short' })
+    return zoneFormatter.formatToParts(ms).find(({ type }) => type === 'timeZoneName')?.value ?? ''
   }
-  const time = { timeStyle: 'short', ...clockOf(tag) } as const
+  const time = { timeStyle: 'short', ...getHourCycle(tag) } as const
   const timeOfDay = format(time)
   // Persian uses the Solar Hijri calendar, for which Intl orders the parts of a long date incorrectly.
   const isPersian = /^fa\b/.test(tag)
-  const own = isPersian ? { calendar: 'persian' } : {}
-  const longDay = isPersian ? [weekday, { ...day, ...own }] : { ...weekday, ...day }
-  const commentDate = of({ dateStyle: 'long', ...time, ...own })
-  const monthOfYear = of({ month: 'long' }, 'UTC')
-  const shortMonth = of({ month: 'short' }, 'UTC')
-  const month = of({ ...year, month: 'long' }, 'UTC')
+  const calendarOptions = isPersian ? { calendar: 'persian' } : {}
+  const longDay = isPersian ? [weekday, { ...day, ...calendarOptions }] : { ...weekday, ...day }
+  const commentDate = isoFormatter({ dateStyle: 'long', ...time, ...calendarOptions })
+  const monthOfYear = isoFormatter({ month: 'long' }, 'UTC')
+  const shortMonth = isoFormatter({ month: 'short' }, 'UTC')
+  const month = isoFormatter({ ...year, month: 'long' }, 'UTC')
   return {
-    longDate: of(longDay),
-    wholeDay: of(longDay, 'UTC'),
-    shortDate: of(shortDay),
-    shortDateOfYear: of({ ...year, ...shortDay, ...own }),
+    longDate: isoFormatter(longDay),
+    wholeDay: isoFormatter(longDay, 'UTC'),
+    shortDate: isoFormatter(shortDay),
+    shortDateOfYear: isoFormatter({ ...year, ...shortDay, ...calendarOptions }),
     commentDate,
     exactDate: (iso) => {
       const ms = Date.parse(iso)
-      return Number.isNaN(ms) ? iso : `${commentDate(iso)} ${zoneOf(ms)}`
+      return Number.isNaN(ms) ? iso : `${commentDate(iso)} ${formatZone(ms)}`
     },
     timeOfDay,
-    exactTime: (ms) => `${timeOfDay(ms)} ${zoneOf(ms)}`,
+    exactTime: (ms) => `${timeOfDay(ms)} ${formatZone(ms)}`,
     month,
     // Intl returns a standalone Greek month in the genitive case.
     monthOfYear: (number) =>
@@ -330,6 +353,6 @@ export function datesOf(tag: string, zone: string): SiteDates {
         : monthOfYear(`2000-${number}`),
     shortMonth: (number) => shortMonth(`2000-${number}`),
     // A Hungarian year has its dot before a month only.
-    year: /^hu\b/.test(tag) ? (number) => number : of(year, 'UTC'),
+    year: /^hu\b/.test(tag) ? (number) => number : isoFormatter(year, 'UTC'),
   }
 }
