@@ -1,10 +1,10 @@
 /**
  * `riak-admin backup | restore NODE COOKIE FILE [node|all]`: writes a cluster's objects to a file, and restores them.
  *
- *     RINGPOST-BACKUP-1\n │ length:32, record │ … │ 0:32        one record an object: `embedded/node/backup.ts`
+ *     RINGPOST-BACKUP-1\n │ length:32, record │ … │ 0:32        one record per object: `embedded/node/backup.ts`
  *
- * The node itself reads and writes the file, which is on its machine.
- * Invariant: FILE is a complete backup, or unchanged. An incomplete backup is refused.
+ * The node reads and writes the file on its own machine.
+ * Invariant: FILE is either a complete backup or unchanged. Restore rejects an incomplete backup.
  */
 
 import { open, rename, rm, type FileHandle } from 'node:fs/promises'
@@ -23,11 +23,11 @@ import { ByteWriter } from '../terms/byte-fields.ts'
 const head = Buffer.from('RINGPOST-BACKUP-1\n')
 const end = Buffer.alloc(4)
 const usages = {
-  backup: 'backup wants <node> <cookie> <filename> [node|all]',
-  restore: 'restore wants <node> <cookie> <filename>',
+  backup: 'backup requires <node> <cookie> <filename> [node|all]',
+  restore: 'restore requires <node> <cookie> <filename>',
 }
 
-/** The commands of the control port. `riak-admin` adds the absolute path and a unique id. */
+/** Handlers for the control port. `riak-admin` supplies the absolute path and a unique request ID. */
 export function backupAnswers(
   node: EmbeddedRiakNode,
   long: LongAnswers,
@@ -35,7 +35,7 @@ export function backupAnswers(
   const answer =
     (work: (file: string, owner: string | undefined) => Promise<ConsoleAnswer>): OwnCommand =>
     ([verb = '', file = '', scope = '', id = '']) =>
-      long.answer(id, `a ${verb} is under way (${file})`, async () => {
+      long.answer(id, `a ${verb} is in progress (${file})`, async () => {
         try {
           return await work(file, scope === 'node' ? node.name : undefined)
         } catch (error) {
@@ -49,7 +49,7 @@ export function backupAnswers(
   ])
 }
 
-/** The command for the control port. @throws CommandError (1) with the usage. */
+/** Converts CLI arguments to a control port command. @throws CommandError (1) with the usage text. */
 export function backupQuestion(
   [verb, node = '', , file, scope = 'all', ...more]: readonly string[],
   absolute: (path: string) => string,
@@ -119,7 +119,7 @@ async function* recordsOf(file: string): AsyncGenerator<Uint8Array> {
   const handle = await open(file, 'r')
   try {
     if (!(await read(handle, head.length)).equals(head)) {
-      throw new CommandError(`${file} is no backup of this program`)
+      throw new CommandError(`${file} is not a Ringpost backup`)
     }
     for (;;) {
       const length = (await read(handle, end.length)).readUInt32BE()
@@ -138,7 +138,7 @@ async function read(handle: FileHandle, length: number): Promise<Buffer> {
   let at = 0
   while (at < length) {
     const { bytesRead } = await handle.read(bytes, at, length - at)
-    if (bytesRead === 0) throw new CommandError('the file is not whole: it ends in the middle')
+    if (bytesRead === 0) throw new CommandError('the backup file is truncated')
     at += bytesRead
   }
   return bytes

@@ -1,16 +1,16 @@
 /**
- * `ringpost riak checkpoint PLACE`: a copy of the data folder, consistent although the node runs.
+ * `ringpost riak checkpoint TARGET`: takes a consistent copy of the data folder while the node is running.
  *
- *     ringpost riak checkpoint ──node.json──▶ control listener ──▶ copyDisk ──▶ PLACE.partial-<pid>/
- *                                                                                   │ whole, synced
+ *     ringpost riak checkpoint ──node.json──▶ control listener ──▶ copyDisk ──▶ TARGET.partial-<pid>/
+ *                                                                                   │ complete, synced
  *                                                                                   ▼ rename
- *                                                                                 PLACE/
+ *                                                                                 TARGET/
  *                                                                                   session-secret
  *                                                                                   riak/dev1/leveldb/
  *
- * Only one process can open LevelDB: the running node writes the copy, or this process if none runs. The search index and
- * the saved pages are left out, because a server makes them again.
- * Invariant: PLACE is a complete checkpoint, or unchanged.
+ * Only one process can open LevelDB, so the running node writes the copy, or this process if no node is running. The
+ * search index and cached pages are omitted because the server rebuilds them.
+ * Invariant: TARGET is either a complete checkpoint or unchanged.
  */
 
 import { copyFile, mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises'
@@ -38,7 +38,7 @@ interface CheckpointSource {
   readonly tenant: Tenant | undefined
 }
 
-/** Answers `checkpoint PLACE ID` in a running node: an absolute path, and a unique id. */
+/** Handles `checkpoint TARGET ID` in a running node. TARGET is an absolute path, and ID is unique per request. */
 export function checkpointAnswer(source: CheckpointSource, long: LongAnswers): OwnCommand {
   return ([, place = '', id = '']) =>
     long.answer(id, `a checkpoint is being written to ${place}`, async () => {
@@ -50,7 +50,7 @@ export function checkpointAnswer(source: CheckpointSource, long: LongAnswers): O
     })
 }
 
-/** @throws CommandError (1) if it cannot be written, (2) if PLACE exists. */
+/** @throws CommandError (1) if the checkpoint cannot be written, (2) if the target exists. */
 export async function takeCheckpoint(
   place: string,
   { environment, machine, terminal, tenant }: Laboratory,
@@ -58,7 +58,7 @@ export async function takeCheckpoint(
   const { dataFolder, riakNodes } = environment
   if (riakNodes !== undefined) {
     throw new CommandError(
-      'RIAK_NODES is set: the store is a cluster of its own. `ringpost export` copies a blog out of any store',
+      'RIAK_NODES is set, but checkpoints require the embedded store. Use `ringpost export` to back up a blog on a cluster',
       2,
     )
   }
@@ -137,16 +137,16 @@ async function copyFurtherFile(name: string, from: string, to: string): Promise<
   }
 }
 
-/** @throws CommandError (2) if something exists there, or nothing can be written. */
+/** @throws CommandError (2) if the target exists and is not an empty folder, or if its parent is missing. */
 async function judgePlace(place: string): Promise<void> {
   const facts = await stat(place).catch(ignoreMissing)
   if (facts === undefined) {
     const parent = dirname(place)
     if ((await stat(parent).catch(ignoreMissing))?.isDirectory() === true) return
-    throw new CommandError(`there is no folder ${parent} to put it in`, 2)
+    throw new CommandError(`the parent folder ${parent} does not exist`, 2)
   }
   if (facts.isDirectory() && (await readdir(place)).length === 0) return
-  throw new CommandError(`${place} is there already: name a place where nothing is`, 2)
+  throw new CommandError(`${place} already exists: choose a new or empty folder`, 2)
 }
 
 /** Removes incomplete checkpoints of processes that were killed. */
@@ -168,12 +168,12 @@ function describe(
   const size = `${pluralise(records, 'record')}, ${(bytes / 1e6).toFixed(1)} MB`
   const start =
     tenant === undefined
-      ? `a node on it: ringpost riak start --data ${place}`
-      : `a blog on it: ${tenant.startCommand(place)}`
+      ? `start a node from it: ringpost riak start --data ${place}`
+      : `start a blog from it: ${tenant.startCommand(place)}`
   return `checkpoint of ${takenAt} in ${place} (${size}); ${start}`
 }
 
 function notWritten(place: string, error: unknown): string {
   const why = error instanceof Error ? error.message : String(error)
-  return `the checkpoint ${place} could not be written, and nothing of it is left: ${why}`
+  return `the checkpoint ${place} could not be written, and the partial copy was removed: ${why}`
 }

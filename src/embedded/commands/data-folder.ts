@@ -1,4 +1,4 @@
-/** Waits for a data folder that another process has open, or says which one it is. */
+/** Waits for a data folder that another process has locked, or reports which process holds it. */
 
 import { setTimeout } from 'node:timers/promises'
 import { OperationError } from '../../kernel/errors.ts'
@@ -8,16 +8,16 @@ import type { Terminal } from '../../terminal/terminal.ts'
 import { firstNode, readNodeFiles, type NodeFile } from './node-file.ts'
 
 const lookAgainMs = 50
-/** How long to wait for another command, which ends by itself. */
+/** How long to wait for another CLI command to finish. */
 const commandPatienceMs = 60_000
-/** How long to wait for an unknown process: it may be starting or ending. */
+/** How long to wait for a process without a node file, which may be starting or shutting down. */
 const unknownPatienceMs = 10_000
 
 /**
- * @param node - whose part of the folder is wanted; default: node 1.
- * @param attempt - repeated while another process has the folder open.
- * @param serverPatienceMs - how long to wait for a server; 0 if waiting is of no use.
- * @throws CommandError that says who has the folder and what to do.
+ * @param node - the node whose storage is needed. Defaults to node 1.
+ * @param attempt - retried while another process holds the lock.
+ * @param serverTimeoutMs - how long to wait for a server; 0 fails immediately.
+ * @throws CommandError that names the lock holder.
  */
 export async function whenFolderIsFree<T>(
   {
@@ -34,7 +34,7 @@ export async function whenFolderIsFree<T>(
   attempt: () => Promise<T>,
   serverPatienceMs = 0,
 ): Promise<T> {
-  /** Each holder has its own time to finish: several commands may wait in line. */
+  /** The timeout restarts for each lock holder, because several commands may be queued. */
   let awaited: { readonly pid: number | undefined; readonly sinceMs: number } | undefined
   let isTold = false
   for (;;) {
@@ -60,7 +60,7 @@ export async function whenFolderIsFree<T>(
     if (nowMs - awaited.sinceMs >= patienceMs) throw taken(environment, holder, locked)
     if (!isTold && holder?.lifetime === 'command') {
       const who = `${holder.program} (process ${holder.pid})`
-      terminal.tell(`Waiting for ${who}, which has the data folder.`)
+      terminal.tell(`Waiting for ${who}, which is using the data folder.`)
       isTold = true
     }
     await setTimeout(lookAgainMs)

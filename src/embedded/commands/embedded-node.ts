@@ -1,11 +1,11 @@
 /**
- * Runs an embedded Riak node in this process: disk, node, what its tenant needs, listeners, and the file by which other
- * commands find it.
+ * Runs an embedded Riak node in this process: opens the disk, sets up the tenant, starts the listeners and writes the
+ * node file that other commands use for discovery.
  *
- *     <RINGPOST_DATA>/riak/node.json          who runs, and where it listens (0600)
- *     <RINGPOST_DATA>/riak/dev1/leveldb/      what it stores; LevelDB's lock lets one process in
+ *     <RINGPOST_DATA>/riak/node.json          process ID and ports (0600)
+ *     <RINGPOST_DATA>/riak/dev1/leveldb/      stored data, locked to one process by LevelDB
  *
- * The file exists only while the node answers.
+ * The node file exists only while the node accepts requests.
  */
 
 import { existsSync } from 'node:fs'
@@ -42,40 +42,39 @@ export interface EmbeddedNodeOptions {
   readonly machine: SystemPorts
   readonly dataFolder: string
   readonly tenant?: Tenant | undefined
-  /** 0: any free port. */
+  /** Use 0 for any free port. */
   readonly pbPort: number
-  /** 0: any free port; undefined: no HTTP. */
+  /** Use 0 for any free port. If omitted, HTTP is disabled. */
   readonly httpPort?: number
-  /** For error messages, if the ports do not come from the environment: `--base-port 8000`. */
+  /** The option that set the ports, such as `--base-port 8000`, for error messages. */
   readonly portsFrom?: string
   /** `storage.sync`: acknowledged writes survive a power cut. */
   readonly sync: boolean
-  /** `riak.javascript`: run JavaScript phases of MapReduce jobs; false: refuse them, as Riak 3 does. */
+  /** `riak.javascript`: whether to run JavaScript MapReduce phases or reject them as Riak 3 does. */
   readonly javascript: boolean
   readonly lifetime: NodeFile['lifetime']
   readonly program: string
   /** Default: node 1. */
   readonly name?: string
-  /** Absent: it cannot join other nodes. */
+  /** Required for joining other nodes. */
   readonly cluster?: ClusterPart
 }
 
-/** What a node needs to join others. */
 export interface ClusterPart {
   readonly cookie: Uint8Array
   readonly host: string
-  /** 0: any free one. */
+  /** Use 0 for any free port. */
   readonly port: number
   readonly timers: ClusterTimers
-  /** With an empty disk it stays alone, as a real Riak does, even if the others know it. */
+  /** With an empty disk, stay standalone as Riak does, even if other nodes list this one as a member. */
   readonly isAlone?: boolean
-  /** Called when it is no member of the cluster any more. */
+  /** Called when the node has been removed from the cluster. */
   readonly onRemoved: () => void
 }
 
 export interface RunningNode {
   readonly name: string
-  /** There was no store in the data folder before. */
+  /** Whether this start created the store. */
   readonly isNew: boolean
   readonly pb: { readonly host: string; readonly port: number }
   readonly http: { readonly host: string; readonly port: number } | undefined
@@ -110,7 +109,7 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
     // The connections to other nodes are closed before the disk.
     if (peers !== undefined) closers.unshift(() => peers.close())
     const node = await openRiakNode({
-      // A command reads few objects twice.
+      // A CLI command rarely reads an object twice, so disable the cache.
       ...(options.lifetime === 'command' ? { keptBytes: 0 } : {}),
       name,
       disk,
@@ -194,14 +193,14 @@ function clusterOf({ dataFolder, cluster }: EmbeddedNodeOptions, peers: Peers): 
   }
 }
 
-/** @throws CommandError (1) if it was part of a cluster: alone it would have only a part of the data. */
+/** @throws CommandError (1) if a cluster member is started standalone, because it holds only part of the data. */
 function assertWhole(node: EmbeddedRiakNode, { cluster, dataFolder }: EmbeddedNodeOptions): void {
   const { members } = node.ring()
   if (cluster !== undefined || members.length < 2) return
   throw new CommandError(
-    `the data folder ${dataFolder} holds a cluster of ${members.length} nodes, as \`riak start --nodes\` makes it. ` +
-      `The way back: ${formatCliCommand(`riak start --nodes 1 --data ${quoteShellArgument(shortPath(dataFolder))}`)} ` +
-      'brings everything to one node; end it, and begin again here',
+    `the data folder ${dataFolder} holds a cluster of ${members.length} nodes, created by \`riak start --nodes\`. ` +
+      `To move all data to one node, run ${formatCliCommand(`riak start --nodes 1 --data ${quoteShellArgument(shortPath(dataFolder))}`)} ` +
+      'and stop it when it is ready. Then try again',
   )
 }
 
@@ -217,7 +216,7 @@ function listenHttp(
   })
 }
 
-/** @param named - the variable or option that sets the port. */
+/** @param settingName - the variable or option that sets the port. */
 function portInUse(error: unknown, named: string, port: number): unknown {
   if (!(error instanceof StoreError) || error.code !== 'BLOG_UNAVAILABLE') return error
   const isOption = named.startsWith('--')

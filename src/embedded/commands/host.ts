@@ -1,7 +1,7 @@
 /**
- * What the commands for embedded nodes get from the program that has them: the blog, or the package of this folder.
+ * Interfaces between the node commands and the CLI that hosts them: Ringpost's, or the standalone embedded package's.
  *
- *     program ──addRiak(…, host)──▶ commands ──tenant──▶ nodes that hold what the program stores
+ *     CLI ──addRiak(…, host)──▶ commands ──tenant──▶ nodes that hold the application's data
  */
 
 import type { SystemPorts } from '../../runtime/system-ports.ts'
@@ -10,15 +10,15 @@ import type { LabTexts } from '../laboratory/lab-app.ts'
 import type { RegisteredModules } from '../mapreduce/flow.ts'
 import type { BucketPropsMap } from '../ring/bucket-props.ts'
 
-/** The variables that the commands read. */
+/** The environment variables that the commands read. */
 export interface NodeEnvironment {
-  /** Absolute. */
+  /** An absolute path. */
   readonly dataFolder: string
   readonly pbPort: number
   readonly riakHttpPort: number
-  /** The program stores on these nodes instead of embedded ones. */
+  /** External nodes that the application uses instead of embedded ones. */
   readonly riakNodes?: readonly string[] | undefined
-  /** How the `riak-admin` of those nodes is called. */
+  /** The command that runs `riak-admin` on the external nodes. */
   readonly riakAdmin?: string | undefined
 }
 
@@ -30,32 +30,32 @@ export interface Opened {
 export interface Host {
   /** @throws CommandError (2) for invalid variables. */
   readEnvironment(): NodeEnvironment
-  /** @param over - replaces variables of the environment. */
+  /** @param overrides - take precedence over environment variables. */
   open(
     over?: Readonly<Record<string, string | undefined>>,
     kind?: 'server' | 'command',
   ): Promise<Opened>
-  /** Loaded when a node starts. Absent: nodes have what Riak has. */
+  /** Loaded when a node starts. Without a tenant, nodes have only Riak's defaults. */
   readonly tenant?: () => Promise<Tenant>
-  /** What people write on the page of the Lab. Absent: there is no such page. */
+  /** Opens the document that users edit on the Lab page. If omitted, the page is disabled. */
   readonly openLabTexts?: (dataFolder: string) => Promise<LabTexts>
 }
 
-/** What stores its data on the nodes: the blog. */
+/** The application that stores its data on the nodes, such as the blog. */
 export interface Tenant {
-  /** Their properties by name. */
+  /** Bucket type properties, keyed by type name. */
   readonly bucketTypes: ReadonlyMap<string, BucketPropsMap>
-  /** Functions of MapReduce jobs, where a real cluster has Erlang modules. */
+  /** MapReduce functions that replace the Erlang modules of a real cluster. */
   modules(node: { readonly name: string; readonly sync: boolean }): RegisteredModules
-  /** Called before the first node of a data folder makes its store. */
+  /** Called before the first node of a data folder creates its store. */
   onNewStore(dataFolder: string): Promise<void>
-  /** Its files in the data folder that belong to a copy of it. */
+  /** The tenant's files in the data folder that a checkpoint must include. */
   readonly files: readonly string[]
-  /** For a shell: starts it on this data folder, or beside these nodes (`host:port`). */
+  /** Returns the shell command that starts the tenant on this data folder or these nodes (`host:port`). */
   startCommand(dataFolder: string, nodes?: readonly string[]): string
 }
 
-/** What every command about nodes is given. */
+/** The context passed to every node command. */
 export interface Laboratory extends Opened {
   readonly terminal: Terminal
   readonly tenant?: Tenant | undefined

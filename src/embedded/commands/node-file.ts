@@ -1,12 +1,12 @@
 /**
- * The file by which a running embedded node is found: `<RINGPOST_DATA>/riak/node.json`, readable only by its owner. Further
- * nodes of a cluster have theirs in their own folders: `riak/dev2/node.json`.
+ * The discovery file of a running embedded node: `<RINGPOST_DATA>/riak/node.json`, readable only by its owner.
+ * Additional cluster nodes use their own folders: `riak/dev2/node.json`.
  *
- * The file remains if the process is killed, and is copied with the folder: it counts only if the process runs and
- * answers under that name, and in the folder for which it was written.
+ * The file survives a killed process and is copied with the folder. It is therefore valid only in its original folder,
+ * and only while the process is running and responds under that name.
  *
- * If the data folder takes no writes, the file is in the system's temporary folder. Everybody may write there, so it counts
- * only if it belongs to the data folder's owner, or to the current user.
+ * If the data folder is read-only, the file goes in the system's temporary folder. That folder is world-writable, so
+ * the file is trusted only if it belongs to the data folder's owner, the current user or root.
  */
 
 import { mkdir, readFile, readdir, rename, rm, rmdir, stat, writeFile } from 'node:fs/promises'
@@ -21,19 +21,19 @@ export interface NodeFile {
   readonly pid: number
   /** e.g. `dev1@127.0.0.1`. */
   readonly name: string
-  /** `server`: lives until it is stopped; `command`: ends with the command that started it. */
+  /** A `server` node runs until stopped. A `command` node exits with the command that started it. */
   readonly lifetime: 'server' | 'command'
-  /** What runs it, e.g. `ringpost import`. */
+  /** The command that runs the node, e.g. `ringpost import`. */
   readonly program: string
   readonly pb: { readonly host: string; readonly port: number }
   /** Absent if it has no HTTP listener. */
   readonly http?: { readonly host: string; readonly port: number }
   readonly control: { readonly host: string; readonly port: number; readonly secret: string }
-  /** The authority that its clients must trust for TLS: a PEM file, there as soon as security is on. */
+  /** The path of the CA certificate (PEM) that TLS clients must trust. The file exists once security is enabled. */
   readonly ca?: string
-  /** Where other nodes reach it; absent if it cannot join others. */
+  /** The address for peer connections. Absent if the node cannot join a cluster. */
   readonly peers?: { readonly host: string; readonly port: number }
-  /** `folderId` of the folder for which it was written. */
+  /** The `folderId` of the folder that this file was written for. */
   readonly folder?: string
 }
 
@@ -64,7 +64,7 @@ export function shortName(node: string): string {
   return node.split('@', 1)[0] ?? node
 }
 
-/** Where a node keeps what it stores. */
+/** Returns a node's LevelDB folder. */
 export function levelFolder(dataFolder: string, node: string = firstNode): string {
   return join(riakFolder(dataFolder), shortName(node), 'leveldb')
 }
@@ -74,7 +74,7 @@ function fileIn(folder: string, node: string): string {
   return name === shortName(firstNode) ? join(folder, 'node.json') : join(folder, name, 'node.json')
 }
 
-/** Stays the same when the folder is moved, or mounted elsewhere; a copy has another one. */
+/** Returns an ID that survives moving or remounting the folder, but differs for a copy. */
 async function folderId(dataFolder: string): Promise<string> {
   const { dev, ino } = await stat(riakFolder(dataFolder), { bigint: true })
   return `${dev}:${ino}`
@@ -105,7 +105,7 @@ export async function readNodeFiles(dataFolder: string): Promise<readonly NodeFi
   const files: NodeFile[] = []
   for (const path of paths) {
     const file = await readNodeFileAt(path)
-    // A node that ends may just have removed its file.
+    // A node that is shutting down may have just removed its file.
     const owner = file && (await stat(path).catch(() => undefined))
     if (file && owner && trusted.includes(owner.uid)) files.push(file)
   }
@@ -115,7 +115,7 @@ export async function readNodeFiles(dataFolder: string): Promise<readonly NodeFi
     .toSorted((a, b) => collator.compare(a.name, b.name))
 }
 
-/** @returns undefined if the file is missing or no node file, or its process has ended. */
+/** @returns undefined if the file is missing or invalid, or its process has exited. */
 export async function readNodeFileAt(path: string): Promise<NodeFile | undefined> {
   const text = await readFile(path, 'utf8').catch(() => '')
   const parsed = schema.safeParse(tryParseJson(text))
@@ -130,7 +130,7 @@ export async function writeNodeFile(dataFolder: string, content: NodeFile): Prom
   await write(riakFolder(dataFolder)).catch(() => write(temporaryFolder(folder)))
 }
 
-/** Writes a new file and renames it, so that nobody reads half of it. */
+/** Writes a temporary file and renames it, so that readers never see partial content. */
 export async function writeWhole(path: string, content: object): Promise<void> {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   const temporary = `${path}.${process.pid}`
@@ -144,7 +144,7 @@ export async function removeNodeFile(
   node: string = firstNode,
 ): Promise<void> {
   const temporary = temporaryFolder(await folderId(dataFolder))
-  // On a disk that has turned read-only it stays, as after a kill.
+  // If the disk has become read-only, a stale file remains, as it does after a kill.
   await removeNodeFileAt(fileIn(riakFolder(dataFolder), node), pid).catch(() => undefined)
   await removeNodeFileAt(fileIn(temporary, node), pid)
   await rmdir(temporary).catch(() => undefined)
@@ -165,7 +165,7 @@ export function nodeNamed(text: string): string {
   const name = /^\d{1,3}$/.test(text) ? `dev${Number(text)}` : text
   const full = name.includes('@') ? name : `${name}@127.0.0.1`
   if (/^[a-z][\w-]{0,30}@[\w.-]{1,100}$/i.test(full)) return full
-  throw new CommandError(`${text} is no node: write 2, dev2 or dev2@127.0.0.1`, 2)
+  throw new CommandError(`${text} is not a valid node name: use 2, dev2 or dev2@127.0.0.1`, 2)
 }
 
 interface NodePorts {

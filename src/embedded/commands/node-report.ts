@@ -1,5 +1,5 @@
 /**
- * Further commands of a node's control port, for the laboratory: reports, and faults in the connections between nodes.
+ * Control port commands for the lab: status reports and network fault injection.
  *
  *     laboratory report                        NodeReport as JSON
  *     laboratory replicas TYPE BUCKET KEY      this node's replicas of an object
@@ -18,24 +18,24 @@ import { askNode } from './riak-admin.ts'
 export interface NodeReport {
   readonly name: string
   readonly claimant: string
-  /** Every member has seen the same ring. */
+  /** Whether every member has seen the same ring. */
   readonly isReady: boolean
   readonly members: readonly {
     readonly name: string
     readonly status: string
-    /** How many it owns, now and after all transfers. */
+    /** The number of partitions owned now, and (`next`) after all transfers. */
     readonly partitions: number
     readonly next: number
     readonly isUp: boolean
   }[]
-  /** Nodes that it was cut off from. */
+  /** The nodes that a network partition separates from this one. */
   readonly cut: readonly string[]
   readonly lagMs: number
   /** Partition → node. */
   readonly owners: readonly string[]
   /** Partitions that are being moved to a new owner. */
   readonly transfers: number
-  /** Partitions that it keeps as a fallback for other nodes. */
+  /** The number of partitions held as a fallback for other nodes. */
   readonly hints: number
   /** The nodes that own these partitions. */
   readonly hintsFor: readonly string[]
@@ -47,11 +47,11 @@ export interface NodeReport {
   }[]
 }
 
-/** A node that runs on a data folder, or did before. */
+/** A running or stopped node in a data folder. */
 export interface SeenNode {
   readonly name: string
   readonly state: 'up' | 'paused' | 'silent' | 'down'
-  /** Undefined if it does not run. */
+  /** Undefined if the node is not running. */
   readonly file: NodeFile | undefined
   readonly report: NodeReport | undefined
 }
@@ -60,25 +60,25 @@ export interface NodeReplica {
   readonly partition: number
   /** The vector clock; actors in hex. */
   readonly clock: readonly (readonly [actor: string, counter: number])[]
-  /** Each value as base64; null: a tombstone. */
+  /** Each value as base64, or null for a tombstone. */
   readonly values: readonly (string | null)[]
 }
 
-/** @returns undefined if the node does not answer. */
+/** @returns undefined if the node does not respond. */
 export async function askReport(dataFolder: string, name: string): Promise<NodeReport | undefined> {
   const answer = await askNode(dataFolder, ['laboratory', 'report'], undefined, name)
-  // Written by `reportOf` of the same program.
+  // The JSON comes from `buildReport` below.
   return answer?.exitCode === 0 ? (JSON.parse(answer.stdout) as NodeReport) : undefined
 }
 
-/** @returns none if the node does not answer. */
+/** @returns an empty list if the node does not respond. */
 export async function askReplicas(
   dataFolder: string,
   name: string,
   ...at: readonly [type: string, bucket: string, key: string]
 ): Promise<readonly NodeReplica[]> {
   const answer = await askNode(dataFolder, ['laboratory', 'replicas', ...at], undefined, name)
-  // Written by `replicasOf` of the same program.
+  // The JSON comes from `readReplicas` below.
   return answer?.exitCode === 0 ? (JSON.parse(answer.stdout) as readonly NodeReplica[]) : []
 }
 
@@ -112,7 +112,7 @@ function doneOrFailed(answer: string): ConsoleAnswer {
   return answer === 'done' ? plain(answer) : failed([answer])
 }
 
-/** Plans and commits all staged changes. @returns `done`, or the reason why not. */
+/** Plans and commits all staged changes. @returns `done`, or the reason for failure. */
 async function commitAll(node: EmbeddedRiakNode): Promise<string> {
   for (const op of ['plan', 'commit'] as const) {
     const answer = await node.membership.callClaimant({ op })

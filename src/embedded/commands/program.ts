@@ -1,4 +1,4 @@
-/** `ringpost riak …`: starts one embedded node or a cluster of them, and changes it. */
+/** `ringpost riak …`: starts and manages an embedded node or cluster. */
 
 import { Option, type Command } from 'commander'
 import { CommandError } from '../../terminal/command-error.ts'
@@ -29,7 +29,7 @@ export const syncOption = (): Option =>
 export const javascriptOption = (): Option =>
   new Option(
     '--riak-javascript <on|off>',
-    'the embedded node runs JavaScript phases as Riak 2 (on), or refuses them as Riak 3 (off)',
+    'run JavaScript phases like Riak 2 (on), or reject them like Riak 3 (off)',
   )
     .choices(['on', 'off'])
     .default('on')
@@ -42,10 +42,8 @@ export function nodeSettings(options: NodeOptions): {
   return { sync: options.storageSync === 'on', javascript: options.riakJavascript === 'on' }
 }
 
-const adminHelp = `It asks the first node of RINGPOST_DATA, or of the laboratory in ./lab. Another one: --node dev2, or
---ready-file FILE, the file that a node of \`riak start\` has written. Both come before the command.
-
-`
+const adminHelp = `Commands go to the first node in RINGPOST_DATA, or in the lab folder ./lab. To select another node, put --node dev2
+or --ready-file FILE (written by \`riak start\`) before the command.\n\n`
 
 /** `ringpost riak admin`, as in Riak 3, and `ringpost riak-admin`. */
 export function addRiakAdmin(
@@ -54,9 +52,11 @@ export function addRiakAdmin(
   host: Pick<Host, 'readEnvironment'>,
 ): void {
   to.command(name)
-    .description("Riak's own commands for these nodes: members, ring, transfers, types, backup")
+    .description(
+      'run riak-admin commands on embedded nodes: members, ring, transfers, types, backup',
+    )
     .argument('[command...]')
-    // The node reads them: `--format=csv`, `--node=dev2@127.0.0.1`.
+    // The node parses options such as `--format=csv` and `--node=dev2@127.0.0.1`.
     .allowUnknownOption()
     .addHelpText('after', () => `\n${adminHelp}${adminUsage}`)
     .action(async (words: readonly string[]) => {
@@ -65,7 +65,7 @@ export function addRiakAdmin(
     })
 }
 
-/** @param words - without runtime and script. @returns the exit code. */
+/** @param args - the arguments after the script name. @returns the exit code. */
 export async function askAdmin(
   words: readonly string[],
   { readEnvironment }: Pick<Host, 'readEnvironment'>,
@@ -77,19 +77,19 @@ export async function askAdmin(
 
 type Verbs = typeof LaboratoryVerbs
 
-/** @returns the command, for others below it. */
+/** @returns the `riak` command, so that the caller can add subcommands. */
 export function addRiak(program: Command, terminal: Terminal, host: Host): Command {
   const riak = program
     .command('riak')
-    .description('embedded Riak nodes on this machine: one, or a cluster to break on purpose')
+    .description('run a local embedded Riak node, or a cluster for fault injection')
     .addHelpText('after', laboratoryHelp)
   addRiakStart(riak, terminal, host)
   addRiakAdmin(riak, 'admin', host)
   addLaboratory(riak, terminal, host)
   riak
     .command('checkpoint')
-    .description('a copy of the data folder as it is now, while a server runs on it')
-    .argument('<place>', 'a folder that is not there yet')
+    .description('take a consistent copy of the data folder, even while a server is running')
+    .argument('<folder>', 'a new or empty folder')
     .addHelpText('after', checkpointHelp)
     .action(async (place: string) => {
       const { takeCheckpoint } = await import('./checkpoint.ts')
@@ -99,13 +99,12 @@ export function addRiak(program: Command, terminal: Terminal, host: Host): Comma
   return riak
 }
 
-const laboratoryHelp = `
-A cluster of embedded nodes stays on one machine: it is there to develop against, to break and to learn
-riak-admin on. What outgrows one machine belongs on a real Riak cluster (RIAK_NODES). NODE is 2, dev2 or
-dev2@127.0.0.1. The nodes have a folder of their own, ./lab, where the commands find them; RINGPOST_DATA
-names another one.`
+const laboratoryHelp = `\nAn embedded cluster (the lab) runs on one machine. Use it for development, fault injection and
+learning riak-admin. To scale beyond one machine, use a real Riak cluster (RIAK_NODES).
+NODE is 2, dev2 or dev2@127.0.0.1. The nodes store their data in ./lab, unless RINGPOST_DATA
+specifies another folder.`
 
-/** A blog's server may run beside the nodes that were started. */
+/** Distinguishes nodes started by `riak start` from the node inside a blog server. */
 const isStarted = ({ program }: NodeFile): boolean => program === 'ringpost riak start'
 
 async function openNodes(host: Host, isMeant?: (file: NodeFile) => boolean): Promise<Opened> {
@@ -113,7 +112,7 @@ async function openNodes(host: Host, isMeant?: (file: NodeFile) => boolean): Pro
   return host.open({ RINGPOST_DATA: await folderOfNodes(isMeant) })
 }
 
-/** Where `riak start` is to start something. */
+/** Chooses the data folder for `riak start`. */
 async function folderFor(
   node: string | undefined,
   { data, nodes, bare, inMemory }: RiakStartCommand,
@@ -141,11 +140,11 @@ interface RiakStartCommand
 function addRiakStart(riak: Command, terminal: Terminal, host: Host): void {
   riak
     .command('start')
-    .description('one node in the foreground, or with --nodes a cluster; with NODE one of it again')
-    .argument('[node]', 'a node of the laboratory that was stopped or killed')
+    .description('start one node in the foreground, start a cluster (--nodes), or restart NODE')
+    .argument('[node]', 'a stopped or killed lab node')
     .option(
       '--nodes <n>',
-      'so many nodes, each its own process, joined to one cluster',
+      'number of nodes in the cluster, each in its own process',
       integerInRange(1, 32),
     )
     .option(
@@ -153,44 +152,41 @@ function addRiakStart(riak: Command, terminal: Terminal, host: Host): void {
       'P: node i has Protocol Buffers on P+10i+7 and HTTP on P+10i+8 (default: one node on RINGPOST_PB_PORT and RINGPOST_RIAK_HTTP_PORT; several from P=8000)',
       integerInRange(1, 65_000),
     )
-    .option(
-      '--data <folder>',
-      'where they keep their data (default: RINGPOST_DATA, or ./lab with --nodes)',
-    )
+    .option('--data <folder>', 'data folder (default: RINGPOST_DATA, or ./lab with --nodes)')
     .addOption(
       new Option(
         '--timers <timers>',
-        "Riak's own: minutes to hand over data; laboratory: the same in seconds, as several nodes have it unless told otherwise",
+        'riak: handoff takes minutes; laboratory: handoff takes seconds (the default with --nodes)',
       )
         .choices(['riak', 'laboratory'])
         .default('riak'),
     )
-    .option('--name <name>', 'of one node: dev2, or dev2@127.0.0.1')
-    .option('--listen <address>', 'where other nodes reach it (default: 127.0.0.1)')
+    .option('--name <name>', 'name of a single node: dev2, or dev2@127.0.0.1')
+    .option('--listen <address>', 'address for connections from other nodes (default: 127.0.0.1)')
     .option(
       '--cookie-file <file>',
-      'a file with the secret that the nodes share (default: made once)',
+      "file containing the cluster's shared secret (default: generated on first start)",
     )
-    .option('--alone', 'with an empty disk, starts as a cluster of its own, as Riak does')
-    .option('--bare', 'for the tests of another program: without the bucket types of the blog')
-    .option('--in-memory', 'the same, and keeps nothing: all is gone when it ends')
+    .option('--alone', 'if the disk is empty, start as a standalone node, as Riak does')
+    .option('--bare', "omit the blog's bucket types, for testing other applications")
+    .option('--in-memory', 'like --bare, but discard all data on exit')
     .option(
       '--port <port>',
-      'of a bare node: Protocol Buffers there, HTTP on the next one; 0: any free ones',
+      'Protocol Buffers port of a bare node; HTTP uses the next port; 0 picks free ports',
       integerInRange(0, 65_534),
     )
     .option(
       '--host <address>',
-      'where a bare node listens (default: 127.0.0.1); without --user it has no password',
+      'listen address of a bare node (default: 127.0.0.1); unauthenticated without --user',
     )
-    .option('--ready-file <file>', 'a bare node writes its ports there when it answers')
+    .option('--ready-file <file>', 'file to which a bare node writes its ports when it is ready')
     .option(
       '--user <name:password...>',
-      'who may use a bare node, over TLS; `riak admin security` changes what each may do',
+      'users of a bare node (requires TLS); change permissions with `riak admin security`',
     )
-    .option('--tls-cert <file>', 'what a bare node shows to its clients (default: made for it)')
-    .option('--tls-key <file>', 'its key')
-    .option('--tls-ca <file>', 'who signed it, and the certificates of users')
+    .option('--tls-cert <file>', 'server certificate of a bare node (default: generated)')
+    .option('--tls-key <file>', 'private key of the server certificate')
+    .option('--tls-ca <file>', 'CA that signed the server and client certificates')
     .addOption(syncOption())
     .addOption(javascriptOption())
     .action(async (node: string | undefined, options: RiakStartCommand, command: Command) => {
@@ -233,9 +229,7 @@ function addRiakStart(riak: Command, terminal: Terminal, host: Host): void {
 function addLaboratory(riak: Command, terminal: Terminal, host: Host): void {
   riak
     .command('status')
-    .description(
-      'all nodes on one screen: who is up, who owns what, what moves and waits, who is cut off',
-    )
+    .description('show node states, ring ownership, handoffs and network partitions')
     .action(async () => {
       const { environment } = await openNodes(host)
       const { showNodes } = await import('../laboratory/status.ts')
@@ -254,16 +248,18 @@ function addLaboratory(riak: Command, terminal: Terminal, host: Host): void {
     description: string,
     run: (to: Verbs, lab: Laboratory, node: string) => Promise<void>,
   ): Command => riak.command(word).description(description).argument('<node>').action(onNodes(run))
-  verb('stop', 'ends a node in order', (to, lab, node) => to.stopNode(lab, node))
-  verb('kill', 'ends a node without a word (kill -9)', (to, lab, node) => to.killNode(lab, node))
-  verb('pause', 'pauses a node: it keeps its connections, but does not answer', (to, lab, node) =>
-    to.pauseNode(lab, node),
+  verb('stop', 'stop a node gracefully', (to, lab, node) => to.stopNode(lab, node))
+  verb('kill', 'kill a node (kill -9)', (to, lab, node) => to.killNode(lab, node))
+  verb(
+    'pause',
+    'pause a node: its connections stay open, but it does not respond',
+    (to, lab, node) => to.pauseNode(lab, node),
   )
-  verb('resume', 'a paused node goes on', (to, lab, node) => to.resumeNode(lab, node))
+  verb('resume', 'resume a paused node', (to, lab, node) => to.resumeNode(lab, node))
   riak
     .command('reset')
-    .description('deletes all that a node of `riak start --bare` or `--in-memory` has stored')
-    .argument('[ready-file]', 'the one that it wrote (default: the node of RINGPOST_DATA)')
+    .description('delete all data on a node started with --bare or --in-memory')
+    .argument('[ready-file]', "the node's ready file (default: the node in RINGPOST_DATA)")
     .action(async (readyFile: string | undefined) => {
       const { environment } = await host.open()
       const { resetTestRiak } = await import('./test-riak.ts')
@@ -271,21 +267,21 @@ function addLaboratory(riak: Command, terminal: Terminal, host: Host): void {
     })
   riak
     .command('wipe')
-    .description('a node loses all that it stored, and starts again')
+    .description("delete a node's data and restart it")
     .argument('<node>')
-    .option('--alone', 'its ring too: it starts as a cluster of its own, as Riak on an empty disk')
+    .option('--alone', 'also delete its ring, so that it restarts as a standalone node')
     .action(
       onNodes((to, lab, node: string, { alone }: { readonly alone?: boolean }) =>
         alone === true ? to.emptyNode(lab, node) : to.wipeNode(lab, node),
       ),
     )
-  verb('attach', 'riak-admin commands for one node, line by line', (to, lab, node) =>
+  verb('attach', 'open an interactive riak-admin console on a node', (to, lab, node) =>
     to.attachTo(lab, node),
   )
   riak
     .command('partition')
-    .description('cut the connections between two sides: partition 1,2 -- 3,4,5')
-    .argument('<nodes>', 'one side, with commas')
+    .description('create a network partition: partition 1,2 -- 3,4,5')
+    .argument('<nodes>', 'comma-separated nodes on one side')
     .argument('[others]', 'the other side, after -- (default: all others)')
     .action(
       onNodes((to, lab, nodes: string, others: string | undefined) =>
@@ -294,17 +290,17 @@ function addLaboratory(riak: Command, terminal: Terminal, host: Host): void {
     )
   riak
     .command('heal')
-    .description('ends every partition and every lag')
+    .description('remove all network partitions and added latency')
     .action(onNodes((to, lab) => to.healNodes(lab)))
   riak
     .command('lag')
-    .description('delays what a node sends and receives by so many milliseconds')
+    .description("add latency to a node's incoming and outgoing messages")
     .argument('<node>')
-    .argument('<ms>', 'milliseconds; 0 ends it', integerInRange(0, 600_000))
+    .argument('<ms>', 'milliseconds; 0 removes the latency', integerInRange(0, 600_000))
     .action(onNodes((to, lab, node: string, ms: number) => to.lagNode(lab, node, ms)))
 }
 
-const checkpointHelp = `
-It is a data folder of its own: \`RINGPOST_DATA=PLACE ringpost serve\` is the blog as it was then, accounts and
-sessions included. To go back: stop the server, move its data folder away and PLACE to where it was, start again.
-What was written after the checkpoint is not in it. For a copy that any store can take: \`ringpost export\`.`
+const checkpointHelp = `\nA checkpoint is a complete data folder: \`RINGPOST_DATA=FOLDER ringpost serve\` serves the blog
+as of the checkpoint, including accounts and sessions. To restore it, stop the server, move its
+data folder aside, move FOLDER into its place and restart. Later writes are not included.
+For a backup that can be imported into any store, use \`ringpost export\`.`

@@ -1,9 +1,9 @@
 /**
- * `riak-admin …`: asks the embedded node that runs on the data folder, and prints what it says.
+ * `riak-admin …`: sends a command to the embedded node running on the data folder, and prints the response.
  *
  *     riak-admin ──node.json──▶ control listener of the node ──▶ console
  *
- * The node makes the text of the answers. Here are only the messages for a node that does not answer.
+ * The node formats the output. This file only reports when no node responds.
  */
 
 import { randomBytes } from 'node:crypto'
@@ -19,7 +19,7 @@ import type { NodeEnvironment } from './host.ts'
 import { readNodeFileAt, readNodeFiles, type NodeFile, nodeNamed } from './node-file.ts'
 import { tryParseJson, isJsonObject } from '../../kernel/json.ts'
 
-/** A longer answer does not come from a node. */
+/** A node never sends a larger response. */
 const answerBytesMax = 16_777_216
 
 export interface AdminStreams {
@@ -32,7 +32,10 @@ const processStreams: AdminStreams = {
   err: (text) => process.stderr.write(text),
 }
 
-/** @param argv - without runtime and script. @returns the exit code: 1 failed or no node, 2 a wrong environment. */
+/**
+ * @param argv - the arguments after the script name.
+ * @returns the exit code: 1 if the command failed or no node is running, 2 if the environment is invalid.
+ */
 export async function riakAdmin(
   argv: readonly string[],
   environmentOf: (argv: readonly string[]) => NodeEnvironment | Promise<NodeEnvironment>,
@@ -63,12 +66,12 @@ export async function riakAdmin(
 function notOurs({ riakAdmin: own }: NodeEnvironment): string {
   const theirs = own === undefined ? 'the riak-admin of one of its nodes' : `\`${own}\``
   return (
-    'riak-admin: RIAK_NODES is set, so the store is a Riak cluster of its own. ' +
+    'riak-admin: RIAK_NODES is set, so the store is an external Riak cluster. ' +
     `This riak-admin manages embedded nodes only: use ${theirs}.`
   )
 }
 
-/** Riak has a riak-admin for each node; this one can ask any of them: `riak-admin --node dev2 …`. */
+/** Riak installs one riak-admin per node. This one can target any node: `riak-admin --node dev2 …`. */
 async function answerTo(
   dataFolder: string,
   argv: readonly string[],
@@ -84,16 +87,16 @@ async function answerTo(
     return file && askAt(file, words)
   }
   if (flag !== '--node') return askNode(dataFolder, argv, tell)
-  if (named === undefined) throw new CommandError('--node wants a name, such as dev2', 2)
+  if (named === undefined) throw new CommandError('--node requires a name, such as dev2', 2)
   return askNode(dataFolder, words, tell, nodeNamed(named))
 }
 
 /**
- * Sends a command to a node of this data folder, and repeats it while the node is working on it.
+ * Sends a command to a node of this data folder, and polls until it completes.
  *
- * @param tell - prints messages that come before the result.
- * @param node - default: the first one that runs.
- * @returns undefined if no node answers.
+ * @param print - prints progress messages.
+ * @param node - defaults to the first running node.
+ * @returns undefined if no node responds.
  */
 export async function askNode(
   dataFolder: string,
@@ -111,7 +114,7 @@ export async function askNode(
   }
 }
 
-/** @returns undefined if no node answers at this address with this secret. */
+/** @returns undefined if no node responds at this address with this secret. */
 export function askAt(
   { control }: NodeFile,
   argv: readonly string[],

@@ -13,27 +13,27 @@ export interface RiakStartOptions extends Laboratory {
   readonly sync: boolean
   /** `riak.javascript`. */
   readonly javascript: boolean
-  /** P: node 1 listens on P + 17 and P + 18. Undefined: the ports are those of the environment. */
+  /** Node 1 listens on this port + 17 and + 18. If undefined, the ports come from the environment. */
   readonly basePort: number | undefined
   /** Default: `dev1@127.0.0.1`. */
   readonly name: string | undefined
-  /** Where other nodes reach it: an address, or an address and a port. */
+  /** The address for peer connections: `host` or `host:port`. */
   readonly listen: string | undefined
   readonly cookieFile: string | undefined
   readonly timers: 'riak' | 'laboratory'
   readonly isAlone: boolean
 }
 
-/** A Riak node that has left its cluster answers for about this long, as a cluster of its own, before it has stopped. */
+/** After leaving its cluster, a Riak node keeps responding as a standalone node for about this long. */
 const lastAnswersMs = 1_000
 
-/** Resolves when a signal has ended it. */
+/** Resolves after a signal has stopped the node. */
 export async function startRiak(options: RiakStartOptions): Promise<void> {
   const { environment, machine, terminal, tenant, sync, javascript, basePort } = options
   const name = options.name === undefined ? firstNode : nodeNamed(options.name)
   const ports = basePort === undefined ? undefined : portsOf(basePort, name)
   if (basePort !== undefined && ports === undefined) {
-    throw new CommandError(`--base-port wants a node with a number, such as dev2: not ${name}`, 2)
+    throw new CommandError(`--base-port requires a numbered node name such as dev2, not ${name}`, 2)
   }
   const cookie = await clusterCookie(environment.dataFolder, options.cookieFile, machine.random)
   const listen = listenAt(options.listen, ports?.peers ?? 0)
@@ -69,7 +69,7 @@ export async function startRiak(options: RiakStartOptions): Promise<void> {
     }
     if (tenant !== undefined) {
       const nodes = [`${node.pb.host}:${node.pb.port}`]
-      terminal.print(`A blog on it: ${tenant.startCommand(environment.dataFolder, nodes)}`)
+      terminal.print(`Start a blog: ${tenant.startCommand(environment.dataFolder, nodes)}`)
     }
     await ending.requested
   } finally {
@@ -89,7 +89,7 @@ function listenAt(
   const own = parts?.[2] === undefined ? port : Number(parts[2])
   if (host !== undefined && own <= 65_535) return { host, port: own }
   throw new CommandError(
-    `--listen wants an address such as 127.0.0.1 or 127.0.0.1:8099, not ${text}`,
+    `--listen requires an address such as 127.0.0.1 or 127.0.0.1:8099, not ${text}`,
     2,
   )
 }

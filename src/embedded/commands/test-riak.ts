@@ -1,7 +1,7 @@
 /**
- * `ringpost riak start --in-memory` or `--bare`: a Riak for the tests of programs in any language.
+ * `ringpost riak start --in-memory` or `--bare`: a Riak server for testing applications in any language.
  *
- * Its node file names the ports as soon as it answers, and `ringpost riak reset` finds it by this file.
+ * Once ready, it writes its ports to the node file, which `ringpost riak reset` also uses to find it.
  */
 
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
@@ -26,31 +26,31 @@ export interface TestRiakOptions extends Laboratory {
   readonly inMemory?: boolean
   readonly javascript: boolean
   readonly timers?: 'riak' | 'laboratory'
-  /** Default: the ports of the environment. 0: any free ones. */
+  /** Defaults to the ports in the environment. Use 0 for any free ports. */
   readonly port?: number
   readonly host?: string
   readonly readyFile?: string
-  /** `NAME:PASSWORD`. With one, security is on. */
+  /** `NAME:PASSWORD` pairs. Specifying a user enables security. */
   readonly user?: readonly string[]
-  /** Files in PEM: what the node shows to clients. Default: made for it. */
+  /** Paths of PEM files. By default, a certificate is generated. */
   readonly tlsCert?: string
   readonly tlsKey?: string
   readonly tlsCa?: string
 }
 
-/** The node file of `riak start`, or the one that was asked for. */
+/** Returns the `--ready-file` path, or else the default node file. */
 function readyFilePath({ dataFolder }: NodeEnvironment, readyFile: string | undefined): string {
   return readyFile === undefined ? join(riakFolder(dataFolder), 'node.json') : resolve(readyFile)
 }
 
-/** Resolves when a signal has ended it. */
+/** Resolves after a signal has stopped the nodes. */
 export async function runTestRiak(options: TestRiakOptions): Promise<void> {
   const { environment, machine, terminal, readyFile } = options
   const place = readyFilePath(environment, readyFile)
   const other = await readNodeFileAt(place)
   if (other !== undefined) {
     const who = `${other.program} (process ${other.pid})`
-    throw new CommandError(`${place} is the file of ${who}: choose another --ready-file`)
+    throw new CommandError(`${place} is in use by ${who}: choose another --ready-file`)
   }
   const ending = listenForShutdown(terminal)
   const ca = `${place.replace(/\.json$/, '')}.ca.pem`
@@ -65,7 +65,7 @@ export async function runTestRiak(options: TestRiakOptions): Promise<void> {
   const secret = Buffer.from(machine.random.bytes(24)).toString('base64url')
   const reset = async () => {
     await riak.reset()
-    return plain('everything that was stored is gone')
+    return plain('all stored data was deleted')
   }
   const own = new Map([['reset', reset]])
   const { network, clock, log } = machine
@@ -89,7 +89,9 @@ export async function runTestRiak(options: TestRiakOptions): Promise<void> {
     }
     if (node.security.isEnabled) terminal.print(`Users sign in over TLS: trust ${ca}`)
     else if (!isLoopback(host)) {
-      terminal.tell(`Warning: whoever reaches ${host} can read and change everything: no password.`)
+      terminal.tell(
+        `Warning: no password is set. Anyone who can reach ${host} can read and change all data.`,
+      )
     }
     await ending.requested
   } finally {
@@ -120,13 +122,13 @@ async function securityOf(options: TestRiakOptions): Promise<Pick<RiakOptions, '
   const { user = [], tlsCert, tlsKey, tlsCa } = options
   const given = [tlsCert, tlsKey, tlsCa].filter((file) => file !== undefined)
   if (given.length % 3 !== 0) {
-    throw new CommandError('--tls-cert, --tls-key and --tls-ca belong together', 2)
+    throw new CommandError('--tls-cert, --tls-key and --tls-ca must be used together', 2)
   }
   const [cert, key, ca] = await Promise.all(given.map((file) => readFile(file, 'utf8')))
   const isGiven = cert !== undefined && key !== undefined && ca !== undefined
   const users = user.map((text): [string, UserOptions] => {
     const at = text.indexOf(':')
-    if (at < 1) throw new CommandError(`--user wants NAME:PASSWORD, not ${text}`, 2)
+    if (at < 1) throw new CommandError(`--user requires NAME:PASSWORD, not ${text}`, 2)
     return [text.slice(0, at), { password: text.slice(at + 1) }]
   })
   if (users.length === 0 && !isGiven) return {}
@@ -144,10 +146,10 @@ export async function resetTestRiak(
   const place = readyFilePath(environment, readyFile)
   const file = await readNodeFileAt(place)
   const answer = file && (await askAt(file, ['reset']))
-  if (answer === undefined) throw new CommandError(`no Riak runs that wrote ${place}`)
+  if (answer === undefined) throw new CommandError(`no running Riak node found for ${place}`)
   if (answer.exitCode !== 0) {
     throw new CommandError(
-      'only a Riak that was started with --in-memory or --bare can be reset: this one keeps its data',
+      'only a node started with --in-memory or --bare can be reset: no data was deleted',
     )
   }
   terminal.print(answer.stdout.trimEnd())

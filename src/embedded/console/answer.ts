@@ -1,20 +1,20 @@
-/** The answer of a console command: its text and its exit code. */
+/** The result of a console command: its output and exit code. */
 
 export interface ConsoleAnswer {
-  /** Whole lines. */
+  /** Newline-terminated lines. */
   readonly stdout: string
-  /** 0, or 1 where Riak's last line says `error` (its own scripts exit 0 there: ours do not). */
+  /** 1 if Riak's last line would be `error`, otherwise 0. Riak's own scripts exit with 0 in both cases. */
   readonly exitCode: number
-  /** The caller is to ask again after this many ms (`wait-for-service`). */
+  /** The caller should retry after this delay (`wait-for-service`). */
   readonly retryAfterMs?: number
 }
 
-/** Lines, then `ok`, the last line of Riak 3 after a success. */
+/** Appends `ok`, which Riak 3 prints after a successful command. */
 export function ok(...lines: readonly string[]): ConsoleAnswer {
   return plain(...lines, 'ok')
 }
 
-/** Lines, then Riak's last line for a failure. */
+/** Appends the line that Riak prints after a failed command. */
 export function failed(lines: readonly string[], last = 'error'): ConsoleAnswer {
   return { stdout: joined([...lines, last]), exitCode: 1 }
 }
@@ -23,7 +23,7 @@ export function plain(...lines: readonly string[]): ConsoleAnswer {
   return { stdout: joined(lines), exitCode: 0 }
 }
 
-/** How a command is called; the answer to a wrong call. */
+/** Returns usage text in response to invalid arguments. */
 export function usage(...lines: readonly string[]): ConsoleAnswer {
   return { stdout: joined(lines), exitCode: 1 }
 }

@@ -1,7 +1,7 @@
 /**
- * `riak-admin bucket-type list | status | create | activate | update`, in Riak's words.
+ * `riak-admin bucket-type list | status | create | activate | update`, with the same output as Riak.
  *
- * Not here: which values a property may hold, and the states of a type (`ring/`).
+ * See `ring/` for property validation and the lifecycle of a type.
  *
  * Source: basho/riak_kv src/riak_kv_console.erl.
  */
@@ -13,7 +13,7 @@ import { printAtom, printTerm } from '../terms/print-term.ts'
 import { tryParseJson, isJsonObject } from '../../kernel/json.ts'
 import helpTexts from './help-texts.json' with { type: 'json' }
 
-/** @param argv - what follows `bucket-type`. */
+/** @param argv - the arguments after `bucket-type`. */
 export async function bucketType(
   types: BucketTypes,
   argv: readonly string[],
@@ -98,7 +98,7 @@ async function update(types: BucketTypes, type: string, json: string): Promise<C
   return failed([`Error updating bucket type ${type}:`, reasons(change, 'no_default_update')])
 }
 
-/** @param ofDefault - Riak's word for a refusal because the type is `default`. */
+/** @param defaultTypeError - the atom that Riak returns when the type is `default`. */
 function reasons(
   change: Exclude<BucketTypeChange, { readonly kind: 'done' }>,
   ofDefault: string,
@@ -113,12 +113,12 @@ function reasons(
  * `erlify_bucket_prop/1`.
  */
 
-/** Texts that are binaries in Riak; every other text is an atom. */
+/** String properties that are binaries in Riak. All other strings are atoms. */
 const binaries = new Set(['search_index', 'backend'])
 
 const binary = (text: string): string => printTerm(Buffer.from(text))
 
-/** One property's value in Erlang's print. */
+/** Formats a property value as an Erlang term. */
 function printProp(name: string, value: PropValue): string {
   if (typeof value === 'number' || typeof value === 'boolean') return String(value)
   if (typeof value === 'string') return binaries.has(name) ? binary(value) : printAtom(value)
@@ -139,7 +139,7 @@ type ReadProps =
   | { readonly kind: 'invalid json' }
   | { readonly kind: 'no props field found in json' }
 
-/** Reads `{"props":{…}}`; an empty text means no properties. */
+/** Parses `{"props":{…}}`. An empty string means no properties. */
 function readProps(json: string): ReadProps {
   if (json === '') return { kind: 'props', props: new Map() }
   const parsed = tryParseJson(json)
@@ -150,7 +150,7 @@ function readProps(json: string): ReadProps {
   return { kind: 'props', props: new Map(entries) }
 }
 
-/** A value that no Erlang term matches becomes its JSON text, which every property refuses. */
+/** A value with no Erlang equivalent becomes a JSON string, which then fails validation. */
 function toValue(value: unknown): PropValue {
   if (typeof value === 'number' || typeof value === 'boolean' || typeof value === 'string') {
     return value

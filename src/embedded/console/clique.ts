@@ -1,5 +1,5 @@
 /**
- * Reports of Riak's newer commands: texts and tables, or CSV and JSON by `--format=csv|json`. Pure.
+ * Output of Riak's Clique-based commands: text and tables, or CSV and JSON with `--format=csv|json`. Pure.
  *
  *     | primary |182687704666362864775460604089535377456991567872 |8 |     every cell centred
  *
@@ -25,11 +25,11 @@ export interface CliqueOptions {
   readonly node: string | undefined
   /** `--all`: every member. */
   readonly isAll: boolean
-  /** The arguments that are no options. */
+  /** The positional arguments. */
   readonly words: readonly string[]
 }
 
-/** `--format=csv`, `--node=N`, `--node N`, `-n N`, `--all`, `-a`, in any place. */
+/** Parses `--format=csv`, `--node=N`, `--node N`, `-n N`, `--all` and `-a` in any position. */
 export function readOptions(args: readonly string[]): CliqueOptions {
   const words: string[] = []
   const options = new Map<string, string>()
@@ -67,7 +67,7 @@ export function printReport(report: Report, format: Format = 'human'): ConsoleAn
   return ok(...lines)
 }
 
-/** The answer to a wrong option. */
+/** The result for an invalid option. */
 export function invalid(...lines: readonly string[]): ConsoleAnswer {
   return failed(lines, '{error,1}')
 }

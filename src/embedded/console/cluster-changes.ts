@@ -1,6 +1,6 @@
 /**
  * `riak-admin cluster join | leave | force-remove | replace | force-replace | location | plan | commit |
- * clear`, and `down`: changes of the membership, in Riak's words.
+ * clear`, and `down`: membership changes, with the same output as Riak.
  * Source: basho/riak_core src/riak_core_console.erl, basho/riak_kv src/riak_kv_console.erl.
  */
 
@@ -28,7 +28,7 @@ const notMember = (name: string): ConsoleAnswer =>
   failed([`Failed: ${name} is not a member of the cluster.`])
 const onlyMember = (name: string): ConsoleAnswer => failed([`Failed: ${name} is the only member.`])
 
-/** @returns `undefined` where `verb` is none of these. */
+/** @returns `undefined` if `subcommand` is not a membership change. */
 export async function changeCluster(
   membership: Membership,
   verb: string,
@@ -205,7 +205,7 @@ function unsettled(reason: ClaimantError, op: string): ConsoleAnswer {
  * Source: basho/riak_core src/riak_core_console.erl `print_plan/3`.
  */
 
-/** Riak checks a ring for its default `n_val`, whatever the buckets have. */
+/** Riak checks a ring against the default `n_val`, regardless of bucket properties. */
 const replicas = 3
 const hashes = '#'.repeat(columns)
 
@@ -275,7 +275,7 @@ function placesOf(ring: RingState): readonly string[] {
   return hasPlaces ? ring.owners.map((owner) => ring.members.get(owner)?.place ?? '') : []
 }
 
-/** Later receivers first, which is mostly Riak's order. */
+/** Counts moves per pair of nodes, sorted by receiver descending, which usually matches Riak's order. */
 function tally(title: string, verb: string, moves: readonly Move[]): readonly string[] {
   if (moves.length === 0) return []
   const lines = [...groupBy(moves, (move) => move.join(' ')).values()]

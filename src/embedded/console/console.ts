@@ -1,7 +1,7 @@
 /**
- * `riak-admin` inside the node: a command line in, Riak's text and an exit code out.
+ * The node's side of `riak-admin`: runs a command line and returns Riak's output with an exit code.
  *
- * Not here: how a command line gets here (`control-listener.ts`).
+ * See `control-listener.ts` for the transport.
  *
  * Source: basho/riak rel/files/riak-admin.
  */
@@ -48,7 +48,7 @@ export interface ConsoleNode extends Pick<
 
 /** The services that a real node lists. */
 const services: readonly string[] = ['riak_kv', 'riak_pipe']
-/** How often `wait-for-service` asks. */
+/** How often `wait-for-service` polls. */
 const servicePollMs = 3_000
 
 type CommandResult = ConsoleAnswer | Promise<ConsoleAnswer>
@@ -108,7 +108,7 @@ const reports: ReadonlyMap<string, (node: ConsoleNode) => CommandResult> = new M
   }),
 )
 
-/** @param argv - what follows `riak-admin`. As in Riak, names may have `_` for `-`. */
+/** @param argv - the arguments after `riak-admin`. As in Riak, command names may use `_` instead of `-`. */
 export async function runConsole(
   node: ConsoleNode,
   [given = '', ...args]: readonly string[],
@@ -153,7 +153,7 @@ async function cluster(
   }
 }
 
-/** Refuses in Riak's words what Riak refuses, and in ours what Riak would do. */
+/** Resizing is unsupported. Invalid requests get Riak's error messages, and valid ones get a workaround. */
 function resizeRing(ring: RingState, [size]: readonly string[]): ConsoleAnswer {
   if (size === undefined) return usage(...helpTexts.resize)
   if (size === 'abort') return failed(['Failed: ring is not resizing or resize has completed'])
@@ -164,7 +164,7 @@ function resizeRing(ring: RingState, [size]: readonly string[]): ConsoleAnswer {
   return failed(resizeAdvice)
 }
 
-/** A real node without strong consistency answers the same. */
+/** Matches the output of a real node with strong consistency disabled. */
 function ensembleStatus(isReady: boolean | undefined): ConsoleAnswer {
   return ok(
     titled('Consensus System'),
@@ -207,7 +207,7 @@ async function waitForService(
   }
 }
 
-/** Writes and reads a key of its own, as a client would. */
+/** Writes and reads a test key, as a client would. */
 async function test(node: ConsoleNode): Promise<ConsoleAnswer> {
   const of = { type: Buffer.from('default'), bucket: Buffer.from('__riak_client_test__') }
   const key = Buffer.from('key1')

@@ -1,13 +1,13 @@
 /**
- * The control listener: how `riak-admin` reaches a node that runs in another process.
+ * The control listener, through which `riak-admin` reaches a node in another process.
  *
  *     riak-admin ──{"secret":…,"argv":[…]}\n──▶ node
  *     riak-admin ◀──{"stdout":…,"exitCode":0}\n── node, which then closes
  *
- * It listens on loopback and wants the secret from the node's own file. One command a connection. A wrong secret
- * takes as long to compare as a right one, and the connection is closed without an answer.
+ * It listens on loopback, requires the secret from the node file, and accepts one command per connection. The secret is
+ * compared in constant time. On a mismatch, the connection is closed without a response.
  *
- * Not here: the commands (`console.ts`), the file with the secret (`commands/`).
+ * See `console.ts` for the commands and `commands/node-file.ts` for the node file.
  */
 
 import { createHash, timingSafeEqual } from 'node:crypto'
@@ -18,7 +18,7 @@ import { failed, type ConsoleAnswer } from './answer.ts'
 import { runConsole, type ConsoleNode } from './console.ts'
 import { tryParseJson } from '../../kernel/json.ts'
 
-/** Connections of riak-admin. */
+/** The maximum number of concurrent riak-admin connections. */
 export const controlConnectionsMax = 64
 /** The longest command, which may contain the properties of a bucket type. */
 export const controlLineBytesMax = 262_144
@@ -32,13 +32,13 @@ export interface ControlListenerOptions {
   readonly log: Log
   /** At least 128 random bits; the caller stores it where only the owner can read it. */
   readonly secret: string
-  /** The program's own commands, by their first word. */
+  /** Additional commands, keyed by name. */
   readonly own?: ReadonlyMap<string, OwnCommand>
 }
 
 const lineEnd = 0x0a
 
-/** @throws OperationError `BLOG_UNAVAILABLE` where the port is taken. */
+/** @throws OperationError `BLOG_UNAVAILABLE` if the port is in use. */
 export async function startControlListener(options: ControlListenerOptions): Promise<Listening> {
   const open = new Set<Connection>()
   const accept = (socket: Connection): void => {
@@ -74,7 +74,7 @@ export async function startControlListener(options: ControlListenerOptions): Pro
   }
 }
 
-/** Reads the first line, up to a limit of bytes; drops what follows it. */
+/** Reads the first line, up to a size limit, and discards the rest. */
 function readLine(socket: Connection, receive: (line: string) => void): void {
   const pieces: Uint8Array[] = []
   let bytes = 0
@@ -109,20 +109,20 @@ async function answer(options: ControlListenerOptions, line: string): Promise<st
 
 const controlRequest = z.object({ secret: z.string(), argv: z.array(z.string()) })
 
-/** Compares digests, which all have one length. */
+/** Compares digests, because `timingSafeEqual` requires equal lengths. */
 function isSame(sent: string, secret: string): boolean {
   const digest = (text: string): Buffer => createHash('sha256').update(text).digest()
   return timingSafeEqual(digest(sent), digest(secret))
 }
 
 /*
- * Commands that take longer than a request to the control port may: the first request starts the work, and the client
- * repeats the request until it is done. One at a time.
+ * Commands that can outlast the control port's request timeout. The first request starts the work, and the client polls
+ * until it is done. Only one such command runs at a time.
  */
 
-/** The client repeats the request after this. */
+/** The client's polling interval. */
 const pollMs = 200
-/** So many answers are kept for clients that have not asked again. */
+/** The maximum number of results retained for clients that have not collected them. */
 const answersMax = 16
 
 export class LongAnswers {
@@ -130,9 +130,9 @@ export class LongAnswers {
   #running: { readonly id: string; readonly what: string } | undefined
 
   /**
-   * @param id - a unique id of this piece of work.
-   * @param what - the answer for other clients meanwhile: `a backup is being written to PLACE`.
-   * @param begin - never rejects.
+   * @param id - uniquely identifies this run.
+   * @param description - shown to other clients meanwhile, e.g. `a checkpoint is being written to FOLDER`.
+   * @param start - must not reject.
    */
   answer(id: string, what: string, begin: () => Promise<ConsoleAnswer>): ConsoleAnswer {
     const known = this.#answers.get(id)

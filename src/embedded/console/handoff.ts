@@ -11,7 +11,7 @@ import { ok, type ConsoleAnswer } from './answer.ts'
 import { invalid, printReport, type CliqueOptions, type Report, type Row } from './clique.ts'
 import helpTexts from './help-texts.json' with { type: 'json' }
 
-/** Keyed by node; `undefined` where it does not answer. */
+/** Keyed by node. The value is `undefined` if the node did not respond. */
 export type SettingsOfNodes = ReadonlyMap<string, HandoffSettings | undefined>
 export type HandoffReports = ReadonlyMap<string, HandoffReport | undefined>
 
@@ -24,7 +24,7 @@ export interface HandoffAdmin {
   nowMs(): number
 }
 
-/** @param self - the node that is meant without `--node` and `--all`. */
+/** @param self - the target node when neither `--node` nor `--all` is given. */
 export async function handoff(
   admin: HandoffAdmin,
   ring: RingState,
@@ -59,7 +59,6 @@ export async function handoff(
   }
 }
 
-/** The nodes that did not answer. */
 export function silentIn(answers: ReadonlyMap<string, unknown>): readonly string[] {
   return [...answers.keys()].filter((node) => answers.get(node) === undefined)
 }
@@ -139,7 +138,7 @@ function details(
   return printReport([...report, ...unreachable(reports)], format)
 }
 
-/** By their names in `riak.conf`. */
+/** Returns the settings under their `riak.conf` names. */
 export function settingsRow({ limit, outbound, inbound, port }: HandoffSettings): Row {
   return {
     transfer_limit: limit,

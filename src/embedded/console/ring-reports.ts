@@ -1,5 +1,5 @@
 /**
- * `riak-admin` reports about the ring and its members, in Riak's words. Pure.
+ * `riak-admin` reports about the ring and its members, with the same output as Riak. Pure.
  * Source: basho/riak_core src/riak_core_console.erl, riak_core_cluster_cli.erl, basho/riak_kv
  * src/riak_kv_console.erl.
  */
@@ -125,7 +125,7 @@ export function clusterStatus(
   return printReport(report, format)
 }
 
-/** @param held - partitions for which that node holds data of other owners. */
+/** @param fallbacks - the partitions that the node holds on behalf of other owners. */
 export function partitions(
   ring: RingState,
   node: string,

@@ -1,8 +1,7 @@
 /**
- * `riak admin security …`: users, groups, sources and grants, in Riak's words.
+ * `riak admin security …`: users, groups, sources and grants, with the same output as Riak.
  *
- * Rows come in the order of their names, sources in the order in which they are tried; Riak's order is that of its
- * hash tables.
+ * Rows are sorted by name, and sources by precedence. Riak prints both in hash table order.
  *
  * Source: basho/riak rel/files/riak-admin; basho/riak_core src/riak_core_console.erl.
  */
@@ -26,7 +25,7 @@ import { groupBy } from '../../kernel/group-by.ts'
 
 type Options = Role['options']
 
-/** @param argv - what follows `security`. */
+/** @param argv - the arguments after `security`. */
 export async function security(
   admin: SecurityAdmin,
   [verb = '', ...args]: readonly string[],
@@ -97,7 +96,7 @@ function answerTo(refusals: SecurityErrors, ...lines: readonly string[]): Consol
   return failed(told.slice(0, -1), told.at(-1))
 }
 
-/** @returns the options, or what is wrong with them. */
+/** @returns the options, or an error message. */
 function readOptions(words: readonly string[]): Options | string {
   const odd = words.find((word) => !word.includes('='))
   if (odd !== undefined) {
@@ -109,7 +108,7 @@ function readOptions(words: readonly string[]): Options | string {
   })
 }
 
-/** What Riak's script does: the change, then the user or group as it is. */
+/** Applies the change and then prints the user or group, as Riak's script does. */
 async function changeRole(
   admin: SecurityAdmin,
   verb: string,
@@ -133,7 +132,7 @@ function printRole(admin: SecurityAdmin, kind: 'group' | 'user', given: string):
   return ok(...printRoles(admin, kind, [role]))
 }
 
-/** `<permissions> on any|<type> [bucket] to|from <users>`. @returns undefined if it is called wrongly. */
+/** `<permissions> on any|<type> [bucket] to|from <users>`. @returns undefined if the arguments are invalid. */
 async function changeGrant(
   admin: SecurityAdmin,
   verb: 'grant' | 'revoke',
@@ -155,7 +154,7 @@ function showGrants(admin: SecurityAdmin, name: string): ConsoleAnswer {
   return answerTo([{ reason: 'unknown_role', names: [name.toLowerCase()] }])
 }
 
-/** Like Riak on today's Erlang, the node keeps the list and lets TLS choose. */
+/** Like Riak on current Erlang releases, the node stores the list but leaves the choice of cipher to TLS. */
 async function ciphers(admin: SecurityAdmin, wanted: string | undefined): Promise<ConsoleAnswer> {
   const known = new Set(getCiphers())
   const split = (list: string): readonly string[] => list.split(':').filter((name) => name !== '')
@@ -179,11 +178,11 @@ async function ciphers(admin: SecurityAdmin, wanted: string | undefined): Promis
 }
 
 /*
- * Why `riak admin security` changed nothing: a sentence for people, and Riak's own term as the last line.
+ * Errors of `riak admin security`: a readable message, followed by Riak's error term.
  * Source: basho/riak_core src/riak_core_console.erl `security_error_xlate/1`.
  */
 
-/** A line for each refusal, and the last one for all. */
+/** Returns one line per error, then one Erlang term for all of them. */
 function refusalLines(refusals: SecurityErrors): readonly string[] {
   const terms = refusals.map(termOf)
   const [first] = terms
@@ -213,7 +212,7 @@ function termOf({ reason, names = [] }: SecurityError): Term {
  * Source: basho/riak_core src/riak_core_security.erl.
  */
 
-/** Each table stands between empty lines. */
+/** Surrounds a table with blank lines. */
 function framed(lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? [] : ['', ...lines, '']
 }
@@ -269,7 +268,7 @@ const grantColumns: readonly Column[] = [
   ['grants', 40],
 ]
 
-/** Three tables: what comes from groups, what the role has itself, and both together. */
+/** Prints three tables: inherited, direct and cumulative grants. */
 function printGrants(admin: SecurityAdmin, role: string): readonly string[] {
   const grants = effectiveGrants(role, admin.state.grants, (each) => admin.groupsOf(each))
   const placed = ({ on, permissions }: Grant): readonly string[] => [

@@ -1,7 +1,7 @@
 /**
  * `riak-admin show | set | describe`: the settings of `riak.conf` that an embedded node has, in Riak's tables.
  *
- * A setting holds until the node stops.
+ * A changed setting lasts until the node stops.
  *
  * Source: basho/clique src/clique_config.erl.
  */
@@ -19,14 +19,14 @@ interface NodeFacts {
 type Change = NonNullable<Parameters<HandoffAdmin['handoffSettings']>[0]>
 
 const described: Readonly<Record<string, string>> = {
-  nodename: "The node's name, by which the others know it.",
-  ring_size: 'How many partitions the ring has: fixed when the cluster was made.',
+  nodename: 'The name that identifies this node in the cluster.',
+  ring_size: 'The number of partitions in the ring, fixed when the cluster is created.',
   storage_backend:
     "Specifies the storage engine used for Riak's key-value data\n  and secondary indexes (if supported).",
-  transfer_limit: 'How many partitions a node hands over at once.',
-  'handoff.inbound': 'on or off: whether other nodes may begin to hand partitions over to it.',
-  'handoff.outbound': 'on or off: whether it begins to hand partitions over to others.',
-  'handoff.port': 'Where partitions come in.',
+  transfer_limit: 'The maximum number of concurrent handoffs per node.',
+  'handoff.inbound': 'Whether the node accepts new inbound handoffs (on or off).',
+  'handoff.outbound': 'Whether the node starts new outbound handoffs (on or off).',
+  'handoff.port': 'The port for inbound handoffs.',
 }
 
 const settable = ['transfer_limit', 'handoff.inbound', 'handoff.outbound']
@@ -76,7 +76,7 @@ async function set(
   if (wrong.length > 0) {
     return invalid(
       `Cannot be set here: ${wrong.join(' ')}`,
-      `A running node takes ${settable.join(', ')}; a limit is a number, the others are on or off.`,
+      `Settable at runtime: ${settable.join(', ')}. The limit is a number; the others are on or off.`,
     )
   }
   const change = changes.reduce<Change>((all, one) => ({ ...all, ...one }), {})

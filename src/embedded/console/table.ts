@@ -1,5 +1,5 @@
 /**
- * What reports are printed with: tables with borders, the table of members, times and sizes.
+ * Formatting helpers for reports: tables with borders, the table of members, times and sizes.
  * Source: basho/riak_core src/riak_core_console_table.erl; basho/clique src/clique_table.erl.
  */
 import { compareText } from '../../kernel/text.ts'
@@ -13,7 +13,7 @@ import {
 
 export type Column = readonly [title: string, width: number]
 
-/** @param rows - cells may have several lines. @returns nothing without rows. */
+/** @param rows - cells may span several lines. @returns an empty list if there are no rows. */
 export function table(
   columns: readonly Column[],
   rows: readonly (readonly string[])[],
@@ -37,7 +37,7 @@ export function centred(text: string, width: number): string {
   return text.padStart(text.length + Math.floor((width - text.length) / 2)).padEnd(width)
 }
 
-/** Names with commas, in lines that fit a column. Riak writes the names of a line backwards. @param names - sorted. */
+/** Wraps a comma-separated list to fit a column. Riak reverses the names on each line. @param names - sorted. */
 export function wrapNames(names: readonly string[], width: number): string {
   const lines: string[][] = []
   for (const name of names) {
@@ -83,7 +83,7 @@ export function titled(title: string): string {
   return `${'='.repeat(left)} ${title} ${'='.repeat(bars - left)}`
 }
 
-/** Share of the ring in percent, one digit after the point, five characters wide. */
+/** Formats a member's percentage of the ring with one decimal place, five characters wide. */
 export function share(owners: readonly string[], member: string): string {
   const owned = owners.filter((owner) => owner === member).length
   return ((owned * 100) / owners.length).toFixed(1).padStart(5)

@@ -1,5 +1,5 @@
 /**
- * `riak-admin transfers` and `transfer-limit`: what moves between the nodes, in Riak's words. Pure.
+ * `riak-admin transfers` and `transfer-limit`: handoffs between nodes, with the same output as Riak. Pure.
  * Source: basho/riak_core src/riak_core_console.erl `transfers/1`, `transfer_limit/1`, riak_core_format.erl.
  */
 
@@ -61,7 +61,7 @@ function oneTransfer(node: string, transfer: ActiveHandoff, size: number, nowMs:
   ]
 }
 
-/** Sender and receiver of a transfer; how much is left is not known. */
+/** Draws the sender and receiver of a transfer. The remaining amount is unknown. */
 function arrow(
   from: string,
   to: string,
@@ -115,7 +115,7 @@ export function transferLimits(settings: SettingsOfNodes): ConsoleAnswer {
   )
 }
 
-/** @param node - `undefined`: all nodes. */
+/** @param node - the target node, or `undefined` for all nodes. */
 export async function setTransferLimit(
   admin: Pick<HandoffAdmin, 'handoffSettings'>,
   text: string,

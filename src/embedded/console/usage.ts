@@ -1,5 +1,5 @@
 /**
- * The help of `riak-admin`. Its texts (`help-texts.json`) are Riak's own, with commands that an embedded node does not have.
+ * Help for `riak-admin`. `help-texts.json` is copied from Riak, so it also lists unsupported commands.
  * Source: basho/riak rel/files/riak-admin.
  */
 
@@ -10,19 +10,19 @@ export const adminUsage: string = joined(helpTexts.admin)
 
 /** The ring size is fixed. */
 export const resizeAdvice: readonly string[] = [
-  'An embedded ring keeps the size it was made with.',
+  'An embedded ring cannot be resized.',
   "For another size start a new cluster, then 'ringpost export' here and 'ringpost import' there.",
 ]
 
-/** The old commands changed the ring at once, without a plan. */
+/** The legacy commands changed the ring immediately, without a plan. */
 export function oldForm(command: string): readonly string[] {
   return [
-    `'${command} -f' is not served here: stage it with 'riak-admin cluster ${command}',`,
-    "look at 'riak-admin cluster plan', then 'riak-admin cluster commit'.",
+    `'${command} -f' is not supported: stage the change with 'riak-admin cluster ${command}',`,
+    "review 'riak-admin cluster plan', then run 'riak-admin cluster commit'.",
   ]
 }
 
-/** Riak's older names of what `cluster` stages. */
+/** Riak's message for the commands that `cluster` replaced. */
 export function deprecatedUsage(command: string): readonly string[] {
   return [
     `The '${command}' command has been deprecated in favor of the new `,
@@ -31,10 +31,10 @@ export function deprecatedUsage(command: string): readonly string[] {
   ]
 }
 
-/** How many words may follow each command of `security`, and which; no words for those without arguments. */
+/** The argument count and syntax of each `security` subcommand. */
 export const securityCommands: ReadonlyMap<
   string,
-  readonly [least: number, most: number, form?: string]
+  readonly [minArgs: number, maxArgs: number, syntax?: string]
 > = new Map([
   ['status', [0, 0]],
   ['enable', [0, 0]],
@@ -58,14 +58,14 @@ export const securityCommands: ReadonlyMap<
   ['ciphers', [0, 1]],
 ])
 
-/** How a command of `security` is called; all of them for one that has no arguments. */
+/** Returns the usage of a `security` subcommand, or the general help if it has no syntax entry. */
 export function securityUsageOf(verb: string): readonly string[] {
   const [, , form] = securityCommands.get(verb) ?? []
   if (form === undefined) return helpTexts.security
   return [`Usage: riak-admin security ${verb} ${form}`]
 }
 
-// Commands of Riak that an embedded node does not have: each fails, and says what to use instead.
+// Riak commands that an embedded node does not support. Each fails and suggests an alternative.
 
 const refusals: Readonly<Record<string, readonly string[]>> = helpTexts.missing
 
@@ -75,7 +75,7 @@ export function missingCommand(
   args: readonly string[],
 ): ConsoleAnswer | undefined {
   const name = command === 'reip_manual' ? 'reip' : command.replaceAll('_', '-')
-  // A real node answers the same where no repair runs.
+  // Matches the output of a real node when no repair is running.
   if (name === 'repair-2i' && args.join() === 'status') return ok('2i repair is not running')
   const refusal = refusals[name]
   return refusal && failed(refusal)

@@ -15,7 +15,7 @@ import { compareText } from '../../kernel/text.ts'
 import { printAtom, printTerm } from '../terms/print-term.ts'
 import type { RiakNode } from '../node/node.ts'
 
-/** @param vnodes - by partition. @param size - of the ring. */
+/** @param vnodes - keyed by partition. @param size - the ring size. */
 export function vnodeStatus(
   vnodes: ReadonlyMap<number, VnodeIdentity>,
   size: number,
@@ -45,7 +45,7 @@ export function vnodeStatus(
 
 const indexWidth = 49
 
-/** @param partitions - of this node. @param reports - only of vnodes that have had an exchange. */
+/** @param partitions - the partitions that this node owns. @param reports - one per vnode that has had an exchange. */
 export function aaeStatus(
   partitions: readonly number[],
   reports: readonly EntropyReport[],
@@ -87,9 +87,9 @@ export function aaeStatus(
 
 type Stat = ReturnType<RiakNode['stats']>[string]
 
-/** Texts that are atoms in Riak; every other text is a binary. */
+/** String statistics that are atoms in Riak. All other strings are binaries. */
 const atoms = new Set(['nodename', 'storage_backend', 'sys_heap_type'])
-/** Shown after all others. */
+/** Versions are listed last. */
 const isVersion = (name: string): boolean => name.endsWith('_version') && !name.startsWith('sys_')
 
 export function statusReport(node: Pick<RiakNode, 'name' | 'stats'>): ConsoleAnswer {

@@ -1,14 +1,14 @@
 /**
- * The Lab: a page on which somebody breaks and heals a cluster of embedded nodes by clicks.
+ * The Lab: a web page for injecting faults into a cluster of embedded nodes.
  *
- *     browser ──/state, twice a second──▶ nodes, ring, handoffs, what each vnode holds of one text
- *             ──/act──▶ kill, start, pause, cut, heal …
- *             ──/text──▶ read or save that text through one node, as a blog server would
- *             ──/settle──▶ choose the text where two people changed the same words
- *             ──/together──▶ a second page, where two type in one text at once
+ *     browser ──/state, twice a second──▶ nodes, ring, handoffs, the replicas of one document
+ *             ──/act──▶ kill, start, pause, cut (partition), heal …
+ *             ──/text──▶ read or save the document through one node, as a blog server would
+ *             ──/settle──▶ resolve an edit conflict
+ *             ──/together──▶ a second page, for collaborative editing
  *
- * It serves only pages and programs of this machine: another `Host`, or a page of another site, is refused.
- * Not here: how a node is killed (`lab-nodes.ts`), and how the text is stored (by the nodes' tenant).
+ * Only local clients are served: requests with a foreign `Host` or `Origin` are rejected. See `lab-nodes.ts` for node
+ * control. The tenant stores the document.
  */
 
 import { readFile } from 'node:fs/promises'
@@ -22,17 +22,17 @@ export interface LabNode {
   readonly name: string
   readonly state: 'up' | 'paused' | 'down' | 'silent'
   readonly cut: readonly string[]
-  /** Partitions that it keeps for other nodes. */
+  /** The number of partitions held as a fallback for other nodes. */
   readonly hints: number
   readonly handoffs: readonly { readonly kind: string; readonly to: string }[]
 }
 
-/** One vnode's copy of the shared text. */
+/** One vnode's replica of the document. */
 export interface LabReplica {
   readonly node: string
   readonly partition: number
   readonly isPrimary: boolean
-  /** Node (`dev1`) → how many writes it counted. */
+  /** The vector clock, summed per node (`dev1`). */
   readonly clock: Readonly<Record<string, number>>
   readonly siblings: number
 }
@@ -53,10 +53,10 @@ export interface LabText {
   readonly clashes: readonly LabClash[]
 }
 
-/** Two people changed the same words: both texts are kept until somebody chooses. */
+/** An edit conflict. Both versions are stored until a user resolves it. */
 export interface LabClash {
   readonly id: string
-  /** The text that is shown until then. */
+  /** The version displayed while the conflict is unresolved. */
   readonly shown: LabSide
   readonly hidden: LabSide
   readonly choices: readonly LabChoice[]
@@ -73,26 +73,26 @@ export type LabChoice = (typeof labChoices)[number]
 export const labVerbs = ['kill', 'start', 'pause', 'resume', 'wipe', 'cut', 'heal'] as const
 export type LabVerb = (typeof labVerbs)[number]
 
-/** The nodes. */
+/** Inspects and controls the cluster. */
 export interface LabNodes {
   look(): Promise<LabView>
-  /** @param nodes - one, or for `cut` one side. @returns what was done, in words. */
+  /** @param nodes - one node, or one side of the partition for `cut`. @returns a status message. */
   act(verb: LabVerb, nodes: readonly string[]): Promise<string>
 }
 
-/** A text that two people type in at once. */
+/** A collaborative editing session. */
 export interface LabTogether {
-  /** Takes what an editor reports, as fields of a form. @returns its answer, for JSON. */
+  /** Applies an editor's form-encoded sync request. @returns the JSON-serialisable response. */
   meet(node: string, by: string, report: string): Promise<unknown>
 }
 
-/** The text that two people write, each through a node: an object that the nodes' tenant stores. */
+/** The demo document, which the tenant stores and two users edit through different nodes. */
 export interface LabTexts {
   readonly at: { readonly type: string; readonly bucket: string; readonly key: string }
   read(node: string): Promise<LabText>
-  /** @param revision - on which the text was written. */
+  /** @param revision - the base revision of the edit. */
   write(node: string, body: string, revision: string, by: string): Promise<LabText>
-  /** Ends a clash; one that is settled already changes nothing. */
+  /** Resolves a conflict. Does nothing if it is already resolved. */
   settle(node: string, clash: string, choice: LabChoice): Promise<LabText>
   /** Returns the browser script at a URL path. The host application bundles them. */
   script(path: string): string | undefined
@@ -121,10 +121,10 @@ const headers: readonly (readonly [string, string])[] = [
 ]
 
 const textCharsMax = 100_000
-/** Any text of that length fits, as JSON. */
+/** Large enough for `textCharsMax` characters encoded as JSON. */
 const bodyBytesMax = 1_048_576
 
-/** The page of the Lab. @throws OperationError if the port is in use. */
+/** Starts the Lab's HTTP server. @throws OperationError if the port is in use. */
 export function openLab(
   network: HttpNetwork,
   port: number,
@@ -137,7 +137,7 @@ export function openLab(
   )
 }
 
-/** @param port - this page's own. @returns what answers its requests. */
+/** @param port - the port that the Lab listens on. @returns the request handler. */
 export function createLab(
   nodes: LabNodes,
   texts: Pick<LabTexts, 'read' | 'write' | 'settle' | 'script' | 'together'>,
@@ -174,13 +174,13 @@ export function createLab(
       }
       case 'POST /act': {
         const form = fieldsOf(request, { verb: z.enum(labVerbs), nodes: z.array(text) })
-        if (form === undefined) return json({ said: 'no such verb' }, 400)
+        if (form === undefined) return json({ said: 'unknown operation' }, 400)
         return json({ said: await nodes.act(form.verb, form.nodes) })
       }
       default: {
         const script = texts.script(url.pathname)
         return script === undefined
-          ? answer(404, 'text/plain', Buffer.from('The Lab has no such page.'))
+          ? answer(404, 'text/plain', Buffer.from('Page not found.'))
           : answer(200, 'text/javascript; charset=utf-8', Buffer.from(script))
       }
     }
@@ -190,9 +190,9 @@ export function createLab(
     const origin = headers.get('origin')
     const isOurs = hosts.has(headers.get('host') ?? '')
     const isOwnPage = origin === undefined || hosts.has(origin.replace('http://', ''))
-    // A page that somebody made point here must not break, nor see, anything.
+    // Guards against DNS rebinding and cross-site requests.
     if (!isOurs || !isOwnPage) {
-      return answer(403, 'text/plain', Buffer.from('Only for this machine.'))
+      return answer(403, 'text/plain', Buffer.from('Only local requests are allowed.'))
     }
     const url = parseUrl(`http://localhost${request.target}`)
     try {
@@ -211,9 +211,9 @@ function json(value: unknown, status = 200): HttpResponse {
   return answer(status, 'application/json', jsonBytes(value))
 }
 
-/** @returns undefined where a field is missing, or of another kind. */
+/** @returns undefined if a field is missing or has the wrong type. */
 function fieldsOf<Shape extends z.ZodRawShape>({ body }: HttpRequest, shape: Shape) {
   const text = utf8(body)
-  if (text.length > textCharsMax) throw new Error('that is too long for the Lab')
+  if (text.length > textCharsMax) throw new Error('the text is too long for the Lab')
   return z.object(shape).safeParse(JSON.parse(text)).data
 }

@@ -1,4 +1,4 @@
-/** The nodes on the page of the Lab: they are asked by their control ports, and stopped by signals. */
+/** Node control for the Lab page. Queries use the control ports, and nodes are stopped with signals. */
 
 import { createHash } from 'node:crypto'
 import { OperationError } from '../../kernel/errors.ts'
@@ -23,7 +23,7 @@ import {
   wipeNode,
 } from './verbs.ts'
 
-/** Siblings are shown for this time, then merged, as a server does later. */
+/** Siblings stay visible for this long and are then merged, as a blog server would do. */
 const siblingsShownMs = 5_000
 
 export function createLabNodes(lab: Omit<Laboratory, 'terminal'>, texts: LabTexts): LabNodes {
@@ -41,7 +41,7 @@ export function createLabNodes(lab: Omit<Laboratory, 'terminal'>, texts: LabText
     isMerging = true
     void texts
       .merge(node.name)
-      // The page repeats the request.
+      // The page's polling triggers a retry.
       .catch(() => undefined)
       .then(() => {
         isMerging = false
@@ -62,7 +62,7 @@ export function createLabNodes(lab: Omit<Laboratory, 'terminal'>, texts: LabText
   }
 }
 
-/** @returns a sentence about the result. */
+/** @returns a status message. */
 async function act(
   lab: Omit<Laboratory, 'terminal'>,
   verb: LabVerb,
@@ -95,7 +95,7 @@ async function act(
   return sentences.join('; ')
 }
 
-/** Without nodes that have left the cluster, whose data is still on the disk. */
+/** Omits nodes that have left the cluster but still have data on disk. */
 function viewOf(nodes: readonly SeenNode[], replicas: readonly LabReplica[]): LabView {
   const reports = nodes.flatMap(({ report }) => report ?? [])
   const members = new Set(reports.flatMap((report) => report.members.map(({ name }) => name)))

@@ -1,4 +1,4 @@
-/** Starts, finds and ends the process of one node. */
+/** Starts, finds and stops a node's process. */
 
 import { spawn, type ChildProcess } from 'node:child_process'
 import { open, readFile } from 'node:fs/promises'
@@ -10,14 +10,14 @@ import { isAlive, starterVariable } from '../../terminal/processes.ts'
 import type { LaboratorySettings } from './place.ts'
 import { systemCode } from '../../kernel/errors.ts'
 
-/** Long enough for a disk that is repaired after a kill, on a busy machine. */
+/** Long enough for crash recovery on a busy machine. */
 const startMsMax = 60_000
-/** Longer than a node waits for requests when it stops. */
+/** Longer than a node's shutdown grace period. */
 const stopMsMax = 20_000
 const lookMs = 20
 
 export interface StartSettings extends Omit<LaboratorySettings, 'nodes' | 'basePort'> {
-  /** Or the ports of its last start. */
+  /** The base port, or the ports that the node last used. */
   readonly basePort: number | Pick<NodeFile, 'pb' | 'http'>
   readonly isAlone?: boolean
 }
@@ -44,7 +44,7 @@ export function logFileOf(dataFolder: string, name: string): string {
   return join(riakFolder(dataFolder), `${shortName(name)}.log`)
 }
 
-/** It outlives this process, unless that is its starter. */
+/** The node outlives this process, unless this process is `settings.starter`. */
 export async function spawnNode(
   dataFolder: string,
   name: string,
@@ -56,7 +56,7 @@ export async function spawnNode(
     const program = process.argv[1] ?? ''
     const args = [...process.execArgv, program, ...nodeArguments(name, settings)]
     const child = spawn(process.execPath, args, {
-      // So that Ctrl-C reaches only this process, which stops the nodes in order.
+      // Ctrl-C must reach only this process, which then stops the nodes gracefully.
       detached: true,
       env: {
         ...process.env,
@@ -78,7 +78,7 @@ export async function findNode(dataFolder: string, name: string): Promise<NodeFi
   return (await readNodeFiles(dataFolder)).find((file) => file.name === name)
 }
 
-/** @throws CommandError (1) if it ends, or takes too long. */
+/** @throws CommandError (1) if the node exits or its startup times out. */
 export async function whenUp(
   dataFolder: string,
   name: string,
@@ -91,31 +91,31 @@ export async function whenUp(
     await setTimeout(lookMs)
   }
   const log = logFileOf(dataFolder, name)
-  throw new CommandError(`${shortName(name)} did not start: ${log} says why`)
+  throw new CommandError(`${shortName(name)} did not start: see ${log}`)
 }
 
-/** Resolves when the process has ended. @throws CommandError (1) if it does not. */
+/** Resolves when the process has exited. @throws CommandError (1) on timeout. */
 export async function endNode(file: NodeFile, signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
-  // A paused process receives SIGTERM only after it was continued.
+  // A paused process handles SIGTERM only after it is resumed.
   if (signal === 'SIGTERM') signalNode(file, 'SIGCONT')
   signalNode(file, signal)
   for (let waitedMs = 0; waitedMs < stopMsMax; waitedMs += lookMs) {
     if (!isAlive(file.pid)) return
     await setTimeout(lookMs)
   }
-  throw new CommandError(`${shortName(file.name)} (process ${file.pid}) does not end`)
+  throw new CommandError(`${shortName(file.name)} (process ${file.pid}) did not exit`)
 }
 
 export function signalNode(file: NodeFile, signal: NodeJS.Signals): void {
   try {
     process.kill(file.pid, signal)
   } catch (error) {
-    // It has ended meanwhile.
+    // ESRCH means that the process has already exited.
     if (systemCode(error) !== 'ESRCH') throw error
   }
 }
 
-/** Only Linux shows it, in /proc; elsewhere a paused node just does not answer. */
+/** Requires Linux's /proc. On other systems, a paused node appears unresponsive. */
 export async function isPaused({ pid }: Pick<NodeFile, 'pid'>): Promise<boolean> {
   const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => '')
   return /^\S+ \(.*\) T/s.test(stat)

@@ -1,8 +1,8 @@
 /**
- * Where the nodes of a laboratory are, which is never where a blog keeps its texts:
+ * Locates the lab's data folder, which is separate from the blog's by default:
  *
- *     --data, RINGPOST_DATA     the folder that they name
- *     ./data                    where an older version made a blog's folder a laboratory
+ *     --data, RINGPOST_DATA     the specified folder
+ *     ./data                    if an older version turned the blog's folder into a lab
  *     ./lab                     otherwise
  */
 
@@ -27,7 +27,7 @@ import { tryParseJson } from '../../kernel/json.ts'
 
 const ownFolder = './lab'
 
-/** For `riak start --nodes`. @returns undefined: RINGPOST_DATA names it. */
+/** Returns the folder for `riak start --nodes`, or undefined if RINGPOST_DATA is set. */
 export async function folderToStart(): Promise<string | undefined> {
   if (getConfiguredDataFolder() !== undefined) return undefined
   return (await readSettings(resolve(defaultDataFolder))) === undefined
@@ -36,10 +36,11 @@ export async function folderToStart(): Promise<string | undefined> {
 }
 
 /**
- * For commands about nodes that were started. Where none of a laboratory runs, they may be about the node of `riak start`.
+ * Returns the folder for commands that act on running nodes. If no lab node is running, they may target a single node
+ * started by `riak start`.
  *
- * @param isMeant - may be false for the node of a blog's server.
- * @returns undefined: the data folder.
+ * @param matches - lets the caller exclude the node inside a blog server.
+ * @returns undefined if RINGPOST_DATA is set.
  */
 export async function folderOfNodes(
   isMeant: (file: NodeFile) => boolean = () => true,
@@ -58,9 +59,9 @@ async function runsIn(
 }
 
 /**
- * For `riak admin`, which may change what a blog's node has.
+ * Resolves the environment for `riak admin`, which can also target a blog's node.
  *
- * @throws CommandError (2) if a blog and a laboratory run side by side, and nothing says which is meant.
+ * @throws CommandError (2) if both a blog and a lab are running and the target is ambiguous.
  */
 export async function adminEnvironment(
   argv: readonly string[],
@@ -71,32 +72,32 @@ export async function adminEnvironment(
   if (folder === undefined) return environment
   if (folder === ownFolder && (await runsIn(defaultDataFolder))) {
     throw new CommandError(
-      `a blog runs on ${defaultDataFolder} and a laboratory on ${ownFolder}: ` +
-        `write RINGPOST_DATA=${ownFolder} before the command, or RINGPOST_DATA=${defaultDataFolder}`,
+      `a blog is running on ${defaultDataFolder} and a lab on ${ownFolder}: ` +
+        `prefix the command with RINGPOST_DATA=${ownFolder} or RINGPOST_DATA=${defaultDataFolder}`,
       2,
     )
   }
   return { ...environment, dataFolder: resolve(folder) }
 }
 
-/** A server of a blog has run on it. */
+/** Whether this is the default blog folder, or a blog server has used it. */
 export function isOfBlog(dataFolder: string): boolean {
   return existsSync(join(dataFolder, 'session-secret')) || dataFolder === resolve(defaultDataFolder)
 }
 
-/** @throws CommandError (1) if RINGPOST_DATA, which says where the blog is, would have its store become a laboratory. */
+/** @throws CommandError (1) if RINGPOST_DATA points to a blog's store, which would be turned into a lab. */
 export async function assertNoBlog(): Promise<void> {
   const folder = resolve(getConfiguredDataFolder() ?? ownFolder)
   if (getConfiguredDataFolder() === undefined || !existsSync(levelFolder(folder))) return
   if ((await readSettings(folder)) !== undefined) return
   throw new CommandError(
-    `RINGPOST_DATA is ${folder}, where a blog has its store, and a laboratory is there to be broken: ` +
-      `give it a folder of its own with --data ${ownFolder}. ` +
+    `RINGPOST_DATA is ${folder}, which holds a blog, and lab commands can destroy data: ` +
+      `use a separate folder with --data ${ownFolder}. ` +
       `With --data ${quoteShellArgument(shortPath(folder))} the blog's store becomes the cluster`,
   )
 }
 
-/** A command for these nodes, as it is typed in this folder: `npx ringpost riak heal`. */
+/** Formats a shell command that targets these nodes from the current directory: `npx ringpost riak heal`. */
 export function nodeCommand(dataFolder: string, words: string): string {
   const isKnown = [ownFolder, defaultDataFolder].some((folder) => resolve(folder) === dataFolder)
   const command = formatCliCommand(`riak ${words}`)
@@ -112,9 +113,9 @@ export interface LaboratorySettings {
   readonly timers: 'riak' | 'laboratory'
   readonly sync: boolean
   readonly javascript: boolean
-  /** Absent: the one in the data folder. */
+  /** Defaults to the cookie file in the data folder. */
   readonly cookieFile?: string
-  /** The process of `riak start --nodes`, with which all of them end; absent: it ended in order. */
+  /** The PID of `riak start --nodes`. All nodes exit with that process. Absent after a graceful shutdown. */
   readonly starter?: number
 }
 
@@ -150,14 +151,14 @@ export async function writeSettings(
   }
 }
 
-/* The secret that the nodes of a cluster share: from a file, or made at the first start. */
+/* The cluster's shared secret (cookie) is read from a file or generated on first start. */
 
 export function ownCookieFile(dataFolder: string): string {
   return join(riakFolder(dataFolder), 'cookie')
 }
 
 /**
- * @param file - `--cookie-file`; undefined: the one in the data folder, which is created if it is missing.
+ * @param file - `--cookie-file`. Defaults to the file in the data folder, which is created if it is missing.
  * @throws CommandError (2) if the file cannot be read, or the secret is too short.
  */
 export async function clusterCookie(
@@ -183,7 +184,7 @@ export async function clusterCookie(
   const cookie = text.trim()
   if (cookie.length >= 8) return Buffer.from(cookie)
   throw new CommandError(
-    `the cookie in ${path} is shorter than 8 characters: anybody could guess it`,
+    `the cookie in ${path} is shorter than 8 characters: use a longer secret`,
     2,
   )
 }

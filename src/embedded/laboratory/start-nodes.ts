@@ -1,10 +1,10 @@
 /**
- * `ringpost riak start --nodes N`: a cluster on this machine, each node its own process.
+ * `ringpost riak start --nodes N`: starts a local cluster with one process per node.
  *
  *     start dev1 … devN ──▶ join ──▶ plan ──▶ commit ──▶ wait for all transfers ──▶ wait for Ctrl-C
  *
- * On folders of an earlier cluster only new nodes are joined, and members beyond N hand over what they have and leave. All
- * nodes end with this process, also those that were restarted meanwhile.
+ * If the folder already holds a cluster, only new nodes are joined, and members beyond N hand off their data and leave.
+ * All nodes exit with this process, including restarted ones.
  */
 
 import type { ChildProcess } from 'node:child_process'
@@ -45,7 +45,7 @@ export interface StartNodesOptions extends Laboratory {
 const lookMs = 50
 const endMsMax = 2_000
 
-/** Resolves when it was stopped by a signal. */
+/** Resolves after a signal has stopped the cluster. */
 export async function startNodes(options: StartNodesOptions): Promise<void> {
   const { environment, terminal } = options
   const { dataFolder } = environment
@@ -53,7 +53,7 @@ export async function startNodes(options: StartNodesOptions): Promise<void> {
   const running = await readNodeFiles(dataFolder)
   if (running.length > 0) {
     const names = running.map(({ name, pid }) => `${shortName(name)} (process ${pid})`).join(', ')
-    throw new CommandError(`on the data folder ${dataFolder} nodes run already: ${names}`)
+    throw new CommandError(`nodes are already running on the data folder ${dataFolder}: ${names}`)
   }
   const ending = listenForShutdown(terminal)
   const names = Array.from({ length: settings.nodes }, (_, n) => nodeNamed(String(n + 1)))
@@ -61,7 +61,7 @@ export async function startNodes(options: StartNodesOptions): Promise<void> {
   let lab: { readonly close: () => Promise<void> } | undefined
   try {
     await writeSettings(dataFolder, settings)
-    // Before the nodes start, which all read it.
+    // Create the cookie first, because every node reads it at startup.
     await clusterCookie(dataFolder, settings.cookieFile, options.machine.random)
     terminal.tell(`starting ${pluralise(names.length, 'node')}`)
     const children = await startAll({ ...options, settings }, names)
@@ -86,7 +86,7 @@ export async function startNodes(options: StartNodesOptions): Promise<void> {
   }
 }
 
-/** The page of the Lab, on the base port. */
+/** Serves the Lab page on the base port. */
 async function openLabPage(
   options: StartNodesOptions,
 ): Promise<{ readonly close: () => Promise<void> } | undefined> {
@@ -96,16 +96,16 @@ async function openLabPage(
   const nodes = createLabNodes(options, texts)
   try {
     const page = await openLab(machine.httpNetwork, settings.basePort, nodes, texts)
-    terminal.print(`The Lab, to click on: http://127.0.0.1:${page.port}`)
+    terminal.print(`Open the Lab: http://127.0.0.1:${page.port}`)
     return { close: () => page.close().finally(() => texts.close()) }
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error)
-    terminal.tell(`The Lab has no page: ${why}`)
+    terminal.tell(`The Lab page is unavailable: ${why}`)
     return texts
   }
 }
 
-/** A node that does not start is named, and the others go on. @throws CommandError (1) if none starts. */
+/** Reports nodes that fail to start and continues with the rest. @throws CommandError (1) if none starts. */
 async function startAll(
   { environment, settings, terminal }: StartNodesOptions,
   names: readonly string[],
@@ -127,14 +127,14 @@ async function startAll(
   return children
 }
 
-/** @throws CommandError (1) if the node does not answer. */
+/** @throws CommandError (1) if the node does not respond. */
 export async function reportOf(dataFolder: string, name: string): Promise<NodeReport> {
   const report = await askReport(dataFolder, name)
   if (report !== undefined) return report
-  throw new CommandError(`${shortName(name)} does not answer`)
+  throw new CommandError(`${shortName(name)} is not responding`)
 }
 
-/** Members that are not wanted any more hand over what they have, and leave. @throws CommandError (1) if one cannot. */
+/** Makes surplus members hand off their data and leave. @throws CommandError (1) if one cannot. */
 async function sendOthersAway(
   options: StartNodesOptions,
   children: ReadonlyMap<string, ChildProcess>,
@@ -148,10 +148,10 @@ async function sendOthersAway(
   const leaving = await startAll(options, others)
   if (leaving.size < others.length) {
     throw new CommandError(
-      'a node that does not start cannot hand over what it has: none was sent away',
+      'a node failed to start and cannot hand off its data, so no nodes were removed',
     )
   }
-  options.terminal.tell(`${others.map(shortName).join(', ')} hand over what they have, and leave`)
+  options.terminal.tell(`handing off data and removing ${others.map(shortName).join(', ')}`)
   for (const name of others) {
     const answer = await askNode(dataFolder, ['cluster', 'leave', name], undefined, first)
     if (answer?.exitCode !== 0) throw refused(`${shortName(name)} cannot leave`, answer?.stdout)
@@ -177,9 +177,9 @@ async function formCluster(
     throw refused(`${shortName(name)} cannot join`, answer?.stdout)
   }
   if (missing.length > 0) {
-    terminal.tell(`${missing.map(shortName).join(', ')} join ${shortName(first)}`)
+    terminal.tell(`joining ${missing.map(shortName).join(', ')} to ${shortName(first)}`)
     await commitPlan(dataFolder, children, ending)
-    terminal.tell('the partitions are shared out')
+    terminal.tell('rebalancing partitions')
   }
   while (!ending.isRequested() && !(await isSettled(dataFolder, alive(), children.size))) {
     await setTimeout(lookMs)
@@ -189,7 +189,7 @@ async function formCluster(
 const isRunning = ({ exitCode, signalCode }: ChildProcess): boolean =>
   exitCode === null && signalCode === null
 
-/** A node that was killed stops answering a moment before its end is known. */
+/** A killed node stops responding shortly before its exit event arrives. */
 async function hasEnded(child: ChildProcess | undefined): Promise<boolean> {
   if (child === undefined || !isRunning(child)) return true
   const signal = AbortSignal.timeout(endMsMax)
@@ -211,22 +211,22 @@ async function commitPlan(
 ): Promise<void> {
   while (!ending.isRequested()) {
     const [node] = namesOf(children, isRunning)
-    // The others wait for a member that has ended, until it is marked as down.
+    // The ring cannot converge until an exited member is marked as down.
     for (const name of namesOf(children, (child) => !isRunning(child))) {
       await askNode(dataFolder, ['down', name], undefined, node)
     }
     const answer = await askNode(dataFolder, ['laboratory', 'commit'], undefined, node)
     if (answer?.exitCode === 0) return
     if (answer === undefined && (await hasEnded(children.get(node ?? '')))) continue
-    // The nodes have not told each other the new ring yet.
+    // Retry while the new ring is still being gossiped.
     if (!/not-ready|plan-changed/.test(answer?.stdout ?? '')) {
-      throw refused('the joining nodes cannot be committed', answer?.stdout)
+      throw refused('the cluster plan could not be committed', answer?.stdout)
     }
     await setTimeout(lookMs)
   }
 }
 
-/** @param count - the nodes that were to form the cluster. Without all of them, nobody waits for their partitions. */
+/** @param count - the expected number of nodes. If any has exited, pending transfers are not awaited. */
 async function isSettled(
   dataFolder: string,
   alive: readonly string[],
@@ -243,7 +243,7 @@ async function isSettled(
 }
 
 function refused(what: string, stdout: string | undefined): CommandError {
-  return new CommandError(`${what}: ${stdout?.trim() ?? 'no answer'}`)
+  return new CommandError(`${what}: ${stdout?.trim() ?? 'no response'}`)
 }
 
 function tellReady(
@@ -260,38 +260,38 @@ function tellReady(
   )
   if (tenant === undefined) return
   const addresses = files.map(({ pb }) => `${pb.host}:${pb.port}`)
-  terminal.print(`A blog on it: ${tenant.startCommand(dataFolder, addresses)}`)
+  terminal.print(`Start a blog: ${tenant.startCommand(dataFolder, addresses)}`)
 }
 
 function tellWords({ environment, terminal, settings }: StartNodesOptions): void {
   const one = Math.min(3, settings.nodes)
   const side = settings.nodes > 3 ? '1,2' : '1'
   const cut = settings.nodes > 1 ? [`partition ${side}`, 'heal'] : []
-  terminal.print('To break it and to heal it, in another terminal:')
+  terminal.print('To inject and heal faults, run in another terminal:')
   terminal.print(`  cd ${quoteShellArgument(process.cwd())}`)
   for (const words of [`kill ${one}`, `start ${one}`, ...cut, 'status']) {
     terminal.print(`  ${nodeCommand(environment.dataFolder, words)}`)
   }
 }
 
-/** A server runs on one node alone: its folder is a laboratory's as long as it has more. */
+/** A blog server embeds a single node, so it cannot use its folder while that holds a cluster. */
 async function tellWayBack({ environment, terminal, settings }: StartNodesOptions): Promise<void> {
   const { dataFolder } = environment
   if (settings.nodes > 1) {
     const back = nodeCommand(dataFolder, 'start --nodes 1')
     terminal.tell(
-      `These nodes have the blog of ${dataFolder}: \`npm start\` cannot run it there now.`,
+      `The blog in ${dataFolder} is now stored on a cluster, so \`npm start\` cannot open it.`,
     )
-    terminal.tell(`The way back to one node: end this, then ${back}`)
+    terminal.tell(`To return to one node, stop this command and run ${back}`)
     return
   }
   await removeSettings(dataFolder)
   terminal.tell(
-    `The blog of ${dataFolder} is on one node: end this, and start its server as before.`,
+    `The blog in ${dataFolder} is on one node. Stop this command and start the server as usual.`,
   )
 }
 
-/** Reports a node that ends, or has ended since it was up; the others go on. */
+/** Reports each node that exits or has already exited. The other nodes keep running. */
 function watch(
   children: ReadonlyMap<string, ChildProcess>,
   { environment: { dataFolder }, terminal }: StartNodesOptions,
@@ -304,14 +304,14 @@ function watch(
       const report = other && (await askReport(dataFolder, other.name))
       const short = shortName(name)
       const again = nodeCommand(dataFolder, `start ${short}`)
-      // A member that leaves ends by itself. One that was killed may not have joined yet.
+      // Check the exit code too: a killed node may be missing from the ring because it had not joined yet.
       const hasLeft =
         child.exitCode === 0 && report?.members.every((member) => member.name !== name) === true
       const how = child.signalCode ?? `code ${child.exitCode ?? 0}`
       terminal.tell(
         hasLeft
-          ? `${short} has left the cluster: ${again} starts it as a cluster of its own`
-          : `${short} has ended (${how}): ${again} starts it again`,
+          ? `${short} has left the cluster: ${again} starts it as a standalone node`
+          : `${short} has exited (${how}): ${again} starts it again`,
       )
     }
     if (isRunning(child)) child.on('exit', () => void tell())

@@ -1,6 +1,6 @@
 /**
- * `ringpost riak status`: the nodes of a data folder on one screen of 80 columns, with their partitions and transfers, and
- * each fault with the command that ends it.
+ * `ringpost riak status`: prints the nodes of a data folder in 80 columns, with their partitions and transfers, and
+ * each fault with the command that fixes it.
  *
  *     node  state   ring    hints  pb    http  process
  *     dev1  up      20.3 %     12  8017  8018  4711
@@ -33,11 +33,11 @@ export async function showNodes(dataFolder: string, terminal: Terminal): Promise
   for (const line of drawNodes(nodes, typed)) terminal.print(line)
 }
 
-/** The node of a blog server or a command, which has no cluster. */
+/** Prints the standalone node inside a blog server or CLI command. */
 async function showAlone(file: NodeFile, terminal: Terminal): Promise<void> {
   const { name, program, pid, pb, http } = file
   if ((await askAt(file, ['member-status'])) === undefined) {
-    throw new CommandError(`${name} does not answer`)
+    throw new CommandError(`${name} is not responding`)
   }
   const places = [`pb ${pb.host}:${pb.port}`]
   if (http !== undefined) places.push(`http ${http.host}:${http.port}`)
@@ -46,7 +46,7 @@ async function showAlone(file: NodeFile, terminal: Terminal): Promise<void> {
   )
 }
 
-/** All nodes of a data folder, sorted by name: those that run, and those that did before. */
+/** Returns all running and stopped nodes of a data folder, sorted by name. */
 export async function lookAtNodes(dataFolder: string): Promise<readonly SeenNode[]> {
   const files = await readNodeFiles(dataFolder)
   const running = await Promise.all(files.map((file) => look(dataFolder, file)))
@@ -60,7 +60,7 @@ export async function lookAtNodes(dataFolder: string): Promise<readonly SeenNode
 
 async function look(dataFolder: string, file: NodeFile): Promise<SeenNode> {
   const { name } = file
-  // A paused node would not answer until the timeout.
+  // A request to a paused node would block until the timeout.
   if (await isPaused(file)) return { name, state: 'paused', file, report: undefined }
   const report = await askReport(dataFolder, name)
   return { name, state: report === undefined ? 'silent' : 'up', file, report }
@@ -72,10 +72,10 @@ async function namesOnDisk(dataFolder: string): Promise<readonly string[]> {
   return folders.map(({ name }) => `${name}@127.0.0.1`)
 }
 
-/** How a command of `ringpost riak` is typed. */
+/** Formats a `ringpost riak` subcommand for the shell. */
 type CommandText = (words: string) => string
 
-/** @param nodes - those that run, and those that did before. */
+/** @param nodes - both running and stopped nodes. */
 export function drawNodes(nodes: readonly SeenNode[], typed: CommandText): readonly string[] {
   const all = nodes.flatMap(({ report }) => report ?? [])
   const [first] = all.toSorted((a, b) => b.members.length - a.members.length)
@@ -86,13 +86,13 @@ export function drawNodes(nodes: readonly SeenNode[], typed: CommandText): reado
   const joining = `cluster join ${shortName(cluster)}`
   const faults = [
     ...faultsOf(nodes, reports, typed),
-    ...alone.map((node) => `${node} is alone: ${typed(`admin --node ${node} ${joining}`)}`),
+    ...alone.map((node) => `${node} is standalone: ${typed(`admin --node ${node} ${joining}`)}`),
   ]
   return [
     ...table(nodes, reports),
     '',
     ...summary(reports),
-    ...(faults.length === 0 ? [] : ['', 'Faults, and what ends them:', ...faults.map(indented)]),
+    ...(faults.length === 0 ? [] : ['', 'Faults and how to fix them:', ...faults.map(indented)]),
   ]
 }
 
@@ -128,7 +128,7 @@ function table(nodes: readonly SeenNode[], reports: readonly NodeReport[]): read
   )
 }
 
-/** The member as the node itself shows it, or, if it does not answer, as others do. */
+/** Prefers the node's own report, and falls back to another node's if it did not respond. */
 function memberOf(name: string, reports: readonly NodeReport[]) {
   const report = reports.find((each) => each.name === name) ?? reports[0]
   const size = report?.owners.length ?? 0
@@ -137,9 +137,9 @@ function memberOf(name: string, reports: readonly NodeReport[]) {
 
 function stateOf({ name, state }: SeenNode, reports: readonly NodeReport[]): string {
   if (reports.length === 0) return state
-  const status = memberOf(name, reports).member?.status ?? 'no member'
+  const status = memberOf(name, reports).member?.status ?? 'non-member'
   // It has left, or has never joined.
-  if (status === 'no member' && state === 'down') return status
+  if (status === 'non-member' && state === 'down') return status
   return status === 'valid' || status === state ? state : `${state}, ${status}`
 }
 
@@ -154,23 +154,23 @@ function shareOf(
 
 function summary(reports: readonly NodeReport[]): readonly string[] {
   const [first] = reports
-  if (first === undefined) return ['No node answers.']
+  if (first === undefined) return ['No node is responding.']
   const isAgreed = reports.every(({ isReady }) => isReady)
   const agreement = isAgreed ? 'all agree on the ring' : 'not all agree on the ring yet'
   const claimants = [...new Set(reports.map(({ claimant }) => claimant))]
   const moving = Math.max(...reports.map(({ transfers }) => transfers))
   const running = sum(reports.map(({ active }) => active.length))
-  const now = running === 0 ? '' : ` (${pluralise(running, 'transfer')} under way)`
+  const now = running === 0 ? '' : ` (${pluralise(running, 'transfer')} in progress)`
   const hints = sum(reports.map((report) => report.hints))
   const away = [...new Set(reports.flatMap(({ hintsFor }) => hintsFor))].toSorted()
   return [
     `${pluralise(first.members.length, 'member')}, ${reports.length} up; ${agreement}; claimant: ${named(claimants)}`,
     moving === 0
-      ? `no partition changes its owner${hints === 0 ? now : ''}`
-      : `${pluralise(moving, 'partition')} on the way to a new owner${now}`,
+      ? `no ownership transfers${hints === 0 ? now : ''}`
+      : `${pluralise(moving, 'partition')} moving to a new owner${now}`,
     hints === 0
-      ? 'no hints: nothing is kept for another node'
-      : `hints: ${pluralise(hints, 'partition')} kept for ${named(away)}${moving === 0 ? now : ''}`,
+      ? 'no hints awaiting handoff'
+      : `hints: ${pluralise(hints, 'partition')} held for ${named(away)}${moving === 0 ? now : ''}`,
   ]
 }
 
@@ -187,12 +187,12 @@ function faultsOf(
       const isMissed = state === 'down' && memberOf(name, reports).member !== undefined
       if (isMissed) return [`${node} is down: ${typed(`start ${node}`)}`]
       const { lagMs = 0 } = report ?? {}
-      return lagMs === 0 ? [] : [`${node} is ${lagMs} ms late: ${typed(`lag ${node} 0`)}`]
+      return lagMs === 0 ? [] : [`${node} has ${lagMs} ms of lag: ${typed(`lag ${node} 0`)}`]
     }),
   ]
 }
 
-/** The two sides of each cut, once, although both report it. */
+/** Describes each network partition once, although both sides report it. */
 function cutsOf(reports: readonly NodeReport[]): readonly string[] {
   const told = new Set<string>()
   return reports.flatMap(({ name, cut }) => {

@@ -1,5 +1,5 @@
 /**
- * Commands that break and heal the nodes of a data folder on this machine.
+ * Commands that inject and heal faults on the local nodes of a data folder.
  *
  *     start stop kill pause resume wipe NODE      by signals to the process of the node
  *     partition A,B -- C   heal   lag NODE MS     by the control ports of the nodes
@@ -32,22 +32,22 @@ import {
 } from './node-process.ts'
 import { nodeCommand, readSettings } from './place.ts'
 
-/** @throws CommandError (1) if it does not run. */
+/** @throws CommandError (1) if the node is not running. */
 async function running({ environment }: Laboratory, text: string): Promise<NodeFile> {
   const name = nodeNamed(text)
   const file = await findNode(environment.dataFolder, name)
   if (file !== undefined) return file
   throw new CommandError(
-    `${shortName(name)} does not run on ${environment.dataFolder}: ` +
-      'type it where its laboratory was started, or name that folder with RINGPOST_DATA',
+    `${shortName(name)} is not running on ${environment.dataFolder}: ` +
+      'run the command where the lab was started, or set RINGPOST_DATA to its folder',
   )
 }
 
-/** @throws CommandError (1) if it is the node of a blog's server, which would stand still with it. */
+/** @throws CommandError (1) if the node runs inside a blog server, which the fault would also stop. */
 function assertOwn({ name, program, pid }: NodeFile): void {
   if (program === 'ringpost riak start') return
   throw new CommandError(
-    `${shortName(name)} is part of ${program} (process ${pid}), and no laboratory's: stop that first`,
+    `${shortName(name)} is part of ${program} (process ${pid}), not a lab node: stop that process first`,
   )
 }
 
@@ -57,7 +57,10 @@ async function breakable(lab: Laboratory, text: string): Promise<NodeFile> {
   return file
 }
 
-/** Starts a node again, with its first options. @param how.isAlone - an empty disk joins no old cluster, as in Riak. */
+/**
+ * Restarts a node with its original settings.
+ * @param options.isAlone - with an empty disk, do not rejoin the previous cluster, as in Riak.
+ */
 export async function startNode(
   lab: Laboratory,
   text: string,
@@ -66,12 +69,12 @@ export async function startNode(
   const { dataFolder } = lab.environment
   const name = nodeNamed(text)
   if ((await findNode(dataFolder, name)) !== undefined) {
-    throw new CommandError(`${shortName(name)} runs already`)
+    throw new CommandError(`${shortName(name)} is already running`)
   }
   const settings = await readSettings(dataFolder)
   if (settings === undefined) {
     throw new CommandError(
-      `no laboratory was started on ${dataFolder}: ${formatCliCommand('riak start --nodes 5')}`,
+      `no lab was started on ${dataFolder}: ${formatCliCommand('riak start --nodes 5')}`,
     )
   }
   await startWith(lab, name, { ...settings, ...how })
@@ -85,56 +88,56 @@ async function startWith(lab: Laboratory, name: string, settings: StartSettings)
 }
 
 /**
- * Ends a node that is to lose data.
+ * Kills a node before its data is wiped.
  *
- * @returns undefined if it does not run. @throws CommandError if it has no data, or is a blog's.
+ * @returns undefined if it is not running. @throws CommandError if it has no data or belongs to a blog server.
  */
 async function endForWipe(lab: Laboratory, name: string): Promise<NodeFile | undefined> {
   const { dataFolder } = lab.environment
   const file = await findNode(dataFolder, name)
   if (file === undefined) {
     if (existsSync(levelFolder(dataFolder, name))) return undefined
-    throw new CommandError(`${shortName(name)} has stored nothing on ${dataFolder}`)
+    throw new CommandError(`${shortName(name)} has no data in ${dataFolder}`)
   }
   assertOwn(file)
   await endNode(file, 'SIGKILL')
   return file
 }
 
-/** After a wipe; a node that was started by itself gets its old ports. */
+/** Restarts a node after a wipe. A node that was started individually keeps its ports. */
 async function startAgain(lab: Laboratory, file: NodeFile, isAlone: boolean): Promise<void> {
   const settings = await readSettings(lab.environment.dataFolder)
   const alone = { basePort: file, timers: 'riak', sync: true, javascript: true } as const
   await startWith(lab, file.name, { ...(settings ?? alone), isAlone })
 }
 
-/** Also a blog's own node, with its server: it ends in order, and nothing is lost. */
+/** Also allowed for the node inside a blog server, because a graceful shutdown loses no data. */
 export async function stopNode(lab: Laboratory, text: string): Promise<void> {
   const file = await running(lab, text)
   await endNode(file, 'SIGTERM')
-  lab.terminal.print(`${shortName(file.name)} has stopped in order`)
+  lab.terminal.print(`${shortName(file.name)} has stopped`)
 }
 
-/** Sends SIGKILL: the node cannot tell the others. */
+/** Sends SIGKILL, so the node cannot notify its peers. */
 export async function killNode(lab: Laboratory, text: string): Promise<void> {
   const file = await breakable(lab, text)
   await endNode(file, 'SIGKILL')
   lab.terminal.print(`${shortName(file.name)} was killed`)
 }
 
-/** Sends SIGSTOP: the node keeps its connections, but does not answer. */
+/** Sends SIGSTOP. The node's connections stay open, but it does not respond. */
 export async function pauseNode(lab: Laboratory, text: string): Promise<void> {
   const file = await breakable(lab, text)
   signalNode(file, 'SIGSTOP')
   const node = shortName(file.name)
   const resume = nodeCommand(lab.environment.dataFolder, `resume ${node}`)
-  lab.terminal.print(`${node} is paused: ${resume} wakes it`)
+  lab.terminal.print(`${node} is paused. To resume it: ${resume}`)
 }
 
 export async function resumeNode(lab: Laboratory, text: string): Promise<void> {
   const file = await running(lab, text)
   signalNode(file, 'SIGCONT')
-  lab.terminal.print(`${shortName(file.name)} goes on`)
+  lab.terminal.print(`${shortName(file.name)} has resumed`)
 }
 
 /** Deletes all objects of a node, but not its ring. A running one is restarted. */
@@ -144,22 +147,22 @@ export async function wipeNode(lab: Laboratory, text: string): Promise<void> {
   const file = await endForWipe(lab, name)
   const disk = await machine.openDisk(levelFolder(environment.dataFolder, name), 'command')
   const count = await wipeDisk(disk).finally(() => disk.close())
-  terminal.print(`${shortName(name)} has lost all that it stored (${pluralise(count, 'record')})`)
+  terminal.print(`${shortName(name)} was wiped (${pluralise(count, 'record')})`)
   if (file !== undefined) await startAgain(lab, file, false)
 }
 
-/** Deletes the whole disk of a node, its ring included, and starts it: it is a cluster of its own then. */
+/** Deletes all of a node's storage, including its ring, and starts it as a standalone node. */
 export async function emptyNode(lab: Laboratory, text: string): Promise<void> {
   const { dataFolder } = lab.environment
   const name = nodeNamed(text)
   const file = await endForWipe(lab, name)
   await rm(levelFolder(dataFolder, name), { recursive: true, force: true })
-  lab.terminal.print(`${shortName(name)} has lost its disk`)
+  lab.terminal.print(`${shortName(name)} was wiped, including its ring`)
   if (file === undefined) await startNode(lab, text, { isAlone: true })
   else await startAgain(lab, file, true)
 }
 
-/** @param text - the names on each side, with commas; without the second side, all other nodes. */
+/** @param text - the comma-separated nodes on one side. `others` defaults to all remaining nodes. */
 export async function partitionNodes(
   lab: Laboratory,
   text: string,
@@ -175,11 +178,11 @@ export async function partitionNodes(
   const all = files.map(({ name }) => name)
   const right = others === undefined ? all.filter((name) => !left.includes(name)) : sideOf(others)
   const unknown = [...left, ...right].find((name) => !all.includes(name))
-  if (unknown !== undefined) throw new CommandError(`${shortName(unknown)} does not run`)
+  if (unknown !== undefined) throw new CommandError(`${shortName(unknown)} is not running`)
   if (left.length === 0 || right.length === 0 || left.some((name) => right.includes(name))) {
     throw new CommandError('a partition has two sides: partition 1,2 -- 3,4,5', 2)
   }
-  // First check all: either every node gets the command, or none.
+  // Check every node first, so that the partition is not applied partially.
   for (const name of [...left, ...right]) await assertAwake(lab, name)
   await Promise.all([
     ...left.map((name) => tellNode(lab, name, 'cut', ...right)),
@@ -189,43 +192,44 @@ export async function partitionNodes(
   lab.terminal.print(`no connection between ${show(left)} and ${show(right)}`)
 }
 
-/** Ends all cuts and lags. */
+/** Removes all network partitions and added latency. */
 export async function healNodes(lab: Laboratory): Promise<void> {
   const files = await readNodeFiles(lab.environment.dataFolder)
-  if (files.length === 0) throw new CommandError(`no node runs on ${lab.environment.dataFolder}`)
-  // If one node fails, the others get the command all the same.
+  if (files.length === 0)
+    throw new CommandError(`no node is running on ${lab.environment.dataFolder}`)
+  // A failure on one node must not prevent healing the others.
   const told = await Promise.allSettled(files.map(({ name }) => tellNode(lab, name, 'heal')))
   for (const answer of told) if (answer.status === 'rejected') throw answer.reason
-  lab.terminal.print('every node reaches every other again')
+  lab.terminal.print('all connections are restored')
 }
 
 export async function lagNode(lab: Laboratory, text: string, ms: number): Promise<void> {
   const { name } = await running(lab, text)
   await tellNode(lab, name, 'lag', String(ms))
-  lab.terminal.print(`what ${shortName(name)} sends and receives takes ${ms} ms longer`)
+  lab.terminal.print(`messages to and from ${shortName(name)} are delayed by ${ms} ms`)
 }
 
-/** @throws CommandError (1) if it is paused, because it would not answer. */
+/** @throws CommandError (1) if the node is paused, because it would not respond. */
 async function assertAwake({ environment }: Laboratory, name: string): Promise<void> {
   const file = await findNode(environment.dataFolder, name)
   if (file === undefined || !(await isPaused(file))) return
   const node = shortName(name)
   const resume = nodeCommand(environment.dataFolder, `resume ${node}`)
-  throw new CommandError(`${node} is paused and hears nothing: ${resume} first`)
+  throw new CommandError(`${node} is paused: run ${resume} first`)
 }
 
 async function tellNode(lab: Laboratory, name: string, ...words: readonly string[]): Promise<void> {
   const { dataFolder } = lab.environment
   await assertAwake(lab, name)
   const answer = await askNode(dataFolder, ['laboratory', ...words], undefined, name)
-  if (answer?.exitCode !== 0) throw new CommandError(`${shortName(name)} does not answer`)
+  if (answer?.exitCode !== 0) throw new CommandError(`${shortName(name)} is not responding`)
 }
 
-/** A console: each line is a command of `riak-admin`, until the end of the input. */
+/** Runs each line of standard input as a `riak-admin` command. */
 export async function attachTo(lab: Laboratory, text: string): Promise<void> {
   const { name } = await running(lab, text)
   const isTyped = process.stdin.isTTY
-  if (isTyped) lab.terminal.tell(`riak-admin on ${name}; Ctrl-D ends it`)
+  if (isTyped) lab.terminal.tell(`riak-admin on ${name}; press Ctrl-D to exit`)
   const lines = createInterface({ input: process.stdin, output: process.stderr, terminal: isTyped })
   lines.setPrompt(isTyped ? `(${name})> ` : '')
   lines.prompt()
@@ -235,7 +239,7 @@ export async function attachTo(lab: Laboratory, text: string): Promise<void> {
     if (argv[0] !== '') {
       const tell = (output: string): void => lab.terminal.print(output.trimEnd())
       const answer = await askNode(lab.environment.dataFolder, argv, tell, name)
-      lab.terminal.print(answer?.stdout.trimEnd() ?? `${shortName(name)} does not answer`)
+      lab.terminal.print(answer?.stdout.trimEnd() ?? `${shortName(name)} is not responding`)
     }
     lines.prompt()
   }

@@ -3,7 +3,7 @@
  *
  *     npx tsx test/golden/blog/write-blog.ts PROGRAM DATA
  *
- * PROGRAM is a built checkout of that version, DATA a folder that is not there yet. What is written is
+ * PROGRAM is a built checkout of that version, DATA a new or empty folder. What is written is
  * what `test/surface/stored-blogs.test.ts` looks for.
  */
 

@@ -182,7 +182,7 @@ describe('backup and restore', () => {
   test('called with too little, each says what it wants', async () => {
     expect(await admin('backup', 'dev1')).toEqual({
       code: 1,
-      out: 'riak-admin: backup wants <node> <cookie> <filename> [node|all]\n',
+      out: 'riak-admin: backup requires <node> <cookie> <filename> [node|all]\n',
     })
     expect((await admin('restore')).code).toBe(1)
   })

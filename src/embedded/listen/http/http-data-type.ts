@@ -41,7 +41,7 @@ import {
 import { printTerm } from '../../terms/print-term.ts'
 import { jsonText, riakJson } from './http-json.ts'
 
-/** @param key - undefined: the node makes one (POST). */
+/** @param key - if undefined, the node generates a key (POST). */
 export function dataType(
   node: RiakNode,
   of: BucketId,
@@ -102,7 +102,7 @@ export function dataType(
       try {
         const { by, context } = parseOperation(kind, request.body)
         const op = { form: kind, by, context: readContext(context) }
-        // A vnode must make the change: none is stored as it is.
+        // A vnode must apply the operation, so `asis` is ignored.
         const updated = await node.update(of, key, op, { ...parameters, asis: undefined })
         object = updated.object
         if (key === undefined) {
@@ -130,7 +130,7 @@ export function dataType(
  * Source: basho/riak_kv src/riak_kv_crdt_json.erl, riak_kv_wm_crdt.erl `check_post_body/2`.
  */
 
-/** A body that is no operation: its message is the answer. */
+/** The body is not a valid operation. The message becomes the response body. */
 class BadOperation extends Error {
   override readonly name = 'BadOperation'
 }
@@ -174,7 +174,7 @@ function contextOf(term: Term | undefined): Uint8Array {
 const memberName = (pair: Term | undefined): string => binaryText(pairElements(pair)[0]) ?? ''
 const secondOfPair = (pair: Term | undefined): Term | undefined => pairElements(pair)[1]
 
-/** @param depth - of the map that holds it. */
+/** @param depth - the nesting depth of the enclosing map. */
 function changeOf(kind: DataKind | FieldKind, op: Term, depth: number): Term {
   switch (kind) {
     case 'counter':
@@ -226,7 +226,7 @@ function registerValue(op: Term): Term {
 
 type Step = readonly [name: 'add' | 'remove', elements: readonly Uint8Array[]]
 
-/** `add`, `remove`, `add_all`, `remove_all`, and `update` with several of them. @param whole - for the error. */
+/** Parses `add`, `remove`, `add_all`, `remove_all` and `update`. @param rootOp - quoted in error messages. */
 function stepsOf(kind: DataKind, op: Term, whole: Term): readonly Step[] {
   const pairs = structMembers(op) ?? (op === whole || !isList(op) ? undefined : op)
   if (pairs === undefined) throw invalid(kind, whole)
@@ -274,7 +274,7 @@ function fieldOf(text: string): FieldName {
   return { name, kind: kind as FieldKind }
 }
 
-/** The value as JSON. @throws CrashError where a text is not UTF-8, as Riak's encoder does. */
+/** Encodes the value as JSON. @throws CrashError if a string is not UTF-8, as Riak's encoder does. */
 function dataJson(value: DataValue | MapEntry): string {
   switch (value.kind) {
     case 'map': {
@@ -317,7 +317,7 @@ export function counter(
     judge: async () => {
       const isChange = request.method === 'POST'
       if (isChange && !/^[+-]?\d{1,40}$/.test(latin1(request.body))) return 400
-      // Counters know neither of the two.
+      // Legacy counters support neither `timeout` nor `asis`.
       options = { ...parseParameters(request), timeoutMs: undefined, asis: undefined }
       if (isChange) return undefined
       const found = await node.get(of, key, options)

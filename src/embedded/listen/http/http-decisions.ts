@@ -1,6 +1,6 @@
 /**
- * The order in which an HTTP request is checked: method, form, permission, negotiation, existence,
- * conditions, and then the request itself. All resources share these answers of WebMachine.
+ * WebMachine's decision graph, shared by all resources. A request is checked for method, syntax, permission, content
+ * negotiation, existence and preconditions before it is executed.
  *
  *     known method? 501 ─▶ allowed? 405 ─▶ well formed? 400 ─▶ permitted? 403, 404, 503
  *       ─▶ Accept, Accept-Charset, Accept-Encoding? 406 ─▶ Vary ─▶ exists?
@@ -8,11 +8,11 @@
  *            no ──▶ If-Match? 412 ─▶ only PUT and POST go on, else 404
  *       ─▶ DELETE 204 ─▶ POST 201 or as PUT ─▶ PUT conflict? 409, type? 415 ─▶ GET 200, 206, 300
  *
- * Headers that a step has set stay, whatever the status becomes: so a 406 has no `Vary`, and a 404 after the
- * negotiation has one.
+ * Headers set by a step persist regardless of the final status. A 406 therefore has no `Vary`, but a 404 after
+ * negotiation does.
  *
- * Invariant: a reply ends with exactly one status, and a resource's `accept` or `remove` runs once.
- * Not here: what is stored (`http-object.ts`, `http-props.ts`).
+ * Invariant: a response has exactly one status, and a resource's `accept` or `remove` runs once. See `http-object.ts`
+ * and `http-props.ts` for storage.
  *
  * Source: basho/webmachine src/webmachine_decision_core.erl (the diagram of HTTP by A. Dean).
  */
@@ -36,38 +36,38 @@ import { chooseCoding, chooseMediaType, parseMediaType } from './http-negotiate.
 import type { ParsedRequest } from './http-request.ts'
 import { trimmedParts } from '../../../kernel/text.ts'
 
-/** A status ends the request early; undefined: it goes on. */
+/** A status code that ends the request early, or undefined to continue. */
 export type Stop = number | undefined
 
-/** What a resource leaves out is WebMachine's default: GET and HEAD of one `text/html`. */
+/** Omitted members use WebMachine's defaults: GET and HEAD, with `text/html`. */
 export interface HttpResource {
   readonly methods?: readonly string[]
-  /** Checks form and permission, in the resource's own order. */
+  /** Checks syntax and permissions, in an order that the resource chooses. */
   judge?(reply: Reply): Promise<Stop> | Stop
-  /** Content types that it can send; the first one where the client has no preference. */
+  /** The available content types. The first is the default. */
   types?(): readonly string[]
   charset?(): string | undefined
   encodings?(): readonly string[]
-  /** May give the reply the body of the 404. */
+  /** May set the body of the 404 response. */
   exists?(reply: Reply): Promise<boolean> | boolean
-  /** Without quotes. */
+  /** Returns the ETag without quotes. */
   etag?(): string | undefined
-  /** For how long a GET may be kept. */
+  /** How long a GET response may be cached. */
   readonly expiresSeconds?: number
   /** Seconds since 1970. */
   lastModified?(): number | undefined
-  /** The body of a GET; sets further headers. */
+  /** Returns the body of a GET response, and may set headers. */
   render(type: string, reply: Reply): HttpResponse['body'] | Promise<HttpResponse['body']>
   /** Whether there are several values to choose from: 300. */
   isMultiple?(reply: Reply): boolean
   /** Whether this content type may be stored. */
   takes?(reply: Reply, mediaType: string): boolean
-  /** Whether the stored value has changed meanwhile: 409. */
+  /** Whether the stored value was modified concurrently (409). */
   isConflict?(): boolean
-  /** Stores the request's body; may give the reply a body, or a `Location`. */
+  /** Stores the request body. May set a response body or `Location`. */
   accept?(reply: Reply): Promise<Stop>
   remove?(reply: Reply): Promise<Stop>
-  /** Frees what was reserved for a body that is not streamed. */
+  /** Releases resources, unless the body is streamed. */
   release?(): Promise<void>
 }
 
@@ -138,7 +138,7 @@ class Decision {
     return unmet ?? this.#act()
   }
 
-  /** Every body after the negotiation has the negotiated encoding. */
+  /** Applies the negotiated content encoding to the body. */
   async encode(): Promise<void> {
     const { body } = this.reply
     if (this.#encoding !== 'gzip' || body === undefined) return
@@ -248,7 +248,7 @@ class Decision {
     const stop = await this.#resource.accept?.(this.reply)
     if (stop !== undefined) return stop
     if (this.reply.has('Location')) return 201
-    // An empty body counts as none.
+    // An empty body is treated as no content.
     if (!this.#hasBody()) return 204
     return this.#resource.isMultiple?.(this.reply) === true ? 300 : 200
   }
@@ -273,7 +273,7 @@ class Decision {
   }
 }
 
-/** @throws CrashTerm where the text is no digest. */
+/** @throws CrashTerm if the header is not valid base64. */
 function badDigest(text: string): number {
   const isBase64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/
   if (isBase64.test(text.replace(/\s/g, ''))) return 400
@@ -314,10 +314,10 @@ function parseDate(text: string | undefined): number | undefined {
 }
 
 /*
- * `Range`: parts of a body, 206.
+ * Range requests (206 Partial Content).
  *
- * Pure. Several parts are sent as `multipart/byteranges`; a header that cannot be read, or no part inside the body,
- * gives the whole body. Streams are always sent whole.
+ * Pure. Multiple ranges are sent as `multipart/byteranges`. A malformed or unsatisfiable header yields the full body.
+ * Streams are always sent in full.
  *
  * Source: basho/webmachine src/webmachine_request.erl `send_ok_response/2`; mochi/mochiweb src/mochiweb_http.erl
  * `parse_range_request/1`, `range_skip_length/2`.
@@ -357,7 +357,7 @@ function inRange(answer: HttpResponse, header: string | undefined): HttpResponse
   }
 }
 
-/** More parts than a client can need would make the answer much larger than the body. */
+/** Limits amplification: many ranges could make the response much larger than the body. */
 const partsMax = 100
 
 function partsOf(body: Uint8Array, header: string): readonly Part[] {

@@ -1,9 +1,9 @@
 /**
- * What stands before the resources while security is on: HTTPS, basic authentication, and the grants.
+ * Enforces HTTPS, basic authentication and grants while security is enabled.
  *
- *     plain HTTP   426                       `/` and `/stats` are open to everybody, as in Riak
- *     HTTPS        no user, or not right     401
- *                  permission not granted    403
+ *     plain HTTP                                    426    `/` and `/stats` are public, as in Riak
+ *     HTTPS        missing or invalid credentials   401
+ *                  permission not granted           403
  *
  * Source: basho/riak_api src/riak_api_web_security.erl; basho/riak_kv src/riak_kv_wm_*.erl `forbidden/2`.
  */
@@ -19,7 +19,7 @@ import type { ParsedRequest } from './http-request.ts'
 /** @throws PermissionError */
 export type Demand = (...permissions: readonly Permission[]) => void
 
-/** @returns the refusal, or how later permissions are demanded. */
+/** @returns an error response, or a function that checks further permissions. */
 export async function enter(
   { security }: RiakNode,
   request: ParsedRequest,
@@ -34,7 +34,7 @@ export async function enter(
   const { remote } = request.raw
   const given = credentials(request.header('authorization'))
   const address = remote.slice(0, remote.lastIndexOf(':'))
-  // Riak takes client certificates over Protocol Buffers only.
+  // Riak accepts client certificates over Protocol Buffers only.
   const isRight =
     given !== undefined &&
     (await security.authenticate({ ...given, address, commonName: undefined }))
@@ -101,7 +101,7 @@ function needOf(request: ParsedRequest): Need {
   return { name: isRead ? 'riak_kv.get' : 'riak_kv.put', on }
 }
 
-/** `/riak/B` shows properties, unless keys are asked for. */
+/** `/riak/B` returns properties, unless keys are requested. */
 function oldMeaning(request: ParsedRequest): 'keys' | 'props' {
   const isBucket = request.target.segments.length === 2 && request.method !== 'POST'
   const keys = request.parameter('keys') ?? ''

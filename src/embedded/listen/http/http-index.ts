@@ -1,8 +1,7 @@
 /**
- * Queries of secondary indexes over HTTP: `…/index/FIELD/VALUE`, `…/index/FIELD/FROM/TO`.
+ * Secondary index queries over HTTP: `…/index/FIELD/VALUE`, `…/index/FIELD/FROM/TO`.
  *
- * Whether a query can run only shows when it begins. So it begins before the negotiation, and its first results
- * are kept for the answer.
+ * A query is only validated when it starts, so it starts before content negotiation and its first batch is buffered.
  *
  * Source: basho/riak_kv src/riak_kv_wm_index.erl.
  */
@@ -40,7 +39,7 @@ export function indexQuery(
   const values = request.target.segments.slice(at + 1).map((_, n) => request.segment(at + 1 + n))
   let isWithTerms = false
   let batches: AsyncGenerator<IndexBatch, void> | undefined
-  /** If the query could not begin, it rejects: that is answered when its results would be. */
+  /** Rejects if the query failed to start. The error is reported when the results are rendered. */
   let first: Promise<IteratorResult<IndexBatch, void>> | undefined
 
   const begin = async (query: NodeIndexQuery): Promise<void> => {
@@ -154,7 +153,7 @@ function queryOf(
     termRegex,
     maxResults,
     continuation: continuation === undefined ? undefined : toBytes(continuation),
-    // A continuation asks for a page, and pages are always sorted.
+    // A continuation implies pagination, which always sorts.
     paginationSort: continuation === undefined ? paginationSort : true,
     timeoutMs: timeoutMsIn(request),
   }

@@ -14,7 +14,7 @@ export function riakJson(value: unknown): string {
 
 const decoder = new TextDecoder('utf-8', { fatal: true })
 
-/** A name as text. @throws CrashError where it is not UTF-8, as Riak's encoder does. */
+/** Decodes a name. @throws CrashError if it is not UTF-8, as Riak's encoder does. */
 export function jsonText(bytes: Uint8Array): string {
   try {
     return decoder.decode(bytes)
@@ -45,7 +45,7 @@ export class ListJson {
     this.#pieces.push(piece)
   }
 
-  /** @param after - the object's properties behind the list. */
+  /** @param after - the properties that follow the list. */
   finish(after: Readonly<Record<string, unknown>> = {}): Uint8Array {
     const tail = riakJson(after)
     const end = tail === '{}' ? ']}' : `],${tail.slice(1)}`
@@ -53,7 +53,7 @@ export class ListJson {
   }
 }
 
-/** Indented by four; an empty list takes two lines. @param json - from `riakJson`. */
+/** Indents by four spaces. An empty list spans two lines. @param json - the output of `riakJson`. */
 export function prettyJson(json: string): string {
   let depth = 0
   const newLine = (): string => `\n${' '.repeat(depth * 4)}`

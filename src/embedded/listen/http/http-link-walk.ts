@@ -2,7 +2,7 @@
  * Link walking: `…/KEY/BUCKET,TAG,KEEP/…` follows the links of an object, step by step.
  *
  *     _          any bucket, any tag
- *     KEEP 1     the objects of this step are shown, each step in a part of its own; those of the last step always
+ *     KEEP 1     return this step's objects in a separate part; the last step is always returned
  *
  * Source: basho/riak_kv src/riak_kv_wm_link_walker.erl.
  */
@@ -40,7 +40,7 @@ export function linkWalk(
     .map((step) => step.split(',').filter((part) => part !== ''))
   let start: RiakObject | undefined
 
-  /** Each object once, however many links lead to it; missing ones are left out. */
+  /** Fetches each linked object once, and skips missing ones. */
   const follow = async (
     objects: readonly RiakObject[],
     [bucket = '', tag = '']: readonly string[],
@@ -108,7 +108,7 @@ export function linkWalk(
   }
 }
 
-/** The first value, with the tags of the others. */
+/** Renders the first value, with the vtags of its siblings. */
 function linkedPart({ link, object }: Linked, form: ObjectPath['form']): Uint8Array {
   const [first, ...siblings] = object.values
   if (first === undefined) return noBytes

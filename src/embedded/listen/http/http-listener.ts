@@ -1,11 +1,11 @@
 /**
  * The HTTP listener: Riak's second protocol, for curl and other clients.
  *
- *     HttpNetwork ──request──▶ guard ──▶ router ──▶ resource ──decide──▶ answer
+ *     HttpNetwork ──request──▶ guard ──▶ router ──▶ resource ──decide──▶ response
  *                                           └────▶ POST /mapred
  *
- * Invariant: every request is answered once, whatever fails; no error leaves this file.
- * Not here: sockets, slow clients, the size of a request (`runtime/http-network.ts`).
+ * Invariant: every request gets exactly one response, and no error escapes this module.
+ * The network layer handles sockets, slow clients and size limits (`runtime/http-network.ts`).
  *
  * Source: basho/riak_api src/riak_api_web.erl; basho/webmachine src/webmachine_mochiweb.erl.
  */
@@ -32,7 +32,7 @@ import { route } from './http-router.ts'
 import { statsJson } from './http-stats.ts'
 import { parseUrl } from '../../../kernel/text.ts'
 
-/** HTTP requests of the embedded node: the largest object that Riak stores, and some more. */
+/** The request body limit: Riak's maximum object size plus headroom. */
 export const riakHttpBodyBytesMax = 54_525_952
 
 export interface HttpListenerOptions {
@@ -42,14 +42,14 @@ export interface HttpListenerOptions {
   readonly random: Random
   readonly log: Log
   readonly host: string
-  /** 0: any free one. */
+  /** Use 0 for any free port. */
   readonly port: number
 }
 
-/** The `Server` header: clients must not take this node for Riak's MochiWeb. */
+/** The `Server` header, which lets clients distinguish this node from Riak's MochiWeb. */
 const serverName = 'Ringpost'
 
-/** Its `close` lets requests under way be answered. @throws OperationError `BLOG_UNAVAILABLE` for a taken port. */
+/** `close` lets in-flight requests finish. @throws OperationError `BLOG_UNAVAILABLE` if the port is in use. */
 export function startHttpListener(options: HttpListenerOptions): Promise<Listening> {
   const { host, port } = options
   const at = {
@@ -69,7 +69,7 @@ function httpAnswerer(
   const respond = async (request: ParsedRequest): Promise<HttpResponse> => {
     const refusal = refusalOf(request, host)
     if (refusal !== undefined) {
-      log.write('warn', 'an HTTP request was refused: it may come from a page in a browser', {
+      log.write('warn', 'rejected a possible cross-site HTTP request', {
         remote: request.raw.remote,
         refusal,
       })
@@ -104,11 +104,11 @@ function httpAnswerer(
 function refused(refusal: Refusal): HttpResponse {
   if (refusal === 'foreign-page') return statusPage(403)
   const reply = new Reply()
-  reply.say('Only localhost is answered here: the Host header names another host.\n')
+  reply.say('Only localhost is served: the Host header names another host.\n')
   return reply.finish(403)
 }
 
-/** Logs an error in a body that is being sent: the connection just ends, and nobody else would notice. */
+/** Logs errors in a streamed body, which would otherwise close the connection silently. */
 async function* told(
   body: AsyncIterable<Uint8Array>,
   log: Log,
@@ -122,7 +122,7 @@ async function* told(
   }
 }
 
-/** Errors that any client can cause are no warnings; all others are faults of this program. */
+/** Logs client-triggered errors at info level. Any other error is a bug. */
 function tellCrash(log: Log, request: ParsedRequest, error: unknown): void {
   const isClientsFault =
     error instanceof CrashError || error instanceof CrashTerm || error instanceof VclockError
@@ -132,7 +132,7 @@ function tellCrash(log: Log, request: ParsedRequest, error: unknown): void {
   })
 }
 
-/** Adds the headers of the message itself, sorted with the others in Riak's order. */
+/** Adds the `Server`, `Date` and framing headers, and sorts all headers in Riak's order. */
 function complete(answer: HttpResponse, request: HttpRequest, nowMs: number): HttpResponse {
   const own: [string, string][] = [
     ['Server', serverName],
@@ -153,18 +153,18 @@ function complete(answer: HttpResponse, request: HttpRequest, nowMs: number): Ht
 }
 
 /*
- * Refuses requests of web pages: a node on loopback answers only programs of this machine.
+ * Rejects requests from web pages, so that a node on loopback serves only local clients.
  *
- *     Host      another name: a page whose own name was pointed at this machine (DNS rebinding)   403
- *     Origin    not our own address: a script of another page, `null` included                    403
- *     Referer   not our own address: a form or link of another page                               403
+ *     Host      a foreign name that resolves to this machine (DNS rebinding)   403
+ *     Origin    a cross-origin script, including `null`                        403
+ *     Referer   a cross-origin form or link                                    403
  *
- * Pure. Programs send no `Origin` or `Referer`; a request without `Host` (HTTP/1.0) comes from no browser.
+ * Pure. Non-browser clients send no `Origin` or `Referer`, and browsers always send `Host` (optional in HTTP/1.0).
  *
  * Source: basho/riak_kv src/riak_kv_wm_utils.erl `is_forbidden/1` (secure_referer_check); Riak does not check `Host`.
  */
 
-/** `foreign-host` is answered with a sentence, `foreign-page` with Riak's own page. */
+/** `foreign-host` gets a plain-text explanation, and `foreign-page` gets Riak's 403 page. */
 type Refusal = 'foreign-host' | 'foreign-page'
 
 interface Authority {
@@ -173,7 +173,7 @@ interface Authority {
 }
 
 const ours = new Set(['localhost', '127.0.0.1', '[::1]'])
-/** Who listens on all addresses is reached by any name, such as that of a container. */
+/** A node bound to a wildcard address may be reached under any name, such as a container's. */
 const everywhere = new Set(['0.0.0.0', '::'])
 
 /** @param text - `name`, `name:port`, `[::1]:port`. */

@@ -1,5 +1,5 @@
 /**
- * Lists of keys and of buckets over HTTP: whole, or batch by batch as the vnodes answer.
+ * Key and bucket listings over HTTP, either buffered or streamed as the vnodes respond.
  *
  *     ?keys=true     {"keys":[…]}                     ?buckets=true     {"buckets":[…]}
  *     ?keys=stream   {"keys":[…]}{"keys":[…]}…        an empty list is the last one
@@ -26,9 +26,9 @@ interface Listed {
   list(how: { readonly timeoutMs: number | undefined }): AsyncIterable<readonly Uint8Array[]>
   /** The object's properties before the list. */
   preamble(): Readonly<Record<string, unknown>>
-  /** The body where a whole list failed. */
+  /** Returns the body when a buffered listing fails. */
   failed(error: unknown): string
-  /** The body where no list was asked for. */
+  /** Returns the body when no listing was requested. */
   unasked(): string
 }
 
@@ -79,13 +79,13 @@ function listResource(node: RiakNode, request: ParsedRequest, listed: Listed): H
   }
 }
 
-/** @throws errors that are not Riak's. */
+/** Rethrows anything other than a `RiakError`. */
 export function errorJson(error: unknown): string {
   if (error instanceof RiakError) return riakJson({ error: error.text })
   throw error
 }
 
-/** @param isOldForm - `/riak/B?keys=…`: the properties come before the keys. */
+/** @param isLegacyPath - true for `/riak/B?keys=…`, which returns the properties before the keys. */
 export function keyList(
   node: RiakNode,
   of: BucketId,
@@ -109,13 +109,13 @@ export function bucketList(node: RiakNode, type: Uint8Array, request: ParsedRequ
     type,
     list: (how) => node.listBuckets(type, how),
     preamble: () => ({}),
-    // Riak matches nothing but a list.
+    // Riak pattern-matches on a list, so an error crashes it.
     failed: (error) => {
       if (!(error instanceof RiakError)) throw error
       const reason = `{badmatch,{error,${error.text}}}`
       throw new CrashError(reason, ['riak_kv_wm_buckets', 'produce_bucket_list', 2])
     },
-    // All buckets are listed only where that is said.
+    // Listing buckets must be requested explicitly.
     unasked: () => {
       throw crashIn(['webmachine_resource', 'do', 3])
     },

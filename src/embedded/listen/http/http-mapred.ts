@@ -1,11 +1,11 @@
 /**
- * Jobs over HTTP: `POST /mapred`, whole or in parts (`?chunked=true`).
+ * MapReduce over HTTP: `POST /mapred`, buffered or streamed (`?chunked=true`).
  *
- *     whole     200 and one list; several kept phases: a list of lists; 400, 500 with a JSON error
- *     chunked   200 and multipart/mixed, a part `{"phase":N,"data":[…]}` a batch; an error is bare JSON
+ *     buffered  200 with one list, or a list per `keep` phase; 400 or 500 with a JSON error
+ *     chunked   200 with multipart/mixed, one `{"phase":N,"data":[…]}` part per batch; an error is bare JSON
  *               after the last part
  *
- * A whole answer is collected before its status is known; its size is bounded.
+ * A buffered response is collected before its status is known, so its size is bounded.
  *
  * Source: basho/riak_kv src/riak_kv_wm_mapred.erl.
  */
@@ -44,7 +44,7 @@ const usage =
 
 const methods = ['GET', 'HEAD', 'POST']
 
-/** Never rejects: a fault of this program becomes a crash page and a line in the log. */
+/** Never rejects. An internal error is logged and returned as a crash page. */
 export async function answerMapred(
   node: RiakNode,
   request: ParsedRequest,
@@ -87,7 +87,7 @@ async function runJob(
   })
   const turns = node.mapReduce.turns()
   await turns.next()
-  // An invalid body is answered before its content type is checked.
+  // An invalid body is reported before the content type is checked.
   const job = await parseJsonJob(request.body, turns)
   demand(...jobPermissions(job))
   const base = (request.header('content-type') ?? '').split(';')[0]?.trim().toLowerCase()
@@ -105,7 +105,7 @@ function chunked(run: JobRun, random: Random): HttpResponse {
   return answer(200, headers, partsOf(run, boundary))
 }
 
-/** The text at the end of a chunked answer that failed. Riak's own crash would just end it. */
+/** Returns the trailer of a failed chunked response. It is empty if Riak would crash. */
 function endText(error: unknown): string {
   if (!(error instanceof JobFailedError)) return ''
   const told = failureTerm(error.failure)
@@ -150,7 +150,7 @@ function failed(failure: JobFailure): HttpResponse {
   }
 }
 
-/** Where the error is no valid JSON, such as the name of an inner phase, Riak crashes while it writes it. */
+/** Riak crashes if the error cannot be encoded as JSON, for example when it names an internal phase. */
 function sendError(status: number, told: Term): HttpResponse {
   try {
     return answer(status, json, toBytes(writeJson(told)))
@@ -182,16 +182,16 @@ function inputsTerm(reason: Term): Term {
 }
 
 /*
- * The bodies of answers to jobs: one JSON text, or a multipart body that is written part by part.
+ * MapReduce response bodies: one JSON document, or a multipart body that is written part by part.
  * Source: basho/riak_kv src/riak_kv_wm_mapred.erl `pipe_mapred_nonchunked/3`, `result_part/3`.
  */
 
-/** Longer bodies are sent piece by piece. */
+/** Larger bodies are streamed. */
 const wholeBytesMax = 1_048_576
-/** Texts are gathered to about this size before they are sent. */
+/** Output is buffered into chunks of about this size. */
 const pieceBytes = 65_536
 
-/** All results of a job. @throws JobFailedError; ErlangError where they are no JSON */
+/** Collects all results of a job. @throws JobFailedError, or ErlangError if they cannot be encoded as JSON. */
 async function whole(run: JobRun): Promise<HttpResponse> {
   const byPhase = new Map<number, Rows[]>()
   for (let results = await run.next(); results !== undefined; results = await run.next()) {
@@ -202,7 +202,7 @@ async function whole(run: JobRun): Promise<HttpResponse> {
     else known.push(rows)
   }
   const phases = [...byPhase].toSorted(([a], [b]) => a - b).map(([, batches]) => batches)
-  // With several kept phases the answer has a list for each phase with results.
+  // With several `keep` phases, the response has one list per phase that produced results.
   const isNested = run.keeps > 1
   const pieces: Buffer[] = isNested ? [toBytes('[')] : []
   for (const [at, batches] of (isNested ? phases : [phases[0] ?? []]).entries()) {
@@ -214,7 +214,7 @@ async function whole(run: JobRun): Promise<HttpResponse> {
   return answer(200, [...json, ['Content-Length', String(length)]], Readable.from(pieces))
 }
 
-/** The rows as one JSON list, in pieces. @param before, after - text around it. */
+/** Yields the rows as a JSON array in chunks, between the strings `before` and `after`. */
 async function* listPieces(
   run: JobRun,
   batches: readonly Rows[],

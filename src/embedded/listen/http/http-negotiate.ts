@@ -34,7 +34,7 @@ interface Wish extends MediaType {
   readonly weight: number
 }
 
-/** Erlang's `list_to_float` reads no integers; WebMachine makes an exception for 0 and 1. */
+/** Parses a q-value. Erlang's `list_to_float` rejects integers, but WebMachine allows 0 and 1. */
 function weightOf(text: string): number | undefined {
   if (text === '0' || text === '1') return Number(text)
   const whole = text.startsWith('.') ? `0${text}` : text
@@ -72,7 +72,7 @@ function noMediaType(): CrashTerm {
   return crashIn(['webmachine_util', 'media_type_match', 2])
 }
 
-/** @returns the type to send, if one is acceptable. @throws CrashTerm where a type does not have two parts. */
+/** @returns the type to send, if one is acceptable. @throws CrashTerm if a type is not `type/subtype`. */
 export function chooseMediaType(
   provided: readonly string[],
   accept: string | undefined,
@@ -87,8 +87,8 @@ export function chooseMediaType(
 /**
  * Chooses a charset or an encoding.
  *
- * @param otherwise - always acceptable unless excluded: `identity`, `ISO-8859-1`.
- * @throws CrashTerm for a weight that is no number, as in Riak.
+ * @param fallback - acceptable unless explicitly excluded: `identity` or `ISO-8859-1`.
+ * @throws CrashTerm for a non-numeric q-value, as in Riak.
  */
 export function chooseCoding(
   provided: readonly string[],

@@ -1,7 +1,7 @@
 /**
- * An object in an HTTP answer: one value as headers and body, several as a list of tags or in parts.
+ * Renders an object as an HTTP response: one value as headers and body, siblings as a vtag list or multipart body.
  *
- * Pure; boundaries are handed in.
+ * Pure. The caller supplies multipart boundaries.
  *
  * Source: basho/riak_kv src/riak_kv_wm_object.erl `produce_*_body/2`, riak_kv_wm_utils.erl
  * `multipart_encode_body/4`, `format_links/3`.
@@ -23,12 +23,12 @@ export function vclockHeader(vclock: Vclock): string {
   return Buffer.from(encodeVclock(vclock)).toString('base64')
 }
 
-/** The tag of several siblings together is made from their clock. */
+/** The ETag of an object with siblings is derived from its vector clock. */
 export function etagOf(object: RiakObject): string {
   return base62(hash('md5', encodeTerm(vclockToTerm(object.vclock)), 'buffer'))
 }
 
-/** Seconds since 1970 of the newest value. */
+/** Returns the modification time of the newest value, in Unix seconds. */
 export function lastModifiedOf(values: readonly ObjectValue[]): number {
   return values.reduce((newest, value) => Math.max(newest, value.lastModified.seconds), 0)
 }
@@ -38,9 +38,9 @@ export function contentTypeOfValue(value: ObjectValue): string {
 }
 
 /**
- * In the form of the request's own path, and in Riak's order: the client's links, then the one to the bucket.
+ * Formats the `Link` header in the request's URL style and in Riak's order: stored links, then the bucket link.
  *
- * @throws CrashError for links below a bucket type: Riak has no form for them.
+ * @throws CrashError for links under a bucket type, for which Riak has no URL format.
  */
 function linksOf(value: ObjectValue, bucket: Uint8Array, form: LinkForm): string {
   const links = (value.links ?? []).map((link) => {
@@ -60,7 +60,7 @@ function noForm(bucket: string, key: string): CrashError {
   return new CrashError('function_clause', ['riak_kv_wm_utils', 'format_uri', args])
 }
 
-/** The headers of one value, beside those of the object. */
+/** Sets the headers specific to one value, and returns its body. */
 export function showValue(
   reply: Reply,
   value: ObjectValue,
@@ -89,12 +89,12 @@ export function inParts(parts: readonly Uint8Array[], boundary: string): Buffer 
   return Buffer.concat([...pieces, toBytes(`\r\n--${boundary}--\r\n`)])
 }
 
-/** A value as one part of several: headers and body. */
+/** Renders a value as one part of a multipart body. */
 export function valuePart(value: ObjectValue, bucket: Uint8Array, form: LinkForm): Uint8Array {
   return Buffer.concat([toBytes(`${partHeaders(value, bucket, form)}\r\n`), value.value])
 }
 
-/** In the order in which Riak writes them, one line each. */
+/** Formats a part's headers in Riak's order. */
 function partHeaders(value: ObjectValue, bucket: Uint8Array, form: LinkForm): string {
   const charset = value.charset === undefined ? '' : `; charset=${value.charset}`
   const fields: [string, string][] = [['Content-Type', `${contentTypeOfValue(value)}${charset}`]]
@@ -110,7 +110,7 @@ function partHeaders(value: ObjectValue, bucket: Uint8Array, form: LinkForm): st
   return fields.map(partLine).join('')
 }
 
-/** Goes through a reply of its own, which blanks control characters in stored values. */
+/** Uses a temporary `Reply` to replace control characters in stored values. */
 function partLine([name, value]: readonly [string, string]): string {
   const line = new Reply()
   line.mergeStored(name, value)

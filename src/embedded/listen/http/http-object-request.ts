@@ -1,8 +1,8 @@
 /**
- * Reads the parameters and headers of an object request: quorums, links, indexes, metadata.
+ * Parses the parameters and headers of an object request: quorums, links, indexes and metadata.
  *
- * Pure. What is malformed is thrown as a `MalformedError`, which names all wrong parameters. Links are stored in reverse
- * order, as in Riak.
+ * Pure. Invalid input throws a `MalformedError` that lists every invalid parameter. Links are stored in reverse order,
+ * as in Riak.
  *
  * Source: basho/riak_kv src/riak_kv_wm_object.erl `malformed_request/2`, `get_link_heads/2`,
  * `extract_index_fields/1`, `extract_user_meta/1`; riak_index.erl `parse_fields/1`.
@@ -23,16 +23,16 @@ import { MalformedError } from './http-reply.ts'
 import type { ParsedRequest } from './http-request.ts'
 import { compareText, unquote } from '../../../kernel/text.ts'
 
-/** As options of the node: each request takes its own of them. */
+/** The combined node options. Each operation uses the ones that apply to it. */
 export type ObjectParameters = NodeGetOptions &
   Pick<NodePutOptions, 'asis' | 'dw' | 'pw' | 'w'> &
   Pick<NodeDeleteOptions, 'rw'>
 
 const words = new Set(['one', 'quorum', 'all', 'default'])
-/** The longest time of `setTimeout`, 24 days. */
+/** The maximum delay of `setTimeout`, about 24 days. */
 const timeoutMsMax = 2_147_483_647
 
-/** Reads what Erlang's `list_to_integer` reads. */
+/** Accepts the same syntax as Erlang's `list_to_integer`. */
 export function parseInteger(text: string): number | undefined {
   return /^[+-]?\d{1,15}$/.test(text) ? Number(text) : undefined
 }
@@ -42,11 +42,11 @@ export function parseTimeout(request: ParsedRequest): number | undefined {
   if (text === undefined) return undefined
   const timeoutMs = parseInteger(text)
   if (timeoutMs !== undefined) return Math.min(timeoutMs, timeoutMsMax)
-  // Erlang prints an empty text as an empty list.
+  // Erlang prints an empty string as an empty list.
   throw new MalformedError(`Bad timeout value ${text === '' ? '[]' : quoted(text)}\n`)
 }
 
-/** @returns undefined where it is not given, or `default`. */
+/** @returns undefined if the parameter is absent or `default`. */
 export function parseBoolean(request: ParsedRequest, name: string): boolean | undefined {
   const text = (request.parameter(name) ?? 'default').toLowerCase()
   if (text === 'true' || text === 'false') return text === 'true'
@@ -137,7 +137,7 @@ export function parseLinks(request: ParsedRequest, form: LinkForm, bucket: Uint8
 
 const quoted = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`
 
-/** @param term - what Riak throws: only paths with a bucket type show it, as a crash. */
+/** @param term - the term that Riak throws. It is only exposed, as a crash, on paths with a bucket type. */
 function badLinks(form: LinkForm, term: string): CrashError | MalformedError {
   if (form === 'types') {
     const frame = ['riak_kv_wm_object', 'malformed_link_headers', 2] as const
@@ -153,7 +153,7 @@ type Indexes = NonNullable<ObjectContent['indexes']>
 
 const indexPrefix = 'x-riak-index-'
 
-/** Sorted, without duplicates: integers by value, texts by their bytes. */
+/** Returns sorted, deduplicated entries. Integers compare by value and strings by bytes. */
 export function parseIndexes(request: ParsedRequest): Indexes {
   const wrong = new Set<string>()
   const found = new Map<string, Indexes[number]>()
@@ -187,7 +187,7 @@ export function userMetaOf(request: ParsedRequest): NonNullable<ObjectContent['u
     .map(([name, value]) => ({ key: toBytes(name), value: toBytes(value) }))
 }
 
-/** `text/plain; charset=utf-8` in its two parts. */
+/** Splits a header such as `text/plain; charset=utf-8` into type and charset. */
 export function contentTypeOf(header: string): {
   readonly type: string
   readonly charset: string | undefined

@@ -2,8 +2,8 @@
  * Objects over HTTP: GET, HEAD, PUT, POST and DELETE of a key, POST without one.
  *
  *     GET     reads before the negotiation: the stored values decide which types can be sent
- *     PUT     reads only for a condition; an unreadable clock is a crash page
- *     DELETE  covers what the clock of `X-Riak-Vclock` has seen, or that of a read
+ *     PUT     reads only for conditional requests; a malformed vector clock returns a crash page
+ *     DELETE  uses the vector clock from `X-Riak-Vclock`, or reads the current one
  *
  * Source: basho/riak_kv src/riak_kv_wm_object.erl.
  */
@@ -49,7 +49,7 @@ import { latin1, noBytes } from '../../../kernel/bytes.ts'
 
 export interface ObjectPath {
   readonly of: BucketId
-  /** undefined: the node makes a key (POST). */
+  /** If undefined, the node generates a key (POST). */
   readonly key: Uint8Array | undefined
   readonly form: LinkForm
 }
@@ -104,7 +104,7 @@ export class HttpObject implements HttpResource {
     return tellRiakError(error, reply, latin1(this.#path.of.type))
   }
 
-  /** A refusal of the node is answered in Riak's words. */
+  /** Converts a `RiakError` to the response that Riak sends. */
   async #told(reply: Reply, ask: () => Promise<Stop>): Promise<Stop> {
     try {
       return await ask()
@@ -133,7 +133,7 @@ export class HttpObject implements HttpResource {
     return this.#tell(new RiakError('notfound'), reply)
   }
 
-  /** The value to show; undefined where there are several. */
+  /** Returns the only value, or the sibling selected by `vtag`, if any. */
   #chosen(): ObjectValue | undefined {
     const { values } = this.#object ?? { values: [] }
     const [single] = values
@@ -195,7 +195,7 @@ export class HttpObject implements HttpResource {
     const object = this.#object
     if (object === undefined) return noBytes
     const body = this.#renderValues(object, type, reply)
-    // Set last: an object that cannot be shown has no clock in its answer either.
+    // Set last, so that the response has no vector clock if rendering fails.
     reply.set('X-Riak-Vclock', vclockHeader(object.vclock))
     return body
   }
@@ -221,7 +221,7 @@ export class HttpObject implements HttpResource {
   }
 
   takes(reply: Reply, mediaType: string): boolean {
-    // The address of the new object is set first: Riak sends it even when the put fails.
+    // Set `Location` first, because Riak sends it even when the put fails.
     if (this.#path.key === undefined) reply.set('Location', this.#location(this.#key))
     // A POST to an existing key: Riak does not check its type.
     else if (this.#request.method === 'POST') return true
@@ -235,7 +235,7 @@ export class HttpObject implements HttpResource {
 
   #isMediaTaken(reply: Reply, mediaType: string): boolean {
     const [media = ''] = (this.#request.header('content-type') ?? '').split(';', 1)
-    // Riak compares the lower-case form with the header as sent: a type with capitals is refused.
+    // Riak compares the lower-case type with the raw header, so it rejects types with upper-case letters.
     if (media.split('/').filter((part) => part !== '').length === 2) return media === mediaType
     reply.say(`"${media}" is not a valid media type for the Content-type header.\n`)
     return false
@@ -248,7 +248,7 @@ export class HttpObject implements HttpResource {
     try {
       return !equalVclocks(decodeVclock(decodeBase64(header)), this.#object.vclock)
     } catch {
-      // Riak ignores the condition where it cannot read the clock.
+      // Riak ignores the precondition if the vector clock is malformed.
       return false
     }
   }
@@ -310,7 +310,7 @@ export class HttpObject implements HttpResource {
   }
 }
 
-/** Riak stores the term: a binary without its frame, another one so that the same bytes are read. @throws CrashError */
+/** Riak stores the decoded term. A binary loses its framing, and other terms read back unchanged. @throws CrashError */
 function termIn(body: Uint8Array): Uint8Array {
   try {
     const term = decodeTerm(body)
@@ -326,7 +326,7 @@ function noObjectToTag(): never {
   throw crashIn(['webmachine_util', 'escape_quotes', 2])
 }
 
-/** @throws VclockError where the header is empty: Riak inflates any clock that is present. */
+/** @throws VclockError if the header is empty, because Riak inflates any clock that is present. */
 function clockIn(request: ParsedRequest): Uint8Array | undefined {
   const header = request.header('x-riak-vclock')
   if (header === undefined) return undefined

@@ -1,8 +1,8 @@
 /**
- * Bucket and type properties over HTTP.
+ * Bucket and bucket type properties over HTTP.
  *
- * An unknown property is a crash page, as in Riak; so is a value of the wrong shape. Known properties with values
- * that are refused are answered as JSON, with a reason for each.
+ * As in Riak, an unknown property or a value of the wrong shape returns a crash page. Invalid values of known
+ * properties return JSON with a reason for each.
  *
  * Source: basho/riak_kv src/riak_kv_wm_props.erl, riak_kv_wm_bucket_type.erl, riak_kv_wm_utils.erl
  * `jsonify_bucket_prop/1`, `erlify_bucket_prop/1`.
@@ -19,7 +19,7 @@ import type { ParsedRequest } from './http-request.ts'
 import { isJsonObject } from '../../../kernel/json.ts'
 import { latin1, toBytes } from '../../../kernel/bytes.ts'
 
-/** Properties that are shown in addition to those of every bucket. */
+/** Known properties that are not among the defaults. */
 const furtherNames =
   'active backend claimant consistent datatype has_postcommit has_precommit hll_precision name ' +
   'rs_extractfun search search_extractor search_index stat_tracked'
@@ -48,7 +48,7 @@ function parseHook(value: unknown): PropValue {
   return isNamed && typeof value.name === 'string' ? value.name : parseValue(value)
 }
 
-/** @returns undefined where the body is not `{"props":{…}}`. */
+/** @returns undefined if the body is not `{"props":{…}}`. */
 function parseBody(body: Uint8Array): Readonly<Record<string, unknown>> | undefined {
   try {
     const parsed: unknown = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(body))
@@ -115,7 +115,7 @@ function propsResource(request: ParsedRequest, owner: PropsOwner): HttpResource 
         return undefined
       } catch (error) {
         if (!(error instanceof RiakError)) throw error
-        // Reasons are sent as texts; Riak's encoder makes lists of numbers of them.
+        // Reasons are sent as strings, whereas Riak's encoder turns them into arrays of character codes.
         const reasons = error instanceof BucketPropsError ? error.errors : undefined
         const byName = reasons?.map(({ property, reason }) => [property, reason] as const)
         reply.append(riakJson(byName ? Object.fromEntries(byName) : owner.whyNot))

@@ -1,10 +1,9 @@
 /**
- * An HTTP answer that is being built, like the request data that WebMachine hands to Riak's resources.
+ * An HTTP response builder, modelled on the request data that WebMachine passes to Riak's resources.
  *
- * - `set` replaces a header, `merge` joins values with a comma; names keep their first spelling, and are sent in
- *   Riak's order: by name, backwards.
- * - Control characters, which a Protocol Buffers client may have stored, are blanked: no stored value can
- *   add a header of its own.
+ * `set` replaces a header, and `merge` joins values with a comma. Names keep their first spelling and are sent in
+ * descending order, as in Riak. Control characters, which a Protocol Buffers client may have stored, become spaces to
+ * prevent header injection.
  *
  * Source: mochi/mochiweb src/mochiweb_headers.erl; basho/webmachine src/webmachine_error_handler.erl.
  */
@@ -18,7 +17,7 @@ import { asCrash, type CrashedCall } from '../shared/crash-text.ts'
 type Field = readonly [name: string, value: string]
 
 const token = /^[!#$%&'*+.^_`|~0-9A-Za-z-]+$/
-/** Headers of the connection and the message: stored metadata must not set them. */
+/** Connection and framing headers, which stored metadata must not set. */
 const framing = new Set([
   'connection',
   'content-length',
@@ -46,25 +45,25 @@ export class Reply {
     this.#fields.delete(name.toLowerCase())
   }
 
-  /** Joins the value with the one that is there. */
+  /** Appends to the header's existing value. */
   merge(name: string, value: string): void {
     const before = this.#fields.get(name.toLowerCase())
     if (before === undefined) this.set(name, value)
     else this.#fields.set(name.toLowerCase(), [before[0], `${before[1]}, ${blanked(value)}`])
   }
 
-  /** Like `merge`, for a name that a client chose; leaves out names that cannot be a header. */
+  /** Like `merge`, for a client-supplied name. Skips invalid and reserved names. */
   mergeStored(name: string, value: string): void {
     if (token.test(name) && !framing.has(name.toLowerCase())) this.merge(name, value)
   }
 
-  /** Adds a text to the body and sets its type. */
+  /** Appends to the body and sets the content type to `text/plain`. */
   say(text: string): void {
     this.set('Content-Type', 'text/plain')
     this.append(text)
   }
 
-  /** @returns the status of a refusal with this text. */
+  /** Appends a plain-text error message and returns `status`. */
   refuse(status: number, text: string): number {
     this.say(text)
     return status
@@ -75,7 +74,7 @@ export class Reply {
     this.body = Buffer.concat([before, toBytes(text)])
   }
 
-  /** Without a body: adds the default page of the status. */
+  /** Adds the default error page if an error response has no body. */
   explain(status: number): void {
     if (this.body !== undefined || status < 400) return
     this.set('Content-Type', 'text/html')
@@ -108,7 +107,7 @@ const names: Readonly<Record<number, string>> = {
   501: 'Not Implemented',
 }
 
-/** @param headers - in any order: they are sorted later, with those of the message itself. */
+/** @param headers - in any order. The listener sorts them later. */
 export function answer(
   status: number,
   headers: readonly Field[],
@@ -118,12 +117,12 @@ export function answer(
   return { status, ...(reason !== undefined && { reason }), headers, body }
 }
 
-/** The default page of a status from 400 on. */
+/** Returns the default page for an error status. */
 export function statusPage(status: number, headers: readonly Field[] = []): HttpResponse {
   return answer(status, [...headers, ['Content-Type', 'text/html']], toBytes(errorPage(status)))
 }
 
-/** Sorts headers by name, backwards; equal names keep their order. */
+/** Stable sort by header name, descending. */
 export function inOrder(headers: readonly Field[]): readonly Field[] {
   return headers.toSorted(([a], [b]) => compareText(b.toLowerCase(), a.toLowerCase()))
 }
@@ -158,7 +157,7 @@ export function unknownMethodPage(method: string): string {
   )
 }
 
-/** @param term - the printed error; contains no path and no stack of this program. */
+/** @param term - the formatted error, which must not contain file paths or a JavaScript stack trace. */
 export function crashPage(term: string): string {
   return (
     '<html><head><title>500 Internal Server Error</title></head><body>' +
@@ -167,13 +166,13 @@ export function crashPage(term: string): string {
   )
 }
 
-/** Riak prints a client's bytes unescaped; here at least no tag can begin. */
+/** Riak echoes client input unescaped. This escapes just enough to prevent HTML tags. */
 function escapeHtml(text: string): string {
   return text.replace(/<(?=[a-zA-Z/!?])/g, '&lt;')
 }
 
 /*
- * The answers for failed requests: Riak's words for the node's errors, and pages for crashes.
+ * Error responses: Riak's messages for node errors, and crash pages.
  * Source: basho/riak_kv src/riak_kv_wm_object.erl `handle_common_error/3`.
  */
 
@@ -181,7 +180,7 @@ const unsatisfied = /^\{(r|pr|w|dw|pw|node_confirms)_val_unsatisfied,(\d+),(\d+)
 const hookFailure = /^\{precommit_fail,(.*)\}$/s
 const violation = /^\{n_val_violation,(\d+)\}$/
 
-/** @param type - the request's bucket type, one character a byte. @returns the status; the reply has the words. */
+/** Writes the message to `reply` and returns the status. @param type - the request's bucket type, as Latin-1. */
 export function tellRiakError(error: RiakError, reply: Reply, type: string): number {
   const { text } = error
   switch (text) {
@@ -198,7 +197,7 @@ export function tellRiakError(error: RiakError, reply: Reply, type: string): num
   if (hook !== null) return reply.refuse(403, hook[1] ?? '')
   const tooMany = violation.exec(text)
   if (tooMany !== null) {
-    // Sets no content type: the answer keeps the one that was negotiated, if any.
+    // The response keeps the negotiated content type, if any.
     const [, n = ''] = tooMany
     reply.append(`Specified w/dw/pw/node_confirms values invalid for bucket n value of ${n}\n`)
     return 400
@@ -215,17 +214,17 @@ export function tellRiakError(error: RiakError, reply: Reply, type: string): num
   return reply.refuse(500, `Error:\n${text}\n`)
 }
 
-/** A malformed request: the message is the answer, with status 400. */
+/** A malformed request. The message becomes the body of a 400 response. */
 export class MalformedError extends Error {
   override readonly name = 'MalformedError'
 }
 
-/** A page that shows one term, printed as by Riak. */
+/** A crash whose page shows the message as an Erlang term. */
 export class CrashTerm extends Error {
   override readonly name = 'CrashTerm'
 }
 
-/** A crash in WebMachine itself: its page shows only where. */
+/** A crash inside WebMachine, whose page shows only the stack frame. */
 export function crashIn(call: CrashedCall): CrashTerm {
   return new CrashTerm(printCalls([call]))
 }
@@ -234,10 +233,10 @@ function printCalls(calls: readonly CrashedCall[]): string {
   return `[${calls.map((call) => `{${call.join()},[]}`).join()}]`
 }
 
-/** Riak's page wraps a crash in more terms or fewer, depending on where it happened. */
+/** The stage determines how deeply Riak's crash page nests the error term. */
 export type CrashStage = 'deciding' | 'accepting'
 
-/** The printed term of a crash page; never contains a path, a stack or a message of this program. */
+/** Formats the term for a crash page. Never exposes internal paths, stack traces or error messages. */
 export function printCrash(stage: CrashStage, error: unknown): string {
   if (error instanceof CrashTerm) return error.message
   const { message, calls } = asCrash(error, ['webmachine_resource', 'resource_call', 3])

@@ -1,8 +1,8 @@
 /**
- * A request as the resources see it: headers by name, spelled as by mochiweb.
+ * A parsed request, with header names normalised as in MochiWeb.
  *
- * Erlang's packet decoder writes a header name of up to 50 characters with a capital at the beginning of each word, and
- * leaves a longer one as it came (OTP 25). So `X-Riak-Meta-Author` is stored, however the client spelled it.
+ * Erlang's packet decoder capitalises each word in header names of up to 50 characters, and leaves longer names
+ * unchanged (OTP 25). `X-Riak-Meta-Author` is therefore stored regardless of the case that the client used.
  *
  * Source: OTP erts/emulator/beam/packet_parser.c; mochi/mochiweb src/mochiweb_headers.erl.
  */
@@ -15,12 +15,12 @@ export interface ParsedRequest {
   readonly method: string
   readonly target: Target
   readonly body: Uint8Array
-  /** One for each name, several values joined by a comma; ascending by lower-case name. */
+  /** One entry per name, sorted by lower-case name. Repeated values are joined with commas. */
   readonly headers: readonly (readonly [name: string, value: string])[]
   /** @param name - in lower case. */
   header(name: string): string | undefined
   segment(at: number): Uint8Array
-  /** A parameter of the query, decoded; one character a byte. */
+  /** Returns a decoded query parameter as a Latin-1 string. */
   parameter(name: string): string | undefined
   readonly onAbort: HttpRequest['onAbort']
   readonly raw: HttpRequest

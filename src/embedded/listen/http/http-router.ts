@@ -1,5 +1,5 @@
 /**
- * Finds the resource of a path. Paths that Riak serves and this node does not are unknown paths.
+ * Maps a path to its resource. Riak endpoints that this node does not implement return 404.
  * Source: basho/riak_kv src/riak_kv_web.erl `raw_dispatch/1`.
  */
 
@@ -20,7 +20,7 @@ import { ping, stats } from './http-stats.ts'
 export interface RouteContext {
   readonly node: RiakNode
   readonly random: Random
-  /** The answer to `/stats`, as JSON. */
+  /** Returns the JSON body for `/stats`. */
   readonly stats: () => string
 }
 
@@ -92,7 +92,7 @@ function inBucket(
   return objectOrLinks(context, request, { of, key, form }, at + 3)
 }
 
-/** @param end - the index of the segment behind the key. */
+/** @param end - the index of the segment after the key. */
 function objectOrLinks(
   { node, random }: RouteContext,
   request: ParsedRequest,
@@ -106,8 +106,8 @@ function objectOrLinks(
 }
 
 /*
- * `/`: the resources of Riak and where each begins. Clients look up their paths here, so the whole list of Riak is
- * given, also what this node answers as an unknown path.
+ * `/` lists Riak's resources and their base paths. Clients discover paths here, so the list includes resources that
+ * this node does not implement.
  * Source: basho/riak_api src/riak_api_wm_urlmap.erl.
  */
 
@@ -143,7 +143,7 @@ const resourceList: HttpResource = {
       const items = places.map(({ resource, path }) => `<li><a href="${path}">${resource}</a></li>`)
       return toBytes(`<html><body><ul>${items.join('')}</ul></body></html>`)
     }
-    // A name stands several times: no object of JavaScript can hold that.
+    // Built by hand because the JSON object has duplicate keys.
     return toBytes(`{${places.map(({ resource, path }) => `"${resource}":"${path}"`).join(',')}}`)
   },
 }

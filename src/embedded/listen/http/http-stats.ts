@@ -17,7 +17,7 @@ const riakHttpStatsMs = 1_000
 
 export const ping: HttpResource = { render: () => toBytes('OK') }
 
-/** @returns the node's statistics as JSON, made at most once a second. */
+/** Returns a function that renders the node's statistics as JSON, cached for one second. */
 export function statsJson(node: RiakNode, clock: Clock): () => string {
   let json = ''
   let madeMs = -Infinity
@@ -44,8 +44,8 @@ const withEach = (stems: readonly string[], ends: readonly string[]): readonly s
   stems.flatMap((name) => ends.map((end) => `${name}${end}`))
 
 /**
- * A program that reads `/stats` finds all of Riak's names; what this node does not measure is 0, or `undefined` where
- * Riak has a word. @param version - of Riak: clients choose by it what they send.
+ * Supplies every statistic name that Riak has. Unmeasured ones are 0, or `undefined` if not numeric.
+ * @param version - the Riak version, which clients use for feature detection.
  */
 function unmeasuredStats(
   version: string,

@@ -49,7 +49,7 @@ export const listKeys: Handler = ({ node }, body) => {
 
 type Batches = AsyncIterable<readonly Uint8Array[]>
 
-/** @throws RiakError where the names do not fit into one message; a stream has no such limit. */
+/** @throws RiakError if the names do not fit in one message. Streams have no such limit. */
 async function collect(batches: Batches): Promise<readonly Uint8Array[]> {
   const all: Uint8Array[] = []
   let bytes = 0
@@ -93,7 +93,7 @@ export const setBucket: Handler = async ({ node }, body) => {
 export const resetBucket: Handler = async ({ node }, body) => {
   const { bucket, type } = read('RpbResetBucketReq', body)
   if (bucket === undefined) throw noBucket('reset_bucket')
-  // Riak answers a reset with success whatever its outcome.
+  // Riak reports success for a reset regardless of the outcome.
   await node.buckets.resetProps(bucketId(type, bucket)).catch(ignoreRiakError)
   return encodeFrame('RpbResetBucketResp', {})
 }
@@ -130,7 +130,7 @@ const noBucket = (name: string): Error => functionClause('riak_core_bucket', nam
 
 const invalidPrefix = 'Invalid bucket properties: '
 
-/** Throws the node's reasons in the sentence of this protocol. */
+/** Rethrows a node error with the prefix that Riak uses over Protocol Buffers. */
 function invalidProps(error: unknown): never {
   if (!(error instanceof RiakError)) throw error
   const isSentence = error.text.startsWith(invalidPrefix) || error.text.startsWith('No bucket-type')
@@ -192,7 +192,7 @@ export function decodeProps(props: Message<'RpbBucketProps'> = {}): BucketPropsM
   ])
 }
 
-/** A value of another type than its field has is left out. */
+/** Omits values whose type does not match their field. */
 export function encodeProps(props: BucketPropsMap): Message<'RpbBucketProps'> {
   const fields = <N extends keyof Message<'RpbBucketProps'>>(
     names: readonly N[],
@@ -240,7 +240,7 @@ function decodeModFun({ module, function: fun }: Message<'RpbModFun'>): ModFun {
   return { mod: latin1(module ?? toBytes('undefined')), fun: latin1(fun ?? toBytes('undefined')) }
 }
 
-/** A hook is a module and function; a text is the name of a JavaScript function. */
+/** A hook is a module and function, or a string that names a JavaScript function. */
 function encodeHooks(hooks: readonly PropValue[]): readonly Message<'RpbCommitHook'>[] {
   return hooks.flatMap((hook): readonly Message<'RpbCommitHook'>[] => {
     if (isModFun(hook)) return [{ modfun: encodeModFun(hook) }]

@@ -1,19 +1,19 @@
 /**
- * One Protocol Buffers connection: answers requests in order, one at a time.
+ * One Protocol Buffers connection. Requests are handled in order, one at a time.
  *
- *     data ──▶ decoder ──frame──▶ handler ──▶ answer ──▶ socket
- *       ▲                            │                      │
- *       └── paused while one runs ◀──┴── waits while full ◀─┘
+ *     data ──▶ decoder ──frame──▶ handler ──▶ response ──▶ socket
+ *       ▲                            │                       │
+ *       └── paused while one runs ◀──┴── waits while full ◀──┘
  *
- * - Requests that arrived together are answered one after the other. Meanwhile nothing is read, so a client
- *   that does not wait for answers fills its own socket and not this node's memory.
- * - A stream takes its next batch when the socket has taken the last one. A request that arrives in
- *   the middle of a stream is an error, and the end.
- * - An impossible frame length is answered with an error, and everything after it is dropped, since the frames
- *   can no longer be told apart. Like Riak, the node leaves such a connection open.
+ * Reading pauses while pipelined requests are handled, so backpressure fills the client's socket instead of this node's
+ * memory. A stream produces its next batch once the socket has accepted the previous one. A request that arrives
+ * mid-stream gets an error and closes the connection.
  *
- * Invariants: after `#isEnding` nothing is written; each frame is answered at most once; no error
- * of a handler leaves this file.
+ * An invalid frame length gets an error, and later input is discarded because the frame boundaries are lost. Like Riak,
+ * the node leaves such a connection open.
+ *
+ * Invariants: nothing is written after `#isEnding`; each frame gets at most one response; no handler error escapes this
+ * module.
  *
  * Source: basho/riak_api src/riak_api_pb_server.erl.
  */
@@ -36,7 +36,7 @@ export interface ConnectionOwner {
   readonly node: RiakNode
   readonly clock: Clock
   readonly log: Log
-  /** How long the answer to a wrong password takes. */
+  /** The delay before responding to a wrong password. */
   readonly refusalMs: number
   /** `heldBytes` has changed by this much. */
   onHeld(deltaBytes: number): void
@@ -46,20 +46,20 @@ export interface ConnectionOwner {
 type Frames = FrameStream['frames']
 
 const firstClientId = new Uint8Array(4)
-/** Answers to requests that arrived together are sent together, up to this much. */
+/** Responses to pipelined requests are coalesced into writes of up to this size. */
 const batchBytesMax = 65_536
 
 export class PbConnection {
   #socket: Connection
   readonly #owner: ConnectionOwner
   readonly #session: Session
-  /** Absent if security was off when the connection began. */
+  /** Undefined if security was disabled when the connection opened. */
   readonly #entrance: PbEntrance | undefined
   #decoder: FrameDecoder
-  /** Answers that are not yet written to the socket. */
+  /** Responses not yet written to the socket. */
   #batch: Buffer[] = []
   #batchBytes = 0
-  /** A request is being answered. */
+  /** Whether a request is in flight. */
   #isBusy = false
   #stream: Frames | undefined
   #abortStream: (() => void) | undefined
@@ -71,7 +71,7 @@ export class PbConnection {
   #ignoresInput = false
   #isEnding = false
   #isClosed = false
-  /** Ends a connection whose client reads nothing, or does not close it after the last answer. */
+  /** Destroys the connection if the client stops reading, or does not close after the last response. */
   #patience: Timer | undefined
   #heldBytes = 0
 
@@ -115,8 +115,8 @@ export class PbConnection {
     if (identity === undefined) throw new Error('this node has no certificate')
     this.#pause()
     return async () => {
-      // Nobody may put requests in clear text before those of the client.
-      if (this.#decoder.heldBytes > 0) throw new Error('something follows StartTls in clear text')
+      // Prevents plaintext command injection across the TLS upgrade.
+      if (this.#decoder.heldBytes > 0) throw new Error('unexpected plaintext data after StartTls')
       const secured = await this.#socket.startTls?.(identity)
       if (secured === undefined) throw new Error('this network has no TLS')
       this.#socket = secured
@@ -126,12 +126,12 @@ export class PbConnection {
     }
   }
 
-  /** Bytes of a request that has not fully arrived; 0 while another one is being answered. */
+  /** The buffered bytes of an incomplete request, or 0 while another request is in flight. */
   get unfinishedBytes(): number {
     return this.#isBusy ? 0 : this.#heldBytes
   }
 
-  /** Closes after the answer of the request under way; at once where there is none. */
+  /** Closes after the in-flight request has completed, or immediately if idle or streaming. */
   finish(): void {
     if (this.#isBusy && this.#stream === undefined) this.#ignoresInput = true
     else this.destroy()
@@ -149,7 +149,7 @@ export class PbConnection {
   }
 
   #onData(piece: Uint8Array): void {
-    // Reading goes on after the end, to notice when the client closes.
+    // Input is still read and discarded, to detect when the client closes.
     if (this.#ignoresInput || this.#isEnding) return
     if (this.#stream !== undefined) {
       this.refuse('Cannot send another request while one is in progress')
@@ -161,7 +161,7 @@ export class PbConnection {
     this.#pump()
   }
 
-  /** Answers the requests that have arrived, until one must be awaited or the socket is full. */
+  /** Handles buffered requests until one must be awaited or the socket is full. */
   #pump(): void {
     if (this.#isPumping) return
     this.#isPumping = true
@@ -173,7 +173,7 @@ export class PbConnection {
     if (!this.#isBusy && !this.#isFull) this.#resume()
   }
 
-  /** @returns false where no whole frame has arrived. */
+  /** @returns false if no complete frame is buffered. */
   #step(): boolean {
     const event = this.#decoder.next()
     switch (event.kind) {
@@ -227,7 +227,7 @@ export class PbConnection {
   async #sendStream({ frames, abort }: FrameStream): Promise<void> {
     this.#stream = frames
     this.#abortStream = abort
-    // Sends the answers to earlier requests before waiting for the stream.
+    // Send the responses to earlier requests before waiting for the stream.
     this.#flush()
     // An error before the first frame belongs to the request, a later one to the stream.
     let stage: Stage = 'incoming'
@@ -260,7 +260,7 @@ export class PbConnection {
       this.#answerError(toBytes(error.text))
       return
     }
-    // Errors that any client can cause are no warnings; all others are faults of this program.
+    // Client-triggered errors are logged at info level. Any other error is a bug.
     const isClientsFault =
       error instanceof CrashError ||
       error instanceof PrintedCrashError ||
@@ -273,9 +273,9 @@ export class PbConnection {
     this.#end()
   }
 
-  /** A fault in this file itself: ends the connection, not the process. */
+  /** Handles a bug in this module by closing the connection instead of crashing the process. */
   #broke(error: unknown): void {
-    this.#owner.log.write('error', 'a Protocol Buffers connection broke', {
+    this.#owner.log.write('error', 'a Protocol Buffers connection failed', {
       remote: this.#socket.remote,
       error,
     })
@@ -313,7 +313,7 @@ export class PbConnection {
     this.#pump()
   }
 
-  /** Sends the remaining answers, then closes; the client has some time to read them. */
+  /** Flushes pending responses and closes, with a grace period for the client to read them. */
   #end(): void {
     if (this.#isEnding || this.#isClosed) return
     this.#flush()

@@ -1,8 +1,8 @@
 /**
- * Message code → handler, and Riak's answers to codes without one.
+ * Dispatches message codes to handlers.
  *
- * A code that a real Riak knows and this node does not is answered as an unknown one; a response code
- * sent as a request crashes the server process, as in Riak.
+ * Riak codes that this node does not implement are reported as unknown. A response code sent as a request produces a
+ * crash response, as in Riak.
  *
  * Source: basho/riak_kv src/riak_kv_app.erl (the services and their codes).
  */
@@ -22,7 +22,7 @@ import type { Permission } from '../../security/permissions.ts'
 import * as buckets from './pb-bucket-requests.ts'
 import * as objects from './pb-object-requests.ts'
 
-/** Riak's services, and the requests that each answers. */
+/** Riak's services and the requests that each handles. */
 const services: Readonly<Record<string, { readonly [N in MessageName]?: Handler }>> = {
   riak_api_basic_pb_service: {
     RpbPingReq: buckets.ping,
@@ -84,10 +84,10 @@ function refusal(code: number, body: Uint8Array): Error {
 }
 
 /*
- * What stands before a connection that began while security was on.
+ * Authentication for connections opened while security is enabled.
  *
- *     plain ──StartTls──▶ TLS ──Auth──▶ signed in ──▶ each request that the grants allow
- *       └─ anything else is refused ─┘      └─ the third wrong password closes the connection
+ *     plain ──StartTls──▶ TLS ──Auth──▶ authenticated ──▶ requests that the grants allow
+ *       └─ anything else is rejected ─┘     └─ the third wrong password closes the connection
  *
  * Source: basho/riak_api src/riak_api_pb_server.erl `wait_for_tls/2`, `wait_for_auth/2`.
  */
@@ -95,11 +95,11 @@ function refusal(code: number, body: Uint8Array): Error {
 export interface Entrant {
   readonly security: Security
   readonly clock: Clock
-  /** How long a wrong password takes. */
+  /** The delay before responding to a wrong password. */
   readonly refusalMs: number
   /** The client's address, without the port. */
   readonly address: string
-  /** Stops reading. @returns what begins TLS, and then has the common name of the client's certificate. */
+  /** Pauses reading. @returns a function that starts TLS and resolves to the client certificate's common name. */
   prepareTls(): Promise<() => Promise<string | undefined>>
   /** Sends the reason, then closes. */
   refuse(text: string): void
@@ -158,8 +158,8 @@ export class PbEntrance {
 }
 
 /*
- * What a request over Protocol Buffers needs while security is on. A job's need depends on its inputs
- * (`listen/shared/job-requests.ts`); ping, server info and client ids need none.
+ * The permission that each request requires while security is enabled. MapReduce permissions depend on the inputs
+ * (`listen/shared/job-requests.ts`). Ping, server info and client ID requests require none.
  * Source: basho/riak_kv src/riak_kv_pb_*.erl, basho/riak_core src/riak_core_pb_*.erl, `decode/2`.
  */
 

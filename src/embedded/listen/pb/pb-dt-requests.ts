@@ -1,13 +1,13 @@
 /**
- * Data types: fetch and update of one value that Riak merges itself.
+ * Fetches and updates Riak data types (CRDTs).
  *
- *     type `default`            the counters of Riak 1.4
- *     datatype=…                an operation of its kind; another one is refused
- *     no datatype               refused
+ *     type `default`            Riak 1.4 counters
+ *     datatype=…                only operations for that data type are accepted
+ *     no datatype               rejected
  *
- * Sets and maps have a context: a removal with it removes what the client had seen, and nothing newer.
+ * Sets and maps have a causal context, so a removal affects only what the client has observed.
  *
- * Not here: the merge (`datatype/`), quorums (`quorum/`).
+ * See `datatype/` for merging and `quorum/` for replication.
  *
  * Source: basho/riak_kv src/riak_kv_pb_crdt.erl.
  */
@@ -95,7 +95,7 @@ export const dtUpdate: Handler = async (session, body) => {
   return encodeFrame('DtUpdateResp', { ...newKey, ...seen, ...encodeValue(value) })
 }
 
-/** Updates an old counter by the newer message: only an increment fits. */
+/** Updates a legacy counter through `DtUpdateReq`. Only increments are valid. */
 async function updateOld(session: Session, request: Message<'DtUpdateReq'>): Promise<Buffer> {
   if (operationOf(request.op).kind !== 'counter') {
     throw new RiakError('"non-counter operation on default bucket"')
@@ -137,7 +137,7 @@ function operationOf(
  * Source: basho/riak_pb src/riak_pb_dt_codec.erl.
  */
 
-/** The protocol's numbers of types, on their own and in maps. */
+/** Protocol enum values for top-level types and map fields. */
 const typeNumbers: { readonly [K in DataKind]: number } = {
   counter: 1,
   set: 2,
@@ -157,7 +157,7 @@ const fieldKinds = new Map(
 )
 const enable = 1
 
-/** The kind of an operation, and the change that it is; undefined where it has none. */
+/** Returns the operation's data type and change, or undefined if it is empty. */
 function decodeOperation(
   op: Message<'DtOp'>,
 ): { readonly kind: DataKind; readonly by: Term } | undefined {
@@ -177,7 +177,7 @@ function setSteps({ adds = [], removes = [] }: Message<'SetOp'>): Term {
   return [setOperation('add_all', adds), setOperation('remove_all', removes)]
 }
 
-/** @throws RiakError for too many maps within maps. */
+/** @throws RiakError if maps are nested too deeply. */
 function mapSteps({ removes = [], updates = [] }: Message<'MapOp'>, depth: number): Term {
   if (depth > limits.riakMapDepthMax) throw new RiakError(`{too_deep,${depth}}`)
   return [
@@ -191,7 +191,7 @@ function mapSteps({ removes = [], updates = [] }: Message<'MapOp'>, depth: numbe
   ]
 }
 
-/** @returns undefined where the operation is not one for this kind of field. */
+/** @returns undefined if the operation does not match the field type. */
 function decodeFieldOperation(
   kind: FieldKind,
   { counter_op, set_op, register_op, flag_op, map_op }: Message<'MapUpdate'>,
@@ -268,7 +268,7 @@ export const counterUpdate: Handler = async (session, body) => {
   return encodeFrame('RpbCounterUpdateResp', request.returnvalue === true ? { value } : {})
 }
 
-/** @returns undefined where nothing is stored. */
+/** @returns undefined if the counter does not exist. */
 async function fetchOld(
   { node }: Session,
   { bucket, key }: BucketAndKey,

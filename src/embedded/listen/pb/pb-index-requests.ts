@@ -18,7 +18,7 @@ import { latin1, noBytes } from '../../../kernel/bytes.ts'
 
 const exact = 0
 const range = 1
-/** Upper limit of the tags and lengths that a key needs in a message. */
+/** An upper bound on the tag and length bytes per key in a message. */
 const entryOverheadBytes = 12
 
 type Batches = ReturnType<typeof indexBatches>
@@ -57,9 +57,9 @@ function toQuery(request: Message<'RpbIndexReq'>): NodeIndexQuery {
     termRegex: term_regex === undefined || isBucket ? undefined : latin1(term_regex),
     maxResults: request.max_results,
     continuation: request.continuation,
-    // A continuation asks for a page, and pages are always sorted.
+    // A continuation implies pagination, which always sorts.
     paginationSort: request.continuation === undefined ? request.pagination_sort : true,
-    // 0 means no limit, as does none.
+    // A timeout of 0 is treated as unset.
     timeoutMs: timeout === 0 ? undefined : timeout,
   }
 }
@@ -68,7 +68,7 @@ function badContinuation(): CrashError {
   return new CrashError('badarg', ['riak_index', 'decode_continuation', 1])
 }
 
-/** Riak's server crashes on continuations that it did not make, and on errors that are terms and not texts. */
+/** Emulates Riak, which crashes on invalid continuations and on errors that are terms instead of strings. */
 async function* crashing(batches: Batches): Batches {
   try {
     yield* batches
@@ -89,7 +89,7 @@ async function collected(batches: Batches, isWithTerms: boolean): Promise<Buffer
       all.push(result)
       bytes += result.key.length + (result.term?.length ?? 0) + entryOverheadBytes
     }
-    // One answer is one message; larger ones must be streamed or paged.
+    // The response must fit in one message. Larger results must be streamed or paginated.
     if (bytes > limits.pbFrameBytesMax) throw new RiakError(`{too_large,${bytes}}`)
   }
   return encodeFrame('RpbIndexResp', { ...encodeResults(all, isWithTerms), continuation: next })

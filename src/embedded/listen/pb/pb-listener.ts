@@ -1,9 +1,9 @@
 /**
  * The Protocol Buffers listener, for `basho-riak-client` and every other Riak client.
  *
- * Bounds: connections (`pbConnectionsMax`: one more is closed at once), a frame (`pbFrameBytesMax`), and the bytes of
- * all requests in memory together (`pbHeldBytesMax`: the connection that holds most is refused, so that half-sent
- * requests cannot keep out whole ones). A silent connection costs its socket and no buffer.
+ * Connections beyond `pbConnectionsMax` are closed immediately. `pbFrameBytesMax` limits one frame, and
+ * `pbHeldBytesMax` limits all buffered requests together. Above that limit, the connection with the most buffered data
+ * is closed, so that partial requests cannot starve complete ones. Idle connections hold no buffer.
  *
  * Source: basho/riak_api src/riak_api_pb_listener.erl.
  */
@@ -13,7 +13,7 @@ import type { Clock, Connection, Log, Network, Listening } from '../../../kernel
 import type { RiakNode } from '../../node/node.ts'
 import { PbConnection } from './pb-connection.ts'
 
-/** Requests of all connections in memory: four of the largest. */
+/** The limit on buffered requests across all connections: four maximum-size frames. */
 export const pbHeldBytesMax = 268_435_456
 
 export interface PbListenerOptions {
@@ -22,33 +22,33 @@ export interface PbListenerOptions {
   readonly clock: Clock
   readonly log: Log
   readonly host: string
-  /** 0: any free one. */
+  /** Use 0 for any free port. */
   readonly port: number
-  /** How long the answer to a wrong password takes. Default 5 s, as in Riak. */
+  /** The delay before responding to a wrong password. Defaults to 5 s, as in Riak. */
   readonly refusalMs?: number
 }
 
 export interface PbListener extends Listening {
   readonly connections: number
-  /** Bytes of requests held in memory, of all connections. */
+  /** The bytes of buffered requests across all connections. */
   readonly heldBytes: number
 }
 
-/** Its `close` answers the requests under way. @throws OperationError `BLOG_UNAVAILABLE` where the port is taken. */
+/** `close` lets in-flight requests finish. @throws OperationError `BLOG_UNAVAILABLE` if the port is in use. */
 export async function startPbListener(options: PbListenerOptions): Promise<PbListener> {
   const connections = new Set<PbConnection>()
   let heldBytes = 0
   let emptied: (() => void) | undefined
   let isFull = false
 
-  /** Refuses the largest unfinished requests until the rest fits. */
+  /** Rejects the largest incomplete requests until the rest fit. */
   const relieve = (): void => {
     while (heldBytes > pbHeldBytesMax) {
       const largest = [...connections].reduce((a, b) =>
         b.unfinishedBytes > a.unfinishedBytes ? b : a,
       )
       if (largest.unfinishedBytes === 0) return
-      options.log.write('warn', 'a connection was closed: requests fill the memory', { heldBytes })
+      options.log.write('warn', 'closed a connection: request buffer limit exceeded', { heldBytes })
       largest.refuse('overload')
     }
   }
@@ -75,7 +75,7 @@ export async function startPbListener(options: PbListenerOptions): Promise<PbLis
       return
     }
     if (connections.size >= limits.pbConnectionsMax) {
-      if (!isFull) options.log.write('warn', 'connections are refused: there are too many')
+      if (!isFull) options.log.write('warn', 'rejecting connections: connection limit reached')
       isFull = true
       socket.destroy()
       return

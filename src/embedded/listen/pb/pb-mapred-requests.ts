@@ -1,9 +1,9 @@
 /**
- * Jobs over Protocol Buffers: a message for each batch of results of a phase, and a last one.
+ * MapReduce over Protocol Buffers: one message per batch of phase results, then a final message.
  *
  *     RpbMapRedReq ──▶ {phase, response}* ──▶ {done}        or an error, at any point
  *
- * The job ends with the connection, and waits while the socket is full.
+ * The job pauses while the socket is full, and is aborted when the connection closes.
  *
  * Source: basho/riak_kv src/riak_kv_pb_mapred.erl.
  */
@@ -26,10 +26,10 @@ import { latin1, noBytes } from '../../../kernel/bytes.ts'
 
 /** A message is sent when it has this size. */
 const messageBytes = 65_536
-/** Most rows in a message of external terms. */
+/** The maximum number of rows per message in Erlang's external term format. */
 const termsAtOnce = 500
 
-/** While security is on. */
+/** The error for link phases while security is enabled. */
 const noLinks = '"Link walking is deprecated in Riak 2.0 and is not compatible with security."'
 
 type Format = 'json' | 'terms'

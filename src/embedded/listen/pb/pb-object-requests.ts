@@ -21,7 +21,7 @@ export const getClientId: Handler = (session) =>
 
 export const setClientId: Handler = (session, body) => {
   const { client_id } = read('RpbSetClientIdReq', body)
-  // A copy: a view would keep the whole piece of the stream alive.
+  // Copy the bytes, because a view would retain the whole network chunk.
   session.clientId = Uint8Array.from(client_id ?? [])
   return encodeFrame('RpbSetClientIdResp', {})
 }
@@ -81,7 +81,7 @@ export const del: Handler = async (session, body) => {
   return encodeFrame('RpbDelResp', {})
 }
 
-/** @param bytes - as this node sends the clock: another may have packed it in another way. */
+/** @param bytes - this node's encoding of `vclock`. Another node may encode the same clock differently. */
 function isClock(given: Uint8Array, vclock: Vclock, bytes: Uint8Array): boolean {
   return (
     equalBytes(given, bytes) || equalVclocks(given.length === 0 ? [] : decodeVclock(given), vclock)

@@ -1,5 +1,5 @@
 /**
- * Shared by the handlers of Protocol Buffers requests: the session of a connection, the types of an answer, and
+ * Shared by the handlers of Protocol Buffers requests: the session of a connection, the response types, and
  * readers for the fields that most requests have.
  * Source: basho/riak_api src/riak_api_pb_service.erl; riak_kv_pb_object.erl `make_option/2`.
  */
@@ -24,7 +24,7 @@ import { defaultType } from '../../ring/preflist.ts'
 import type { Permission } from '../../security/permissions.ts'
 import { undecodable } from '../shared/crash-text.ts'
 
-/** What Riak keeps for a connection between two requests. */
+/** Per-connection state. */
 export interface Session {
   readonly node: RiakNode
   /** Stored and returned, without effect: vnodes choose the actors in clocks. */
@@ -33,20 +33,20 @@ export interface Session {
   demand?: (...permissions: readonly Permission[]) => void
 }
 
-/** Several frames; the next one is made when the socket has taken the last one. */
+/** A streamed response. Each frame is produced once the socket has accepted the previous one. */
 export interface FrameStream {
   readonly frames: AsyncGenerator<Buffer, void>
-  /** The client has left: stops the work on the next frame. Idempotent. */
+  /** Cancels work on the next frame when the client disconnects. Idempotent. */
   readonly abort?: () => void
 }
 
 /**
- * Answers one request. After a `RiakError`, thrown or rejected, its text is answered and the connection stays
- * open; any other error is answered as a crash, and the connection is closed.
+ * Handles one request. A `RiakError` is sent to the client and leaves the connection open. Any other error is reported
+ * as a crash and closes the connection.
  */
 export type Handler = (session: Session, body: Uint8Array) => Buffer | Promise<Buffer> | FrameStream
 
-/** Decodes the body. @throws CrashError where it is malformed, as Riak does. */
+/** Decodes the body. @throws CrashError if it is malformed, as Riak does. */
 export function read<N extends MessageName>(name: N, body: Uint8Array): Messages[N] {
   try {
     return decodeMessage(name, body)
@@ -64,21 +64,21 @@ export function bucketId(type: Uint8Array | undefined, bucket: Uint8Array): Buck
   return { type: typeOr(type), bucket }
 }
 
-/** @throws RiakError where one of these is given and empty. */
+/** @throws RiakError if the bucket, key or type is present but empty. */
 export function refuseEmpty(parts: Pick<Message<'RpbGetReq'>, 'bucket' | 'key' | 'type'>): void {
   if (parts.bucket?.length === 0) throw new RiakError('Bucket cannot be zero-length')
   if (parts.key?.length === 0) throw new RiakError('Key cannot be zero-length')
   if (parts.type?.length === 0) throw new RiakError('Type cannot be zero-length')
 }
 
-/** @returns undefined where none was given; `default` means the same. */
+/** @returns undefined if the value is absent or `default`. */
 export function quorum(value: number | undefined): QuorumOption | undefined {
   if (value === undefined) return undefined
   const word = decodeQuorum(value)
   return word === 'default' ? undefined : word
 }
 
-/** What the requests that read an object have in common. */
+/** Returns the options common to all read requests. */
 export function getOptions(request: Message<'RpbGetReq'>): NodeGetOptions {
   return {
     r: quorum(request.r),
@@ -97,7 +97,7 @@ type WriteOptions = Omit<Message<'RpbPutReq'>, 'bucket' | 'key' | 'type'>
 /** The options of a request that writes an object. Only a put has all of them. */
 export function writeOptions(request: WriteOptions): NodePutOptions {
   return {
-    // An empty clock means none.
+    // An empty vector clock is treated as absent.
     vclock: request.vclock?.length === 0 ? undefined : request.vclock,
     w: quorum(request.w),
     dw: quorum(request.dw),
@@ -115,7 +115,7 @@ export function writeOptions(request: WriteOptions): NodePutOptions {
   }
 }
 
-/** 0 means none, unlike over HTTP. */
+/** A timeout of 0 is treated as unset, unlike over HTTP. */
 function givenTimeout(ms: number | undefined): number | undefined {
   return ms === 0 ? undefined : ms
 }

@@ -1,13 +1,13 @@
 /**
- * Riak's answer to a request that crashed the server process, before it closes the connection: the kind and reason of the
- * Erlang exception, and the call that raised it.
+ * Emulates the response that Riak sends before closing the connection when a request crashes its server process: the
+ * class and reason of the Erlang exception, and the call that raised it.
  *
  *     Error processing incoming message: error:function_clause:[{riak_api_basic_pb_service,
  *                                                                decode,
  *                                                                [2,<<>>],
  *                                                                []}]
  *
- * Riak goes on with the whole stack, its files and line numbers; nobody can use those here.
+ * Riak also prints the full stack trace with files and line numbers, which would be meaningless here.
  *
  * Source: basho/riak_api src/riak_api_pb_server.erl `connected/2`.
  */
@@ -19,13 +19,13 @@ import { printTerm } from '../../terms/print-term.ts'
 /** The function that crashes in Riak for the same input, with the printed arguments or the arity. */
 export type CrashedCall = readonly [module: string, name: string, args: string | number]
 
-/** An exception in Erlang's terms. A handler throws it; the client gets its text, and the connection is closed. */
+/** An emulated Erlang exception. When a handler throws it, the client receives its text and is disconnected. */
 export class CrashError extends Error {
   override readonly name = 'CrashError'
-  /** The innermost first. */
+  /** Stack frames, innermost first. */
   readonly calls: readonly CrashedCall[]
 
-  /** @param reason - printed; later lines are indented to where the first begins. */
+  /** @param reason - the formatted term. Continuation lines are aligned with the first. */
   constructor(reason: string, ...calls: readonly CrashedCall[]) {
     super(reason)
     this.calls = calls
@@ -34,7 +34,7 @@ export class CrashError extends Error {
 
 /** An exception whose whole text is known when it is thrown. */
 export class PrintedCrashError extends Error {
-  /** One character a byte. */
+  /** A Latin-1 string. */
   readonly text: string
 
   constructor(text: string) {
@@ -44,7 +44,7 @@ export class PrintedCrashError extends Error {
   }
 }
 
-/** At most so many of a client's own bytes are printed in an error. */
+/** The maximum number of client bytes echoed in an error. */
 const printedBytesMax = 512
 
 /** `<<"text">>` where every byte is printable in latin1, `<<1,2,3>>` otherwise. */
@@ -54,10 +54,10 @@ export function printBinary(bytes: Uint8Array | undefined): string {
   return `${printTerm(bytes.subarray(0, printedBytesMax)).slice(0, -2)}...>>`
 }
 
-/** Whether the request crashed, or its stream of answers. */
+/** Whether the crash occurred while handling the request or while streaming the response. */
 export type Stage = 'incoming' | 'stream'
 
-/** The text for any error of a handler; contains no path, stack or message of this program. */
+/** Formats any handler error. Never exposes internal paths, stack traces or error messages. */
 export function crashText(stage: Stage, error: unknown): Buffer {
   if (error instanceof PrintedCrashError) return toBytes(error.text)
   const handler = stage === 'incoming' ? 'process_message' : 'process_stream'
@@ -71,7 +71,7 @@ export function crashText(stage: Stage, error: unknown): Buffer {
   return toBytes(`${head}${printed.join(`,\n${' '.repeat(column)}`)}]`)
 }
 
-/** @param handler - is blamed for an error that Riak does not have. */
+/** @param handler - the stack frame reported for errors that have no Riak equivalent. */
 export function asCrash(error: unknown, handler: CrashedCall): CrashError {
   if (error instanceof CrashError) return error
   if (!(error instanceof VclockError)) return new CrashError('badarg', handler)
@@ -114,7 +114,7 @@ export function undecodable(recordName: string, body: Uint8Array): CrashError {
   return new CrashError(reason.join('\n'), ['riak_pb_codec', 'decode', 2])
 }
 
-/** Bytes that are no Erlang term: in a clock, or in a value that says it is one. */
+/** The error for a vector clock or value that is not a valid Erlang term. */
 export function noTerm(): CrashError {
   return new CrashError('badarg', ['erlang', 'binary_to_term', 1])
 }

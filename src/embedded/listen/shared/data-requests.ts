@@ -1,4 +1,4 @@
-/** What requests for data types share, whatever the protocol. */
+/** Data type helpers shared by the HTTP and Protocol Buffers listeners. */
 
 import { dataKinds, type DataKind } from '../../datatype/data-values.ts'
 import { decodeContext, type VersionVector } from '../../datatype/version-vector.ts'
@@ -24,7 +24,7 @@ export function datatypeProps(
   }
 }
 
-/** The context that a client gives back. @throws RiakError for bytes that are none, where a vnode of Riak crashes. */
+/** Decodes a client's causal context. @throws RiakError if it is invalid (a Riak vnode would crash). */
 export function readContext(bytes: Uint8Array | undefined): VersionVector | undefined {
   if (bytes === undefined) return undefined
   try {

@@ -1,5 +1,5 @@
 /**
- * What requests for jobs share, whatever the protocol: the printed terms of their errors, and the permissions they need.
+ * MapReduce helpers shared by both listeners: error formatting and required permissions.
  * Source: basho/riak_kv src/riak_kv_wm_mapred.erl `verify_body/2`, riak_kv_pb_mapred.erl; basho/riak_api
  * src/riak_api_pb_server.erl.
  */
@@ -11,10 +11,10 @@ import type { ErlangError } from '../../mapreduce/job-errors.ts'
 import { parseMapTarget, type Job, type JobBucket } from '../../mapreduce/job.ts'
 import type { Permission, Scope } from '../../security/permissions.ts'
 
-/** At most so many characters of a client's own values are printed. */
+/** The maximum number of client-supplied characters echoed in an error. */
 const crashChars = 65_536
 
-/** A term as it is printed in an answer, one character a byte. */
+/** Formats a term for a response, as a Latin-1 string. */
 export function printed(term: Term, column = 1): string {
   return prettyTerm(term, { column, limitChars: crashChars })
 }
@@ -31,7 +31,7 @@ export function crashLine(
 }
 
 /*
- * What a job needs while security is on.
+ * The permissions that a job requires while security is enabled.
  * Source: basho/riak_kv src/riak_kv_mapred_term.erl `get_required_permissions/2`.
  */
 
@@ -53,7 +53,7 @@ export function jobPermissions({ inputs }: Job): readonly Permission[] {
     }
     case 'function':
     case 'search':
-      // Nobody knows which keys it will read.
+      // The input keys are not known in advance, so a global permission is required.
       return [{ name: mapReduce }]
   }
 }

@@ -54,7 +54,7 @@ describe('riak status', () => {
       '',
       '5 members, 5 up; all agree on the ring; claimant: dev1',
       'no partition changes its owner',
-      'no hints: nothing is kept for another node',
+      'no hints awaiting handoff',
     ])
   })
 
@@ -87,7 +87,7 @@ describe('riak status', () => {
       '12 partitions on the way to a new owner (1 transfer under way)',
       'hints: 24 partitions kept for dev3, dev4',
       '',
-      'Faults, and what ends them:',
+      'Faults and how to fix them:',
       '  no connection between dev1 and dev2: ringpost riak heal',
       '  dev1 is 300 ms late: ringpost riak lag dev1 0',
       '  dev3 is paused: ringpost riak resume dev3',

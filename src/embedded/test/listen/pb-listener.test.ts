@@ -747,7 +747,7 @@ describe('bounds', () => {
     expect(listener.connections).toBe(limits.pbConnectionsMax)
     expect(network.connect().isDestroyed).toBe(true)
     expect(network.connect().isDestroyed).toBe(true)
-    expect(logged).toEqual(['connections are refused: there are too many'])
+    expect(logged).toEqual(['rejecting connections: connection limit reached'])
     peers[0]?.close()
     const next = network.connect()
     await ask(next, 'RpbPingReq', {}, 'RpbPingResp')
