@@ -5,10 +5,10 @@ import { loadBundle } from '../bundler/load.ts'
 import {
   readNodeFiles,
   shortName,
-  type LabClash,
+  type LabConflict,
   type LabText,
   type LabTexts,
-  type LabTogether,
+  type LabCollaboration,
 } from '../embedded/index.ts'
 import { canKeepBoth, isInPlace, applyResolutions } from '../http/admin/merging/resolution.ts'
 import { limitConcurrency } from '../kernel/async.ts'
@@ -146,7 +146,7 @@ async function toLabText(posts: Blog['posts'], post: PostText, merge: string): P
   return { body, revision, merge, clashes: (await readConflicts(posts, post)).map(toLabConflict) }
 }
 
-function toLabConflict(conflict: ConflictView): LabClash {
+function toLabConflict(conflict: ConflictView): LabConflict {
   const { id, shown, hidden } = conflict
   const isApplicable = isInPlace(conflict)
   return {
@@ -171,7 +171,7 @@ const collaborationPost = {
   body: 'For the picnic\n\nAna brings\n\nBen brings\n',
 }
 
-function openLabCollaboration(blogAt: (node: string) => Promise<Blog>): LabTogether {
+function openLabCollaboration(blogAt: (node: string) => Promise<Blog>): LabCollaboration {
   return {
     async meet(node, by, fields) {
       const { collaboration, posts } = await blogAt(node)

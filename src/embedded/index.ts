@@ -21,7 +21,7 @@ export { readNodeFile, readNodeFiles, shortName, type NodeFile } from './command
 export {
   addRiak,
   addRiakAdmin,
-  askAdmin,
+  runAdminCommand,
   javascriptOption,
   nodeSettings,
   syncOption,
@@ -30,4 +30,4 @@ export {
 } from './commands/program.ts'
 export type { Host, Tenant } from './commands/host.ts'
 export type { MapInput } from './mapreduce/flow.ts'
-export type { LabClash, LabText, LabTexts, LabTogether } from './laboratory/lab-app.ts'
+export type { LabConflict, LabText, LabTexts, LabCollaboration } from './laboratory/lab-app.ts'

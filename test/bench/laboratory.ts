@@ -50,9 +50,9 @@ export async function startLaboratory(
 }
 
 async function ask(dataFolder: string, node: string | undefined, ...words: readonly string[]) {
-  const { askNode } = await built<typeof adminModule>('src/embedded/commands/riak-admin')
+  const { sendNodeCommand } = await built<typeof adminModule>('src/embedded/commands/riak-admin')
   const name = node === undefined ? undefined : `${node}@127.0.0.1`
-  return askNode(dataFolder, ['laboratory', ...words], undefined, name)
+  return sendNodeCommand(dataFolder, ['laboratory', ...words], undefined, name)
 }
 
 async function tell(dataFolder: string, node: string, ...words: readonly string[]): Promise<void> {
@@ -69,12 +69,12 @@ async function until(isSo: () => Promise<boolean>): Promise<void> {
 
 /** Every node knows the newest ring, and holds what is its own and nothing else. */
 async function isSettled(dataFolder: string, joined: string): Promise<boolean> {
-  const { askReport } = await built<typeof reportModule>('src/embedded/commands/node-report')
+  const { fetchNodeReport } = await built<typeof reportModule>('src/embedded/commands/node-report')
   const { readNodeFiles, shortName } = await built<typeof filesModule>(
     'src/embedded/commands/node-file',
   )
   const files = await readNodeFiles(dataFolder)
-  const reports = await Promise.all(files.map(({ name }) => askReport(dataFolder, name)))
+  const reports = await Promise.all(files.map(({ name }) => fetchNodeReport(dataFolder, name)))
   return reports.every((report) => {
     if (report?.isReady !== true) return false
     const own = report.members.find(({ name }) => shortName(name) === joined)

@@ -8,8 +8,8 @@
 import { randomInt } from 'node:crypto'
 import { readFileSync, readdirSync, readlinkSync, writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { clusterCookie } from '../../src/embedded/laboratory/place.ts'
-import { logFileOf } from '../../src/embedded/laboratory/node-process.ts'
+import { clusterCookie } from '../../src/embedded/laboratory/lab-folder.ts'
+import { nodeLogPath } from '../../src/embedded/laboratory/node-process.ts'
 import { readNodeFiles, type NodeFile } from '../../src/embedded/commands/node-file.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
@@ -210,7 +210,9 @@ describe('a cluster among strangers', () => {
 
   /** What the nodes call an error, and is no answer to nonsense from one who knows the cookie. */
   function faultsIn(of: readonly NodeFile[]): readonly string[] {
-    const lines = of.flatMap(({ name }) => readFileSync(logFileOf(data, name), 'utf8').split('\n'))
+    const lines = of.flatMap(({ name }) =>
+      readFileSync(nodeLogPath(data, name), 'utf8').split('\n'),
+    )
     const faults = lines.filter((line) => /"level":"(?:error|fatal)"/.test(line))
     return [
       ...new Set(faults.filter((line) => !complaints.some((known) => line.includes(known)))),

@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, expect, test } from 'vitest'
-import { nodeNamed, readNodeFiles } from '../../src/embedded/commands/node-file.ts'
+import { parseNodeName, readNodeFiles } from '../../src/embedded/commands/node-file.ts'
 import { isAlive } from '../../src/terminal/processes.ts'
 import { freeRange, killNodes } from '../support/laboratory.ts'
 import {
@@ -128,7 +128,7 @@ test('a node that was started again ends with the laboratory, too', async () => 
     expect((await runToEnd(['riak', verb, '2'], {}, { cwd: place })).code).toBe(0)
   }
   const files = await readNodeFiles(join(place, 'lab'))
-  expect(files.map(({ name }) => name)).toContain(nodeNamed('2'))
+  expect(files.map(({ name }) => name)).toContain(parseNodeName('2'))
   await lab.kill('SIGKILL')
   await until('both have ended', 30_000, () => !files.some(({ pid }) => isAlive(pid)))
 })

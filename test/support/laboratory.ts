@@ -2,10 +2,14 @@
 
 import { expect } from 'vitest'
 
-import { endNode, findNode } from '../../src/embedded/laboratory/node-process.ts'
-import { askNode } from '../../src/embedded/commands/riak-admin.ts'
-import { askReplicas, askReport, type NodeReport } from '../../src/embedded/commands/node-report.ts'
-import { nodeNamed, readNodeFiles } from '../../src/embedded/commands/node-file.ts'
+import { terminateNode, findNode } from '../../src/embedded/laboratory/node-process.ts'
+import { sendNodeCommand } from '../../src/embedded/commands/riak-admin.ts'
+import {
+  fetchNodeReplicas,
+  fetchNodeReport,
+  type NodeReport,
+} from '../../src/embedded/commands/node-report.ts'
+import { parseNodeName, readNodeFiles } from '../../src/embedded/commands/node-file.ts'
 import { freePort, riakAdmin, run, runToEnd, until, type Run } from './program.ts'
 
 /** From the first port of node 1 to the last of node 5, and the page's own below them. */
@@ -81,35 +85,42 @@ export class Laboratory {
   }
 
   report(node: number): Promise<NodeReport | undefined> {
-    return askReport(this.#data, nodeNamed(String(node)))
+    return fetchNodeReport(this.#data, parseNodeName(String(node)))
   }
 
   async cut(left: readonly number[], right: readonly number[]): Promise<void> {
     const tell = (from: readonly number[], to: readonly number[]) =>
-      from.map((node) => this.#tell(node, 'cut', ...to.map((other) => nodeNamed(String(other)))))
+      from.map((node) =>
+        this.#tell(node, 'cut', ...to.map((other) => parseNodeName(String(other)))),
+      )
     await Promise.all([...tell(left, right), ...tell(right, left)])
   }
 
   async heal(): Promise<void> {
     const files = await readNodeFiles(this.#data)
     await Promise.all(
-      files.map(({ name }) => askNode(this.#data, ['laboratory', 'heal'], undefined, name)),
+      files.map(({ name }) => sendNodeCommand(this.#data, ['laboratory', 'heal'], undefined, name)),
     )
   }
 
   async signal(node: number, signal: NodeJS.Signals): Promise<void> {
-    const file = await findNode(this.#data, nodeNamed(String(node)))
+    const file = await findNode(this.#data, parseNodeName(String(node)))
     if (file !== undefined) process.kill(file.pid, signal)
   }
 
   /** Resolves when the process has ended, which takes a while on a busy machine. */
   async kill(node: number): Promise<void> {
-    const file = await findNode(this.#data, nodeNamed(String(node)))
-    if (file !== undefined) await endNode(file, 'SIGKILL')
+    const file = await findNode(this.#data, parseNodeName(String(node)))
+    if (file !== undefined) await terminateNode(file, 'SIGKILL')
   }
 
   async #tell(node: number, ...words: readonly string[]): Promise<void> {
-    await askNode(this.#data, ['laboratory', ...words], undefined, nodeNamed(String(node)))
+    await sendNodeCommand(
+      this.#data,
+      ['laboratory', ...words],
+      undefined,
+      parseNodeName(String(node)),
+    )
   }
 
   /** All up, nothing on its way, nothing kept for others. */
@@ -132,7 +143,7 @@ export class Laboratory {
     const { owners } = (await this.report(1)) ?? { owners: [] }
     const found = await Promise.all(
       files.map(async ({ name }) => {
-        const copies = await askReplicas(this.#data, name, type, bucket, key)
+        const copies = await fetchNodeReplicas(this.#data, name, type, bucket, key)
         return copies.map(({ partition, clock, values }) => ({
           node: name,
           partition,
@@ -150,7 +161,7 @@ export class Laboratory {
 
 /** Nodes end by themselves soon after who started them: until then they hold ports, and write to their folder. */
 export async function killNodes(data: string): Promise<void> {
-  for (const file of await readNodeFiles(data)) await endNode(file, 'SIGKILL')
+  for (const file of await readNodeFiles(data)) await terminateNode(file, 'SIGKILL')
 }
 
 /** A base port for five nodes and their page. */

@@ -1,7 +1,7 @@
 /** Commands and flags of `ringpost` and `riak-admin`, a line each. */
 
 import type { Command, Option } from 'commander'
-import { backupQuestion } from '../../src/embedded/commands/backup.ts'
+import { parseBackupCommand } from '../../src/embedded/commands/backup.ts'
 import { createProgram } from '../../src/commands/program.ts'
 import { runConsole } from '../../src/embedded/console/console.ts'
 import helpTexts from '../../src/embedded/console/help-texts.json' with { type: 'json' }
@@ -69,7 +69,7 @@ export async function riakAdminLines(): Promise<readonly string[]> {
 /** The node answers for the others; these two are read before. */
 function isBackup(verb: string): boolean {
   const words = [verb, 'dev1', 'cookie', 'file']
-  return backupQuestion(words, (path) => path, 'id') !== undefined
+  return parseBackupCommand(words, (path) => path, 'id') !== undefined
 }
 
 async function answerTo(words: readonly string[]): Promise<string> {

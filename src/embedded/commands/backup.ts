@@ -10,9 +10,9 @@
 import { open, rename, rm, type FileHandle } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { backupRecords, restoreRecords } from '../node/backup.ts'
-import { failed, plain, type ConsoleAnswer } from '../console/answer.ts'
+import { failed, plain, type ConsoleResult } from '../console/result.ts'
 import { nodeList } from '../console/ring-reports.ts'
-import type { OwnCommand, LongAnswers } from '../console/control-listener.ts'
+import type { ControlCommand, LongRunningCommands } from '../console/control-listener.ts'
 import type { EmbeddedRiakNode } from '../node/node.ts'
 import { pluralise } from '../../kernel/text.ts'
 import { limits } from '../../kernel/limits.ts'
@@ -20,37 +20,37 @@ import { syncFolder } from '../../runtime/atomic-file.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 import { ByteWriter } from '../terms/byte-fields.ts'
 
-const head = Buffer.from('RINGPOST-BACKUP-1\n')
-const end = Buffer.alloc(4)
+const fileHeader = Buffer.from('RINGPOST-BACKUP-1\n')
+const endMarker = Buffer.alloc(4)
 const usages = {
   backup: 'backup requires <node> <cookie> <filename> [node|all]',
   restore: 'restore requires <node> <cookie> <filename>',
 }
 
 /** Handlers for the control port. `riak-admin` supplies the absolute path and a unique request ID. */
-export function backupAnswers(
+export function createBackupCommands(
   node: EmbeddedRiakNode,
-  long: LongAnswers,
-): ReadonlyMap<string, OwnCommand> {
-  const answer =
-    (work: (file: string, owner: string | undefined) => Promise<ConsoleAnswer>): OwnCommand =>
+  longCommands: LongRunningCommands,
+): ReadonlyMap<string, ControlCommand> {
+  const toHandler =
+    (work: (file: string, owner: string | undefined) => Promise<ConsoleResult>): ControlCommand =>
     ([verb = '', file = '', scope = '', id = '']) =>
-      long.answer(id, `a ${verb} is in progress (${file})`, async () => {
+      longCommands.answer(id, `a ${verb} is in progress (${file})`, async () => {
         try {
           return await work(file, scope === 'node' ? node.name : undefined)
         } catch (error) {
-          const why = error instanceof Error ? error.message : String(error)
-          return failed([`The ${verb} failed: ${why}`])
+          const reason = error instanceof Error ? error.message : String(error)
+          return failed([`The ${verb} failed: ${reason}`])
         }
       })
   return new Map([
-    ['backup', answer((file, owner) => backUp(node, file, owner))],
-    ['restore', answer((file) => restore(node, file))],
+    ['backup', toHandler((file, owner) => backUp(node, file, owner))],
+    ['restore', toHandler((file) => restore(node, file))],
   ])
 }
 
 /** Converts CLI arguments to a control port command. @throws CommandError (1) with the usage text. */
-export function backupQuestion(
+export function parseBackupCommand(
   [verb, node = '', , file, scope = 'all', ...more]: readonly string[],
   absolute: (path: string) => string,
   id: string,
@@ -65,24 +65,24 @@ async function backUp(
   node: EmbeddedRiakNode,
   base: string,
   owner: string | undefined,
-): Promise<ConsoleAnswer> {
+): Promise<ConsoleResult> {
   const file = owner === undefined ? base : `${base}-${owner}`
   const partial = `${file}.partial-${process.pid}`
   const handle = await open(partial, 'w', 0o600)
   let objects = 0
   let bytes = 0
   try {
-    await handle.write(head)
+    await handle.write(fileHeader)
     for await (const records of backupRecords(node, owner)) {
-      const pieces = records.flatMap((record) => [
+      const chunks = records.flatMap((record) => [
         new ByteWriter(4).uint32(record.length).done(),
         record,
       ])
-      if (pieces.length > 0) await handle.writev(pieces)
+      if (chunks.length > 0) await handle.writev(chunks)
       objects += records.length
       bytes += records.reduce((sum, { length }) => sum + length, 0)
     }
-    await handle.write(end)
+    await handle.write(endMarker)
     await handle.sync()
     await handle.close()
     await rename(partial, file)
@@ -100,32 +100,32 @@ async function backUp(
   )
 }
 
-async function restore(node: EmbeddedRiakNode, file: string): Promise<ConsoleAnswer> {
+async function restore(node: EmbeddedRiakNode, file: string): Promise<ConsoleResult> {
   // First read the whole file: nothing is restored from an incomplete backup.
-  const trial = recordsOf(file)
-  while ((await trial.next()).done !== true) continue
-  const { objects, failures } = await restoreRecords(node, recordsOf(file))
+  const dryRun = readRecords(file)
+  while ((await dryRun.next()).done !== true) continue
+  const { objects, failures } = await restoreRecords(node, readRecords(file))
   const lines = [
     `Restoring from '${file}' to cluster to which '${node.name}' belongs.`,
     `Restored ${pluralise(objects, 'record')}.`,
   ]
   if (failures.size === 0) return plain(...lines)
-  const why = [...failures].map(([reason, count]) => `${count} could not be restored: ${reason}`)
-  return failed([...lines, ...why])
+  const reason = [...failures].map(([reason, count]) => `${count} could not be restored: ${reason}`)
+  return failed([...lines, ...reason])
 }
 
 /** @throws CommandError if the file is not a backup, or incomplete. */
-async function* recordsOf(file: string): AsyncGenerator<Uint8Array> {
+async function* readRecords(file: string): AsyncGenerator<Uint8Array> {
   const handle = await open(file, 'r')
   try {
-    if (!(await read(handle, head.length)).equals(head)) {
+    if (!(await readExactly(handle, fileHeader.length)).equals(fileHeader)) {
       throw new CommandError(`${file} is not a Ringpost backup`)
     }
     for (;;) {
-      const length = (await read(handle, end.length)).readUInt32BE()
+      const length = (await readExactly(handle, endMarker.length)).readUInt32BE()
       if (length === 0) return
       if (length > limits.putBytesInFlightMax) throw new CommandError(`${file} is damaged`)
-      yield await read(handle, length)
+      yield await readExactly(handle, length)
     }
   } finally {
     await handle.close()
@@ -133,13 +133,13 @@ async function* recordsOf(file: string): AsyncGenerator<Uint8Array> {
 }
 
 /** @throws CommandError if the file is too short. */
-async function read(handle: FileHandle, length: number): Promise<Buffer> {
+async function readExactly(handle: FileHandle, length: number): Promise<Buffer> {
   const bytes = Buffer.allocUnsafe(length)
-  let at = 0
-  while (at < length) {
-    const { bytesRead } = await handle.read(bytes, at, length - at)
+  let offset = 0
+  while (offset < length) {
+    const { bytesRead } = await handle.read(bytes, offset, length - offset)
     if (bytesRead === 0) throw new CommandError('the backup file is truncated')
-    at += bytesRead
+    offset += bytesRead
   }
   return bytes
 }

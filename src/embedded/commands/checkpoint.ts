@@ -16,18 +16,18 @@
 import { copyFile, mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { copyDisk, type CheckpointSize } from '../node/checkpoint.ts'
-import { failed, plain, type ConsoleAnswer } from '../console/answer.ts'
-import type { OwnCommand, LongAnswers } from '../console/control-listener.ts'
+import { failed, plain, type ConsoleResult } from '../console/result.ts'
+import type { ControlCommand, LongRunningCommands } from '../console/control-listener.ts'
 import { pluralise } from '../../kernel/text.ts'
 import type { Disk } from '../../kernel/ports.ts'
 import { syncFolder } from '../../runtime/atomic-file.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 import { whenFolderIsFree } from './data-folder.ts'
-import type { Laboratory, Tenant } from './host.ts'
+import type { NodeCommandContext, Tenant } from './host.ts'
 import type { SystemPorts } from '../../runtime/system-ports.ts'
 import { levelFolder, readNodeFile } from './node-file.ts'
 import { isAlive } from '../../terminal/processes.ts'
-import { askNode } from './riak-admin.ts'
+import { sendNodeCommand } from './riak-admin.ts'
 import type { Terminal } from '../../terminal/terminal.ts'
 import { ignoreMissing } from '../../kernel/errors.ts'
 
@@ -39,21 +39,28 @@ interface CheckpointSource {
 }
 
 /** Handles `checkpoint TARGET ID` in a running node. TARGET is an absolute path, and ID is unique per request. */
-export function checkpointAnswer(source: CheckpointSource, long: LongAnswers): OwnCommand {
-  return ([, place = '', id = '']) =>
-    long.answer(id, `a checkpoint is being written to ${place}`, async () => {
+export function createCheckpointCommand(
+  source: CheckpointSource,
+  longCommands: LongRunningCommands,
+): ControlCommand {
+  return ([, targetPath = '', id = '']) =>
+    longCommands.answer(id, `a checkpoint is being written to ${targetPath}`, async () => {
       try {
-        return plain(describe(place, await writeCheckpoint(place, source), source.tenant))
+        return plain(
+          describeCheckpoint(targetPath, await writeCheckpoint(targetPath, source), source.tenant),
+        )
       } catch (error) {
-        return failed([error instanceof CommandError ? error.message : notWritten(place, error)])
+        return failed([
+          error instanceof CommandError ? error.message : describeFailure(targetPath, error),
+        ])
       }
     })
 }
 
 /** @throws CommandError (1) if the checkpoint cannot be written, (2) if the target exists. */
 export async function takeCheckpoint(
-  place: string,
-  { environment, machine, terminal, tenant }: Laboratory,
+  targetPath: string,
+  { environment, machine, terminal, tenant }: NodeCommandContext,
 ): Promise<void> {
   const { dataFolder, riakNodes } = environment
   if (riakNodes !== undefined) {
@@ -62,13 +69,13 @@ export async function takeCheckpoint(
       2,
     )
   }
-  const target = resolve(place)
-  await judgePlace(target)
+  const target = resolve(targetPath)
+  await validateTarget(target)
   if ((await readNodeFile(dataFolder)) !== undefined) {
     const id = Buffer.from(machine.random.bytes(12)).toString('hex')
-    const answer = await askNode(dataFolder, ['checkpoint', target, id])
-    if (answer !== undefined) {
-      show(answer, terminal)
+    const result = await sendNodeCommand(dataFolder, ['checkpoint', target, id])
+    if (result !== undefined) {
+      printResult(result, terminal)
       return
     }
   }
@@ -81,16 +88,16 @@ export async function takeCheckpoint(
   )
   try {
     const size = await writeCheckpoint(target, { disk, dataFolder, machine, tenant })
-    terminal.print(describe(target, size, tenant))
+    terminal.print(describeCheckpoint(target, size, tenant))
   } catch (error) {
     if (error instanceof CommandError) throw error
-    throw new CommandError(notWritten(target, error), 1, { cause: error })
+    throw new CommandError(describeFailure(target, error), 1, { cause: error })
   } finally {
     await disk.close()
   }
 }
 
-function show({ stdout, exitCode }: ConsoleAnswer, terminal: Terminal): void {
+function printResult({ stdout, exitCode }: ConsoleResult, terminal: Terminal): void {
   const lines = stdout.trimEnd().split('\n')
   if (exitCode === 0) for (const line of lines) terminal.print(line)
   else throw new CommandError(lines.filter((line) => line !== 'error').join('\n'))
@@ -101,22 +108,22 @@ interface Checkpoint extends CheckpointSize {
   readonly takenAt: string
 }
 
-async function writeCheckpoint(place: string, source: CheckpointSource): Promise<Checkpoint> {
-  await judgePlace(place)
-  await removeIncomplete(place)
-  const partial = `${place}.partial-${process.pid}`
+async function writeCheckpoint(targetPath: string, source: CheckpointSource): Promise<Checkpoint> {
+  await validateTarget(targetPath)
+  await removeIncomplete(targetPath)
+  const partial = `${targetPath}.partial-${process.pid}`
   const folder = levelFolder(partial)
   try {
     await mkdir(partial, { mode: 0o700 })
     await mkdir(folder, { recursive: true, mode: 0o700 })
     for (const name of source.tenant?.files ?? [])
-      await copyFurtherFile(name, source.dataFolder, partial)
-    const into = await source.machine.openDisk(folder, 'command')
+      await copyTenantFile(name, source.dataFolder, partial)
+    const targetDisk = await source.machine.openDisk(folder, 'command')
     const takenAt = new Date(source.machine.clock.nowMs()).toISOString()
-    const size = await copyDisk(source.disk, into).finally(() => into.close())
+    const size = await copyDisk(source.disk, targetDisk).finally(() => targetDisk.close())
     await syncFolder(folder)
-    await rename(partial, place)
-    await syncFolder(dirname(place))
+    await rename(partial, targetPath)
+    await syncFolder(dirname(targetPath))
     return { ...size, takenAt }
   } catch (error) {
     await rm(partial, { recursive: true, force: true })
@@ -124,10 +131,10 @@ async function writeCheckpoint(place: string, source: CheckpointSource): Promise
   }
 }
 
-async function copyFurtherFile(name: string, from: string, to: string): Promise<void> {
+async function copyTenantFile(name: string, from: string, to: string): Promise<void> {
   const path = join(to, name)
-  const isThere = await copyFile(join(from, name), path).then(() => true, ignoreMissing)
-  if (isThere === undefined) return
+  const wasCopied = await copyFile(join(from, name), path).then(() => true, ignoreMissing)
+  if (wasCopied === undefined) return
   const handle = await open(path, 'r+')
   try {
     await handle.chmod(0o600)
@@ -138,42 +145,42 @@ async function copyFurtherFile(name: string, from: string, to: string): Promise<
 }
 
 /** @throws CommandError (2) if the target exists and is not an empty folder, or if its parent is missing. */
-async function judgePlace(place: string): Promise<void> {
-  const facts = await stat(place).catch(ignoreMissing)
-  if (facts === undefined) {
-    const parent = dirname(place)
+async function validateTarget(targetPath: string): Promise<void> {
+  const stats = await stat(targetPath).catch(ignoreMissing)
+  if (stats === undefined) {
+    const parent = dirname(targetPath)
     if ((await stat(parent).catch(ignoreMissing))?.isDirectory() === true) return
     throw new CommandError(`the parent folder ${parent} does not exist`, 2)
   }
-  if (facts.isDirectory() && (await readdir(place)).length === 0) return
-  throw new CommandError(`${place} already exists: choose a new or empty folder`, 2)
+  if (stats.isDirectory() && (await readdir(targetPath)).length === 0) return
+  throw new CommandError(`${targetPath} already exists: choose a new or empty folder`, 2)
 }
 
 /** Removes incomplete checkpoints of processes that were killed. */
-async function removeIncomplete(place: string): Promise<void> {
-  const prefix = `${basename(place)}.partial-`
-  const names = (await readdir(dirname(place)).catch(ignoreMissing)) ?? []
+async function removeIncomplete(targetPath: string): Promise<void> {
+  const prefix = `${basename(targetPath)}.partial-`
+  const names = (await readdir(dirname(targetPath)).catch(ignoreMissing)) ?? []
   for (const name of names) {
     const pid = name.startsWith(prefix) ? name.slice(prefix.length) : ''
     if (!/^\d+$/.test(pid) || (Number(pid) !== process.pid && isAlive(Number(pid)))) continue
-    await rm(join(dirname(place), name), { recursive: true, force: true })
+    await rm(join(dirname(targetPath), name), { recursive: true, force: true })
   }
 }
 
-function describe(
-  place: string,
+function describeCheckpoint(
+  targetPath: string,
   { records, bytes, takenAt }: Checkpoint,
   tenant: Tenant | undefined,
 ): string {
   const size = `${pluralise(records, 'record')}, ${(bytes / 1e6).toFixed(1)} MB`
   const start =
     tenant === undefined
-      ? `start a node from it: ringpost riak start --data ${place}`
-      : `start a blog from it: ${tenant.startCommand(place)}`
-  return `checkpoint of ${takenAt} in ${place} (${size}); ${start}`
+      ? `start a node from it: ringpost riak start --data ${targetPath}`
+      : `start a blog from it: ${tenant.startCommand(targetPath)}`
+  return `checkpoint of ${takenAt} in ${targetPath} (${size}); ${start}`
 }
 
-function notWritten(place: string, error: unknown): string {
-  const why = error instanceof Error ? error.message : String(error)
-  return `the checkpoint ${place} could not be written, and the partial copy was removed: ${why}`
+function describeFailure(targetPath: string, error: unknown): string {
+  const reason = error instanceof Error ? error.message : String(error)
+  return `the checkpoint ${targetPath} could not be written, and the partial copy was removed: ${reason}`
 }

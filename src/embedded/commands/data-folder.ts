@@ -3,15 +3,15 @@
 import { setTimeout } from 'node:timers/promises'
 import { OperationError } from '../../kernel/errors.ts'
 import { CommandError } from '../../terminal/command-error.ts'
-import type { Opened } from './host.ts'
+import type { HostRuntime } from './host.ts'
 import type { Terminal } from '../../terminal/terminal.ts'
 import { firstNode, readNodeFiles, type NodeFile } from './node-file.ts'
 
-const lookAgainMs = 50
+const retryIntervalMs = 50
 /** How long to wait for another CLI command to finish. */
-const commandPatienceMs = 60_000
+const commandTimeoutMs = 60_000
 /** How long to wait for a process without a node file, which may be starting or shutting down. */
-const unknownPatienceMs = 10_000
+const unknownHolderTimeoutMs = 10_000
 
 /**
  * @param node - the node whose storage is needed. Defaults to node 1.
@@ -26,55 +26,56 @@ export async function whenFolderIsFree<T>(
     terminal,
     node = firstNode,
   }: {
-    readonly environment: Pick<Opened['environment'], 'dataFolder'>
-    readonly machine: Pick<Opened['machine'], 'clock'>
+    readonly environment: Pick<HostRuntime['environment'], 'dataFolder'>
+    readonly machine: Pick<HostRuntime['machine'], 'clock'>
     readonly terminal: Pick<Terminal, 'tell'>
     readonly node?: string
   },
   attempt: () => Promise<T>,
-  serverPatienceMs = 0,
+  serverTimeoutMs = 0,
 ): Promise<T> {
   /** The timeout restarts for each lock holder, because several commands may be queued. */
   let awaited: { readonly pid: number | undefined; readonly sinceMs: number } | undefined
-  let isTold = false
+  let hasNotified = false
   for (;;) {
-    let locked: unknown
+    let lockError: unknown
     try {
       return await attempt()
     } catch (error) {
       const isLocked = error instanceof OperationError && error.code === 'BLOG_UNAVAILABLE'
       if (!isLocked) throw error
-      locked = error
+      lockError = error
     }
     const files = await readNodeFiles(environment.dataFolder)
     const holder = files.find(({ name }) => name === node)
-    const patienceMs =
+    const timeoutMs =
       holder === undefined
-        ? unknownPatienceMs
+        ? unknownHolderTimeoutMs
         : holder.lifetime === 'command'
-          ? commandPatienceMs
-          : serverPatienceMs
+          ? commandTimeoutMs
+          : serverTimeoutMs
     const nowMs = machine.clock.monotonicMs()
     if (awaited === undefined || awaited.pid !== holder?.pid)
       awaited = { pid: holder?.pid, sinceMs: nowMs }
-    if (nowMs - awaited.sinceMs >= patienceMs) throw taken(environment, holder, locked)
-    if (!isTold && holder?.lifetime === 'command') {
-      const who = `${holder.program} (process ${holder.pid})`
-      terminal.tell(`Waiting for ${who}, which is using the data folder.`)
-      isTold = true
+    if (nowMs - awaited.sinceMs >= timeoutMs) throw folderInUseError(environment, holder, lockError)
+    if (!hasNotified && holder?.lifetime === 'command') {
+      const holderName = `${holder.program} (process ${holder.pid})`
+      terminal.tell(`Waiting for ${holderName}, which is using the data folder.`)
+      hasNotified = true
     }
-    await setTimeout(lookAgainMs)
+    await setTimeout(retryIntervalMs)
   }
 }
 
-function taken(
+function folderInUseError(
   { dataFolder }: { readonly dataFolder: string },
   holder: NodeFile | undefined,
   cause: unknown,
 ) {
-  const who = holder === undefined ? 'another process' : `${holder.program} (process ${holder.pid})`
+  const holderName =
+    holder === undefined ? 'another process' : `${holder.program} (process ${holder.pid})`
   return new CommandError(
-    `the data folder ${dataFolder} is in use by ${who}: ` +
+    `the data folder ${dataFolder} is in use by ${holderName}: ` +
       'stop it, wait for it, or set RINGPOST_DATA to another folder',
     1,
     { cause },

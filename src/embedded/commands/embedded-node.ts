@@ -10,7 +10,11 @@
 
 import { existsSync } from 'node:fs'
 import { mkdir } from 'node:fs/promises'
-import { startControlListener, type OwnCommand, LongAnswers } from '../console/control-listener.ts'
+import {
+  startControlListener,
+  type ControlCommand,
+  LongRunningCommands,
+} from '../console/control-listener.ts'
 import { openJavascriptEngine } from '../javascript/open-javascript-engine.ts'
 import { startHttpListener } from '../listen/http/http-listener.ts'
 import { startPbListener } from '../listen/pb/pb-listener.ts'
@@ -20,14 +24,14 @@ import { openPeers, type Peers } from '../peers/peers.ts'
 import { ensureBucketTypes } from '../ring/bucket-types.ts'
 import { riakTimers, type ClusterTimers } from '../ring/cluster-timers.ts'
 import { StoreError } from '../../kernel/errors.ts'
-import { backupAnswers } from './backup.ts'
-import { checkpointAnswer } from './checkpoint.ts'
+import { createBackupCommands } from './backup.ts'
+import { createCheckpointCommand } from './checkpoint.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 import { explainFolderError } from '../../terminal/folder-errors.ts'
 import type { Tenant } from './host.ts'
 import { formatCliCommand, quoteShellArgument, shortPath } from '../../terminal/terminal.ts'
 import type { SystemPorts } from '../../runtime/system-ports.ts'
-import { laboratoryAnswers } from './node-report.ts'
+import { createLabCommand } from './node-report.ts'
 import {
   firstNode,
   levelFolder,
@@ -57,10 +61,10 @@ export interface EmbeddedNodeOptions {
   /** Default: node 1. */
   readonly name?: string
   /** Required for joining other nodes. */
-  readonly cluster?: ClusterPart
+  readonly cluster?: ClusterOptions
 }
 
-export interface ClusterPart {
+export interface ClusterOptions {
   readonly cookie: Uint8Array
   readonly host: string
   /** Use 0 for any free port. */
@@ -119,11 +123,11 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
       sync: options.sync,
       ...(tenant !== undefined && { modules: tenant.modules({ name, sync: options.sync }) }),
       ...(engine !== undefined && { javascript: engine }),
-      ...(peers !== undefined && { cluster: clusterOf(options, peers) }),
+      ...(peers !== undefined && { cluster: buildClusterConfig(options, peers) }),
     })
     // The node closes its disk itself.
     closers[closers.length - 1] = () => node.stop()
-    assertWhole(node, options)
+    assertHoldsAllData(node, options)
     if (tenant !== undefined) await ensureBucketTypes(node.bucketTypes, tenant.bucketTypes)
     const pb = await startPbListener({
       node,
@@ -139,15 +143,22 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
     const http = await listenHttp(options, node)
     if (http !== undefined) closers.push(() => http.close())
     const secret = Buffer.from(random.bytes(24)).toString('base64url')
-    const long = new LongAnswers()
-    const own = new Map<string, OwnCommand>([
-      ['checkpoint', checkpointAnswer({ disk, dataFolder, machine, tenant }, long)],
-      ...backupAnswers(node, long),
+    const longCommands = new LongRunningCommands()
+    const customCommands = new Map<string, ControlCommand>([
+      ['checkpoint', createCheckpointCommand({ disk, dataFolder, machine, tenant }, longCommands)],
+      ...createBackupCommands(node, longCommands),
     ])
-    if (peers !== undefined) own.set('laboratory', laboratoryAnswers(node, peers))
-    const control = await startControlListener({ node, network, clock, log, secret, own })
+    if (peers !== undefined) customCommands.set('laboratory', createLabCommand(node, peers))
+    const control = await startControlListener({
+      node,
+      network,
+      clock,
+      log,
+      secret,
+      own: customCommands,
+    })
     closers.push(() => control.close())
-    const at = {
+    const endpoint = {
       pb: { host: pb.host, port: pb.port },
       http: http && { host: http.host, port: http.port },
     }
@@ -156,13 +167,13 @@ export async function startEmbeddedNode(options: EmbeddedNodeOptions): Promise<R
       name: node.name,
       lifetime: options.lifetime,
       program: options.program,
-      pb: at.pb,
-      ...(at.http !== undefined && { http: at.http }),
+      pb: endpoint.pb,
+      ...(endpoint.http !== undefined && { http: endpoint.http }),
       control: { host: control.host, port: control.port, secret },
       ...(peers !== undefined && { peers: peers.address }),
     })
     closers.push(() => removeNodeFile(dataFolder, process.pid, name))
-    return { name: node.name, isNew, ...at, stop }
+    return { name: node.name, isNew, ...endpoint, stop }
   } catch (error) {
     await stop()
     throw explainFolderError(dataFolder, error)
@@ -176,13 +187,18 @@ async function openNodePeers(
   if (cluster === undefined) return undefined
   const { clock, random, log, network } = machine
   const { cookie, host, port, timers } = cluster
-  const at = { host, port, timers }
-  return openPeers({ self, cookie, network, clock, random, log, ...at }).catch((error: unknown) => {
-    throw portInUse(error, portsFrom ?? '--listen', port)
-  })
+  const endpoint = { host, port, timers }
+  return openPeers({ self, cookie, network, clock, random, log, ...endpoint }).catch(
+    (error: unknown) => {
+      throw portInUse(error, portsFrom ?? '--listen', port)
+    },
+  )
 }
 
-function clusterOf({ dataFolder, cluster }: EmbeddedNodeOptions, peers: Peers): NodeCluster {
+function buildClusterConfig(
+  { dataFolder, cluster }: EmbeddedNodeOptions,
+  peers: Peers,
+): NodeCluster {
   return {
     peers,
     timers: cluster?.timers ?? riakTimers,
@@ -194,7 +210,10 @@ function clusterOf({ dataFolder, cluster }: EmbeddedNodeOptions, peers: Peers): 
 }
 
 /** @throws CommandError (1) if a cluster member is started standalone, because it holds only part of the data. */
-function assertWhole(node: EmbeddedRiakNode, { cluster, dataFolder }: EmbeddedNodeOptions): void {
+function assertHoldsAllData(
+  node: EmbeddedRiakNode,
+  { cluster, dataFolder }: EmbeddedNodeOptions,
+): void {
   const { members } = node.ring()
   if (cluster !== undefined || members.length < 2) return
   throw new CommandError(
@@ -210,18 +229,20 @@ function listenHttp(
 ): Promise<Listening | undefined> {
   if (httpPort === undefined) return Promise.resolve(undefined)
   const { clock, random, log, httpNetwork: network } = machine
-  const at = { host: loopback, port: httpPort }
-  return startHttpListener({ node, network, clock, random, log, ...at }).catch((error: unknown) => {
-    throw portInUse(error, portsFrom ?? 'RINGPOST_RIAK_HTTP_PORT', httpPort)
-  })
+  const endpoint = { host: loopback, port: httpPort }
+  return startHttpListener({ node, network, clock, random, log, ...endpoint }).catch(
+    (error: unknown) => {
+      throw portInUse(error, portsFrom ?? 'RINGPOST_RIAK_HTTP_PORT', httpPort)
+    },
+  )
 }
 
 /** @param settingName - the variable or option that sets the port. */
-function portInUse(error: unknown, named: string, port: number): unknown {
+function portInUse(error: unknown, settingName: string, port: number): unknown {
   if (!(error instanceof StoreError) || error.code !== 'BLOG_UNAVAILABLE') return error
-  const isOption = named.startsWith('--')
-  const what = isOption ? `port ${port} (of ${named})` : `${named} ${port}`
-  const advice = isOption ? 'choose another' : `set ${named} to a free one`
-  const sentence = `${what} on ${loopback} is in use: ${advice}`
-  return new CommandError(sentence, 1, { cause: error })
+  const isOption = settingName.startsWith('--')
+  const subject = isOption ? `port ${port} (of ${settingName})` : `${settingName} ${port}`
+  const advice = isOption ? 'choose another' : `set ${settingName} to a free one`
+  const message = `${subject} on ${loopback} is in use: ${advice}`
+  return new CommandError(message, 1, { cause: error })
 }

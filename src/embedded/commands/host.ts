@@ -22,7 +22,7 @@ export interface NodeEnvironment {
   readonly riakAdmin?: string | undefined
 }
 
-export interface Opened {
+export interface HostRuntime {
   readonly environment: NodeEnvironment
   readonly machine: SystemPorts
 }
@@ -32,9 +32,9 @@ export interface Host {
   readEnvironment(): NodeEnvironment
   /** @param overrides - take precedence over environment variables. */
   open(
-    over?: Readonly<Record<string, string | undefined>>,
+    overrides?: Readonly<Record<string, string | undefined>>,
     kind?: 'server' | 'command',
-  ): Promise<Opened>
+  ): Promise<HostRuntime>
   /** Loaded when a node starts. Without a tenant, nodes have only Riak's defaults. */
   readonly tenant?: () => Promise<Tenant>
   /** Opens the document that users edit on the Lab page. If omitted, the page is disabled. */
@@ -56,7 +56,7 @@ export interface Tenant {
 }
 
 /** The context passed to every node command. */
-export interface Laboratory extends Opened {
+export interface NodeCommandContext extends HostRuntime {
   readonly terminal: Terminal
   readonly tenant?: Tenant | undefined
 }

@@ -69,7 +69,7 @@ export function levelFolder(dataFolder: string, node: string = firstNode): strin
   return join(riakFolder(dataFolder), shortName(node), 'leveldb')
 }
 
-function fileIn(folder: string, node: string): string {
+function nodeFilePath(folder: string, node: string): string {
   const name = shortName(node)
   return name === shortName(firstNode) ? join(folder, 'node.json') : join(folder, name, 'node.json')
 }
@@ -92,13 +92,13 @@ export async function readNodeFile(dataFolder: string): Promise<NodeFile | undef
 /** All nodes that run on this data folder, sorted by name. */
 export async function readNodeFiles(dataFolder: string): Promise<readonly NodeFile[]> {
   const folder = riakFolder(dataFolder)
-  const here = await folderId(dataFolder).catch(() => undefined)
-  if (here === undefined) return []
+  const currentId = await folderId(dataFolder).catch(() => undefined)
+  if (currentId === undefined) return []
   const names = await readdir(folder).catch(() => [])
-  const folders = [folder, temporaryFolder(here)]
-  const paths = folders.flatMap((each) => [
-    join(each, 'node.json'),
-    ...names.map((name) => join(each, name, 'node.json')),
+  const folders = [folder, temporaryFolder(currentId)]
+  const paths = folders.flatMap((directory) => [
+    join(directory, 'node.json'),
+    ...names.map((name) => join(directory, name, 'node.json')),
   ])
   const { uid } = await stat(folder)
   const trusted = [uid, process.getuid?.(), 0]
@@ -111,7 +111,7 @@ export async function readNodeFiles(dataFolder: string): Promise<readonly NodeFi
   }
   const collator = new Intl.Collator('en', { numeric: true })
   return files
-    .filter(({ folder: writtenFor = here }) => writtenFor === here)
+    .filter(({ folder: writtenFor = currentId }) => writtenFor === currentId)
     .toSorted((a, b) => collator.compare(a.name, b.name))
 }
 
@@ -126,12 +126,12 @@ export async function writeNodeFile(dataFolder: string, content: NodeFile): Prom
   await mkdir(riakFolder(dataFolder), { recursive: true, mode: 0o700 })
   const folder = await folderId(dataFolder)
   const write = (to: string): Promise<void> =>
-    writeWhole(fileIn(to, content.name), { ...content, folder })
+    writeJsonAtomically(nodeFilePath(to, content.name), { ...content, folder })
   await write(riakFolder(dataFolder)).catch(() => write(temporaryFolder(folder)))
 }
 
 /** Writes a temporary file and renames it, so that readers never see partial content. */
-export async function writeWhole(path: string, content: object): Promise<void> {
+export async function writeJsonAtomically(path: string, content: object): Promise<void> {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   const temporary = `${path}.${process.pid}`
   await writeFile(temporary, `${JSON.stringify(content)}\n`, { mode: 0o600 })
@@ -145,8 +145,8 @@ export async function removeNodeFile(
 ): Promise<void> {
   const temporary = temporaryFolder(await folderId(dataFolder))
   // If the disk has become read-only, a stale file remains, as it does after a kill.
-  await removeNodeFileAt(fileIn(riakFolder(dataFolder), node), pid).catch(() => undefined)
-  await removeNodeFileAt(fileIn(temporary, node), pid)
+  await removeNodeFileAt(nodeFilePath(riakFolder(dataFolder), node), pid).catch(() => undefined)
+  await removeNodeFileAt(nodeFilePath(temporary, node), pid)
   await rmdir(temporary).catch(() => undefined)
 }
 
@@ -161,7 +161,7 @@ export async function removeNodeFileAt(path: string, pid: number): Promise<void>
  */
 
 /** `2`, `dev2` or `dev2@127.0.0.1` → `dev2@127.0.0.1`. @throws CommandError (2) */
-export function nodeNamed(text: string): string {
+export function parseNodeName(text: string): string {
   const name = /^\d{1,3}$/.test(text) ? `dev${Number(text)}` : text
   const full = name.includes('@') ? name : `${name}@127.0.0.1`
   if (/^[a-z][\w-]{0,30}@[\w.-]{1,100}$/i.test(full)) return full
@@ -175,7 +175,7 @@ interface NodePorts {
 }
 
 /** @returns undefined if the name has no number. */
-export function portsOf(basePort: number, node: string): NodePorts | undefined {
+export function getNodePorts(basePort: number, node: string): NodePorts | undefined {
   const number = /^[a-z]+(\d{1,3})@/i.exec(node)?.[1]
   if (number === undefined) return undefined
   const first = basePort + 10 * Number(number)

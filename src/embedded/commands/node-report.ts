@@ -7,13 +7,13 @@
  *     laboratory cut NODE… | heal | lag MS
  */
 
-import { failed, plain, usage, type ConsoleAnswer } from '../console/answer.ts'
+import { failed, plain, usage, type ConsoleResult } from '../console/result.ts'
 import { futureState, isReady, ringMembers, getMemberStatus } from '../ring/ring-state.ts'
-import type { OwnCommand } from '../console/control-listener.ts'
+import type { ControlCommand } from '../console/control-listener.ts'
 import type { EmbeddedRiakNode } from '../node/node.ts'
 import type { Peers } from '../peers/peers.ts'
 import type { NodeFile } from './node-file.ts'
-import { askNode } from './riak-admin.ts'
+import { sendNodeCommand } from './riak-admin.ts'
 
 export interface NodeReport {
   readonly name: string
@@ -48,7 +48,7 @@ export interface NodeReport {
 }
 
 /** A running or stopped node in a data folder. */
-export interface SeenNode {
+export interface DiscoveredNode {
   readonly name: string
   readonly state: 'up' | 'paused' | 'silent' | 'down'
   /** Undefined if the node is not running. */
@@ -65,30 +65,38 @@ export interface NodeReplica {
 }
 
 /** @returns undefined if the node does not respond. */
-export async function askReport(dataFolder: string, name: string): Promise<NodeReport | undefined> {
-  const answer = await askNode(dataFolder, ['laboratory', 'report'], undefined, name)
+export async function fetchNodeReport(
+  dataFolder: string,
+  name: string,
+): Promise<NodeReport | undefined> {
+  const result = await sendNodeCommand(dataFolder, ['laboratory', 'report'], undefined, name)
   // The JSON comes from `buildReport` below.
-  return answer?.exitCode === 0 ? (JSON.parse(answer.stdout) as NodeReport) : undefined
+  return result?.exitCode === 0 ? (JSON.parse(result.stdout) as NodeReport) : undefined
 }
 
 /** @returns an empty list if the node does not respond. */
-export async function askReplicas(
+export async function fetchNodeReplicas(
   dataFolder: string,
   name: string,
-  ...at: readonly [type: string, bucket: string, key: string]
+  ...location: readonly [type: string, bucket: string, key: string]
 ): Promise<readonly NodeReplica[]> {
-  const answer = await askNode(dataFolder, ['laboratory', 'replicas', ...at], undefined, name)
+  const result = await sendNodeCommand(
+    dataFolder,
+    ['laboratory', 'replicas', ...location],
+    undefined,
+    name,
+  )
   // The JSON comes from `readReplicas` below.
-  return answer?.exitCode === 0 ? (JSON.parse(answer.stdout) as readonly NodeReplica[]) : []
+  return result?.exitCode === 0 ? (JSON.parse(result.stdout) as readonly NodeReplica[]) : []
 }
 
-export function laboratoryAnswers(node: EmbeddedRiakNode, peers: Peers): OwnCommand {
-  return async ([, verb = '', ...args]) => {
-    switch (verb) {
+export function createLabCommand(node: EmbeddedRiakNode, peers: Peers): ControlCommand {
+  return async ([, subcommand = '', ...args]) => {
+    switch (subcommand) {
       case 'replicas':
-        return plain(JSON.stringify(await replicasOf(node, args)))
+        return plain(JSON.stringify(await readReplicas(node, args)))
       case 'report':
-        return plain(JSON.stringify(reportOf(node, peers)))
+        return plain(JSON.stringify(buildReport(node, peers)))
       case 'join':
         return doneOrFailed(await node.membership.join(args[0] ?? ''))
       case 'commit':
@@ -108,26 +116,26 @@ export function laboratoryAnswers(node: EmbeddedRiakNode, peers: Peers): OwnComm
   }
 }
 
-function doneOrFailed(answer: string): ConsoleAnswer {
-  return answer === 'done' ? plain(answer) : failed([answer])
+function doneOrFailed(result: string): ConsoleResult {
+  return result === 'done' ? plain(result) : failed([result])
 }
 
 /** Plans and commits all staged changes. @returns `done`, or the reason for failure. */
 async function commitAll(node: EmbeddedRiakNode): Promise<string> {
   for (const op of ['plan', 'commit'] as const) {
-    const answer = await node.membership.callClaimant({ op })
-    if (answer.kind === 'refused') return answer.reason
+    const result = await node.membership.callClaimant({ op })
+    if (result.kind === 'refused') return result.reason
   }
   return 'done'
 }
 
-async function replicasOf(
+async function readReplicas(
   node: EmbeddedRiakNode,
   [type = '', bucket = '', key = '']: readonly string[],
 ): Promise<readonly NodeReplica[]> {
-  const of = { type: Buffer.from(type), bucket: Buffer.from(bucket) }
-  const copies = await node.healing.copies(of, Buffer.from(key))
-  return copies.map(({ partition, object }) => ({
+  const bucketId = { type: Buffer.from(type), bucket: Buffer.from(bucket) }
+  const replicas = await node.healing.copies(bucketId, Buffer.from(key))
+  return replicas.map(({ partition, object }) => ({
     partition,
     clock: object.vclock.map(({ actor, counter }) => [Buffer.from(actor).toString('hex'), counter]),
     values: object.values.map(({ value, isTombstone }) =>
@@ -136,7 +144,7 @@ async function replicasOf(
   }))
 }
 
-function reportOf(node: EmbeddedRiakNode, peers: Peers): NodeReport {
+function buildReport(node: EmbeddedRiakNode, peers: Peers): NodeReport {
   const { cut, lagMs } = peers.faults()
   const { active, waiting } = node.healing.handoffReport()
   const state = node.membership.state()

@@ -5,8 +5,8 @@ import { CommandError } from '../../terminal/command-error.ts'
 import { integerInRange } from '../../terminal/option-parsers.ts'
 import type { Terminal } from '../../terminal/terminal.ts'
 import { adminUsage } from '../console/usage.ts'
-import type * as LaboratoryVerbs from '../laboratory/verbs.ts'
-import type { Host, Laboratory, Opened } from './host.ts'
+import type * as LaboratoryVerbs from '../laboratory/operations.ts'
+import type { Host, NodeCommandContext, HostRuntime } from './host.ts'
 import type { NodeFile } from './node-file.ts'
 import type { TestRiakOptions } from './test-riak.ts'
 
@@ -47,11 +47,12 @@ or --ready-file FILE (written by \`riak start\`) before the command.\n\n`
 
 /** `ringpost riak admin`, as in Riak 3, and `ringpost riak-admin`. */
 export function addRiakAdmin(
-  to: Command,
+  parent: Command,
   name: 'admin' | 'riak-admin',
   host: Pick<Host, 'readEnvironment'>,
 ): void {
-  to.command(name)
+  parent
+    .command(name)
     .description(
       'run riak-admin commands on embedded nodes: members, ring, transfers, types, backup',
     )
@@ -59,23 +60,23 @@ export function addRiakAdmin(
     // The node parses options such as `--format=csv` and `--node=dev2@127.0.0.1`.
     .allowUnknownOption()
     .addHelpText('after', () => `\n${adminHelp}${adminUsage}`)
-    .action(async (words: readonly string[]) => {
+    .action(async (args: readonly string[]) => {
       // The error was printed already.
-      if ((await askAdmin(words, host)) !== 0) throw new CommandError('')
+      if ((await runAdminCommand(args, host)) !== 0) throw new CommandError('')
     })
 }
 
 /** @param args - the arguments after the script name. @returns the exit code. */
-export async function askAdmin(
-  words: readonly string[],
+export async function runAdminCommand(
+  args: readonly string[],
   { readEnvironment }: Pick<Host, 'readEnvironment'>,
 ): Promise<number> {
-  const { adminEnvironment } = await import('../laboratory/place.ts')
+  const { adminEnvironment } = await import('../laboratory/lab-folder.ts')
   const { riakAdmin } = await import('./riak-admin.ts')
-  return riakAdmin(words, (argv) => adminEnvironment(argv, readEnvironment()))
+  return riakAdmin(args, (argv) => adminEnvironment(argv, readEnvironment()))
 }
 
-type Verbs = typeof LaboratoryVerbs
+type Operations = typeof LaboratoryVerbs
 
 /** @returns the `riak` command, so that the caller can add subcommands. */
 export function addRiak(program: Command, terminal: Terminal, host: Host): Command {
@@ -91,10 +92,10 @@ export function addRiak(program: Command, terminal: Terminal, host: Host): Comma
     .description('take a consistent copy of the data folder, even while a server is running')
     .argument('<folder>', 'a new or empty folder')
     .addHelpText('after', checkpointHelp)
-    .action(async (place: string) => {
+    .action(async (folder: string) => {
       const { takeCheckpoint } = await import('./checkpoint.ts')
       const tenant = await host.tenant?.()
-      await takeCheckpoint(place, { ...(await host.open()), terminal, tenant })
+      await takeCheckpoint(folder, { ...(await host.open()), terminal, tenant })
     })
   return riak
 }
@@ -107,18 +108,18 @@ specifies another folder.`
 /** Distinguishes nodes started by `riak start` from the node inside a blog server. */
 const isStarted = ({ program }: NodeFile): boolean => program === 'ringpost riak start'
 
-async function openNodes(host: Host, isMeant?: (file: NodeFile) => boolean): Promise<Opened> {
-  const { folderOfNodes } = await import('../laboratory/place.ts')
-  return host.open({ RINGPOST_DATA: await folderOfNodes(isMeant) })
+async function openNodes(host: Host, matches?: (file: NodeFile) => boolean): Promise<HostRuntime> {
+  const { folderOfNodes } = await import('../laboratory/lab-folder.ts')
+  return host.open({ RINGPOST_DATA: await folderOfNodes(matches) })
 }
 
 /** Chooses the data folder for `riak start`. */
-async function folderFor(
+async function chooseDataFolder(
   node: string | undefined,
   { data, nodes, bare, inMemory }: RiakStartCommand,
 ): Promise<string | undefined> {
   if (data !== undefined || bare === true || inMemory === true) return data
-  const { assertNoBlog, folderOfNodes, folderToStart } = await import('../laboratory/place.ts')
+  const { assertNoBlog, folderOfNodes, folderToStart } = await import('../laboratory/lab-folder.ts')
   if (node !== undefined) return folderOfNodes(isStarted)
   if (nodes === undefined) return undefined
   await assertNoBlog()
@@ -126,7 +127,7 @@ async function folderFor(
 }
 
 interface RiakStartCommand
-  extends NodeOptions, Omit<TestRiakOptions, keyof Laboratory | 'javascript' | 'timers'> {
+  extends NodeOptions, Omit<TestRiakOptions, keyof NodeCommandContext | 'javascript' | 'timers'> {
   readonly basePort?: number
   readonly data?: string
   readonly name?: string
@@ -190,19 +191,25 @@ function addRiakStart(riak: Command, terminal: Terminal, host: Host): void {
     .addOption(syncOption())
     .addOption(javascriptOption())
     .action(async (node: string | undefined, options: RiakStartCommand, command: Command) => {
-      const opened = await host.open({ RINGPOST_DATA: await folderFor(node, options) }, 'server')
+      const opened = await host.open(
+        { RINGPOST_DATA: await chooseDataFolder(node, options) },
+        'server',
+      )
       const { sync, javascript } = nodeSettings(options)
       const { basePort: base, nodes, name, listen, cookieFile } = options
-      const isChosen = command.getOptionValueSource('timers') !== 'default'
-      const timers = isChosen || nodes === undefined ? options.timers : 'laboratory'
+      const hasTimersOption = command.getOptionValueSource('timers') !== 'default'
+      const timers = hasTimersOption || nodes === undefined ? options.timers : 'laboratory'
       const isAlone = options.alone === true
       if (options.bare === true || options.inMemory === true) {
         const { runTestRiak } = await import('./test-riak.ts')
-        const isAsked = command.getOptionValueSource('riakJavascript') !== 'default'
-        const own = { javascript: isAsked && javascript, timers: isChosen ? timers : 'laboratory' }
-        await runTestRiak({ ...opened, terminal, ...options, ...own })
+        const hasJavascriptOption = command.getOptionValueSource('riakJavascript') !== 'default'
+        const overrides = {
+          javascript: hasJavascriptOption && javascript,
+          timers: hasTimersOption ? timers : 'laboratory',
+        }
+        await runTestRiak({ ...opened, terminal, ...options, ...overrides })
       } else if (node !== undefined) {
-        const { startNode } = await import('../laboratory/verbs.ts')
+        const { startNode } = await import('../laboratory/operations.ts')
         await startNode({ ...opened, terminal }, node, { isAlone })
       } else if (nodes !== undefined) {
         const { startNodes } = await import('../laboratory/start-nodes.ts')
@@ -236,26 +243,32 @@ function addLaboratory(riak: Command, terminal: Terminal, host: Host): void {
       await showNodes(environment.dataFolder, terminal)
     })
   const onNodes =
-    <Given extends readonly unknown[]>(
-      run: (to: Verbs, lab: Laboratory, ...given: Given) => Promise<void>,
+    <Args extends readonly unknown[]>(
+      run: (operations: Operations, lab: NodeCommandContext, ...args: Args) => Promise<void>,
     ) =>
-    async (...given: Given): Promise<void> => {
+    async (...args: Args): Promise<void> => {
       const lab = { ...(await openNodes(host, isStarted)), terminal }
-      await run(await import('../laboratory/verbs.ts'), lab, ...given)
+      await run(await import('../laboratory/operations.ts'), lab, ...args)
     }
-  const verb = (
-    word: string,
+  const addNodeCommand = (
+    name: string,
     description: string,
-    run: (to: Verbs, lab: Laboratory, node: string) => Promise<void>,
-  ): Command => riak.command(word).description(description).argument('<node>').action(onNodes(run))
-  verb('stop', 'stop a node gracefully', (to, lab, node) => to.stopNode(lab, node))
-  verb('kill', 'kill a node (kill -9)', (to, lab, node) => to.killNode(lab, node))
-  verb(
+    run: (operations: Operations, lab: NodeCommandContext, node: string) => Promise<void>,
+  ): Command => riak.command(name).description(description).argument('<node>').action(onNodes(run))
+  addNodeCommand('stop', 'stop a node gracefully', (operations, lab, node) =>
+    operations.stopNode(lab, node),
+  )
+  addNodeCommand('kill', 'kill a node (kill -9)', (operations, lab, node) =>
+    operations.killNode(lab, node),
+  )
+  addNodeCommand(
     'pause',
     'pause a node: its connections stay open, but it does not respond',
-    (to, lab, node) => to.pauseNode(lab, node),
+    (operations, lab, node) => operations.pauseNode(lab, node),
   )
-  verb('resume', 'resume a paused node', (to, lab, node) => to.resumeNode(lab, node))
+  addNodeCommand('resume', 'resume a paused node', (operations, lab, node) =>
+    operations.resumeNode(lab, node),
+  )
   riak
     .command('reset')
     .description('delete all data on a node started with --bare or --in-memory')
@@ -271,12 +284,14 @@ function addLaboratory(riak: Command, terminal: Terminal, host: Host): void {
     .argument('<node>')
     .option('--alone', 'also delete its ring, so that it restarts as a standalone node')
     .action(
-      onNodes((to, lab, node: string, { alone }: { readonly alone?: boolean }) =>
-        alone === true ? to.emptyNode(lab, node) : to.wipeNode(lab, node),
+      onNodes((operations, lab, node: string, { alone }: { readonly alone?: boolean }) =>
+        alone === true ? operations.emptyNode(lab, node) : operations.wipeNode(lab, node),
       ),
     )
-  verb('attach', 'open an interactive riak-admin console on a node', (to, lab, node) =>
-    to.attachTo(lab, node),
+  addNodeCommand(
+    'attach',
+    'open an interactive riak-admin console on a node',
+    (operations, lab, node) => operations.attachTo(lab, node),
   )
   riak
     .command('partition')
@@ -284,20 +299,22 @@ function addLaboratory(riak: Command, terminal: Terminal, host: Host): void {
     .argument('<nodes>', 'comma-separated nodes on one side')
     .argument('[others]', 'the other side, after -- (default: all others)')
     .action(
-      onNodes((to, lab, nodes: string, others: string | undefined) =>
-        to.partitionNodes(lab, nodes, others),
+      onNodes((operations, lab, nodes: string, others: string | undefined) =>
+        operations.partitionNodes(lab, nodes, others),
       ),
     )
   riak
     .command('heal')
     .description('remove all network partitions and added latency')
-    .action(onNodes((to, lab) => to.healNodes(lab)))
+    .action(onNodes((operations, lab) => operations.healNodes(lab)))
   riak
     .command('lag')
     .description("add latency to a node's incoming and outgoing messages")
     .argument('<node>')
     .argument('<ms>', 'milliseconds; 0 removes the latency', integerInRange(0, 600_000))
-    .action(onNodes((to, lab, node: string, ms: number) => to.lagNode(lab, node, ms)))
+    .action(
+      onNodes((operations, lab, node: string, ms: number) => operations.lagNode(lab, node, ms)),
+    )
 }
 
 const checkpointHelp = `\nA checkpoint is a complete data folder: \`RINGPOST_DATA=FOLDER ringpost serve\` serves the blog

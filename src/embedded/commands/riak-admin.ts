@@ -10,17 +10,17 @@ import { randomBytes } from 'node:crypto'
 import { connect } from 'node:net'
 import { resolve } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import type { ConsoleAnswer } from '../console/answer.ts'
+import type { ConsoleResult } from '../console/result.ts'
 import { limits } from '../../kernel/limits.ts'
 import { adminUsage } from '../console/usage.ts'
-import { backupQuestion } from './backup.ts'
+import { parseBackupCommand } from './backup.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 import type { NodeEnvironment } from './host.ts'
-import { readNodeFileAt, readNodeFiles, type NodeFile, nodeNamed } from './node-file.ts'
+import { readNodeFileAt, readNodeFiles, type NodeFile, parseNodeName } from './node-file.ts'
 import { tryParseJson, isJsonObject } from '../../kernel/json.ts'
 
 /** A node never sends a larger response. */
-const answerBytesMax = 16_777_216
+const responseBytesMax = 16_777_216
 
 export interface AdminStreams {
   out(text: string): void
@@ -38,7 +38,7 @@ const processStreams: AdminStreams = {
  */
 export async function riakAdmin(
   argv: readonly string[],
-  environmentOf: (argv: readonly string[]) => NodeEnvironment | Promise<NodeEnvironment>,
+  resolveEnvironment: (argv: readonly string[]) => NodeEnvironment | Promise<NodeEnvironment>,
   streams: AdminStreams = processStreams,
 ): Promise<number> {
   const [first] = argv
@@ -47,15 +47,15 @@ export async function riakAdmin(
     return first === undefined ? 1 : 0
   }
   try {
-    const environment = await environmentOf(argv)
+    const environment = await resolveEnvironment(argv)
     if (environment.riakNodes !== undefined) {
-      streams.err(`${notOurs(environment)}\n`)
+      streams.err(`${externalClusterMessage(environment)}\n`)
       return 1
     }
-    const tell = (text: string): void => streams.out(text)
-    const answer = await answerTo(environment.dataFolder, argv, tell)
-    tell(answer?.stdout ?? 'Node is not running!\n')
-    return answer?.exitCode ?? 1
+    const print = (text: string): void => streams.out(text)
+    const result = await dispatchCommand(environment.dataFolder, argv, print)
+    print(result?.stdout ?? 'Node is not running!\n')
+    return result?.exitCode ?? 1
   } catch (error) {
     if (!(error instanceof CommandError)) throw error
     streams.err(`riak-admin: ${error.message}\n`)
@@ -63,32 +63,33 @@ export async function riakAdmin(
   }
 }
 
-function notOurs({ riakAdmin: own }: NodeEnvironment): string {
-  const theirs = own === undefined ? 'the riak-admin of one of its nodes' : `\`${own}\``
+function externalClusterMessage({ riakAdmin: adminCommand }: NodeEnvironment): string {
+  const alternative =
+    adminCommand === undefined ? 'the riak-admin of one of its nodes' : `\`${adminCommand}\``
   return (
     'riak-admin: RIAK_NODES is set, so the store is an external Riak cluster. ' +
-    `This riak-admin manages embedded nodes only: use ${theirs}.`
+    `This riak-admin manages embedded nodes only: use ${alternative}.`
   )
 }
 
 /** Riak installs one riak-admin per node. This one can target any node: `riak-admin --node dev2 …`. */
-async function answerTo(
+async function dispatchCommand(
   dataFolder: string,
   argv: readonly string[],
-  tell: (text: string) => void,
-): Promise<ConsoleAnswer | undefined> {
-  const backup = backupQuestion(argv, resolve, randomBytes(12).toString('hex'))
+  print: (text: string) => void,
+): Promise<ConsoleResult | undefined> {
+  const backup = parseBackupCommand(argv, resolve, randomBytes(12).toString('hex'))
   if (backup !== undefined) {
-    return askNode(dataFolder, backup.question, tell, nodeNamed(backup.node))
+    return sendNodeCommand(dataFolder, backup.question, print, parseNodeName(backup.node))
   }
-  const [flag, named, ...words] = argv
-  if (flag === '--ready-file' && named !== undefined) {
-    const file = await readNodeFileAt(resolve(named))
-    return file && askAt(file, words)
+  const [flag, flagValue, ...args] = argv
+  if (flag === '--ready-file' && flagValue !== undefined) {
+    const file = await readNodeFileAt(resolve(flagValue))
+    return file && sendControlRequest(file, args)
   }
-  if (flag !== '--node') return askNode(dataFolder, argv, tell)
-  if (named === undefined) throw new CommandError('--node requires a name, such as dev2', 2)
-  return askNode(dataFolder, words, tell, nodeNamed(named))
+  if (flag !== '--node') return sendNodeCommand(dataFolder, argv, print)
+  if (flagValue === undefined) throw new CommandError('--node requires a name, such as dev2', 2)
+  return sendNodeCommand(dataFolder, args, print, parseNodeName(flagValue))
 }
 
 /**
@@ -98,29 +99,29 @@ async function answerTo(
  * @param node - defaults to the first running node.
  * @returns undefined if no node responds.
  */
-export async function askNode(
+export async function sendNodeCommand(
   dataFolder: string,
   argv: readonly string[],
-  tell: (text: string) => void = () => undefined,
+  print: (text: string) => void = () => undefined,
   node?: string,
-): Promise<ConsoleAnswer | undefined> {
+): Promise<ConsoleResult | undefined> {
   for (;;) {
     const files = await readNodeFiles(dataFolder)
     const file = node === undefined ? files[0] : files.find(({ name }) => name === node)
-    const answer = file === undefined ? undefined : await askAt(file, argv)
-    if (answer?.retryAfterMs === undefined) return answer
-    tell(answer.stdout)
-    await setTimeout(answer.retryAfterMs)
+    const result = file === undefined ? undefined : await sendControlRequest(file, argv)
+    if (result?.retryAfterMs === undefined) return result
+    print(result.stdout)
+    await setTimeout(result.retryAfterMs)
   }
 }
 
 /** @returns undefined if no node responds at this address with this secret. */
-export function askAt(
+export function sendControlRequest(
   { control }: NodeFile,
   argv: readonly string[],
-): Promise<ConsoleAnswer | undefined> {
+): Promise<ConsoleResult | undefined> {
   return new Promise((resolve) => {
-    const pieces: Buffer[] = []
+    const chunks: Buffer[] = []
     let bytes = 0
     const socket = connect({ host: control.host, port: control.port })
     // A little longer than the node's own timeout, so that its message arrives.
@@ -128,18 +129,18 @@ export function askAt(
     socket.on('connect', () => {
       socket.write(`${JSON.stringify({ secret: control.secret, argv })}\n`)
     })
-    socket.on('data', (piece: Buffer) => {
-      pieces.push(piece)
-      bytes += piece.length
-      if (bytes > answerBytesMax) socket.destroy()
+    socket.on('data', (chunk: Buffer) => {
+      chunks.push(chunk)
+      bytes += chunk.length
+      if (bytes > responseBytesMax) socket.destroy()
     })
     // `close` follows every error.
     socket.on('error', () => undefined)
-    socket.on('close', () => resolve(parseAnswer(Buffer.concat(pieces).toString('utf8'))))
+    socket.on('close', () => resolve(parseResponse(Buffer.concat(chunks).toString('utf8'))))
   })
 }
 
-function parseAnswer(line: string): ConsoleAnswer | undefined {
+function parseResponse(line: string): ConsoleResult | undefined {
   const parsed = tryParseJson(line)
   if (!isJsonObject(parsed)) return undefined
   const { stdout, exitCode, retryAfterMs } = parsed

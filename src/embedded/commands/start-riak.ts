@@ -5,11 +5,11 @@ import { CommandError } from '../../terminal/command-error.ts'
 import { whenFolderIsFree } from './data-folder.ts'
 import { startEmbeddedNode } from './embedded-node.ts'
 import { listenForShutdown } from '../../terminal/shutdown.ts'
-import { clusterCookie } from '../laboratory/place.ts'
-import { nodeNamed, portsOf, firstNode } from './node-file.ts'
-import type { Laboratory } from './host.ts'
+import { clusterCookie } from '../laboratory/lab-folder.ts'
+import { parseNodeName, getNodePorts, firstNode } from './node-file.ts'
+import type { NodeCommandContext } from './host.ts'
 
-export interface RiakStartOptions extends Laboratory {
+export interface RiakStartOptions extends NodeCommandContext {
   readonly sync: boolean
   /** `riak.javascript`. */
   readonly javascript: boolean
@@ -25,19 +25,19 @@ export interface RiakStartOptions extends Laboratory {
 }
 
 /** After leaving its cluster, a Riak node keeps responding as a standalone node for about this long. */
-const lastAnswersMs = 1_000
+const shutdownDelayMs = 1_000
 
 /** Resolves after a signal has stopped the node. */
 export async function startRiak(options: RiakStartOptions): Promise<void> {
   const { environment, machine, terminal, tenant, sync, javascript, basePort } = options
-  const name = options.name === undefined ? firstNode : nodeNamed(options.name)
-  const ports = basePort === undefined ? undefined : portsOf(basePort, name)
+  const name = options.name === undefined ? firstNode : parseNodeName(options.name)
+  const ports = basePort === undefined ? undefined : getNodePorts(basePort, name)
   if (basePort !== undefined && ports === undefined) {
     throw new CommandError(`--base-port requires a numbered node name such as dev2, not ${name}`, 2)
   }
   const cookie = await clusterCookie(environment.dataFolder, options.cookieFile, machine.random)
-  const listen = listenAt(options.listen, ports?.peers ?? 0)
-  const ending = listenForShutdown(terminal)
+  const listen = parseListenAddress(options.listen, ports?.peers ?? 0)
+  const shutdown = listenForShutdown(terminal)
   const node = await whenFolderIsFree({ ...options, node: name }, () =>
     startEmbeddedNode({
       machine,
@@ -52,7 +52,10 @@ export async function startRiak(options: RiakStartOptions): Promise<void> {
         timers: options.timers === 'laboratory' ? laboratoryTimers : riakTimers,
         isAlone: options.isAlone,
         onRemoved: () => {
-          machine.clock.after(options.timers === 'laboratory' ? lastAnswersMs : 0, ending.request)
+          machine.clock.after(
+            options.timers === 'laboratory' ? shutdownDelayMs : 0,
+            shutdown.request,
+          )
         },
       },
       ...(basePort !== undefined && { portsFrom: `--base-port ${basePort}` }),
@@ -71,23 +74,23 @@ export async function startRiak(options: RiakStartOptions): Promise<void> {
       const nodes = [`${node.pb.host}:${node.pb.port}`]
       terminal.print(`Start a blog: ${tenant.startCommand(environment.dataFolder, nodes)}`)
     }
-    await ending.requested
+    await shutdown.requested
   } finally {
     await node.stop()
-    ending.dispose()
+    shutdown.dispose()
   }
 }
 
 /** @throws CommandError (2) */
-function listenAt(
+function parseListenAddress(
   text: string | undefined,
   port: number,
 ): { readonly host: string; readonly port: number } {
   if (text === undefined) return { host: '127.0.0.1', port }
   const parts = /^(\[[\da-f:.]+\]|[\w.-]+)(?::(\d{1,5}))?$/i.exec(text)
   const host = parts?.[1]?.replace(/^\[|\]$/g, '')
-  const own = parts?.[2] === undefined ? port : Number(parts[2])
-  if (host !== undefined && own <= 65_535) return { host, port: own }
+  const listenPort = parts?.[2] === undefined ? port : Number(parts[2])
+  if (host !== undefined && listenPort <= 65_535) return { host, port: listenPort }
   throw new CommandError(
     `--listen requires an address such as 127.0.0.1 or 127.0.0.1:8099, not ${text}`,
     2,

@@ -6,21 +6,21 @@
 
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
-import { plain } from '../console/answer.ts'
+import { plain } from '../console/result.ts'
 import { startControlListener } from '../console/control-listener.ts'
 import type { TlsIdentity } from '../../kernel/ports.ts'
 import { openTestRiak, type RiakOptions } from '../testing/start-riak.ts'
 import type { UserOptions } from '../testing/test-security.ts'
 import { isLoopback } from '../../kernel/text.ts'
-import type { Laboratory, NodeEnvironment } from './host.ts'
+import type { NodeCommandContext, NodeEnvironment } from './host.ts'
 import { explainFolderError } from '../../terminal/folder-errors.ts'
-import { readNodeFileAt, removeNodeFileAt, riakFolder, writeWhole } from './node-file.ts'
-import { askAt } from './riak-admin.ts'
+import { readNodeFileAt, removeNodeFileAt, riakFolder, writeJsonAtomically } from './node-file.ts'
+import { sendControlRequest } from './riak-admin.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 import { listenForShutdown } from '../../terminal/shutdown.ts'
 import type { Terminal } from '../../terminal/terminal.ts'
 
-export interface TestRiakOptions extends Laboratory {
+export interface TestRiakOptions extends NodeCommandContext {
   /** Default: one. */
   readonly nodes?: number
   readonly inMemory?: boolean
@@ -46,19 +46,19 @@ function readyFilePath({ dataFolder }: NodeEnvironment, readyFile: string | unde
 /** Resolves after a signal has stopped the nodes. */
 export async function runTestRiak(options: TestRiakOptions): Promise<void> {
   const { environment, machine, terminal, readyFile } = options
-  const place = readyFilePath(environment, readyFile)
-  const other = await readNodeFileAt(place)
+  const path = readyFilePath(environment, readyFile)
+  const other = await readNodeFileAt(path)
   if (other !== undefined) {
-    const who = `${other.program} (process ${other.pid})`
-    throw new CommandError(`${place} is in use by ${who}: choose another --ready-file`)
+    const holderName = `${other.program} (process ${other.pid})`
+    throw new CommandError(`${path} is in use by ${holderName}: choose another --ready-file`)
   }
-  const ending = listenForShutdown(terminal)
-  const ca = `${place.replace(/\.json$/, '')}.ca.pem`
+  const shutdown = listenForShutdown(terminal)
+  const ca = `${path.replace(/\.json$/, '')}.ca.pem`
   const writeCa = async ({ ca: text }: TlsIdentity): Promise<void> => {
     await mkdir(dirname(ca), { recursive: true, mode: 0o700 })
     await writeFile(ca, text)
   }
-  const settings = { ...settingsOf(options), ...(await securityOf(options)) }
+  const settings = { ...toRiakOptions(options), ...(await loadSecurityOptions(options)) }
   const { riak, node } = await openTestRiak(settings, writeCa).catch((error: unknown) => {
     throw explainFolderError(environment.dataFolder, error)
   })
@@ -67,13 +67,20 @@ export async function runTestRiak(options: TestRiakOptions): Promise<void> {
     await riak.reset()
     return plain('all stored data was deleted')
   }
-  const own = new Map([['reset', reset]])
+  const customCommands = new Map([['reset', reset]])
   const { network, clock, log } = machine
-  const control = await startControlListener({ node, network, clock, log, secret, own })
+  const control = await startControlListener({
+    node,
+    network,
+    clock,
+    log,
+    secret,
+    own: customCommands,
+  })
   try {
     const { host, nodes } = riak
     const [first] = nodes
-    await writeWhole(place, {
+    await writeJsonAtomically(path, {
       pid: process.pid,
       name: first?.name ?? '',
       lifetime: 'server',
@@ -93,17 +100,17 @@ export async function runTestRiak(options: TestRiakOptions): Promise<void> {
         `Warning: no password is set. Anyone who can reach ${host} can read and change all data.`,
       )
     }
-    await ending.requested
+    await shutdown.requested
   } finally {
-    await removeNodeFileAt(place, process.pid)
+    await removeNodeFileAt(path, process.pid)
     await rm(ca, { force: true })
     await control.close()
     await riak.stop()
-    ending.dispose()
+    shutdown.dispose()
   }
 }
 
-function settingsOf(options: TestRiakOptions): RiakOptions {
+function toRiakOptions(options: TestRiakOptions): RiakOptions {
   const { environment, machine, port, inMemory, nodes, javascript, timers, host } = options
   const { dataFolder, pbPort, riakHttpPort } = environment
   return {
@@ -118,22 +125,24 @@ function settingsOf(options: TestRiakOptions): RiakOptions {
   }
 }
 
-async function securityOf(options: TestRiakOptions): Promise<Pick<RiakOptions, 'security'>> {
+async function loadSecurityOptions(
+  options: TestRiakOptions,
+): Promise<Pick<RiakOptions, 'security'>> {
   const { user = [], tlsCert, tlsKey, tlsCa } = options
-  const given = [tlsCert, tlsKey, tlsCa].filter((file) => file !== undefined)
-  if (given.length % 3 !== 0) {
+  const tlsFiles = [tlsCert, tlsKey, tlsCa].filter((file) => file !== undefined)
+  if (tlsFiles.length % 3 !== 0) {
     throw new CommandError('--tls-cert, --tls-key and --tls-ca must be used together', 2)
   }
-  const [cert, key, ca] = await Promise.all(given.map((file) => readFile(file, 'utf8')))
-  const isGiven = cert !== undefined && key !== undefined && ca !== undefined
+  const [cert, key, ca] = await Promise.all(tlsFiles.map((file) => readFile(file, 'utf8')))
+  const hasTls = cert !== undefined && key !== undefined && ca !== undefined
   const users = user.map((text): [string, UserOptions] => {
-    const at = text.indexOf(':')
-    if (at < 1) throw new CommandError(`--user requires NAME:PASSWORD, not ${text}`, 2)
-    return [text.slice(0, at), { password: text.slice(at + 1) }]
+    const colon = text.indexOf(':')
+    if (colon < 1) throw new CommandError(`--user requires NAME:PASSWORD, not ${text}`, 2)
+    return [text.slice(0, colon), { password: text.slice(colon + 1) }]
   })
-  if (users.length === 0 && !isGiven) return {}
+  if (users.length === 0 && !hasTls) return {}
   return {
-    security: { users: Object.fromEntries(users), ...(isGiven && { tls: { cert, key, ca } }) },
+    security: { users: Object.fromEntries(users), ...(hasTls && { tls: { cert, key, ca } }) },
   }
 }
 
@@ -143,14 +152,14 @@ export async function resetTestRiak(
   readyFile: string | undefined,
   terminal: Terminal,
 ): Promise<void> {
-  const place = readyFilePath(environment, readyFile)
-  const file = await readNodeFileAt(place)
-  const answer = file && (await askAt(file, ['reset']))
-  if (answer === undefined) throw new CommandError(`no running Riak node found for ${place}`)
-  if (answer.exitCode !== 0) {
+  const path = readyFilePath(environment, readyFile)
+  const file = await readNodeFileAt(path)
+  const result = file && (await sendControlRequest(file, ['reset']))
+  if (result === undefined) throw new CommandError(`no running Riak node found for ${path}`)
+  if (result.exitCode !== 0) {
     throw new CommandError(
       'only a node started with --in-memory or --bare can be reset: no data was deleted',
     )
   }
-  terminal.print(answer.stdout.trimEnd())
+  terminal.print(result.stdout.trimEnd())
 }

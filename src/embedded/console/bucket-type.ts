@@ -8,7 +8,7 @@
 
 import { describePropError, type BucketPropsMap, type PropValue } from '../ring/bucket-props.ts'
 import type { BucketTypeChange, BucketTypes } from '../ring/bucket-types.ts'
-import { failed, ok, usage, type ConsoleAnswer } from './answer.ts'
+import { failed, ok, usage, type ConsoleResult } from './result.ts'
 import { printAtom, printTerm } from '../terms/print-term.ts'
 import { tryParseJson, isJsonObject } from '../../kernel/json.ts'
 import helpTexts from './help-texts.json' with { type: 'json' }
@@ -17,38 +17,38 @@ import helpTexts from './help-texts.json' with { type: 'json' }
 export async function bucketType(
   types: BucketTypes,
   argv: readonly string[],
-): Promise<ConsoleAnswer> {
-  const [verb, type, json, ...more] = argv
+): Promise<ConsoleResult> {
+  const [subcommand, type, json, ...more] = argv
   if (more.length > 0) return usage(...helpTexts.bucketType)
-  if (verb === 'list' && type === undefined) return list(types)
+  if (subcommand === 'list' && type === undefined) return list(types)
   if (type === undefined) return usage(...helpTexts.bucketType)
-  if (verb === 'create') return create(types, type, json ?? '')
-  if (verb === 'update' && json !== undefined) return update(types, type, json)
+  if (subcommand === 'create') return create(types, type, json ?? '')
+  if (subcommand === 'update' && json !== undefined) return update(types, type, json)
   if (json !== undefined) return usage(...helpTexts.bucketType)
-  if (verb === 'status') return status(types, type)
-  if (verb === 'activate') return activate(types, type)
+  if (subcommand === 'status') return status(types, type)
+  if (subcommand === 'activate') return activate(types, type)
   return usage(...helpTexts.bucketType)
 }
 
-function list(types: BucketTypes): ConsoleAnswer {
+function list(types: BucketTypes): ConsoleResult {
   const lines = types.list().map(({ type, active }) => `${type} (${active ? '' : 'not '}active)`)
   return ok(...lines)
 }
 
-const unknown = (type: string): ConsoleAnswer =>
+const unknown = (type: string): ConsoleResult =>
   failed([`${type} is not an existing bucket type`], '{error,undefined}')
 
-const unready = (type: string, lines: readonly string[] = []): ConsoleAnswer =>
+const notReady = (type: string, lines: readonly string[] = []): ConsoleResult =>
   failed([`${type} has been created but cannot be activated yet`, ...lines], '{error,not_ready}')
 
-async function status(types: BucketTypes, type: string): Promise<ConsoleAnswer> {
+async function status(types: BucketTypes, type: string): Promise<ConsoleResult> {
   const found = await types.status(type)
   if (found.kind === 'undefined') return unknown(type)
   const props = [...found.props].map(([name, value]) => `${name}: ${printProp(name, value)}`)
   const lines = ['', ...props]
   switch (found.kind) {
     case 'created':
-      return unready(type, lines)
+      return notReady(type, lines)
     case 'ready':
       return ok(`${type} has been created and may be activated`, ...lines)
     case 'active':
@@ -56,12 +56,12 @@ async function status(types: BucketTypes, type: string): Promise<ConsoleAnswer> 
   }
 }
 
-async function create(types: BucketTypes, type: string, json: string): Promise<ConsoleAnswer> {
-  const read = readProps(json)
-  if (read.kind !== 'props') return failed([`Cannot create bucket type ${type}: ${read.kind}`])
-  const change = await types.create(type, read.props)
+async function create(types: BucketTypes, type: string, json: string): Promise<ConsoleResult> {
+  const parsed = readProps(json)
+  if (parsed.kind !== 'props') return failed([`Cannot create bucket type ${type}: ${parsed.kind}`])
+  const change = await types.create(type, parsed.props)
   if (change.kind !== 'done') {
-    return failed([`Error creating bucket type ${type}:`, reasons(change, 'already_active')])
+    return failed([`Error creating bucket type ${type}:`, formatErrors(change, 'already_active')])
   }
   if (types.anyActivated()) return ok(`${type} created`)
   return ok(
@@ -72,10 +72,10 @@ async function create(types: BucketTypes, type: string, json: string): Promise<C
   )
 }
 
-async function activate(types: BucketTypes, type: string): Promise<ConsoleAnswer> {
+async function activate(types: BucketTypes, type: string): Promise<ConsoleResult> {
   const isFirst = !types.anyActivated()
   const change = await types.activate(type)
-  if (change.kind === 'refused' && change.reason === 'not_ready') return unready(type)
+  if (change.kind === 'refused' && change.reason === 'not_ready') return notReady(type)
   if (change.kind !== 'done') return unknown(type)
   if (!isFirst) return ok(`${type} has been activated`)
   return ok(
@@ -86,25 +86,25 @@ async function activate(types: BucketTypes, type: string): Promise<ConsoleAnswer
   )
 }
 
-async function update(types: BucketTypes, type: string, json: string): Promise<ConsoleAnswer> {
-  const read = readProps(json)
-  if (read.kind === 'invalid json') {
+async function update(types: BucketTypes, type: string, json: string): Promise<ConsoleResult> {
+  const parsed = readProps(json)
+  if (parsed.kind === 'invalid json') {
     return failed([`Cannot update bucket type: ${type}: invalid json`])
   }
   // Riak says "create" for an update, too.
-  if (read.kind !== 'props') return failed([`Cannot create bucket type ${type}: ${read.kind}`])
-  const change = await types.update(type, read.props)
+  if (parsed.kind !== 'props') return failed([`Cannot create bucket type ${type}: ${parsed.kind}`])
+  const change = await types.update(type, parsed.props)
   if (change.kind === 'done') return ok(`${type} updated`)
-  return failed([`Error updating bucket type ${type}:`, reasons(change, 'no_default_update')])
+  return failed([`Error updating bucket type ${type}:`, formatErrors(change, 'no_default_update')])
 }
 
 /** @param defaultTypeError - the atom that Riak returns when the type is `default`. */
-function reasons(
+function formatErrors(
   change: Exclude<BucketTypeChange, { readonly kind: 'done' }>,
-  ofDefault: string,
+  defaultTypeError: string,
 ): string {
   if (change.kind === 'invalid') return change.errors.map(describePropError).join('\n')
-  return change.reason === 'default_type' ? ofDefault : change.reason
+  return change.reason === 'default_type' ? defaultTypeError : change.reason
 }
 
 /*

@@ -6,7 +6,7 @@
  * Source: basho/clique src/clique_human_writer.erl, clique_csv_writer.erl, clique_json_writer.erl, clique_table.erl.
  */
 
-import { failed, ok, type ConsoleAnswer } from './answer.ts'
+import { failed, ok, type ConsoleResult } from './result.ts'
 import { table } from './table.ts'
 
 /** Column name → cell. Numbers beyond 2^53 are `bigint`. */
@@ -34,15 +34,15 @@ export function readOptions(args: readonly string[]): CliqueOptions {
   const words: string[] = []
   const options = new Map<string, string>()
   let isAll = false
-  for (let at = 0; at < args.length; at++) {
-    const arg = args[at] ?? ''
+  for (let index = 0; index < args.length; index++) {
+    const arg = args[index] ?? ''
     if (arg === '--all' || arg === '-a') {
       isAll = true
       continue
     }
     const [, name, , value] = /^(--format|--node|-n)(=(.*))?$/.exec(arg) ?? []
     if (name === undefined) words.push(arg)
-    else options.set(name === '-n' ? '--node' : name, value ?? args[++at] ?? '')
+    else options.set(name === '-n' ? '--node' : name, value ?? args[++index] ?? '')
   }
   const format = options.get('--format')
   return {
@@ -53,7 +53,7 @@ export function readOptions(args: readonly string[]): CliqueOptions {
   }
 }
 
-export function printReport(report: Report, format: Format = 'human'): ConsoleAnswer {
+export function printReport(report: Report, format: Format = 'human'): ConsoleResult {
   if (format === 'json') {
     const parts = report.map((part) =>
       'text' in part ? JSON.stringify({ type: 'text', ...part }) : jsonTable(part),
@@ -62,17 +62,17 @@ export function printReport(report: Report, format: Format = 'human'): ConsoleAn
   }
   const lines = report.flatMap((part) => {
     if (format === 'csv') return 'text' in part ? [] : csv(part.rows)
-    return 'text' in part ? part.text.split('\n') : [...tableOf(part.rows), '']
+    return 'text' in part ? part.text.split('\n') : [...formatTable(part.rows), '']
   })
   return ok(...lines)
 }
 
 /** The result for an invalid option. */
-export function invalid(...lines: readonly string[]): ConsoleAnswer {
+export function invalid(...lines: readonly string[]): ConsoleResult {
   return failed(lines, '{error,1}')
 }
 
-function tableOf(rows: readonly Row[]): readonly string[] {
+function formatTable(rows: readonly Row[]): readonly string[] {
   const columns = Object.keys(rows[0] ?? {})
   return table(
     columns.map((name) => [name, name.length]),

@@ -10,7 +10,7 @@ import type { ClaimantError, StagedChange } from '../ring/staged-changes.ts'
 import { ClaimantUnreachableError } from '../ring/membership.ts'
 import type { RingManager } from '../ring/ring-manager.ts'
 import { getMemberStatus, futureState, type RingState } from '../ring/ring-state.ts'
-import { failed, ok, usage, type ConsoleAnswer } from './answer.ts'
+import { failed, ok, usage, type ConsoleResult } from './result.ts'
 import { invalid, type CliqueOptions } from './clique.ts'
 import { compareText } from '../../kernel/text.ts'
 import type { Change, Plan, Transition } from '../ring/claimant.ts'
@@ -23,63 +23,63 @@ export type Membership = Pick<
   'self' | 'state' | 'survey' | 'join' | 'down' | 'callClaimant'
 >
 
-const wrongly = (words: string): ConsoleAnswer => usage(`Usage: riak-admin ${words}`)
-const notMember = (name: string): ConsoleAnswer =>
+const usageError = (syntax: string): ConsoleResult => usage(`Usage: riak-admin ${syntax}`)
+const notMember = (name: string): ConsoleResult =>
   failed([`Failed: ${name} is not a member of the cluster.`])
-const onlyMember = (name: string): ConsoleAnswer => failed([`Failed: ${name} is the only member.`])
+const onlyMember = (name: string): ConsoleResult => failed([`Failed: ${name} is the only member.`])
 
 /** @returns `undefined` if `subcommand` is not a membership change. */
 export async function changeCluster(
   membership: Membership,
-  verb: string,
+  subcommand: string,
   args: readonly string[],
-): Promise<ConsoleAnswer | undefined> {
+): Promise<ConsoleResult | undefined> {
   const [node, other] = args
-  switch (verb) {
+  switch (subcommand) {
     case 'join':
-      return node === undefined ? wrongly('cluster join <node>') : join(membership, node)
+      return node === undefined ? usageError('cluster join <node>') : join(membership, node)
     case 'leave':
       return stage(membership, node ?? membership.self, { kind: 'leave' })
     case 'force-remove':
-      if (node === undefined) return wrongly('cluster force-remove <node>')
+      if (node === undefined) return usageError('cluster force-remove <node>')
       return stage(membership, node, { kind: 'force-remove' })
     case 'replace':
     case 'force-replace':
       if (node === undefined || other === undefined) {
-        return wrongly(`cluster ${verb} <node1> <node2>`)
+        return usageError(`cluster ${subcommand} <node1> <node2>`)
       }
-      return stage(membership, node, { kind: verb, by: other })
+      return stage(membership, node, { kind: subcommand, by: other })
     case 'plan':
     case 'commit':
     case 'clear':
-      return settle(membership, verb)
+      return runPlanCommand(membership, subcommand)
     default:
       return undefined
   }
 }
 
-async function join(membership: Membership, toward: string): Promise<ConsoleAnswer> {
+async function join(membership: Membership, target: string): Promise<ConsoleResult> {
   // `dev1` is dev1 on this node's own host, as in Riak.
   const host = membership.self.split('@')[1] ?? ''
-  const answer = await membership.join(toward.includes('@') ? toward : `${toward}@${host}`)
-  if (answer === 'done') {
-    const pair = `${printAtom(membership.self)} to ${printAtom(toward)}`
+  const result = await membership.join(target.includes('@') ? target : `${target}@${host}`)
+  if (result === 'done') {
+    const pair = `${printAtom(membership.self)} to ${printAtom(target)}`
     return ok(`Success: staged join request for ${pair}`)
   }
   const reasons = {
-    'not-reachable': `Node ${toward} is not reachable!`,
-    'different-ring-sizes': `Failed: ${toward} has a different ring_creation_size`,
+    'not-reachable': `Node ${target} is not reachable!`,
+    'different-ring-sizes': `Failed: ${target} has a different ring_creation_size`,
     'not-single-node': 'Failed: This node is already a member of a cluster',
     'self-join': 'Failed: This node cannot join itself in a cluster',
   }
-  return failed([reasons[answer]])
+  return failed([reasons[result]])
 }
 
 export async function down(
   membership: Membership,
   [node]: readonly string[],
-): Promise<ConsoleAnswer> {
-  if (node === undefined) return wrongly('down <node>')
+): Promise<ConsoleResult> {
+  if (node === undefined) return usageError('down <node>')
   switch (await membership.down(node)) {
     case 'done':
       return ok(`Success: ${JSON.stringify(node)} marked as down`)
@@ -95,7 +95,7 @@ export async function down(
 export async function location(
   membership: Membership,
   { words, node = membership.self }: CliqueOptions,
-): Promise<ConsoleAnswer> {
+): Promise<ConsoleResult> {
   const [place] = words
   if (place === undefined) return invalid(...helpTexts.location)
   if (getMemberStatus(membership.state(), node) === 'invalid') return invalid('Invalid node name')
@@ -117,7 +117,7 @@ const succeeded = (name: string, change: StagedChange): readonly string[] => {
   }
 }
 
-const lost: Readonly<Record<StagedChange['kind'], string>> = {
+const failurePrefixes: Readonly<Record<StagedChange['kind'], string>> = {
   leave: 'Leave failed',
   'force-remove': 'Remove failed',
   replace: 'Node replacement failed',
@@ -129,19 +129,23 @@ async function stage(
   membership: Membership,
   node: string,
   change: StagedChange,
-): Promise<ConsoleAnswer> {
+): Promise<ConsoleResult> {
   const name = printAtom(node)
   try {
-    const answer = await membership.callClaimant({ op: 'stage', node, change })
-    if (answer.kind !== 'refused') return ok(...succeeded(name, change))
-    return refused(answer.reason, name, change)
+    const result = await membership.callClaimant({ op: 'stage', node, change })
+    if (result.kind !== 'refused') return ok(...succeeded(name, change))
+    return formatStageError(result.reason, name, change)
   } catch (error) {
     if (!(error instanceof ClaimantUnreachableError)) throw error
-    return failed([`${lost[change.kind]}: ${error.message}`])
+    return failed([`${failurePrefixes[change.kind]}: ${error.message}`])
   }
 }
 
-function refused(reason: ClaimantError, name: string, change: StagedChange): ConsoleAnswer {
+function formatStageError(
+  reason: ClaimantError,
+  name: string,
+  change: StagedChange,
+): ConsoleResult {
   const by = 'by' in change ? printAtom(change.by) : ''
   switch (reason) {
     case 'not-member':
@@ -168,18 +172,18 @@ function refused(reason: ClaimantError, name: string, change: StagedChange): Con
     case 'not-ready':
     case 'nothing-planned':
     case 'plan-changed':
-      return failed([`${lost[change.kind]}, see log for details`])
+      return failed([`${failurePrefixes[change.kind]}, see log for details`])
   }
 }
 
-async function settle(
+async function runPlanCommand(
   membership: Membership,
   op: 'plan' | 'commit' | 'clear',
-): Promise<ConsoleAnswer> {
+): Promise<ConsoleResult> {
   try {
-    const answer = await membership.callClaimant({ op })
-    if (answer.kind === 'planned') return printPlan(answer.plan)
-    if (answer.kind === 'refused') return unsettled(answer.reason, op)
+    const result = await membership.callClaimant({ op })
+    if (result.kind === 'planned') return printPlan(result.plan)
+    if (result.kind === 'refused') return formatPlanError(result.reason, op)
     return ok(op === 'commit' ? 'Cluster changes committed' : 'Cleared staged cluster changes')
   } catch (error) {
     if (!(error instanceof ClaimantUnreachableError)) throw error
@@ -187,7 +191,7 @@ async function settle(
   }
 }
 
-function unsettled(reason: ClaimantError, op: string): ConsoleAnswer {
+function formatPlanError(reason: ClaimantError, op: string): ConsoleResult {
   if (reason === 'nothing-planned') {
     return ok("You must verify the plan with 'riak-admin cluster plan' before committing")
   }
@@ -209,10 +213,12 @@ function unsettled(reason: ClaimantError, op: string): ConsoleAnswer {
 const replicas = 3
 const hashes = '#'.repeat(columns)
 
-function printPlan({ changes, transitions }: Plan): ConsoleAnswer {
+function printPlan({ changes, transitions }: Plan): ConsoleResult {
   if (changes.length === 0) return ok('There are no staged changes')
   const count = transitions.length
-  const lost = changes.filter(([, { kind }]) => kind === 'force-remove' || kind === 'force-replace')
+  const removals = changes.filter(
+    ([, { kind }]) => kind === 'force-remove' || kind === 'force-replace',
+  )
   return ok(
     titled('Staged Changes'),
     'Action         Details(s)',
@@ -220,7 +226,7 @@ function printPlan({ changes, transitions }: Plan): ConsoleAnswer {
     ...changes.map(([node, change]) => printChange(node, change)),
     rule,
     '',
-    ...lost.map(([node]) => `WARNING: All of ${printAtom(node)} replicas will be lost`),
+    ...removals.map(([node]) => `WARNING: All of ${printAtom(node)} replicas will be lost`),
     '',
     `NOTE: Applying these changes will result in ${count} cluster transition${count === 1 ? '' : 's'}`,
     '',
@@ -252,34 +258,34 @@ function printTransition({ before, after }: Transition): string[] {
   return [
     ...memberTable(after),
     '',
-    ...warning(repeats(future.owners), 'nodes'),
-    ...warning(repeats(placesOf(future)), 'locations'),
+    ...warning(hasAdjacentDuplicates(future.owners), 'nodes'),
+    ...warning(hasAdjacentDuplicates(getOwnerLocations(future)), 'locations'),
     ...tally('Partitions reassigned', 'reassigned', reassigned),
     ...tally('Transfers resulting', 'transfers', moved),
   ]
 }
 
-function warning(isDue: boolean, what: string): readonly string[] {
-  return isDue ? [`WARNING: Not all replicas will be on distinct ${what}`, ''] : []
+function warning(applies: boolean, what: string): readonly string[] {
+  return applies ? [`WARNING: Not all replicas will be on distinct ${what}`, ''] : []
 }
 
 /** Whether any three partitions in a row have fewer than three owners. */
-function repeats(owners: readonly string[]): boolean {
+function hasAdjacentDuplicates(owners: readonly string[]): boolean {
   const around = [...owners, ...owners]
   return owners.some((_, from) => new Set(around.slice(from, from + replicas)).size < replicas)
 }
 
 /** The location of each partition's owner. Members without one share a location. */
-function placesOf(ring: RingState): readonly string[] {
-  const hasPlaces = [...ring.members.values()].some(({ place }) => place !== undefined)
-  return hasPlaces ? ring.owners.map((owner) => ring.members.get(owner)?.place ?? '') : []
+function getOwnerLocations(ring: RingState): readonly string[] {
+  const hasLocations = [...ring.members.values()].some(({ place }) => place !== undefined)
+  return hasLocations ? ring.owners.map((owner) => ring.members.get(owner)?.place ?? '') : []
 }
 
 /** Counts moves per pair of nodes, sorted by receiver descending, which usually matches Riak's order. */
 function tally(title: string, verb: string, moves: readonly Move[]): readonly string[] {
   if (moves.length === 0) return []
   const lines = [...groupBy(moves, (move) => move.join(' ')).values()]
-    .map((same) => ({ move: same[0] ?? ['', ''], count: same.length }))
+    .map((group) => ({ move: group[0] ?? ['', ''], count: group.length }))
     .toSorted(({ move: a }, { move: b }) => compareText(b[1], a[1]) || compareText(a[0], b[0]))
     .map(
       ({ move: [from, to], count }) =>

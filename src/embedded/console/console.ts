@@ -12,11 +12,11 @@ import type { EmbeddedRiakNode } from '../node/node.ts'
 import { RiakError } from '../objects/requests.ts'
 import { ringMembers, ownedPartitions, type RingState } from '../ring/ring-state.ts'
 import type { VnodeIdentity } from '../vnode/actor.ts'
-import { failed, ok, plain, usage, type ConsoleAnswer } from './answer.ts'
+import { failed, ok, plain, usage, type ConsoleResult } from './result.ts'
 import { bucketType } from './bucket-type.ts'
 import { invalid, readOptions } from './clique.ts'
 import { changeCluster, down, location, type Membership } from './cluster-changes.ts'
-import { missingCommand, deprecatedUsage, oldForm, resizeAdvice } from './usage.ts'
+import { missingCommand, deprecatedUsage, legacyCommandAdvice, resizeAdvice } from './usage.ts'
 import { handoff, type HandoffAdmin } from './handoff.ts'
 import { titled } from './table.ts'
 import {
@@ -51,7 +51,7 @@ const services: readonly string[] = ['riak_kv', 'riak_pipe']
 /** How often `wait-for-service` polls. */
 const servicePollMs = 3_000
 
-type CommandResult = ConsoleAnswer | Promise<ConsoleAnswer>
+type CommandResult = ConsoleResult | Promise<ConsoleResult>
 type Command = (node: ConsoleNode, args: readonly string[]) => CommandResult
 
 const commands: ReadonlyMap<string, Command> = new Map<string, Command>([
@@ -66,17 +66,23 @@ const commands: ReadonlyMap<string, Command> = new Map<string, Command>([
     ({ name, membership, healing }, args) =>
       handoff(healing, membership.state(), name, readOptions(args)),
   ],
-  ...(['show', 'set', 'describe'] as const).map((verb): [string, Command] => [
-    verb,
+  ...(['show', 'set', 'describe'] as const).map((subcommand): [string, Command] => [
+    subcommand,
     (node, args) => {
       const ring = node.membership.state()
-      const facts = { ringSize: ring.owners.length, backend: backendOf(node) }
-      return configuration(verb, node.healing, ring, node.name, { ...readOptions(args), ...facts })
+      const facts = { ringSize: ring.owners.length, backend: getBackendName(node) }
+      return configuration(subcommand, node.healing, ring, node.name, {
+        ...readOptions(args),
+        ...facts,
+      })
     },
   ]),
-  ...['join', 'leave', 'force-remove'].map((verb): [string, Command] => [
-    verb,
-    (_node, [flag]) => (flag === '-f' ? failed(oldForm(verb)) : usage(...deprecatedUsage(verb))),
+  ...['join', 'leave', 'force-remove'].map((subcommand): [string, Command] => [
+    subcommand,
+    (_node, [flag]) =>
+      flag === '-f'
+        ? failed(legacyCommandAdvice(subcommand))
+        : usage(...deprecatedUsage(subcommand)),
   ]),
 ])
 
@@ -94,12 +100,12 @@ const reports: ReadonlyMap<string, (node: ConsoleNode) => CommandResult> = new M
     },
     'vnode-status': (node) => {
       const { owners } = node.membership.state()
-      return vnodeStatus(node.healing.vnodeIdentities(owners), owners.length, backendOf(node))
+      return vnodeStatus(node.healing.vnodeIdentities(owners), owners.length, getBackendName(node))
     },
     'aae-status': ({ name, membership, healing }) => {
       const ring = membership.state()
-      const own = ownedPartitions(ring, name)
-      return aaeStatus(own, healing.entropyReport(), ring.owners.length, healing.nowMs())
+      const owned = ownedPartitions(ring, name)
+      return aaeStatus(owned, healing.entropyReport(), ring.owners.length, healing.nowMs())
     },
     'ensemble-status': async ({ membership }) =>
       ensembleStatus((await membership.survey()).isReady),
@@ -111,50 +117,50 @@ const reports: ReadonlyMap<string, (node: ConsoleNode) => CommandResult> = new M
 /** @param argv - the arguments after `riak-admin`. As in Riak, command names may use `_` instead of `-`. */
 export async function runConsole(
   node: ConsoleNode,
-  [given = '', ...args]: readonly string[],
-): Promise<ConsoleAnswer> {
-  const name = given.replaceAll('_', '-')
+  [commandName = '', ...args]: readonly string[],
+): Promise<ConsoleResult> {
+  const name = commandName.replaceAll('_', '-')
   const command = commands.get(name) ?? (args.length === 0 ? reports.get(name) : undefined)
-  return command?.(node, args) ?? missingCommand(given, args) ?? usage(...helpTexts.admin)
+  return command?.(node, args) ?? missingCommand(commandName, args) ?? usage(...helpTexts.admin)
 }
 
-const backendOf = (node: ConsoleNode): string => String(node.stats()['storage_backend'])
+const getBackendName = (node: ConsoleNode): string => String(node.stats()['storage_backend'])
 
 async function cluster(
   { membership, healing }: ConsoleNode,
-  [verb = '', ...args]: readonly string[],
-): Promise<ConsoleAnswer> {
+  [subcommand = '', ...args]: readonly string[],
+): Promise<ConsoleResult> {
   const options = readOptions(args)
   const { node = membership.self } = options
   const ring = membership.state()
-  const isStranger = !ringMembers(ring).includes(node)
-  switch (verb.replaceAll('_', '-')) {
+  const isUnknownNode = !ringMembers(ring).includes(node)
+  switch (subcommand.replaceAll('_', '-')) {
     case 'status':
       return clusterStatus(ring, await membership.survey(), options)
     case 'partitions': {
-      if (isStranger) return invalid('Invalid node name')
-      const held = (await healing.transfers()).get(node)?.waiting ?? []
+      if (isUnknownNode) return invalid('Invalid node name')
+      const fallbacks = (await healing.transfers()).get(node)?.waiting ?? []
       return partitions(
         ring,
         node,
-        held.map((each) => each.partition),
+        fallbacks.map((fallback) => fallback.partition),
         options,
       )
     }
     case 'partition-count':
-      return isStranger ? invalid('Invalid node name') : partitionCount(ring, options)
+      return isUnknownNode ? invalid('Invalid node name') : partitionCount(ring, options)
     case 'partition':
       return partition(ring, options)
     case 'location':
       return location(membership, options)
     default:
-      if (verb === 'resize-ring') return resizeRing(ring, args)
-      return (await changeCluster(membership, verb, args)) ?? usage(...helpTexts.cluster)
+      if (subcommand === 'resize-ring') return resizeRing(ring, args)
+      return (await changeCluster(membership, subcommand, args)) ?? usage(...helpTexts.cluster)
   }
 }
 
 /** Resizing is unsupported. Invalid requests get Riak's error messages, and valid ones get a workaround. */
-function resizeRing(ring: RingState, [size]: readonly string[]): ConsoleAnswer {
+function resizeRing(ring: RingState, [size]: readonly string[]): ConsoleResult {
   if (size === undefined) return usage(...helpTexts.resize)
   if (size === 'abort') return failed(['Failed: ring is not resizing or resize has completed'])
   if (!/^\d+$/.test(size)) return ok('Failed: Ring size must be an integer.')
@@ -165,7 +171,7 @@ function resizeRing(ring: RingState, [size]: readonly string[]): ConsoleAnswer {
 }
 
 /** Matches the output of a real node with strong consistency disabled. */
-function ensembleStatus(isReady: boolean | undefined): ConsoleAnswer {
+function ensembleStatus(isReady: boolean | undefined): ConsoleResult {
   return ok(
     titled('Consensus System'),
     'Enabled:     false',
@@ -184,7 +190,7 @@ function ensembleStatus(isReady: boolean | undefined): ConsoleAnswer {
 async function transferLimit(
   { healing }: ConsoleNode,
   args: readonly string[],
-): Promise<ConsoleAnswer> {
+): Promise<ConsoleResult> {
   const limit = args.at(-1)
   if (limit === undefined) return transferLimits(await healing.handoffSettings())
   if (args.length > 2) return usage(...helpTexts.admin)
@@ -194,26 +200,26 @@ async function transferLimit(
 async function waitForService(
   { membership }: ConsoleNode,
   args: readonly string[],
-): Promise<ConsoleAnswer> {
+): Promise<ConsoleResult> {
   const [service, target = membership.self] = args
   if (service === undefined || args.length > 2) return usage(...helpTexts.waitForService)
   const isMember = ringMembers(membership.state()).includes(target)
   const isUp = target === membership.self || !(await membership.survey()).down.includes(target)
-  const there = isMember && isUp ? services : []
-  if (there.includes(service)) return plain(`${service} is up`)
+  const runningServices = isMember && isUp ? services : []
+  if (runningServices.includes(service)) return plain(`${service} is up`)
   return {
-    ...plain(`${service} is not up: [${there.join(',')}]`),
+    ...plain(`${service} is not up: [${runningServices.join(',')}]`),
     retryAfterMs: servicePollMs,
   }
 }
 
 /** Writes and reads a test key, as a client would. */
-async function test(node: ConsoleNode): Promise<ConsoleAnswer> {
-  const of = { type: Buffer.from('default'), bucket: Buffer.from('__riak_client_test__') }
+async function test(node: ConsoleNode): Promise<ConsoleResult> {
+  const bucketId = { type: Buffer.from('default'), bucket: Buffer.from('__riak_client_test__') }
   const key = Buffer.from('key1')
   try {
-    await node.put(of, key, { value: Buffer.from('value') }, {})
-    const found = await node.get(of, key, {})
+    await node.put(bucketId, key, { value: Buffer.from('value') }, {})
+    const found = await node.get(bucketId, key, {})
     if (found.kind === 'found') {
       return plain(`Successfully completed 1 read/write cycle to ${printAtom(node.name)}`)
     }

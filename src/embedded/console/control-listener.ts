@@ -14,7 +14,7 @@ import { createHash, timingSafeEqual } from 'node:crypto'
 import { z } from 'zod'
 import { limits } from '../../kernel/limits.ts'
 import type { Clock, Connection, Log, Network, Listening } from '../../kernel/ports.ts'
-import { failed, type ConsoleAnswer } from './answer.ts'
+import { failed, type ConsoleResult } from './result.ts'
 import { runConsole, type ConsoleNode } from './console.ts'
 import { tryParseJson } from '../../kernel/json.ts'
 
@@ -23,7 +23,7 @@ export const controlConnectionsMax = 64
 /** The longest command, which may contain the properties of a bucket type. */
 export const controlLineBytesMax = 262_144
 
-export type OwnCommand = (argv: readonly string[]) => ConsoleAnswer | Promise<ConsoleAnswer>
+export type ControlCommand = (argv: readonly string[]) => ConsoleResult | Promise<ConsoleResult>
 
 export interface ControlListenerOptions {
   readonly node: ConsoleNode
@@ -33,7 +33,7 @@ export interface ControlListenerOptions {
   /** At least 128 random bits; the caller stores it where only the owner can read it. */
   readonly secret: string
   /** Additional commands, keyed by name. */
-  readonly own?: ReadonlyMap<string, OwnCommand>
+  readonly own?: ReadonlyMap<string, ControlCommand>
 }
 
 const lineEnd = 0x0a
@@ -47,13 +47,13 @@ export async function startControlListener(options: ControlListenerOptions): Pro
       return
     }
     open.add(socket)
-    const patience = options.clock.after(limits.controlMsMax, () => socket.destroy())
+    const timeout = options.clock.after(limits.controlMsMax, () => socket.destroy())
     socket.onClose(() => {
-      patience.cancel()
+      timeout.cancel()
       open.delete(socket)
     })
     readLine(socket, (line) => {
-      void answer(options, line).then((text) => {
+      void handleRequest(options, line).then((text) => {
         if (!open.has(socket)) return
         if (text !== undefined) socket.write(Buffer.from(`${text}\n`))
         socket.end()
@@ -76,31 +76,36 @@ export async function startControlListener(options: ControlListenerOptions): Pro
 
 /** Reads the first line, up to a size limit, and discards the rest. */
 function readLine(socket: Connection, receive: (line: string) => void): void {
-  const pieces: Uint8Array[] = []
+  const chunks: Uint8Array[] = []
   let bytes = 0
   let isRead = false
-  socket.onData((piece) => {
+  socket.onData((chunk) => {
     if (isRead) return
-    const end = piece.indexOf(lineEnd)
-    pieces.push(end === -1 ? piece : piece.subarray(0, end))
-    bytes += piece.length
+    const end = chunk.indexOf(lineEnd)
+    chunks.push(end === -1 ? chunk : chunk.subarray(0, end))
+    bytes += chunk.length
     if (end === -1 && bytes <= controlLineBytesMax) return
     isRead = true
     if (bytes > controlLineBytesMax) socket.destroy()
-    else receive(Buffer.concat(pieces).toString('utf8'))
+    else receive(Buffer.concat(chunks).toString('utf8'))
   })
 }
 
-async function answer(options: ControlListenerOptions, line: string): Promise<string | undefined> {
+async function handleRequest(
+  options: ControlListenerOptions,
+  line: string,
+): Promise<string | undefined> {
   const request = controlRequest.safeParse(tryParseJson(line)).data
-  if (request === undefined || !isSame(request.secret, options.secret)) {
+  if (request === undefined || !secretsMatch(request.secret, options.secret)) {
     options.log.write('warn', 'a control connection was refused')
     return undefined
   }
   try {
     const { argv } = request
-    const own = options.own?.get(argv[0] ?? '')
-    return JSON.stringify(await (own === undefined ? runConsole(options.node, argv) : own(argv)))
+    const customCommand = options.own?.get(argv[0] ?? '')
+    return JSON.stringify(
+      await (customCommand === undefined ? runConsole(options.node, argv) : customCommand(argv)),
+    )
   } catch (error) {
     options.log.write('error', 'a riak-admin command failed', { command: request.argv[0], error })
     return JSON.stringify(failed(['The command failed, see log for details']))
@@ -110,7 +115,7 @@ async function answer(options: ControlListenerOptions, line: string): Promise<st
 const controlRequest = z.object({ secret: z.string(), argv: z.array(z.string()) })
 
 /** Compares digests, because `timingSafeEqual` requires equal lengths. */
-function isSame(sent: string, secret: string): boolean {
+function secretsMatch(sent: string, secret: string): boolean {
   const digest = (text: string): Buffer => createHash('sha256').update(text).digest()
   return timingSafeEqual(digest(sent), digest(secret))
 }
@@ -123,10 +128,10 @@ function isSame(sent: string, secret: string): boolean {
 /** The client's polling interval. */
 const pollMs = 200
 /** The maximum number of results retained for clients that have not collected them. */
-const answersMax = 16
+const resultsMax = 16
 
-export class LongAnswers {
-  readonly #answers = new Map<string, ConsoleAnswer>()
+export class LongRunningCommands {
+  readonly #results = new Map<string, ConsoleResult>()
   #running: { readonly id: string; readonly what: string } | undefined
 
   /**
@@ -134,19 +139,19 @@ export class LongAnswers {
    * @param description - shown to other clients meanwhile, e.g. `a checkpoint is being written to FOLDER`.
    * @param start - must not reject.
    */
-  answer(id: string, what: string, begin: () => Promise<ConsoleAnswer>): ConsoleAnswer {
-    const known = this.#answers.get(id)
-    if (known !== undefined) {
-      this.#answers.delete(id)
-      return known
+  answer(id: string, description: string, start: () => Promise<ConsoleResult>): ConsoleResult {
+    const finished = this.#results.get(id)
+    if (finished !== undefined) {
+      this.#results.delete(id)
+      return finished
     }
     if (this.#running === undefined) {
-      this.#running = { id, what }
-      void begin().then((answer) => {
+      this.#running = { id, what: description }
+      void start().then((result) => {
         this.#running = undefined
-        this.#answers.set(id, answer)
-        const [oldest] = this.#answers.keys()
-        if (this.#answers.size > answersMax && oldest !== undefined) this.#answers.delete(oldest)
+        this.#results.set(id, result)
+        const [oldest] = this.#results.keys()
+        if (this.#results.size > resultsMax && oldest !== undefined) this.#results.delete(oldest)
       })
     } else if (this.#running.id !== id) {
       return failed([`${this.#running.what}: wait until it is done`])

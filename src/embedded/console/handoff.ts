@@ -7,12 +7,12 @@ import type { HandoffReport } from '../handoff/handoff-manager.ts'
 import type { HandoffKind } from '../handoff/handoff.ts'
 import type { HandoffSettings } from '../node/node-healing.ts'
 import { ringMembers, type RingState } from '../ring/ring-state.ts'
-import { ok, type ConsoleAnswer } from './answer.ts'
+import { ok, type ConsoleResult } from './result.ts'
 import { invalid, printReport, type CliqueOptions, type Report, type Row } from './clique.ts'
 import helpTexts from './help-texts.json' with { type: 'json' }
 
 /** Keyed by node. The value is `undefined` if the node did not respond. */
-export type SettingsOfNodes = ReadonlyMap<string, HandoffSettings | undefined>
+export type SettingsByNode = ReadonlyMap<string, HandoffSettings | undefined>
 export type HandoffReports = ReadonlyMap<string, HandoffReport | undefined>
 
 export interface HandoffAdmin {
@@ -20,7 +20,7 @@ export interface HandoffAdmin {
   handoffSettings(
     change?: Partial<Omit<HandoffSettings, 'port'>>,
     node?: string,
-  ): Promise<SettingsOfNodes>
+  ): Promise<SettingsByNode>
   nowMs(): number
 }
 
@@ -30,13 +30,13 @@ export async function handoff(
   ring: RingState,
   self: string,
   options: CliqueOptions,
-): Promise<ConsoleAnswer> {
-  const [verb = '', direction = '', ...more] = options.words
+): Promise<ConsoleResult> {
+  const [subcommand = '', direction = '', ...more] = options.words
   const { node, isAll } = options
   if (node !== undefined && isAll) return invalid("Can't specify both --all and --node flags")
   if (node !== undefined && !ringMembers(ring).includes(node)) return invalid('Invalid node name')
   const nodes = isAll ? ringMembers(ring) : [node ?? self]
-  switch (verb) {
+  switch (subcommand) {
     case 'summary':
       return summary(await admin.transfers(), ring, options)
     case 'details':
@@ -47,25 +47,31 @@ export async function handoff(
     case 'disable': {
       const isKnown = ['inbound', 'outbound', 'both'].includes(direction) && more.length === 0
       if (!isKnown) return invalid(...helpTexts.handoff)
-      const isOn = verb === 'enable'
+      const isOn = subcommand === 'enable'
       const change = {
         ...(direction !== 'outbound' && { inbound: isOn }),
         ...(direction !== 'inbound' && { outbound: isOn }),
       }
-      return changed(await admin.handoffSettings(change, isAll ? undefined : nodes[0]), verb, isAll)
+      return formatUpdateResult(
+        await admin.handoffSettings(change, isAll ? undefined : nodes[0]),
+        subcommand,
+        isAll,
+      )
     }
     default:
       return invalid(...helpTexts.handoff)
   }
 }
 
-export function silentIn(answers: ReadonlyMap<string, unknown>): readonly string[] {
-  return [...answers.keys()].filter((node) => answers.get(node) === undefined)
+export function findUnreachableNodes(responses: ReadonlyMap<string, unknown>): readonly string[] {
+  return [...responses.keys()].filter((node) => responses.get(node) === undefined)
 }
 
-function unreachable(answers: ReadonlyMap<string, unknown>): Report {
-  const away = silentIn(answers).toSorted()
-  return away.length === 0 ? [] : [{ text: `(unreachable): ${away.join(' ')}\n` }]
+function unreachable(responses: ReadonlyMap<string, unknown>): Report {
+  const unreachableNodes = findUnreachableNodes(responses).toSorted()
+  return unreachableNodes.length === 0
+    ? []
+    : [{ text: `(unreachable): ${unreachableNodes.join(' ')}\n` }]
 }
 
 type Move = Readonly<{ kind: HandoffKind; from: string; to: string }>
@@ -75,25 +81,27 @@ function summary(
   reports: HandoffReports,
   ring: RingState,
   { format }: CliqueOptions,
-): ConsoleAnswer {
-  const sent = (list: (report: HandoffReport) => readonly Omit<Move, 'from'>[]): readonly Move[] =>
+): ConsoleResult {
+  const collectMoves = (
+    list: (report: HandoffReport) => readonly Omit<Move, 'from'>[],
+  ): readonly Move[] =>
     [...reports].flatMap(([from, report]) =>
       (report ? list(report) : []).map((to) => ({ ...to, from })),
     )
-  const active = sent((report) => report.active)
+  const active = collectMoves((report) => report.active)
   const known: readonly Move[] = [
     ...ring.transfers.flatMap((move) =>
       move.isComplete ? [] : [{ ...move, kind: 'ownership' } as const],
     ),
-    ...sent(({ waiting }) => waiting.map(({ to }) => ({ kind: 'hinted', to }))),
+    ...collectMoves(({ waiting }) => waiting.map(({ to }) => ({ kind: 'hinted', to }))),
   ]
   const nodes = [...reports.keys()].filter((node) => reports.get(node) !== undefined)
   const rows = nodes.toSorted().map((node): Row => {
     const count = (moves: readonly Move[], wanted: HandoffKind): number =>
       moves.filter(({ kind, from, to }) => kind === wanted && [from, to].includes(node)).length
     const cell = (kind: HandoffKind): string => {
-      const [now, all] = [count(active, kind), count(known, kind)]
-      return now + all === 0 ? ' ' : `${now} (${all === 0 ? 'Unknown' : all})`
+      const [current, all] = [count(active, kind), count(known, kind)]
+      return current + all === 0 ? ' ' : `${current} (${all === 0 ? 'Unknown' : all})`
     }
     return {
       Node: `  ${node}  `,
@@ -110,21 +118,21 @@ function summary(
   return printReport([{ text: head }, { rows }, ...unreachable(reports)], format)
 }
 
-const letters: Readonly<Record<HandoffKind, string>> = { ownership: 'O', hinted: 'H' }
+const typeCodes: Readonly<Record<HandoffKind, string>> = { ownership: 'O', hinted: 'H' }
 
 function details(
   reports: HandoffReports,
   nodes: readonly string[],
   nowMs: number,
   { format }: CliqueOptions,
-): ConsoleAnswer {
+): ConsoleResult {
   const rows = [...reports].flatMap(([from, report]) =>
     (report?.active ?? [])
       .filter(({ to }) => nodes.includes(from) || nodes.includes(to))
       .map(({ kind, partition, to, bytes, startedMs }): Row => {
         const perSecond = (bytes * 1_000) / Math.max(1, nowMs - startedMs)
         return {
-          Type: letters[kind],
+          Type: typeCodes[kind],
           'Source:ID': `${from}:${partition}`,
           'Target:ID': `${to}:${partition}`,
           Size: '--',
@@ -148,14 +156,21 @@ export function settingsRow({ limit, outbound, inbound, port }: HandoffSettings)
   }
 }
 
-function config(settings: SettingsOfNodes, { format }: CliqueOptions): ConsoleAnswer {
-  const rows = [...settings].flatMap(([node, now]) => (now ? [{ node, ...settingsRow(now) }] : []))
+function config(settings: SettingsByNode, { format }: CliqueOptions): ConsoleResult {
+  const rows = [...settings].flatMap(([node, current]) =>
+    current ? [{ node, ...settingsRow(current) }] : [],
+  )
   const table = rows.length === 0 ? [] : [{ rows }]
   return printReport([...table, ...unreachable(settings)], format)
 }
 
-function changed(settings: SettingsOfNodes, verb: string, isAll: boolean): ConsoleAnswer {
-  const away = silentIn(settings)
-  if (away.length > 0) return invalid(`Handoff ${verb} failed on nodes: [${away.join(',')}]`)
+function formatUpdateResult(
+  settings: SettingsByNode,
+  subcommand: string,
+  isAll: boolean,
+): ConsoleResult {
+  const unreachableNodes = findUnreachableNodes(settings)
+  if (unreachableNodes.length > 0)
+    return invalid(`Handoff ${subcommand} failed on nodes: [${unreachableNodes.join(',')}]`)
   return ok(isAll ? 'All nodes successfully updated' : 'Handoff setting successfully updated')
 }

@@ -16,7 +16,7 @@ import {
   type Transfer,
 } from '../ring/ring-state.ts'
 import type { RingSurvey } from '../ring/membership.ts'
-import { failed, ok, type ConsoleAnswer } from './answer.ts'
+import { failed, ok, type ConsoleResult } from './result.ts'
 import { byStatus, memberTable, rule, share, titled } from './table.ts'
 import { invalid, printReport, type CliqueOptions, type Row } from './clique.ts'
 import { groupBy } from '../../kernel/group-by.ts'
@@ -28,7 +28,7 @@ export function nodeList(before: string, names: readonly string[]): string {
   return `${before}${prettyTerm(names.map(atom), { column: before.length + 1 })}`
 }
 
-export function ringReady(ring: RingState, { down, differing }: RingSurvey): ConsoleAnswer {
+export function ringReady(ring: RingState, { down, differing }: RingSurvey): ConsoleResult {
   if (down.length > 0) {
     return failed([`${nodeList('FALSE ', down)} down.  All nodes need to be up to check.`])
   }
@@ -39,11 +39,11 @@ export function ringReady(ring: RingState, { down, differing }: RingSurvey): Con
   return ok(nodeList('TRUE All nodes agree on the ring ', ringMembers(ring)))
 }
 
-export function memberStatus(ring: RingState): ConsoleAnswer {
+export function memberStatus(ring: RingState): ConsoleResult {
   return ok(...memberTable(ring))
 }
 
-export function ringStatus(ring: RingState, survey: RingSurvey): ConsoleAnswer {
+export function ringStatus(ring: RingState, survey: RingSurvey): ConsoleResult {
   const isDown = survey.isReady === undefined
   const unmarked = survey.down.filter((name) => ring.members.get(name)?.status !== 'down')
   return ok(
@@ -79,14 +79,14 @@ function handoffLines(ring: RingState, down: readonly string[]): string[] {
   const sorted = [...pairs].toSorted(([a], [b]) => compareText(a, b)).map(([, pair]) => pair)
   return sorted.flatMap((transfers) => {
     const { from = '', to = '' } = transfers[0] ?? {}
-    const away = [from, to].filter((name) => down.includes(name))
+    const downNodes = [from, to].filter((name) => down.includes(name))
     const index = ({ partition }: Transfer): string =>
       `Index: ${ringIndex(partition, ring.owners.length)}`
-    const each =
-      away.length === 0
+    const lines =
+      downNodes.length === 0
         ? transfers.flatMap((transfer) => ['', index(transfer), ...waiting(transfer)])
-        : ['', ...away.map((name) => `!!! ${name} is DOWN !!!`), '', ...transfers.map(index)]
-    return [`Owner:      ${from}`, `Next Owner: ${to}`, ...each, '', rule]
+        : ['', ...downNodes.map((name) => `!!! ${name} is DOWN !!!`), '', ...transfers.map(index)]
+    return [`Owner:      ${from}`, `Next Owner: ${to}`, ...lines, '', rule]
   })
 }
 
@@ -100,19 +100,19 @@ export function clusterStatus(
   ring: RingState,
   survey: RingSurvey,
   { format }: CliqueOptions,
-): ConsoleAnswer {
-  const hasPlaces = [...ring.members.values()].some(({ place }) => place !== undefined)
+): ConsoleResult {
+  const hasLocations = [...ring.members.values()].some(({ place }) => place !== undefined)
   const future = futureState(ring).owners
   const rows = byStatus(ring).map(([name, status]): Row => {
-    const isAway = survey.down.includes(name)
+    const isUnreachable = survey.down.includes(name)
     const isMarked = status === 'down'
     return {
       node: ` ${name === ring.claimant ? '(C)' : '   '} ${name} `,
       status,
-      avail: isAway ? (isMarked ? ' down  ' : ' down! ') : isMarked ? '  up!  ' : '  up   ',
+      avail: isUnreachable ? (isMarked ? ' down  ' : ' down! ') : isMarked ? '  up!  ' : '  up   ',
       ring: share(ring.owners, name),
       pending: ring.transfers.length === 0 ? '--' : share(future, name),
-      ...(hasPlaces && { location: ring.members.get(name)?.place ?? 'undefined' }),
+      ...(hasLocations && { location: ring.members.get(name)?.place ?? 'undefined' }),
     }
   })
   const isReady = survey.isReady ?? 'undefined'
@@ -129,23 +129,23 @@ export function clusterStatus(
 export function partitions(
   ring: RingState,
   node: string,
-  held: readonly number[],
+  fallbacks: readonly number[],
   { format }: CliqueOptions,
-): ConsoleAnswer {
+): ConsoleResult {
   const size = ring.owners.length
-  const rowsOf = (type: string, ids: readonly number[]): Row[] =>
+  const toRows = (type: string, ids: readonly number[]): Row[] =>
     ids.length === 0
       ? [{ type, index: '--', id: '--' }]
       : ids.map((id) => ({ type, index: ringIndex(id, size), id }))
   const rows = [
-    ...rowsOf('primary', ownedPartitions(ring, node)),
-    ...rowsOf('secondary', held),
-    ...rowsOf('stopped', []),
+    ...toRows('primary', ownedPartitions(ring, node)),
+    ...toRows('secondary', fallbacks),
+    ...toRows('stopped', []),
   ]
   return printReport([{ text: `Partitions owned by ${printAtom(node)}:` }, { rows }], format)
 }
 
-export function partitionCount(ring: RingState, { node, format }: CliqueOptions): ConsoleAnswer {
+export function partitionCount(ring: RingState, { node, format }: CliqueOptions): ConsoleResult {
   const size = ring.owners.length
   if (node === undefined) {
     return printReport([{ text: `Cluster-wide partition-count: ${size}` }], format)
@@ -159,11 +159,11 @@ export function partitionCount(ring: RingState, { node, format }: CliqueOptions)
 }
 
 /** `id=3` or `index=6850…`. */
-export function partition(ring: RingState, { words, format }: CliqueOptions): ConsoleAnswer {
-  const [word] = words
-  if (word === undefined) return ok(...helpTexts.partition)
-  const [, name, value = ''] = /^(id|index)=(.*)$/.exec(word) ?? []
-  if (name === undefined) return invalid(`Invalid argument: ${word}`)
+export function partition(ring: RingState, { words, format }: CliqueOptions): ConsoleResult {
+  const [arg] = words
+  if (arg === undefined) return ok(...helpTexts.partition)
+  const [, name, value = ''] = /^(id|index)=(.*)$/.exec(arg) ?? []
+  if (name === undefined) return invalid(`Invalid argument: ${arg}`)
   if (!/^-?\d+$/.test(value)) return invalid(`Invalid argument: {${name},${JSON.stringify(value)}}`)
   const number = BigInt(value)
   const size = ring.owners.length

@@ -16,8 +16,8 @@ import {
 import { type Role, type Source, printCidr } from '../security/security-state.ts'
 import { chars, atom, tuple, type Term } from '../terms/external-term.ts'
 import { printTerm } from '../terms/print-term.ts'
-import { failed, ok, usage, type ConsoleAnswer } from './answer.ts'
-import { securityCommands, securityUsageOf } from './usage.ts'
+import { failed, ok, usage, type ConsoleResult } from './result.ts'
+import { securityCommands, getSecurityUsage } from './usage.ts'
 import { compareText, unique } from '../../kernel/text.ts'
 import { effectiveGrants, type Grant } from '../security/permissions.ts'
 import { table, wrapNames, type Column } from './table.ts'
@@ -28,51 +28,51 @@ type Options = Role['options']
 /** @param argv - the arguments after `security`. */
 export async function security(
   admin: SecurityAdmin,
-  [verb = '', ...args]: readonly string[],
-): Promise<ConsoleAnswer> {
+  [subcommand = '', ...args]: readonly string[],
+): Promise<ConsoleResult> {
   const [name = '', second = '', third = ''] = args
-  const wrong = usage(...securityUsageOf(verb))
-  const [least, most] = securityCommands.get(verb) ?? [Infinity, 0]
-  if (args.length < least || args.length > most) return wrong
-  switch (verb) {
+  const usageError = usage(...getSecurityUsage(subcommand))
+  const [minArgs, maxArgs] = securityCommands.get(subcommand) ?? [Infinity, 0]
+  if (args.length < minArgs || args.length > maxArgs) return usageError
+  switch (subcommand) {
     case 'status':
-      return ok(statusOf(admin))
+      return ok(formatStatus(admin))
     case 'enable':
     case 'disable': {
-      const refusals = await admin.enable(verb === 'enable')
-      return refusals.length > 0 ? answerTo(refusals) : ok('ok', statusOf(admin))
+      const errors = await admin.enable(subcommand === 'enable')
+      return errors.length > 0 ? toResult(errors) : ok('ok', formatStatus(admin))
     }
     case 'add-user':
     case 'add-group':
     case 'alter-user':
     case 'alter-group':
-      return changeRole(admin, verb, args)
+      return changeRole(admin, subcommand, args)
     case 'del-user':
     case 'del-group': {
-      const refusals = await admin.delete(kindIn(verb), name)
-      return answerTo(refusals, `Successfully deleted ${name}`)
+      const errors = await admin.delete(getRoleKind(subcommand), name)
+      return toResult(errors, `Successfully deleted ${name}`)
     }
     case 'add-source': {
       const options = readOptions(args.slice(3))
       if (typeof options === 'string') return failed([options])
       const method = third.toLowerCase()
-      const refusals = await admin.addSource(listed(name), second, method, options)
-      return answerTo(refusals, 'Successfully added source')
+      const errors = await admin.addSource(splitNames(name), second, method, options)
+      return toResult(errors, 'Successfully added source')
     }
     case 'del-source':
-      return answerTo(await admin.deleteSource(listed(name), second), 'Deleted source')
+      return toResult(await admin.deleteSource(splitNames(name), second), 'Deleted source')
     case 'grant':
     case 'revoke':
-      return (await changeGrant(admin, verb, args)) ?? wrong
+      return (await changeGrant(admin, subcommand, args)) ?? usageError
     case 'print-users':
     case 'print-groups': {
       const { users, groups } = admin.state
-      const roles = verb === 'print-users' ? users : groups
-      return ok(...printRoles(admin, kindIn(verb), [...roles.values()]))
+      const roles = subcommand === 'print-users' ? users : groups
+      return ok(...printRoles(admin, getRoleKind(subcommand), [...roles.values()]))
     }
     case 'print-user':
     case 'print-group':
-      return printRole(admin, kindIn(verb), name)
+      return printRole(admin, getRoleKind(subcommand), name)
     case 'print-grants':
       return showGrants(admin, name)
     case 'print-sources':
@@ -80,88 +80,94 @@ export async function security(
     case 'ciphers':
       return ciphers(admin, args[0])
     default:
-      return wrong
+      return usageError
   }
 }
 
-const kindIn = (verb: string): 'group' | 'user' => (verb.includes('-group') ? 'group' : 'user')
+const getRoleKind = (subcommand: string): 'group' | 'user' =>
+  subcommand.includes('-group') ? 'group' : 'user'
 
-const statusOf = ({ state }: SecurityAdmin): string => (state.isEnabled ? 'Enabled' : 'Disabled')
+const formatStatus = ({ state }: SecurityAdmin): string =>
+  state.isEnabled ? 'Enabled' : 'Disabled'
 
-const listed = (names: string): readonly string[] => names.split(',').filter((name) => name !== '')
+const splitNames = (names: string): readonly string[] =>
+  names.split(',').filter((name) => name !== '')
 
-function answerTo(refusals: SecurityErrors, ...lines: readonly string[]): ConsoleAnswer {
-  if (refusals.length === 0) return ok(...lines)
-  const told = refusalLines(refusals)
-  return failed(told.slice(0, -1), told.at(-1))
+function toResult(errors: SecurityErrors, ...lines: readonly string[]): ConsoleResult {
+  if (errors.length === 0) return ok(...lines)
+  const errorLines = formatErrors(errors)
+  return failed(errorLines.slice(0, -1), errorLines.at(-1))
 }
 
 /** @returns the options, or an error message. */
-function readOptions(words: readonly string[]): Options | string {
-  const odd = words.find((word) => !word.includes('='))
-  if (odd !== undefined) {
-    return `Invalid option ${printTerm(chars(odd))}, options are of the form key=value`
+function readOptions(args: readonly string[]): Options | string {
+  const malformed = args.find((arg) => !arg.includes('='))
+  if (malformed !== undefined) {
+    return `Invalid option ${printTerm(chars(malformed))}, options are of the form key=value`
   }
-  return words.map((word) => {
-    const at = word.indexOf('=')
-    return [word.slice(0, at).toLowerCase(), word.slice(at + 1)]
+  return args.map((arg) => {
+    const at = arg.indexOf('=')
+    return [arg.slice(0, at).toLowerCase(), arg.slice(at + 1)]
   })
 }
 
 /** Applies the change and then prints the user or group, as Riak's script does. */
 async function changeRole(
   admin: SecurityAdmin,
-  verb: string,
-  [name = '', ...words]: readonly string[],
-): Promise<ConsoleAnswer> {
-  const kind = kindIn(verb)
-  const options = readOptions(words)
+  subcommand: string,
+  [name = '', ...args]: readonly string[],
+): Promise<ConsoleResult> {
+  const kind = getRoleKind(subcommand)
+  const options = readOptions(args)
   const change =
     typeof options !== 'string'
-      ? answerTo(await admin[verb.startsWith('add') ? 'add' : 'alter'](kind, name, options))
+      ? toResult(await admin[subcommand.startsWith('add') ? 'add' : 'alter'](kind, name, options))
       : failed([options])
   const { stdout, exitCode } = printRole(admin, kind, name)
   return { stdout: change.stdout + stdout, exitCode: change.exitCode || exitCode }
 }
 
-function printRole(admin: SecurityAdmin, kind: 'group' | 'user', given: string): ConsoleAnswer {
+function printRole(admin: SecurityAdmin, kind: 'group' | 'user', given: string): ConsoleResult {
   const name = given.toLowerCase()
   const { users, groups } = admin.state
   const role = (kind === 'user' ? users : groups).get(name)
-  if (role === undefined) return answerTo([{ reason: `unknown_${kind}`, names: [name] }])
+  if (role === undefined) return toResult([{ reason: `unknown_${kind}`, names: [name] }])
   return ok(...printRoles(admin, kind, [role]))
 }
 
 /** `<permissions> on any|<type> [bucket] to|from <users>`. @returns undefined if the arguments are invalid. */
 async function changeGrant(
   admin: SecurityAdmin,
-  verb: 'grant' | 'revoke',
+  subcommand: 'grant' | 'revoke',
   args: readonly string[],
-): Promise<ConsoleAnswer | undefined> {
-  const [wanted = '', on, type = '', ...rest] = args
+): Promise<ConsoleResult | undefined> {
+  const [requested = '', on, type = '', ...rest] = args
   const [names = '', link, bucket] = rest.toReversed()
-  if (on !== 'on' || link !== (verb === 'grant' ? 'to' : 'from')) return undefined
+  if (on !== 'on' || link !== (subcommand === 'grant' ? 'to' : 'from')) return undefined
   const scope = bucket === undefined ? { type } : { type, bucket }
   const isAny = type === 'any' && bucket === undefined
   const where = isAny ? undefined : scope
-  const refusals = await admin.grant(verb, listed(wanted), where, listed(names))
-  return answerTo(refusals, `Successfully ${verb === 'grant' ? 'granted' : 'revoked'}`)
+  const errors = await admin.grant(subcommand, splitNames(requested), where, splitNames(names))
+  return toResult(errors, `Successfully ${subcommand === 'grant' ? 'granted' : 'revoked'}`)
 }
 
-function showGrants(admin: SecurityAdmin, name: string): ConsoleAnswer {
+function showGrants(admin: SecurityAdmin, name: string): ConsoleResult {
   const roles = admin.rolesNamed(name)
   if (roles.length > 0) return ok(...roles.flatMap((role) => printGrants(admin, role)))
-  return answerTo([{ reason: 'unknown_role', names: [name.toLowerCase()] }])
+  return toResult([{ reason: 'unknown_role', names: [name.toLowerCase()] }])
 }
 
 /** Like Riak on current Erlang releases, the node stores the list but leaves the choice of cipher to TLS. */
-async function ciphers(admin: SecurityAdmin, wanted: string | undefined): Promise<ConsoleAnswer> {
+async function ciphers(
+  admin: SecurityAdmin,
+  requested: string | undefined,
+): Promise<ConsoleResult> {
   const known = new Set(getCiphers())
   const split = (list: string): readonly string[] => list.split(':').filter((name) => name !== '')
   const isKnown = (name: string): boolean => known.has(name.toLowerCase())
-  if (wanted !== undefined) {
-    if (!split(wanted).some(isKnown)) return failed(['No known or supported ciphers in list.'])
-    await admin.setCiphers(wanted)
+  if (requested !== undefined) {
+    if (!split(requested).some(isKnown)) return failed(['No known or supported ciphers in list.'])
+    await admin.setCiphers(requested)
   }
   const list = admin.state.ciphers ?? [...known].join(':').toUpperCase()
   const names = split(list)
@@ -183,21 +189,21 @@ async function ciphers(admin: SecurityAdmin, wanted: string | undefined): Promis
  */
 
 /** Returns one line per error, then one Erlang term for all of them. */
-function refusalLines(refusals: SecurityErrors): readonly string[] {
-  const terms = refusals.map(termOf)
+function formatErrors(errors: SecurityErrors): readonly string[] {
+  const terms = errors.map(errorToTerm)
   const [first] = terms
   const all =
     first === undefined || terms.length > 1
       ? tuple(atom('errors'), terms)
       : tuple(atom('error'), first)
-  return [...refusals.map(sentenceOf), printTerm(all)]
+  return [...errors.map(formatError), printTerm(all)]
 }
 
-function sentenceOf({ reason, names }: SecurityError): string {
+function formatError({ reason, names }: SecurityError): string {
   return securityErrorMessages[reason] + (names === undefined ? '' : `: ${names.join(', ')}`)
 }
 
-function termOf({ reason, names = [] }: SecurityError): Term {
+function errorToTerm({ reason, names = [] }: SecurityError): Term {
   const [name = ''] = names
   if (names.length === 0) return atom(reason)
   if (reason === 'unknown_permission' || reason === 'invalid_cidr') {
@@ -249,15 +255,17 @@ const sourceColumns: readonly Column[] = [
 
 /** Users with the same source share a row; `all` has its own. */
 function printSources(sources: readonly Source[]): readonly string[] {
-  const restOf = ({ cidr, method, options }: Source) => [
+  const sourceCells = ({ cidr, method, options }: Source) => [
     printCidr(cidr),
     method,
     printOptions(options),
   ]
-  const rows = groupBy(sources, (source) => JSON.stringify([source.user === 'all', restOf(source)]))
-  const cells = [...rows.values()].map((same) => [
-    wrapNames(same.map(({ user }) => user).toSorted(), 20),
-    ...same.slice(0, 1).flatMap(restOf),
+  const rows = groupBy(sources, (source) =>
+    JSON.stringify([source.user === 'all', sourceCells(source)]),
+  )
+  const cells = [...rows.values()].map((group) => [
+    wrapNames(group.map(({ user }) => user).toSorted(), 20),
+    ...group.slice(0, 1).flatMap(sourceCells),
   ])
   return framed(table(sourceColumns, cells))
 }
@@ -271,12 +279,12 @@ const grantColumns: readonly Column[] = [
 /** Prints three tables: inherited, direct and cumulative grants. */
 function printGrants(admin: SecurityAdmin, role: string): readonly string[] {
   const grants = effectiveGrants(role, admin.state.grants, (each) => admin.groupsOf(each))
-  const placed = ({ on, permissions }: Grant): readonly string[] => [
+  const grantCells = ({ on, permissions }: Grant): readonly string[] => [
     on?.type ?? '*',
     on?.bucket ?? '*',
     wrapNames(permissions.toSorted(), 40),
   ]
-  const own = grants.filter((grant) => grant.role === role)
+  const direct = grants.filter((grant) => grant.role === role)
   const inherited = grants.filter((grant) => grant.role !== role)
   const group: Column = ['group', 20]
   const titled = (title: string, lines: readonly string[]): readonly string[] =>
@@ -286,18 +294,22 @@ function printGrants(admin: SecurityAdmin, role: string): readonly string[] {
       'Inherited',
       table(
         [group, ...grantColumns],
-        inherited.map((grant) => [grant.role.replace('group/', ''), ...placed(grant)]),
+        inherited.map((grant) => [grant.role.replace('group/', ''), ...grantCells(grant)]),
       ),
     ),
-    ...titled('Dedicated', table(grantColumns, own.map(placed))),
-    ...titled('Cumulative', table(grantColumns, together(grants).map(placed))),
+    ...titled('Dedicated', table(grantColumns, direct.map(grantCells))),
+    ...titled('Cumulative', table(grantColumns, mergeGrants(grants).map(grantCells))),
   ]
 }
 
-function together(grants: readonly Grant[]): readonly Grant[] {
+function mergeGrants(grants: readonly Grant[]): readonly Grant[] {
   const scopes = groupBy(grants, ({ on }) => JSON.stringify([on?.type, on?.bucket]))
-  return [...scopes.values()].map((same) => {
-    return { role: '', on: same[0]?.on, permissions: unique(same.flatMap((of) => of.permissions)) }
+  return [...scopes.values()].map((group) => {
+    return {
+      role: '',
+      on: group[0]?.on,
+      permissions: unique(group.flatMap((grant) => grant.permissions)),
+    }
   })
 }
 

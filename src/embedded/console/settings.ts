@@ -7,18 +7,18 @@
  */
 
 import { ringMembers, type RingState } from '../ring/ring-state.ts'
-import { usage, type ConsoleAnswer } from './answer.ts'
+import { usage, type ConsoleResult } from './result.ts'
 import { invalid, printReport, type CliqueOptions, type Row } from './clique.ts'
 import { type HandoffAdmin, settingsRow } from './handoff.ts'
 
-interface NodeFacts {
+interface NodeInfo {
   readonly ringSize: number
   readonly backend: string
 }
 
 type Change = NonNullable<Parameters<HandoffAdmin['handoffSettings']>[0]>
 
-const described: Readonly<Record<string, string>> = {
+const descriptions: Readonly<Record<string, string>> = {
   nodename: 'The name that identifies this node in the cluster.',
   ring_size: 'The number of partitions in the ring, fixed when the cluster is created.',
   storage_backend:
@@ -32,28 +32,29 @@ const described: Readonly<Record<string, string>> = {
 const settable = ['transfer_limit', 'handoff.inbound', 'handoff.outbound']
 
 export async function configuration(
-  verb: 'show' | 'set' | 'describe',
+  subcommand: 'show' | 'set' | 'describe',
   admin: HandoffAdmin,
   ring: RingState,
   self: string,
-  options: CliqueOptions & NodeFacts,
-): Promise<ConsoleAnswer> {
+  options: CliqueOptions & NodeInfo,
+): Promise<ConsoleResult> {
   const { words, node = self, isAll, format } = options
-  if (words.length === 0) return usage(`Usage: riak-admin ${verb} <variable>${example[verb]}`)
+  if (words.length === 0)
+    return usage(`Usage: riak-admin ${subcommand} <variable>${example[subcommand]}`)
   if (!ringMembers(ring).includes(node)) return invalid('Invalid node name')
-  const keys = words.map((word) => word.replace(/=.*$/s, ''))
-  const unknown = keys.filter((key) => !(key in described))
+  const keys = words.map((arg) => arg.replace(/=.*$/s, ''))
+  const unknown = keys.filter((key) => !(key in descriptions))
   if (unknown.length > 0) return invalid(`Invalid config keys: ${unknown.join(' ')} `)
-  if (verb === 'describe') {
-    const texts = keys.map((key) => ({ text: `${key}:\n  ${described[key] ?? ''}\n` }))
+  if (subcommand === 'describe') {
+    const texts = keys.map((key) => ({ text: `${key}:\n  ${descriptions[key] ?? ''}\n` }))
     return printReport(texts, format)
   }
-  if (verb === 'set') return set(admin, words, isAll ? undefined : node, options)
+  if (subcommand === 'set') return set(admin, words, isAll ? undefined : node, options)
   const settings = await admin.handoffSettings({}, isAll ? undefined : node)
-  const rows = [...settings].flatMap(([name, now]): Row[] => {
-    if (now === undefined) return []
+  const rows = [...settings].flatMap(([name, current]): Row[] => {
+    if (current === undefined) return []
     const facts = { nodename: name, ring_size: options.ringSize, storage_backend: options.backend }
-    const values: Row = { ...facts, ...settingsRow(now) }
+    const values: Row = { ...facts, ...settingsRow(current) }
     return [{ node: name, ...Object.fromEntries(keys.map((key) => [key, values[key] ?? ''])) }]
   })
   return rows.length === 0 ? invalid(`Node ${node} is down`) : printReport([{ rows }], format)
@@ -70,29 +71,29 @@ async function set(
   words: readonly string[],
   node: string | undefined,
   { format }: CliqueOptions,
-): Promise<ConsoleAnswer> {
-  const changes = words.map((word) => changeOf(word))
-  const wrong = words.filter((_, n) => changes[n] === undefined)
-  if (wrong.length > 0) {
+): Promise<ConsoleResult> {
+  const changes = words.map((arg) => parseAssignment(arg))
+  const invalidArgs = words.filter((_, n) => changes[n] === undefined)
+  if (invalidArgs.length > 0) {
     return invalid(
-      `Cannot be set here: ${wrong.join(' ')}`,
+      `Cannot be set here: ${invalidArgs.join(' ')}`,
       `Settable at runtime: ${settable.join(', ')}. The limit is a number; the others are on or off.`,
     )
   }
   const change = changes.reduce<Change>((all, one) => ({ ...all, ...one }), {})
-  const done = await admin.handoffSettings(change, node)
-  const result = words.map((word) => word.replace(/=(.*)$/s, ' set to "$1"')).join(', ')
-  const rows = [...done].map(([name, now]): Row => ({
+  const updated = await admin.handoffSettings(change, node)
+  const result = words.map((arg) => arg.replace(/=(.*)$/s, ' set to "$1"')).join(', ')
+  const rows = [...updated].map(([name, current]): Row => ({
     Node: name,
-    'Node Down/Unreachable': String(now === undefined),
-    Result: now === undefined ? 'N/A' : result,
+    'Node Down/Unreachable': String(current === undefined),
+    Result: current === undefined ? 'N/A' : result,
   }))
   if (node !== undefined) return printReport([{ text: result }], format)
   return printReport([{ text: 'Setting config across the cluster' }, { rows }], format)
 }
 
-function changeOf(word: string): Change | undefined {
-  const [, key, value = ''] = /^([^=]+)=(.*)$/.exec(word) ?? []
+function parseAssignment(arg: string): Change | undefined {
+  const [, key, value = ''] = /^([^=]+)=(.*)$/.exec(arg) ?? []
   if (key === 'transfer_limit')
     return /^\d{1,6}$/.test(value) ? { limit: Number(value) } : undefined
   if (value !== 'on' && value !== 'off') return undefined

@@ -24,11 +24,11 @@ export function table(
     const height = Math.max(...cells.map((cell) => cell.length))
     return Array.from({ length: height }, (_, n) => cells.map((cell) => cell[n] ?? ''))
   })
-  const widths = columns.map(([, least], at) =>
-    Math.max(least, ...lines.map((line) => line[at]?.length ?? 0)),
+  const widths = columns.map(([, minWidth], index) =>
+    Math.max(minWidth, ...lines.map((line) => line[index]?.length ?? 0)),
   )
   const line = (cells: readonly string[]): string =>
-    `|${cells.map((cell, at) => `${centred(cell, widths[at] ?? 0)}|`).join('')}`
+    `|${cells.map((cell, index) => `${centred(cell, widths[index] ?? 0)}|`).join('')}`
   const border = `+${widths.map((width) => `${'-'.repeat(width)}+`).join('')}`
   return [border, line(columns.map(([title]) => title)), border, ...lines.map(line), border]
 }
@@ -101,9 +101,9 @@ export function memberTable(ring: RingState): readonly string[] {
   const future = futureState(ring).owners
   const rows = members.map(([name, status]) => {
     const place = ring.members.get(name)?.place
-    const shown = place === undefined ? name : `${name} (${place})`
+    const label = place === undefined ? name : `${name} (${place})`
     const pending = ring.transfers.length === 0 ? '  --  ' : `${share(future, name)}%`
-    return `${status.padEnd(8)}  ${share(ring.owners, name)}%    ${pending}    ${shown}`
+    return `${status.padEnd(8)}  ${share(ring.owners, name)}%    ${pending}    ${label}`
   })
   const count = (status: MemberStatus): number =>
     members.filter(([, other]) => other === status).length

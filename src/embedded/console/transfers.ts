@@ -7,12 +7,12 @@ import { compareText } from '../../kernel/text.ts'
 import { printAtom } from '../terms/print-term.ts'
 import type { ActiveHandoff } from '../handoff/handoff-manager.ts'
 import { ringIndex } from '../ring/preflist.ts'
-import { failed, ok, type ConsoleAnswer } from './answer.ts'
+import { failed, ok, type ConsoleResult } from './result.ts'
 import {
   type HandoffAdmin,
   type HandoffReports,
-  type SettingsOfNodes,
-  silentIn,
+  type SettingsByNode,
+  findUnreachableNodes,
 } from './handoff.ts'
 import { centred, humanSize, humanTime, rule, titled } from './table.ts'
 import { nodeList } from './ring-reports.ts'
@@ -20,15 +20,18 @@ import { nodeList } from './ring-reports.ts'
 const nameWidth = 25
 const barWidth = 43
 
-export function transfers(reports: HandoffReports, size: number, nowMs: number): ConsoleAnswer {
+export function transfers(reports: HandoffReports, size: number, nowMs: number): ConsoleResult {
   const nodes = [...reports].toSorted(([a], [b]) => compareText(a, b))
-  const down = silentIn(reports).toSorted()
+  const down = findUnreachableNodes(reports).toSorted()
   const waiting = nodes.toReversed().flatMap(([node, report]) => {
     const count = report?.waiting.length ?? 0
     return count === 0 ? [] : [`${printAtom(node)} waiting to handoff ${count} partitions`]
   })
   const active = nodes.flatMap(([node, report]) =>
-    (report?.active ?? []).flatMap((transfer) => [...oneTransfer(node, transfer, size, nowMs), '']),
+    (report?.active ?? []).flatMap((transfer) => [
+      ...formatTransfer(node, transfer, size, nowMs),
+      '',
+    ]),
   )
   return ok(
     ...(down.length === 0 ? [] : [`${nodeList('Nodes ', down)} are currently down.`]),
@@ -42,42 +45,53 @@ export function transfers(reports: HandoffReports, size: number, nowMs: number):
   )
 }
 
-function oneTransfer(node: string, transfer: ActiveHandoff, size: number, nowMs: number): string[] {
+function formatTransfer(
+  node: string,
+  transfer: ActiveHandoff,
+  size: number,
+  nowMs: number,
+): string[] {
   const { kind, partition, to, startedMs, objects, bytes } = transfer
-  const ranMs = Math.max(1, nowMs - startedMs)
-  const hasBegun = objects > 0
-  const perSecond = (count: number): number => (count * 1_000) / ranMs
-  const rate = hasBegun ? `${Math.round(perSecond(objects))} Objs/s` : 'unknown'
+  const elapsedMs = Math.max(1, nowMs - startedMs)
+  const hasStarted = objects > 0
+  const perSecond = (count: number): number => (count * 1_000) / elapsedMs
+  const rate = hasStarted ? `${Math.round(perSecond(objects))} Objs/s` : 'unknown'
   return [
     `transfer type: ${kind}`,
     'vnode type: riak_kv_vnode',
     `partition: ${ringIndex(partition, size)}`,
-    `started: ${dateTime(startedMs)} [${humanTime(ranMs)} ago]`,
-    hasBegun ? `last update: ${dateTime(nowMs)} [0.00 us ago]` : 'last update: no updates seen',
+    `started: ${dateTime(startedMs)} [${humanTime(elapsedMs)} ago]`,
+    hasStarted ? `last update: ${dateTime(nowMs)} [0.00 us ago]` : 'last update: no updates seen',
     'total size: unknown',
-    `objects transferred: ${hasBegun ? objects : 'unknown'}`,
+    `objects transferred: ${hasStarted ? objects : 'unknown'}`,
     '',
-    ...arrow(node, to, rate, hasBegun ? `${humanSize(perSecond(bytes))}/s` : 'unknown', hasBegun),
+    ...drawArrow(
+      node,
+      to,
+      rate,
+      hasStarted ? `${humanSize(perSecond(bytes))}/s` : 'unknown',
+      hasStarted,
+    ),
   ]
 }
 
 /** Draws the sender and receiver of a transfer. The remaining amount is unknown. */
-function arrow(
+function drawArrow(
   from: string,
   to: string,
   above: string,
   below: string,
-  hasBegun: boolean,
+  hasStarted: boolean,
 ): string[] {
-  const [first = '', ...more] = pieces(from)
-  const [second = '', ...others] = pieces(to)
+  const [first = '', ...more] = wrapName(from)
+  const [second = '', ...others] = wrapName(to)
   const line = `${centred(first, nameWidth)}  =======>  ${centred(second, nameWidth)}`
   const rest = Array.from({ length: Math.max(more.length, others.length) }, (_, at) =>
     [(more[at] ?? '').padEnd(nameWidth), ' '.repeat(10), (others[at] ?? '').padEnd(nameWidth)].join(
       ' ',
     ),
   )
-  const bar = hasBegun ? `|${'='.repeat(barWidth)}| N/A%` : `|${' '.repeat(barWidth)}|   0%`
+  const bar = hasStarted ? `|${'='.repeat(barWidth)}| N/A%` : `|${' '.repeat(barWidth)}|   0%`
   const width = line.length
   return [
     centred(above, width),
@@ -88,7 +102,7 @@ function arrow(
   ]
 }
 
-function pieces(name: string): string[] {
+function wrapName(name: string): string[] {
   const count = Math.max(1, Math.ceil(name.length / nameWidth))
   return Array.from({ length: count }, (_, at) => name.slice(at * nameWidth, (at + 1) * nameWidth))
 }
@@ -97,10 +111,10 @@ function dateTime(ms: number): string {
   return new Date(ms).toISOString().slice(0, 19).replace('T', ' ')
 }
 
-export function transferLimits(settings: SettingsOfNodes): ConsoleAnswer {
+export function transferLimits(settings: SettingsByNode): ConsoleResult {
   const nodes = [...settings].toSorted(([a], [b]) => compareText(a, b))
-  const limits = nodes.flatMap(([node, now]) =>
-    now === undefined ? [] : [`${String(now.limit).padStart(5)}        ${printAtom(node)}`],
+  const limits = nodes.flatMap(([node, current]) =>
+    current === undefined ? [] : [`${String(current.limit).padStart(5)}        ${printAtom(node)}`],
   )
 
   return ok(
@@ -108,7 +122,7 @@ export function transferLimits(settings: SettingsOfNodes): ConsoleAnswer {
     'Limit        Node',
     rule,
     ...limits,
-    ...silentIn(new Map(nodes)).map((node) => `(offline)    ${printAtom(node)}`),
+    ...findUnreachableNodes(new Map(nodes)).map((node) => `(offline)    ${printAtom(node)}`),
     rule,
     "Note: You can change transfer limits with 'riak-admin transfer_limit <limit>'",
     "      and 'riak-admin transfer_limit <node> <limit>'",
@@ -120,18 +134,20 @@ export async function setTransferLimit(
   admin: Pick<HandoffAdmin, 'handoffSettings'>,
   text: string,
   node: string | undefined,
-): Promise<ConsoleAnswer> {
+): Promise<ConsoleResult> {
   if (!/^\d{1,6}$/.test(text)) return failed([`Invalid limit: ${text}`])
   const limit = Number(text)
-  const done = await admin.handoffSettings({ limit }, node)
+  const updated = await admin.handoffSettings({ limit }, node)
   if (node !== undefined) {
     const name = printAtom(node)
-    if (done.get(node)?.limit !== limit) return ok(`Failed to set transfer limit for ${name}`)
+    if (updated.get(node)?.limit !== limit) return ok(`Failed to set transfer limit for ${name}`)
     return ok(`Set transfer limit for ${name} to ${limit}`)
   }
-  const away = silentIn(done)
+  const unreachableNodes = findUnreachableNodes(updated)
   return ok(
     `Setting transfer limit to ${limit} across the cluster`,
-    ...(away.length === 0 ? [] : [nodeList('Failed to set limit for: ', away)]),
+    ...(unreachableNodes.length === 0
+      ? []
+      : [nodeList('Failed to set limit for: ', unreachableNodes)]),
   )
 }

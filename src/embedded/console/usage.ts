@@ -3,10 +3,10 @@
  * Source: basho/riak rel/files/riak-admin.
  */
 
-import { failed, ok, joined, type ConsoleAnswer } from './answer.ts'
+import { failed, ok, joinLines, type ConsoleResult } from './result.ts'
 import helpTexts from './help-texts.json' with { type: 'json' }
 
-export const adminUsage: string = joined(helpTexts.admin)
+export const adminUsage: string = joinLines(helpTexts.admin)
 
 /** The ring size is fixed. */
 export const resizeAdvice: readonly string[] = [
@@ -15,7 +15,7 @@ export const resizeAdvice: readonly string[] = [
 ]
 
 /** The legacy commands changed the ring immediately, without a plan. */
-export function oldForm(command: string): readonly string[] {
+export function legacyCommandAdvice(command: string): readonly string[] {
   return [
     `'${command} -f' is not supported: stage the change with 'riak-admin cluster ${command}',`,
     "review 'riak-admin cluster plan', then run 'riak-admin cluster commit'.",
@@ -59,24 +59,24 @@ export const securityCommands: ReadonlyMap<
 ])
 
 /** Returns the usage of a `security` subcommand, or the general help if it has no syntax entry. */
-export function securityUsageOf(verb: string): readonly string[] {
-  const [, , form] = securityCommands.get(verb) ?? []
-  if (form === undefined) return helpTexts.security
-  return [`Usage: riak-admin security ${verb} ${form}`]
+export function getSecurityUsage(subcommand: string): readonly string[] {
+  const [, , syntax] = securityCommands.get(subcommand) ?? []
+  if (syntax === undefined) return helpTexts.security
+  return [`Usage: riak-admin security ${subcommand} ${syntax}`]
 }
 
 // Riak commands that an embedded node does not support. Each fails and suggests an alternative.
 
-const refusals: Readonly<Record<string, readonly string[]>> = helpTexts.missing
+const unsupportedMessages: Readonly<Record<string, readonly string[]>> = helpTexts.missing
 
 /** @returns `undefined` for a command that Riak does not have. */
 export function missingCommand(
   command: string,
   args: readonly string[],
-): ConsoleAnswer | undefined {
+): ConsoleResult | undefined {
   const name = command === 'reip_manual' ? 'reip' : command.replaceAll('_', '-')
   // Matches the output of a real node when no repair is running.
   if (name === 'repair-2i' && args.join() === 'status') return ok('2i repair is not running')
-  const refusal = refusals[name]
-  return refusal && failed(refusal)
+  const message = unsupportedMessages[name]
+  return message && failed(message)
 }

@@ -9,7 +9,7 @@ import { prettyTerm } from '../terms/pretty-term.ts'
 import type { EntropyReport } from '../entropy/entropy-manager.ts'
 import { ringIndex } from '../ring/preflist.ts'
 import type { VnodeIdentity } from '../vnode/actor.ts'
-import { ok, type ConsoleAnswer } from './answer.ts'
+import { ok, type ConsoleResult } from './result.ts'
 import { centred, humanTime, rule, titled } from './table.ts'
 import { compareText } from '../../kernel/text.ts'
 import { printAtom, printTerm } from '../terms/print-term.ts'
@@ -20,18 +20,18 @@ export function vnodeStatus(
   vnodes: ReadonlyMap<number, VnodeIdentity>,
   size: number,
   backend: string,
-): ConsoleAnswer {
+): ConsoleResult {
   if (vnodes.size === 0) return ok('There are no active vnodes.')
   const blocks = [...vnodes].flatMap(
     ([partition, { id, counter, lease, leaseSize, isLeasing }]) => {
-      const facts: readonly (readonly [string, Term])[] = [
+      const fields: readonly (readonly [string, Term])[] = [
         ['vnodeid', id],
         ['counter', counter],
         ['counter_lease', lease],
         ['counter_lease_size', leaseSize],
         ['counter_leasing', atom(String(isLeasing))],
       ]
-      const terms = [[], ...facts.map(([name, value]) => tuple(atom(name), value))]
+      const terms = [[], ...fields.map(([name, value]) => tuple(atom(name), value))]
       return [
         `VNode: ${ringIndex(partition, size)}`,
         `Backend: ${backend}`,
@@ -51,8 +51,8 @@ export function aaeStatus(
   reports: readonly EntropyReport[],
   size: number,
   nowMs: number,
-): ConsoleAnswer {
-  const found = new Map(reports.map((report) => [report.partition, report]))
+): ConsoleResult {
+  const byPartition = new Map(reports.map((report) => [report.partition, report]))
   const ago = (atMs: number | undefined): string =>
     atMs === undefined ? '--' : humanTime(Math.max(0, nowMs - atMs), 1)
   const row = (first: string | number, ...cells: readonly string[]): string => {
@@ -67,14 +67,14 @@ export function aaeStatus(
     row('Index', ...wide('Last (ago)', 'All (ago)')),
     rule,
     ...partitions.map((partition) => {
-      const { lastMs, allMs } = found.get(partition) ?? {}
+      const { lastMs, allMs } = byPartition.get(partition) ?? {}
       return row(partition, ...wide(ago(lastMs), ago(allMs)))
     }),
     '',
     titled('Entropy Trees'),
     row('Index', 'Built (ago)'),
     rule,
-    ...partitions.map((partition) => row(partition, ago(found.get(partition)?.builtMs))),
+    ...partitions.map((partition) => row(partition, ago(byPartition.get(partition)?.builtMs))),
     '',
     titled('Keys Repaired'),
     row('Index', ...narrow('Last', 'Mean', 'Max')),
@@ -92,7 +92,7 @@ const atoms = new Set(['nodename', 'storage_backend', 'sys_heap_type'])
 /** Versions are listed last. */
 const isVersion = (name: string): boolean => name.endsWith('_version') && !name.startsWith('sys_')
 
-export function statusReport(node: Pick<RiakNode, 'name' | 'stats'>): ConsoleAnswer {
+export function statusReport(node: Pick<RiakNode, 'name' | 'stats'>): ConsoleResult {
   const stats = Object.entries(node.stats()).toSorted(
     ([a], [b]) => Number(isVersion(a)) - Number(isVersion(b)) || compareText(a, b),
   )

@@ -50,11 +50,11 @@ export interface LabText {
   readonly revision: string
   /** How the last save was merged: none, clean, conflict, pending. */
   readonly merge: string
-  readonly clashes: readonly LabClash[]
+  readonly clashes: readonly LabConflict[]
 }
 
 /** An edit conflict. Both versions are stored until a user resolves it. */
-export interface LabClash {
+export interface LabConflict {
   readonly id: string
   /** The version displayed while the conflict is unresolved. */
   readonly shown: LabSide
@@ -70,18 +70,18 @@ export interface LabSide {
 export const labChoices = ['shown', 'hidden', 'both'] as const
 export type LabChoice = (typeof labChoices)[number]
 
-export const labVerbs = ['kill', 'start', 'pause', 'resume', 'wipe', 'cut', 'heal'] as const
-export type LabVerb = (typeof labVerbs)[number]
+export const labOperations = ['kill', 'start', 'pause', 'resume', 'wipe', 'cut', 'heal'] as const
+export type LabOperation = (typeof labOperations)[number]
 
 /** Inspects and controls the cluster. */
 export interface LabNodes {
   look(): Promise<LabView>
   /** @param nodes - one node, or one side of the partition for `cut`. @returns a status message. */
-  act(verb: LabVerb, nodes: readonly string[]): Promise<string>
+  act(operation: LabOperation, nodes: readonly string[]): Promise<string>
 }
 
 /** A collaborative editing session. */
-export interface LabTogether {
+export interface LabCollaboration {
   /** Applies an editor's form-encoded sync request. @returns the JSON-serialisable response. */
   meet(node: string, by: string, report: string): Promise<unknown>
 }
@@ -93,10 +93,10 @@ export interface LabTexts {
   /** @param revision - the base revision of the edit. */
   write(node: string, body: string, revision: string, by: string): Promise<LabText>
   /** Resolves a conflict. Does nothing if it is already resolved. */
-  settle(node: string, clash: string, choice: LabChoice): Promise<LabText>
+  settle(node: string, conflictId: string, choice: LabChoice): Promise<LabText>
   /** Returns the browser script at a URL path. The host application bundles them. */
   script(path: string): string | undefined
-  readonly together?: LabTogether
+  readonly together?: LabCollaboration
   /** Merges the siblings. */
   merge(node: string): Promise<void>
   /** Closes the connection to a node that will be stopped. */
@@ -144,13 +144,13 @@ export function createLab(
   port: number,
 ): (request: HttpRequest) => Promise<HttpResponse> {
   const hosts = new Set([`127.0.0.1:${port}`, `localhost:${port}`])
-  const answerTo = async (request: HttpRequest, url: URL): Promise<HttpResponse> => {
+  const routeRequest = async (request: HttpRequest, url: URL): Promise<HttpResponse> => {
     const { method } = request
     const text = z.string()
     const file = files.get(url.pathname)
     if (file !== undefined && method === 'GET') {
       const [name, type] = file
-      return answer(200, type, await readFile(new URL(`assets/${name}`, import.meta.url)))
+      return createResponse(200, type, await readFile(new URL(`assets/${name}`, import.meta.url)))
     }
     switch (`${method} ${url.pathname}`) {
       case 'GET /state':
@@ -158,61 +158,63 @@ export function createLab(
       case 'GET /text':
         return json(await texts.read(url.searchParams.get('node') ?? ''))
       case 'POST /text': {
-        const form = fieldsOf(request, { node: text, body: text, revision: text, by: text })
+        const form = parseBody(request, { node: text, body: text, revision: text, by: text })
         if (form === undefined) return json({ said: 'a field is missing' }, 400)
         return json(await texts.write(form.node, form.body, form.revision, form.by))
       }
       case 'POST /settle': {
-        const form = fieldsOf(request, { node: text, clash: text, choice: z.enum(labChoices) })
+        const form = parseBody(request, { node: text, clash: text, choice: z.enum(labChoices) })
         if (form === undefined) return json({ said: 'choose one of the two texts, or both' }, 400)
         return json(await texts.settle(form.node, form.clash, form.choice))
       }
       case 'POST /together': {
-        const form = fieldsOf(request, { node: text, by: text, report: text })
+        const form = parseBody(request, { node: text, by: text, report: text })
         if (form === undefined) return json({ said: 'a field is missing' }, 400)
         return json((await texts.together?.meet(form.node, form.by, form.report)) ?? {})
       }
       case 'POST /act': {
-        const form = fieldsOf(request, { verb: z.enum(labVerbs), nodes: z.array(text) })
+        const form = parseBody(request, { verb: z.enum(labOperations), nodes: z.array(text) })
         if (form === undefined) return json({ said: 'unknown operation' }, 400)
         return json({ said: await nodes.act(form.verb, form.nodes) })
       }
       default: {
         const script = texts.script(url.pathname)
         return script === undefined
-          ? answer(404, 'text/plain', Buffer.from('Page not found.'))
-          : answer(200, 'text/javascript; charset=utf-8', Buffer.from(script))
+          ? createResponse(404, 'text/plain', Buffer.from('Page not found.'))
+          : createResponse(200, 'text/javascript; charset=utf-8', Buffer.from(script))
       }
     }
   }
   return async (request) => {
     const headers = new Map(request.headers.map(([name, value]) => [name.toLowerCase(), value]))
     const origin = headers.get('origin')
-    const isOurs = hosts.has(headers.get('host') ?? '')
-    const isOwnPage = origin === undefined || hosts.has(origin.replace('http://', ''))
+    const isLocalHost = hosts.has(headers.get('host') ?? '')
+    const isSameOrigin = origin === undefined || hosts.has(origin.replace('http://', ''))
     // Guards against DNS rebinding and cross-site requests.
-    if (!isOurs || !isOwnPage) {
-      return answer(403, 'text/plain', Buffer.from('Only local requests are allowed.'))
+    if (!isLocalHost || !isSameOrigin) {
+      return createResponse(403, 'text/plain', Buffer.from('Only local requests are allowed.'))
     }
     const url = parseUrl(`http://localhost${request.target}`)
     try {
-      return url === undefined ? json({ said: 'no such page' }, 400) : await answerTo(request, url)
+      return url === undefined
+        ? json({ said: 'no such page' }, 400)
+        : await routeRequest(request, url)
     } catch (error) {
       return json({ said: error instanceof Error ? error.message : String(error) }, 503)
     }
   }
 }
 
-function answer(status: number, type: string, body: Uint8Array): HttpResponse {
+function createResponse(status: number, type: string, body: Uint8Array): HttpResponse {
   return { status, headers: [['content-type', type], ...headers], body }
 }
 
 function json(value: unknown, status = 200): HttpResponse {
-  return answer(status, 'application/json', jsonBytes(value))
+  return createResponse(status, 'application/json', jsonBytes(value))
 }
 
 /** @returns undefined if a field is missing or has the wrong type. */
-function fieldsOf<Shape extends z.ZodRawShape>({ body }: HttpRequest, shape: Shape) {
+function parseBody<Shape extends z.ZodRawShape>({ body }: HttpRequest, shape: Shape) {
   const text = utf8(body)
   if (text.length > textCharsMax) throw new Error('the text is too long for the Lab')
   return z.object(shape).safeParse(JSON.parse(text)).data

@@ -3,16 +3,16 @@
 import { createHash } from 'node:crypto'
 import { OperationError } from '../../kernel/errors.ts'
 import { CommandError } from '../../terminal/command-error.ts'
-import type { Laboratory } from '../commands/host.ts'
+import type { NodeCommandContext } from '../commands/host.ts'
 import { shortName } from '../commands/node-file.ts'
 import {
-  askReplicas,
+  fetchNodeReplicas,
   type NodeReplica,
   type NodeReport,
-  type SeenNode,
+  type DiscoveredNode,
 } from '../commands/node-report.ts'
-import type { LabNode, LabNodes, LabReplica, LabTexts, LabVerb, LabView } from './lab-app.ts'
-import { lookAtNodes } from './status.ts'
+import type { LabNode, LabNodes, LabReplica, LabTexts, LabOperation, LabView } from './lab-app.ts'
+import { inspectNodes } from './status.ts'
 import {
   healNodes,
   killNode,
@@ -21,20 +21,23 @@ import {
   resumeNode,
   startNode,
   wipeNode,
-} from './verbs.ts'
+} from './operations.ts'
 
 /** Siblings stay visible for this long and are then merged, as a blog server would do. */
 const siblingsShownMs = 5_000
 
-export function createLabNodes(lab: Omit<Laboratory, 'terminal'>, texts: LabTexts): LabNodes {
+export function createLabNodes(
+  lab: Omit<NodeCommandContext, 'terminal'>,
+  texts: LabTexts,
+): LabNodes {
   const { environment, machine } = lab
   let siblingsSinceMs: number | undefined
   let isMerging = false
   const mergeLater = (view: LabView): void => {
-    const isWhole = view.nodes.every(({ state, cut }) => state === 'up' && cut.length === 0)
+    const isHealthy = view.nodes.every(({ state, cut }) => state === 'up' && cut.length === 0)
     const isSettled = view.replicas.every(({ siblings }) => siblings === 1)
     const nowMs = machine.clock.monotonicMs()
-    siblingsSinceMs = isWhole && !isSettled ? (siblingsSinceMs ?? nowMs) : undefined
+    siblingsSinceMs = isHealthy && !isSettled ? (siblingsSinceMs ?? nowMs) : undefined
     const [node] = view.nodes
     if (siblingsSinceMs === undefined || node === undefined || isMerging) return
     if (nowMs - siblingsSinceMs < siblingsShownMs) return
@@ -50,64 +53,64 @@ export function createLabNodes(lab: Omit<Laboratory, 'terminal'>, texts: LabText
   }
   return {
     look: async () => {
-      const nodes = await lookAtNodes(environment.dataFolder)
-      const view = viewOf(nodes, await replicasOf(environment.dataFolder, nodes, texts.at))
+      const nodes = await inspectNodes(environment.dataFolder)
+      const view = buildView(nodes, await fetchReplicas(environment.dataFolder, nodes, texts.at))
       mergeLater(view)
       return view
     },
-    act: async (verb, nodes) => {
-      if (verb !== 'cut' && verb !== 'heal') for (const name of nodes) texts.forget(name)
-      return act(lab, verb, nodes)
+    act: async (operation, nodes) => {
+      if (operation !== 'cut' && operation !== 'heal') for (const name of nodes) texts.forget(name)
+      return runOperation(lab, operation, nodes)
     },
   }
 }
 
 /** @returns a status message. */
-async function act(
-  lab: Omit<Laboratory, 'terminal'>,
-  verb: LabVerb,
+async function runOperation(
+  lab: Omit<NodeCommandContext, 'terminal'>,
+  operation: LabOperation,
   nodes: readonly string[],
 ): Promise<string> {
-  const sentences: string[] = []
-  const say = (text: string): void => {
-    sentences.push(text)
+  const messages: string[] = []
+  const record = (text: string): void => {
+    messages.push(text)
   }
-  const terminal = { print: say, tell: say, ask: say, isInteractive: false }
-  const whole = { ...lab, terminal }
+  const terminal = { print: record, tell: record, ask: record, isInteractive: false }
+  const context = { ...lab, terminal }
   try {
-    if (verb === 'heal') await healNodes(whole)
-    else if (verb === 'cut') await partitionNodes(whole, nodes.join(','), undefined)
+    if (operation === 'heal') await healNodes(context)
+    else if (operation === 'cut') await partitionNodes(context, nodes.join(','), undefined)
     else {
       const [name = ''] = nodes
-      const verbs = {
+      const operations = {
         kill: killNode,
         start: startNode,
         pause: pauseNode,
         resume: resumeNode,
         wipe: wipeNode,
       }
-      await verbs[verb](whole, name)
+      await operations[operation](context, name)
     }
   } catch (error) {
     if (!(error instanceof CommandError) && !(error instanceof OperationError)) throw error
-    say(error.message)
+    record(error.message)
   }
-  return sentences.join('; ')
+  return messages.join('; ')
 }
 
 /** Omits nodes that have left the cluster but still have data on disk. */
-function viewOf(nodes: readonly SeenNode[], replicas: readonly LabReplica[]): LabView {
+function buildView(nodes: readonly DiscoveredNode[], replicas: readonly LabReplica[]): LabView {
   const reports = nodes.flatMap(({ report }) => report ?? [])
   const members = new Set(reports.flatMap((report) => report.members.map(({ name }) => name)))
   return {
-    nodes: nodes.filter(({ name }) => members.size === 0 || members.has(name)).map(nodeOf),
+    nodes: nodes.filter(({ name }) => members.size === 0 || members.has(name)).map(toLabNode),
     owners: reports[0]?.owners ?? [],
     isReady: reports.every(({ isReady, transfers }) => isReady && transfers === 0),
     replicas,
   }
 }
 
-function nodeOf({ name, state, report }: SeenNode): LabNode {
+function toLabNode({ name, state, report }: DiscoveredNode): LabNode {
   return {
     name,
     state,
@@ -117,9 +120,9 @@ function nodeOf({ name, state, report }: SeenNode): LabNode {
   }
 }
 
-async function replicasOf(
+async function fetchReplicas(
   dataFolder: string,
-  nodes: readonly SeenNode[],
+  nodes: readonly DiscoveredNode[],
   { type, bucket, key }: LabTexts['at'],
 ): Promise<readonly LabReplica[]> {
   const hashes = new Map(
@@ -128,25 +131,25 @@ async function replicasOf(
   const found = await Promise.all(
     nodes.map(async ({ name, report }) => {
       if (report === undefined) return []
-      const copies = await askReplicas(dataFolder, name, type, bucket, key)
-      return copies.map((copy) => replicaOf(name, report, copy, hashes))
+      const replicas = await fetchNodeReplicas(dataFolder, name, type, bucket, key)
+      return replicas.map((replica) => toLabReplica(name, report, replica, hashes))
     }),
   )
   return found.flat().toSorted((a, b) => a.partition - b.partition)
 }
 
-function replicaOf(
+function toLabReplica(
   node: string,
   report: NodeReport,
-  copy: NodeReplica,
+  replica: NodeReplica,
   hashes: ReadonlyMap<string, string>,
 ): LabReplica {
   const clock: Record<string, number> = {}
-  for (const [actor, counter] of copy.clock) {
-    const who = shortName(hashes.get(actor.slice(0, 8)) ?? 'another')
-    clock[who] = (clock[who] ?? 0) + counter
+  for (const [actor, counter] of replica.clock) {
+    const actorNode = shortName(hashes.get(actor.slice(0, 8)) ?? 'another')
+    clock[actorNode] = (clock[actorNode] ?? 0) + counter
   }
-  const { partition, values } = copy
+  const { partition, values } = replica
   const isPrimary = report.owners[partition] === node
   return { node, partition, isPrimary, clock, siblings: values.length }
 }

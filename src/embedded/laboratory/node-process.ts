@@ -7,14 +7,14 @@ import { setTimeout } from 'node:timers/promises'
 import { CommandError } from '../../terminal/command-error.ts'
 import { readNodeFiles, riakFolder, shortName, type NodeFile } from '../commands/node-file.ts'
 import { isAlive, starterVariable } from '../../terminal/processes.ts'
-import type { LaboratorySettings } from './place.ts'
+import type { LaboratorySettings } from './lab-folder.ts'
 import { systemCode } from '../../kernel/errors.ts'
 
 /** Long enough for crash recovery on a busy machine. */
 const startMsMax = 60_000
 /** Longer than a node's shutdown grace period. */
 const stopMsMax = 20_000
-const lookMs = 20
+const pollMs = 20
 
 export interface StartSettings extends Omit<LaboratorySettings, 'nodes' | 'basePort'> {
   /** The base port, or the ports that the node last used. */
@@ -33,14 +33,14 @@ export function nodeArguments(name: string, settings: StartSettings): readonly s
   ]
 }
 
-function portsAgain({ basePort }: StartSettings): Readonly<Record<string, string>> {
+function portVariables({ basePort }: StartSettings): Readonly<Record<string, string>> {
   if (typeof basePort === 'number') return {}
   const { pb, http } = basePort
   const httpPort = http === undefined ? {} : { RINGPOST_RIAK_HTTP_PORT: String(http.port) }
   return { RINGPOST_PB_PORT: String(pb.port), ...httpPort }
 }
 
-export function logFileOf(dataFolder: string, name: string): string {
+export function nodeLogPath(dataFolder: string, name: string): string {
   return join(riakFolder(dataFolder), `${shortName(name)}.log`)
 }
 
@@ -51,7 +51,7 @@ export async function spawnNode(
   settings: StartSettings,
 ): Promise<ChildProcess> {
   const { starter } = settings
-  const log = await open(logFileOf(dataFolder, name), 'a', 0o600)
+  const log = await open(nodeLogPath(dataFolder, name), 'a', 0o600)
   try {
     const program = process.argv[1] ?? ''
     const args = [...process.execArgv, program, ...nodeArguments(name, settings)]
@@ -60,7 +60,7 @@ export async function spawnNode(
       detached: true,
       env: {
         ...process.env,
-        ...portsAgain(settings),
+        ...portVariables(settings),
         RINGPOST_DATA: dataFolder,
         RIAK_NODES: '',
         [starterVariable]: starter !== undefined && isAlive(starter) ? String(starter) : '',
@@ -79,29 +79,29 @@ export async function findNode(dataFolder: string, name: string): Promise<NodeFi
 }
 
 /** @throws CommandError (1) if the node exits or its startup times out. */
-export async function whenUp(
+export async function waitForNodeStart(
   dataFolder: string,
   name: string,
   child: ChildProcess,
 ): Promise<NodeFile> {
-  for (let waitedMs = 0; waitedMs < startMsMax; waitedMs += lookMs) {
+  for (let waitedMs = 0; waitedMs < startMsMax; waitedMs += pollMs) {
     const file = await findNode(dataFolder, name)
     if (file !== undefined && file.pid === child.pid) return file
     if (child.exitCode !== null || child.signalCode !== null) break
-    await setTimeout(lookMs)
+    await setTimeout(pollMs)
   }
-  const log = logFileOf(dataFolder, name)
+  const log = nodeLogPath(dataFolder, name)
   throw new CommandError(`${shortName(name)} did not start: see ${log}`)
 }
 
 /** Resolves when the process has exited. @throws CommandError (1) on timeout. */
-export async function endNode(file: NodeFile, signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
+export async function terminateNode(file: NodeFile, signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
   // A paused process handles SIGTERM only after it is resumed.
   if (signal === 'SIGTERM') signalNode(file, 'SIGCONT')
   signalNode(file, signal)
-  for (let waitedMs = 0; waitedMs < stopMsMax; waitedMs += lookMs) {
+  for (let waitedMs = 0; waitedMs < stopMsMax; waitedMs += pollMs) {
     if (!isAlive(file.pid)) return
-    await setTimeout(lookMs)
+    await setTimeout(pollMs)
   }
   throw new CommandError(`${shortName(file.name)} (process ${file.pid}) did not exit`)
 }

@@ -19,31 +19,31 @@ import {
   readNodeFiles,
   shortName,
   type NodeFile,
-  nodeNamed,
+  parseNodeName,
 } from '../commands/node-file.ts'
-import { askNode } from '../commands/riak-admin.ts'
+import { sendNodeCommand } from '../commands/riak-admin.ts'
 import { quoteShellArgument } from '../../terminal/terminal.ts'
 import {
   clusterCookie,
-  isOfBlog,
+  isBlogFolder,
   nodeCommand,
   readSettings,
   removeSettings,
   writeSettings,
   type LaboratorySettings,
-} from './place.ts'
+} from './lab-folder.ts'
 import { createLabNodes } from './lab-nodes.ts'
-import { endNode, spawnNode, whenUp } from './node-process.ts'
-import { askReport, type NodeReport } from '../commands/node-report.ts'
-import type { Host, Laboratory } from '../commands/host.ts'
+import { terminateNode, spawnNode, waitForNodeStart } from './node-process.ts'
+import { fetchNodeReport, type NodeReport } from '../commands/node-report.ts'
+import type { Host, NodeCommandContext } from '../commands/host.ts'
 
-export interface StartNodesOptions extends Laboratory {
+export interface StartNodesOptions extends NodeCommandContext {
   readonly settings: LaboratorySettings
   readonly openLabTexts: Host['openLabTexts']
 }
 
-const lookMs = 50
-const endMsMax = 2_000
+const pollMs = 50
+const exitTimeoutMs = 2_000
 
 /** Resolves after a signal has stopped the cluster. */
 export async function startNodes(options: StartNodesOptions): Promise<void> {
@@ -55,9 +55,9 @@ export async function startNodes(options: StartNodesOptions): Promise<void> {
     const names = running.map(({ name, pid }) => `${shortName(name)} (process ${pid})`).join(', ')
     throw new CommandError(`nodes are already running on the data folder ${dataFolder}: ${names}`)
   }
-  const ending = listenForShutdown(terminal)
-  const names = Array.from({ length: settings.nodes }, (_, n) => nodeNamed(String(n + 1)))
-  const beganMs = performance.now()
+  const shutdown = listenForShutdown(terminal)
+  const names = Array.from({ length: settings.nodes }, (_, n) => parseNodeName(String(n + 1)))
+  const startedMs = performance.now()
   let lab: { readonly close: () => Promise<void> } | undefined
   try {
     await writeSettings(dataFolder, settings)
@@ -65,24 +65,24 @@ export async function startNodes(options: StartNodesOptions): Promise<void> {
     await clusterCookie(dataFolder, settings.cookieFile, options.machine.random)
     terminal.tell(`starting ${pluralise(names.length, 'node')}`)
     const children = await startAll({ ...options, settings }, names)
-    watch(children, options, ending)
-    await sendOthersAway({ ...options, settings }, children, ending)
-    await formCluster(options, children, ending)
-    if (!ending.isRequested()) {
-      tellReady(options, await readNodeFiles(dataFolder), performance.now() - beganMs)
+    watchExits(children, options, shutdown)
+    await removeSurplusNodes({ ...options, settings }, children, shutdown)
+    await formCluster(options, children, shutdown)
+    if (!shutdown.isRequested()) {
+      printReady(options, await readNodeFiles(dataFolder), performance.now() - startedMs)
       lab = await openLabPage(options)
-      tellWords(options)
-      if (isOfBlog(dataFolder)) await tellWayBack(options)
+      printExampleCommands(options)
+      if (isBlogFolder(dataFolder)) await printRevertInstructions(options)
     }
-    await ending.requested
+    await shutdown.requested
   } finally {
     await lab?.close()
-    const left = await readNodeFiles(dataFolder)
-    await Promise.all(left.map((file) => endNode(file, 'SIGTERM')))
+    const remaining = await readNodeFiles(dataFolder)
+    await Promise.all(remaining.map((file) => terminateNode(file, 'SIGTERM')))
     if ((await readSettings(dataFolder)) !== undefined) {
       await writeSettings(dataFolder, options.settings)
     }
-    ending.dispose()
+    shutdown.dispose()
   }
 }
 
@@ -99,8 +99,8 @@ async function openLabPage(
     terminal.print(`Open the Lab: http://127.0.0.1:${page.port}`)
     return { close: () => page.close().finally(() => texts.close()) }
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error)
-    terminal.tell(`The Lab page is unavailable: ${why}`)
+    const reason = error instanceof Error ? error.message : String(error)
+    terminal.tell(`The Lab page is unavailable: ${reason}`)
     return texts
   }
 }
@@ -115,7 +115,7 @@ async function startAll(
   for (const name of names) {
     children.set(name, await spawnNode(dataFolder, name, settings))
   }
-  const starts = [...children].map(([name, child]) => whenUp(dataFolder, name, child))
+  const starts = [...children].map(([name, child]) => waitForNodeStart(dataFolder, name, child))
   const failed = (await Promise.allSettled(starts)).flatMap((start, n) =>
     start.status === 'fulfilled' ? [] : [{ name: names[n] ?? '', why: start.reason as unknown }],
   )
@@ -128,61 +128,63 @@ async function startAll(
 }
 
 /** @throws CommandError (1) if the node does not respond. */
-export async function reportOf(dataFolder: string, name: string): Promise<NodeReport> {
-  const report = await askReport(dataFolder, name)
+export async function requireNodeReport(dataFolder: string, name: string): Promise<NodeReport> {
+  const report = await fetchNodeReport(dataFolder, name)
   if (report !== undefined) return report
   throw new CommandError(`${shortName(name)} is not responding`)
 }
 
 /** Makes surplus members hand off their data and leave. @throws CommandError (1) if one cannot. */
-async function sendOthersAway(
+async function removeSurplusNodes(
   options: StartNodesOptions,
   children: ReadonlyMap<string, ChildProcess>,
-  ending: Shutdown,
+  shutdown: Shutdown,
 ): Promise<void> {
   const { dataFolder } = options.environment
-  const [first = firstNode] = namesOf(children, isRunning)
-  const { members } = await reportOf(dataFolder, first)
-  const others = members.map(({ name }) => name).filter((name) => !children.has(name))
-  if (others.length === 0) return
-  const leaving = await startAll(options, others)
-  if (leaving.size < others.length) {
+  const [first = firstNode] = filterNodeNames(children, isRunning)
+  const { members } = await requireNodeReport(dataFolder, first)
+  const surplus = members.map(({ name }) => name).filter((name) => !children.has(name))
+  if (surplus.length === 0) return
+  const leaving = await startAll(options, surplus)
+  if (leaving.size < surplus.length) {
     throw new CommandError(
       'a node failed to start and cannot hand off its data, so no nodes were removed',
     )
   }
-  options.terminal.tell(`handing off data and removing ${others.map(shortName).join(', ')}`)
-  for (const name of others) {
-    const answer = await askNode(dataFolder, ['cluster', 'leave', name], undefined, first)
-    if (answer?.exitCode !== 0) throw refused(`${shortName(name)} cannot leave`, answer?.stdout)
+  options.terminal.tell(`handing off data and removing ${surplus.map(shortName).join(', ')}`)
+  for (const name of surplus) {
+    const result = await sendNodeCommand(dataFolder, ['cluster', 'leave', name], undefined, first)
+    if (result?.exitCode !== 0)
+      throw commandFailure(`${shortName(name)} cannot leave`, result?.stdout)
   }
-  await commitPlan(dataFolder, new Map([...children, ...leaving]), ending)
-  while (!ending.isRequested() && namesOf(leaving, isRunning).length > 0) await setTimeout(lookMs)
+  await commitPlan(dataFolder, new Map([...children, ...leaving]), shutdown)
+  while (!shutdown.isRequested() && filterNodeNames(leaving, isRunning).length > 0)
+    await setTimeout(pollMs)
 }
 
 async function formCluster(
   { environment, terminal }: StartNodesOptions,
   children: ReadonlyMap<string, ChildProcess>,
-  ending: Shutdown,
+  shutdown: Shutdown,
 ): Promise<void> {
   const { dataFolder } = environment
-  const alive = (): readonly string[] => namesOf(children, isRunning)
+  const alive = (): readonly string[] => filterNodeNames(children, isRunning)
   const [first = firstNode] = alive()
-  const known = await reportOf(dataFolder, first)
+  const known = await requireNodeReport(dataFolder, first)
   const members = new Set(known.members.map(({ name }) => name))
   const missing = alive().filter((name) => !members.has(name))
   for (const name of missing) {
-    const answer = await askNode(dataFolder, ['laboratory', 'join', first], undefined, name)
-    if (answer?.exitCode === 0 || (await hasEnded(children.get(name)))) continue
-    throw refused(`${shortName(name)} cannot join`, answer?.stdout)
+    const result = await sendNodeCommand(dataFolder, ['laboratory', 'join', first], undefined, name)
+    if (result?.exitCode === 0 || (await hasExited(children.get(name)))) continue
+    throw commandFailure(`${shortName(name)} cannot join`, result?.stdout)
   }
   if (missing.length > 0) {
     terminal.tell(`joining ${missing.map(shortName).join(', ')} to ${shortName(first)}`)
-    await commitPlan(dataFolder, children, ending)
+    await commitPlan(dataFolder, children, shutdown)
     terminal.tell('rebalancing partitions')
   }
-  while (!ending.isRequested() && !(await isSettled(dataFolder, alive(), children.size))) {
-    await setTimeout(lookMs)
+  while (!shutdown.isRequested() && !(await isSettled(dataFolder, alive(), children.size))) {
+    await setTimeout(pollMs)
   }
 }
 
@@ -190,39 +192,39 @@ const isRunning = ({ exitCode, signalCode }: ChildProcess): boolean =>
   exitCode === null && signalCode === null
 
 /** A killed node stops responding shortly before its exit event arrives. */
-async function hasEnded(child: ChildProcess | undefined): Promise<boolean> {
+async function hasExited(child: ChildProcess | undefined): Promise<boolean> {
   if (child === undefined || !isRunning(child)) return true
-  const signal = AbortSignal.timeout(endMsMax)
+  const signal = AbortSignal.timeout(exitTimeoutMs)
   await once(child, 'exit', { signal }).catch(() => undefined)
   return !isRunning(child)
 }
 
-function namesOf(
+function filterNodeNames(
   children: ReadonlyMap<string, ChildProcess>,
-  isWanted: (child: ChildProcess) => boolean,
+  matches: (child: ChildProcess) => boolean,
 ): readonly string[] {
-  return [...children].filter(([, child]) => isWanted(child)).map(([name]) => name)
+  return [...children].filter(([, child]) => matches(child)).map(([name]) => name)
 }
 
 async function commitPlan(
   dataFolder: string,
   children: ReadonlyMap<string, ChildProcess>,
-  ending: Shutdown,
+  shutdown: Shutdown,
 ): Promise<void> {
-  while (!ending.isRequested()) {
-    const [node] = namesOf(children, isRunning)
+  while (!shutdown.isRequested()) {
+    const [node] = filterNodeNames(children, isRunning)
     // The ring cannot converge until an exited member is marked as down.
-    for (const name of namesOf(children, (child) => !isRunning(child))) {
-      await askNode(dataFolder, ['down', name], undefined, node)
+    for (const name of filterNodeNames(children, (child) => !isRunning(child))) {
+      await sendNodeCommand(dataFolder, ['down', name], undefined, node)
     }
-    const answer = await askNode(dataFolder, ['laboratory', 'commit'], undefined, node)
-    if (answer?.exitCode === 0) return
-    if (answer === undefined && (await hasEnded(children.get(node ?? '')))) continue
+    const result = await sendNodeCommand(dataFolder, ['laboratory', 'commit'], undefined, node)
+    if (result?.exitCode === 0) return
+    if (result === undefined && (await hasExited(children.get(node ?? '')))) continue
     // Retry while the new ring is still being gossiped.
-    if (!/not-ready|plan-changed/.test(answer?.stdout ?? '')) {
-      throw refused('the cluster plan could not be committed', answer?.stdout)
+    if (!/not-ready|plan-changed/.test(result?.stdout ?? '')) {
+      throw commandFailure('the cluster plan could not be committed', result?.stdout)
     }
-    await setTimeout(lookMs)
+    await setTimeout(pollMs)
   }
 }
 
@@ -233,7 +235,7 @@ async function isSettled(
   count: number,
 ): Promise<boolean> {
   if (alive.length < count) return true
-  const reports = alive.map((name) => reportOf(dataFolder, name).catch(() => undefined))
+  const reports = alive.map((name) => requireNodeReport(dataFolder, name).catch(() => undefined))
   return (await Promise.all(reports)).every((report) => {
     if (report === undefined) return false
     const { isReady, transfers, members } = report
@@ -242,11 +244,11 @@ async function isSettled(
   })
 }
 
-function refused(what: string, stdout: string | undefined): CommandError {
-  return new CommandError(`${what}: ${stdout?.trim() ?? 'no response'}`)
+function commandFailure(message: string, stdout: string | undefined): CommandError {
+  return new CommandError(`${message}: ${stdout?.trim() ?? 'no response'}`)
 }
 
-function tellReady(
+function printReady(
   { environment: { dataFolder }, terminal, tenant }: StartNodesOptions,
   files: readonly NodeFile[],
   tookMs: number,
@@ -263,26 +265,35 @@ function tellReady(
   terminal.print(`Start a blog: ${tenant.startCommand(dataFolder, addresses)}`)
 }
 
-function tellWords({ environment, terminal, settings }: StartNodesOptions): void {
-  const one = Math.min(3, settings.nodes)
+function printExampleCommands({ environment, terminal, settings }: StartNodesOptions): void {
+  const exampleNode = Math.min(3, settings.nodes)
   const side = settings.nodes > 3 ? '1,2' : '1'
-  const cut = settings.nodes > 1 ? [`partition ${side}`, 'heal'] : []
+  const partitionCommands = settings.nodes > 1 ? [`partition ${side}`, 'heal'] : []
   terminal.print('To inject and heal faults, run in another terminal:')
   terminal.print(`  cd ${quoteShellArgument(process.cwd())}`)
-  for (const words of [`kill ${one}`, `start ${one}`, ...cut, 'status']) {
-    terminal.print(`  ${nodeCommand(environment.dataFolder, words)}`)
+  for (const args of [
+    `kill ${exampleNode}`,
+    `start ${exampleNode}`,
+    ...partitionCommands,
+    'status',
+  ]) {
+    terminal.print(`  ${nodeCommand(environment.dataFolder, args)}`)
   }
 }
 
 /** A blog server embeds a single node, so it cannot use its folder while that holds a cluster. */
-async function tellWayBack({ environment, terminal, settings }: StartNodesOptions): Promise<void> {
+async function printRevertInstructions({
+  environment,
+  terminal,
+  settings,
+}: StartNodesOptions): Promise<void> {
   const { dataFolder } = environment
   if (settings.nodes > 1) {
-    const back = nodeCommand(dataFolder, 'start --nodes 1')
+    const revertCommand = nodeCommand(dataFolder, 'start --nodes 1')
     terminal.tell(
       `The blog in ${dataFolder} is now stored on a cluster, so \`npm start\` cannot open it.`,
     )
-    terminal.tell(`To return to one node, stop this command and run ${back}`)
+    terminal.tell(`To return to one node, stop this command and run ${revertCommand}`)
     return
   }
   await removeSettings(dataFolder)
@@ -292,29 +303,29 @@ async function tellWayBack({ environment, terminal, settings }: StartNodesOption
 }
 
 /** Reports each node that exits or has already exited. The other nodes keep running. */
-function watch(
+function watchExits(
   children: ReadonlyMap<string, ChildProcess>,
   { environment: { dataFolder }, terminal }: StartNodesOptions,
-  ending: Shutdown,
+  shutdown: Shutdown,
 ): void {
   for (const [name, child] of children) {
-    const tell = async (): Promise<void> => {
-      if (ending.isRequested()) return
+    const reportExit = async (): Promise<void> => {
+      if (shutdown.isRequested()) return
       const [other] = (await readNodeFiles(dataFolder)).filter((file) => file.name !== name)
-      const report = other && (await askReport(dataFolder, other.name))
+      const report = other && (await fetchNodeReport(dataFolder, other.name))
       const short = shortName(name)
-      const again = nodeCommand(dataFolder, `start ${short}`)
+      const restartCommand = nodeCommand(dataFolder, `start ${short}`)
       // Check the exit code too: a killed node may be missing from the ring because it had not joined yet.
       const hasLeft =
         child.exitCode === 0 && report?.members.every((member) => member.name !== name) === true
-      const how = child.signalCode ?? `code ${child.exitCode ?? 0}`
+      const exitReason = child.signalCode ?? `code ${child.exitCode ?? 0}`
       terminal.tell(
         hasLeft
-          ? `${short} has left the cluster: ${again} starts it as a standalone node`
-          : `${short} has exited (${how}): ${again} starts it again`,
+          ? `${short} has left the cluster: ${restartCommand} starts it as a standalone node`
+          : `${short} has exited (${exitReason}): ${restartCommand} starts it again`,
       )
     }
-    if (isRunning(child)) child.on('exit', () => void tell())
-    else void tell()
+    if (isRunning(child)) child.on('exit', () => void reportExit())
+    else void reportExit()
   }
 }

@@ -7,7 +7,7 @@
  */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { answerMapred } from '../../../src/embedded/listen/http/http-mapred.ts'
+import { handleMapReduce } from '../../../src/embedded/listen/http/http-mapred.ts'
 import { parseRequest } from '../../../src/embedded/listen/http/http-request.ts'
 import { startPbListener, type PbListener } from '../../../src/embedded/listen/pb/pb-listener.ts'
 import type { EmbeddedRiakNode } from '../../../src/embedded/node/node.ts'
@@ -115,7 +115,7 @@ describe('jobs over HTTP answer as Riak did', () => {
       setImmediate(tick)
     }
     tick()
-    const answer = await answerMapred(
+    const answer = await handleMapReduce(
       node,
       parseRequest({
         method: 'POST',

@@ -3,10 +3,10 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { backupAnswers } from '../../../src/embedded/commands/backup.ts'
+import { createBackupCommands } from '../../../src/embedded/commands/backup.ts'
 import { readEnvironment } from '../../../src/bootstrap/environment.ts'
 import {
-  LongAnswers,
+  LongRunningCommands,
   startControlListener,
 } from '../../../src/embedded/console/control-listener.ts'
 import { writeNodeFile } from '../../../src/embedded/commands/node-file.ts'
@@ -33,7 +33,7 @@ beforeEach(async () => {
   const network = tcpNetwork()
   const clock = systemClock()
   const { node } = embedded
-  const own = backupAnswers(node, new LongAnswers())
+  const own = createBackupCommands(node, new LongRunningCommands())
   control = await startControlListener({ node, network, clock, log, secret, own })
   await writeNodeFile(folder.path, {
     pid: process.pid,

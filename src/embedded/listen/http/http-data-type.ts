@@ -14,8 +14,8 @@ import type { RiakNode } from '../../node/node.ts'
 import { RiakError, type BucketId } from '../../objects/requests.ts'
 import type { RiakObject } from '../../objects/riak-object.ts'
 import { datatypeProps, readContext } from '../shared/data-requests.ts'
-import { asJson, type HttpResource, type Stop } from './http-decisions.ts'
-import { tellRiakError, type Reply } from './http-reply.ts'
+import { asJson, type HttpResource, type HaltStatus } from './http-decisions.ts'
+import { writeRiakError, type Reply } from './http-reply.ts'
 import { parseBoolean, parseParameters, type ObjectParameters } from './http-object-request.ts'
 import { type ParsedRequest, quotePlus } from './http-request.ts'
 import { latin1, toBytes } from '../../../kernel/bytes.ts'
@@ -44,26 +44,26 @@ import { jsonText, riakJson } from './http-json.ts'
 /** @param key - if undefined, the node generates a key (POST). */
 export function dataType(
   node: RiakNode,
-  of: BucketId,
+  bucketId: BucketId,
   key: Uint8Array | undefined,
   request: ParsedRequest,
 ): HttpResource {
-  const type = latin1(of.type)
+  const type = latin1(bucketId.type)
   let kind: DataKind = 'counter'
   let parameters: ObjectParameters = {}
   let object: RiakObject | undefined
 
-  const permit = (reply: Reply): Stop => {
+  const validateBucket = (reply: Reply): HaltStatus => {
     if (type === 'default') {
-      const path = `/buckets/${quotePlus(of.bucket)}/counters/${quotePlus(key ?? toBytes(''))}`
+      const path = `/buckets/${quotePlus(bucketId.bucket)}/counters/${quotePlus(key ?? toBytes(''))}`
       reply.set('Location', path)
-      return reply.refuse(301, 'Counters in the default bucket-type should use the legacy URL\n')
+      return reply.reject(301, 'Counters in the default bucket-type should use the legacy URL\n')
     }
-    const props = datatypeProps(node, of)
-    if (props === undefined) return tellRiakError(new RiakError('no_type'), reply, `${type}\n`)
-    if (!props.allowMult) return reply.refuse(403, 'Bucket must be allow_mult=true\n')
+    const props = datatypeProps(node, bucketId)
+    if (props === undefined) return writeRiakError(new RiakError('no_type'), reply, `${type}\n`)
+    if (!props.allowMult) return reply.reject(403, 'Bucket must be allow_mult=true\n')
     if (props.datatype === undefined) {
-      return reply.refuse(403, "Bucket datatype 'undefined' is not a supported type.\n")
+      return reply.reject(403, "Bucket datatype 'undefined' is not a supported type.\n")
     }
     kind = props.datatype
     return undefined
@@ -71,25 +71,28 @@ export function dataType(
 
   const render = (): Uint8Array => {
     const { context, ...value } = readCrdtResult(object?.values ?? [], kind)
-    const isShown = context !== undefined && request.parameter('include_context') !== 'false'
-    const seen = isShown ? `,"context":"${Buffer.from(context).toString('base64')}"` : ''
-    return toBytes(`{"type":"${kind}","value":${dataJson(value)}${seen}}`)
+    const includesContext =
+      context !== undefined && request.parameter('include_context') !== 'false'
+    const contextJson = includesContext
+      ? `,"context":"${Buffer.from(context).toString('base64')}"`
+      : ''
+    return toBytes(`{"type":"${kind}","value":${dataJson(value)}${contextJson}}`)
   }
 
   return {
     ...asJson,
     methods: ['GET', 'HEAD', 'POST'],
     render,
-    judge: (reply) => {
+    validate: (reply) => {
       const [media = ''] = (request.header('content-type') ?? '').split(';', 1)
       if (request.method === 'POST' && media.trim().toLowerCase() !== 'application/json') return 406
       parameters = parseParameters(request)
       for (const flag of ['include_context', 'returnbody']) parseBoolean(request, flag)
-      return permit(reply)
+      return validateBucket(reply)
     },
     exists: async (reply) => {
       if (request.method === 'POST') return true
-      const found = await node.get(of, key ?? toBytes(''), parameters)
+      const found = await node.get(bucketId, key ?? toBytes(''), parameters)
       if (found.kind === 'found') {
         object = found.object
         return true
@@ -103,18 +106,18 @@ export function dataType(
         const { by, context } = parseOperation(kind, request.body)
         const op = { form: kind, by, context: readContext(context) }
         // A vnode must apply the operation, so `asis` is ignored.
-        const updated = await node.update(of, key, op, { ...parameters, asis: undefined })
+        const updated = await node.update(bucketId, key, op, { ...parameters, asis: undefined })
         object = updated.object
         if (key === undefined) {
-          const bucket = `/types/${quotePlus(of.type)}/buckets/${quotePlus(of.bucket)}`
+          const bucket = `/types/${quotePlus(bucketId.type)}/buckets/${quotePlus(bucketId.bucket)}`
           reply.set('Location', `${bucket}/keys/${latin1(updated.key)}`)
         }
         if (request.parameter('returnbody') === 'true') reply.body = render()
         return undefined
       } catch (error) {
-        if (error instanceof RiakError) return tellRiakError(error, reply, type)
+        if (error instanceof RiakError) return writeRiakError(error, reply, type)
         if (!(error instanceof BadOperation)) throw error
-        return reply.refuse(400, error.message)
+        return reply.reject(400, error.message)
       }
     },
   }
@@ -146,24 +149,24 @@ function parseOperation(
   kind: DataKind,
   body: Uint8Array,
 ): { readonly by: Term; readonly context: Uint8Array | undefined } {
-  const reading = readJson(body)
-  let step = reading.next()
-  while (step.done !== true) step = reading.next()
+  const parser = readJson(body)
+  let step = parser.next()
+  while (step.done !== true) step = parser.next()
   const read = step.value
   if (read.kind === 'bad-utf8') throw new BadOperation('Malformed JSON submitted, invalid UTF-8')
   if (read.kind !== 'term') throw undecodable(read.kind === 'invalid' ? read.reason : atom('depth'))
   const pairs = structMembers(read.term)
-  if (pairs === undefined) return { by: changeOf(kind, read.term, 1), context: undefined }
+  if (pairs === undefined) return { by: parseChange(kind, read.term, 1), context: undefined }
   const isContext = (pair: Term): boolean => memberName(pair) === 'context'
   const op = struct(pairs.filter((pair) => !isContext(pair)))
-  const given = pairs.find(isContext)
+  const contextMember = pairs.find(isContext)
   return {
-    by: changeOf(kind, op, 1),
-    context: given === undefined ? undefined : contextOf(secondOfPair(given)),
+    by: parseChange(kind, op, 1),
+    context: contextMember === undefined ? undefined : parseContext(secondOfPair(contextMember)),
   }
 }
 
-function contextOf(term: Term | undefined): Uint8Array {
+function parseContext(term: Term | undefined): Uint8Array {
   const text = binaryText(term) ?? ''
   if (/^(?:[A-Za-z0-9+/]{4})+(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/.test(text)) {
     return Buffer.from(text, 'base64')
@@ -175,10 +178,10 @@ const memberName = (pair: Term | undefined): string => binaryText(pairElements(p
 const secondOfPair = (pair: Term | undefined): Term | undefined => pairElements(pair)[1]
 
 /** @param depth - the nesting depth of the enclosing map. */
-function changeOf(kind: DataKind | FieldKind, op: Term, depth: number): Term {
+function parseChange(kind: DataKind | FieldKind, op: Term, depth: number): Term {
   switch (kind) {
     case 'counter':
-      return amountOf(op)
+      return parseIncrement(op)
     case 'register':
       return registerValue(op)
     case 'flag': {
@@ -189,19 +192,19 @@ function changeOf(kind: DataKind | FieldKind, op: Term, depth: number): Term {
     case 'map':
       return mapSteps(op, depth)
     case 'set':
-      return stepsOf(kind, op, op).map(([name, elements]) =>
+      return parseSetSteps(kind, op, op).map(([name, elements]) =>
         setOperation(name === 'add' ? 'add_all' : 'remove_all', elements),
       )
     case 'gset':
     case 'hll':
-      return stepsOf(kind, op, op).flatMap(([name, elements]) => {
+      return parseSetSteps(kind, op, op).flatMap(([name, elements]) => {
         if (name === 'add') return elements
         throw invalid(kind, op)
       })
   }
 }
 
-function amountOf(op: Term): Term {
+function parseIncrement(op: Term): Term {
   if (isInteger(op)) return op
   const word = binaryText(op) ?? ''
   if (word === 'increment') return 1
@@ -227,18 +230,18 @@ function registerValue(op: Term): Term {
 type Step = readonly [name: 'add' | 'remove', elements: readonly Uint8Array[]]
 
 /** Parses `add`, `remove`, `add_all`, `remove_all` and `update`. @param rootOp - quoted in error messages. */
-function stepsOf(kind: DataKind, op: Term, whole: Term): readonly Step[] {
-  const pairs = structMembers(op) ?? (op === whole || !isList(op) ? undefined : op)
-  if (pairs === undefined) throw invalid(kind, whole)
+function parseSetSteps(kind: DataKind, op: Term, rootOp: Term): readonly Step[] {
+  const pairs = structMembers(op) ?? (op === rootOp || !isList(op) ? undefined : op)
+  if (pairs === undefined) throw invalid(kind, rootOp)
   return pairs.flatMap((pair): readonly Step[] => {
     const name = memberName(pair)
     const value = secondOfPair(pair)
-    if (name === 'update' && value !== undefined) return stepsOf(kind, value, whole)
+    if (name === 'update' && value !== undefined) return parseSetSteps(kind, value, rootOp)
     const [, verb, all] = /^(add|remove)(_all)?$/.exec(name) ?? []
     const elements = all === undefined ? [value] : isList(value) ? value : []
     const isValid = elements.every((element) => element instanceof Uint8Array)
     const isListed = all === undefined || isList(value)
-    if (verb === undefined || !isValid || !isListed) throw invalid(kind, whole)
+    if (verb === undefined || !isValid || !isListed) throw invalid(kind, rootOp)
     return [[verb === 'add' ? 'add' : 'remove', elements]]
   })
 }
@@ -258,17 +261,17 @@ function mapSteps(op: Term, depth: number): Term {
   const removes = removed instanceof Uint8Array ? [removed] : removed
   if (!isList(removes)) throw invalid('map', op)
   return [
-    ...removes.map((name) => fieldRemoval(fieldOf(binaryText(name) ?? ''))),
+    ...removes.map((name) => fieldRemoval(parseFieldName(binaryText(name) ?? ''))),
     ...updates.map((pair) => {
-      const field = fieldOf(memberName(pair))
-      return fieldUpdate(field, changeOf(field.kind, secondOfPair(pair) ?? [], depth + 1))
+      const field = parseFieldName(memberName(pair))
+      return fieldUpdate(field, parseChange(field.kind, secondOfPair(pair) ?? [], depth + 1))
     }),
   ]
 }
 
 const fieldName = /^(.*)_(counter|set|register|flag|map)$/
 
-function fieldOf(text: string): FieldName {
+function parseFieldName(text: string): FieldName {
   const [, name, kind] = fieldName.exec(text) ?? []
   if (name === undefined) throw new BadOperation(`Invalid map field name '${text}'\n`)
   return { name, kind: kind as FieldKind }
@@ -303,7 +306,7 @@ function dataJson(value: DataValue | MapEntry): string {
 
 export function counter(
   node: RiakNode,
-  of: BucketId,
+  bucketId: BucketId,
   key: Uint8Array,
   request: ParsedRequest,
 ): HttpResource {
@@ -314,24 +317,24 @@ export function counter(
     methods: ['GET', 'POST'],
     types: () => ['text/plain'],
     render,
-    judge: async () => {
+    validate: async () => {
       const isChange = request.method === 'POST'
       if (isChange && !/^[+-]?\d{1,40}$/.test(latin1(request.body))) return 400
       // Legacy counters support neither `timeout` nor `asis`.
       options = { ...parseParameters(request), timeoutMs: undefined, asis: undefined }
       if (isChange) return undefined
-      const found = await node.get(of, key, options)
+      const found = await node.get(bucketId, key, options)
       if (found.kind !== 'found') throw new RiakError('notfound')
       object = found.object
       return undefined
     },
     accept: async (reply) => {
-      if (datatypeProps(node, of)?.allowMult !== true) {
+      if (datatypeProps(node, bucketId)?.allowMult !== true) {
         reply.append("Counters require bucket property 'allow_mult=true'")
         return 409
       }
       const op = { form: 'old', by: BigInt(latin1(request.body).replace('+', '')) } as const
-      object = (await node.update(of, key, op, options)).object
+      object = (await node.update(bucketId, key, op, options)).object
       if (request.parameter('returnvalue') === 'true') reply.body = render()
       return undefined
     },

@@ -26,7 +26,7 @@ import {
   MalformedError,
   printCrash,
   crashIn,
-  tellRiakError,
+  writeRiakError,
   type CrashStage,
   Reply,
   crashPage,
@@ -37,13 +37,13 @@ import type { ParsedRequest } from './http-request.ts'
 import { trimmedParts } from '../../../kernel/text.ts'
 
 /** A status code that ends the request early, or undefined to continue. */
-export type Stop = number | undefined
+export type HaltStatus = number | undefined
 
 /** Omitted members use WebMachine's defaults: GET and HEAD, with `text/html`. */
 export interface HttpResource {
   readonly methods?: readonly string[]
   /** Checks syntax and permissions, in an order that the resource chooses. */
-  judge?(reply: Reply): Promise<Stop> | Stop
+  validate?(reply: Reply): Promise<HaltStatus> | HaltStatus
   /** The available content types. The first is the default. */
   types?(): readonly string[]
   charset?(): string | undefined
@@ -61,12 +61,12 @@ export interface HttpResource {
   /** Whether there are several values to choose from: 300. */
   isMultiple?(reply: Reply): boolean
   /** Whether this content type may be stored. */
-  takes?(reply: Reply, mediaType: string): boolean
+  acceptsMediaType?(reply: Reply, mediaType: string): boolean
   /** Whether the stored value was modified concurrently (409). */
   isConflict?(): boolean
   /** Stores the request body. May set a response body or `Location`. */
-  accept?(reply: Reply): Promise<Stop>
-  remove?(reply: Reply): Promise<Stop>
+  accept?(reply: Reply): Promise<HaltStatus>
+  remove?(reply: Reply): Promise<HaltStatus>
   /** Releases resources, unless the body is streamed. */
   release?(): Promise<void>
 }
@@ -77,38 +77,48 @@ export const asJson: Pick<HttpResource, 'encodings' | 'types'> = {
   encodings: () => ['identity', 'gzip'],
 }
 
-export interface Decided {
-  readonly answer: HttpResponse
+export interface DecisionResult {
+  readonly response: HttpResponse
   /** The error behind a crash page, for the log. */
   readonly error?: unknown
 }
 
 const gzipped = promisify(gzip)
-const known = new Set(['GET', 'HEAD', 'POST', 'PUT', 'DELETE', 'TRACE', 'CONNECT', 'OPTIONS'])
+const knownMethods = new Set([
+  'GET',
+  'HEAD',
+  'POST',
+  'PUT',
+  'DELETE',
+  'TRACE',
+  'CONNECT',
+  'OPTIONS',
+])
 
 /** @param nowMs - wall time, for `If-Modified-Since`. Never rejects. */
 export async function decide(
   resource: HttpResource,
   request: ParsedRequest,
   nowMs: number,
-): Promise<Decided> {
+): Promise<DecisionResult> {
   const decision = new Decision(resource, request, nowMs)
   try {
     const status = await decision.run()
-    decision.reply.explain(status)
+    decision.reply.addErrorPage(status)
     await decision.encode()
-    return { answer: inRange(decision.reply.finish(status), request.header('range')) }
+    return { response: applyRange(decision.reply.finish(status), request.header('range')) }
   } catch (error) {
     const { reply } = decision
     reply.body = undefined
     reply.remove('Content-Encoding')
     if (error instanceof MalformedError) {
-      return { answer: reply.finish(reply.refuse(400, error.message)) }
+      return { response: reply.finish(reply.reject(400, error.message)) }
     }
-    if (error instanceof RiakError) return { answer: reply.finish(tellRiakError(error, reply, '')) }
+    if (error instanceof RiakError)
+      return { response: reply.finish(writeRiakError(error, reply, '')) }
     reply.set('Content-Type', 'text/html')
     reply.append(crashPage(printCrash(decision.stage, error)))
-    return { answer: reply.finish(500), error }
+    return { response: reply.finish(500), error }
   } finally {
     const { body } = decision.reply
     if (body === undefined || body instanceof Uint8Array) await resource.release?.()
@@ -131,11 +141,11 @@ class Decision {
   }
 
   async run(): Promise<number> {
-    const stop = (await this.#admit()) ?? this.#negotiate()
-    if (stop !== undefined) return stop
+    const haltStatus = (await this.#validate()) ?? this.#negotiate()
+    if (haltStatus !== undefined) return haltStatus
     const exists = (await this.#resource.exists?.(this.reply)) ?? true
-    const unmet = exists ? this.#conditions() : this.#absent()
-    return unmet ?? this.#act()
+    const unmet = exists ? this.#checkPreconditions() : this.#handleMissing()
+    return unmet ?? this.#execute()
   }
 
   /** Applies the negotiated content encoding to the body. */
@@ -149,9 +159,9 @@ class Decision {
     }
   }
 
-  async #admit(): Promise<Stop> {
+  async #validate(): Promise<HaltStatus> {
     const { method } = this.#request
-    if (!known.has(method)) {
+    if (!knownMethods.has(method)) {
       this.reply.set('Content-Type', 'text/html')
       this.reply.append(unknownMethodPage(method))
       return 501
@@ -166,10 +176,10 @@ class Decision {
       const actual = createHash('md5').update(this.#request.body).digest('base64')
       if (actual !== sum.trim()) return badDigest(sum)
     }
-    return this.#resource.judge?.(this.reply)
+    return this.#resource.validate?.(this.reply)
   }
 
-  #negotiate(): Stop {
+  #negotiate(): HaltStatus {
     const request = this.#request
     const types = this.#resource.types?.() ?? ['text/html']
     const accept = request.header('accept')
@@ -200,13 +210,13 @@ class Decision {
     return this.#resource.encodings?.() ?? ['identity']
   }
 
-  #absent(): Stop {
+  #handleMissing(): HaltStatus {
     if (this.#request.header('if-match') !== undefined) return 412
     const { method } = this.#request
     return method === 'PUT' || method === 'POST' ? undefined : 404
   }
 
-  #conditions(): Stop {
+  #checkPreconditions(): HaltStatus {
     const request = this.#request
     const match = request.header('if-match')
     const etag = (): string => this.#resource.etag?.() ?? ''
@@ -234,19 +244,19 @@ class Decision {
     return 304
   }
 
-  async #act(): Promise<number> {
+  async #execute(): Promise<number> {
     const { method } = this.#request
     if (method === 'DELETE') return (await this.#resource.remove?.(this.reply)) ?? 204
-    if (method === 'GET' || method === 'HEAD') return this.#show()
+    if (method === 'GET' || method === 'HEAD') return this.#render()
     if (method === 'OPTIONS') return 200
     this.stage = 'accepting'
     if (method === 'PUT' && this.#resource.isConflict?.() === true) return 409
     const { type } = parseMediaType(
       this.#request.header('content-type') ?? 'application/octet-stream',
     )
-    if (this.#resource.takes?.(this.reply, type) === false) return 415
-    const stop = await this.#resource.accept?.(this.reply)
-    if (stop !== undefined) return stop
+    if (this.#resource.acceptsMediaType?.(this.reply, type) === false) return 415
+    const haltStatus = await this.#resource.accept?.(this.reply)
+    if (haltStatus !== undefined) return haltStatus
     if (this.reply.has('Location')) return 201
     // An empty body is treated as no content.
     if (!this.#hasBody()) return 204
@@ -258,7 +268,7 @@ class Decision {
     return body !== undefined && (!(body instanceof Uint8Array) || body.length > 0)
   }
 
-  async #show(): Promise<number> {
+  async #render(): Promise<number> {
     const etag = this.#resource.etag?.()
     if (etag !== undefined) this.reply.set('ETag', `"${etag}"`)
     const modified = this.#resource.lastModified?.()
@@ -306,11 +316,13 @@ const dates = [
 function parseDate(text: string | undefined): number | undefined {
   const parts = dates.map((form) => form.exec(text ?? '')?.groups).find((found) => found)
   if (parts === undefined) return undefined
-  const of = (name: string): number => Number(parts[name])
+  const field = (name: string): number => Number(parts[name])
   const month = months.indexOf(parts['month'] ?? '')
   if (month === -1) return undefined
-  const year = of('year') < 100 ? 2_000 + of('year') : of('year')
-  return Date.UTC(year, month, of('day'), of('hours'), of('minutes'), of('seconds')) / 1_000
+  const year = field('year') < 100 ? 2_000 + field('year') : field('year')
+  return (
+    Date.UTC(year, month, field('day'), field('hours'), field('minutes'), field('seconds')) / 1_000
+  )
 }
 
 /*
@@ -329,38 +341,43 @@ interface Part {
 }
 
 /** @param header - `bytes=0-9,20-,-5`. */
-function inRange(answer: HttpResponse, header: string | undefined): HttpResponse {
-  const { body, headers } = answer
-  if (header === undefined || answer.status !== 200 || !(body instanceof Uint8Array)) return answer
-  const parts = partsOf(body, header)
+function applyRange(response: HttpResponse, header: string | undefined): HttpResponse {
+  const { body, headers } = response
+  if (header === undefined || response.status !== 200 || !(body instanceof Uint8Array))
+    return response
+  const parts = sliceRanges(body, header)
   const [first, ...more] = parts
-  if (first === undefined) return answer
+  if (first === undefined) return response
   const type = headers.find(([name]) => name === 'Content-Type')?.[1] ?? 'text/html'
-  const rangeOf = ({ from, body: part }: Part): string =>
+  const formatRange = ({ from, body: part }: Part): string =>
     `bytes ${from}-${from + part.length - 1}/${body.length}`
   const others = headers.filter(([name]) => name !== 'Content-Type')
   const accepts = ['Accept-Ranges', 'bytes'] as const
   if (more.length === 0) {
-    const own = [accepts, ['Content-Type', type], ['Content-Range', rangeOf(first)]] as const
-    return { status: 206, headers: [...others, ...own], body: first.body }
+    const rangeHeaders = [
+      accepts,
+      ['Content-Type', type],
+      ['Content-Range', formatRange(first)],
+    ] as const
+    return { status: 206, headers: [...others, ...rangeHeaders], body: first.body }
   }
   const boundary = createHash('sha1').update(body).digest('hex').slice(0, 16)
-  const pieces = parts.flatMap((part) => [
-    `--${boundary}\r\nContent-Type: ${type}\r\nContent-Range: ${rangeOf(part)}\r\n\r\n`,
+  const chunks = parts.flatMap((part) => [
+    `--${boundary}\r\nContent-Type: ${type}\r\nContent-Range: ${formatRange(part)}\r\n\r\n`,
     part.body,
     '\r\n',
   ])
   return {
     status: 206,
     headers: [...others, accepts, ['Content-Type', `multipart/byteranges; boundary=${boundary}`]],
-    body: Buffer.concat([...pieces, `--${boundary}--\r\n`].map((piece) => Buffer.from(piece))),
+    body: Buffer.concat([...chunks, `--${boundary}--\r\n`].map((chunk) => Buffer.from(chunk))),
   }
 }
 
 /** Limits amplification: many ranges could make the response much larger than the body. */
 const partsMax = 100
 
-function partsOf(body: Uint8Array, header: string): readonly Part[] {
+function sliceRanges(body: Uint8Array, header: string): readonly Part[] {
   const [, list] = /^bytes=(.*)$/.exec(header) ?? []
   const texts = trimmedParts(list ?? '', ',')
   const ranges = texts.map((text) => /^(\d{0,15})-(\d{0,15})$/.exec(text))

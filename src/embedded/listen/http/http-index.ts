@@ -37,16 +37,16 @@ export function indexQuery(
 ): HttpResource {
   const field = request.segment(at)
   const values = request.target.segments.slice(at + 1).map((_, n) => request.segment(at + 1 + n))
-  let isWithTerms = false
+  let includesTerms = false
   let batches: AsyncGenerator<IndexBatch, void> | undefined
   /** Rejects if the query failed to start. The error is reported when the results are rendered. */
   let first: Promise<IteratorResult<IndexBatch, void>> | undefined
 
-  const begin = async (query: NodeIndexQuery): Promise<void> => {
-    isWithTerms = query.returnTerms
+  const startQuery = async (query: NodeIndexQuery): Promise<void> => {
+    includesTerms = query.returnTerms
     // Without a value there is nothing to find.
-    const isAsked = values.length > 0 || latin1(field) === '$bucket'
-    if (!isAsked || !typeExists(node, of.type)) return
+    const hasCriteria = values.length > 0 || latin1(field) === '$bucket'
+    if (!hasCriteria || !typeExists(node, of.type)) return
     const found = indexBatches(node.index(query))
     request.onAbort(() => {
       found.return(undefined).catch(() => undefined)
@@ -61,11 +61,11 @@ export function indexQuery(
     })
   }
 
-  async function* all(): AsyncGenerator<IndexBatch, void> {
+  async function* allBatches(): AsyncGenerator<IndexBatch, void> {
     try {
-      const begun = await first
-      if (batches === undefined || begun === undefined || begun.done === true) return
-      yield begun.value
+      const firstBatch = await first
+      if (batches === undefined || firstBatch === undefined || firstBatch.done === true) return
+      yield firstBatch.value
       yield* batches
     } finally {
       await batches?.return(undefined)
@@ -73,14 +73,14 @@ export function indexQuery(
   }
 
   const row = ({ term, key }: NodeIndexResult): unknown =>
-    isWithTerms ? { [jsonText(term ?? noBytes)]: jsonText(key) } : jsonText(key)
-  const noun = (): string => (isWithTerms ? 'results' : 'keys')
+    includesTerms ? { [jsonText(term ?? noBytes)]: jsonText(key) } : jsonText(key)
+  const listName = (): string => (includesTerms ? 'results' : 'keys')
 
-  const whole = async (): Promise<Uint8Array> => {
-    const body = new ListJson({}, noun())
+  const renderBuffered = async (): Promise<Uint8Array> => {
+    const body = new ListJson({}, listName())
     let after = {}
     try {
-      for await (const { results, continuation } of all()) {
+      for await (const { results, continuation } of allBatches()) {
         body.add(results.map(row))
         if (continuation !== undefined) after = { continuation: latin1(continuation) }
       }
@@ -91,12 +91,12 @@ export function indexQuery(
     return body.finish(after)
   }
 
-  async function* parts(boundary: string): AsyncGenerator<Uint8Array, void> {
+  async function* renderMultipart(boundary: string): AsyncGenerator<Uint8Array, void> {
     const part = (json: string): Uint8Array =>
       toBytes(`\r\n--${boundary}\r\nContent-Type: application/json\r\n\r\n${json}`)
     try {
-      for await (const { results, continuation } of all()) {
-        if (results.length > 0) yield part(riakJson({ [noun()]: results.map(row) }))
+      for await (const { results, continuation } of allBatches()) {
+        if (results.length > 0) yield part(riakJson({ [listName()]: results.map(row) }))
         if (continuation !== undefined) {
           yield part(riakJson({ continuation: latin1(continuation) }))
         }
@@ -109,17 +109,17 @@ export function indexQuery(
 
   return {
     ...asJson,
-    judge: async () => {
-      await begin(queryOf(of, field, values, request))
+    validate: async () => {
+      await startQuery(parseQuery(of, field, values, request))
       return undefined
     },
     exists: () => typeExists(node, of.type),
     render: (_type, reply) => {
       if (request.method === 'HEAD') return noBytes
-      if (request.parameter('stream') !== 'true') return whole()
+      if (request.parameter('stream') !== 'true') return renderBuffered()
       const boundary = latin1(makeKey(random.bytes(20)))
       reply.set('Content-Type', `multipart/mixed;boundary=${boundary}`)
-      return parts(boundary)
+      return renderMultipart(boundary)
     },
     release: async () => {
       await batches?.return(undefined)
@@ -128,22 +128,22 @@ export function indexQuery(
 }
 
 /** @throws MalformedError, CrashError */
-function queryOf(
+function parseQuery(
   of: BucketId,
   field: Uint8Array,
   values: readonly Uint8Array[],
   request: ParsedRequest,
 ): NodeIndexQuery {
-  const paginationSort = booleanIn(request, 'pagination_sort')
-  const isTermsWanted = booleanIn(request, 'return_terms') === true
+  const paginationSort = parseBooleanParameter(request, 'pagination_sort')
+  const isTermsWanted = parseBooleanParameter(request, 'return_terms') === true
   const name = latin1(field).toLowerCase()
   const termRegex = request.parameter('term_regex')
   if (termRegex !== undefined && name.endsWith('_int')) {
     throw new MalformedError('Can not use term regular expressions on integer queries')
   }
-  const match = matchOf(of, name, values)
+  const match = parseMatch(of, name, values)
   const isTermless = match.kind === 'equals' || name === '$bucket' || name === '$key'
-  const maxResults = maxResultsIn(request)
+  const maxResults = parseMaxResults(request)
   const continuation = request.parameter('continuation')
   return {
     of,
@@ -155,11 +155,11 @@ function queryOf(
     continuation: continuation === undefined ? undefined : toBytes(continuation),
     // A continuation implies pagination, which always sorts.
     paginationSort: continuation === undefined ? paginationSort : true,
-    timeoutMs: timeoutMsIn(request),
+    timeoutMs: parseTimeoutMs(request),
   }
 }
 
-function matchOf(
+function parseMatch(
   { bucket }: BucketId,
   name: string,
   [from = noBytes, to, more]: readonly Uint8Array[],
@@ -171,7 +171,7 @@ function matchOf(
   return to === undefined ? { kind: 'equals', value: from } : { kind: 'range', from, to }
 }
 
-function booleanIn(request: ParsedRequest, name: string): boolean | undefined {
+function parseBooleanParameter(request: ParsedRequest, name: string): boolean | undefined {
   const text = request.parameter(name)
   if (text === undefined) return undefined
   const word = text.toLowerCase()
@@ -179,7 +179,7 @@ function booleanIn(request: ParsedRequest, name: string): boolean | undefined {
   throw new MalformedError(`Invalid "${name}". "${text}" is not a boolean`)
 }
 
-function maxResultsIn(request: ParsedRequest): number | undefined {
+function parseMaxResults(request: ParsedRequest): number | undefined {
   const text = request.parameter('max_results')
   if (text === undefined) return undefined
   const number = parseInteger(text)
@@ -189,7 +189,7 @@ function maxResultsIn(request: ParsedRequest): number | undefined {
   )
 }
 
-function timeoutMsIn(request: ParsedRequest): number | undefined {
+function parseTimeoutMs(request: ParsedRequest): number | undefined {
   const text = request.parameter('timeout')
   if (text === undefined) return undefined
   const number = parseInteger(text)

@@ -25,31 +25,31 @@ export function jsonText(bytes: Uint8Array): string {
 
 /** One object with a long list in it, encoded batch by batch: encoding a million names at once would block the node. */
 export class ListJson {
-  readonly #pieces: Uint8Array[]
+  readonly #chunks: Uint8Array[]
   #bytes = 0
 
   /** @param before - the object's properties before the list. */
   constructor(before: Readonly<Record<string, unknown>>, name: string) {
     const head = riakJson({ ...before, [name]: [] })
-    this.#pieces = [Buffer.from(head.slice(0, -2), 'latin1')]
+    this.#chunks = [Buffer.from(head.slice(0, -2), 'latin1')]
   }
 
   add(batch: readonly unknown[]): void {
     if (batch.length === 0) return
     const rows = riakJson(batch).slice(1, -1)
-    const piece = Buffer.from(this.#bytes === 0 ? rows : `,${rows}`, 'latin1')
+    const chunk = Buffer.from(this.#bytes === 0 ? rows : `,${rows}`, 'latin1')
 
-    this.#bytes += piece.length
+    this.#bytes += chunk.length
     // Larger lists must be streamed or paged.
     if (this.#bytes > limits.pbFrameBytesMax) throw new RiakError(`{too_large,${this.#bytes}}`)
-    this.#pieces.push(piece)
+    this.#chunks.push(chunk)
   }
 
   /** @param after - the properties that follow the list. */
   finish(after: Readonly<Record<string, unknown>> = {}): Uint8Array {
     const tail = riakJson(after)
     const end = tail === '{}' ? ']}' : `],${tail.slice(1)}`
-    return Buffer.concat([...this.#pieces, Buffer.from(end, 'latin1')])
+    return Buffer.concat([...this.#chunks, Buffer.from(end, 'latin1')])
   }
 }
 

@@ -14,7 +14,7 @@ import type { RiakNode } from '../../node/node.ts'
 import type { ObjectValue, RiakObject } from '../../objects/riak-object.ts'
 import { makeKey } from '../../node/stamps.ts'
 import type { HttpResource } from './http-decisions.ts'
-import { inParts, valuePart, vclockHeader } from './http-object-body.ts'
+import { encodeMultipartBody, valuePart, vclockHeader } from './http-object-body.ts'
 import type { ObjectPath } from './http-object.ts'
 import { type ParsedRequest, quotePlus } from './http-request.ts'
 import { latin1, noBytes, toBytes } from '../../../kernel/bytes.ts'
@@ -49,7 +49,7 @@ export function linkWalk(
     const links = new Map(
       values
         .flatMap((value) => value.links ?? [])
-        .filter((link) => fits(bucket, link.bucket) && fits(tag, link.tag))
+        .filter((link) => matchesPattern(bucket, link.bucket) && matchesPattern(tag, link.tag))
         .map((link) => [`${quotePlus(link.bucket)}/${quotePlus(link.key)}`, link]),
     )
     const linked = await mapConcurrent(
@@ -63,27 +63,30 @@ export function linkWalk(
     return linked.flat()
   }
 
-  const mixed = (
+  const toMultipart = (
     parts: readonly Uint8Array[],
   ): { readonly type: string; readonly body: Uint8Array } => {
     const boundary = latin1(makeKey(random.bytes(20)))
-    return { type: `multipart/mixed; boundary=${boundary}`, body: inParts(parts, boundary) }
+    return {
+      type: `multipart/mixed; boundary=${boundary}`,
+      body: encodeMultipartBody(parts, boundary),
+    }
   }
 
   return {
     methods: ['GET', 'HEAD', 'POST'],
     expiresSeconds: 600,
     types: () => ['multipart/mixed'],
-    judge: (reply) => {
+    validate: (reply) => {
       if (steps.some((step) => step.length !== 3)) {
-        return reply.refuse(
+        return reply.reject(
           400,
           'Invalid link walk query submitted. Valid link walk query format is: ' +
             '/riak/some_bucket/some_key/<bucket>,<riaktag>,0|1/...',
         )
       }
       if (form !== 'types') return undefined
-      return reply.refuse(403, 'Link-walking is not allowed on keys stored in bucket-types.')
+      return reply.reject(403, 'Link-walking is not allowed on keys stored in bucket-types.')
     },
     exists: async () => {
       const found = await node.get(of, key, { r: 2 })
@@ -97,11 +100,11 @@ export function linkWalk(
         const linked = await follow(objects, parts)
         objects = linked.map(({ object }) => object)
         if (parts[2] === '1' || n === steps.length - 1) {
-          const { type, body } = mixed(linked.map((one) => linkedPart(one, form)))
+          const { type, body } = toMultipart(linked.map((one) => linkedPart(one, form)))
           sections.push(Buffer.concat([toBytes(`Content-Type: ${type}\r\n`), body]))
         }
       }
-      const { type, body } = mixed(sections)
+      const { type, body } = toMultipart(sections)
       reply.set('Content-Type', type)
       return body
     },
@@ -124,5 +127,5 @@ function linkedPart({ link, object }: Linked, form: ObjectPath['form']): Uint8Ar
   return Buffer.concat([toBytes(head), valuePart(first, link.bucket, form)])
 }
 
-const fits = (part: string, bytes: Uint8Array): boolean =>
+const matchesPattern = (part: string, bytes: Uint8Array): boolean =>
   part === '_' || unquote(part) === latin1(bytes)

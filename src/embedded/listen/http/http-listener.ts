@@ -24,9 +24,9 @@ import type {
 import type { RiakNode } from '../../node/node.ts'
 import { CrashError } from '../shared/crash-text.ts'
 import { decide } from './http-decisions.ts'
-import { enter } from './http-entrance.ts'
-import { CrashTerm, Reply, inOrder, statusPage } from './http-reply.ts'
-import { answerMapred } from './http-mapred.ts'
+import { authenticateRequest } from './http-auth.ts'
+import { CrashTerm, Reply, sortHeaders, statusPage } from './http-reply.ts'
+import { handleMapReduce } from './http-mapred.ts'
 import { parseRequest, type ParsedRequest } from './http-request.ts'
 import { route } from './http-router.ts'
 import { statsJson } from './http-stats.ts'
@@ -58,58 +58,59 @@ export function startHttpListener(options: HttpListenerOptions): Promise<Listeni
     bodyBytesMax: riakHttpBodyBytesMax,
     tls: options.node.security?.tls,
   }
-  return options.network.listenHttp(at, httpAnswerer(options))
+  return options.network.listenHttp(at, createHttpHandler(options))
 }
 
-function httpAnswerer(
+function createHttpHandler(
   options: HttpListenerOptions,
 ): (request: HttpRequest) => Promise<HttpResponse> {
   const { node, clock, random, log, host } = options
   const context = { node, random, stats: statsJson(node, clock) }
   const respond = async (request: ParsedRequest): Promise<HttpResponse> => {
-    const refusal = refusalOf(request, host)
+    const refusal = checkRequestOrigin(request, host)
     if (refusal !== undefined) {
       log.write('warn', 'rejected a possible cross-site HTTP request', {
         remote: request.raw.remote,
         refusal,
       })
-      return refused(refusal)
+      return rejectionResponse(refusal)
     }
     const { segments } = request.target
     const isJob = segments.length === 1 && segments[0] === 'mapred'
     const resource = isJob ? undefined : route(context, request)
     if (resource === undefined && !isJob) return statusPage(404)
-    const entered = await enter(node, request)
-    if (typeof entered !== 'function') return entered
-    if (resource === undefined) return answerMapred(node, request, log, random, entered)
-    const { answer, error } = await decide(resource, request, clock.nowMs())
-    if (error !== undefined) tellCrash(log, request, error)
-    return answer
+    const authResult = await authenticateRequest(node, request)
+    if (typeof authResult !== 'function') return authResult
+    if (resource === undefined) return handleMapReduce(node, request, log, random, authResult)
+    const { response, error } = await decide(resource, request, clock.nowMs())
+    if (error !== undefined) logCrash(log, request, error)
+    return response
   }
   return async (raw) => {
-    let answer: HttpResponse
+    let response: HttpResponse
     try {
       const request = parseRequest(raw)
-      answer = await respond(request)
-      const { body } = answer
-      if (!(body instanceof Uint8Array)) answer = { ...answer, body: told(body, log, request) }
+      response = await respond(request)
+      const { body } = response
+      if (!(body instanceof Uint8Array))
+        response = { ...response, body: logStreamErrors(body, log, request) }
     } catch (error) {
       log.write('error', 'an HTTP request crashed', { remote: raw.remote, error })
-      answer = statusPage(500)
+      response = statusPage(500)
     }
-    return complete(answer, raw, clock.nowMs())
+    return finaliseResponse(response, raw, clock.nowMs())
   }
 }
 
-function refused(refusal: Refusal): HttpResponse {
+function rejectionResponse(refusal: RejectionReason): HttpResponse {
   if (refusal === 'foreign-page') return statusPage(403)
   const reply = new Reply()
-  reply.say('Only localhost is served: the Host header names another host.\n')
+  reply.appendText('Only localhost is served: the Host header names another host.\n')
   return reply.finish(403)
 }
 
 /** Logs errors in a streamed body, which would otherwise close the connection silently. */
-async function* told(
+async function* logStreamErrors(
   body: AsyncIterable<Uint8Array>,
   log: Log,
   request: ParsedRequest,
@@ -117,38 +118,43 @@ async function* told(
   try {
     yield* body
   } catch (error) {
-    tellCrash(log, request, error)
+    logCrash(log, request, error)
     throw error
   }
 }
 
 /** Logs client-triggered errors at info level. Any other error is a bug. */
-function tellCrash(log: Log, request: ParsedRequest, error: unknown): void {
-  const isClientsFault =
+function logCrash(log: Log, request: ParsedRequest, error: unknown): void {
+  const isClientError =
     error instanceof CrashError || error instanceof CrashTerm || error instanceof VclockError
-  log.write(isClientsFault ? 'info' : 'error', 'an HTTP request crashed', {
+  log.write(isClientError ? 'info' : 'error', 'an HTTP request crashed', {
     remote: request.raw.remote,
-    ...(isClientsFault ? { reason: error.message } : { error }),
+    ...(isClientError ? { reason: error.message } : { error }),
   })
 }
 
 /** Adds the `Server`, `Date` and framing headers, and sorts all headers in Riak's order. */
-function complete(answer: HttpResponse, request: HttpRequest, nowMs: number): HttpResponse {
-  const own: [string, string][] = [
+function finaliseResponse(
+  response: HttpResponse,
+  request: HttpRequest,
+  nowMs: number,
+): HttpResponse {
+  const standardHeaders: [string, string][] = [
     ['Server', serverName],
     ['Date', new Date(nowMs).toUTCString()],
   ]
-  const isBodyless = answer.status === 204 || answer.status === 304
+  const isBodyless = response.status === 204 || response.status === 304
   // A streamed body may have a known length, too.
-  const hasLength = answer.headers.some(([name]) => name.toLowerCase() === 'content-length')
-  const isStreamed = !(answer.body instanceof Uint8Array)
-  if (isStreamed && !hasLength) own.push(['Transfer-Encoding', 'chunked'])
-  else if (!isStreamed && !isBodyless) own.push(['Content-Length', String(answer.body.length)])
+  const hasLength = response.headers.some(([name]) => name.toLowerCase() === 'content-length')
+  const isStreamed = !(response.body instanceof Uint8Array)
+  if (isStreamed && !hasLength) standardHeaders.push(['Transfer-Encoding', 'chunked'])
+  else if (!isStreamed && !isBodyless)
+    standardHeaders.push(['Content-Length', String(response.body.length)])
   const isHead = request.method === 'HEAD'
   return {
-    ...answer,
-    headers: inOrder([...answer.headers, ...own]),
-    body: isHead ? noBytes : answer.body,
+    ...response,
+    headers: sortHeaders([...response.headers, ...standardHeaders]),
+    body: isHead ? noBytes : response.body,
   }
 }
 
@@ -165,37 +171,42 @@ function complete(answer: HttpResponse, request: HttpRequest, nowMs: number): Ht
  */
 
 /** `foreign-host` gets a plain-text explanation, and `foreign-page` gets Riak's 403 page. */
-type Refusal = 'foreign-host' | 'foreign-page'
+type RejectionReason = 'foreign-host' | 'foreign-page'
 
 interface Authority {
   readonly name: string
   readonly port: number
 }
 
-const ours = new Set(['localhost', '127.0.0.1', '[::1]'])
+const loopbackNames = new Set(['localhost', '127.0.0.1', '[::1]'])
 /** A node bound to a wildcard address may be reached under any name, such as a container's. */
-const everywhere = new Set(['0.0.0.0', '::'])
+const wildcardAddresses = new Set(['0.0.0.0', '::'])
 
 /** @param text - `name`, `name:port`, `[::1]:port`. */
 function parseAuthority(text: string): Authority | undefined {
-  const [whole, name = '', port] = /^(\[[0-9a-f:.]+\]|[^:/?#@[\]\s]+)(?::(\d{0,5}))?$/i.exec(
+  const [match, name = '', port] = /^(\[[0-9a-f:.]+\]|[^:/?#@[\]\s]+)(?::(\d{0,5}))?$/i.exec(
     text.trim(),
   ) ?? [undefined]
-  if (whole === undefined) return undefined
+  if (match === undefined) return undefined
   const number = port === undefined || port === '' ? 80 : Number(port)
   return { name: name.toLowerCase(), port: number }
 }
 
 /** @param listeningAt - the address listened on, e.g. `127.0.0.1`. */
-export function refusalOf(request: ParsedRequest, listeningAt: string): Refusal | undefined {
+export function checkRequestOrigin(
+  request: ParsedRequest,
+  listeningAt: string,
+): RejectionReason | undefined {
   const host = request.header('host')
   const authority = host === undefined ? undefined : parseAuthority(host)
   // Over TLS the certificate proves the name.
-  const isAnyName = everywhere.has(listeningAt) || request.raw.isSecure === true
+  const isAnyName = wildcardAddresses.has(listeningAt) || request.raw.isSecure === true
   if (host !== undefined && !isAnyName) {
-    const own = listeningAt.includes(':') ? `[${listeningAt}]` : listeningAt
-    const isOurs = authority !== undefined && (ours.has(authority.name) || authority.name === own)
-    if (!isOurs) return 'foreign-host'
+    const listenHost = listeningAt.includes(':') ? `[${listeningAt}]` : listeningAt
+    const isAllowed =
+      authority !== undefined &&
+      (loopbackNames.has(authority.name) || authority.name === listenHost)
+    if (!isAllowed) return 'foreign-host'
   }
   for (const name of ['origin', 'referer']) {
     const from = request.header(name)

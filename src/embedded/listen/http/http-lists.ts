@@ -20,38 +20,38 @@ import { parseTimeout } from './http-object-request.ts'
 import { typeExists } from './http-props.ts'
 import type { ParsedRequest } from './http-request.ts'
 
-interface Listed {
+interface Listing {
   readonly noun: 'buckets' | 'keys'
   readonly type: Uint8Array
-  list(how: { readonly timeoutMs: number | undefined }): AsyncIterable<readonly Uint8Array[]>
+  list(options: { readonly timeoutMs: number | undefined }): AsyncIterable<readonly Uint8Array[]>
   /** The object's properties before the list. */
   preamble(): Readonly<Record<string, unknown>>
   /** Returns the body when a buffered listing fails. */
   failed(error: unknown): string
   /** Returns the body when no listing was requested. */
-  unasked(): string
+  defaultBody(): string
 }
 
-function listResource(node: RiakNode, request: ParsedRequest, listed: Listed): HttpResource {
-  const { noun } = listed
+function listResource(node: RiakNode, request: ParsedRequest, listing: Listing): HttpResource {
+  const { noun } = listing
   let timeoutMs: number | undefined
   /** With a timeout of 0 the list fails before its first batch. */
-  const batches = (): ReturnType<Listed['list']> => {
+  const batches = (): ReturnType<Listing['list']> => {
     if ((timeoutMs ?? 1) <= 0) throw new RiakError('timeout')
-    return listed.list({ timeoutMs })
+    return listing.list({ timeoutMs })
   }
-  const whole = async (): Promise<Uint8Array> => {
-    const body = new ListJson(listed.preamble(), noun)
+  const renderBuffered = async (): Promise<Uint8Array> => {
+    const body = new ListJson(listing.preamble(), noun)
     try {
       for await (const batch of batches()) body.add(batch.map(jsonText))
     } catch (error) {
-      return toBytes(listed.failed(error))
+      return toBytes(listing.failed(error))
     }
     return body.finish()
   }
-  async function* streamed(): AsyncGenerator<Uint8Array, void> {
+  async function* renderStream(): AsyncGenerator<Uint8Array, void> {
     const batchJson = (names: readonly string[]): Uint8Array => toBytes(riakJson({ [noun]: names }))
-    const preamble = listed.preamble()
+    const preamble = listing.preamble()
     if (Object.keys(preamble).length > 0) yield toBytes(riakJson(preamble))
     try {
       for await (const batch of batches()) {
@@ -64,17 +64,17 @@ function listResource(node: RiakNode, request: ParsedRequest, listed: Listed): H
   }
   return {
     ...asJson,
-    judge: () => {
+    validate: () => {
       timeoutMs = parseTimeout(request)
       return undefined
     },
-    exists: () => typeExists(node, listed.type),
+    exists: () => typeExists(node, listing.type),
     render: () => {
-      const how = request.parameter(noun)
+      const mode = request.parameter(noun)
       // A HEAD has no body, so no list is read.
       if (request.method === 'HEAD') return noBytes
-      if (how === 'stream') return streamed()
-      return how === 'true' ? whole() : toBytes(listed.unasked())
+      if (mode === 'stream') return renderStream()
+      return mode === 'true' ? renderBuffered() : toBytes(listing.defaultBody())
     },
   }
 }
@@ -88,18 +88,19 @@ export function errorJson(error: unknown): string {
 /** @param isLegacyPath - true for `/riak/B?keys=…`, which returns the properties before the keys. */
 export function keyList(
   node: RiakNode,
-  of: BucketId,
+  bucketId: BucketId,
   request: ParsedRequest,
-  isOldForm: boolean,
+  isLegacyPath: boolean,
 ): HttpResource {
-  const isWithProps = isOldForm && request.parameter('props') !== 'false'
+  const includesProps = isLegacyPath && request.parameter('props') !== 'false'
   return listResource(node, request, {
     noun: 'keys',
-    type: of.type,
-    list: (how) => node.listKeys(of, how),
-    preamble: () => (isWithProps ? { props: Object.fromEntries(node.buckets.props(of)) } : {}),
+    type: bucketId.type,
+    list: (options) => node.listKeys(bucketId, options),
+    preamble: () =>
+      includesProps ? { props: Object.fromEntries(node.buckets.props(bucketId)) } : {},
     failed: errorJson,
-    unasked: () => '{}',
+    defaultBody: () => '{}',
   })
 }
 
@@ -107,7 +108,7 @@ export function bucketList(node: RiakNode, type: Uint8Array, request: ParsedRequ
   return listResource(node, request, {
     noun: 'buckets',
     type,
-    list: (how) => node.listBuckets(type, how),
+    list: (options) => node.listBuckets(type, options),
     preamble: () => ({}),
     // Riak pattern-matches on a list, so an error crashes it.
     failed: (error) => {
@@ -116,7 +117,7 @@ export function bucketList(node: RiakNode, type: Uint8Array, request: ParsedRequ
       throw new CrashError(reason, ['riak_kv_wm_buckets', 'produce_bucket_list', 2])
     },
     // Listing buckets must be requested explicitly.
-    unasked: () => {
+    defaultBody: () => {
       throw crashIn(['webmachine_resource', 'do', 3])
     },
   })

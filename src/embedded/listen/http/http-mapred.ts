@@ -27,9 +27,9 @@ import { ErlangError, JobFailedError, type JobFailure } from '../../mapreduce/jo
 import { writeJson } from '../../mapreduce/json-writer.ts'
 import type { JobRun } from '../../mapreduce/map-reduce.ts'
 import type { RiakNode } from '../../node/node.ts'
-import { printed, jobPermissions } from '../shared/job-requests.ts'
-import { type Demand, forbidden } from './http-entrance.ts'
-import { answer, crashPage, statusPage } from './http-reply.ts'
+import { formatJobTerm, jobPermissions } from '../shared/job-requests.ts'
+import { type Authorise, forbidden } from './http-auth.ts'
+import { buildResponse, crashPage, statusPage } from './http-reply.ts'
 import type { ParsedRequest } from './http-request.ts'
 import { estimateRowBytes, type Rows } from '../../mapreduce/rows.ts'
 import { ListWriter, splitMixed, presentRows } from '../../mapreduce/write-results.ts'
@@ -45,25 +45,25 @@ const usage =
 const methods = ['GET', 'HEAD', 'POST']
 
 /** Never rejects. An internal error is logged and returned as a crash page. */
-export async function answerMapred(
+export async function handleMapReduce(
   node: RiakNode,
   request: ParsedRequest,
   log: Log,
   random: Random,
-  demand: Demand = () => undefined,
+  authorise: Authorise = () => undefined,
 ): Promise<HttpResponse> {
   if (!methods.includes(request.method)) return statusPage(405, [['Allow', methods.join(', ')]])
   if (request.method !== 'POST') return malformed(usage)
   const accept = request.header('accept') ?? '*/*'
   if (chooseMediaType(['application/json'], accept) === undefined) return statusPage(406)
   try {
-    return await runJob(node, request, random, demand)
+    return await runJob(node, request, random, authorise)
   } catch (error) {
     if (error instanceof PermissionError) return forbidden(error.text)
-    if (error instanceof ErlangError) return crashed(error)
-    if (error instanceof JobFailedError) return failed(error.failure)
+    if (error instanceof ErlangError) return crashResponse(error)
+    if (error instanceof JobFailedError) return failureResponse(error.failure)
     log.write('error', 'a job over HTTP crashed', { error })
-    return crashed(new ErlangError(atom('badarg')))
+    return crashResponse(new ErlangError(atom('badarg')))
   }
 }
 
@@ -71,14 +71,14 @@ const plain = [['Content-Type', 'text/plain']] as const
 const json = [['Content-Type', 'application/json']] as const
 
 function malformed(text: string): HttpResponse {
-  return answer(400, plain, toBytes(text))
+  return buildResponse(400, plain, toBytes(text))
 }
 
 async function runJob(
   node: RiakNode,
   request: ParsedRequest,
   random: Random,
-  demand: Demand,
+  authorise: Authorise,
 ): Promise<HttpResponse> {
   const client: { isGone: boolean; run?: JobRun } = { isGone: false }
   request.onAbort(() => {
@@ -89,42 +89,42 @@ async function runJob(
   await turns.next()
   // An invalid body is reported before the content type is checked.
   const job = await parseJsonJob(request.body, turns)
-  demand(...jobPermissions(job))
+  authorise(...jobPermissions(job))
   const base = (request.header('content-type') ?? '').split(';')[0]?.trim().toLowerCase()
   if (base !== 'application/json') return statusPage(415)
   const run = node.mapReduce.start(job)
   client.run = run
   if (client.isGone) run.abort()
-  if (request.parameter('chunked') === 'true') return chunked(run, random)
-  return whole(run).finally(() => run.abort())
+  if (request.parameter('chunked') === 'true') return chunkedResponse(run, random)
+  return bufferedResponse(run).finally(() => run.abort())
 }
 
-function chunked(run: JobRun, random: Random): HttpResponse {
+function chunkedResponse(run: JobRun, random: Random): HttpResponse {
   const boundary = base62(random.bytes(20))
   const headers = [['Content-Type', `multipart/mixed;boundary=${boundary}`]] as const
-  return answer(200, headers, partsOf(run, boundary))
+  return buildResponse(200, headers, streamParts(run, boundary))
 }
 
 /** Returns the trailer of a failed chunked response. It is empty if Riak would crash. */
-function endText(error: unknown): string {
+function errorTrailer(error: unknown): string {
   if (!(error instanceof JobFailedError)) return ''
-  const told = failureTerm(error.failure)
+  const details = failureTerm(error.failure)
   try {
-    return told === undefined ? '' : writeJson(told)
+    return details === undefined ? '' : writeJson(details)
   } catch {
     return ''
   }
 }
 
-function crashed({ class: kind, reason, stackTerms: told }: ErlangError): HttpResponse {
-  const term = printed(tuple(atom('error'), tuple(atom(kind), reason, told)))
-  return answer(500, [['Content-Type', 'text/html']], toBytes(crashPage(term)))
+function crashResponse({ class: kind, reason, stackTerms: details }: ErlangError): HttpResponse {
+  const term = formatJobTerm(tuple(atom('error'), tuple(atom(kind), reason, details)))
+  return buildResponse(500, [['Content-Type', 'text/html']], toBytes(crashPage(term)))
 }
 
-function failed(failure: JobFailure): HttpResponse {
+function failureResponse(failure: JobFailure): HttpResponse {
   switch (failure.kind) {
     case 'invalid-json': {
-      const term = printed(failure.reason)
+      const term = formatJobTerm(failure.reason)
       return malformed(
         `The POST body was not valid JSON.\nThe error from the parser was:\n${term}\n`,
       )
@@ -136,8 +136,8 @@ function failed(failure: JobFailure): HttpResponse {
     case 'too-large':
       return malformed('The POST body was too large for a job.\n')
     case 'invalid': {
-      const sentence = `An error occurred parsing the "${failure.part}" field.\n`
-      return malformed(sentence + printed(failure.reason))
+      const message = `An error occurred parsing the "${failure.part}" field.\n`
+      return malformed(message + formatJobTerm(failure.reason))
     }
     case 'refused':
       return sendError(400, structFrom({ phase: failure.phase, error: Buffer.from(failure.text) }))
@@ -146,22 +146,22 @@ function failed(failure: JobFailure): HttpResponse {
     case 'timeout':
     case 'overload':
     case 'invalid-term':
-      return sendError(500, failureTerm(failure) ?? wordOf('map_reduce_error'))
+      return sendError(500, failureTerm(failure) ?? errorStruct('map_reduce_error'))
   }
 }
 
 /** Riak crashes if the error cannot be encoded as JSON, for example when it names an internal phase. */
-function sendError(status: number, told: Term): HttpResponse {
+function sendError(status: number, details: Term): HttpResponse {
   try {
-    return answer(status, json, toBytes(writeJson(told)))
+    return buildResponse(status, json, toBytes(writeJson(details)))
   } catch (error) {
     if (!(error instanceof ErlangError)) throw error
-    return crashed(error)
+    return crashResponse(error)
   }
 }
 
-function wordOf(word: string): Term {
-  return structFrom({ error: atom(word) })
+function errorStruct(name: string): Term {
+  return structFrom({ error: atom(name) })
 }
 
 /** The JSON of a job that failed while it ran, as a term. */
@@ -169,16 +169,16 @@ function failureTerm(failure: JobFailure): Term | undefined {
   const { kind } = failure
   if (kind === 'phase') return failure.details
   if (kind === 'inputs') return inputsTerm(failure.reason)
-  return kind === 'timeout' || kind === 'overload' ? wordOf(kind) : undefined
+  return kind === 'timeout' || kind === 'overload' ? errorStruct(kind) : undefined
 }
 
 /** The term that Riak prints for inputs that it could not send. */
 function inputsTerm(reason: Term): Term {
-  const [tag, what] = pairElements(reason)
-  if (what === undefined || !isAtomNamed(tag, 'error')) return wordOf('map_reduce_error')
-  if (isAtom(what) || what instanceof Uint8Array) return structFrom({ error: what })
-  if (pairElements(what).length > 0) return struct([what])
-  return isList(what) ? struct(what) : wordOf('map_reduce_error')
+  const [tag, cause] = pairElements(reason)
+  if (cause === undefined || !isAtomNamed(tag, 'error')) return errorStruct('map_reduce_error')
+  if (isAtom(cause) || cause instanceof Uint8Array) return structFrom({ error: cause })
+  if (pairElements(cause).length > 0) return struct([cause])
+  return isList(cause) ? struct(cause) : errorStruct('map_reduce_error')
 }
 
 /*
@@ -187,12 +187,12 @@ function inputsTerm(reason: Term): Term {
  */
 
 /** Larger bodies are streamed. */
-const wholeBytesMax = 1_048_576
+const bufferedBytesMax = 1_048_576
 /** Output is buffered into chunks of about this size. */
-const pieceBytes = 65_536
+const chunkBytes = 65_536
 
 /** Collects all results of a job. @throws JobFailedError, or ErlangError if they cannot be encoded as JSON. */
-async function whole(run: JobRun): Promise<HttpResponse> {
+async function bufferedResponse(run: JobRun): Promise<HttpResponse> {
   const byPhase = new Map<number, Rows[]>()
   for (let results = await run.next(); results !== undefined; results = await run.next()) {
     const rows = presentRows(results.rows, run.hasPhases)
@@ -204,18 +204,18 @@ async function whole(run: JobRun): Promise<HttpResponse> {
   const phases = [...byPhase].toSorted(([a], [b]) => a - b).map(([, batches]) => batches)
   // With several `keep` phases, the response has one list per phase that produced results.
   const isNested = run.keeps > 1
-  const pieces: Buffer[] = isNested ? [toBytes('[')] : []
+  const chunks: Buffer[] = isNested ? [toBytes('[')] : []
   for (const [at, batches] of (isNested ? phases : [phases[0] ?? []]).entries()) {
-    for await (const piece of listPieces(run, batches, at > 0 ? ',' : '')) pieces.push(piece)
+    for await (const chunk of encodeList(run, batches, at > 0 ? ',' : '')) chunks.push(chunk)
   }
-  if (isNested) pieces.push(toBytes(']'))
-  const length = pieces.reduce((sum, piece) => sum + piece.length, 0)
-  if (length <= wholeBytesMax) return answer(200, json, Buffer.concat(pieces))
-  return answer(200, [...json, ['Content-Length', String(length)]], Readable.from(pieces))
+  if (isNested) chunks.push(toBytes(']'))
+  const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0)
+  if (length <= bufferedBytesMax) return buildResponse(200, json, Buffer.concat(chunks))
+  return buildResponse(200, [...json, ['Content-Length', String(length)]], Readable.from(chunks))
 }
 
 /** Yields the rows as a JSON array in chunks, between the strings `before` and `after`. */
-async function* listPieces(
+async function* encodeList(
   run: JobRun,
   batches: readonly Rows[],
   before = '',
@@ -224,10 +224,10 @@ async function* listPieces(
   const writer = new ListWriter()
   let text = before
   for (const rows of batches) {
-    for (const piece of writer.elements(rows)) {
-      text += piece
+    for (const chunk of writer.elements(rows)) {
+      text += chunk
       if (run.turns.isExpired()) await run.turns.next()
-      if (text.length < pieceBytes) continue
+      if (text.length < chunkBytes) continue
       yield toBytes(text)
       text = ''
     }
@@ -236,17 +236,17 @@ async function* listPieces(
 }
 
 /** Yields the parts and the closing line, or the job's error as the last. */
-async function* partsOf(run: JobRun, boundary: string): AsyncGenerator<Uint8Array, void> {
+async function* streamParts(run: JobRun, boundary: string): AsyncGenerator<Uint8Array, void> {
   try {
     for (let results = await run.next(); results !== undefined; results = await run.next()) {
       const rows = presentRows(results.rows, run.hasPhases)
       const head = `\r\n--${boundary}\r\nContent-Type: application/json\r\n\r\n`
       const before = `${head}{"phase":${results.phase},"data":`
-      for (const some of splitMixed(rows)) yield* listPieces(run, [some], before, '}')
+      for (const batch of splitMixed(rows)) yield* encodeList(run, [batch], before, '}')
     }
     yield Buffer.from(`\r\n--${boundary}--\r\n`)
   } catch (error) {
-    yield Buffer.from(endText(error))
+    yield Buffer.from(errorTrailer(error))
   } finally {
     run.abort()
   }

@@ -30,41 +30,41 @@ export function parseMediaType(text: string): MediaType {
   return { type: type.toLowerCase(), parameters }
 }
 
-interface Wish extends MediaType {
+interface MediaPreference extends MediaType {
   readonly weight: number
 }
 
 /** Parses a q-value. Erlang's `list_to_float` rejects integers, but WebMachine allows 0 and 1. */
-function weightOf(text: string): number | undefined {
+function parseWeight(text: string): number | undefined {
   if (text === '0' || text === '1') return Number(text)
-  const whole = text.startsWith('.') ? `0${text}` : text
-  return /^[+-]?\d+\.\d+(e[+-]?\d+)?$/i.test(whole) ? Number(whole) : undefined
+  const normalised = text.startsWith('.') ? `0${text}` : text
+  return /^[+-]?\d+\.\d+(e[+-]?\d+)?$/i.test(normalised) ? Number(normalised) : undefined
 }
 
-function mediaWishes(accept: string): readonly Wish[] {
-  const wishes: Wish[] = []
+function parseAccept(accept: string): readonly MediaPreference[] {
+  const preferences: MediaPreference[] = []
   for (const part of accept.split(',')) {
     if (part === '') continue
     const { type, parameters } = parseMediaType(part)
     const at = parameters.findIndex(([name]) => name === 'q')
     const q = parameters[at]
-    const weight = q === undefined ? 1 : weightOf(q[1])
+    const weight = q === undefined ? 1 : parseWeight(q[1])
     // One unreadable part makes the whole header invalid.
     if (weight === undefined || type === '') return []
-    wishes.push({ type, parameters: parameters.filter((_, index) => index !== at), weight })
+    preferences.push({ type, parameters: parameters.filter((_, index) => index !== at), weight })
   }
-  return wishes.toSorted((a, b) => a.weight - b.weight).reverse()
+  return preferences.toSorted((a, b) => a.weight - b.weight).reverse()
 }
 
-function isMatch(wish: MediaType, provided: string): boolean {
-  if (wish.type === '*' || wish.type === '*/*' || wish.type === provided) {
-    return wish.parameters.length === 0
+function isMatch(preference: MediaType, provided: string): boolean {
+  if (preference.type === '*' || preference.type === '*/*' || preference.type === provided) {
+    return preference.parameters.length === 0
   }
   const tokens = (type: string): string[] => type.split('/').filter((part) => part !== '')
-  const [major, minor, ...more] = tokens(wish.type)
+  const [major, minor, ...more] = tokens(preference.type)
   const [first, ...rest] = tokens(provided)
   if (major === undefined || rest.length !== 1) throw noMediaType()
-  if (wish.parameters.length > 0) return false
+  if (preference.parameters.length > 0) return false
   return minor === '*' && more.length === 0 && first === major
 }
 
@@ -77,8 +77,8 @@ export function chooseMediaType(
   provided: readonly string[],
   accept: string | undefined,
 ): string | undefined {
-  for (const wish of mediaWishes(accept ?? '')) {
-    const found = provided.find((type) => isMatch(wish, type))
+  for (const preference of parseAccept(accept ?? '')) {
+    const found = provided.find((type) => isMatch(preference, type))
     if (found !== undefined) return found
   }
   return undefined
@@ -93,25 +93,25 @@ export function chooseMediaType(
 export function chooseCoding(
   provided: readonly string[],
   header: string,
-  otherwise: string,
+  fallback: string,
 ): string | undefined {
-  const wishes = codingWishes(header)
-  const weightOfName = (name: string): number | undefined =>
-    wishes.find((wish) => wish.name === name)?.weight
-  const star = weightOfName('*')
-  const isAnyOkay = star !== undefined && star !== 0
-  const isOtherwiseOkay = (weightOfName(otherwise) ?? star) !== 0
-  let left = [...provided]
-  for (const { name, weight } of wishes) {
-    if (left.length === 0) return undefined
-    if (weight === 0) left = left.filter((choice) => choice !== name)
+  const preferences = parseCodings(header)
+  const getWeight = (name: string): number | undefined =>
+    preferences.find((preference) => preference.name === name)?.weight
+  const star = getWeight('*')
+  const allowsAny = star !== undefined && star !== 0
+  const allowsFallback = (getWeight(fallback) ?? star) !== 0
+  let candidates = [...provided]
+  for (const { name, weight } of preferences) {
+    if (candidates.length === 0) return undefined
+    if (weight === 0) candidates = candidates.filter((choice) => choice !== name)
     else {
-      const found = left.find((choice) => choice.toLowerCase() === name.toLowerCase())
+      const found = candidates.find((choice) => choice.toLowerCase() === name.toLowerCase())
       if (found !== undefined) return found
     }
   }
-  if (isAnyOkay) return left[0]
-  return isOtherwiseOkay && left.includes(otherwise) ? otherwise : undefined
+  if (allowsAny) return candidates[0]
+  return allowsFallback && candidates.includes(fallback) ? fallback : undefined
 }
 
 function badWeight(q: string): CrashTerm {
@@ -119,22 +119,22 @@ function badWeight(q: string): CrashTerm {
   return crashIn(['erlang', 'list_to_float', `["${text}"]`])
 }
 
-interface CodingWish {
+interface CodingPreference {
   readonly name: string
   readonly weight: number
 }
 
-function codingWishes(header: string): readonly CodingWish[] {
-  const wishes = header
+function parseCodings(header: string): readonly CodingPreference[] {
+  const preferences = header
     .split(',')
     .filter((part) => part !== '')
-    .map((part): CodingWish => {
+    .map((part): CodingPreference => {
       const [name = '', q] = part.split(';').map((piece) => piece.trim())
       if (q === undefined) return { name, weight: 1 }
-      const weight = q.startsWith('q=') ? weightOf(q.slice(2)) : undefined
+      const weight = q.startsWith('q=') ? parseWeight(q.slice(2)) : undefined
       if (weight !== undefined) return { name, weight }
       throw badWeight(q)
     })
-  const byName = (a: CodingWish, b: CodingWish): number => compareText(a.name, b.name)
-  return wishes.toSorted((a, b) => a.weight - b.weight || byName(a, b)).reverse()
+  const byName = (a: CodingPreference, b: CodingPreference): number => compareText(a.name, b.name)
+  return preferences.toSorted((a, b) => a.weight - b.weight || byName(a, b)).reverse()
 }

@@ -24,12 +24,12 @@ export function vclockHeader(vclock: Vclock): string {
 }
 
 /** The ETag of an object with siblings is derived from its vector clock. */
-export function etagOf(object: RiakObject): string {
+export function computeObjectEtag(object: RiakObject): string {
   return base62(hash('md5', encodeTerm(vclockToTerm(object.vclock)), 'buffer'))
 }
 
 /** Returns the modification time of the newest value, in Unix seconds. */
-export function lastModifiedOf(values: readonly ObjectValue[]): number {
+export function latestModification(values: readonly ObjectValue[]): number {
   return values.reduce((newest, value) => Math.max(newest, value.lastModified.seconds), 0)
 }
 
@@ -42,12 +42,12 @@ export function contentTypeOfValue(value: ObjectValue): string {
  *
  * @throws CrashError for links under a bucket type, for which Riak has no URL format.
  */
-function linksOf(value: ObjectValue, bucket: Uint8Array, form: LinkForm): string {
+function formatLinks(value: ObjectValue, bucket: Uint8Array, form: LinkForm): string {
   const links = (value.links ?? []).map((link) => {
     const name = quotePlus(link.bucket)
     const key = quotePlus(link.key)
     const tag = quotePlus(link.tag)
-    if (form === 'types') throw noForm(name, key)
+    if (form === 'types') throw unsupportedLinkError(name, key)
     const path = form === 'riak' ? `/riak/${name}/${key}` : `/buckets/${name}/keys/${key}`
     return `<${path}>; riaktag="${tag}"`
   })
@@ -55,19 +55,19 @@ function linksOf(value: ObjectValue, bucket: Uint8Array, form: LinkForm): string
   return [...links.reverse(), `<${up}>; rel="up"`].join(', ')
 }
 
-function noForm(bucket: string, key: string): CrashError {
+function unsupportedLinkError(bucket: string, key: string): CrashError {
   const args = `["${bucket}","${key}","riak",3]`
   return new CrashError('function_clause', ['riak_kv_wm_utils', 'format_uri', args])
 }
 
 /** Sets the headers specific to one value, and returns its body. */
-export function showValue(
+export function renderObjectValue(
   reply: Reply,
   value: ObjectValue,
   bucket: Uint8Array,
   form: LinkForm,
 ): Uint8Array {
-  reply.merge('Link', linksOf(value, bucket, form))
+  reply.merge('Link', formatLinks(value, bucket, form))
   for (const { key, value: text } of value.userMeta ?? []) {
     reply.mergeStored(latin1(key), latin1(text))
   }
@@ -83,10 +83,10 @@ export function siblingsText(object: RiakObject): Uint8Array {
 }
 
 /** The body of a `multipart/mixed`. */
-export function inParts(parts: readonly Uint8Array[], boundary: string): Buffer {
-  const begin = toBytes(`\r\n--${boundary}\r\n`)
-  const pieces = parts.flatMap((part) => [begin, part])
-  return Buffer.concat([...pieces, toBytes(`\r\n--${boundary}--\r\n`)])
+export function encodeMultipartBody(parts: readonly Uint8Array[], boundary: string): Buffer {
+  const delimiter = toBytes(`\r\n--${boundary}\r\n`)
+  const chunks = parts.flatMap((part) => [delimiter, part])
+  return Buffer.concat([...chunks, toBytes(`\r\n--${boundary}--\r\n`)])
 }
 
 /** Renders a value as one part of a multipart body. */
@@ -99,7 +99,7 @@ function partHeaders(value: ObjectValue, bucket: Uint8Array, form: LinkForm): st
   const charset = value.charset === undefined ? '' : `; charset=${value.charset}`
   const fields: [string, string][] = [['Content-Type', `${contentTypeOfValue(value)}${charset}`]]
   if (value.contentEncoding !== undefined) fields.push(['Content-Encoding', value.contentEncoding])
-  fields.push(['Link', linksOf(value, bucket, form)])
+  fields.push(['Link', formatLinks(value, bucket, form)])
   fields.push(['Etag', value.vtag])
   fields.push(['Last-Modified', formatDate(value.lastModified.seconds)])
   if (value.isTombstone) fields.push(['X-Riak-Deleted', 'true'])

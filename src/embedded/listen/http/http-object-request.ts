@@ -56,7 +56,7 @@ export function parseBoolean(request: ParsedRequest, name: string): boolean | un
 
 export function parseParameters(request: ParsedRequest): ObjectParameters {
   const timeoutMs = parseTimeout(request)
-  const wrong: string[] = []
+  const errors: string[] = []
   const quorums: Partial<Record<QuorumName, QuorumOption>> = {}
   for (const name of quorumNames) {
     const text = request.parameter(name) ?? 'default'
@@ -64,7 +64,7 @@ export function parseParameters(request: ParsedRequest): ObjectParameters {
     const quorum = words.has(text) ? (text as QuorumOption) : parseInteger(text)
     if (quorum !== undefined) quorums[name] = quorum
     else {
-      wrong.push(
+      errors.push(
         `${name} query parameter must be an integer or one of the following words: ` +
           `'one', 'quorum' or 'all'\n`,
       )
@@ -75,21 +75,21 @@ export function parseParameters(request: ParsedRequest): ObjectParameters {
     const words = 'sync_on_write query parameter must be one of the following words: ['
     // Wraps the list as Erlang does where it is too long for its line.
     const pad = ' '.repeat(words.length)
-    wrong.push(`${words}default,\n${pad}backend,\n${pad}one,all]\n`)
+    errors.push(`${words}default,\n${pad}backend,\n${pad}one,all]\n`)
   }
   const boolean = (name: string): boolean | undefined => {
     try {
       return parseBoolean(request, name)
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error
-      wrong.push(error.message)
+      errors.push(error.message)
       return undefined
     }
   }
   const basicQuorum = boolean('basic_quorum')
   const notFoundOk = boolean('notfound_ok')
   const asis = boolean('asis')
-  if (wrong.length > 0) throw new MalformedError(wrong.join(''))
+  if (errors.length > 0) throw new MalformedError(errors.join(''))
   const { node_confirms: nodeConfirms, ...others } = quorums
   return { ...others, nodeConfirms, basicQuorum, notFoundOk, asis, timeoutMs }
 }
@@ -110,27 +110,27 @@ export type LinkForm = 'riak' | 'buckets' | 'types'
 
 /** @throws CrashError */
 export function parseLinks(request: ParsedRequest, form: LinkForm, bucket: Uint8Array): Links {
-  const written = form === 'riak' ? 'old' : 'now'
-  const ofKeys: Links[number][] = []
-  const ofBuckets: string[] = []
+  const style = form === 'riak' ? 'old' : 'now'
+  const objectLinks: Links[number][] = []
+  const parentLinks: string[] = []
   for (const text of (request.header('link') ?? '').split(',')) {
     if (text === '') continue
-    const up = bucketLinks[written].exec(text)
+    const up = bucketLinks[style].exec(text)
     if (up !== null) {
       const [, name = '', rel = ''] = up
-      ofBuckets.push(`${unquote(name)}\0${unquote(rel)}`)
+      parentLinks.push(`${unquote(name)}\0${unquote(rel)}`)
       continue
     }
-    const [whole, name = '', key = '', tag = ''] = keyLinks[written].exec(text) ?? []
-    if (whole === undefined) throw badLinks(form, `{invalid_link_header,${quoted(text)}}`)
-    ofKeys.unshift({
+    const [match, name = '', key = '', tag = ''] = keyLinks[style].exec(text) ?? []
+    if (match === undefined) throw badLinks(form, `{invalid_link_header,${quoted(text)}}`)
+    objectLinks.unshift({
       bucket: toBytes(unquote(name)),
       key: toBytes(unquote(key)),
       tag: toBytes(unquote(tag)),
     })
   }
-  const isOwn = ofBuckets.length === 0 || ofBuckets.join('\n') === `${latin1(bucket)}\0up`
-  if (isOwn) return ofKeys
+  const isValid = parentLinks.length === 0 || parentLinks.join('\n') === `${latin1(bucket)}\0up`
+  if (isValid) return objectLinks
   const texts = (request.header('link') ?? '').split(',').filter((text) => text !== '')
   throw badLinks(form, `{invalid_link_headers,[${texts.map(quoted).join(',')}]}`)
 }
@@ -155,20 +155,20 @@ const indexPrefix = 'x-riak-index-'
 
 /** Returns sorted, deduplicated entries. Integers compare by value and strings by bytes. */
 export function parseIndexes(request: ParsedRequest): Indexes {
-  const wrong = new Set<string>()
+  const errors = new Set<string>()
   const found = new Map<string, Indexes[number]>()
   for (const [name, text] of request.headers) {
     if (!name.toLowerCase().startsWith(indexPrefix)) continue
     const field = name.slice(indexPrefix.length).toLowerCase()
     for (const term of text.split(/,\s/)) {
       const value = field.endsWith('_int') ? parseIntTerm(toBytes(term))?.toString() : term
-      if (!/_(?:bin|int)$/.test(field)) wrong.add(`Unknown field type for field: '${field}'.\n`)
+      if (!/_(?:bin|int)$/.test(field)) errors.add(`Unknown field type for field: '${field}'.\n`)
       else if (value === undefined)
-        wrong.add(`Could not parse field '${field}', value '${term}'.\n`)
+        errors.add(`Could not parse field '${field}', value '${term}'.\n`)
       else found.set(`${field}\0${value}`, { field, value: toBytes(value) })
     }
   }
-  if (wrong.size > 0) throw new MalformedError([...wrong].toSorted().join(''))
+  if (errors.size > 0) throw new MalformedError([...errors].toSorted().join(''))
   return [...found.values()].toSorted(compareEntries)
 }
 
@@ -181,14 +181,14 @@ function compareEntries(a: Indexes[number], b: Indexes[number]): number {
 const metaPrefix = 'x-riak-meta-'
 
 /** Stored with the whole header name: Protocol Buffers clients read `X-Riak-Meta-Author`. */
-export function userMetaOf(request: ParsedRequest): NonNullable<ObjectContent['userMeta']> {
+export function parseUserMeta(request: ParsedRequest): NonNullable<ObjectContent['userMeta']> {
   return request.headers
     .filter(([name]) => name.toLowerCase().startsWith(metaPrefix))
     .map(([name, value]) => ({ key: toBytes(name), value: toBytes(value) }))
 }
 
 /** Splits a header such as `text/plain; charset=utf-8` into type and charset. */
-export function contentTypeOf(header: string): {
+export function parseContentType(header: string): {
   readonly type: string
   readonly charset: string | undefined
 } {

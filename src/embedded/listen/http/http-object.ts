@@ -20,26 +20,26 @@ import {
 import type { RiakNode } from '../../node/node.ts'
 import type { ObjectContent, ObjectValue, RiakObject } from '../../objects/riak-object.ts'
 import { makeKey } from '../../node/stamps.ts'
-import { CrashError, noTerm } from '../shared/crash-text.ts'
-import { formatDate, type HttpResource, type Stop } from './http-decisions.ts'
-import { MalformedError, crashIn, tellRiakError, type Reply } from './http-reply.ts'
+import { CrashError, invalidTermError } from '../shared/crash-text.ts'
+import { formatDate, type HttpResource, type HaltStatus } from './http-decisions.ts'
+import { MalformedError, crashIn, writeRiakError, type Reply } from './http-reply.ts'
 import { chooseMediaType } from './http-negotiate.ts'
 import {
   contentTypeOfValue,
-  etagOf,
-  inParts,
-  lastModifiedOf,
-  showValue,
+  computeObjectEtag,
+  encodeMultipartBody,
+  latestModification,
+  renderObjectValue,
   siblingsText,
   valuePart,
   vclockHeader,
 } from './http-object-body.ts'
 import {
-  contentTypeOf,
+  parseContentType,
   parseIndexes,
   parseLinks,
   parseParameters,
-  userMetaOf,
+  parseUserMeta,
   type LinkForm,
   type ObjectParameters,
 } from './http-object-request.ts'
@@ -67,7 +67,7 @@ export class HttpObject implements HttpResource {
   #parameters: ObjectParameters = {}
   #content: Pick<ObjectContent, 'links' | 'indexes'> = {}
   #object: RiakObject | undefined
-  #madeKey: Uint8Array | undefined
+  #resolvedKey: Uint8Array | undefined
 
   constructor(node: RiakNode, random: Random, path: ObjectPath, request: ParsedRequest) {
     this.#node = node
@@ -78,11 +78,11 @@ export class HttpObject implements HttpResource {
     this.#isWrite = request.method === 'PUT' || request.method === 'POST'
   }
 
-  async judge(reply: Reply): Promise<Stop> {
+  async validate(reply: Reply): Promise<HaltStatus> {
     this.#parse()
-    if (this.#isRead) return this.#told(reply, () => this.#read(reply))
+    if (this.#isRead) return this.#catchRiakError(reply, () => this.#read(reply))
     if (typeExists(this.#node, this.#path.of.type)) return undefined
-    return this.#tell(new RiakError('no_type'), reply)
+    return this.#sendError(new RiakError('no_type'), reply)
   }
 
   /** @throws MalformedError, CrashError */
@@ -92,7 +92,7 @@ export class HttpObject implements HttpResource {
     if (this.#isWrite && contentType === undefined) {
       throw new MalformedError('Missing Content-Type request header')
     }
-    if (this.#isWrite && contentTypeOf(contentType ?? '').type === '') throw emptyContentType()
+    if (this.#isWrite && parseContentType(contentType ?? '').type === '') throw emptyContentType()
     this.#parameters = parseParameters(request)
     if (!this.#isWrite) return
     const links = parseLinks(request, this.#path.form, this.#path.of.bucket)
@@ -100,16 +100,16 @@ export class HttpObject implements HttpResource {
     this.#content = { ...(links.length > 0 && { links }), ...(indexes.length > 0 && { indexes }) }
   }
 
-  #tell(error: RiakError, reply: Reply): number {
-    return tellRiakError(error, reply, latin1(this.#path.of.type))
+  #sendError(error: RiakError, reply: Reply): number {
+    return writeRiakError(error, reply, latin1(this.#path.of.type))
   }
 
   /** Converts a `RiakError` to the response that Riak sends. */
-  async #told(reply: Reply, ask: () => Promise<Stop>): Promise<Stop> {
+  async #catchRiakError(reply: Reply, operation: () => Promise<HaltStatus>): Promise<HaltStatus> {
     try {
-      return await ask()
+      return await operation()
     } catch (error) {
-      if (error instanceof RiakError) return this.#tell(error, reply)
+      if (error instanceof RiakError) return this.#sendError(error, reply)
       throw error
     }
   }
@@ -120,7 +120,7 @@ export class HttpObject implements HttpResource {
     return this.#node.get(of, key, this.#parameters)
   }
 
-  async #read(reply: Reply): Promise<Stop> {
+  async #read(reply: Reply): Promise<HaltStatus> {
     const found = await this.#get()
     if (found.kind === 'found') {
       this.#object = found.object
@@ -130,11 +130,11 @@ export class HttpObject implements HttpResource {
       reply.set('X-Riak-Vclock', vclockHeader(found.object.vclock))
       reply.set('X-Riak-Deleted', 'true')
     }
-    return this.#tell(new RiakError('notfound'), reply)
+    return this.#sendError(new RiakError('notfound'), reply)
   }
 
   /** Returns the only value, or the sibling selected by `vtag`, if any. */
-  #chosen(): ObjectValue | undefined {
+  #selectedValue(): ObjectValue | undefined {
     const { values } = this.#object ?? { values: [] }
     const [single] = values
     if (values.length === 1) return single
@@ -143,19 +143,19 @@ export class HttpObject implements HttpResource {
   }
 
   types(): readonly string[] {
-    if (this.#isWrite) return [contentTypeOf(this.#request.header('content-type') ?? '').type]
+    if (this.#isWrite) return [parseContentType(this.#request.header('content-type') ?? '').type]
     if (this.#object === undefined) return ['text/html']
-    const chosen = this.#chosen()
+    const chosen = this.#selectedValue()
     return chosen === undefined ? ['text/plain', 'multipart/mixed'] : [contentTypeOfValue(chosen)]
   }
 
   charset(): string | undefined {
-    if (this.#isWrite) return contentTypeOf(this.#request.header('content-type') ?? '').charset
-    return this.#isRead ? this.#chosen()?.charset : undefined
+    if (this.#isWrite) return parseContentType(this.#request.header('content-type') ?? '').charset
+    return this.#isRead ? this.#selectedValue()?.charset : undefined
   }
 
   encodings(): readonly string[] {
-    const stored = this.#chosen()?.contentEncoding
+    const stored = this.#selectedValue()?.contentEncoding
     return stored === undefined ? ['identity', 'gzip'] : [stored]
   }
 
@@ -177,7 +177,7 @@ export class HttpObject implements HttpResource {
 
   etag(): string | undefined {
     if (this.#object === undefined) return this.#isUnread ? noObjectToTag() : undefined
-    return this.#chosen()?.vtag ?? etagOf(this.#object)
+    return this.#selectedValue()?.vtag ?? computeObjectEtag(this.#object)
   }
 
   /** A delete without a condition reads nothing. `If-Modified-Since` does not count as one: Riak crashes on it. */
@@ -187,8 +187,10 @@ export class HttpObject implements HttpResource {
 
   lastModified(): number | undefined {
     if (this.#object === undefined) return this.#isUnread ? 0 : undefined
-    const chosen = this.#chosen()
-    return chosen === undefined ? lastModifiedOf(this.#object.values) : chosen.lastModified.seconds
+    const chosen = this.#selectedValue()
+    return chosen === undefined
+      ? latestModification(this.#object.values)
+      : chosen.lastModified.seconds
   }
 
   render(type: string, reply: Reply): Uint8Array {
@@ -202,8 +204,8 @@ export class HttpObject implements HttpResource {
 
   #renderValues(object: RiakObject, type: string, reply: Reply): Uint8Array {
     const { bucket } = this.#path.of
-    const chosen = this.#chosen()
-    if (chosen !== undefined) return showValue(reply, chosen, bucket, this.#path.form)
+    const chosen = this.#selectedValue()
+    if (chosen !== undefined) return renderObjectValue(reply, chosen, bucket, this.#path.form)
     if (type !== 'multipart/mixed') {
       reply.set('Content-Type', 'text/plain')
       return siblingsText(object)
@@ -211,33 +213,33 @@ export class HttpObject implements HttpResource {
     const boundary = latin1(makeKey(this.#random.bytes(20)))
     reply.set('Content-Type', `multipart/mixed; boundary=${boundary}`)
     const parts = object.values.map((value) => valuePart(value, bucket, this.#path.form))
-    return inParts(parts, boundary)
+    return encodeMultipartBody(parts, boundary)
   }
 
   isMultiple(reply: Reply): boolean {
-    const chosen = this.#chosen()
+    const chosen = this.#selectedValue()
     if (chosen?.isTombstone === true) reply.set('X-Riak-Deleted', 'true')
     return this.#object !== undefined && chosen === undefined
   }
 
-  takes(reply: Reply, mediaType: string): boolean {
+  acceptsMediaType(reply: Reply, mediaType: string): boolean {
     // Set `Location` first, because Riak sends it even when the put fails.
     if (this.#path.key === undefined) reply.set('Location', this.#location(this.#key))
     // A POST to an existing key: Riak does not check its type.
     else if (this.#request.method === 'POST') return true
-    return this.#isMediaTaken(reply, mediaType)
+    return this.#checkMediaType(reply, mediaType)
   }
 
   get #key(): Uint8Array {
-    this.#madeKey ??= this.#path.key ?? makeKey(this.#random.bytes(20))
-    return this.#madeKey
+    this.#resolvedKey ??= this.#path.key ?? makeKey(this.#random.bytes(20))
+    return this.#resolvedKey
   }
 
-  #isMediaTaken(reply: Reply, mediaType: string): boolean {
+  #checkMediaType(reply: Reply, mediaType: string): boolean {
     const [media = ''] = (this.#request.header('content-type') ?? '').split(';', 1)
     // Riak compares the lower-case type with the raw header, so it rejects types with upper-case letters.
     if (media.split('/').filter((part) => part !== '').length === 2) return media === mediaType
-    reply.say(`"${media}" is not a valid media type for the Content-type header.\n`)
+    reply.appendText(`"${media}" is not a valid media type for the Content-type header.\n`)
     return false
   }
 
@@ -253,24 +255,24 @@ export class HttpObject implements HttpResource {
     }
   }
 
-  async accept(reply: Reply): Promise<Stop> {
+  async accept(reply: Reply): Promise<HaltStatus> {
     const request = this.#request
-    const vclock = clockIn(request)
+    const vclock = readVclockHeader(request)
     const returnBody = request.parameter('returnbody') === 'true'
     const options = { ...this.#parameters, vclock, returnBody }
-    return this.#told(reply, async () => {
-      const stored = await this.#node.put(this.#path.of, this.#key, this.#contentOf(), options)
-      if (stored.object !== undefined) this.#showStored(stored.object, reply)
+    return this.#catchRiakError(reply, async () => {
+      const stored = await this.#node.put(this.#path.of, this.#key, this.#buildContent(), options)
+      if (stored.object !== undefined) this.#renderStored(stored.object, reply)
       return undefined
     })
   }
 
-  #contentOf(): ObjectContent {
+  #buildContent(): ObjectContent {
     const request = this.#request
-    const { type, charset } = contentTypeOf(request.header('content-type') ?? '')
-    const userMeta = userMetaOf(request)
+    const { type, charset } = parseContentType(request.header('content-type') ?? '')
+    const userMeta = parseUserMeta(request)
     return {
-      value: type === 'application/x-erlang-binary' ? termIn(request.body) : request.body,
+      value: type === 'application/x-erlang-binary' ? unwrapTerm(request.body) : request.body,
       contentType: type,
       charset,
       contentEncoding: request.header('content-encoding'),
@@ -279,14 +281,14 @@ export class HttpObject implements HttpResource {
     }
   }
 
-  #showStored(object: RiakObject, reply: Reply): void {
+  #renderStored(object: RiakObject, reply: Reply): void {
     this.#object = object
     const parts = ['multipart/mixed', 'text/plain']
     const accept = this.#request.header('accept')
     reply.body = this.render(chooseMediaType(parts, accept) ?? 'text/plain', reply)
     reply.set('ETag', `"${this.etag() ?? ''}"`)
     reply.set('Last-Modified', formatDate(this.lastModified() ?? 0))
-    const encoding = this.#chosen()?.contentEncoding
+    const encoding = this.#selectedValue()?.contentEncoding
     if (encoding !== undefined && reply.has('Content-Encoding')) {
       reply.set('Content-Encoding', encoding)
     }
@@ -300,24 +302,24 @@ export class HttpObject implements HttpResource {
     return `${prefix}/buckets/${bucket}/keys/${latin1(key)}`
   }
 
-  async remove(reply: Reply): Promise<Stop> {
+  async remove(reply: Reply): Promise<HaltStatus> {
     const { of, key } = this.#path
-    const options = { ...this.#parameters, vclock: clockIn(this.#request) }
-    return this.#told(reply, async () => {
-      const done = await this.#node.delete(of, key ?? noBytes, options)
-      return done === 'deleted' ? undefined : this.#tell(new RiakError('notfound'), reply)
+    const options = { ...this.#parameters, vclock: readVclockHeader(this.#request) }
+    return this.#catchRiakError(reply, async () => {
+      const outcome = await this.#node.delete(of, key ?? noBytes, options)
+      return outcome === 'deleted' ? undefined : this.#sendError(new RiakError('notfound'), reply)
     })
   }
 }
 
 /** Riak stores the decoded term. A binary loses its framing, and other terms read back unchanged. @throws CrashError */
-function termIn(body: Uint8Array): Uint8Array {
+function unwrapTerm(body: Uint8Array): Uint8Array {
   try {
     const term = decodeTerm(body)
     return term instanceof Uint8Array ? term : body
   } catch (error) {
     if (error instanceof UnsupportedTermError) return body
-    throw noTerm()
+    throw invalidTermError()
   }
 }
 
@@ -327,7 +329,7 @@ function noObjectToTag(): never {
 }
 
 /** @throws VclockError if the header is empty, because Riak inflates any clock that is present. */
-function clockIn(request: ParsedRequest): Uint8Array | undefined {
+function readVclockHeader(request: ParsedRequest): Uint8Array | undefined {
   const header = request.header('x-riak-vclock')
   if (header === undefined) return undefined
   const clock = decodeBase64(header)

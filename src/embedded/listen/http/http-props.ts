@@ -20,10 +20,10 @@ import { isJsonObject } from '../../../kernel/json.ts'
 import { latin1, toBytes } from '../../../kernel/bytes.ts'
 
 /** Known properties that are not among the defaults. */
-const furtherNames =
+const extraNames =
   'active backend claimant consistent datatype has_postcommit has_precommit hll_precision name ' +
   'rs_extractfun search search_extractor search_index stat_tracked'
-const knownNames = new Set([...defaultTypeProps.keys(), ...furtherNames.split(' ')])
+const knownNames = new Set([...defaultTypeProps.keys(), ...extraNames.split(' ')])
 
 function noSuchAtom(name: string): CrashError {
   return new CrashError('badarg', ['erlang', 'list_to_existing_atom', `["${name}"]`])
@@ -89,7 +89,7 @@ interface PropsOwner {
   write(props: BucketPropsMap): Promise<void>
   reset?(): Promise<void>
   /** The atom for a type that cannot be changed. */
-  readonly whyNot: string
+  readonly errorAtom: string
 }
 
 function propsResource(request: ParsedRequest, owner: PropsOwner): HttpResource {
@@ -97,18 +97,18 @@ function propsResource(request: ParsedRequest, owner: PropsOwner): HttpResource 
   return {
     ...asJson,
     methods: owner.methods,
-    judge: (reply) => {
+    validate: (reply) => {
       if (request.method !== 'PUT') return undefined
       props = parseBody(request.body)
       if (props !== undefined) return undefined
-      return reply.refuse(
+      return reply.reject(
         400,
         `${owner.noun} PUT must be a JSON object of the form:\n{"props":{...bucket properties...}}`,
       )
     },
     exists: () => isKnown(() => owner.read()),
     render: () => toBytes(riakJson({ props: Object.fromEntries(owner.read()) })),
-    takes: (_reply, mediaType) => mediaType === 'application/json',
+    acceptsMediaType: (_reply, mediaType) => mediaType === 'application/json',
     accept: async (reply) => {
       try {
         await owner.write(erlify(props ?? {}))
@@ -118,7 +118,7 @@ function propsResource(request: ParsedRequest, owner: PropsOwner): HttpResource 
         // Reasons are sent as strings, whereas Riak's encoder turns them into arrays of character codes.
         const reasons = error instanceof BucketPropsError ? error.errors : undefined
         const byName = reasons?.map(({ property, reason }) => [property, reason] as const)
-        reply.append(riakJson(byName ? Object.fromEntries(byName) : owner.whyNot))
+        reply.append(riakJson(byName ? Object.fromEntries(byName) : owner.errorAtom))
         return 400
       }
     },
@@ -131,17 +131,17 @@ function propsResource(request: ParsedRequest, owner: PropsOwner): HttpResource 
 
 export function bucketProps(
   node: RiakNode,
-  of: BucketId,
+  bucketId: BucketId,
   request: ParsedRequest,
-  isOldForm: boolean,
+  isLegacyPath: boolean,
 ): HttpResource {
   return propsResource(request, {
     noun: 'bucket',
-    methods: isOldForm ? ['HEAD', 'GET', 'PUT'] : ['HEAD', 'GET', 'PUT', 'DELETE'],
-    read: () => node.buckets.props(of),
-    write: (props) => node.buckets.setProps(of, props),
-    reset: () => node.buckets.resetProps(of),
-    whyNot: 'no_type',
+    methods: isLegacyPath ? ['HEAD', 'GET', 'PUT'] : ['HEAD', 'GET', 'PUT', 'DELETE'],
+    read: () => node.buckets.props(bucketId),
+    write: (props) => node.buckets.setProps(bucketId, props),
+    reset: () => node.buckets.resetProps(bucketId),
+    errorAtom: 'no_type',
   })
 }
 
@@ -151,6 +151,6 @@ export function typeProps(node: RiakNode, type: Uint8Array, request: ParsedReque
     methods: ['HEAD', 'GET', 'PUT'],
     read: () => node.buckets.typeProps(type),
     write: (props) => node.buckets.setTypeProps(type, props),
-    whyNot: latin1(type) === 'default' ? 'no_default_update' : 'undefined',
+    errorAtom: latin1(type) === 'default' ? 'no_default_update' : 'undefined',
   })
 }

@@ -38,7 +38,7 @@ export class Reply {
   }
 
   set(name: string, value: string): void {
-    this.#fields.set(name.toLowerCase(), [name, blanked(value)])
+    this.#fields.set(name.toLowerCase(), [name, sanitiseHeaderValue(value)])
   }
 
   remove(name: string): void {
@@ -49,7 +49,11 @@ export class Reply {
   merge(name: string, value: string): void {
     const before = this.#fields.get(name.toLowerCase())
     if (before === undefined) this.set(name, value)
-    else this.#fields.set(name.toLowerCase(), [before[0], `${before[1]}, ${blanked(value)}`])
+    else
+      this.#fields.set(name.toLowerCase(), [
+        before[0],
+        `${before[1]}, ${sanitiseHeaderValue(value)}`,
+      ])
   }
 
   /** Like `merge`, for a client-supplied name. Skips invalid and reserved names. */
@@ -58,14 +62,14 @@ export class Reply {
   }
 
   /** Appends to the body and sets the content type to `text/plain`. */
-  say(text: string): void {
+  appendText(text: string): void {
     this.set('Content-Type', 'text/plain')
     this.append(text)
   }
 
   /** Appends a plain-text error message and returns `status`. */
-  refuse(status: number, text: string): number {
-    this.say(text)
+  reject(status: number, text: string): number {
+    this.appendText(text)
     return status
   }
 
@@ -75,7 +79,7 @@ export class Reply {
   }
 
   /** Adds the default error page if an error response has no body. */
-  explain(status: number): void {
+  addErrorPage(status: number): void {
     if (this.body !== undefined || status < 400) return
     this.set('Content-Type', 'text/html')
     this.append(errorPage(status))
@@ -83,7 +87,7 @@ export class Reply {
 
   finish(status: number): HttpResponse {
     const fields = [...this.#fields.values()]
-    return answer(status, fields, this.body ?? noBytes)
+    return buildResponse(status, fields, this.body ?? noBytes)
   }
 }
 
@@ -94,7 +98,7 @@ const reasons: Readonly<Record<number, string>> = {
   414: 'Request-URI Too Large',
 }
 
-const names: Readonly<Record<number, string>> = {
+const statusNames: Readonly<Record<number, string>> = {
   400: 'Bad Request',
   401: 'Unauthorized',
   403: 'Forbidden',
@@ -108,7 +112,7 @@ const names: Readonly<Record<number, string>> = {
 }
 
 /** @param headers - in any order. The listener sorts them later. */
-export function answer(
+export function buildResponse(
   status: number,
   headers: readonly Field[],
   body: HttpResponse['body'],
@@ -119,32 +123,36 @@ export function answer(
 
 /** Returns the default page for an error status. */
 export function statusPage(status: number, headers: readonly Field[] = []): HttpResponse {
-  return answer(status, [...headers, ['Content-Type', 'text/html']], toBytes(errorPage(status)))
+  return buildResponse(
+    status,
+    [...headers, ['Content-Type', 'text/html']],
+    toBytes(errorPage(status)),
+  )
 }
 
 /** Stable sort by header name, descending. */
-export function inOrder(headers: readonly Field[]): readonly Field[] {
+export function sortHeaders(headers: readonly Field[]): readonly Field[] {
   return headers.toSorted(([a], [b]) => compareText(b.toLowerCase(), a.toLowerCase()))
 }
 
-function blanked(value: string): string {
+function sanitiseHeaderValue(value: string): string {
   return value.replace(/[\u0000-\u0008\u000a-\u001f\u007f]|[^\u0000-\u00ff]/g, ' ')
 }
 
-const address = 'mochiweb+webmachine web server'
+const serverSignature = 'mochiweb+webmachine web server'
 
 function errorPage(status: number): string {
   if (status === 404) {
     return (
       '<HTML><HEAD><TITLE>404 Not Found</TITLE></HEAD><BODY><H1>Not Found</H1>' +
       'The requested document was not found on this server.' +
-      `<P><HR><ADDRESS>${address}</ADDRESS></BODY></HTML>`
+      `<P><HR><ADDRESS>${serverSignature}</ADDRESS></BODY></HTML>`
     )
   }
-  const name = names[status] ?? 'Internal Server Error'
+  const name = statusNames[status] ?? 'Internal Server Error'
   return (
     `<html><head><title>${status} ${name}</title></head><body><h1>${name}</h1>` +
-    `<p><hr><address>${address}</address></body></html>`
+    `<p><hr><address>${serverSignature}</address></body></html>`
   )
 }
 
@@ -153,7 +161,7 @@ export function unknownMethodPage(method: string): string {
   return (
     '<html><head><title>501 Not Implemented</title></head><body><h1>Not Implemented</h1>' +
     `The server does not support the "${escapeHtml(method)}" method.<br>` +
-    `<P><HR><ADDRESS>${address}</ADDRESS></body></html>`
+    `<P><HR><ADDRESS>${serverSignature}</ADDRESS></body></html>`
   )
 }
 
@@ -162,7 +170,7 @@ export function crashPage(term: string): string {
   return (
     '<html><head><title>500 Internal Server Error</title></head><body>' +
     '<h1>Internal Server Error</h1>The server encountered an error while processing this request:' +
-    `<br><pre>${escapeHtml(term)}</pre><P><HR><ADDRESS>${address}</ADDRESS></body></html>`
+    `<br><pre>${escapeHtml(term)}</pre><P><HR><ADDRESS>${serverSignature}</ADDRESS></body></html>`
   )
 }
 
@@ -181,20 +189,20 @@ const hookFailure = /^\{precommit_fail,(.*)\}$/s
 const violation = /^\{n_val_violation,(\d+)\}$/
 
 /** Writes the message to `reply` and returns the status. @param type - the request's bucket type, as Latin-1. */
-export function tellRiakError(error: RiakError, reply: Reply, type: string): number {
+export function writeRiakError(error: RiakError, reply: Reply, type: string): number {
   const { text } = error
   switch (text) {
     case 'notfound':
-      return reply.refuse(404, 'not found\n')
+      return reply.reject(404, 'not found\n')
     case 'no_type':
-      return reply.refuse(404, `Unknown bucket type: ${type}`)
+      return reply.reject(404, `Unknown bucket type: ${type}`)
     case 'timeout':
-      return reply.refuse(503, 'request timed out\n')
+      return reply.reject(503, 'request timed out\n')
     case 'precommit_fail':
-      return reply.refuse(403, 'PUT aborted by pre-commit hook.')
+      return reply.reject(403, 'PUT aborted by pre-commit hook.')
   }
   const hook = hookFailure.exec(text)
-  if (hook !== null) return reply.refuse(403, hook[1] ?? '')
+  if (hook !== null) return reply.reject(403, hook[1] ?? '')
   const tooMany = violation.exec(text)
   if (tooMany !== null) {
     // The response keeps the negotiated content type, if any.
@@ -204,14 +212,14 @@ export function tellRiakError(error: RiakError, reply: Reply, type: string): num
   }
   const missed = unsatisfied.exec(text)
   if (missed !== null) {
-    const [, name = '', wanted = '', got = ''] = missed
+    const [, name = '', required = '', received = ''] = missed
     const shown = name === 'node_confirms' ? name : name.toUpperCase()
-    const words = `${shown}-value unsatisfied: ${got}/${wanted}\n`
-    if (name === 'pw' || name === 'node_confirms') reply.append(words)
-    else reply.say(words)
+    const message = `${shown}-value unsatisfied: ${received}/${required}\n`
+    if (name === 'pw' || name === 'node_confirms') reply.append(message)
+    else reply.appendText(message)
     return 503
   }
-  return reply.refuse(500, `Error:\n${text}\n`)
+  return reply.reject(500, `Error:\n${text}\n`)
 }
 
 /** A malformed request. The message becomes the body of a 400 response. */

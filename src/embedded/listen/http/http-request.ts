@@ -19,7 +19,7 @@ export interface ParsedRequest {
   readonly headers: readonly (readonly [name: string, value: string])[]
   /** @param name - in lower case. */
   header(name: string): string | undefined
-  segment(at: number): Uint8Array
+  segment(index: number): Uint8Array
   /** Returns a decoded query parameter as a Latin-1 string. */
   parameter(name: string): string | undefined
   readonly onAbort: HttpRequest['onAbort']
@@ -50,8 +50,8 @@ export function parseRequest(raw: HttpRequest): ParsedRequest {
     body: raw.body,
     headers: [...byName].toSorted(([a], [b]) => compareText(a, b)).map(([, field]) => field),
     header: (name) => byName.get(name)?.[1],
-    segment: (at) => {
-      const once = unquote(target.segments[at] ?? '')
+    segment: (index) => {
+      const once = unquote(target.segments[index] ?? '')
       return Buffer.from(isTwiceDecoded ? unquote(once) : once, 'latin1')
     },
     parameter: (name) => target.query.get(name),
@@ -78,17 +78,20 @@ interface Target {
 }
 
 export function quotePlus(bytes: Uint8Array): string {
-  return latin1(bytes).replace(/[^\w.~-]/g, (letter) =>
-    letter === ' ' ? '+' : `%${toBytes(letter).toString('hex').toUpperCase()}`,
+  return latin1(bytes).replace(/[^\w.~-]/g, (char) =>
+    char === ' ' ? '+' : `%${toBytes(char).toString('hex').toUpperCase()}`,
   )
 }
 
 export function parseTarget(target: string): Target {
-  const [whole = ''] = target.replace(/^https?:\/\/[^/?#]*/i, '').split('#', 1)
-  const mark = whole.indexOf('?')
-  const path = mark === -1 ? whole : whole.slice(0, mark)
+  const [pathAndQuery = ''] = target.replace(/^https?:\/\/[^/?#]*/i, '').split('#', 1)
+  const queryStart = pathAndQuery.indexOf('?')
+  const path = queryStart === -1 ? pathAndQuery : pathAndQuery.slice(0, queryStart)
   const segments = path.split('/').filter((segment) => segment !== '')
-  return { segments, query: parseQuery(mark === -1 ? '' : whole.slice(mark + 1)) }
+  return {
+    segments,
+    query: parseQuery(queryStart === -1 ? '' : pathAndQuery.slice(queryStart + 1)),
+  }
 }
 
 function parseQuery(text: string): ReadonlyMap<string, string> {

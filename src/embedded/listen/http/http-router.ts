@@ -31,18 +31,18 @@ export function route(context: RouteContext, request: ParsedRequest): HttpResour
   if (first === undefined) return resourceList
   if (first === 'ping') return segments.length === 1 ? ping : undefined
   if (first === 'stats') return segments.length === 1 ? stats(context.stats, request) : undefined
-  if (first === 'riak') return oldForm(context, request)
-  if (first === 'buckets') return inBucket(context, request, defaultType, 'buckets', 1)
+  if (first === 'riak') return routeLegacyPath(context, request)
+  if (first === 'buckets') return routeBucketPath(context, request, defaultType, 'buckets', 1)
   if (first !== 'types') return undefined
   if (segments.length === 3 && segments[2] === 'props') {
     return typeProps(context.node, request.segment(1), request)
   }
   if (segments[2] !== 'buckets') return undefined
-  return inBucket(context, request, request.segment(1), 'types', 3)
+  return routeBucketPath(context, request, request.segment(1), 'types', 3)
 }
 
 /** `/riak/B`, `/riak/B/K`: the paths before Riak 1.0. */
-function oldForm(context: RouteContext, request: ParsedRequest): HttpResource | undefined {
+function routeLegacyPath(context: RouteContext, request: ParsedRequest): HttpResource | undefined {
   const { length } = request.target.segments
   if (length < 2) return bucketList(context.node, defaultType, request)
   const of = { type: defaultType, bucket: request.segment(1) }
@@ -59,7 +59,7 @@ function oldForm(context: RouteContext, request: ParsedRequest): HttpResource | 
 }
 
 /** @param at - the index of the segment with the bucket's name. */
-function inBucket(
+function routeBucketPath(
   context: RouteContext,
   request: ParsedRequest,
   type: Uint8Array,
@@ -71,21 +71,22 @@ function inBucket(
   if (length === at) return bucketList(context.node, type, request)
   if (length < at + 2) return undefined
   const of = { type, bucket: request.segment(at) }
-  const what = segments[at + 1]
-  if (what === 'props' && length === at + 2) return bucketProps(context.node, of, request, false)
-  if (what === 'datatypes' && form === 'types') {
+  const resource = segments[at + 1]
+  if (resource === 'props' && length === at + 2)
+    return bucketProps(context.node, of, request, false)
+  if (resource === 'datatypes' && form === 'types') {
     const isKeyed = length === at + 3
     if (!isKeyed && (length !== at + 2 || request.method !== 'POST')) return undefined
     const key = isKeyed ? request.segment(at + 2) : undefined
     return dataType(context.node, of, key, request)
   }
-  if (what === 'counters' && form === 'buckets' && length === at + 3) {
+  if (resource === 'counters' && form === 'buckets' && length === at + 3) {
     return counter(context.node, of, request.segment(at + 2), request)
   }
-  if (what === 'index' && length > at + 2) {
+  if (resource === 'index' && length > at + 2) {
     return indexQuery(context.node, context.random, of, request, at + 2)
   }
-  if (what !== 'keys') return undefined
+  if (resource !== 'keys') return undefined
   if (length === at + 2 && request.method !== 'POST')
     return keyList(context.node, of, request, false)
   const key = length > at + 2 ? request.segment(at + 2) : undefined
@@ -111,7 +112,7 @@ function objectOrLinks(
  * Source: basho/riak_api src/riak_api_wm_urlmap.erl.
  */
 
-const places = Object.entries({
+const resourcePaths = Object.entries({
   riak_kv_wm_aaefold:
     'aaebucketlist cachedtrees erase objectsizes objectstats rangerepair rangerepl rangetrees reap siblings tombs',
   riak_kv_wm_bucket_type: 'types',
@@ -134,16 +135,20 @@ const places = Object.entries({
 const resourceList: HttpResource = {
   types: () => ['text/html', 'application/json'],
   exists: (reply) => {
-    const links = places.map(({ resource, path }) => `<${path}>; rel="${resource}"`)
+    const links = resourcePaths.map(({ resource, path }) => `<${path}>; rel="${resource}"`)
     reply.set('Link', links.join(','))
     return true
   },
   render: (type) => {
     if (type === 'text/html') {
-      const items = places.map(({ resource, path }) => `<li><a href="${path}">${resource}</a></li>`)
+      const items = resourcePaths.map(
+        ({ resource, path }) => `<li><a href="${path}">${resource}</a></li>`,
+      )
       return toBytes(`<html><body><ul>${items.join('')}</ul></body></html>`)
     }
     // Built by hand because the JSON object has duplicate keys.
-    return toBytes(`{${places.map(({ resource, path }) => `"${resource}":"${path}"`).join(',')}}`)
+    return toBytes(
+      `{${resourcePaths.map(({ resource, path }) => `"${resource}":"${path}"`).join(',')}}`,
+    )
   },
 }

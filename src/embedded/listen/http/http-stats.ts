@@ -20,28 +20,28 @@ export const ping: HttpResource = { render: () => toBytes('OK') }
 /** Returns a function that renders the node's statistics as JSON, cached for one second. */
 export function statsJson(node: RiakNode, clock: Clock): () => string {
   let json = ''
-  let madeMs = -Infinity
+  let cachedAtMs = -Infinity
   return () => {
     const nowMs = clock.monotonicMs()
-    if (nowMs - madeMs < riakHttpStatsMs) return json
+    if (nowMs - cachedAtMs < riakHttpStatsMs) return json
     const all = { ...unmeasuredStats(node.version), ...node.stats() }
     const byName = Object.entries(all).toSorted(([a], [b]) => compareText(a, b))
     json = riakJson(Object.fromEntries(byName))
-    madeMs = nowMs
+    cachedAtMs = nowMs
     return json
   }
 }
 
-export function stats(jsonOf: () => string, request: ParsedRequest): HttpResource {
+export function stats(getJson: () => string, request: ParsedRequest): HttpResource {
   return {
     types: () => ['application/json', 'text/plain'],
     encodings: () => (request.method === 'GET' ? ['identity', 'gzip'] : ['identity']),
-    render: (type) => toBytes(type === 'text/plain' ? prettyJson(jsonOf()) : jsonOf()),
+    render: (type) => toBytes(type === 'text/plain' ? prettyJson(getJson()) : getJson()),
   }
 }
 
-const withEach = (stems: readonly string[], ends: readonly string[]): readonly string[] =>
-  stems.flatMap((name) => ends.map((end) => `${name}${end}`))
+const withSuffixes = (stems: readonly string[], suffixes: readonly string[]): readonly string[] =>
+  stems.flatMap((name) => suffixes.map((suffix) => `${name}${suffix}`))
 
 /**
  * Supplies every statistic name that Riak has. Unmeasured ones are 0, or `undefined` if not numeric.
@@ -51,10 +51,10 @@ function unmeasuredStats(
   version: string,
 ): Readonly<Record<string, number | string | boolean | readonly string[]>> {
   const zeros = [
-    ...withEach(names.summaries, ['_100', '_95', '_99', '_mean', '_median']),
-    ...withEach(names.counts, ['', '_total']),
+    ...withSuffixes(names.summaries, ['_100', '_95', '_99', '_mean', '_median']),
+    ...withSuffixes(names.counts, ['', '_total']),
     ...names.numbers,
-    ...withEach(
+    ...withSuffixes(
       names.workers.map((name) => `worker_${name}`),
       ['_queuetime_100', '_queuetime_mean', '_total', '_worktime_100', '_worktime_mean'],
     ),

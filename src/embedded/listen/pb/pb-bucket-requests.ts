@@ -10,9 +10,9 @@ import { RiakError, ignoreRiakError } from '../../objects/requests.ts'
 import { functionClause } from '../shared/crash-text.ts'
 import {
   bucketId,
-  read,
-  refuseEmpty,
-  typeOr,
+  decodeRequest,
+  rejectEmptyNames,
+  typeOrDefault,
   type FrameStream,
   type Handler,
 } from './pb-session.ts'
@@ -29,20 +29,20 @@ export const serverInfo: Handler = ({ node }) =>
   })
 
 export const listBuckets: Handler = ({ node }, body) => {
-  const { type, timeout, stream } = read('RpbListBucketsReq', body)
-  const found = node.listBuckets(typeOr(type), { timeoutMs: timeout })
+  const { type, timeout, stream } = decodeRequest('RpbListBucketsReq', body)
+  const batches = node.listBuckets(typeOrDefault(type), { timeoutMs: timeout })
   if (stream === true) {
-    return streamed(found, (buckets) =>
+    return streamBatches(batches, (buckets) =>
       encodeFrame('RpbListBucketsResp', buckets === undefined ? { done: true } : { buckets }),
     )
   }
-  return collect(found).then((buckets) => encodeFrame('RpbListBucketsResp', { buckets }))
+  return collect(batches).then((buckets) => encodeFrame('RpbListBucketsResp', { buckets }))
 }
 
 export const listKeys: Handler = ({ node }, body) => {
-  const { bucket, type, timeout } = read('RpbListKeysReq', body)
-  const found = node.listKeys(bucketId(type, bucket ?? noBytes), { timeoutMs: timeout })
-  return streamed(found, (keys) =>
+  const { bucket, type, timeout } = decodeRequest('RpbListKeysReq', body)
+  const batches = node.listKeys(bucketId(type, bucket ?? noBytes), { timeoutMs: timeout })
+  return streamBatches(batches, (keys) =>
     encodeFrame('RpbListKeysResp', keys === undefined ? { done: true } : { keys }),
   )
 }
@@ -64,7 +64,7 @@ async function collect(batches: Batches): Promise<readonly Uint8Array[]> {
 }
 
 /** One frame for each batch that is not empty, and a last one (`encode(undefined)`). */
-function streamed(
+function streamBatches(
   batches: Batches,
   encode: (batch: readonly Uint8Array[] | undefined) => Buffer,
 ): FrameStream {
@@ -76,7 +76,7 @@ function streamed(
 }
 
 export const getBucket: Handler = ({ node }, body) => {
-  const { bucket, type } = read('RpbGetBucketReq', body)
+  const { bucket, type } = decodeRequest('RpbGetBucketReq', body)
   if (bucket === undefined) throw noBucket('get_bucket')
   return encodeFrame('RpbGetBucketResp', {
     props: encodeProps(node.buckets.props(bucketId(type, bucket))),
@@ -84,14 +84,14 @@ export const getBucket: Handler = ({ node }, body) => {
 }
 
 export const setBucket: Handler = async ({ node }, body) => {
-  const { bucket, type, props } = read('RpbSetBucketReq', body)
+  const { bucket, type, props } = decodeRequest('RpbSetBucketReq', body)
   if (bucket === undefined) throw noBucket('set_bucket')
   await node.buckets.setProps(bucketId(type, bucket), decodeProps(props)).catch(invalidProps)
   return encodeFrame('RpbSetBucketResp', {})
 }
 
 export const resetBucket: Handler = async ({ node }, body) => {
-  const { bucket, type } = read('RpbResetBucketReq', body)
+  const { bucket, type } = decodeRequest('RpbResetBucketReq', body)
   if (bucket === undefined) throw noBucket('reset_bucket')
   // Riak reports success for a reset regardless of the outcome.
   await node.buckets.resetProps(bucketId(type, bucket)).catch(ignoreRiakError)
@@ -99,21 +99,21 @@ export const resetBucket: Handler = async ({ node }, body) => {
 }
 
 export const getBucketType: Handler = ({ node }, body) => {
-  const { type } = read('RpbGetBucketTypeReq', body)
+  const { type } = decodeRequest('RpbGetBucketTypeReq', body)
   if (type === undefined) throw new RiakError('Invalid bucket type: undefined')
   return encodeFrame('RpbGetBucketResp', { props: encodeProps(node.buckets.typeProps(type)) })
 }
 
 export const setBucketType: Handler = async ({ node }, body) => {
-  const { type, props } = read('RpbSetBucketTypeReq', body)
+  const { type, props } = decodeRequest('RpbSetBucketTypeReq', body)
   if (type === undefined) invalidProps(new RiakError('undefined'))
   await node.buckets.setTypeProps(type, decodeProps(props)).catch(invalidProps)
   return encodeFrame('RpbSetBucketResp', {})
 }
 
 export const preflist: Handler = ({ node }, body) => {
-  const request = read('RpbGetBucketKeyPreflistReq', body)
-  refuseEmpty(request)
+  const request = decodeRequest('RpbGetBucketKeyPreflistReq', body)
+  rejectEmptyNames(request)
   const { bucket, key, type } = request
   if (bucket === undefined || key === undefined) throw noBucket('get_apl_ann_with_pnum')
   const entries = node.preflist(bucketId(type, bucket), key)
@@ -133,8 +133,9 @@ const invalidPrefix = 'Invalid bucket properties: '
 /** Rethrows a node error with the prefix that Riak uses over Protocol Buffers. */
 function invalidProps(error: unknown): never {
   if (!(error instanceof RiakError)) throw error
-  const isSentence = error.text.startsWith(invalidPrefix) || error.text.startsWith('No bucket-type')
-  throw isSentence ? error : new RiakError(`${invalidPrefix}${error.text}`)
+  const isFormatted =
+    error.text.startsWith(invalidPrefix) || error.text.startsWith('No bucket-type')
+  throw isFormatted ? error : new RiakError(`${invalidPrefix}${error.text}`)
 }
 
 /*
@@ -173,7 +174,7 @@ const hookProps = ['precommit', 'postcommit'] as const
 
 /** The properties that the client sent, by name. */
 export function decodeProps(props: Message<'RpbBucketProps'> = {}): BucketPropsMap {
-  const sent = <N extends keyof typeof props>(
+  const decodeFields = <N extends keyof typeof props>(
     names: readonly N[],
     decode: (value: NonNullable<(typeof props)[N]>) => PropValue | undefined,
   ): (readonly [string, PropValue])[] =>
@@ -183,12 +184,12 @@ export function decodeProps(props: Message<'RpbBucketProps'> = {}): BucketPropsM
     })
   const hooks = hookProps.filter((name) => props[`has_${name}`] === true)
   return new Map([
-    ...sent([...numberProps, ...booleanProps], (value) => value),
+    ...decodeFields([...numberProps, ...booleanProps], (value) => value),
     ...hooks.map((name) => [name, decodeHooks(props[name])] as const),
-    ...sent(modFunProps, decodeModFun),
-    ...sent(textProps, latin1),
-    ...sent(quorumProps, decodeQuorum),
-    ...sent(['repl'], (mode) => replModes[mode]),
+    ...decodeFields(modFunProps, decodeModFun),
+    ...decodeFields(textProps, latin1),
+    ...decodeFields(quorumProps, decodeQuorum),
+    ...decodeFields(['repl'], (mode) => replModes[mode]),
   ])
 }
 

@@ -27,7 +27,7 @@ import { encodeFrame } from '../../../wire/messages.ts'
 import { RiakError } from '../../objects/requests.ts'
 import type { RiakNode } from '../../node/node.ts'
 import { CrashError, PrintedCrashError, crashText, type Stage } from '../shared/crash-text.ts'
-import { PbEntrance, answerRequest } from './pb-dispatch.ts'
+import { PbAuthenticator, dispatchRequest } from './pb-dispatch.ts'
 import type { FrameStream, Session, Handler } from './pb-session.ts'
 import type { Security } from '../../security/security.ts'
 
@@ -54,7 +54,7 @@ export class PbConnection {
   readonly #owner: ConnectionOwner
   readonly #session: Session
   /** Undefined if security was disabled when the connection opened. */
-  readonly #entrance: PbEntrance | undefined
+  readonly #authenticator: PbAuthenticator | undefined
   #decoder: FrameDecoder
   /** Responses not yet written to the socket. */
   #batch: Buffer[] = []
@@ -72,7 +72,7 @@ export class PbConnection {
   #isEnding = false
   #isClosed = false
   /** Destroys the connection if the client stops reading, or does not close after the last response. */
-  #patience: Timer | undefined
+  #closeTimer: Timer | undefined
   #heldBytes = 0
 
   constructor(socket: Connection, owner: ConnectionOwner) {
@@ -80,27 +80,28 @@ export class PbConnection {
     this.#owner = owner
     this.#session = { node: owner.node, clientId: firstClientId }
     const { security } = owner.node
-    this.#entrance = security?.isEnabled === true ? this.#guarded(security) : undefined
+    this.#authenticator =
+      security?.isEnabled === true ? this.#createAuthenticator(security) : undefined
     this.#decoder = new FrameDecoder(limits.pbFrameBytesMax)
     this.#listen(socket)
   }
 
   #listen(socket: Connection): void {
-    socket.onClose(() => this.#closed())
+    socket.onClose(() => this.#onClose())
     socket.onDrain(() => this.#onDrain())
-    socket.onData((piece) => {
+    socket.onData((chunk) => {
       try {
-        this.#onData(piece)
+        this.#onData(chunk)
       } catch (error) {
-        this.#broke(error)
+        this.#onInternalError(error)
       }
     })
   }
 
-  #guarded(security: Security): PbEntrance {
+  #createAuthenticator(security: Security): PbAuthenticator {
     const { clock, refusalMs } = this.#owner
     const { remote } = this.#socket
-    return new PbEntrance({
+    return new PbAuthenticator({
       security,
       clock,
       refusalMs,
@@ -139,25 +140,25 @@ export class PbConnection {
 
   /** Sends the reason, then closes. */
   refuse(text: string): void {
-    this.#answerError(toBytes(text))
+    this.#sendError(toBytes(text))
     this.#end()
   }
 
   destroy(): void {
     this.#socket.destroy()
-    this.#closed()
+    this.#onClose()
   }
 
-  #onData(piece: Uint8Array): void {
+  #onData(chunk: Uint8Array): void {
     // Input is still read and discarded, to detect when the client closes.
     if (this.#ignoresInput || this.#isEnding) return
     if (this.#stream !== undefined) {
       this.refuse('Cannot send another request while one is in progress')
       return
     }
-    this.#decoder.push(piece)
+    this.#decoder.push(chunk)
     if (this.#isBusy || this.#isFull) this.#pause()
-    this.#count(0)
+    this.#updateHeldBytes(0)
     this.#pump()
   }
 
@@ -183,9 +184,9 @@ export class PbConnection {
         this.#end()
         return false
       case 'too-long':
-        this.#answerError(toBytes('Invalid message packet, reason: invalid'))
+        this.#sendError(toBytes('Invalid message packet, reason: invalid'))
         this.#ignoresInput = true
-        this.#forgetUnread()
+        this.#discardInput()
         return false
       case 'frame':
         this.#handle(event.code, event.body)
@@ -194,34 +195,35 @@ export class PbConnection {
   }
 
   #handle(code: number, body: Uint8Array): void {
-    let answer: ReturnType<Handler>
+    let response: ReturnType<Handler>
     try {
-      answer =
-        this.#entrance?.answer(this.#session, code, body) ??
-        answerRequest(this.#session, code, body)
+      response =
+        this.#authenticator?.handle(this.#session, code, body) ??
+        dispatchRequest(this.#session, code, body)
     } catch (error) {
-      this.#failed('incoming', error)
-      this.#count(0)
+      this.#onRequestError('incoming', error)
+      this.#updateHeldBytes(0)
       return
     }
-    if (answer instanceof Uint8Array) {
-      this.#send(answer)
-      this.#count(0)
+    if (response instanceof Uint8Array) {
+      this.#send(response)
+      this.#updateHeldBytes(0)
       return
     }
     this.#isBusy = true
-    this.#count(body.length)
-    const answered = 'frames' in answer ? this.#sendStream(answer) : this.#awaitAnswer(answer)
-    answered.catch((error: unknown) => this.#broke(error))
+    this.#updateHeldBytes(body.length)
+    const completion =
+      'frames' in response ? this.#sendStream(response) : this.#awaitResponse(response)
+    completion.catch((error: unknown) => this.#onInternalError(error))
   }
 
-  async #awaitAnswer(answer: Promise<Buffer>): Promise<void> {
+  async #awaitResponse(response: Promise<Buffer>): Promise<void> {
     try {
-      this.#send(await answer)
+      this.#send(await response)
     } catch (error) {
-      this.#failed('incoming', error)
+      this.#onRequestError('incoming', error)
     }
-    this.#done()
+    this.#onRequestDone()
   }
 
   async #sendStream({ frames, abort }: FrameStream): Promise<void> {
@@ -240,41 +242,41 @@ export class PbConnection {
         if (this.#isFull) await new Promise<void>((drained) => (this.#drained = drained))
       }
     } catch (error) {
-      this.#failed(stage, error)
+      this.#onRequestError(stage, error)
     }
     this.#stream = undefined
     this.#abortStream = undefined
-    this.#done()
+    this.#onRequestDone()
   }
 
-  #done(): void {
+  #onRequestDone(): void {
     this.#isBusy = false
-    this.#count(0)
+    this.#updateHeldBytes(0)
     this.#flush()
     if (this.#ignoresInput) this.#end()
     else this.#pump()
   }
 
-  #failed(stage: Stage, error: unknown): void {
+  #onRequestError(stage: Stage, error: unknown): void {
     if (error instanceof RiakError) {
-      this.#answerError(toBytes(error.text))
+      this.#sendError(toBytes(error.text))
       return
     }
     // Client-triggered errors are logged at info level. Any other error is a bug.
-    const isClientsFault =
+    const isClientError =
       error instanceof CrashError ||
       error instanceof PrintedCrashError ||
       error instanceof VclockError
-    this.#owner.log.write(isClientsFault ? 'info' : 'error', 'a Protocol Buffers request crashed', {
+    this.#owner.log.write(isClientError ? 'info' : 'error', 'a Protocol Buffers request crashed', {
       remote: this.#socket.remote,
-      ...(isClientsFault ? { reason: error.message } : { error }),
+      ...(isClientError ? { reason: error.message } : { error }),
     })
-    this.#answerError(crashText(stage, error))
+    this.#sendError(crashText(stage, error))
     this.#end()
   }
 
   /** Handles a bug in this module by closing the connection instead of crashing the process. */
-  #broke(error: unknown): void {
+  #onInternalError(error: unknown): void {
     this.#owner.log.write('error', 'a Protocol Buffers connection failed', {
       remote: this.#socket.remote,
       error,
@@ -282,7 +284,7 @@ export class PbConnection {
     this.destroy()
   }
 
-  #answerError(errmsg: Uint8Array): void {
+  #sendError(errmsg: Uint8Array): void {
     this.#send(encodeFrame('RpbErrorResp', { errmsg, errcode: 0 }))
   }
 
@@ -301,13 +303,13 @@ export class PbConnection {
     this.#batchBytes = 0
     if (this.#socket.write(bytes)) return
     this.#isFull = true
-    this.#beginPatience(limits.pbStallMsMax)
+    this.#startCloseTimer(limits.pbStallMsMax)
   }
 
   #onDrain(): void {
     if (this.#isEnding || !this.#isFull) return
     this.#isFull = false
-    this.#patience?.cancel()
+    this.#closeTimer?.cancel()
     this.#drained?.()
     this.#drained = undefined
     this.#pump()
@@ -318,18 +320,18 @@ export class PbConnection {
     if (this.#isEnding || this.#isClosed) return
     this.#flush()
     this.#isEnding = true
-    this.#forgetUnread()
+    this.#discardInput()
     this.#stopStream()
     this.#resume()
     this.#socket.end()
-    this.#beginPatience(limits.pbLingerMsMax)
+    this.#startCloseTimer(limits.pbLingerMsMax)
   }
 
-  #closed(): void {
+  #onClose(): void {
     if (this.#isClosed) return
     this.#isClosed = true
     this.#isEnding = true
-    this.#patience?.cancel()
+    this.#closeTimer?.cancel()
     this.#stopStream()
     this.#owner.onHeld(-this.#heldBytes)
     this.#heldBytes = 0
@@ -343,12 +345,12 @@ export class PbConnection {
     this.#abortStream?.()
   }
 
-  #beginPatience(ms: number): void {
-    this.#patience?.cancel()
-    this.#patience = this.#owner.clock.after(ms, () => this.destroy())
+  #startCloseTimer(ms: number): void {
+    this.#closeTimer?.cancel()
+    this.#closeTimer = this.#owner.clock.after(ms, () => this.destroy())
   }
 
-  #count(bodyBytes: number): void {
+  #updateHeldBytes(bodyBytes: number): void {
     if (this.#isClosed) return
     const held = this.#decoder.heldBytes + bodyBytes
     const delta = held - this.#heldBytes
@@ -357,9 +359,9 @@ export class PbConnection {
     this.#owner.onHeld(delta)
   }
 
-  #forgetUnread(): void {
+  #discardInput(): void {
     this.#decoder = new FrameDecoder(limits.pbFrameBytesMax)
-    this.#count(0)
+    this.#updateHeldBytes(0)
   }
 
   #pause(): void {

@@ -13,7 +13,7 @@ import { functionClause, printBinary } from '../shared/crash-text.ts'
 import { counterGet, counterUpdate, dtFetch, dtUpdate } from './pb-dt-requests.ts'
 import { index } from './pb-index-requests.ts'
 import { mapReduce } from './pb-mapred-requests.ts'
-import { type Handler, read, type Session, typeOr } from './pb-session.ts'
+import { type Handler, decodeRequest, type Session, typeOrDefault } from './pb-session.ts'
 import { sleep } from '../../../kernel/async.ts'
 import { noBytes, utf8 } from '../../../kernel/bytes.ts'
 import type { Clock } from '../../../kernel/ports.ts'
@@ -61,17 +61,17 @@ const handlers: ReadonlyMap<number, Handler> = new Map(
     .map(([name, handler]) => [messageCodes[name as MessageName], handler] as const),
 )
 
-export function answerRequest(
+export function dispatchRequest(
   session: Session,
   code: number,
   body: Uint8Array,
 ): ReturnType<Handler> {
   const handler = handlers.get(code)
-  if (handler === undefined) throw refusal(code, body)
+  if (handler === undefined) throw unhandledCodeError(code, body)
   return handler(session, body)
 }
 
-function refusal(code: number, body: Uint8Array): Error {
+function unhandledCodeError(code: number, body: Uint8Array): Error {
   const request = nameOfCode(code)?.replace(/Resp$/, 'Req') ?? ''
   const service = Object.keys(services).find((name) => request in (services[name] ?? {}))
   if (service !== undefined) {
@@ -92,7 +92,7 @@ function refusal(code: number, body: Uint8Array): Error {
  * Source: basho/riak_api src/riak_api_pb_server.erl `wait_for_tls/2`, `wait_for_auth/2`.
  */
 
-export interface Entrant {
+export interface AuthContext {
   readonly security: Security
   readonly clock: Clock
   /** The delay before responding to a wrong password. */
@@ -105,19 +105,19 @@ export interface Entrant {
   refuse(text: string): void
 }
 
-const triesMax = 3
+const attemptsMax = 3
 
-export class PbEntrance {
-  readonly #entrant: Entrant
+export class PbAuthenticator {
+  readonly #context: AuthContext
   #stage: 'in' | 'plain' | 'tls' = 'plain'
   #commonName: string | undefined
-  #tries = 0
+  #failedAttempts = 0
 
-  constructor(entrant: Entrant) {
-    this.#entrant = entrant
+  constructor(context: AuthContext) {
+    this.#context = context
   }
 
-  answer(session: Session, code: number, body: Uint8Array): ReturnType<Handler> {
+  handle(session: Session, code: number, body: Uint8Array): ReturnType<Handler> {
     if (this.#stage === 'plain') {
       if (code === messageCodes.RpbStartTls) return { frames: this.#startTls() }
       throw new RiakError('Security is enabled, please STARTTLS first')
@@ -126,33 +126,33 @@ export class PbEntrance {
       if (code === messageCodes.RpbAuthReq) return this.#signIn(session, body)
       throw new RiakError('Security is enabled, please authenticate first')
     }
-    const permission = readers.get(code)?.(body)
+    const permission = permissionReaders.get(code)?.(body)
     if (permission !== undefined) session.demand?.(permission)
-    return answerRequest(session, code, body)
+    return dispatchRequest(session, code, body)
   }
 
   async *#startTls(): AsyncGenerator<Buffer, void> {
-    const startTls = await this.#entrant.prepareTls()
+    const startTls = await this.#context.prepareTls()
     yield encodeFrame('RpbStartTls', {})
     this.#commonName = await startTls()
     this.#stage = 'tls'
   }
 
   async #signIn(session: Session, body: Uint8Array): Promise<Buffer> {
-    const { security, clock, refusalMs, address } = this.#entrant
-    const { user = noBytes, password = noBytes } = read('RpbAuthReq', body)
+    const { security, clock, refusalMs, address } = this.#context
+    const { user = noBytes, password = noBytes } = decodeRequest('RpbAuthReq', body)
     const name = utf8(user)
-    const given = { user: name, password, address, commonName: this.#commonName }
-    if (await security.authenticate(given)) {
+    const credentials = { user: name, password, address, commonName: this.#commonName }
+    if (await security.authenticate(credentials)) {
       this.#stage = 'in'
       session.demand = (...permissions) => security.authorise(name, ...permissions)
       return encodeFrame('RpbAuthResp', {})
     }
     await sleep(clock, refusalMs)
-    this.#tries++
-    const refusal = 'Authentication failed'
-    if (this.#tries < triesMax) throw new RiakError(refusal)
-    this.#entrant.refuse(refusal)
+    this.#failedAttempts++
+    const message = 'Authentication failed'
+    if (this.#failedAttempts < attemptsMax) throw new RiakError(message)
+    this.#context.refuse(message)
     return Buffer.alloc(0)
   }
 }
@@ -163,7 +163,7 @@ export class PbEntrance {
  * Source: basho/riak_kv src/riak_kv_pb_*.erl, basho/riak_core src/riak_core_pb_*.erl, `decode/2`.
  */
 
-const onBuckets = {
+const bucketPermissions = {
   RpbGetReq: 'riak_kv.get',
   RpbPutReq: 'riak_kv.put',
   RpbDelReq: 'riak_kv.delete',
@@ -179,7 +179,7 @@ const onBuckets = {
   RpbResetBucketReq: 'riak_core.set_bucket',
 } as const
 
-const onTypes = {
+const typePermissions = {
   RpbListBucketsReq: 'riak_kv.list_buckets',
   RpbGetBucketTypeReq: 'riak_core.get_bucket_type',
   RpbSetBucketTypeReq: 'riak_core.set_bucket_type',
@@ -187,21 +187,24 @@ const onTypes = {
 
 type Reader = (body: Uint8Array) => Permission
 
-const readers = new Map<number, Reader>([
-  ...keysOf(onBuckets).map((message): [number, Reader] => [
+const permissionReaders = new Map<number, Reader>([
+  ...typedKeys(bucketPermissions).map((message): [number, Reader] => [
     messageCodes[message],
     (body) => {
-      const request = read(message, body)
-      const type = utf8(typeOr('type' in request ? request.type : undefined))
-      return { name: onBuckets[message], on: { type, bucket: utf8(request.bucket) } }
+      const request = decodeRequest(message, body)
+      const type = utf8(typeOrDefault('type' in request ? request.type : undefined))
+      return { name: bucketPermissions[message], on: { type, bucket: utf8(request.bucket) } }
     },
   ]),
-  ...keysOf(onTypes).map((message): [number, Reader] => [
+  ...typedKeys(typePermissions).map((message): [number, Reader] => [
     messageCodes[message],
-    (body) => ({ name: onTypes[message], on: { type: utf8(typeOr(read(message, body).type)) } }),
+    (body) => ({
+      name: typePermissions[message],
+      on: { type: utf8(typeOrDefault(decodeRequest(message, body).type)) },
+    }),
   ]),
 ])
 
-function keysOf<T extends object>(of: T): readonly (keyof T)[] {
-  return Object.keys(of) as (keyof T)[]
+function typedKeys<T extends object>(object: T): readonly (keyof T)[] {
+  return Object.keys(object) as (keyof T)[]
 }

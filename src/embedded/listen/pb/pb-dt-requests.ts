@@ -28,8 +28,8 @@ import { datatypeProps, readContext } from '../shared/data-requests.ts'
 import {
   bucketId,
   quorum,
-  read,
-  typeOr,
+  decodeRequest,
+  typeOrDefault,
   writeOptions,
   getOptions,
   type Handler,
@@ -48,25 +48,32 @@ import { atom, integer, type Term } from '../../terms/external-term.ts'
 import { latin1, noBytes, toBytes } from '../../../kernel/bytes.ts'
 
 export const dtFetch: Handler = async (session, body) => {
-  const request = read('DtFetchReq', body)
+  const request = decodeRequest('DtFetchReq', body)
   const { bucket, key } = request
   // Riak's decoder requires no field; without a type the request continues below.
   if (request.type !== undefined && isDefaultType(request.type)) {
-    const value = await fetchOld(session, request, getOptions(request))
-    return fetched('counter', value === undefined ? undefined : { kind: 'counter', value })
+    const value = await fetchLegacyCounter(session, request, getOptions(request))
+    return encodeFetchResponse(
+      'counter',
+      value === undefined ? undefined : { kind: 'counter', value },
+    )
   }
-  const datatype = datatypeOf(session, request)
+  const datatype = getBucketDatatype(session, request)
   if (datatype === undefined) throw new RiakError('`undefined` is not a supported type')
-  if (bucket === undefined || key === undefined) return fetched(datatype, undefined)
+  if (bucket === undefined || key === undefined) return encodeFetchResponse(datatype, undefined)
   const of = bucketId(request.type, bucket)
   const found = await session.node.get(of, key, getOptions(request))
-  if (found.kind !== 'found') return fetched(datatype, undefined)
+  if (found.kind !== 'found') return encodeFetchResponse(datatype, undefined)
   const { context, ...value } = readCrdtResult(found.object.values, datatype)
   const isContextWanted = request.include_context !== false
-  return fetched(datatype, value, isContextWanted ? context : undefined)
+  return encodeFetchResponse(datatype, value, isContextWanted ? context : undefined)
 }
 
-function fetched(kind: DataKind, value: CrdtResult | undefined, context?: Uint8Array): Buffer {
+function encodeFetchResponse(
+  kind: DataKind,
+  value: CrdtResult | undefined,
+  context?: Uint8Array,
+): Buffer {
   return encodeFrame('DtFetchResp', {
     context,
     type: typeNumbers[kind],
@@ -75,10 +82,11 @@ function fetched(kind: DataKind, value: CrdtResult | undefined, context?: Uint8A
 }
 
 export const dtUpdate: Handler = async (session, body) => {
-  const request = read('DtUpdateReq', body)
-  if (request.type !== undefined && isDefaultType(request.type)) return updateOld(session, request)
-  const datatype = datatypeOf(session, request)
-  const { kind, by } = operationOf(request.op)
+  const request = decodeRequest('DtUpdateReq', body)
+  if (request.type !== undefined && isDefaultType(request.type))
+    return updateLegacyCounter(session, request)
+  const datatype = getBucketDatatype(session, request)
+  const { kind, by } = requireOperation(request.op)
   if (datatype === undefined) {
     throw new RiakError('Bucket datatype `undefined` is not a supported type')
   }
@@ -91,30 +99,33 @@ export const dtUpdate: Handler = async (session, body) => {
   const newKey = request.key === undefined ? { key } : {}
   if (request.return_body !== true) return encodeFrame('DtUpdateResp', newKey)
   const { context, ...value } = readCrdtResult(object.values, datatype)
-  const seen = request.include_context === false ? {} : { context }
-  return encodeFrame('DtUpdateResp', { ...newKey, ...seen, ...encodeValue(value) })
+  const contextField = request.include_context === false ? {} : { context }
+  return encodeFrame('DtUpdateResp', { ...newKey, ...contextField, ...encodeValue(value) })
 }
 
 /** Updates a legacy counter through `DtUpdateReq`. Only increments are valid. */
-async function updateOld(session: Session, request: Message<'DtUpdateReq'>): Promise<Buffer> {
-  if (operationOf(request.op).kind !== 'counter') {
+async function updateLegacyCounter(
+  session: Session,
+  request: Message<'DtUpdateReq'>,
+): Promise<Buffer> {
+  if (requireOperation(request.op).kind !== 'counter') {
     throw new RiakError('"non-counter operation on default bucket"')
   }
   const by = request.op?.counter_op?.increment ?? 1n
   const { w, dw, pw } = request
   const options = { w: quorum(w), dw: quorum(dw), pw: quorum(pw) }
-  const value = await countOld(session, request, by, options)
+  const value = await incrementLegacyCounter(session, request, by, options)
   return encodeFrame('DtUpdateResp', request.return_body === true ? { counter_value: value } : {})
 }
 
 /** @returns undefined for a bucket without a data type. */
-function datatypeOf(
+function getBucketDatatype(
   { node }: Session,
   request: { readonly type?: Uint8Array | undefined; readonly bucket?: Uint8Array | undefined },
 ): DataKind | undefined {
   const noType = new RiakError(`Error no bucket type \`${printBinary(request.type)}\``)
   if (request.type === undefined) throw noType
-  const of = { type: typeOr(request.type), bucket: request.bucket ?? noBytes }
+  const of = { type: typeOrDefault(request.type), bucket: request.bucket ?? noBytes }
   const props = datatypeProps(node, of)
   if (props === undefined) throw noType
   if (!props.allowMult) throw new RiakError('"Bucket must be allow_mult=true"')
@@ -122,7 +133,7 @@ function datatypeOf(
 }
 
 /** @throws CrashError for an update without an operation, as in Riak. */
-function operationOf(
+function requireOperation(
   op: Message<'DtOp'> | undefined,
 ): NonNullable<ReturnType<typeof decodeOperation>> {
   const operation = op === undefined ? undefined : decodeOperation(op)
@@ -162,14 +173,14 @@ function decodeOperation(
   op: Message<'DtOp'>,
 ): { readonly kind: DataKind; readonly by: Term } | undefined {
   const { counter_op, set_op, hll_op, gset_op, map_op } = op
-  if (counter_op !== undefined) return { kind: 'counter', by: amountOf(counter_op) }
+  if (counter_op !== undefined) return { kind: 'counter', by: decodeIncrement(counter_op) }
   if (set_op !== undefined) return { kind: 'set', by: setSteps(set_op) }
   if (hll_op !== undefined) return { kind: 'hll', by: hll_op.adds ?? [] }
   if (gset_op !== undefined) return { kind: 'gset', by: gset_op.adds ?? [] }
   return map_op === undefined ? undefined : { kind: 'map', by: mapSteps(map_op, 1) }
 }
 
-function amountOf({ increment = 1n }: Message<'CounterOp'>): Term {
+function decodeIncrement({ increment = 1n }: Message<'CounterOp'>): Term {
   return integer(increment)
 }
 
@@ -199,7 +210,7 @@ function decodeFieldOperation(
 ): Term | undefined {
   switch (kind) {
     case 'counter':
-      return counter_op && amountOf(counter_op)
+      return counter_op && decodeIncrement(counter_op)
     case 'set':
       return set_op && setSteps(set_op)
     case 'register':
@@ -257,19 +268,24 @@ function encodeEntry(entry: MapEntry): Message<'MapEntry'> {
 type BucketAndKey = Pick<Message<'RpbCounterGetReq'>, 'bucket' | 'key'>
 
 export const counterGet: Handler = async (session, body) => {
-  const request = read('RpbCounterGetReq', body)
-  const value = await fetchOld(session, request, getOptions(request))
+  const request = decodeRequest('RpbCounterGetReq', body)
+  const value = await fetchLegacyCounter(session, request, getOptions(request))
   return encodeFrame('RpbCounterGetResp', value === undefined ? {} : { value })
 }
 
 export const counterUpdate: Handler = async (session, body) => {
-  const request = read('RpbCounterUpdateReq', body)
-  const value = await countOld(session, request, request.amount ?? 0n, writeOptions(request))
+  const request = decodeRequest('RpbCounterUpdateReq', body)
+  const value = await incrementLegacyCounter(
+    session,
+    request,
+    request.amount ?? 0n,
+    writeOptions(request),
+  )
   return encodeFrame('RpbCounterUpdateResp', request.returnvalue === true ? { value } : {})
 }
 
 /** @returns undefined if the counter does not exist. */
-async function fetchOld(
+async function fetchLegacyCounter(
   { node }: Session,
   { bucket, key }: BucketAndKey,
   options: NodeGetOptions,
@@ -279,7 +295,7 @@ async function fetchOld(
   return found.kind === 'found' ? readCounterValue(found.object.values, 'old') : undefined
 }
 
-async function countOld(
+async function incrementLegacyCounter(
   { node }: Session,
   { bucket, key }: BucketAndKey,
   by: bigint,

@@ -12,8 +12,8 @@ import type { Message } from '../../../wire/fields.ts'
 import { encodeFrame } from '../../../wire/messages.ts'
 import { ContinuationError, indexBatches } from '../../query/index-query.ts'
 import { RiakError, type NodeIndexQuery, type NodeIndexResult } from '../../objects/requests.ts'
-import { CrashError, unsendable, printBinary } from '../shared/crash-text.ts'
-import { bucketId, read, type FrameStream, type Handler } from './pb-session.ts'
+import { CrashError, indexFieldCrash, printBinary } from '../shared/crash-text.ts'
+import { bucketId, decodeRequest, type FrameStream, type Handler } from './pb-session.ts'
 import { latin1, noBytes } from '../../../kernel/bytes.ts'
 
 const exact = 0
@@ -24,11 +24,11 @@ const entryOverheadBytes = 12
 type Batches = ReturnType<typeof indexBatches>
 
 export const index: Handler = ({ node }, body) => {
-  const request = read('RpbIndexReq', body)
+  const request = decodeRequest('RpbIndexReq', body)
   const query = toQuery(request)
-  const batches = crashing(indexBatches(node.index(query)))
-  if (request.stream === true) return { frames: streamed(batches, query.returnTerms) }
-  return collected(batches, query.returnTerms)
+  const batches = emulateCrashes(indexBatches(node.index(query)))
+  if (request.stream === true) return { frames: streamResults(batches, query.returnTerms) }
+  return collectResults(batches, query.returnTerms)
 }
 
 function toQuery(request: Message<'RpbIndexReq'>): NodeIndexQuery {
@@ -69,17 +69,17 @@ function badContinuation(): CrashError {
 }
 
 /** Emulates Riak, which crashes on invalid continuations and on errors that are terms instead of strings. */
-async function* crashing(batches: Batches): Batches {
+async function* emulateCrashes(batches: Batches): Batches {
   try {
     yield* batches
   } catch (error) {
     if (error instanceof ContinuationError) throw badContinuation()
-    const crash = error instanceof RiakError ? unsendable(error.text) : undefined
+    const crash = error instanceof RiakError ? indexFieldCrash(error.text) : undefined
     throw crash ?? error
   }
 }
 
-async function collected(batches: Batches, isWithTerms: boolean): Promise<Buffer> {
+async function collectResults(batches: Batches, includesTerms: boolean): Promise<Buffer> {
   const all: NodeIndexResult[] = []
   let bytes = 0
   let next: Uint8Array | undefined
@@ -92,22 +92,22 @@ async function collected(batches: Batches, isWithTerms: boolean): Promise<Buffer
     // The response must fit in one message. Larger results must be streamed or paginated.
     if (bytes > limits.pbFrameBytesMax) throw new RiakError(`{too_large,${bytes}}`)
   }
-  return encodeFrame('RpbIndexResp', { ...encodeResults(all, isWithTerms), continuation: next })
+  return encodeFrame('RpbIndexResp', { ...encodeResults(all, includesTerms), continuation: next })
 }
 
-async function* streamed(batches: Batches, isWithTerms: boolean): FrameStream['frames'] {
+async function* streamResults(batches: Batches, includesTerms: boolean): FrameStream['frames'] {
   let next: Uint8Array | undefined
   for await (const { results, continuation } of batches) {
     next = continuation
-    if (results.length > 0) yield encodeFrame('RpbIndexResp', encodeResults(results, isWithTerms))
+    if (results.length > 0) yield encodeFrame('RpbIndexResp', encodeResults(results, includesTerms))
   }
   yield encodeFrame('RpbIndexResp', { continuation: next, done: true })
 }
 
 function encodeResults(
   results: readonly NodeIndexResult[],
-  isWithTerms: boolean,
+  includesTerms: boolean,
 ): Message<'RpbIndexResp'> {
-  if (!isWithTerms) return { keys: results.map(({ key }) => key) }
+  if (!includesTerms) return { keys: results.map(({ key }) => key) }
   return { results: results.map(({ term, key }) => ({ key: term ?? noBytes, value: key })) }
 }

@@ -38,11 +38,11 @@ export interface PbListener extends Listening {
 export async function startPbListener(options: PbListenerOptions): Promise<PbListener> {
   const connections = new Set<PbConnection>()
   let heldBytes = 0
-  let emptied: (() => void) | undefined
+  let onAllClosed: (() => void) | undefined
   let isFull = false
 
   /** Rejects the largest incomplete requests until the rest fit. */
-  const relieve = (): void => {
+  const shedLoad = (): void => {
     while (heldBytes > pbHeldBytesMax) {
       const largest = [...connections].reduce((a, b) =>
         b.unfinishedBytes > a.unfinishedBytes ? b : a,
@@ -60,11 +60,11 @@ export async function startPbListener(options: PbListenerOptions): Promise<PbLis
     refusalMs: options.refusalMs ?? limits.riakAuthFailureDelayMs,
     onHeld: (deltaBytes: number): void => {
       heldBytes += deltaBytes
-      if (heldBytes > pbHeldBytesMax) relieve()
+      if (heldBytes > pbHeldBytesMax) shedLoad()
     },
     onClosed: (connection: PbConnection): void => {
       connections.delete(connection)
-      if (connections.size === 0) emptied?.()
+      if (connections.size === 0) onAllClosed?.()
     },
   }
 
@@ -89,15 +89,15 @@ export async function startPbListener(options: PbListenerOptions): Promise<PbLis
   const close = async (): Promise<void> => {
     isClosing = true
     const allClosed = new Promise<void>((resolve) => {
-      emptied = resolve
+      onAllClosed = resolve
       if (connections.size === 0) resolve()
     })
     for (const connection of [...connections]) connection.finish()
-    const patience = options.clock.after(limits.pbLingerMsMax, () => {
+    const graceTimer = options.clock.after(limits.pbLingerMsMax, () => {
       for (const connection of [...connections]) connection.destroy()
     })
     await allClosed
-    patience.cancel()
+    graceTimer.cancel()
     // Last, because it closes every open connection.
     await listening.close()
   }

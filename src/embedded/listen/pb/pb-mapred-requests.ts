@@ -20,14 +20,14 @@ import { asTerms, type Rows } from '../../mapreduce/rows.ts'
 import { ListWriter, splitMixed, presentRows } from '../../mapreduce/write-results.ts'
 import { RiakError } from '../../objects/requests.ts'
 import { PrintedCrashError } from '../shared/crash-text.ts'
-import { jobPermissions, crashLine, printed } from '../shared/job-requests.ts'
-import { read, type Handler } from './pb-session.ts'
+import { jobPermissions, crashLine, formatJobTerm } from '../shared/job-requests.ts'
+import { decodeRequest, type Handler } from './pb-session.ts'
 import { latin1, noBytes } from '../../../kernel/bytes.ts'
 
 /** A message is sent when it has this size. */
 const messageBytes = 65_536
 /** The maximum number of rows per message in Erlang's external term format. */
-const termsAtOnce = 500
+const termsPerMessage = 500
 
 /** The error for link phases while security is enabled. */
 const noLinks = '"Link walking is deprecated in Riak 2.0 and is not compatible with security."'
@@ -35,11 +35,11 @@ const noLinks = '"Link walking is deprecated in Riak 2.0 and is not compatible w
 type Format = 'json' | 'terms'
 
 export const mapReduce: Handler = ({ node, demand }, body) => {
-  const { request = noBytes, content_type: type } = read('RpbMapRedReq', body)
+  const { request = noBytes, content_type: type } = decodeRequest('RpbMapRedReq', body)
   const job = { run: undefined as JobRun | undefined, isGone: false }
   const frames = async function* (): AsyncGenerator<Buffer, void> {
     try {
-      const format = formatOf(type)
+      const format = parseFormat(type)
       const turns = node.mapReduce.turns()
       await turns.next()
       const parsed = format === 'json' ? await parseJsonJob(request, turns) : parseTermJob(request)
@@ -49,9 +49,9 @@ export const mapReduce: Handler = ({ node, demand }, body) => {
         if (parsed.phases.some(({ kind }) => kind === 'link')) throw new RiakError(noLinks)
       }
       job.run = node.mapReduce.start(parsed)
-      yield* answers(job.run, format)
+      yield* streamResults(job.run, format)
     } catch (error) {
-      throw inWords(error, job.run !== undefined)
+      throw toProtocolError(error, job.run !== undefined)
     } finally {
       job.run?.abort()
     }
@@ -65,15 +65,15 @@ export const mapReduce: Handler = ({ node, demand }, body) => {
   }
 }
 
-function formatOf(type: Uint8Array | undefined): Format {
+function parseFormat(type: Uint8Array | undefined): Format {
   const name = type === undefined ? 'undefined' : latin1(type)
   if (name === 'application/json') return 'json'
   if (name === 'application/x-erlang-binary') return 'terms'
-  const given: Term = type ?? atom('undefined')
-  throw new RiakError(printed(tuple(atom('unknown_content_type'), given)))
+  const typeTerm: Term = type ?? atom('undefined')
+  throw new RiakError(formatJobTerm(tuple(atom('unknown_content_type'), typeTerm)))
 }
 
-async function* answers(run: JobRun, format: Format): AsyncGenerator<Buffer, void> {
+async function* streamResults(run: JobRun, format: Format): AsyncGenerator<Buffer, void> {
   for (;;) {
     const results = await run.next()
     if (results === undefined) break
@@ -116,37 +116,39 @@ async function* termMessages(
   { phase, rows }: JobResults,
 ): AsyncGenerator<Buffer, void> {
   const terms = asTerms(rows)
-  for (let at = 0; at < terms.length; at += termsAtOnce) {
+  for (let at = 0; at < terms.length; at += termsPerMessage) {
     if (run.turns.isExpired()) await run.turns.next()
-    const response = encodeTerm(terms.slice(at, at + termsAtOnce))
+    const response = encodeTerm(terms.slice(at, at + termsPerMessage))
     yield encodeFrame('RpbMapRedResp', { phase, response })
   }
 }
 
 /** A `RiakError` keeps the connection open, a crash ends it. */
-function inWords(error: unknown, isRunning: boolean): unknown {
-  if (error instanceof JobFailedError) return failed(error.failure)
+function toProtocolError(error: unknown, isRunning: boolean): unknown {
+  if (error instanceof JobFailedError) return failureToError(error.failure)
   if (!(error instanceof ErlangError)) return error
   const stage = isRunning ? 'stream' : 'incoming'
   return new PrintedCrashError(crashLine(`Error processing ${stage} message: `, error))
 }
 
-const sending = 'Error sending inputs: '
+const inputErrorPrefix = 'Error sending inputs: '
 
-function failed(failure: JobFailure): unknown {
+function failureToError(failure: JobFailure): unknown {
   switch (failure.kind) {
     case 'invalid-json':
-      return new RiakError(printed(tuple(atom('invalid_json'), failure.reason)))
+      return new RiakError(formatJobTerm(tuple(atom('invalid_json'), failure.reason)))
     case 'invalid':
-      return new RiakError(printed(tuple(atom(failure.part), failure.reason)))
+      return new RiakError(formatJobTerm(tuple(atom(failure.part), failure.reason)))
     case 'invalid-term':
-      return new RiakError(printed(failure.reason))
+      return new RiakError(formatJobTerm(failure.reason))
     case 'refused':
-      return new RiakError(`Phase ${printed(failure.phase)}: ${failure.text}`)
+      return new RiakError(`Phase ${formatJobTerm(failure.phase)}: ${failure.text}`)
     case 'phase':
-      return toldInJson(failure.details)
+      return toJsonError(failure.details)
     case 'inputs':
-      return new RiakError(sending + printed(failure.reason, sending.length + 1))
+      return new RiakError(
+        inputErrorPrefix + formatJobTerm(failure.reason, inputErrorPrefix.length + 1),
+      )
     case 'not-json':
     case 'missing-field':
     case 'too-large':
@@ -157,10 +159,10 @@ function failed(failure: JobFailure): unknown {
 }
 
 /** The printed term may not be UTF-8: then Riak crashes while it writes the error. */
-function toldInJson(told: Term): unknown {
+function toJsonError(details: Term): unknown {
   try {
-    return new RiakError(writeJson(told))
+    return new RiakError(writeJson(details))
   } catch (error) {
-    return inWords(error, true)
+    return toProtocolError(error, true)
   }
 }

@@ -8,8 +8,8 @@ import { functionClause, printBinary } from '../shared/crash-text.ts'
 import {
   bucketId,
   quorum,
-  read,
-  refuseEmpty,
+  decodeRequest,
+  rejectEmptyNames,
   writeOptions,
   getOptions,
   type Handler,
@@ -20,27 +20,27 @@ export const getClientId: Handler = (session) =>
   encodeFrame('RpbGetClientIdResp', { client_id: session.clientId })
 
 export const setClientId: Handler = (session, body) => {
-  const { client_id } = read('RpbSetClientIdReq', body)
+  const { client_id } = decodeRequest('RpbSetClientIdReq', body)
   // Copy the bytes, because a view would retain the whole network chunk.
   session.clientId = Uint8Array.from(client_id ?? [])
   return encodeFrame('RpbSetClientIdResp', {})
 }
 
 export const get: Handler = async (session, body) => {
-  const request = read('RpbGetReq', body)
-  refuseEmpty(request)
+  const request = decodeRequest('RpbGetReq', body)
+  rejectEmptyNames(request)
   const { bucket, key, type, if_modified } = request
   // Riak looks up a missing bucket or key like any other, and finds nothing.
   if (bucket === undefined || key === undefined) return encodeFrame('RpbGetResp', {})
   const found = await session.node.get(bucketId(type, bucket), key, getOptions(request))
   if (found.kind === 'notfound') return encodeFrame('RpbGetResp', {})
   if (found.kind === 'deleted') {
-    const answer =
+    const response =
       request.deletedvclock === true ? { vclock: encodeVclock(found.object.vclock) } : {}
-    return encodeFrame('RpbGetResp', answer)
+    return encodeFrame('RpbGetResp', response)
   }
   const vclock = encodeVclock(found.object.vclock)
-  if (if_modified !== undefined && isClock(if_modified, found.object.vclock, vclock)) {
+  if (if_modified !== undefined && matchesVclock(if_modified, found.object.vclock, vclock)) {
     return encodeFrame('RpbGetResp', { unchanged: true })
   }
   return encodeFrame('RpbGetResp', {
@@ -50,8 +50,8 @@ export const get: Handler = async (session, body) => {
 }
 
 export const put: Handler = async (session, body) => {
-  const request = read('RpbPutReq', body)
-  refuseEmpty(request)
+  const request = decodeRequest('RpbPutReq', body)
+  rejectEmptyNames(request)
   const { bucket, key, type } = request
   if (bucket === undefined) {
     throw functionClause('riak_object', 'new', `[undefined,${printBinary(key)},<<>>]`)
@@ -68,7 +68,7 @@ export const put: Handler = async (session, body) => {
 }
 
 export const del: Handler = async (session, body) => {
-  const request = read('RpbDelReq', body)
+  const request = decodeRequest('RpbDelReq', body)
   const { bucket, key, type } = request
   if (bucket === undefined || key === undefined) return encodeFrame('RpbDelResp', {})
   const options = {
@@ -82,9 +82,10 @@ export const del: Handler = async (session, body) => {
 }
 
 /** @param bytes - this node's encoding of `vclock`. Another node may encode the same clock differently. */
-function isClock(given: Uint8Array, vclock: Vclock, bytes: Uint8Array): boolean {
+function matchesVclock(clientClock: Uint8Array, vclock: Vclock, bytes: Uint8Array): boolean {
   return (
-    equalBytes(given, bytes) || equalVclocks(given.length === 0 ? [] : decodeVclock(given), vclock)
+    equalBytes(clientClock, bytes) ||
+    equalVclocks(clientClock.length === 0 ? [] : decodeVclock(clientClock), vclock)
   )
 }
 

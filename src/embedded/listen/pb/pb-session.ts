@@ -22,7 +22,7 @@ import {
 import type { RiakNode } from '../../node/node.ts'
 import { defaultType } from '../../ring/preflist.ts'
 import type { Permission } from '../../security/permissions.ts'
-import { undecodable } from '../shared/crash-text.ts'
+import { decodingCrash } from '../shared/crash-text.ts'
 
 /** Per-connection state. */
 export interface Session {
@@ -47,25 +47,27 @@ export interface FrameStream {
 export type Handler = (session: Session, body: Uint8Array) => Buffer | Promise<Buffer> | FrameStream
 
 /** Decodes the body. @throws CrashError if it is malformed, as Riak does. */
-export function read<N extends MessageName>(name: N, body: Uint8Array): Messages[N] {
+export function decodeRequest<N extends MessageName>(name: N, body: Uint8Array): Messages[N] {
   try {
     return decodeMessage(name, body)
   } catch (error) {
-    if (error instanceof MalformedMessageError) throw undecodable(name.toLowerCase(), body)
+    if (error instanceof MalformedMessageError) throw decodingCrash(name.toLowerCase(), body)
     throw error
   }
 }
 
-export function typeOr(type: Uint8Array | undefined): Uint8Array {
+export function typeOrDefault(type: Uint8Array | undefined): Uint8Array {
   return type ?? defaultType
 }
 
 export function bucketId(type: Uint8Array | undefined, bucket: Uint8Array): BucketId {
-  return { type: typeOr(type), bucket }
+  return { type: typeOrDefault(type), bucket }
 }
 
 /** @throws RiakError if the bucket, key or type is present but empty. */
-export function refuseEmpty(parts: Pick<Message<'RpbGetReq'>, 'bucket' | 'key' | 'type'>): void {
+export function rejectEmptyNames(
+  parts: Pick<Message<'RpbGetReq'>, 'bucket' | 'key' | 'type'>,
+): void {
   if (parts.bucket?.length === 0) throw new RiakError('Bucket cannot be zero-length')
   if (parts.key?.length === 0) throw new RiakError('Key cannot be zero-length')
   if (parts.type?.length === 0) throw new RiakError('Type cannot be zero-length')
@@ -74,8 +76,8 @@ export function refuseEmpty(parts: Pick<Message<'RpbGetReq'>, 'bucket' | 'key' |
 /** @returns undefined if the value is absent or `default`. */
 export function quorum(value: number | undefined): QuorumOption | undefined {
   if (value === undefined) return undefined
-  const word = decodeQuorum(value)
-  return word === 'default' ? undefined : word
+  const decoded = decodeQuorum(value)
+  return decoded === 'default' ? undefined : decoded
 }
 
 /** Returns the options common to all read requests. */
@@ -85,7 +87,7 @@ export function getOptions(request: Message<'RpbGetReq'>): NodeGetOptions {
     pr: quorum(request.pr),
     basicQuorum: request.basic_quorum,
     notFoundOk: request.notfound_ok,
-    timeoutMs: givenTimeout(request.timeout),
+    timeoutMs: normaliseTimeout(request.timeout),
     sloppyQuorum: request.sloppy_quorum,
     nVal: request.n_val,
     nodeConfirms: quorum(request.node_confirms),
@@ -102,7 +104,7 @@ export function writeOptions(request: WriteOptions): NodePutOptions {
     w: quorum(request.w),
     dw: quorum(request.dw),
     pw: quorum(request.pw),
-    timeoutMs: givenTimeout(request.timeout),
+    timeoutMs: normaliseTimeout(request.timeout),
     sloppyQuorum: request.sloppy_quorum,
     nVal: request.n_val,
     nodeConfirms: quorum(request.node_confirms),
@@ -116,6 +118,6 @@ export function writeOptions(request: WriteOptions): NodePutOptions {
 }
 
 /** A timeout of 0 is treated as unset, unlike over HTTP. */
-function givenTimeout(ms: number | undefined): number | undefined {
+function normaliseTimeout(ms: number | undefined): number | undefined {
   return ms === 0 ? undefined : ms
 }

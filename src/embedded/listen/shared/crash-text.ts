@@ -82,7 +82,7 @@ export function asCrash(error: unknown, handler: CrashedCall): CrashError {
         ['zlib', 'unzip', 1],
         ['riak_object', 'decode_vclock', 1],
       )
-    : noTerm()
+    : invalidTermError()
 }
 
 /** Erlang's printer breaks lines here. */
@@ -103,7 +103,7 @@ export function functionClause(module: string, name: string, args: string): Cras
 }
 
 /** A body that is not a valid message of its code. */
-export function undecodable(recordName: string, body: Uint8Array): CrashError {
+export function decodingCrash(recordName: string, body: Uint8Array): CrashError {
   const reason = [
     '{gpb_error,',
     ' {decoding_failure,',
@@ -115,7 +115,7 @@ export function undecodable(recordName: string, body: Uint8Array): CrashError {
 }
 
 /** The error for a vector clock or value that is not a valid Erlang term. */
-export function noTerm(): CrashError {
+export function invalidTermError(): CrashError {
   return new CrashError('badarg', ['erlang', 'binary_to_term', 1])
 }
 
@@ -131,7 +131,7 @@ const fieldErrors = [
  * @param term - printed, e.g. `{unknown_field_type,<<"foo">>}`.
  * @returns undefined for any other error.
  */
-export function unsendable(term: string): CrashError | undefined {
+export function indexFieldCrash(term: string): CrashError | undefined {
   for (const { form, indents } of fieldErrors) {
     const parts = form.exec(term)
     if (parts === null) continue

@@ -9,10 +9,10 @@ import { TermError } from '../../terms/external-term.ts'
 /** The properties that decide whether a bucket may hold data types; undefined for an unknown bucket type. */
 export function datatypeProps(
   node: RiakNode,
-  of: BucketId,
+  bucketId: BucketId,
 ): { readonly allowMult: boolean; readonly datatype: DataKind | undefined } | undefined {
   try {
-    const props = node.buckets.props(of)
+    const props = node.buckets.props(bucketId)
     const datatype = props.get('datatype')
     return {
       allowMult: props.get('allow_mult') === true,

@@ -15,7 +15,7 @@ import type { Permission, Scope } from '../../security/permissions.ts'
 const crashChars = 65_536
 
 /** Formats a term for a response, as a Latin-1 string. */
-export function printed(term: Term, column = 1): string {
+export function formatJobTerm(term: Term, column = 1): string {
   return prettyTerm(term, { column, limitChars: crashChars })
 }
 
@@ -25,9 +25,9 @@ export function crashLine(
   { class: kind, reason, stackTerms }: ErlangError,
 ): string {
   const head = `${prefix}${kind}:`
-  const line = `${head}${printed(reason, head.length + 1)}:`
+  const line = `${head}${formatJobTerm(reason, head.length + 1)}:`
   const column = line.length - line.lastIndexOf('\n')
-  return line + printed(stackTerms, column)
+  return line + formatJobTerm(stackTerms, column)
 }
 
 /*
@@ -41,13 +41,13 @@ export function jobPermissions({ inputs }: Job): readonly Permission[] {
   switch (inputs.kind) {
     case 'bucket':
     case 'filtered':
-      return both('riak_kv.list_keys', scopeOf(inputs.of))
+      return withMapReduce('riak_kv.list_keys', toScope(inputs.of))
     case 'index':
-      return both('riak_kv.index', scopeOf(inputs.of))
+      return withMapReduce('riak_kv.index', toScope(inputs.of))
     case 'keys': {
       const scopes = inputs.list.flatMap((input) => {
         const at = parseMapTarget(input)?.at
-        return at === undefined ? [] : [[JSON.stringify(scopeOf(at)), scopeOf(at)] as const]
+        return at === undefined ? [] : [[JSON.stringify(toScope(at)), toScope(at)] as const]
       })
       return [...new Map(scopes).values()].map((on) => ({ name: mapReduce, on }))
     }
@@ -58,13 +58,13 @@ export function jobPermissions({ inputs }: Job): readonly Permission[] {
   }
 }
 
-function both(name: string, on: Scope): readonly Permission[] {
+function withMapReduce(name: string, on: Scope): readonly Permission[] {
   return [
     { name, on },
     { name: mapReduce, on },
   ]
 }
 
-function scopeOf({ type, bucket }: JobBucket): Scope {
+function toScope({ type, bucket }: JobBucket): Scope {
   return { type: utf8(type), bucket: utf8(bucket) }
 }

@@ -1,6 +1,11 @@
 import { describe, expect, test } from 'vitest'
 
-import { createLab, type LabNodes, type LabText, type LabVerb } from '../../laboratory/lab-app.ts'
+import {
+  createLab,
+  type LabNodes,
+  type LabText,
+  type LabOperation,
+} from '../../laboratory/lab-app.ts'
 
 interface Sent {
   readonly method?: string
@@ -9,7 +14,7 @@ interface Sent {
 }
 
 function openLab() {
-  const acts: [LabVerb, readonly string[]][] = []
+  const acts: [LabOperation, readonly string[]][] = []
   const text: LabText = { body: 'text', revision: 'r', merge: 'none', clashes: [] }
   const nodes: LabNodes = {
     look: async () => ({ nodes: [], owners: [], isReady: true, replicas: [] }),

@@ -2,22 +2,23 @@ import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { clusterCookie, ownCookieFile } from '../../laboratory/place.ts'
-import { nodeNamed, portsOf } from '../../commands/node-file.ts'
+import { clusterCookie, defaultCookieFile } from '../../laboratory/lab-folder.ts'
+import { parseNodeName, getNodePorts } from '../../commands/node-file.ts'
 import { seededRandom } from '../../../simulator/world/seeded-random.ts'
 
 describe('nodes of a laboratory', () => {
   test('one node has three names', () => {
     for (const name of ['2', 'dev2', 'dev2@127.0.0.1'])
-      expect(nodeNamed(name)).toBe('dev2@127.0.0.1')
-    expect(nodeNamed('riak@host.example')).toBe('riak@host.example')
-    for (const name of ['', '../x', 'dev 2', '2@']) expect(() => nodeNamed(name)).toThrow(/no node/)
+      expect(parseNodeName(name)).toBe('dev2@127.0.0.1')
+    expect(parseNodeName('riak@host.example')).toBe('riak@host.example')
+    for (const name of ['', '../x', 'dev 2', '2@'])
+      expect(() => parseNodeName(name)).toThrow(/no node/)
   })
 
   test('ports follow from the number, as those of Riak development releases', () => {
-    expect(portsOf(8_000, 'dev1@127.0.0.1')).toEqual({ pb: 8_017, http: 8_018, peers: 8_019 })
-    expect(portsOf(8_000, 'dev5@127.0.0.1')).toEqual({ pb: 8_057, http: 8_058, peers: 8_059 })
-    expect(portsOf(8_000, 'riak@127.0.0.1')).toBeUndefined()
+    expect(getNodePorts(8_000, 'dev1@127.0.0.1')).toEqual({ pb: 8_017, http: 8_018, peers: 8_019 })
+    expect(getNodePorts(8_000, 'dev5@127.0.0.1')).toEqual({ pb: 8_057, http: 8_058, peers: 8_059 })
+    expect(getNodePorts(8_000, 'riak@127.0.0.1')).toBeUndefined()
   })
 })
 
@@ -35,7 +36,7 @@ describe('the cookie of a cluster', () => {
     const [one, two] = await Promise.all(both)
     expect(one).toEqual(two)
     expect(await clusterCookie(folder, undefined, seededRandom(3))).toEqual(one)
-    expect(statSync(ownCookieFile(folder)).mode & 0o777).toBe(0o600)
+    expect(statSync(defaultCookieFile(folder)).mode & 0o777).toBe(0o600)
   })
 
   test('from a file: one that is missing or too short is named', async () => {

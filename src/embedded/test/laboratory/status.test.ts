@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import type { NodeReport, SeenNode } from '../../commands/node-report.ts'
+import type { NodeReport, DiscoveredNode } from '../../commands/node-report.ts'
 import { drawNodes } from '../../laboratory/status.ts'
 
 const names = [1, 2, 3, 4, 5].map((id) => `dev${id}@127.0.0.1`)
 const shares = [13, 13, 13, 13, 12]
 
-function nodeAt(id: number, told: Partial<NodeReport> = {}): SeenNode {
+function nodeAt(id: number, told: Partial<NodeReport> = {}): DiscoveredNode {
   const name = names[id - 1] ?? ''
   const report: NodeReport = {
     name,
@@ -34,12 +34,12 @@ function nodeAt(id: number, told: Partial<NodeReport> = {}): SeenNode {
   return { name, state: 'up', file, report }
 }
 
-const without = (state: 'down' | 'paused', id: number): SeenNode => {
+const without = (state: 'down' | 'paused', id: number): DiscoveredNode => {
   const { name, file } = nodeAt(id)
   return { name, state, file: state === 'down' ? undefined : file, report: undefined }
 }
 
-const draw = (nodes: readonly SeenNode[]): readonly string[] =>
+const draw = (nodes: readonly DiscoveredNode[]): readonly string[] =>
   drawNodes(nodes, (words) => `ringpost riak ${words}`)
 
 describe('riak status', () => {

@@ -3,8 +3,8 @@ import { createServer, type AddressInfo, type Server } from 'node:net'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { readEnvironment } from '../../../bootstrap/environment.ts'
 import { isPaused } from '../../laboratory/node-process.ts'
-import { emptyNode, healNodes, partitionNodes, wipeNode } from '../../laboratory/verbs.ts'
-import type { Laboratory } from '../../commands/host.ts'
+import { emptyNode, healNodes, partitionNodes, wipeNode } from '../../laboratory/operations.ts'
+import type { NodeCommandContext } from '../../commands/host.ts'
 import { writeNodeFile } from '../../commands/node-file.ts'
 import { freshFolder } from '../../../../test/support/program.ts'
 
@@ -46,7 +46,7 @@ async function standIn(name: string, pid: number): Promise<void> {
   })
 }
 
-const laboratory = (): Laboratory => ({
+const laboratory = (): NodeCommandContext => ({
   environment: readEnvironment({ RINGPOST_DATA: folder.path }),
   machine: undefined as never,
   terminal: undefined as never,

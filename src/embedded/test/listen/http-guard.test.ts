@@ -1,7 +1,7 @@
 /** A node on loopback answers the programs of this machine, and no page in its browser. */
 
 import { describe, expect, test } from 'vitest'
-import { refusalOf } from '../../listen/http/http-listener.ts'
+import { checkRequestOrigin } from '../../listen/http/http-listener.ts'
 import { parseRequest } from '../../listen/http/http-request.ts'
 
 function refusal(headers: Record<string, string>, listeningAt = '127.0.0.1', isSecure = false) {
@@ -14,7 +14,7 @@ function refusal(headers: Record<string, string>, listeningAt = '127.0.0.1', isS
     isSecure,
     onAbort: () => undefined,
   }
-  return refusalOf(parseRequest(raw), listeningAt)
+  return checkRequestOrigin(parseRequest(raw), listeningAt)
 }
 
 describe('the Host header', () => {

@@ -3,7 +3,7 @@
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { decodeVclock } from '../../objects/vclock.ts'
-import { etagOf } from '../../listen/http/http-object-body.ts'
+import { computeObjectEtag } from '../../listen/http/http-object-body.ts'
 import type { ObjectValue } from '../../objects/riak-object.ts'
 import type { Message } from '../../../wire/fields.ts'
 import { decodeMessage, encodeFrame } from '../../../wire/messages.ts'
@@ -401,7 +401,7 @@ describe('conditions', () => {
     const bytes = Buffer.from('a85hYGBgzGDKBVI83IdVQvWM2F0ZGNSFM5gSmfJYGYqSKp7wZQEA', 'base64')
     const vclock = decodeVclock(bytes)
     const values = [{} as ObjectValue, {} as ObjectValue]
-    expect(etagOf({ vclock, values })).toBe('3pTOw2WXAVlh6UQODSB4Jq')
+    expect(computeObjectEtag({ vclock, values })).toBe('3pTOw2WXAVlh6UQODSB4Jq')
   })
 })
 

@@ -11,30 +11,33 @@ import { createInterface } from 'node:readline/promises'
 import { wipeDisk } from '../node/wipe-disk.ts'
 import { pluralise } from '../../kernel/text.ts'
 import { CommandError } from '../../terminal/command-error.ts'
-import type { Laboratory } from '../commands/host.ts'
+import type { NodeCommandContext } from '../commands/host.ts'
 import {
   levelFolder,
   readNodeFiles,
   shortName,
   type NodeFile,
-  nodeNamed,
+  parseNodeName,
 } from '../commands/node-file.ts'
-import { askNode } from '../commands/riak-admin.ts'
+import { sendNodeCommand } from '../commands/riak-admin.ts'
 import { formatCliCommand } from '../../terminal/terminal.ts'
 import {
-  endNode,
+  terminateNode,
   findNode,
   isPaused,
   signalNode,
   spawnNode,
-  whenUp,
+  waitForNodeStart,
   type StartSettings,
 } from './node-process.ts'
-import { nodeCommand, readSettings } from './place.ts'
+import { nodeCommand, readSettings } from './lab-folder.ts'
 
 /** @throws CommandError (1) if the node is not running. */
-async function running({ environment }: Laboratory, text: string): Promise<NodeFile> {
-  const name = nodeNamed(text)
+async function requireRunningNode(
+  { environment }: NodeCommandContext,
+  text: string,
+): Promise<NodeFile> {
+  const name = parseNodeName(text)
   const file = await findNode(environment.dataFolder, name)
   if (file !== undefined) return file
   throw new CommandError(
@@ -44,16 +47,16 @@ async function running({ environment }: Laboratory, text: string): Promise<NodeF
 }
 
 /** @throws CommandError (1) if the node runs inside a blog server, which the fault would also stop. */
-function assertOwn({ name, program, pid }: NodeFile): void {
+function assertLabNode({ name, program, pid }: NodeFile): void {
   if (program === 'ringpost riak start') return
   throw new CommandError(
     `${shortName(name)} is part of ${program} (process ${pid}), not a lab node: stop that process first`,
   )
 }
 
-async function breakable(lab: Laboratory, text: string): Promise<NodeFile> {
-  const file = await running(lab, text)
-  assertOwn(file)
+async function requireLabNode(lab: NodeCommandContext, text: string): Promise<NodeFile> {
+  const file = await requireRunningNode(lab, text)
+  assertLabNode(file)
   return file
 }
 
@@ -62,12 +65,12 @@ async function breakable(lab: Laboratory, text: string): Promise<NodeFile> {
  * @param options.isAlone - with an empty disk, do not rejoin the previous cluster, as in Riak.
  */
 export async function startNode(
-  lab: Laboratory,
+  lab: NodeCommandContext,
   text: string,
-  how: { readonly isAlone: boolean } = { isAlone: false },
+  options: { readonly isAlone: boolean } = { isAlone: false },
 ): Promise<void> {
   const { dataFolder } = lab.environment
-  const name = nodeNamed(text)
+  const name = parseNodeName(text)
   if ((await findNode(dataFolder, name)) !== undefined) {
     throw new CommandError(`${shortName(name)} is already running`)
   }
@@ -77,13 +80,17 @@ export async function startNode(
       `no lab was started on ${dataFolder}: ${formatCliCommand('riak start --nodes 5')}`,
     )
   }
-  await startWith(lab, name, { ...settings, ...how })
+  await startWith(lab, name, { ...settings, ...options })
 }
 
-async function startWith(lab: Laboratory, name: string, settings: StartSettings): Promise<void> {
+async function startWith(
+  lab: NodeCommandContext,
+  name: string,
+  settings: StartSettings,
+): Promise<void> {
   const { dataFolder } = lab.environment
   const child = await spawnNode(dataFolder, name, settings)
-  const { pid } = await whenUp(dataFolder, name, child)
+  const { pid } = await waitForNodeStart(dataFolder, name, child)
   lab.terminal.print(`${shortName(name)} is up (process ${pid})`)
 }
 
@@ -92,125 +99,135 @@ async function startWith(lab: Laboratory, name: string, settings: StartSettings)
  *
  * @returns undefined if it is not running. @throws CommandError if it has no data or belongs to a blog server.
  */
-async function endForWipe(lab: Laboratory, name: string): Promise<NodeFile | undefined> {
+async function killBeforeWipe(
+  lab: NodeCommandContext,
+  name: string,
+): Promise<NodeFile | undefined> {
   const { dataFolder } = lab.environment
   const file = await findNode(dataFolder, name)
   if (file === undefined) {
     if (existsSync(levelFolder(dataFolder, name))) return undefined
     throw new CommandError(`${shortName(name)} has no data in ${dataFolder}`)
   }
-  assertOwn(file)
-  await endNode(file, 'SIGKILL')
+  assertLabNode(file)
+  await terminateNode(file, 'SIGKILL')
   return file
 }
 
 /** Restarts a node after a wipe. A node that was started individually keeps its ports. */
-async function startAgain(lab: Laboratory, file: NodeFile, isAlone: boolean): Promise<void> {
+async function restartNode(
+  lab: NodeCommandContext,
+  file: NodeFile,
+  isAlone: boolean,
+): Promise<void> {
   const settings = await readSettings(lab.environment.dataFolder)
-  const alone = { basePort: file, timers: 'riak', sync: true, javascript: true } as const
-  await startWith(lab, file.name, { ...(settings ?? alone), isAlone })
+  const defaults = { basePort: file, timers: 'riak', sync: true, javascript: true } as const
+  await startWith(lab, file.name, { ...(settings ?? defaults), isAlone })
 }
 
 /** Also allowed for the node inside a blog server, because a graceful shutdown loses no data. */
-export async function stopNode(lab: Laboratory, text: string): Promise<void> {
-  const file = await running(lab, text)
-  await endNode(file, 'SIGTERM')
+export async function stopNode(lab: NodeCommandContext, text: string): Promise<void> {
+  const file = await requireRunningNode(lab, text)
+  await terminateNode(file, 'SIGTERM')
   lab.terminal.print(`${shortName(file.name)} has stopped`)
 }
 
 /** Sends SIGKILL, so the node cannot notify its peers. */
-export async function killNode(lab: Laboratory, text: string): Promise<void> {
-  const file = await breakable(lab, text)
-  await endNode(file, 'SIGKILL')
+export async function killNode(lab: NodeCommandContext, text: string): Promise<void> {
+  const file = await requireLabNode(lab, text)
+  await terminateNode(file, 'SIGKILL')
   lab.terminal.print(`${shortName(file.name)} was killed`)
 }
 
 /** Sends SIGSTOP. The node's connections stay open, but it does not respond. */
-export async function pauseNode(lab: Laboratory, text: string): Promise<void> {
-  const file = await breakable(lab, text)
+export async function pauseNode(lab: NodeCommandContext, text: string): Promise<void> {
+  const file = await requireLabNode(lab, text)
   signalNode(file, 'SIGSTOP')
   const node = shortName(file.name)
   const resume = nodeCommand(lab.environment.dataFolder, `resume ${node}`)
   lab.terminal.print(`${node} is paused. To resume it: ${resume}`)
 }
 
-export async function resumeNode(lab: Laboratory, text: string): Promise<void> {
-  const file = await running(lab, text)
+export async function resumeNode(lab: NodeCommandContext, text: string): Promise<void> {
+  const file = await requireRunningNode(lab, text)
   signalNode(file, 'SIGCONT')
   lab.terminal.print(`${shortName(file.name)} has resumed`)
 }
 
 /** Deletes all objects of a node, but not its ring. A running one is restarted. */
-export async function wipeNode(lab: Laboratory, text: string): Promise<void> {
+export async function wipeNode(lab: NodeCommandContext, text: string): Promise<void> {
   const { environment, machine, terminal } = lab
-  const name = nodeNamed(text)
-  const file = await endForWipe(lab, name)
+  const name = parseNodeName(text)
+  const file = await killBeforeWipe(lab, name)
   const disk = await machine.openDisk(levelFolder(environment.dataFolder, name), 'command')
   const count = await wipeDisk(disk).finally(() => disk.close())
   terminal.print(`${shortName(name)} was wiped (${pluralise(count, 'record')})`)
-  if (file !== undefined) await startAgain(lab, file, false)
+  if (file !== undefined) await restartNode(lab, file, false)
 }
 
 /** Deletes all of a node's storage, including its ring, and starts it as a standalone node. */
-export async function emptyNode(lab: Laboratory, text: string): Promise<void> {
+export async function emptyNode(lab: NodeCommandContext, text: string): Promise<void> {
   const { dataFolder } = lab.environment
-  const name = nodeNamed(text)
-  const file = await endForWipe(lab, name)
+  const name = parseNodeName(text)
+  const file = await killBeforeWipe(lab, name)
   await rm(levelFolder(dataFolder, name), { recursive: true, force: true })
   lab.terminal.print(`${shortName(name)} was wiped, including its ring`)
   if (file === undefined) await startNode(lab, text, { isAlone: true })
-  else await startAgain(lab, file, true)
+  else await restartNode(lab, file, true)
 }
 
 /** @param text - the comma-separated nodes on one side. `others` defaults to all remaining nodes. */
 export async function partitionNodes(
-  lab: Laboratory,
+  lab: NodeCommandContext,
   text: string,
   others: string | undefined,
 ): Promise<void> {
   const files = await readNodeFiles(lab.environment.dataFolder)
-  const sideOf = (names: string): readonly string[] =>
+  const parseSide = (names: string): readonly string[] =>
     names
       .split(',')
       .filter((name) => name !== '')
-      .map(nodeNamed)
-  const left = sideOf(text)
+      .map(parseNodeName)
+  const left = parseSide(text)
   const all = files.map(({ name }) => name)
-  const right = others === undefined ? all.filter((name) => !left.includes(name)) : sideOf(others)
+  const right =
+    others === undefined ? all.filter((name) => !left.includes(name)) : parseSide(others)
   const unknown = [...left, ...right].find((name) => !all.includes(name))
   if (unknown !== undefined) throw new CommandError(`${shortName(unknown)} is not running`)
   if (left.length === 0 || right.length === 0 || left.some((name) => right.includes(name))) {
     throw new CommandError('a partition has two sides: partition 1,2 -- 3,4,5', 2)
   }
   // Check every node first, so that the partition is not applied partially.
-  for (const name of [...left, ...right]) await assertAwake(lab, name)
+  for (const name of [...left, ...right]) await assertNotPaused(lab, name)
   await Promise.all([
-    ...left.map((name) => tellNode(lab, name, 'cut', ...right)),
-    ...right.map((name) => tellNode(lab, name, 'cut', ...left)),
+    ...left.map((name) => sendLabCommand(lab, name, 'cut', ...right)),
+    ...right.map((name) => sendLabCommand(lab, name, 'cut', ...left)),
   ])
   const show = (side: readonly string[]): string => side.map(shortName).join(', ')
   lab.terminal.print(`no connection between ${show(left)} and ${show(right)}`)
 }
 
 /** Removes all network partitions and added latency. */
-export async function healNodes(lab: Laboratory): Promise<void> {
+export async function healNodes(lab: NodeCommandContext): Promise<void> {
   const files = await readNodeFiles(lab.environment.dataFolder)
   if (files.length === 0)
     throw new CommandError(`no node is running on ${lab.environment.dataFolder}`)
   // A failure on one node must not prevent healing the others.
-  const told = await Promise.allSettled(files.map(({ name }) => tellNode(lab, name, 'heal')))
-  for (const answer of told) if (answer.status === 'rejected') throw answer.reason
+  const results = await Promise.allSettled(
+    files.map(({ name }) => sendLabCommand(lab, name, 'heal')),
+  )
+  for (const result of results) if (result.status === 'rejected') throw result.reason
   lab.terminal.print('all connections are restored')
 }
 
-export async function lagNode(lab: Laboratory, text: string, ms: number): Promise<void> {
-  const { name } = await running(lab, text)
-  await tellNode(lab, name, 'lag', String(ms))
+export async function lagNode(lab: NodeCommandContext, text: string, ms: number): Promise<void> {
+  const { name } = await requireRunningNode(lab, text)
+  await sendLabCommand(lab, name, 'lag', String(ms))
   lab.terminal.print(`messages to and from ${shortName(name)} are delayed by ${ms} ms`)
 }
 
 /** @throws CommandError (1) if the node is paused, because it would not respond. */
-async function assertAwake({ environment }: Laboratory, name: string): Promise<void> {
+async function assertNotPaused({ environment }: NodeCommandContext, name: string): Promise<void> {
   const file = await findNode(environment.dataFolder, name)
   if (file === undefined || !(await isPaused(file))) return
   const node = shortName(name)
@@ -218,28 +235,36 @@ async function assertAwake({ environment }: Laboratory, name: string): Promise<v
   throw new CommandError(`${node} is paused: run ${resume} first`)
 }
 
-async function tellNode(lab: Laboratory, name: string, ...words: readonly string[]): Promise<void> {
+async function sendLabCommand(
+  lab: NodeCommandContext,
+  name: string,
+  ...args: readonly string[]
+): Promise<void> {
   const { dataFolder } = lab.environment
-  await assertAwake(lab, name)
-  const answer = await askNode(dataFolder, ['laboratory', ...words], undefined, name)
-  if (answer?.exitCode !== 0) throw new CommandError(`${shortName(name)} is not responding`)
+  await assertNotPaused(lab, name)
+  const result = await sendNodeCommand(dataFolder, ['laboratory', ...args], undefined, name)
+  if (result?.exitCode !== 0) throw new CommandError(`${shortName(name)} is not responding`)
 }
 
 /** Runs each line of standard input as a `riak-admin` command. */
-export async function attachTo(lab: Laboratory, text: string): Promise<void> {
-  const { name } = await running(lab, text)
-  const isTyped = process.stdin.isTTY
-  if (isTyped) lab.terminal.tell(`riak-admin on ${name}; press Ctrl-D to exit`)
-  const lines = createInterface({ input: process.stdin, output: process.stderr, terminal: isTyped })
-  lines.setPrompt(isTyped ? `(${name})> ` : '')
+export async function attachTo(lab: NodeCommandContext, text: string): Promise<void> {
+  const { name } = await requireRunningNode(lab, text)
+  const isInteractive = process.stdin.isTTY
+  if (isInteractive) lab.terminal.tell(`riak-admin on ${name}; press Ctrl-D to exit`)
+  const lines = createInterface({
+    input: process.stdin,
+    output: process.stderr,
+    terminal: isInteractive,
+  })
+  lines.setPrompt(isInteractive ? `(${name})> ` : '')
   lines.prompt()
   for await (const line of lines) {
     const argv = line.trim().split(/\s+/)
     if (line.trim() === 'exit' || line.trim() === 'q().') break
     if (argv[0] !== '') {
-      const tell = (output: string): void => lab.terminal.print(output.trimEnd())
-      const answer = await askNode(lab.environment.dataFolder, argv, tell, name)
-      lab.terminal.print(answer?.stdout.trimEnd() ?? `${shortName(name)} is not responding`)
+      const print = (output: string): void => lab.terminal.print(output.trimEnd())
+      const result = await sendNodeCommand(lab.environment.dataFolder, argv, print, name)
+      lab.terminal.print(result?.stdout.trimEnd() ?? `${shortName(name)} is not responding`)
     }
     lines.prompt()
   }

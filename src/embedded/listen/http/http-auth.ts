@@ -13,38 +13,38 @@ import type { HttpResponse } from '../../../kernel/ports.ts'
 import type { RiakNode } from '../../node/node.ts'
 import type { Permission } from '../../security/permissions.ts'
 import { PermissionError } from '../../security/security.ts'
-import { answer, statusPage } from './http-reply.ts'
+import { buildResponse, statusPage } from './http-reply.ts'
 import type { ParsedRequest } from './http-request.ts'
 
 /** @throws PermissionError */
-export type Demand = (...permissions: readonly Permission[]) => void
+export type Authorise = (...permissions: readonly Permission[]) => void
 
 /** @returns an error response, or a function that checks further permissions. */
-export async function enter(
+export async function authenticateRequest(
   { security }: RiakNode,
   request: ParsedRequest,
-): Promise<HttpResponse | Demand> {
-  const need = needOf(request)
-  if (security?.isEnabled !== true || need === 'nothing') return () => undefined
+): Promise<HttpResponse | Authorise> {
+  const requirement = getRequirement(request)
+  if (security?.isEnabled !== true || requirement === 'nothing') return () => undefined
   if (request.raw.isSecure !== true) {
     const advice =
       'Security is enabled and Riak does not accept credentials over HTTP. Try HTTPS instead.'
-    return answer(426, [], toBytes(advice))
+    return buildResponse(426, [], toBytes(advice))
   }
   const { remote } = request.raw
-  const given = credentials(request.header('authorization'))
+  const login = parseBasicAuth(request.header('authorization'))
   const address = remote.slice(0, remote.lastIndexOf(':'))
   // Riak accepts client certificates over Protocol Buffers only.
-  const isRight =
-    given !== undefined &&
-    (await security.authenticate({ ...given, address, commonName: undefined }))
-  if (!isRight) return statusPage(401, [['WWW-Authenticate', 'Basic realm="Riak"']])
-  if (need === 'links') return forbidden(noLinks)
-  const demand: Demand = (...permissions) => security.authorise(given.user, ...permissions)
-  if (need === 'user') return demand
+  const isAuthenticated =
+    login !== undefined &&
+    (await security.authenticate({ ...login, address, commonName: undefined }))
+  if (!isAuthenticated) return statusPage(401, [['WWW-Authenticate', 'Basic realm="Riak"']])
+  if (requirement === 'links') return forbidden(noLinks)
+  const authorise: Authorise = (...permissions) => security.authorise(login.user, ...permissions)
+  if (requirement === 'user') return authorise
   try {
-    demand(need)
-    return demand
+    authorise(requirement)
+    return authorise
   } catch (error) {
     if (error instanceof PermissionError) return forbidden(error.text)
     throw error
@@ -52,24 +52,24 @@ export async function enter(
 }
 
 export function forbidden(text: string): HttpResponse {
-  return answer(403, [['Content-Type', 'text/plain']], toBytes(text))
+  return buildResponse(403, [['Content-Type', 'text/plain']], toBytes(text))
 }
 
 const noLinks = `Link walking is deprecated in Riak 2.0 and is not compatible with\n${' '.repeat(45)}security.`
 
-function credentials(
+function parseBasicAuth(
   header = '',
 ): { readonly user: string; readonly password: Uint8Array } | undefined {
-  const [, packed = ''] = /^Basic ([\w+/=]+)$/.exec(header) ?? []
-  const both = Buffer.from(packed, 'base64')
-  const colon = both.indexOf(':')
+  const [, encoded = ''] = /^Basic ([\w+/=]+)$/.exec(header) ?? []
+  const decoded = Buffer.from(encoded, 'base64')
+  const colon = decoded.indexOf(':')
   if (colon === -1) return undefined
-  return { user: both.subarray(0, colon).toString(), password: both.subarray(colon + 1) }
+  return { user: decoded.subarray(0, colon).toString(), password: decoded.subarray(colon + 1) }
 }
 
-type Need = Permission | 'links' | 'nothing' | 'user'
+type Requirement = Permission | 'links' | 'nothing' | 'user'
 
-function needOf(request: ParsedRequest): Need {
+function getRequirement(request: ParsedRequest): Requirement {
   const { segments } = request.target
   const { length } = segments
   const [first] = segments
@@ -88,21 +88,21 @@ function needOf(request: ParsedRequest): Need {
   const bucketAt = isTyped ? 3 : 1
   if (length <= bucketAt) return { name: 'riak_kv.list_buckets', on: { type } }
   const on = { type, bucket: name(bucketAt) }
-  const isOld = first === 'riak'
+  const isLegacy = first === 'riak'
   // `/riak/B/K` is `/buckets/B/keys/K`.
-  const what = isOld ? oldMeaning(request) : segments[bucketAt + 1]
-  const keyAt = isOld ? 2 : bucketAt + 2
-  if (what === 'props')
+  const resource = isLegacy ? legacyResource(request) : segments[bucketAt + 1]
+  const keyAt = isLegacy ? 2 : bucketAt + 2
+  if (resource === 'props')
     return { name: isRead ? 'riak_core.get_bucket' : 'riak_core.set_bucket', on }
-  if (what === 'index') return { name: 'riak_kv.index', on }
-  if (what === 'keys' && length > keyAt + 1) return 'links'
-  if (what === 'keys' && length === keyAt && isRead) return { name: 'riak_kv.list_keys', on }
+  if (resource === 'index') return { name: 'riak_kv.index', on }
+  if (resource === 'keys' && length > keyAt + 1) return 'links'
+  if (resource === 'keys' && length === keyAt && isRead) return { name: 'riak_kv.list_keys', on }
   if (request.method === 'DELETE') return { name: 'riak_kv.delete', on }
   return { name: isRead ? 'riak_kv.get' : 'riak_kv.put', on }
 }
 
 /** `/riak/B` returns properties, unless keys are requested. */
-function oldMeaning(request: ParsedRequest): 'keys' | 'props' {
+function legacyResource(request: ParsedRequest): 'keys' | 'props' {
   const isBucket = request.target.segments.length === 2 && request.method !== 'POST'
   const keys = request.parameter('keys') ?? ''
   return isBucket && !['stream', 'true'].includes(keys) ? 'props' : 'keys'

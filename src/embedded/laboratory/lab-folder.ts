@@ -14,7 +14,7 @@ import {
   readNodeFiles,
   riakFolder,
   type NodeFile,
-  writeWhole,
+  writeJsonAtomically,
 } from '../commands/node-file.ts'
 import { CommandError } from '../../terminal/command-error.ts'
 import { defaultDataFolder, getConfiguredDataFolder } from '../../terminal/variables.ts'
@@ -25,13 +25,13 @@ import { explainFolderError } from '../../terminal/folder-errors.ts'
 import type { Random } from '../../kernel/ports.ts'
 import { tryParseJson } from '../../kernel/json.ts'
 
-const ownFolder = './lab'
+const labFolder = './lab'
 
 /** Returns the folder for `riak start --nodes`, or undefined if RINGPOST_DATA is set. */
 export async function folderToStart(): Promise<string | undefined> {
   if (getConfiguredDataFolder() !== undefined) return undefined
   return (await readSettings(resolve(defaultDataFolder))) === undefined
-    ? ownFolder
+    ? labFolder
     : defaultDataFolder
 }
 
@@ -43,19 +43,20 @@ export async function folderToStart(): Promise<string | undefined> {
  * @returns undefined if RINGPOST_DATA is set.
  */
 export async function folderOfNodes(
-  isMeant: (file: NodeFile) => boolean = () => true,
+  matches: (file: NodeFile) => boolean = () => true,
 ): Promise<string | undefined> {
   const folder = await folderToStart()
-  if (folder !== ownFolder || !existsSync(riakFolder(ownFolder))) return folder && defaultDataFolder
-  const isOwn = (await runsIn(ownFolder)) || !(await runsIn(defaultDataFolder, isMeant))
-  return isOwn ? ownFolder : defaultDataFolder
+  if (folder !== labFolder || !existsSync(riakFolder(labFolder))) return folder && defaultDataFolder
+  const isLab =
+    (await hasRunningNode(labFolder)) || !(await hasRunningNode(defaultDataFolder, matches))
+  return isLab ? labFolder : defaultDataFolder
 }
 
-async function runsIn(
+async function hasRunningNode(
   folder: string,
-  isMeant: (file: NodeFile) => boolean = () => true,
+  matches: (file: NodeFile) => boolean = () => true,
 ): Promise<boolean> {
-  return (await readNodeFiles(resolve(folder))).some(isMeant)
+  return (await readNodeFiles(resolve(folder))).some(matches)
 }
 
 /**
@@ -70,10 +71,10 @@ export async function adminEnvironment(
   if (environment.riakNodes !== undefined || argv[0] === '--ready-file') return environment
   const folder = await folderOfNodes()
   if (folder === undefined) return environment
-  if (folder === ownFolder && (await runsIn(defaultDataFolder))) {
+  if (folder === labFolder && (await hasRunningNode(defaultDataFolder))) {
     throw new CommandError(
-      `a blog is running on ${defaultDataFolder} and a lab on ${ownFolder}: ` +
-        `prefix the command with RINGPOST_DATA=${ownFolder} or RINGPOST_DATA=${defaultDataFolder}`,
+      `a blog is running on ${defaultDataFolder} and a lab on ${labFolder}: ` +
+        `prefix the command with RINGPOST_DATA=${labFolder} or RINGPOST_DATA=${defaultDataFolder}`,
       2,
     )
   }
@@ -81,26 +82,26 @@ export async function adminEnvironment(
 }
 
 /** Whether this is the default blog folder, or a blog server has used it. */
-export function isOfBlog(dataFolder: string): boolean {
+export function isBlogFolder(dataFolder: string): boolean {
   return existsSync(join(dataFolder, 'session-secret')) || dataFolder === resolve(defaultDataFolder)
 }
 
 /** @throws CommandError (1) if RINGPOST_DATA points to a blog's store, which would be turned into a lab. */
 export async function assertNoBlog(): Promise<void> {
-  const folder = resolve(getConfiguredDataFolder() ?? ownFolder)
+  const folder = resolve(getConfiguredDataFolder() ?? labFolder)
   if (getConfiguredDataFolder() === undefined || !existsSync(levelFolder(folder))) return
   if ((await readSettings(folder)) !== undefined) return
   throw new CommandError(
     `RINGPOST_DATA is ${folder}, which holds a blog, and lab commands can destroy data: ` +
-      `use a separate folder with --data ${ownFolder}. ` +
+      `use a separate folder with --data ${labFolder}. ` +
       `With --data ${quoteShellArgument(shortPath(folder))} the blog's store becomes the cluster`,
   )
 }
 
 /** Formats a shell command that targets these nodes from the current directory: `npx ringpost riak heal`. */
-export function nodeCommand(dataFolder: string, words: string): string {
-  const isKnown = [ownFolder, defaultDataFolder].some((folder) => resolve(folder) === dataFolder)
-  const command = formatCliCommand(`riak ${words}`)
+export function nodeCommand(dataFolder: string, args: string): string {
+  const isKnown = [labFolder, defaultDataFolder].some((folder) => resolve(folder) === dataFolder)
+  const command = formatCliCommand(`riak ${args}`)
   if (getConfiguredDataFolder() === undefined && isKnown) return command
   return `RINGPOST_DATA=${quoteShellArgument(shortPath(dataFolder))} ${command}`
 }
@@ -129,15 +130,16 @@ const schema: z.ZodType<LaboratorySettings> = z.object({
   starter: z.int().exactOptional(),
 })
 
-const fileOf = (dataFolder: string): string => join(riakFolder(dataFolder), 'laboratory.json')
+const settingsPath = (dataFolder: string): string => join(riakFolder(dataFolder), 'laboratory.json')
 
 export async function readSettings(dataFolder: string): Promise<LaboratorySettings | undefined> {
-  return schema.safeParse(tryParseJson(await readFile(fileOf(dataFolder), 'utf8').catch(() => '')))
-    .data
+  return schema.safeParse(
+    tryParseJson(await readFile(settingsPath(dataFolder), 'utf8').catch(() => '')),
+  ).data
 }
 
 export async function removeSettings(dataFolder: string): Promise<void> {
-  await rm(fileOf(dataFolder), { force: true })
+  await rm(settingsPath(dataFolder), { force: true })
 }
 
 export async function writeSettings(
@@ -145,7 +147,7 @@ export async function writeSettings(
   settings: LaboratorySettings,
 ): Promise<void> {
   try {
-    await writeWhole(fileOf(dataFolder), settings)
+    await writeJsonAtomically(settingsPath(dataFolder), settings)
   } catch (error) {
     throw explainFolderError(dataFolder, error)
   }
@@ -153,7 +155,7 @@ export async function writeSettings(
 
 /* The cluster's shared secret (cookie) is read from a file or generated on first start. */
 
-export function ownCookieFile(dataFolder: string): string {
+export function defaultCookieFile(dataFolder: string): string {
   return join(riakFolder(dataFolder), 'cookie')
 }
 
@@ -166,20 +168,20 @@ export async function clusterCookie(
   file: string | undefined,
   random: Random,
 ): Promise<Uint8Array> {
-  const path = file ?? ownCookieFile(dataFolder)
+  const path = file ?? defaultCookieFile(dataFolder)
   if (file === undefined) {
     await mkdir(riakFolder(dataFolder), { recursive: true, mode: 0o700 }).catch(
       (error: unknown) => {
         throw explainFolderError(dataFolder, error)
       },
     )
-    const made = Buffer.from(random.bytes(24)).toString('base64url')
+    const generated = Buffer.from(random.bytes(24)).toString('base64url')
     // `wx`: if several nodes start at the same time, one creates the file, and all read it.
-    await writeFile(path, `${made}\n`, { mode: 0o600, flag: 'wx' }).catch(() => undefined)
+    await writeFile(path, `${generated}\n`, { mode: 0o600, flag: 'wx' }).catch(() => undefined)
   }
   const text = await readFile(path, 'utf8').catch((error: unknown) => {
-    const why = error instanceof Error ? error.message : String(error)
-    throw new CommandError(`the cookie file ${path} cannot be read: ${why}`, 2)
+    const reason = error instanceof Error ? error.message : String(error)
+    throw new CommandError(`the cookie file ${path} cannot be read: ${reason}`, 2)
   })
   const cookie = text.trim()
   if (cookie.length >= 8) return Buffer.from(cookie)
