@@ -1,11 +1,11 @@
-/** What operators typed on a real Riak, and what they were told: `captures/admin-…`. */
+/** Reads `riak admin` commands and their output as captured from real Riak (`captures/admin-…`). */
 
 import { readCapture } from './captures.ts'
 
 export interface AdminCapture {
   readonly argv: readonly string[]
   readonly stdout: string
-  /** As it should be: 3.2 exits 0 also where its last line says `error`. */
+  /** The corrected exit code: Riak 3.2 exits with 0 even when its last line is `error`. */
   readonly exitCode: number
 }
 
@@ -23,7 +23,7 @@ export function readAdminCapture(path: string): AdminCapture {
   }
 }
 
-/** A real Riak tells equal moves in the order of its hash tables. */
+/** Sorts the transfer counts, which real Riak prints in hash table order. */
 export function withoutOrder(text: string): readonly string[] {
   const lines = text.split('\n')
   const isTally = (line: string): boolean => /^ {2}\d+ (transfers|reassigned) from/.test(line)

@@ -1,6 +1,6 @@
 /**
- * Pages under `/admin` beside the desk: comments, people, settings, files, imports, the cluster, other sites. Their people
- * write nothing but Greek and digits, as in `admin-states.ts`.
+ * Renders the admin pages for comments, users, settings, media, imports, the cluster and other sites. As in
+ * `admin-states.ts`, all user content is Greek or digits.
  */
 
 import type { CheckRecord } from '../../buckets/comments/schema.ts'
@@ -22,14 +22,14 @@ type Fields = Readonly<Record<string, string>>
 interface Room {
   readonly app: TestApp
   readonly headers: Record<string, string>
-  /** Without a session. */
+  /** Request headers without a session cookie. */
   readonly strangers: Record<string, string>
   readonly look: (path: string) => Promise<string>
   readonly send: (path: string, fields: Fields | URLSearchParams) => Promise<string>
   readonly upload: (path: string, files: readonly (readonly [string, string])[]) => Promise<string>
 }
 
-/** @param language - that the browser asks for. @returns what was done to get there → the page. */
+/** @param language - the `Accept-Language` header. @returns each page's HTML, keyed by a description of its state. */
 export async function adminRoomStates(language: string): Promise<ReadonlyMap<string, string>> {
   const pages = new Map<string, string>()
   let last: ImportState | undefined
@@ -122,7 +122,7 @@ async function readComments({ app, look, send }: Room): Promise<void> {
     const form = sentForm(page, 'class="queue"', { button: [name, value ?? ''] })
     if (name === 'all') form.set('every-above', 'yes')
     const done = await send(path, form)
-    // What was decided already is told when it is sent again.
+    // Resubmitting the form shows the notice for comments that are already moderated.
     await send(path, form)
     const undo = /name="undo" value="([^"]+)"/.exec(done)?.[1]
     if (to === 'deleted') await send(path, { status, undo: undo ?? '' })
@@ -286,7 +286,7 @@ const importStates: readonly ImportState[] = [
   { file, state: 'done', lines: ['ω'], results: [{ ...counts, brings: 'comments' }] },
 ]
 
-/** On a site beside two others, by somebody with an account on one of them. */
+/** Renders the library on one of three sites, for a user who has an account on one of the other two. */
 async function readLibrary(pages: Map<string, string>, strangers: Fields): Promise<void> {
   const server = await severalSites(memoryRiak(), ['garden', 'kitchen'])
   const [home, garden] = [server.site('blog'), server.site('garden')]

@@ -1,6 +1,6 @@
 /**
- * Pages of `/admin`, in many of their states, of a blog whose people write nothing but Greek and digits: whatever else is on
- * a page are the program's own words.
+ * Renders admin pages in many states. All user content is Greek or digits, so any other text on a page is interface
+ * text.
  */
 
 import { loginTries } from '../../src/http/admin/common/login-limit.ts'
@@ -45,11 +45,11 @@ interface Stage {
   readonly app: TestApp
   readonly pages: Map<string, string>
   readonly languages: Headers
-  /** Headers of somebody who is signed in. */
+  /** Signs the user in and returns their request headers. */
   readonly as: (name: string) => Promise<Record<string, string>>
 }
 
-/** @param language - that the browser asks for. @returns what was done to get there → the page. */
+/** @param language - the `Accept-Language` header. @returns each page's HTML, keyed by a description of its state. */
 export async function adminStates(language: string): Promise<ReadonlyMap<string, string>> {
   const pages = new Map<string, string>()
   const languages = { 'accept-language': language }
@@ -83,7 +83,7 @@ function openStage(pages: Stage['pages'], languages: Headers): Stage {
   return { app, pages, languages, as }
 }
 
-/** Follows a redirect, as a browser does. HTML that a script would put into the page is taken out of its JSON. */
+/** Records a page after following any redirect. For a JSON response, records the HTML that a script would display. */
 async function keep(
   { app, pages }: Stage,
   name: string,
@@ -98,7 +98,7 @@ async function keep(
   return text
 }
 
-/** What a script shows of an answer: parts of the page, and faults. */
+/** Extracts the HTML fragments and error messages from a JSON response. */
 function toldIn(answer: object): string {
   const {
     parts = {},
@@ -210,7 +210,7 @@ async function write({ app, as }: Stage): Promise<Posts> {
   return made
 }
 
-/** Each page that the menu leads to, for each role. */
+/** Renders every page in the menu for each role. */
 async function readAll(stage: Stage): Promise<void> {
   for (const name of ['ann', 'ed', 'bob']) {
     const headers = await stage.as(name)
@@ -313,7 +313,7 @@ async function readAccount(stage: Stage): Promise<void> {
   }
 }
 
-/** Forms that were not taken, and pages that are not for everybody. */
+/** Renders rejected forms and forbidden pages. */
 async function readRefusals(stage: Stage): Promise<void> {
   const { app, languages } = stage
   const headers = await stage.as('bob')

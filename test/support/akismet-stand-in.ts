@@ -1,9 +1,8 @@
 /**
- * Akismet as far as a blog can tell, as a real HTTP server that also misbehaves. It answers by what it is
- * sent, keeps what it was sent, and counts the connections that are open to it.
+ * A mock Akismet HTTP server with fault injection. It records requests and counts open connections.
  *
- * Its words are those of the documented API: `true`, `false`, `invalid`, `valid`, "Thanks for making the
- * web a better place."; its headers, `X-akismet-pro-tip` and the others.
+ * Response bodies (`true`, `false`, `invalid`, `valid`, "Thanks for making the web a better place.") and headers such
+ * as `X-akismet-pro-tip` follow the documented API.
  */
 
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
@@ -11,20 +10,20 @@ import type { AddressInfo, Socket } from 'node:net'
 
 export type Behaviour =
   | 'well'
-  /** Takes the request and never answers. */
+  /** Accepts the request and never responds. */
   | 'hangs'
-  /** Begins an answer and never ends it. */
+  /** Starts a response and never finishes it. */
   | 'half'
-  /** Breaks the connection. */
+  /** Resets the connection. */
   | 'resets'
-  /** Says more than it sends. */
+  /** Sends fewer bytes than its `Content-Length`. */
   | 'truncates'
   | 'fails'
   | 'too many'
   | 'redirects'
-  /** 200, and a page of somebody else. */
+  /** Responds with 200 and a captive portal page. */
   | 'portal'
-  /** 200, and more of it than anybody wants. */
+  /** Responds with 200 and an endless body. */
   | 'floods'
   | 'empty'
 
@@ -39,30 +38,30 @@ export interface AkismetStandIn {
   /** For AKISMET_URL. */
   readonly url: string
   readonly port: number
-  /** Those that were answered, or would have been, in order. */
+  /** All requests received, in order. */
   readonly calls: readonly AkismetCall[]
   behave(as: Behaviour): void
-  /** Every call is answered with this from now on; undefined: by what it is sent. */
+  /** Sets a fixed response for all calls. Pass undefined to restore the default behaviour. */
   say(
     words:
       | { readonly body: string; readonly headers?: Readonly<Record<string, string>> }
       | undefined,
   ): void
-  /** Answers that wait (`hangs`) are given now. */
+  /** Sends the responses held back by `hangs`. */
   release(): void
-  /** Connections open now. */
+  /** The number of open connections. */
   connections(): number
   callsOf(name: string): readonly AkismetCall[]
   close(): Promise<void>
 }
 
 export const rightKey = 'c0ffee123456'
-/** The words by which Akismet's own documentation has comments judged. */
+/** Test values that Akismet documents as always being spam. */
 export const spamAuthor = 'viagra-test-123'
 export const spamMail = 'akismet-guaranteed-spam@example.com'
 export const discardWord = 'discard-me-test'
 
-/** @param port - 0: any free one; another: a stand-in that comes back where it was. */
+/** @param port - 0 picks a free port. Pass the previous port to simulate a restart. */
 export async function startAkismet(port = 0): Promise<AkismetStandIn> {
   const calls: AkismetCall[] = []
   const sockets = new Set<Socket>()
@@ -186,7 +185,7 @@ function misbehave(how: Exclude<Behaviour, 'well'>, at: Misbehaving): void {
   }
 }
 
-/** Until nobody listens any more. */
+/** Writes until the client disconnects. */
 function flood(response: ServerResponse): void {
   const more = (): void => {
     while (!response.destroyed && response.write('true'.repeat(4_096)));

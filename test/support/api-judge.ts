@@ -1,4 +1,4 @@
-/** Holds answers of the API against what its own document says of them: no less, and no more. */
+/** Validates API responses against the OpenAPI document. Both missing and undocumented fields are errors. */
 
 import { z } from 'zod'
 
@@ -11,14 +11,14 @@ export interface Operation extends OperationDocument {
 
 export interface ApiJudge {
   readonly operations: ReadonlyMap<string, Operation>
-  /** @returns what is wrong with it, in words; none: it is as described. */
+  /** @returns the validation errors for a response. */
   judge(operationId: string, answer: Response, body: unknown): readonly string[]
-  /** The same of a body that is sent. */
+  /** @returns the validation errors for a request body. */
   judgeSent(operationId: string, body: unknown): readonly string[]
 }
 
 export function judgeOf(document: ApiDocument): ApiJudge {
-  // What was read may be sent back: more than is described is ignored.
+  // Requests may have extra fields, so that a client can send back what it read.
   const schemas = {
     sent: document.components.schemas,
     answered: exact(document.components.schemas),
@@ -26,7 +26,8 @@ export function judgeOf(document: ApiDocument): ApiJudge {
   const operations = new Map<string, Operation>()
   for (const [path, methods] of Object.entries(document.paths)) {
     for (const [method, operation] of Object.entries(methods)) {
-      if (operations.has(operation.operationId)) throw new Error(`two ${operation.operationId}`)
+      if (operations.has(operation.operationId))
+        throw new Error(`duplicate operationId ${operation.operationId}`)
       operations.set(operation.operationId, { ...operation, method: method.toUpperCase(), path })
     }
   }
@@ -55,19 +56,21 @@ export function judgeOf(document: ApiDocument): ApiJudge {
         .map((name) => `${operationId} ${answer.status} lacks ${name}`)
       const [content] = Object.entries(described.content ?? {})
       if (content === undefined)
-        return body === '' ? faults : [...faults, 'a body that is not told']
+        return body === '' ? faults : [...faults, 'undocumented response body']
       const [type, { schema }] = content
       const isType = answer.headers.get('content-type') === type
       return [...faults, ...(isType ? [] : [`no ${type}`]), ...faultsOf('answered', schema, body)]
     },
     judgeSent(operationId, body) {
       const content = operations.get(operationId)?.requestBody?.content['application/json']
-      return content === undefined ? ['it takes no JSON'] : faultsOf('sent', content.schema, body)
+      return content === undefined
+        ? ['the operation does not accept JSON']
+        : faultsOf('sent', content.schema, body)
     },
   }
 }
 
-/** Clients must bear a new field; a test must notice one that is not described. */
+/** Clients must tolerate new fields, but tests must detect undocumented ones. */
 function exact(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(exact)
   if (typeof value !== 'object' || value === null) return value

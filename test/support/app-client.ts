@@ -1,4 +1,4 @@
-/** An app that signs in by IndieAuth and writes by Micropub, on a blog of the real store. */
+/** IndieAuth, Micropub and MetaWeblog test clients. */
 
 import { createHash } from 'node:crypto'
 
@@ -26,7 +26,7 @@ export function consentPath(fields: Readonly<Record<string, string>> = {}): stri
   return `/admin/apps?${asked.toString()}`
 }
 
-/** Presses a button of the consent page. @returns the address to which the browser is sent. */
+/** Submits the consent form. @returns the redirect URL. */
 export async function consent(
   writer: Writer,
   fields: Readonly<Record<string, string>> = {},
@@ -64,15 +64,15 @@ export async function apiToken(blog: Blog, scope: 'read' | 'write' = 'write'): P
 }
 
 export interface MicropubClient {
-  /** A text is sent as a form, an object as JSON. */
+  /** Sends a string as a form and an object as JSON. */
   send(body: string | FormData | object, path?: string): Promise<Response>
-  /** As `send`, and fails unless a post was created. @returns its address. */
+  /** Like `send`, but throws unless a post was created. @returns the post's URL. */
   create(body: string | FormData | object): Promise<string>
   query(query: string): Promise<Response>
   source(url: string): Promise<Readonly<Record<string, readonly unknown[]>>>
 }
 
-/** @param token - empty: no header. */
+/** @param token - an empty string omits the `Authorization` header. */
 export function micropubClient(server: Server, token: string): MicropubClient {
   const signed = token === '' ? {} : { authorization: `Bearer ${token}` }
   const client: MicropubClient = {

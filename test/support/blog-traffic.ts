@@ -1,16 +1,14 @@
 /**
- * Readers and a writer on a running blog, and what became of everything that was acknowledged: for
- * stories of nodes that go and come back.
+ * Generates read and write traffic against a running blog and records acknowledged writes, for node failure tests.
  *
- * Readers ask past the page cache (an own cookie), so that every request meets the store. The promise
- * they hold the blog to: a page of what was acknowledged says 200, or 503 with `Retry-After`, or is a
- * marked copy; never 404, 410 or a redirect to elsewhere.
+ * Readers send a cookie to bypass the page cache, so every request reaches the store. An acknowledged post must return
+ * 200, 503 with `Retry-After`, or a page marked as stale. It must never return 404, 410 or a redirect to another page.
  */
 
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { until } from './program.ts'
 
-/** `pages` are those of posts; a listing may be short for as long as its index follows the writes. */
+/** Listings are tracked separately from post pages, because their index may lag behind writes. */
 type Kind = 'post page' | 'listing' | 'API read' | 'post' | 'comment'
 
 interface Seen {
@@ -18,14 +16,14 @@ interface Seen {
   readonly kind: Kind
   readonly status: number
   readonly ms: number
-  /** Since the phase began. */
+  /** Time since the start of the phase. */
   readonly atMs: number
 }
 
-/** A write that was taken, however often it had to be sent. */
+/** A write that was accepted, possibly after retries. */
 interface Taken {
   readonly phase: string
-  /** From the first time it was sent. */
+  /** Time since the first attempt. */
   readonly ms: number
 }
 
@@ -33,7 +31,7 @@ export interface Acknowledged {
   readonly id: string
   readonly slug: string
   readonly title: string
-  /** Bodies of comments that were answered 201. */
+  /** Bodies of the comments acknowledged with 201. */
   readonly comments: string[]
 }
 
@@ -42,18 +40,18 @@ export interface TrafficOptions {
   readonly token: string
   readonly readers: number
   readonly seed?: number
-  /** Between two writes, ms. */
+  /** The delay between writes. */
   readonly writePauseMs?: number
-  /** Posts that were there before. */
+  /** Posts that already exist. */
   readonly posts?: readonly Acknowledged[]
 }
 
-/** A client that has waited this long has lost patience: an answer this late is a failure. */
+/** A response slower than this counts as a failure. */
 const patienceMs = 20_000
 
 export class Traffic {
   readonly acknowledged: Acknowledged[]
-  /** What breaks the promise, in words. */
+  /** Descriptions of the guarantees that were violated. */
   readonly broken: string[] = []
   readonly seen: Seen[] = []
   readonly #options: TrafficOptions
@@ -71,7 +69,7 @@ export class Traffic {
     this.acknowledged = [...(options.posts ?? [])]
   }
 
-  /** A first post, until every listing that readers ask for has it: from then on none may be empty. */
+  /** Creates the first post and waits until it is listed. After that, an empty listing is a violation. */
   async prepare(): Promise<void> {
     await this.#writePost(0)
     await until('the first post is listed', 30_000, async () => {
@@ -105,7 +103,7 @@ export class Traffic {
     return { taken, refused: writes.length - taken }
   }
 
-  /** The 99th percentile of page reads that began a second into the phase, or later; ms. */
+  /** The p99 latency of page reads, excluding the first second of the phase. */
   pageP99Ms(phase: string): number {
     const pages = this.seen.filter(
       (one) => one.phase === phase && one.kind === 'post page' && one.atMs > 1_000,
@@ -113,7 +111,7 @@ export class Traffic {
     return quantile(pages, 0.99)
   }
 
-  /** A line a phase: statuses and times of pages, and of writes. */
+  /** Formats one line per phase, with the statuses and latencies of reads and writes. */
   report(): string {
     const phases = [...new Set(this.seen.map(({ phase }) => phase))]
     return phases.map((phase) => this.#reportOf(phase)).join('\n')
@@ -165,7 +163,7 @@ export class Traffic {
       return { status: answer.status, headers: answer.headers, text }
     } catch (error) {
       note(0)
-      this.broken.push(`${phase}: ${path}: no answer (${String(error)})`)
+      this.broken.push(`${phase}: ${path}: no response (${String(error)})`)
       return { status: 0, headers: new Headers(), text: '' }
     }
   }
@@ -184,7 +182,7 @@ export class Traffic {
       } else {
         const path = `/posts/${post.slug}`
         const first = await this.#ask('post page', path, { headers })
-        // A post that was saved while nobody could tell whether its address is free gets it later.
+        // A post saved while its slug could not be checked receives that slug later.
         const moved = first.status === 301 ? first.headers.get('location') : null
         const { status, text } =
           moved === null
@@ -208,7 +206,7 @@ export class Traffic {
     this.broken.push(`${this.#phase}: ${path}: ${what}`)
   }
 
-  /** Posts, and every second time a comment on one; a 503 is sent again with the same key. */
+  /** Alternates between posts and comments. Retries a 503 with the same idempotency key. */
   async #write(): Promise<void> {
     const { writePauseMs = 40 } = this.#options
     while (!this.#isOver) {
@@ -228,7 +226,7 @@ export class Traffic {
     }
   }
 
-  /** @returns the answer that took it; undefined where the traffic ended before. */
+  /** @returns the parsed response, or undefined if the write failed or traffic stopped first. */
   async #send(kind: Kind, path: string, body: object, n: number): Promise<unknown> {
     const init = { method: 'POST', headers: this.#headers(n), body: JSON.stringify(body) }
     const phase = this.#phase
@@ -275,10 +273,7 @@ function quantile(seen: readonly { readonly ms: number }[], share: number): numb
   return Math.round(sorted[Math.floor(share * (sorted.length - 1))] ?? 0)
 }
 
-/**
- * What was acknowledged and is not there: posts by their page, by id and in the listing of all; comments
- * in the list of their post.
- */
+/** Lists acknowledged writes that are missing. Checks each post's page, the full listing and the post's comments. */
 export async function missingOf(
   url: string,
   acknowledged: readonly Acknowledged[],
@@ -287,7 +282,7 @@ export async function missingOf(
   const headers = { cookie: 'ringpost_x=1' }
   const listed = await listedIds(url)
   for (const post of acknowledged) {
-    // The address made of the id, which a slow save names, leads on to the post's own.
+    // A slow save returns an id-based slug, which redirects to the final one.
     const redirect = post.slug === post.id.toLowerCase() ? 'follow' : 'manual'
     const page = await fetch(`${url}/posts/${post.slug}`, { headers, redirect })
     const text = await page.text()

@@ -1,6 +1,6 @@
 /**
- * The three nodes that the cluster captures were taken from, as embedded nodes: the same names, and on the
- * ring every partition where it was. So each key has the primaries that it had there.
+ * Recreates the captured three-node cluster with embedded nodes. Node names and partition owners match, so every key
+ * has the same primaries.
  */
 
 import { startHttpListener } from '../../src/embedded/listen/http/http-listener.ts'
@@ -18,7 +18,7 @@ import { realClock } from './real-clock.ts'
 const log = { write: () => undefined }
 const names = [dev(1), dev(2), dev(3)]
 
-/** From what the first join was about to move; all else stayed with dev1. */
+/** Derives the owners from the pending transfers of the first join. All other partitions stayed on dev1. */
 export function capturedOwners(): readonly string[] {
   const report = readCapture('admin-cluster/10-ring-status-during')
   const owners = Array.from({ length: 64 }, () => dev(1))
@@ -46,7 +46,7 @@ export class CapturedCluster {
 
   static async open(): Promise<CapturedCluster> {
     const ring = makeRing(capturedOwners(), dev(1))
-    // On the captured cluster no trees were exchanged in that time.
+    // No anti-entropy exchange ran during the capture.
     const timers = { exchangeTickMs: 1e9 }
     const cluster = new CapturedCluster(await LabCluster.open({ names, ring, timers }))
     for (const n of names.keys()) await cluster.#listen(n)
@@ -81,7 +81,7 @@ export class CapturedCluster {
     return listener.ports
   }
 
-  /** @param count - `riak-admin transfer-limit`; 0: what is kept for others stays where it is. */
+  /** @param count - as in `riak-admin transfer-limit`. 0 disables handoff. */
   async transfersAtOnce(count: number): Promise<void> {
     await this.lab.at(0).node.healing.handoffSettings({ limit: count })
   }

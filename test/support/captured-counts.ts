@@ -1,31 +1,30 @@
-/** One request for each of many keys, and what came: the counted captures of a cluster in trouble. */
+/** Reads and replays captures that count a degraded cluster's responses over many keys. */
 
 import { exchange } from './http-exchange.ts'
 import type { CapturedCluster } from './captured-cluster.ts'
 import { readCapture } from './captures.ts'
 
-/** By answer, e.g. `200`, `503 PR-value unsatisfied: 1/2`. */
+/** Counts by response, e.g. `200` or `503 PR-value unsatisfied: 1/2`. */
 export type Answers = Readonly<Record<string, number>>
 
 export interface CountedRequests {
-  /** The last comment before it. */
+  /** The preceding comment in the capture. */
   readonly moment: string
   readonly method: string
   readonly bucket: string
-  /** Keys are `PREFIX` and a number, from `first` on. */
+  /** Keys are this prefix followed by a number, starting at `first`. */
   readonly prefix: string
   readonly first: number
   readonly count: number
   /** 1 is dev1. */
   readonly node: number
-  /** `default`: none. */
+  /** The query string, or `default` if there is none. */
   readonly query: string
   readonly answers: Answers
 }
 
-/** Where dev1, dev2 and dev3 listened. */
+/** The ports of dev1, dev2 and dev3 in the capture. */
 const ports = ['18218', '18228', '18238']
-/** Under way at once. */
 const width = 8
 
 /** @param state - a folder of `captures/quorum` in which requests were counted. */
@@ -43,7 +42,10 @@ export function readCounts(state: string): readonly CountedRequests[] {
   })
 }
 
-/** While two nodes returned: each set of parameters read 40 keys of its own. @param moment - e.g. `t=23.0s`. */
+/**
+ * Reads the counts captured while two nodes recovered. Each parameter set used its own 40 keys. @param moment - e.g.
+ * `t=23.0s`.
+ */
 export function readReturn(moment: string): readonly CountedRequests[] {
   const lines = readCapture('quorum/s4-second-return/reads-during-return').split('\n')
   const line = lines.find((each) => each.startsWith(`${moment} `)) ?? ''

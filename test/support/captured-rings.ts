@@ -1,4 +1,4 @@
-/** Ring states as a real Riak's commands described them: members, shares, and what moves. */
+/** Builds ring states that match the members, ownership and transfers in captured `riak admin` output. */
 
 import { claimFresh } from './fresh-ring.ts'
 import type { Change, Plan, Transition } from '../../src/embedded/ring/claimant.ts'
@@ -11,17 +11,17 @@ export const dev = (id: number): string => `dev${id}@127.0.0.1`
 type Moves = readonly (readonly [from: number, to: number, count: number])[]
 
 export interface RingShape {
-  /** Who owns the ring in the end, evenly; the first owns the odd partitions. */
+  /** The final owners, with equal shares. The first one gets any remaining partitions. */
   readonly owners: readonly number[]
-  /** On their way there. */
+  /** Pending transfers. */
   readonly moves?: Moves
-  /** Others than `valid`, and members that own nothing. */
+  /** Members that are not `valid` or own no partitions. */
   readonly statuses?: Readonly<Record<number, MemberStatus>>
   readonly places?: Readonly<Record<number, string>>
   readonly claimant?: number
 }
 
-/** The owners before these moves led to `owners`. */
+/** Computes the owners before the given moves. */
 function undone(owners: readonly string[], moves: Moves): { owners: string[]; ids: number[] } {
   const before = [...owners]
   const ids: number[] = []
@@ -73,7 +73,7 @@ export function ringOf({
   return seenByAll(recordRingChange({ ...ring, owners: now.owners, transfers }, dev(claimant)))
 }
 
-/** @param reassigned - owned by others before, at once. */
+/** @param reassigned - partitions that change owner immediately, without a transfer. */
 export function transitionTo(shape: RingShape, reassigned: Moves = []): Transition {
   const after = ringOf(shape)
   return { before: { ...after, owners: undone(after.owners, reassigned).owners }, after }

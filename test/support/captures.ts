@@ -1,8 +1,9 @@
 /**
- * What a real Riak 3.2.3 answered: `test/golden/captures/FOLDER.txt` holds many captures, each below a line with its name.
+ * Reads responses captured from Riak 3.2.3. Each `test/golden/captures/FOLDER.txt` holds many captures, each under a
+ * heading with its name.
  *
- * The first line of each says what was asked. One character is one byte; a control character stands there as its
- * picture (`␍`), so that a diff shows it.
+ * The first line of a capture is the request. Each character is one byte. Control characters are stored as Unicode
+ * control pictures (`␍`) so that diffs show them.
  */
 
 import { readFileSync } from 'node:fs'
@@ -30,7 +31,7 @@ function readFolder(folder: string): ReadonlyMap<string, string> {
   return captures
 }
 
-/** @param path - `http/012-get-200`, `quorum/s0-all-up/pb`; a missing one fails the test. */
+/** @param path - e.g. `http/012-get-200` or `quorum/s0-all-up/pb`. @throws if the capture does not exist. */
 export function readCapture(path: string): string {
   const slash = path.indexOf('/')
   const capture = readFolder(path.slice(0, slash)).get(path.slice(slash + 1))
@@ -38,7 +39,10 @@ export function readCapture(path: string): string {
   return capture
 }
 
-/** @param path - `http`, `quorum/s0-all-up`; sorted. @param first - how the first line of those begins that are wanted. */
+/**
+ * Lists capture names in order. @param path - e.g. `http` or `quorum/s0-all-up`. @param first - the required prefix of
+ * the first line.
+ */
 export function captureNames(path: string, first: '# curl' | 'riak admin'): readonly string[] {
   const [folder = '', ...inner] = path.split('/')
   const prefix = inner.map((name) => `${name}/`).join('')

@@ -1,4 +1,4 @@
-/** Certificates for tests, made by openssl in a folder that goes away with the test. */
+/** Generates test certificates with openssl in a temporary folder. */
 
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
@@ -10,15 +10,15 @@ export interface Certificate {
 }
 
 export interface Authority {
-  /** Its own certificate. */
+  /** The CA certificate. */
   readonly ca: string
-  /** @param name - of the node or user that it is for. */
+  /** @param name - the common name of the node or user. */
   issue(name: string): Certificate
 }
 
 const newKey = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes'] as const
 
-/** @param folder - an empty one. */
+/** @param folder - must be empty. */
 export function createAuthority(folder: string): Authority {
   const openssl = (...args: readonly string[]): void => {
     execFileSync('openssl', args, { cwd: folder, stdio: 'pipe' })

@@ -1,4 +1,4 @@
-/** A node of a "cluster" for tests: an embedded one in memory, behind Protocol Buffers, named and set as a test says. */
+/** A configurable in-memory node with a Protocol Buffers listener, used in place of an external cluster node. */
 
 import { onTestFinished } from 'vitest'
 import { bucketTypes } from '../../buckets/bucket-types.ts'
@@ -11,16 +11,16 @@ import { withType } from './open-embedded.ts'
 
 export interface ClusterNodeOptions {
   readonly name?: string
-  /** The node's clock is so far ahead, ms. */
+  /** How far the node's clock is ahead. */
   readonly aheadMs?: number
-  /** Types that are not there. */
+  /** Bucket types to leave out. */
   readonly without?: readonly string[]
-  /** Properties of a type that are other than ours. */
+  /** Property overrides by bucket type. */
   readonly props?: Readonly<Record<string, Readonly<Record<string, PropValue>>>>
   readonly hasModule?: boolean
 }
 
-/** @returns its address; closed when the test ends. */
+/** @returns the node's address. The node closes when the test ends. */
 export async function openClusterNode(options: ClusterNodeOptions = {}): Promise<string> {
   const system = systemClock()
   const aheadMs = options.aheadMs ?? 0

@@ -1,4 +1,4 @@
-/** The shell scripts of `cluster/`, run as an operator runs them, and the commands they meet. */
+/** Runs the shell scripts in `cluster/` against mock commands. */
 
 import { spawnSync } from 'node:child_process'
 import { chmodSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -25,18 +25,18 @@ export interface ScriptRun {
 
 export const clusterFolder: string = fileURLToPath(new URL('../../cluster/', import.meta.url))
 
-/** Commands of a test's own, found before those of the machine. */
+/** Mock commands that come first on `PATH`. */
 export interface OwnCommands {
   readonly folder: string
-  /** Runs `cluster/NAME.sh` with these commands and this environment; nothing else is set. */
+  /** Runs `cluster/NAME.sh` with only `PATH` and the given environment. */
   readonly run: (
     script: ClusterScript,
     env: Readonly<Record<string, string>>,
     options?: { readonly args?: readonly string[]; readonly input?: string },
   ) => ScriptRun
-  /** Runs what is typed, in the project's folder. */
+  /** Runs a command line in the project root. */
   readonly shell: (typed: string, env: Readonly<Record<string, string>>) => ScriptRun
-  /** Puts a shell script under this name. */
+  /** Installs a shell script as a command. */
   readonly add: (name: string, text: string) => string
 }
 
@@ -48,7 +48,7 @@ export function ownCommands(folder: string): OwnCommands {
       cwd: join(clusterFolder, '..'),
       encoding: 'utf8',
       input,
-      // Longer than anything here takes: a command that waits for ever is a failure, not a hang.
+      // A generous timeout, so that a stuck command fails the test instead of hanging it.
       timeout: 100_000,
       env: { PATH: `${bin}${delimiter}${process.env['PATH'] ?? ''}`, ...env },
     })
@@ -71,34 +71,34 @@ export function ownCommands(folder: string): OwnCommands {
   return own
 }
 
-/** As `docker exec [-it] CONTAINER WORDS…`: the words as they are, in an environment of its own. */
+/** Mocks `docker exec [-it] CONTAINER ARGS…`, which passes arguments unchanged but not the environment. */
 function addDocker(own: OwnCommands): void {
   own.add('docker', 'shift\ncase $1 in -*) shift ;; esac\nshift\nunset USE_NODETOOL\nexec "$@"\n')
 }
 
-/** As `ssh HOST WORDS…`: the words joined by spaces, read once more by a shell over there. */
+/** Mocks `ssh HOST ARGS…`, which joins the arguments with spaces for the remote shell to parse again. */
 function addSsh(own: OwnCommands): void {
   own.add('ssh', 'shift\nunset USE_NODETOOL\nexec sh -c "$*"\n')
 }
 
-/** `riak-admin` and `riak admin` of the embedded node, and `npx ringpost`. */
+/** Installs `npx ringpost` and the embedded node's `riak-admin` and `riak admin`. */
 export function addEmbeddedAdmin(own: OwnCommands): void {
   const call = `exec '${process.execPath}' '${riakAdmin}' "$@"\n`
   own.add('riak-admin', call)
   own.add('riak', `[ "$1" = admin ] || { echo "riak: no command $1" && exit 1; }\nshift\n${call}`)
-  // As npx does, without its second of start-up.
+  // Avoids the one-second startup of the real npx.
   own.add('npx', `shift\nexec '${process.execPath}' '${ringpost}' "$@"\n`)
 }
 
-/** Which words are answered by what; of several texts each is said once, the last one ever after. */
+/** Output by argument list. Array entries are printed on successive calls, and the last one repeats. */
 export type Answers = Readonly<Record<string, string | readonly string[]>>
 
 export interface FakeAdmin {
-  /** What it was asked, a line each: USE_NODETOOL or `-`, then the words. */
+  /** One line per call: the value of USE_NODETOOL or `-`, then the arguments. */
   readonly asked: () => readonly string[]
 }
 
-/** `riak-admin` and `riak admin` that know only these answers, print nothing else, and always exit 0. */
+/** Installs a `riak-admin` and `riak admin` that print only the given output and always exit with 0. */
 export function addFakeAdmin(own: OwnCommands, answers: Answers, evaluate = ''): FakeAdmin {
   const folder = join(own.folder, 'answers')
   rmSync(folder, { recursive: true, force: true })

@@ -1,15 +1,15 @@
-/** Errors of a real Riak and of the embedded node: what both say, without Erlang's stacks. */
+/** Makes errors from real Riak and the embedded node comparable by removing Erlang stack traces. */
 
-/** The first call of a stack in a printed term: `[{module,function,…`, also inside JSON. */
+/** Matches the first stack frame in a printed term (`[{module,function,…`), also inside JSON. */
 const stack =
   /\[\{(?:base64|dict|erlang|lists|mochijson2|mochinum|proplists|riak_\w+|undefined|webmachine_\w+|no_such\w*|nope),/
-/** Behind it are Riak's own words for a text that is no JSON; the embedded node names line and column. */
+/** Matches where Riak's JSON parser details begin. The embedded node reports a line and column instead. */
 const parserError = /(?<=fromtheparserwas:|invalid_json,)/
 const stackMember = /(?<="stack":")/
 
 /**
- * What is compared of an answer: all of it, but of an error the class and reason, up to where Riak prints a stack or the state
- * of its JSON parser, and no line breaks. The member `stack` is left out.
+ * Returns the comparable part of two responses. Errors lose their whitespace and are truncated at Riak's stack trace or
+ * JSON parser state. The `stack` field is omitted.
  */
 export function comparedWords(
   theirs: unknown,

@@ -1,4 +1,4 @@
-/** Sources as JavaScript, below the project's packages: what a thread or a process runs without a loader. */
+/** Compiles sources into `node_modules/.cache`, so that a thread or process can run them without a loader. */
 
 import {
   mkdirSync,

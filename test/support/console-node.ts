@@ -1,4 +1,4 @@
-/** A node as the console meets it: its membership says what a test says. */
+/** A mock node with scripted membership responses, for admin console tests. */
 
 import type { ConsoleNode } from '../../src/embedded/console/console.ts'
 import type { Membership } from '../../src/embedded/console/cluster-changes.ts'
@@ -20,7 +20,7 @@ export interface Told {
   readonly down?: Awaited<ReturnType<Membership['down']>>
   readonly ask?: ClaimantResponse
   readonly transfers?: ReadonlyMap<string, HandoffReport | undefined>
-  /** Whose settings are asked for. */
+  /** The nodes that report handoff settings. */
   readonly limits?: readonly string[]
   readonly entropy?: readonly EntropyReport[]
 }
@@ -29,7 +29,7 @@ export function aloneRing(name: string): RingState {
   return freshState(name, addressOf(1), 'lab', 64)
 }
 
-/** @param told - what the membership answers, where that is not success. */
+/** @param responses - overrides the default successful responses. */
 export function consoleNode(
   self: string,
   ring: RingState = aloneRing(self),

@@ -1,2 +1,2 @@
-/** Processor time of this process so far. A busy machine adds nothing to it, as it does to the time on the clock. */
+/** The CPU time this process has used. Unlike wall-clock time, it does not depend on machine load. */
 export const cpuMs = (): number => process.cpuUsage().user / 1_000

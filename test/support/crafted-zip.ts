@@ -1,25 +1,25 @@
-/** Zips that no honest program writes: every field of every entry is as it is told. */
+/** Builds malformed zip files, with control over every field of every entry. */
 
 import { crc32, deflateRawSync } from 'node:zlib'
 
 export interface CraftedFile {
-  /** Bytes where it is no UTF-8; those are marked as CP437, as old programs do. */
+  /** Pass a buffer for a name that is not UTF-8. It is flagged as CP437, as old archivers do. */
   readonly name: string | Buffer
   readonly bytes: Uint8Array | string
   readonly isPacked?: boolean
-  /** What the directory says, where it is not the truth. */
+  /** Overrides the value recorded in the central directory. */
   readonly crc?: number
   readonly byteLength?: number
-  /** The Unix mode, with the kind of file. */
+  /** The Unix mode, including the file type. */
   readonly mode?: number
   readonly isEncrypted?: boolean
-  /** Lies where this file lies, by its number from 0. */
+  /** Points this entry at the data of the file with this index. */
   readonly at?: number
-  /** Sizes and place as 64 bits. */
+  /** Writes the sizes and offset as 64-bit values. */
   readonly isZip64?: boolean
 }
 
-/** @param total - files that the end of the directory promises. */
+/** @param total - the entry count declared in the end of central directory record. */
 export function craftedZip(files: readonly CraftedFile[], total: number = files.length): Buffer {
   const parts: Buffer[] = []
   const places: number[] = []
@@ -50,7 +50,7 @@ export function craftedZip(files: readonly CraftedFile[], total: number = files.
   return Buffer.concat([...parts, listed, end64, end])
 }
 
-/** Not copied: a bomb names the same bytes hundreds of times. */
+/** Avoids a copy, because a zip bomb refers to the same bytes hundreds of times. */
 function bytesOf(bytes: Uint8Array | string): Buffer {
   return typeof bytes === 'string'
     ? Buffer.from(bytes)
@@ -59,7 +59,7 @@ function bytesOf(bytes: Uint8Array | string): Buffer {
 
 interface Facts {
   readonly name: Buffer
-  /** From the version that is needed to the length of extra fields: the same in both headers. */
+  /** The fields shared by both headers, from "version needed" to "extra field length". */
   readonly common: Buffer
   readonly extra: Buffer
   readonly packedBytes: number

@@ -1,8 +1,8 @@
 /**
- * A file system that can lose its power: what was not synced to it is gone afterwards.
+ * A file system that can simulate a power failure, losing all unsynced data.
  *
- * ext4 on a file of its own. `FS_IOC_SHUTDOWN` without a flush stops it at once, and drops what is in memory only.
- * Needs root, a loop device, mkfs.ext4 and perl.
+ * It is ext4 on an image file. `FS_IOC_SHUTDOWN` without a flush stops it immediately and discards cached writes.
+ * Requires root, a loop device, mkfs.ext4 and perl.
  */
 
 import { execFileSync } from 'node:child_process'
@@ -18,7 +18,7 @@ export class CutDisk {
   readonly folder: string
   readonly #image: string
 
-  /** @param folder - the test's own; the disk is a folder in it. */
+  /** @param folder - the test's temporary folder, in which the disk is mounted. */
   constructor(folder: string) {
     this.#image = join(folder, 'disk.img')
     this.folder = join(folder, 'disk')
@@ -36,21 +36,24 @@ export class CutDisk {
     execFileSync('perl', ['-e', shutDown, this.folder])
   }
 
-  /** Nothing may have a file on it open. */
+  /** All files on the disk must be closed first. */
   restorePower(): void {
     execFileSync('umount', [this.folder])
     this.#mount()
   }
 
-  /** Also while a process that a test is about to kill has files open. */
+  /** Unmounts lazily, because a process that is about to be killed may still have open files. */
   close(): void {
     execFileSync('umount', ['-l', this.folder])
   }
 }
 
-/** Undefined: this machine can. @param folder - to try it in. */
+/**
+ * @param folder - used for a trial mount. @returns why this machine cannot simulate a power failure, or undefined if it
+ *   can.
+ */
 export function whyNoCutDisk(folder: string): string | undefined {
-  if (process.getuid?.() !== 0) return 'a file system of its own needs root'
+  if (process.getuid?.() !== 0) return 'mounting a file system requires root'
   try {
     const disk = new CutDisk(folder)
     disk.cutPower()

@@ -1,4 +1,4 @@
-/** A blog in which one post is full of one word, in every place that can hold one. */
+/** A fixture for erasure tests: one post has a marker word in every field and related object. */
 
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
@@ -10,9 +10,9 @@ export const word = 'zebrafish'
 export interface FilledBlog {
   readonly riak: RiakKv
   readonly blog: Blog
-  /** Full of the word. */
+  /** The post that contains the marker word. */
   readonly id: string
-  /** Another post, of the same month, with a tag in common. */
+  /** Another post in the same month that shares a tag. */
   readonly other: string
   readonly file: string
 }

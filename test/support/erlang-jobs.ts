@@ -1,4 +1,4 @@
-/** The Erlang module, compiled and called for a test; Riak's own `riak_object` has a stand-in. */
+/** Compiles and calls the Erlang MapReduce module, with a mock of Riak's `riak_object`. */
 
 import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -15,7 +15,7 @@ const sources = [
   './erlang/run_jobs.erl',
 ].map((path) => fileURLToPath(new URL(path, import.meta.url)))
 
-/** Undefined: all is there. */
+/** Why Erlang tests must be skipped, or undefined if they can run. */
 export const whyNoErlang: string | undefined = missingPart()
 
 function missingPart(): string | undefined {
@@ -37,12 +37,12 @@ export type ErlangQuestion =
   | { readonly function: 'reduce_rows'; readonly values: readonly JsonValue[] }
 
 export interface ErlangJobs {
-  /** One run of the virtual machine for all. @returns what each call gave: rows, or `{failed}`. */
+  /** Runs all calls in one VM. @returns the rows or `{failed}` for each call. */
   readonly ask: (questions: readonly ErlangQuestion[]) => readonly JsonValue[]
   readonly close: () => void
 }
 
-/** @throws where it does not compile without a warning. */
+/** @throws on any compiler error or warning. */
 export function compileErlang(): ErlangJobs {
   const folder = mkdtempSync(join(tmpdir(), 'ringpost-erlang-'))
   execFileSync('erlc', ['-Wall', '-Werror', '-o', folder, ...sources])

@@ -1,4 +1,4 @@
-/** Everything that readers of a blog can reach: what two blogs that are the same must answer alike. */
+/** Crawls all public pages, so that tests can compare two blogs. */
 
 import { createApp } from '../../src/http/app.tsx'
 import type { Clock } from '../../src/kernel/ports.ts'
@@ -9,10 +9,9 @@ import { until } from './program.ts'
 import { realClock } from './real-clock.ts'
 
 const origin = 'https://blog.example'
-/** Time to index a thousand posts in the test's own thread, on a machine that has other work. */
+/** Long enough to index 1,000 posts in the test thread on a busy machine. */
 const wholeMsMax = 200_000
 
-/** Where a crawl begins: the rest is found by links. */
 const entrances = [
   '/',
   '/about',
@@ -28,11 +27,11 @@ const entrances = [
 ]
 
 /**
- * Follows every link of the blog's own, in pages, feeds and sitemaps.
+ * Follows every internal link in pages, feeds and sitemaps.
  *
- * @param options.questions - asked of the search.
- * @param options.paths - that no page names: redirects, what was deleted.
- * @returns path → status, place and body, in the order of paths.
+ * @param options.questions - search queries to include.
+ * @param options.paths - unlinked paths to include, such as redirects and deleted posts.
+ * @returns the status, location and body of each path, sorted by path.
  */
 export async function everyPage(
   blog: Blog,
@@ -46,7 +45,7 @@ export async function everyPage(
   const log = recordingLog()
   const search = searchOn(blog, { log })
   search.start()
-  await until('the search has read the archive', wholeMsMax, () => search.state().isWhole)
+  await until('the search index is complete', wholeMsMax, () => search.state().isWhole)
   const config = { publicUrl: origin, trustProxy: 0, secret: 'a secret of tests' }
   const app = createApp({ blog, clock, log, config, search })
   const questions = (options.questions ?? []).map((q) => `/search?q=${encodeURIComponent(q)}`)
@@ -57,7 +56,7 @@ export async function everyPage(
       if (found.has(path)) continue
       const answer = await app.request(path)
       const body = await answer.text()
-      // The form of an answer carries the time at which it was made.
+      // The comment form contains its render time.
       const page = body.replace(/name="stamp" value="[^"]*"/g, '')
       found.set(path, `${answer.status} ${answer.headers.get('location') ?? ''}\n${page}`)
       waiting.push(...linksOf(body).filter((link) => !found.has(link)))
@@ -68,12 +67,12 @@ export async function everyPage(
   return new Map([...found].sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 
-/** Apps find these in the head of a page. They want a token or a sign-in, so they are no pages. */
+/** Removes Micropub and IndieAuth discovery links, which require authentication. */
 export function withoutEndpoints(body: string): string {
   return body.replaceAll(/<link rel="(?:micropub|\w+_endpoint)"[^>]*>/g, '')
 }
 
-/** Paths and queries; forms and what a visitor alone can do apart. */
+/** Returns the paths and queries of internal links, excluding forms and admin pages. */
 export function linksOf(page: string): readonly string[] {
   const body = withoutEndpoints(page)
   const quoted = [...body.matchAll(/(?:href|src|content)="([^"\s]+)"/g)].map(([, link]) => link!)

@@ -1,13 +1,13 @@
-/** A clock that moves only when a test moves it; wall and monotonic time can be moved apart. */
+/** A manually advanced clock whose wall time can be changed independently of monotonic time. */
 
 import type { Clock, Timer } from '../../src/kernel/ports.ts'
 
 export interface FakeClock extends Clock {
-  /** Move both times on, running what falls due in its order, each at its own time. */
+  /** Advances both times and runs due timers in order, each at its scheduled time. */
   advance(ms: number): void
-  /** Set the wall clock alone, forwards or back. */
+  /** Moves only the wall clock, forwards or backwards. */
   jump(ms: number): void
-  /** Timers that still wait. */
+  /** The number of pending timers. */
   readonly pending: number
 }
 

@@ -1,19 +1,19 @@
-/** A `Network` without sockets: a test is the peer, holds every byte and decides when one is taken. */
+/** A `Network` without sockets. The test acts as the peer and controls when bytes are read. */
 
 import type { Connection, Listening, Network } from '../../src/kernel/ports.ts'
 import { FrameDecoder } from '../../src/wire/frame.ts'
 
-/** The far end of one connection. */
+/** The remote end of a connection. */
 export interface Peer {
   send(bytes: Uint8Array): void
   close(): void
-  /** All that was written and taken so far. */
+  /** All bytes that the peer has read. */
   readonly received: Buffer
   /** Frames received so far: code and body. */
   readonly frames: readonly { readonly code: number; readonly body: Buffer }[]
-  /** Bytes written to this peer that it has not taken. */
+  /** The number of bytes that the peer has not read yet. */
   readonly waitingBytes: number
-  /** Take what waits, and let the writer go on. */
+  /** Reads the buffered bytes and signals drain to the writer. */
   take(): void
   readonly isPaused: boolean
   readonly isEnded: boolean
@@ -21,7 +21,7 @@ export interface Peer {
 }
 
 export interface FakeNetwork extends Network {
-  /** @param windowBytes - how much is taken before the peer must `take()`; default without limit. */
+  /** @param windowBytes - the buffer size at which backpressure starts, until `take()`. Unlimited by default. */
   connect(windowBytes?: number): Peer
 }
 
@@ -53,7 +53,7 @@ class FakeConnection implements Connection, Peer {
   #receive: (chunk: Uint8Array) => void = () => undefined
   #closed: () => void = () => undefined
   #drained: () => void = () => undefined
-  /** Sent by the peer while paused. */
+  /** Data that the peer sent while the connection was paused. */
   #unread: Uint8Array[] = []
   #written: Buffer[] = []
   #waiting: Buffer[] = []
@@ -131,7 +131,7 @@ class FakeConnection implements Connection, Peer {
     this.isPaused = false
     const unread = this.#unread
     this.#unread = []
-    // The receiver may pause again at any piece: `send` keeps the rest.
+    // The receiver may pause again after any chunk, in which case `send` buffers the rest.
     for (const bytes of unread) this.send(bytes)
   }
 

@@ -1,4 +1,4 @@
-/** The client's connections without sockets: a test opens, answers and breaks each by hand. */
+/** Mock Riak client connections that a test opens, responds to and breaks manually. */
 
 import { EventEmitter } from 'node:events'
 import type {
@@ -14,7 +14,7 @@ export class FakeConnection extends EventEmitter implements Connection {
   readonly options: ConnectionOptions
   closed = false
   isOpen = false
-  /** In flight. */
+  /** The command in flight. */
   command: Command | undefined
   readonly #onExecute: (connection: FakeConnection) => void
 
@@ -68,7 +68,7 @@ export class FakeConnection extends EventEmitter implements Connection {
     this.#end('connectionClosed')
   }
 
-  /** The whole answer to what is in flight, empty. */
+  /** Completes the command in flight with an empty response. */
   answer(): void {
     this.emit('responseReceived', this, this.command, this.command!.expectedCode, null)
   }
@@ -76,13 +76,13 @@ export class FakeConnection extends EventEmitter implements Connection {
 
 export interface FakeClient {
   readonly makeConnection: MakeConnection
-  /** Every connection ever made, in order. */
+  /** All connections, in creation order. */
   readonly made: readonly FakeConnection[]
-  /** Not closed. */
+  /** The connections that are not closed. */
   alive(): FakeConnection[]
 }
 
-/** @param react - called for each new connection and each request; undefined: the test does it all. */
+/** @param hooks - optional callbacks for each new connection and each request. */
 export function fakeRiakClient(
   react: {
     readonly connecting?: (connection: FakeConnection) => void

@@ -1,4 +1,4 @@
-/** A `RiakNode` that keeps one value a key in memory: enough for a listener to have something to ask. */
+/** A minimal `RiakNode` for listener tests that stores one value per key in memory. */
 
 import type { RiakNode } from '../../src/embedded/node/node.ts'
 import { RiakError, type BucketId } from '../../src/embedded/objects/requests.ts'
@@ -8,7 +8,6 @@ function place(of: BucketId, key: Uint8Array): string {
   return [of.type, of.bucket, key].map((part) => Buffer.from(part).toString('latin1')).join('/')
 }
 
-/** @param overrides - what this node does otherwise. */
 export function fakeRiakNode(overrides: Partial<RiakNode> = {}): RiakNode {
   const objects = new Map<string, RiakObject>()
   let counter = 0

@@ -1,8 +1,8 @@
 /**
- * A ring as Protocol Buffers show it: preflists name the owners of a key, up or not; a read that wants
- * every primary (`pr=all`) is refused where one is away. Keys are spread by a hash that is not Riak's.
+ * Mocks the ring as seen over Protocol Buffers. Preflists name a key's owners even if they are down, and a `pr=all`
+ * read fails if any primary is down. The hash function differs from Riak's.
  *
- * Seen on a real Riak 3.2.3 with one and two of three nodes stopped.
+ * Observed on Riak 3.2.3 with one and two of three nodes stopped.
  */
 
 import { OperationError, QuorumUnmetError } from '../../src/kernel/errors.ts'
@@ -10,12 +10,12 @@ import type { PreflistEntry, RiakKv } from '../../src/riak/riak-kv.ts'
 
 export interface FakeRing {
   readonly down: Set<string>
-  /** Nodes that are thought to be up, and answer nothing. */
+  /** Nodes that are considered up but never respond. */
   readonly silent: Set<string>
-  /** Owner of each partition; may be changed. */
+  /** The owner of each partition. Tests may modify it. */
   readonly owners: string[]
   preflist(key: string): readonly PreflistEntry[]
-  /** Primaries of the key that are down. */
+  /** Counts the key's primaries that are down. */
   missing(key: string): number
 }
 
@@ -38,10 +38,10 @@ export function fakeRing(size: number, nodes: readonly string[]): FakeRing {
   }
 }
 
-/** The same store on this ring. `asked` gathers the keys. */
+/** Wraps a store so that it uses this ring. Keys of preflist requests are appended to `requestedKeys`. */
 export function onRing(riak: RiakKv, ring: FakeRing, asked: string[] = []): RiakKv {
   const preflist: RiakKv['preflist'] = async (at) => {
-    // Fails as the store does.
+    // Propagate any fault injected into the store.
     await riak.preflist(at)
     asked.push(at.key)
     return ring.preflist(at.key)

@@ -1,17 +1,17 @@
-/** Threads that do only what a test says. */
+/** Mock worker threads that the test controls. */
 
 import type { Thread, Threads } from '../../src/kernel/ports.ts'
 
 export interface FakeThread {
   readonly posted: readonly unknown[]
   readonly isTerminated: boolean
-  /** What the program of the thread sends. */
+  /** Emits a message from the worker. */
   say(message: unknown): void
   break(reason: string): void
 }
 
 export interface FakeThreads extends Threads {
-  /** In the order of their start. */
+  /** All threads, in start order. */
   readonly started: readonly FakeThread[]
 }
 

@@ -1,6 +1,6 @@
 /**
- * A memory disk that can lose power: from a chosen write on, nothing reaches it and nothing is answered.
- * What it held then can be opened again, as after a crash.
+ * An in-memory disk that simulates a power failure. From a chosen write onwards, nothing is stored and calls never
+ * resolve. Its contents can be reopened, as after a crash.
  */
 
 import type { Disk, DiskChange, DiskRange } from '../../src/kernel/ports.ts'
@@ -8,9 +8,9 @@ import { MemoryDisk } from '../../src/runtime/memory-disk.ts'
 
 export class FaultyDisk implements Disk {
   readonly kept: MemoryDisk
-  /** Writes that reached the disk. */
+  /** The number of writes that reached the disk. */
   writes = 0
-  /** Each write, as the number of its changes. */
+  /** The number of changes in each write. */
   readonly sizes: number[] = []
   private lastWrite = Infinity
   private failing: Error | undefined
@@ -20,13 +20,13 @@ export class FaultyDisk implements Disk {
     this.kept = kept
   }
 
-  /** Lose power at the `count`-th write from now: just before it, or just after it, unacknowledged. */
+  /** Loses power just before or after the `count`-th write from now, without acknowledging it. */
   crashAt(count: number, cut: 'before' | 'after'): void {
     this.lastWrite = this.writes + count
     this.cut = cut
   }
 
-  /** Refuse writes until told otherwise. */
+  /** Rejects all writes with `error` until called with undefined. */
   failWrites(error: Error | undefined): void {
     this.failing = error
   }

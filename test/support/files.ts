@@ -1,9 +1,9 @@
-/** Beginnings of real files, and files that are two things at once. */
+/** Minimal media files and malicious polyglot files. */
 
 const text = (content: string): Uint8Array => new TextEncoder().encode(content)
 const bytes = (content: string): Uint8Array => Buffer.from(content, 'latin1')
 
-/** 2 × 1, whole. */
+/** A complete 2 × 1 image. */
 export const png: Uint8Array = Buffer.from(
   'iVBORw0KGgoAAAANSUhEUgAAAAIAAAABCAYAAAD0In+KAAAAEUlEQVR42mM4oaHxX0PjxH8AEPMEL3UI5GQAAAAASUVORK5CYII=',
   'base64',

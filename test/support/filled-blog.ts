@@ -1,4 +1,4 @@
-/** A blog of many posts on the memory backend, and a count of what reading it costs. */
+/** Fills an in-memory blog with many posts and counts Riak requests. */
 
 import type { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
 import type { Clock } from '../../src/kernel/ports.ts'
@@ -10,7 +10,7 @@ export interface Filled {
   readonly blog: Blog
 }
 
-/** `posts` posts, ten hours apart from 2001 on, tagged `all` and `t0` to `t9`. */
+/** Creates posts ten hours apart from 2001 onwards, tagged `all` and one of `t0` to `t9`. */
 export async function fill(
   posts: number,
   options: { readonly clock?: Clock } = {},
@@ -38,7 +38,7 @@ export async function fill(
   return { riak, blog }
 }
 
-/** Riak requests that `work` sent. */
+/** Counts the Riak requests that `work` sends. */
 export async function requests(riak: MemoryRiakKv, work: () => Promise<unknown>): Promise<number> {
   const total = (): number => Object.values(riak.counts()).reduce((sum, n) => sum + n, 0)
   const before = total()

@@ -1,4 +1,4 @@
-/** Five blogs whose owners used nothing but `/admin/appearance`: for pictures, and for the judges of every theme. */
+/** Five demo blogs customised only through `/admin/appearance`, for screenshots and theme checks. */
 
 import sharp from 'sharp'
 
@@ -12,7 +12,7 @@ interface Told {
   readonly about: string
   readonly look: ThemeSettings
   readonly colours: readonly [sky: string, sun: string, ...hills: string[]]
-  /** Title, tag and text of each; the newest first. */
+  /** The posts, newest first. */
   readonly posts: readonly (readonly [title: string, tag: string, body: string])[]
 }
 
@@ -132,7 +132,7 @@ I had meant to write to you about the roof.${longer}`,
   },
 }
 
-/** Hills under a low sun, so that pages have pictures as people have them. */
+/** Draws a landscape to give the pages realistic images. */
 function drawnHills([sky, sun, ...hills]: Told['colours'], turn: number): Promise<Buffer> {
   const [width, height] = [1600, 900]
   const shapes = hills.map((colour, at) => {
@@ -150,7 +150,7 @@ function drawnHills([sky, sun, ...hills]: Told['colours'], turn: number): Promis
   return sharp(Buffer.from(svg)).jpeg({ quality: 85 }).toBuffer()
 }
 
-/** @param name - of `fiveBlogs`; any other: the programmer's blog of the README. */
+/** @param name - a key of `demoBlogs`. Any other name selects the blog in the README screenshots. */
 export async function fillOneOfFive({ blog, clock }: TestApp, name: string): Promise<void> {
   const told = fiveBlogs[name]
   if (told === undefined) return fillPictureBlog(blog, clock)

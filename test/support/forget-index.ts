@@ -1,7 +1,7 @@
 import type { Location } from '../../src/kernel/location.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 
-/** The same object as a program wrote it that knew nothing of this index. */
+/** Rewrites an object without one secondary index, as an older version would have stored it. */
 export async function forgetIndex(riak: RiakKv, at: Location, field: string): Promise<void> {
   const found = (await riak.get(at))!
   const { value, indexes } = found.siblings[0]!

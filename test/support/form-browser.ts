@@ -1,4 +1,4 @@
-/** A browser without scripts, as far as forms and cookies go; it follows no redirect. */
+/** An HTTP client that submits forms and stores cookies. It does not run scripts or follow redirects. */
 
 const ownSite = { 'sec-fetch-site': 'same-origin' }
 
@@ -7,7 +7,7 @@ export class FormBrowser {
   readonly #cookies: Map<string, string>
   readonly #headers: Readonly<Record<string, string>>
 
-  /** @param headers - sent with every request, as a proxy adds them. */
+  /** @param headers - added to every request, as by a proxy. */
   constructor(
     url: string,
     cookies: Map<string, string> = new Map<string, string>(),
@@ -18,7 +18,7 @@ export class FormBrowser {
     this.#headers = headers
   }
 
-  /** The same browser, led to another server: cookies know hosts, not ports. */
+  /** Returns a client for another server with the same cookies, since cookies are not scoped by port. */
   at(url: string): FormBrowser {
     return new FormBrowser(url, this.#cookies, this.#headers)
   }

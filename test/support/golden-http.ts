@@ -1,7 +1,7 @@
 /**
- * Compares answers of the embedded node with those of a real Riak: status, reason, every header with its
- * case and place, and the body byte for byte. Clocks, tags, made keys, boundaries and dates, which no two
- * runs share, are compared by their shape.
+ * Compares the embedded node's HTTP responses with captures from real Riak: status, reason, header case and order, and
+ * body bytes. Vector clocks, ETags, generated keys, boundaries and dates vary between runs, so only their format is
+ * compared.
  */
 
 import { gunzipSync } from 'node:zlib'
@@ -13,12 +13,12 @@ import type { HttpGot } from './http-exchange.ts'
 const date = /^[A-Z][a-z]{2}, \d\d [A-Z][a-z]{2} \d{4} \d\d:\d\d:\d\d GMT$/
 const tag = /^"[0-9A-Za-z]{20,22}"$/
 
-/** One run of captures, in their order. */
+/** The state of one sequential replay of captures. */
 export class GoldenHttp {
-  /** Captured clocks and tags → those of this run, so that a later request can give them back. */
+  /** Maps captured vector clocks and ETags to those of this run, for use in later requests. */
   readonly learned = new Map<string, string>()
 
-  /** The captured request, with the clocks and tags of this run. */
+  /** Returns the captured request with this run's vector clocks and ETags. */
   sendable(captured: HttpExchange): HttpExchange {
     const known = (text: string): string => {
       for (const [theirs, ours] of this.learned) {
@@ -30,9 +30,9 @@ export class GoldenHttp {
     return { ...captured, target: known(captured.target), headers, body: known(captured.body) }
   }
 
-  /** @returns what Riak answered, for a comparison of the bodies. */
+  /** @returns Riak's response, so that the caller can compare bodies. */
   compareHeads({ answer, method }: HttpExchange, ours: HttpGot): CapturedHttp {
-    expect(answer, 'the capture has an answer').toBeDefined()
+    expect(answer, 'the capture has a response').toBeDefined()
     const theirs = answer!
     expect(`${ours.status} ${ours.reason}`).toBe(`${theirs.status} ${theirs.reason}`)
     expect(ours.headers.map(([each]) => each)).toEqual(theirs.headers.map(([each]) => each))
@@ -81,7 +81,7 @@ export class GoldenHttp {
     this.#learnTags(theirText!, ourText!)
   }
 
-  /** Siblings come in one order on both sides: by their values. */
+  /** Both sides order siblings by value. */
   #learnTags(theirs: string, ours: string): void {
     const tags = (text: string) =>
       [...text.matchAll(/^Etag: (\S+)|"context":"([^"]+)"/gm)].map(
@@ -92,7 +92,7 @@ export class GoldenHttp {
   }
 }
 
-/** Made keys, tags, boundaries and dates by their form; of a text that is no JSON that it is none, not where. */
+/** Masks generated keys, ETags, boundaries, dates and the details of JSON parse errors. */
 function shape(text: string): string {
   return text
     .replace(/(Couldn't decode JSON: ).*/, '$1WHY')
@@ -103,7 +103,7 @@ function shape(text: string): string {
     .replace(/^(Etag: )?[0-9A-Za-z]{20,22}(?=\r?$)/gm, '$1TAG')
 }
 
-/** Every item of one list, of a list in pieces, or in parts; the node captured held one bucket more. */
+/** Compares the items of a plain, chunked or multipart list. Ignores one extra bucket on the captured node. */
 export function compareItems(theirs: string, ours: string): void {
   const items = (text: string): readonly string[] =>
     shape(text)

@@ -1,6 +1,6 @@
 /**
- * Compares frames of the embedded node with those of a real Riak, byte for byte; clocks, tags and dates,
- * which no two runs share, by their shape.
+ * Compares the embedded node's frames byte for byte with captures from real Riak. Vector clocks, vtags and dates vary
+ * between runs, so only their structure is compared.
  */
 
 import { expect } from 'vitest'
@@ -11,10 +11,10 @@ import type { CapturedExchange } from './pb-captures.ts'
 import { pbConnect, type Frame } from './pb-socket.ts'
 import { encodeBody } from './pb-messages.ts'
 
-/** After these a real Riak is deaf, so a ping tells nothing. */
+/** Real Riak stops responding after these requests, so the ping check is skipped. */
 const deaf = new Set(['huge length'])
 
-/** Send, read as many answers as were captured, and see that the connection ends, or goes on, alike. */
+/** Sends a captured request, reads the responses and checks that the connection closes or stays usable as captured. */
 export async function askCaptured(
   port: number,
   exchange: CapturedExchange,
@@ -32,7 +32,7 @@ export async function askCaptured(
   return answers
 }
 
-/** @param of - what of a clock is compared; default: its actors and their counters, without who and when. */
+/** @param of - selects the part of a vector clock to compare. Defaults to actor lengths and counters. */
 export function compareFrame(
   captured: CapturedExchange['answers'][number],
   ours: Frame,
@@ -52,7 +52,7 @@ function compareContents(
 ): void {
   const masked = [captured, ours].map((body) => {
     const message: Message<'RpbGetResp'> = decodeMessage(name, body)
-    // The fields are in Riak's order on the wire, none missing and none too many.
+    // Re-encoding verifies that exactly the expected fields are present, in Riak's order.
     expect(encodeBody(name, message).toString('hex')).toBe(body.toString('hex'))
     return {
       clock: viewed(message.vclock, of),
@@ -77,7 +77,7 @@ type ClockView = (clock: Vclock) => unknown
 
 const actorsOf: ClockView = (clock) => clock.map(({ actor, counter }) => [actor.length, counter])
 
-/** How many writes it counts, whoever counted them. */
+/** Sums the counters of all actors. */
 export const writesOf: ClockView = (clock) => clock.reduce((sum, { counter }) => sum + counter, 0)
 
 function viewed(vclock: Uint8Array | undefined, of: ClockView): unknown {
@@ -85,8 +85,8 @@ function viewed(vclock: Uint8Array | undefined, of: ClockView): unknown {
 }
 
 /**
- * A crash is told line by line as Riak tells it, as far as the capture goes, up to where a file of its
- * build is named; no file of this machine is.
+ * Compares a crash report line by line, up to the end of the capture or Riak's first source file name. The report must
+ * not leak local paths.
  */
 function compareErrors(captured: CapturedExchange['answers'][number], ours: Frame): void {
   const whole = captured.length === captured.body.length + 1
@@ -96,7 +96,7 @@ function compareErrors(captured: CapturedExchange['answers'][number], ours: Fram
   }
   const words = errorText(ours)
   if (words.endsWith(':[]')) {
-    // A crash of a job: the stack that follows in Riak's text is left out.
+    // For a crashed job, the embedded node omits Riak's stack trace.
     expect(words.slice(0, -1)).toBe(capturedText(captured.body).slice(0, words.length - 1))
     return
   }
@@ -117,7 +117,7 @@ function errorText({ body }: Frame): string {
   return Buffer.from(decodeMessage('RpbErrorResp', body).errmsg ?? []).toString('latin1')
 }
 
-/** The capture is cut off inside the text: skip its tag and length, keep the rest. */
+/** The capture is truncated inside the message, so skip the field tag and length manually. */
 function capturedText(body: Buffer): string {
   let at = 1
   while (body[at]! >= 0x80) at++

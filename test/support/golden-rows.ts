@@ -1,9 +1,9 @@
 /**
- * The golden table of the jobs over a cluster: its objects stored byte for byte, siblings and damaged
- * values included, then asked for by jobs in each language that the cluster speaks.
+ * Runs the MapReduce golden table on a cluster. Stores its objects byte for byte, including siblings and corrupt
+ * values, and queries them in each supported language.
  *
- * Each case lies under a key of its own; those of one bucket type are the inputs of one job. What the
- * jobs must give is what the reference gives, which the table itself is held against elsewhere.
+ * Each case has its own key, and each job covers one bucket type. Results must match the reference implementation,
+ * which is checked against the table elsewhere.
  */
 
 import { isUtf8 as isUtf8Bytes } from 'node:buffer'
@@ -16,11 +16,13 @@ import type { JsonValue } from '../../src/kernel/json.ts'
 
 export const goldenCases: number = mapCases.length
 
-/** What of the table cannot be stored as it stands, and what is stored instead, a sentence each. */
+/** Describes the cases that cannot be stored exactly as written. */
 export function storedOtherwise(): readonly string[] {
   return mapCases.flatMap(({ name, object }) => {
     const isHeavy = object.values?.some((each) => each.isTombstone && each.value.length > 0)
-    return isHeavy === true ? [`"${name}" is stored without it: Riak’s deletions keep none`] : []
+    return isHeavy === true
+      ? [`"${name}" is stored without its value, because Riak tombstones have none`]
+      : []
   })
 }
 
@@ -30,9 +32,9 @@ export interface GoldenCluster {
 }
 
 /**
- * @param open - a cluster that has our bucket types, and our module where `erlang` is asked.
- * @param languages - in which it runs jobs.
- * @param bucket - that nobody else uses.
+ * @param open - opens a cluster with our bucket types and, for `erlang`, our module.
+ * @param languages - the job languages that the cluster supports.
+ * @param bucket - an otherwise unused bucket.
  */
 export function goldenRows(
   name: string,
@@ -43,7 +45,7 @@ export function goldenRows(
   const cases = mapCases.map(({ object }, n) => ({ ...object, bucket, key: `${object.key} ${n}` }))
   const types = [...new Set(cases.map(({ type }) => type))]
 
-  describe(`golden table through ${name}`, () => {
+  describe(`MapReduce golden table on ${name}`, () => {
     let cluster: GoldenCluster
     beforeAll(async () => {
       cluster = await open()
@@ -69,7 +71,7 @@ export function goldenRows(
     })
 
     test.runIf(languages.includes('javascript'))(
-      'bytes that are not UTF-8 cannot be given to JavaScript: the job fails, as in Riak 2.x',
+      'fails a JavaScript job on invalid UTF-8, as Riak 2.x does',
       async () => {
         const damaged = cases.filter((each) => each.type === 'posts' && !isUtf8(each))
         expect(damaged.length).toBeGreaterThan(5)
@@ -86,9 +88,9 @@ export function goldenRows(
 }
 
 /**
- * Its values as siblings, on every replica: a job reads any one of them.
+ * Stores the values as siblings on all replicas, because a job may read any replica.
  *
- * A tombstone is made of a value that only its deletion has seen, so that the others stay beside it.
+ * A tombstone is created by deleting with a context that covers only its own value, so the other siblings survive.
  */
 async function store(
   riak: RiakKv,

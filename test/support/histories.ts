@@ -1,6 +1,5 @@
 /**
- * Histories of one post as several servers write them: saves on what a server has, stale saves, and
- * servers that learn from each other in any order.
+ * Generates revision histories of one post on several servers: normal saves, stale saves and replication in any order.
  */
 
 import fc from 'fast-check'
@@ -17,11 +16,11 @@ import { neededBases } from '../../buckets/posts/view.ts'
 import { defaultFields } from '../../buckets/post-fields.ts'
 
 export interface History {
-  /** What each server holds at the end. */
+  /** Each server's final value. */
   readonly servers: readonly PostValue[]
-  /** Every value any server ever held. */
+  /** All intermediate values on all servers. */
   readonly moments: readonly PostValue[]
-  /** Every revision that was saved: what `revisions` holds. */
+  /** All saved revisions, as in the `revisions` bucket. */
   readonly saved: ReadonlyMap<string, Revision>
 }
 
@@ -54,7 +53,7 @@ export function revisionOf(
   })
 }
 
-/** @param steps - at most. */
+/** @param steps - the maximum number of steps. */
 export function histories(steps = 14): fc.Arbitrary<History> {
   const step: fc.Arbitrary<Step> = fc.record({
     kind: fc.constantFrom('save', 'save', 'stale', 'learn', 'learn'),
@@ -101,7 +100,7 @@ function save(value: PostValue, step: Step, index: number, saved: Map<string, Re
   const parents = ids.map((id) => saved.get(id)!)
   const revision = revisionOf(edited(parents[0]!.fields, step.edit), parents, {
     author: `author ${step.server}`,
-    // Wall clocks differ from server to server, and run behind what was seen.
+    // Wall clocks are skewed, and may be behind revisions that the server has already seen.
     nowMs: 1_000 + index * 10 - step.server * 25,
   })
   saved.set(revision.id, revision)
@@ -133,7 +132,7 @@ function edited(fields: PostFields, edit: number): PostFields {
   }
 }
 
-/** Read what the view asks for, as the store does; `can` says which snapshots can be read. */
+/** Loads the merge bases that the view needs, as the store does. `isReadable` selects the available revisions. */
 export function readBases(
   value: PostValue,
   saved: ReadonlyMap<string, Revision>,
@@ -147,7 +146,7 @@ export function readBases(
   }
 }
 
-/** Whether `ancestor` is the same as or comes before `id`, by the whole history. */
+/** Whether `ancestor` is `id` or one of its ancestors in the full history. */
 export function descends(
   saved: ReadonlyMap<string, Revision>,
   id: string,

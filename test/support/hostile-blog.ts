@@ -1,4 +1,4 @@
-/** A blog in which every field that is shown anywhere holds something hostile. */
+/** A blog with an XSS payload in every displayed field. */
 
 import { limits } from '../../src/kernel/limits.ts'
 import { oneLine } from '../../src/kernel/text.ts'
@@ -6,7 +6,7 @@ import { payloads } from './payloads.ts'
 import { openTestApp, type TestApp } from './test-app.ts'
 import type { WatchedBlog } from './watched-blog.ts'
 
-/** Where the nth payload is on show: one post each, with all of its fields. */
+/** The slug of the post that contains the nth payload. */
 export const hostileSlug = (n: number): string => `hostile-${n}`
 
 const settingsOf = (payload: string): WatchedBlog['site_settings'] => ({
@@ -54,13 +54,13 @@ const settingsOf = (payload: string): WatchedBlog['site_settings'] => ({
   ],
 })
 
-/** The nth payload in every text of the site. */
+/** Puts the nth payload in every site setting. */
 export function setHostileSettings(blog: WatchedBlog, n: number): void {
   blog.site_settings = settingsOf(payloads[n] ?? '')
   blog.change({ kind: 'settings' })
 }
 
-/** The nth payload in every field of a post, its comments and its tag. @returns the post's id. */
+/** Puts the nth payload in every field of a post, its comments and its tag. @returns the post's id. */
 export async function addHostilePost(blog: WatchedBlog, n: number): Promise<string> {
   const payload = payloads[n] ?? ''
   const { post } = await blog.posts.create(
@@ -89,11 +89,11 @@ export async function addHostilePost(blog: WatchedBlog, n: number): Promise<stri
   return post.id
 }
 
-/** A post for each payload. @returns their ids, in the corpus's order. */
+/** Creates one post per payload. @returns their ids, in payload order. */
 export async function fillHostileBlog(blog: WatchedBlog): Promise<readonly string[]> {
   const ids: string[] = []
   for (const n of payloads.keys()) ids.push(await addHostilePost(blog, n))
-  // An old blog's address is not always one that we would have chosen.
+  // Imported slugs may contain characters that generated slugs never do.
   await blog.posts.create(
     {
       title: 'A slug of another program',
@@ -115,7 +115,7 @@ interface FilledApp {
 
 let filled: Promise<FilledApp> | undefined
 
-/** One such blog for all tests that change no text in it: to fill it takes longer than to read it. */
+/** Returns an app shared by all read-only tests, because it is slow to fill. */
 export function hostileApp(): Promise<FilledApp> {
   const fill = async (): Promise<FilledApp> => {
     const app = openTestApp()

@@ -1,4 +1,6 @@
-/** HTML as other programs leave it: blanks at every edge, elements in elements, words that Markdown would take for its own. */
+/**
+ * Generates messy HTML like that of other CMSs: stray whitespace, nested elements and text that looks like Markdown.
+ */
 
 import fc from 'fast-check'
 
@@ -28,7 +30,7 @@ const lineNames = fc.constantFrom(
   ...['kbd', 'cite', 'tt', 'q', 'abbr', 'big'],
 )
 
-/** `line`: what stands in a paragraph; `block`: paragraphs, lists, tables, and lines between them. */
+/** `line` generates inline content. `block` generates paragraphs, lists, tables and bare inline content. */
 export const { line, block } = fc.letrec<{ piece: string; line: string; block: string }>((tie) => ({
   piece: fc.oneof(
     { maxDepth: 4, depthSize: 'small' },

@@ -1,4 +1,4 @@
-/** What html-validate finds wrong with a page: one set of rules for every page, whoever may see it. */
+/** Runs html-validate with the same rules for public and admin pages. */
 
 import { HtmlValidate, StaticConfigLoader } from 'html-validate'
 
@@ -7,13 +7,13 @@ const loader = new StaticConfigLoader({
   extends: ['html-validate:recommended', 'html-validate:document', 'html-validate:a11y'],
   rules: {
     'heading-level': 'error',
-    // `required=""` is the same to HTML, and how hono/jsx writes it.
+    // hono/jsx writes `required=""`, which is equivalent in HTML.
     'attribute-boolean-style': 'off',
-    // Code may end its lines with spaces.
+    // Code blocks may have trailing spaces.
     'no-trailing-whitespace': 'off',
-    // Anchors are named like GitHub's: they may begin with a digit, as HTML allows.
+    // Heading ids follow GitHub's and may start with a digit, which HTML allows.
     'valid-id': ['error', { relaxed: true }],
-    // Everything comes from this very origin, where a checksum beside the link proves nothing.
+    // All resources are same-origin, so subresource integrity adds nothing.
     'require-sri': 'off',
   },
 })
@@ -22,7 +22,7 @@ const config = loader.getConfigFor('inline')
 loader.getConfigFor = () => config
 const validator = new HtmlValidate(loader)
 
-/** `rule: message (selector)` of each error. */
+/** Returns each error as `rule: message (selector)`. */
 export async function htmlFaults(html: string): Promise<string[]> {
   const report = await validator.validateString(html)
   return report.results.flatMap(({ messages }) =>

@@ -1,4 +1,4 @@
-/** What curl sent to a real Riak 3.2.3 over HTTP, and what it got, from `test/golden/captures`. */
+/** Parses the curl commands and Riak 3.2.3 responses in `test/golden/captures`. */
 
 import { readCapture } from './captures.ts'
 
@@ -7,10 +7,10 @@ export interface HttpExchange {
   readonly name: string
   readonly method: string
   readonly target: string
-  /** What curl sends of itself (`Accept`, a form's type) included, `Host` not. */
+  /** Includes curl's default `Accept` and `Content-Type` headers, but not `Host`. */
   readonly headers: readonly (readonly [name: string, value: string])[]
   readonly body: string
-  /** Undefined where Riak gave no answer. */
+  /** Undefined if Riak did not respond. */
   readonly answer: CapturedHttp | undefined
 }
 
@@ -18,7 +18,7 @@ export interface CapturedHttp {
   readonly status: number
   readonly reason: string
   readonly headers: readonly (readonly [name: string, value: string])[]
-  /** One character a byte, like everything here. */
+  /** Latin-1: one character per byte. */
   readonly body: string
 }
 
@@ -26,12 +26,12 @@ export function readHttpExchange(path: string, name: string): HttpExchange {
   const text = readCapture(`${path}/${name}`)
   const end = text.indexOf('\n')
   const command = parseCurl(shellWords(text.slice(2, end)))
-  // How long it took was written behind some answers.
+  // Some captures end with the request's duration.
   const answer = text.slice(end + 1).replace(/\n# time_total=\S+\n?$/, '')
   return { name, ...command, answer: parseAnswer(answer, command.method === 'HEAD') }
 }
 
-/** Words as `printf %q` wrote them, a backslash before each special character, or in quotes. */
+/** Splits arguments that are quoted or backslash-escaped as by `printf %q`. */
 function shellWords(line: string): readonly string[] {
   return [...line.trim().matchAll(/'([^']*)'|(?:\\.|\$'(?:\\.|[^'])*'|[^\s\\'])+/gs)].map(
     ([word, quoted]) => quoted ?? word.replace(/\\(.)/gs, '$1'),
@@ -79,7 +79,7 @@ export function parseAnswer(text: string, isHead: boolean): CapturedHttp | undef
     const colon = line.indexOf(':')
     return [line.slice(0, colon), line.slice(colon + 1).trim()]
   })
-  // The body as it came: line ends are its own, a last one was added when it was kept.
+  // Preserve the body's line endings, except for the final newline that the capture added.
   const start = /\r?\n\r?\n/.exec(text)
   const whole = start === null ? '' : text.slice(start.index + start[0].length)
   const length = headers.find(([name]) => name.toLowerCase() === 'content-length')?.[1]

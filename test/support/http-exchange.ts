@@ -1,4 +1,4 @@
-/** A bare HTTP client: it sends headers as they are given, and keeps those it gets in their case and order. */
+/** A low-level HTTP client that sends headers unchanged and preserves the case and order of response headers. */
 
 import { request } from 'node:http'
 import { request as secureRequest } from 'node:https'
@@ -9,17 +9,17 @@ export interface HttpSent {
   readonly target: string
   readonly headers?: readonly (readonly [name: string, value: string])[]
   readonly body?: string | Uint8Array
-  /** Over TLS, with this authority. */
+  /** Connects over TLS and trusts this CA certificate. */
   readonly ca?: string
 }
 
 export interface HttpGot extends CapturedHttp {
   readonly bytes: Buffer
-  /** The value of a header, or undefined; @param name in any case. */
+  /** Looks up a header case-insensitively. */
   readonly header: (name: string) => string | undefined
 }
 
-/** One request on a connection of its own. */
+/** Sends one request on a new connection. */
 export function exchange(port: number, sent: HttpSent): Promise<HttpGot> {
   return new Promise((resolve, reject) => {
     const headers = (sent.headers ?? []).flat()

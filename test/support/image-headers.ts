@@ -14,7 +14,7 @@ export const webp = Buffer.from(
   '524946461a000000574542505650385800000000000000001d00001300005650382000000000',
   'hex',
 )
-/** The head of a JPEG of 8 × 4, which EXIF says to turn by a quarter. */
+/** The header of an 8 × 4 JPEG with an EXIF rotation of 90°. */
 export const turnedJpeg = Buffer.from(
   'ffd8' +
     'ffe1002245786966000049492a000800000001001201030001000000060000000000' +

@@ -1,4 +1,4 @@
-/** Imports without a terminal, in tests: a folder and a blog for each, and what was said of them. */
+/** Helpers that run imports without the CLI and collect their messages. */
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -13,7 +13,7 @@ import type { Blog, PostView } from '../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from './open-blog.ts'
 import { realClock } from './real-clock.ts'
 
-/** Every test has an empty folder, and an empty blog to import it into. */
+/** Gives each test an empty folder and an empty blog. */
 export function emptyForEach(begin: (root: string, blog: Blog) => void): void {
   let end = (): Promise<void> => Promise.resolve()
   beforeEach(async () => {
@@ -38,7 +38,7 @@ export function writeInto(
   }
 }
 
-/** @param said - gets why a text failed, and the kind of every note. */
+/** @param messages - collects each failure reason and the kind of each note. */
 export function hears(said: string[] = []): ImportListener {
   const nothing = (): void => undefined
   return {
@@ -50,7 +50,7 @@ export function hears(said: string[] = []): ImportListener {
   }
 }
 
-/** Imports everything, and waits until it is listed. */
+/** Imports everything and waits for the listings to update. */
 export async function importFrom(
   source: ImportSource,
   blog: Blog,
@@ -65,7 +65,10 @@ export async function importFrom(
   }
 }
 
-/** As `ringpost import` does. @param said - as of `hears`. @returns the counts, as the command prints them. */
+/**
+ * Imports like `ringpost import`. @param messages - see `recordingListener`. @returns the summary line that the command
+ * prints.
+ */
 export async function importInto(blog: Blog, path: string, said?: string[]): Promise<string> {
   const options = { format: undefined, html: 'markdown', media: undefined } as const
   const opened = await openImport(path, options)
@@ -79,14 +82,14 @@ export function counts({ created, updated, unchanged, failed }: ImportReport): s
   return `created ${created}, updated ${updated}, unchanged ${unchanged}, failed ${failed}`
 }
 
-/** A post that readers see. */
+/** Reads a public post by slug. */
 export async function postAt(blog: Blog, slug: string): Promise<PostView> {
   const found = await blog.posts.bySlug(slug)
   if (found.kind !== 'post') throw new Error(`${slug} is ${found.kind}`)
   return found.post
 }
 
-/** Drafts too. */
+/** Reads a post by slug, including drafts. */
 export async function anyPostAt(blog: Blog, slug: string): Promise<PostView> {
   const found = await blog.posts.read((await blog.posts.findOwnerId({ slug })) ?? '')
   if (found === undefined) throw new Error(`there is no ${slug}`)

@@ -1,24 +1,21 @@
-/**
- * A facade whose calls a test may hold, or fail before or after they are done: works over every
- * backend, real sockets included.
- */
+/** Wraps any `RiakKv` with hooks that can delay a call, or fail it before or after it takes effect. */
 
 import { OperationError } from '../../src/kernel/errors.ts'
 import type { Location } from '../../src/kernel/location.ts'
 import type { Content, Fetched, IndexPage, IndexQuery, RiakKv } from '../../src/riak/riak-kv.ts'
 
 export interface Hooks {
-  /** Replaces that of each get and put, so that a busy machine repeats none. */
+  /** Overrides the timeout of every get and put, to avoid retries on a busy machine. */
   timeoutMs?: number
-  /** Awaited before the call; throw to fail it undone. */
+  /** Awaited before the call. Throw to fail it without writing. */
   beforePut?: ((at: Location, content: Content) => Promise<void> | void) | undefined
-  /** Awaited after the call is done; throw to lose its answer. */
+  /** Awaited after the write. Throw to simulate a lost response. */
   afterPut?: ((at: Location) => Promise<void> | void) | undefined
   beforeGet?: ((at: Location) => Promise<void> | void) | undefined
-  /** What replicas that are late answer; undefined: they are not. */
+  /** Returns a stale replica's result, or undefined to read normally. */
   lateGet?: ((at: Location) => Fetched | undefined) | undefined
   beforeQuery?: ((field: string) => Promise<void> | void) | undefined
-  /** As `lateGet`, for an index. */
+  /** Like `lateGet`, for index queries. */
   lateQuery?: ((query: IndexQuery) => IndexPage | undefined) | undefined
 }
 
@@ -59,7 +56,7 @@ export function lost(): OperationError {
   return new OperationError('BLOG_REFUSED_BY_RIAK', 'the process died here', 'indefinite')
 }
 
-/** Resolves for all when `count` have come: two writers have both read before either writes. */
+/** Blocks callers until `count` have arrived, for example so that two writers both read before either writes. */
 export function barrier(count: number): () => Promise<void> {
   let open: () => void = () => undefined
   const opened = new Promise<void>((resolve) => {

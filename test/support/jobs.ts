@@ -1,4 +1,4 @@
-/** Jobs run on a node directly, and what became of them. */
+/** Runs MapReduce jobs directly on a node. */
 
 import type { RiakNode } from '../../src/embedded/node/node.ts'
 import { JobFailedError, type JobFailure } from '../../src/embedded/mapreduce/job-errors.ts'
@@ -35,7 +35,7 @@ export async function runJob(
   return phases
 }
 
-/** @throws Error where the job ends well. */
+/** @throws if the job succeeds. */
 export async function failureOf(node: RiakNode, job: JobInJson): Promise<JobFailure> {
   try {
     await runJob(node, job)
@@ -43,12 +43,12 @@ export async function failureOf(node: RiakNode, job: JobInJson): Promise<JobFail
     if (error instanceof JobFailedError) return error.failure
     throw error
   }
-  throw new Error('the job ended well')
+  throw new Error('expected the job to fail')
 }
 
-/** What a client reads of a failed phase, as JSON. */
+/** Returns the JSON details that a client receives for a failed phase. */
 export function toldOf(failure: JobFailure): Readonly<Record<string, unknown>> {
-  if (failure.kind !== 'phase') throw new Error(`the job failed otherwise: ${failure.kind}`)
+  if (failure.kind !== 'phase') throw new Error(`expected a phase failure, got ${failure.kind}`)
   return JSON.parse(writeJson(failure.details)) as Record<string, unknown>
 }
 

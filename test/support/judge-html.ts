@@ -1,18 +1,17 @@
-/** What in a piece of HTML could act, read by a parser and not by a pattern. */
+/** Detects active content in HTML, using a parser instead of regular expressions. */
 
 import { Parser } from 'htmlparser2'
 
 import { loadAssets } from '../../src/http/files/assets.ts'
 
-/** The one style element of a page begins with this, to the letter. The rules of a theme follow. */
+/** A page's only style element must start with exactly this CSS. Theme rules follow it. */
 const ownStyle = loadAssets().stylesheet.bytes.toString()
 
-/** Elements that no page of ours has, whatever somebody wrote. */
+/** Elements that must not appear, whatever the user input. */
 const forbidden = new Set([
   ...['iframe', 'frame', 'frameset', 'object', 'embed', 'applet', 'base', 'style', 'svg', 'math'],
   ...['template', 'noscript', 'marquee', 'video', 'audio', 'source', 'portal', 'pwned', 'xmp'],
 ])
-/** Elements whose links are the page's own; a text that was let in has none. */
 const addresses = [
   'href',
   'src',
@@ -27,7 +26,7 @@ const addresses = [
 const activeScheme = /^(?:javascript|vbscript|livescript|data|file|blob|about)(?::|&colon;)/i
 const safeImage = /^data:image\/(?:png|jpe?g|gif|webp|avif|bmp|svg\+xml)[;,]/i
 
-/** An address as a browser reads it: controls and blanks within the scheme do not count. */
+/** Removes control characters and whitespace, which browsers ignore in a URL scheme. */
 function asBrowsersRead(address: string): string {
   return address.replace(/[\u0000-\u0020\u007f-\u00a0\u2028\u2029\ufeff]/g, '')
 }
@@ -53,8 +52,8 @@ function attributeDangers(
 }
 
 /**
- * @param options.isFragment - a text that was let into a page: no forms, scripts or heads in it at all.
- * @returns each danger in words; none: nothing in it acts.
+ * @param options.isFragment - the HTML is user content, which must have no forms, scripts or head elements.
+ * @returns a description of each finding.
  */
 export function dangersOf(html: string, options: { readonly isFragment: boolean }): string[] {
   const found: string[] = []
@@ -86,7 +85,7 @@ export function dangersOf(html: string, options: { readonly isFragment: boolean 
         if (name === 'script' && (options.isFragment || !isOurs)) found.push('element: <script>')
         const isHeads = ['link', 'meta', 'title', 'textarea', 'button', 'input'].includes(name)
         if (options.isFragment && isHeads) {
-          // A task list has boxes nobody can press.
+          // Task lists contain disabled checkboxes.
           const isTask = name === 'input' && attributes['disabled'] !== undefined
           if (!isTask) found.push(`element: <${name}>`)
         }

@@ -1,6 +1,6 @@
 /**
- * A process that puts into an embedded node on LevelDB as fast as it can and tells each acknowledged key
- * on standard output; made to be killed. Arguments: folder, round, `sync` or `nosync`.
+ * A child process for crash tests. It writes to an embedded LevelDB node as fast as possible and prints each
+ * acknowledged key. Arguments: folder, round, and `sync` or `nosync`.
  */
 
 import { openRiakNode } from '../../src/embedded/node/node.ts'

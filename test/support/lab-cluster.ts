@@ -1,8 +1,8 @@
 /**
- * Several whole nodes in one process, each on a memory disk, linked over memory.
+ * Runs several complete nodes in one process, with in-memory disks and network.
  *
- *     open()   who owns what is the test's, and changes at once as it says
- *     form()   the nodes join and tell each other, as real ones do
+ *     open()   the test controls ring ownership directly
+ *     form()   the nodes join and gossip as real nodes do
  */
 
 import { expect, vi } from 'vitest'
@@ -25,11 +25,10 @@ import { memoryNetwork } from './memory-network.ts'
 import { bucketId, bytes, text, withType } from './open-embedded.ts'
 import { realClock } from './real-clock.ts'
 
-/** Ten times what it takes on a busy machine. */
+/** Ten times the duration seen on a busy machine. */
 export const patiently = { timeout: 20_000, interval: 20 }
 const atLab = (name: string): string => `${name}@lab`
 const quiet = { write: () => undefined }
-/** A laboratory in a hurry. */
 const hurried: ClusterTimers = {
   ...laboratoryTimers,
   handoffTickMs: 50,
@@ -51,17 +50,17 @@ export interface LabMember {
 export interface LabOptions {
   /** Five by default. */
   readonly nodes?: number
-  /** Default: `a@lab`, `b@lab` and on. */
+  /** Defaults to `a@lab`, `b@lab` and so on. */
   readonly names?: readonly string[]
-  /** The nodes that own the ring at first; by default all. Only where the ring is the test's. */
+  /** The initial ring owners, all nodes by default. Only applies to `open()`. */
   readonly owners?: readonly string[]
-  /** The ring at first, partition by partition; instead of `owners`. */
+  /** The exact initial ring. Overrides `owners`. */
   readonly ring?: Ring
   readonly timers?: Partial<ClusterTimers>
   readonly deleteMode?: NodeOptions['deleteMode']
-  /** 0: every read goes to the disk, which may be in trouble. */
+  /** The read cache size. With 0, every read reaches the disk and its injected faults. */
   readonly keptBytes?: number
-  /** The properties of the type `t`, in whose bucket `b` everything is. */
+  /** Properties of the bucket type `t`, whose bucket `b` holds all test data. */
   readonly props?: Readonly<Record<string, PropValue>>
 }
 
@@ -69,21 +68,21 @@ export class LabCluster {
   readonly names: readonly string[]
   readonly members: LabMember[] = []
   readonly options: LabOptions
-  /** How far a node's wall clock is off, by its name; it may jump at any time. */
+  /** Wall clock skew by node name. Tests may change it at any time. */
   readonly wrongByMs = new Map<string, number>()
-  /** Told that they are no members any more. */
+  /** Nodes that were notified of their removal from the cluster. */
   readonly removed: string[] = []
   #ring: Ring | undefined
   #next: Ring | undefined
-  /** Partitions that their new owners have, and the ring does not give them: see `reown`. */
+  /** Partitions whose data has reached the new owner, even if the ring does not show it yet. See `reown`. */
   readonly arrived: Set<number> = new Set()
   #isHesitant = false
-  /** By node: how often it has looked for something to hand over. */
+  /** The number of handoff ticks by node. */
   readonly ticks: Map<string, number> = new Map()
   #timers: ClusterTimers
   readonly #network = memoryNetwork()
   readonly #away = new Set<number>()
-  /** Crashed nodes that still wind down. */
+  /** Pending shutdowns of killed nodes. */
   readonly #ending: Promise<unknown>[] = []
   #starts = 0
 
@@ -94,7 +93,7 @@ export class LabCluster {
     this.#timers = { ...hurried, ...options.timers }
   }
 
-  /** The ring is the test's: `reown` changes it. */
+  /** Starts a cluster whose ring the test changes with `reown`. */
   static async open(options: LabOptions = {}): Promise<LabCluster> {
     const cluster = new LabCluster(options)
     cluster.#ring = options.ring ?? claimFresh(64, options.owners ?? cluster.names)
@@ -104,14 +103,14 @@ export class LabCluster {
     return cluster
   }
 
-  /** Each is alone at first, with its own ring; see `join`. */
+  /** Starts standalone nodes, each with its own ring. See `join`. */
   static async alone(options: LabOptions = {}): Promise<LabCluster> {
     const cluster = new LabCluster(options)
     await cluster.#startAll()
     return cluster
   }
 
-  /** All joined through the first, by the way that real nodes take. */
+  /** Starts nodes and joins them to the first one through the real membership protocol. */
   static async form(options: LabOptions = {}): Promise<LabCluster> {
     const cluster = await LabCluster.alone(options)
     await cluster.join(0, ...Array.from(cluster.names.keys()).slice(1))
@@ -119,7 +118,7 @@ export class LabCluster {
     return cluster
   }
 
-  /** The type `t`, created at one node and active at all. */
+  /** Creates the bucket type `t` on one node and waits until it is active on all. */
   async makeType(): Promise<void> {
     const { node } = this.at(0)
     await node.bucketTypes.create('t', new Map(Object.entries(this.options.props ?? {})))
@@ -176,14 +175,14 @@ export class LabCluster {
     }
   }
 
-  /** Members of the ring, that run: others are on their own. */
+  /** The running nodes that are ring members. */
   #joined(): readonly LabMember[] {
     if (this.#ring !== undefined) return this.running()
     const members = this.running().length === 0 ? [] : this.ring().members
     return this.running().filter(({ peers }) => members.includes(peers.self))
   }
 
-  /** Until every member that runs sees all that run, and no other. */
+  /** Waits until every running member sees exactly the members that it can reach. */
   async linked(): Promise<void> {
     if (this.#ring !== undefined) {
       const addresses = new Map(this.members.map(({ peers }) => [peers.self, peers.address]))
@@ -212,14 +211,14 @@ export class LabCluster {
     return this.members.filter((_, n) => !this.#away.has(n))
   }
 
-  /** As the first node that runs has it. */
+  /** The ring as seen by the first running node. */
   ring(): Ring {
     const ring = this.#ring ?? this.running()[0]?.node.ring()
     if (ring === undefined) throw new Error('no node runs')
     return ring
   }
 
-  /** Members of one ring, with all data where it belongs: staged, planned, committed, moved. */
+  /** Stages, plans and commits the joins, then waits until the nodes are connected. */
   async join(first: number, ...others: readonly number[]): Promise<void> {
     const { node } = this.at(first)
     for (const n of others) {
@@ -229,7 +228,7 @@ export class LabCluster {
     await this.linked()
   }
 
-  /** What is staged, once all have seen the ring. @returns what the plan showed. */
+  /** Commits the staged changes once the ring has converged. @returns the plan. */
   async commit(n: number): Promise<Plan> {
     const { membership } = this.at(n).node
     let plan: Plan | undefined
@@ -243,19 +242,19 @@ export class LabCluster {
     return plan
   }
 
-  /** The first `count` nodes on one side, the others on the other. */
+  /** Partitions the first `count` nodes from the others. */
   cut(count: number): void {
     this.part(...Array.from(this.names.keys()).slice(0, count))
   }
 
-  /** These on one side, the others on the other. */
+  /** Partitions the given nodes from the others. */
   part(...side: readonly number[]): void {
     for (const [n, { peers }] of this.members.entries()) {
       peers.cut(this.names.filter((_, other) => side.includes(n) !== side.includes(other)))
     }
   }
 
-  /** Each of these alone, the others together. */
+  /** Disconnects each given node from all others. */
   isolate(...alone: readonly number[]): void {
     for (const [n, { peers }] of this.members.entries()) {
       const isCut = (other: number): boolean => alone.includes(n) || alone.includes(other)
@@ -269,7 +268,7 @@ export class LabCluster {
     await this.linked()
   }
 
-  /** In order: what is under way ends first. */
+  /** Stops a node gracefully, letting requests in flight finish. */
   async stop(n: number): Promise<void> {
     const { node, peers } = this.at(n)
     this.#away.add(n)
@@ -278,7 +277,7 @@ export class LabCluster {
     await this.linked()
   }
 
-  /** As `kill -9`: what its disk has at this moment is all that is left. */
+  /** Simulates `kill -9`: only data already on disk survives. */
   async kill(n: number): Promise<void> {
     const { node, peers, disk } = this.at(n)
     this.#away.add(n)
@@ -288,16 +287,16 @@ export class LabCluster {
     await this.linked()
   }
 
-  /** @param disk - default: the one it had. */
+  /** @param disk - defaults to the node's previous disk. */
   async start(n: number, disk: LabDisk = new LabDisk(this.at(n).disk)): Promise<void> {
     this.members[n] = await this.#start(this.names[n] ?? '', disk)
     this.#away.delete(n)
-    // Its own ring manager keeps what members tell each other; here nobody tells it.
+    // Nodes do not gossip metadata when the test controls the ring, so create the type here.
     if (this.#ring !== undefined) await withType(this.at(n).node, 't', this.options.props)
     await this.linked()
   }
 
-  /** All in turn, those that are away too: with these times from then on. */
+  /** Restarts all nodes in turn with new timers, including stopped nodes. */
   async restart(timers: Partial<ClusterTimers>): Promise<void> {
     this.#timers = { ...this.#timers, ...timers }
     for (const n of this.names.keys()) {
@@ -306,13 +305,16 @@ export class LabCluster {
     }
   }
 
-  /** A node comes back with an empty disk. */
+  /** Restarts a node with an empty disk. */
   async lose(n: number): Promise<void> {
     if (!this.#away.has(n)) await this.stop(n)
     await this.start(n, new LabDisk())
   }
 
-  /** Each partition moves, when its data has. @param isHesitant - the ring stays as it is, until `settle`. */
+  /**
+   * Reassigns each partition once its data has been transferred. @param defersRingChange - leaves the ring unchanged
+   * until `settle`.
+   */
   reown(owners: readonly string[], isHesitant = false): void {
     this.#next = claimFresh(64, owners)
     this.#isHesitant = isHesitant
@@ -344,7 +346,7 @@ export class LabCluster {
     )
   }
 
-  /** What each node holds of a key, past every quorum: partition, node, values. */
+  /** Reads all replicas of a key directly from the disks. */
   async replicas(
     key: string,
   ): Promise<readonly { node: string; partition: number; texts: string[] }[]> {

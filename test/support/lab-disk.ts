@@ -1,7 +1,7 @@
 /**
- * A node's disk in memory that outlives the node: taken out by a crash, put into the next start.
+ * An in-memory disk whose data survives a node's crash and restart.
  *
- * It also holds the node to a promise: what a vnode stores has seen all that it replaces.
+ * It also checks an invariant: the vector clock of a stored object descends from that of the object it replaces.
  */
 
 import { descends } from '../../src/embedded/objects/vclock.ts'
@@ -12,7 +12,7 @@ import { OperationError } from '../../src/kernel/errors.ts'
 import type { Disk, DiskChange, DiskRange } from '../../src/kernel/ports.ts'
 import { MemoryDisk } from '../../src/runtime/memory-disk.ts'
 
-/** One object of one partition, as it lies there. */
+/** An object as stored in one partition. */
 export interface HeldObject {
   readonly partition: number
   readonly at: Bkey
@@ -24,33 +24,36 @@ const indexes = Buffer.from('i')
 
 export class LabDisk implements Disk {
   readonly kept: MemoryDisk
-  /** Objects that were replaced by one that had not seen them: `partition/key`. */
+  /** The `partition/key` of each object that was overwritten by a non-descendant. */
   readonly setBack: string[]
-  /** A disk that is slow to begin: nothing is scanned before. */
+  /** Scans wait for this promise, to simulate a slow start. */
   ready: Promise<void> = Promise.resolve()
   #isOut = false
   #isFull = false
   #crash: { left: number; readonly cut: 'before' | 'after'; readonly told: () => void } | undefined
-  /** What is asked of the disk waits for it. */
+  /** While set, all operations wait for this promise. */
   #stall: Promise<void> | undefined
 
-  /** @param from - what an earlier start of the node left. */
+  /** @param from - the disk of the node's previous run. */
   constructor(from?: LabDisk) {
     this.kept = from?.kept ?? new MemoryDisk()
     this.setBack = from?.setBack ?? []
   }
 
-  /** As a crash does: nothing that the node wants reaches it any more. */
+  /** Simulates a crash: further reads and writes fail. */
   takeOut(): void {
     this.#isOut = true
   }
 
-  /** Power fails just before or after the `count`-th write from now; nobody hears of it. @param told - that it has. */
+  /**
+   * Loses power just before or after the `count`-th write from now, which is never acknowledged. Then calls the
+   * callback.
+   */
   crashAt(count: number, cut: 'before' | 'after', told: () => void): void {
     this.#crash = { left: count, cut, told }
   }
 
-  /** It stops answering, and goes on where it was once the returned function is called. */
+  /** Blocks all operations until the returned function is called. */
   stall(): () => void {
     let goOn = (): void => undefined
     this.#stall = new Promise((resolve) => {
@@ -62,7 +65,7 @@ export class LabDisk implements Disk {
     }
   }
 
-  /** A full disk refuses writes, and nothing else. */
+  /** A full disk rejects writes but still serves reads. */
   fill(isFull: boolean): void {
     this.#isFull = isFull
   }
@@ -90,7 +93,7 @@ export class LabDisk implements Disk {
       if (crash.cut === 'before') return never
       return this.kept.write(changes).then(() => never)
     }
-    // Both have happened in this turn, so that the order of writes stays.
+    // Start the read and the write in the same tick to preserve the write order.
     const written = this.kept.write(changes)
     return replaced.then((values) => {
       for (const [n, before] of values.entries()) if (before) this.#compare(before, puts[n])
@@ -143,7 +146,7 @@ function placeOf(key: Uint8Array): { readonly partition: number; readonly at: Bk
   return { partition: Buffer.from(key).readUInt16BE(1), at }
 }
 
-/** A story may damage what is stored. */
+/** Returns undefined for an object that a test has corrupted. */
 function readable(bytes: Uint8Array): RiakObject | undefined {
   try {
     return decodeObject(bytes)
@@ -152,7 +155,6 @@ function readable(bytes: Uint8Array): RiakObject | undefined {
   }
 }
 
-/** What nobody answers any more. */
 const never = new Promise<never>(() => undefined)
 
 function gone(): Promise<never> {

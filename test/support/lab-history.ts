@@ -1,6 +1,6 @@
 /**
- * What clients of a laboratory did, to be held against what is left of it: each value is written once, and each
- * write says which values it replaces.
+ * Records client writes so that they can be checked against the final state. Each value is written once, and each write
+ * lists the values it replaces.
  */
 
 import { encodeVclock } from '../../src/embedded/objects/vclock.ts'
@@ -13,7 +13,7 @@ import type { ObjectContent, RiakObject } from '../../src/embedded/objects/riak-
 import { labBucket, type LabCluster } from './lab-cluster.ts'
 import { bytes, text } from './open-embedded.ts'
 
-/** What a client read, to write over it. */
+/** The result of a read, used as the causal context of a write. */
 export interface Seen {
   readonly texts: readonly string[]
   readonly vclock: Uint8Array | undefined
@@ -21,10 +21,10 @@ export interface Seen {
 
 export interface Attempt {
   readonly key: string
-  /** `undefined`: a delete. */
+  /** Undefined for a delete. */
   readonly text: string | undefined
   readonly replaces: readonly string[]
-  /** The object as it was acknowledged; nothing where it failed, and may be there or not. */
+  /** The acknowledged object. Undefined if the write failed, in which case it may still have been stored. */
   acknowledged: RiakObject | undefined
 }
 
@@ -47,8 +47,8 @@ export class LabHistory {
   }
 
   /**
-   * @param value - never written to this key before.
-   * @param over - what it replaces; nothing: it stands beside whatever is there.
+   * @param value - must be new for this key.
+   * @param over - the read that this write replaces. Without it, the value becomes a sibling.
    * @throws RiakError
    */
   async put(

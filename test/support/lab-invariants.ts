@@ -1,4 +1,4 @@
-/** What holds after every story, whatever was broken in it: read from each disk, past every quorum. */
+/** Invariants that must hold after every fault scenario, checked directly on the disks. */
 
 import { expect, vi } from 'vitest'
 
@@ -14,10 +14,10 @@ import type { Attempt, LabHistory } from './lab-history.ts'
 import { text } from './open-embedded.ts'
 
 /**
- * Waits until all nodes are at rest, then holds them to everything. All nodes of the cluster run, and nobody writes.
+ * Waits for the cluster to converge, then checks all invariants. All nodes must be running, with no writes in progress.
  *
- * @param history - without one, nothing is said of what clients were told.
- * @param patience - how long the nodes may take to come to rest.
+ * @param history - enables the checks on acknowledged writes.
+ * @param wait - how long convergence may take.
  */
 export async function expectInvariants(
   cluster: LabCluster,
@@ -34,10 +34,10 @@ export async function expectInvariants(
   for (const { disk, peers } of cluster.running()) await expectIndexes(peers.self, disk)
   await expectNothingToHeal(cluster)
   const setBack = cluster.running().flatMap(({ disk }) => disk.setBack)
-  expect(setBack, 'replicas whose clock went back').toEqual([])
+  expect(setBack, 'replicas whose vector clock regressed').toEqual([])
 }
 
-/** Every partition has one owner, the same for all, who is a member. */
+/** All nodes agree on the partition owners, and every owner is a member. */
 function expectOneRing(cluster: LabCluster): void {
   const { owners, members } = cluster.ring()
   for (const { node } of cluster.running()) expect(node.ring().owners).toEqual(owners)
@@ -51,7 +51,7 @@ function expectNothingMoves(cluster: LabCluster): void {
   }
 }
 
-/** All N primaries of a key hold the same bytes, and nobody else any. */
+/** All N primaries of a key store identical bytes, and no other vnode stores it. */
 async function expectEqualReplicas(cluster: LabCluster): Promise<void> {
   for (const [name, copies] of await copiesOf(cluster)) {
     const [first] = copies
@@ -74,7 +74,7 @@ interface Copy extends HeldObject {
   readonly member: LabMember
 }
 
-/** By `type/bucket/key`. */
+/** Groups all replicas by `type/bucket/key`. */
 async function copiesOf(cluster: LabCluster): Promise<ReadonlyMap<string, readonly Copy[]>> {
   const copies = new Map<string, Copy[]>()
   for (const member of cluster.running()) {
@@ -101,7 +101,7 @@ const dotName = ({ actor, counter }: Dot): string =>
 const textOf = ({ value, isTombstone }: ObjectValue): string =>
   isTombstone ? '(deleted)' : text(value)
 
-/** Nothing acknowledged is lost, nothing is there that nobody wrote, and no event counts for two values. */
+/** No acknowledged write is lost, no unwritten value appears, and no dot is used for two values. */
 async function expectHistory(cluster: LabCluster, { attempts }: LabHistory): Promise<void> {
   const left = new Map<string, RiakObject>()
   for (const [first] of (await copiesOf(cluster)).values()) {
@@ -113,13 +113,13 @@ async function expectHistory(cluster: LabCluster, { attempts }: LabHistory): Pro
     const object = left.get(key)
     expectAccounted(key, ofKey, object?.values.filter((value) => !value.isTombstone) ?? [])
     expectDotsOnce(key, ofKey, object)
-    // A clock begins anew once a deletion was reaped.
+    // A vector clock restarts after its tombstone is reaped.
     const isRestarted = mayRestart && ofKey.some((attempt) => attempt.text === undefined)
     if (!isRestarted) expectClockAhead(key, ofKey, object)
   }
 }
 
-/** Each acknowledged value is there, or was replaced by one that is; and nothing else is. */
+/** Every acknowledged value is present or was superseded, and every present value was written. */
 export function expectAccounted(
   key: string,
   attempts: readonly Attempt[],
@@ -148,7 +148,7 @@ function expectDotsOnce(
     if (value.dot === undefined) continue
     const name = dotName(value.dot)
     const before = known.get(name) ?? textOf(value)
-    expect(textOf(value), `the event ${name} of ${key}, counted twice`).toBe(before)
+    expect(textOf(value), `dot ${name} of ${key} is used for two values`).toBe(before)
     known.set(name, before)
   }
 }
@@ -160,12 +160,14 @@ function expectClockAhead(
 ): void {
   const clocks = attempts.flatMap(({ acknowledged }) => acknowledged?.vclock ?? [])
   const unseen = clocks.filter((dot) => !descends(object?.vclock ?? [], [dot]))
-  expect(unseen.map(dotName), `acknowledged events that ${key} has not seen`).toEqual([])
+  expect(unseen.map(dotName), `acknowledged dots missing from the vector clock of ${key}`).toEqual(
+    [],
+  )
 }
 
 /**
- * With all replicas there a read takes the last tombstones away. Where anti-entropy compares two vnodes of which
- * one has just reaped, it brings the tombstone back, as Riak's does: until the next read.
+ * With all replicas up, a read reaps the remaining tombstones. As in Riak, anti-entropy may restore one to a vnode that
+ * has just reaped it, until the next read.
  */
 async function expectReaped(cluster: LabCluster): Promise<void> {
   const [{ node } = cluster.at(0)] = cluster.running()
@@ -184,13 +186,13 @@ async function expectReaped(cluster: LabCluster): Promise<void> {
       const dead = await readDead()
       timesClean = dead.length === 0 ? timesClean + 1 : 0
       expect(dead, 'tombstones').toEqual([])
-      expect(timesClean, 'none is on its way back').toBe(2)
+      expect(timesClean, 'consecutive checks without tombstones').toBe(2)
     },
     { ...patiently, interval: 250 },
   )
 }
 
-/** Index entries are those of the objects beside them. */
+/** The index entries match the objects on the same disk. */
 export async function expectIndexes(node: string, disk: LabDisk): Promise<void> {
   const expected = (await disk.objects()).flatMap(({ partition, at, bytes }) =>
     [...collectIndexTerms(decodeObject(bytes)).values()].map((term) =>
@@ -200,7 +202,7 @@ export async function expectIndexes(node: string, disk: LabDisk): Promise<void> 
   expect(await disk.indexKeys(), `index entries of ${node}`).toEqual(expected.toSorted())
 }
 
-/** Every vnode that holds something compares itself with all others once more, and finds no difference. */
+/** Another full round of anti-entropy exchanges finds no differences on any non-empty vnode. */
 async function expectNothingToHeal(cluster: LabCluster): Promise<void> {
   if (cluster.running().length === 1) return
   const count = async () => {
@@ -222,11 +224,11 @@ async function expectNothingToHeal(cluster: LabCluster): Promise<void> {
     return count()
   }
   const sums = (counts: Awaited<ReturnType<typeof count>>) => counts.map(({ sum }) => sum)
-  // An exchange that began before the replicas were equal ends first.
+  // First let any exchange finish that started before the replicas converged.
   const before = await compared(1)
   const after = await compared(exchangesOfARound)
   expect(sums(after), 'differences that anti-entropy found').toEqual(sums(before))
 }
 
-/** With N=3 a vnode holds keys of three first primaries, each shared with two others. */
+/** With N=3, a vnode belongs to three preflists and shares each with two other vnodes. */
 const exchangesOfARound = 6

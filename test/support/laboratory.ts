@@ -1,4 +1,4 @@
-/** Five real nodes, each its own process, joined; broken through the program's own laboratory. */
+/** A cluster of real node processes, five by default, with faults injected through the Lab commands. */
 
 import { expect } from 'vitest'
 
@@ -12,7 +12,7 @@ import {
 import { parseNodeName, readNodeFiles } from '../../src/embedded/commands/node-file.ts'
 import { freePort, riakAdmin, run, runToEnd, until, type Run } from './program.ts'
 
-/** From the first port of node 1 to the last of node 5, and the page's own below them. */
+/** Covers the Lab page's port and those of five nodes. */
 const portsWanted = 60
 
 export interface Replica {
@@ -48,29 +48,29 @@ export class Laboratory {
     const started = remember(
       run(['riak', 'start', ...all, ...quick, ...args], { RINGPOST_DATA: data }),
     )
-    await until('the nodes are one cluster', 120_000, () => {
+    await until('the nodes have formed a cluster', 120_000, () => {
       const ended = started.child.exitCode
       if (ended !== null) throw new Error(`ended with ${ended}: ${started.output()}`)
-      // Printed last, when the page of the Lab is open, too.
+      // This line is printed last, once the Lab page is also available.
       return started.stdout().includes('To break it and to heal it')
     })
     return new Laboratory(data, started, basePort)
   }
 
-  /** For what outlives a test that failed. */
+  /** Kills any processes left by a failed test. */
   async killAll(): Promise<void> {
     await this.#started.kill()
     await killNodes(this.#data)
   }
 
-  /** `ringpost riak …`, as somebody types it. */
+  /** Runs `ringpost riak ARGS`. */
   async riak(...args: readonly string[]): Promise<string> {
     const { code, output } = await runToEnd(['riak', ...args], this.env)
     if (code !== 0) throw new Error(`riak ${args.join(' ')}: ${output}`)
     return output
   }
 
-  /** Riak activates a type once every member has heard of it. */
+  /** Retries activation until the type has reached every member. */
   async makeType(type: string, props: object): Promise<void> {
     const ask = (...args: readonly string[]) =>
       runToEnd(['bucket-type', ...args], this.env, { script: riakAdmin })
@@ -123,9 +123,9 @@ export class Laboratory {
     )
   }
 
-  /** All up, nothing on its way, nothing kept for others. */
+  /** Waits until all nodes are up, with no pending transfers or hints. */
   async settled(): Promise<void> {
-    await until('everything is at home', 120_000, async () => {
+    await until('handoff has finished', 120_000, async () => {
       const files = await readNodeFiles(this.#data)
       const reports = await Promise.all(files.map((_, n) => this.report(n + 1)))
       return reports.every(
@@ -137,7 +137,7 @@ export class Laboratory {
     })
   }
 
-  /** What every vnode holds of an object, past every quorum. */
+  /** Reads all replicas of an object directly from the vnodes. */
   async replicas(type: string, bucket: string, key: string): Promise<readonly Replica[]> {
     const files = await readNodeFiles(this.#data)
     const { owners } = (await this.report(1)) ?? { owners: [] }
@@ -159,16 +159,16 @@ export class Laboratory {
   }
 }
 
-/** Nodes end by themselves soon after who started them: until then they hold ports, and write to their folder. */
+/** Nodes exit soon after their parent, but until then they hold ports and write to their folder. */
 export async function killNodes(data: string): Promise<void> {
   for (const file of await readNodeFiles(data)) await terminateNode(file, 'SIGKILL')
 }
 
-/** A base port for five nodes and their page. */
+/** Finds a base port for five nodes and the Lab page. */
 export async function freeRange(): Promise<number> {
   for (;;) {
     const first = await freePort()
-    // A slice has 400 ports: the last ones of it are too few.
+    // The range must fit into this worker's slice of 400 ports.
     if ((first % 400) + portsWanted < 400) return first
   }
 }

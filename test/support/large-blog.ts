@@ -1,8 +1,8 @@
 /**
- * A blog of any size as an export of WordPress: the same bytes for the same counts, one item in memory at a time.
+ * Generates a deterministic WordPress export of any size, one item at a time.
  *
- * In the likeness of an old and busy one: a third of the posts under one tag, thousands of tags that hold a
- * few, most posts with few comments and some with hundreds, answers to answers, old addresses.
+ * It resembles an old, busy blog: one tag on a third of the posts, thousands of rare tags, a few posts with hundreds of
+ * comments, nested replies and old permalinks.
  */
 
 import { makeText, seeded, type Below } from '../bench/blog-data.ts'
@@ -12,20 +12,20 @@ export interface LargeBlog {
   readonly comments: number
 }
 
-/** Where every post has been before: a permalink of its old site. */
+/** A post's permalink on the old site. */
 export const oldAddress = (n: number): string => `/archives/${n}`
 export const largeSlug = (n: number): string => `entry-${n}`
 
 const firstMs = Date.UTC(2004, 0, 1)
 const lastMs = Date.UTC(2024, 0, 1)
 const commonTags = 'releases notes security travel recipes'.split(' ')
-/** Texts are drawn from so many; making a new one for each post would take longer than importing it. */
+/** Bodies come from a pool, because generating one takes longer than importing it. */
 const textCount = 300
 
 const wordpressDate = (ms: number): string =>
   new Date(ms).toISOString().slice(0, 19).replace('T', ' ')
 
-/** @returns the file in pieces of some kilobytes. Exactly so many posts and comments. */
+/** @returns the file in chunks of a few kilobytes, with exactly the given numbers of posts and comments. */
 export function* wordpressExport({ posts, comments }: LargeBlog): Generator<string> {
   const below = seeded(100_003)
   const texts = Array.from({ length: textCount }, () => makeText(400 + below(2_400), below))
@@ -88,7 +88,7 @@ interface Discussion {
 
 const dayMs = 86_400_000
 
-/** One in twenty waits, one in thirty is spam, every third answers an earlier one. */
+/** One comment in 20 is pending, one in 30 is spam and one in three is a reply. */
 function discussion({ firstComment, count, dateMs, below }: Discussion): string {
   let out = ''
   for (let at = 0; at < count; at++) {

@@ -2,9 +2,9 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 /**
- * The three laws every merge keeps, whatever the order in which siblings arrive.
+ * Tests the three laws that make a merge independent of the order in which siblings arrive.
  *
- * @param values - of merged values: a merge brings what it is given into its canonical order.
+ * @param values - the inputs. The idempotence test merges them first, because merging normalises their order.
  */
 export function mergeLaws<T>(
   merge: (a: T, b: T) => T,

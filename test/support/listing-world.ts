@@ -1,6 +1,6 @@
 /**
- * A listing in a store with siblings, written and cut by several programs at once: each takes one
- * step (one read or one put) at a time, in any order.
+ * Models a listing that several servers write and split concurrently in a store with siblings. Each server performs one
+ * read or put per step, in any interleaving.
  */
 
 import { partsToRecheck, planRelocation, applyRelocation } from '../../buckets/listing-split.ts'
@@ -19,14 +19,14 @@ import type { Directory, Entry, Listing, Segment } from '../../buckets/listing-s
 export type Row = number
 type Program = Generator<undefined, void>
 
-/** The directory is the object `''`, a segment the object `@<from>`. */
+/** The directory's key is `''`, and a segment's key is `@<from>`. */
 const directoryKey = ''
 const keyOf = (from: string): string => `@${from}`
 
 export class ListingWorld {
-  /** By key: siblings with their dots, as Riak keeps them. */
+  /** The siblings of each key with their dots, as in Riak. */
   readonly objects: Map<string, { dot: number; value: Listing<Row> }[]> = new Map()
-  /** What was acknowledged, newest by register. */
+  /** The newest acknowledged entry of each register. */
   readonly acknowledged: Map<string, Entry<Row>> = new Map()
   readonly #bytesMax: number
   #dots = 0
@@ -54,7 +54,7 @@ export class ListingWorld {
     return new Map(this.directory().segments.map((ref) => [ref.id, this.segment(ref.from)]))
   }
 
-  /** A server that lists an entry, and looks again whether it is where readers look. */
+  /** Writes an entry, then checks that it is still in the segment that readers would use. */
   *write(entry: Entry<Row>): Program {
     for (let place: string | undefined | null = null; ;) {
       const directory = this.directory()
@@ -76,7 +76,7 @@ export class ListingWorld {
     }
   }
 
-  /** A server that cuts what is too large and brings strays home, as `listing-split.ts` says. */
+  /** Splits oversized segments and relocates misplaced entries, following `planRelocation`. */
   *cut(from?: string): Program {
     const toCheck: (string | undefined)[] = [from]
     for (let rounds = 0; toCheck.length > 0 && rounds < 100; rounds++) {
@@ -116,14 +116,14 @@ export class ListingWorld {
     yield
   }
 
-  /** Everything that lies anywhere, newest by register. */
+  /** The newest entry of each register across all stored objects. */
   stored(): ReadonlyMap<string, Entry<Row>> {
     const values = [...this.objects.values()].flat().flatMap(({ value }) => value.entries)
     return new Map(mergeEntries(values, []).map((entry) => [entryKey(entry), entry]))
   }
 }
 
-/** Let the programs take their steps as `picks` says, then to their ends in turn. */
+/** Runs the processes in the order given by `picks`, then runs each to completion. */
 export function interleave(
   programs: readonly Program[],
   picks: readonly (readonly [who: number, steps: number])[],

@@ -1,4 +1,4 @@
-/** A mail server on this machine that keeps what it gets. */
+/** A local SMTP server that records the emails it receives. */
 
 import { once } from 'node:events'
 import { text } from 'node:stream/consumers'
@@ -6,7 +6,7 @@ import { SMTPServer } from 'smtp-server'
 
 export interface ReceivedMail {
   readonly to: readonly string[]
-  /** In small letters. */
+  /** Header names are lowercase. */
   readonly headers: ReadonlyMap<string, string>
   readonly text: string
 }
@@ -37,7 +37,7 @@ export async function startMailServer(port: number): Promise<MailServer> {
   }
 }
 
-/** Reads a mail of one part, as this program writes it (RFC 5322, RFC 2045 §6.7). */
+/** Parses a single-part email as Ringpost sends it (RFC 5322, RFC 2045 §6.7). */
 function parseMail(mail: string): Pick<ReceivedMail, 'headers' | 'text'> {
   const end = mail.indexOf('\r\n\r\n')
   const lines = mail

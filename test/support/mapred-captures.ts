@@ -1,4 +1,4 @@
-/** Jobs that a real Riak 3.2.3 ran, with what it answered, from `test/golden/captures`. */
+/** Reads the MapReduce jobs and Riak 3.2.3 responses in `test/golden/captures`. */
 
 import { atom, tuple } from '../../src/embedded/terms/external-term.ts'
 import type { EmbeddedRiakNode } from '../../src/embedded/node/node.ts'
@@ -13,18 +13,18 @@ import { bytes, bucketId, withType } from './open-embedded.ts'
 import type { JsonValue } from '../../src/kernel/json.ts'
 
 export interface CapturedJob {
-  /** Its number: `002`. */
+  /** The capture number, e.g. `002`. */
   readonly id: string
   readonly name: string
   readonly body: string
   readonly isChunked: boolean
-  /** undefined: nothing was answered. */
+  /** Undefined if Riak did not respond. */
   readonly answer:
     | { readonly status: number; readonly contentType: string; readonly body: string }
     | undefined
 }
 
-/** Every captured job over HTTP, by number. One character is one byte. */
+/** Returns all captured HTTP jobs in order. Each character is one byte. */
 export function readJobs(): readonly CapturedJob[] {
   return captureNames('mapred', '# curl').map((file) => {
     const text = readCapture(`mapred/${file}`)
@@ -47,11 +47,11 @@ function answerOf(reply: string): CapturedJob['answer'] {
   const head = reply.slice(0, end)
   const status = Number(/^HTTP\/1\.1 (\d+)/.exec(head)?.[1])
   const contentType = /^Content-Type: (.*)$/m.exec(head)?.[1]?.trim() ?? ''
-  // The file ends with a line feed of its own.
+  // The final newline belongs to the capture file.
   return { status, contentType, body: reply.slice(end + 4).replace(/\n$/, '') }
 }
 
-/** What the captured node held (its README). */
+/** Stores the data that the captured node held. */
 export async function loadCapturedData(node: EmbeddedRiakNode): Promise<void> {
   const put = async (
     [type, bucket, key]: readonly [type: string, bucket: string, key: string],
@@ -93,7 +93,7 @@ export async function loadCapturedData(node: EmbeddedRiakNode): Promise<void> {
   await put(['sib', 's', 'y'], 'single')
 }
 
-/** The captured node's own module: `[tag, key]` of each tag of a JSON object, and a sort. */
+/** Reimplements the captured node's custom map function, which emits `[tag, key]` for each tag of a JSON object. */
 const mapTags: MapFunction = ({ key, values }) => {
   if (values === undefined) return []
   const text = Buffer.from(values[0]!.value)
@@ -119,16 +119,16 @@ export const capturedModules: RegisteredModules = new Map([
   ['probe_tags', { map: { map_tags: mapTags }, reduce: { reduce_tags: reduceTags } }],
 ])
 
-/** A text without what no two runs share: folders, clocks, tags, dates, partitions. */
+/** Masks values that vary between runs: vector clocks, vtags, dates, partitions and boundaries. */
 export function masked(text: string): string {
   return (
     text
-      // Vtags and dates are printed as lists of their characters, over lines of their own.
+      // Vtags and dates are printed as lists of numbers over several lines.
       .replace(/(X-Riak-VTag\\?">>),[0-9,\s]*\]/g, '$1,VTAG]')
       .replace(/(<<\\?"X-Ri\w*(?:-V)?\\?"\.\.\.>>)(?:,\d+)+/g, '$1,VTAG')
       .replace(/\{1795,\d+,\d+\}/g, 'DATE')
       .replace(/<<\d+(?:,\d+)*(,\.\.\.)?>>,\s*\{(\d+),\d{11}\}/g, '<<ACTOR$1>>,{$2,TIME}')
-      // How many slots fit before the cut depends on the digits of clocks.
+      // The number of slots printed before truncation depends on the length of the clocks.
       .replace(/(?:\[\],)+\.\.\./g, '[],...')
       .replace(/\d{40,}/g, 'PARTITION')
       .replace(/boundary=\w+|^--\w{20,}/gm, 'BOUNDARY')

@@ -1,4 +1,4 @@
-/** Stored objects for the laws of the jobs: as the codecs write them, and damaged in every way. */
+/** Generates valid and corrupt stored objects for MapReduce property tests. */
 
 import fc from 'fast-check'
 import {
@@ -22,7 +22,7 @@ import { slugs } from '../../buckets/slugs/bucket.ts'
 import { deriveMemberships } from '../../mapreduce/rows.ts'
 import type { MappedObject } from '../../mapreduce/ringpost-mapreduce.ts'
 
-/** Words of many scripts; no half surrogates: the codecs write none. */
+/** Text in many scripts. Excludes lone surrogates, which the codecs never write. */
 const text = (maxLength: number): fc.Arbitrary<string> =>
   fc.oneof(
     fc.string({ maxLength }),
@@ -65,7 +65,7 @@ const fields: fc.Arbitrary<PostFields> = fc.record({
   aliases: fc.array(text(12), { maxLength: 2 }),
 })
 
-/** One head, whatever was saved before it; slugs and places recorded as the store does. */
+/** A post with one head after one or more saves, with slugs and memberships recorded as the store does. */
 export const storedPost: fc.Arbitrary<PostValue> = fc
   .record({
     id: text(10).filter((id) => id !== ''),
@@ -147,7 +147,7 @@ function objectOf(type: string, bytes: Uint8Array): MappedObject {
   return { type, bucket: 'blog', key: 'key/😀', values }
 }
 
-/** As stored by the rooms' own codecs. */
+/** An object encoded by its bucket's codec. */
 export const wholeObject: fc.Arbitrary<MappedObject> = fc.oneof(
   storedPost.map((value) => objectOf('posts', posts.encode(value))),
   storedComment.map((value) => objectOf('comments', comments.encode(value))),
@@ -187,7 +187,7 @@ const junk: fc.Arbitrary<string> = fc.oneof(
   fc.jsonValue({ maxDepth: 2 }).map((value) => JSON.stringify(value)),
 )
 
-/** One value in the text becomes another. */
+/** Replaces one JSON value. */
 const otherValue: fc.Arbitrary<Damage> = fc.tuple(fc.nat(), junk).map(([pick, value]) => (json) => {
   const values = [...json.matchAll(/:("(?:[^"\\]|\\.)*"|-?\d+|null|\[\]|\{\})/g)]
   const found = values[pick % values.length]
@@ -196,7 +196,7 @@ const otherValue: fc.Arbitrary<Damage> = fc.tuple(fc.nat(), junk).map(([pick, va
   return Buffer.from(json.slice(0, at) + value + json.slice(at + found[0].length - 1))
 })
 
-/** One name becomes another: a member is missing, and a strange one is there, perhaps twice. */
+/** Renames one JSON key, so that a field is missing and another is unknown or duplicated. */
 const otherName: fc.Arbitrary<Damage> = fc
   .tuple(fc.nat(), fc.constantFrom('x', 'id', 'clock', 'isReference', '__proto__'))
   .map(([pick, name]) => (json) => {
@@ -226,7 +226,7 @@ const punctuation: fc.Arbitrary<Damage> = fc
     return Buffer.from(json.slice(0, at) + mark + json.slice(at))
   })
 
-/** Whatever a disk, another program or a newer one may have left. */
+/** An object as left by disk corruption, another client or a newer version. */
 export const damagedObject: fc.Arbitrary<MappedObject> = fc
   .tuple(wholeObject, fc.oneof(otherValue, otherValue, otherName, bytesChanged, punctuation))
   .map(([object, damage]) => {

@@ -1,7 +1,7 @@
 /**
- * The golden table of the jobs: objects as stored, and the rows that every language must give for them.
+ * The MapReduce golden table: stored objects and the rows that every implementation must produce for them.
  *
- * Rows are compared without regard to their order: Riak promises none.
+ * Row order is ignored, because Riak does not guarantee it.
  */
 
 import { readFileSync } from 'node:fs'
@@ -16,13 +16,13 @@ export const mapNames: readonly MapName[] = [
   'map_slugs',
 ]
 
-/** One value as stored: `json` is written canonically, `text` and `base64` are taken as they are. */
+/** A stored value. `json` is serialised canonically; `text` and `base64` are used verbatim. */
 interface GoldenValue {
   readonly json?: unknown
   readonly text?: string
   readonly base64?: string
   readonly isTombstone?: boolean
-  /** Takes the place of the body of the first head: what would be too long to be read here. */
+  /** Replaces the first head's body with repeated text that would be too long for the table. */
   readonly body?: { readonly text: string; readonly times: number }
 }
 
@@ -32,24 +32,24 @@ interface GoldenRow {
     readonly type: string
     readonly bucket: string
     readonly key: string
-    /** Missing: not found. */
+    /** Absent if the object is not found. */
     readonly values?: readonly GoldenValue[]
   }
-  /** By function. One that is not named gives an `unresolved` row. */
+  /** The expected rows by function. An unlisted function must produce an `unresolved` row. */
   readonly rows: Readonly<Partial<Record<MapName, readonly JsonValue[]>>>
 }
 
 export interface MapCase {
   readonly name: string
   readonly object: MappedObject
-  /** By function, sorted. */
+  /** The expected rows by function, sorted. */
   readonly rows: Readonly<Record<MapName, readonly JsonValue[]>>
 }
 
 export interface ReduceCase {
   readonly name: string
   readonly values: readonly JsonValue[]
-  /** In this order. */
+  /** The expected rows, in order. */
   readonly rows: readonly JsonValue[]
 }
 
@@ -97,7 +97,7 @@ export function sortedRows(rows: readonly JsonValue[]): readonly JsonValue[] {
   return [...rows].sort((a, b) => (text(a) < text(b) ? -1 : text(a) > text(b) ? 1 : 0))
 }
 
-/** What a phase is told besides the object, by `jobInputs` and `jobPhases`. */
+/** The arguments that `jobInputs` and `jobPhases` pass to a phase along with the object. */
 export function toldOf({ type, bucket, key }: MappedObject): {
   readonly keyData: JsonValue
   readonly arg: JsonValue
@@ -105,13 +105,13 @@ export function toldOf({ type, bucket, key }: MappedObject): {
   return { keyData: key, arg: [type, bucket] }
 }
 
-/** What Riak answers for an object that it did not find, in place of a JavaScript map. */
+/** The result that Riak substitutes for a JavaScript map when the object is not found. */
 export function notFoundAnswer({ type, bucket, key }: MappedObject): JsonValue {
   const named = { bucket, key, keydata: key }
   return { not_found: type === 'default' ? named : { bucket_type: type, ...named } }
 }
 
-/** An object that was found, as a JavaScript phase of Riak 2.x is given it. */
+/** Converts an object to the form that Riak 2.x passes to a JavaScript phase. */
 export function javascriptValue({ type, bucket, key, values = [] }: MappedObject): JsonValue {
   return {
     bucket_type: type,
@@ -126,7 +126,7 @@ export function javascriptValue({ type, bucket, key, values = [] }: MappedObject
         ...(isTombstone ? { 'X-Riak-Deleted': 'true' } : {}),
         'X-Riak-Meta': {},
       },
-      // A phase is given text: what is not UTF-8 arrives as replacement characters.
+      // Phases receive strings, so invalid UTF-8 becomes replacement characters.
       data: Buffer.from(value).toString('utf8'),
     })),
   }

@@ -1,4 +1,4 @@
-/** A network within one process: whoever listens can be called, and every piece arrives in its order. */
+/** An in-process network that delivers data reliably and in order. */
 
 import { OperationError } from '../../src/kernel/errors.ts'
 import type { Connection, PeerNetwork } from '../../src/kernel/ports.ts'

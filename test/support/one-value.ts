@@ -1,6 +1,6 @@
 import type { RiakObject } from '../../src/embedded/objects/riak-object.ts'
 
-/** An object of one value, by nobody. */
+/** Creates an object with one value and an empty vector clock. */
 export function objectOf(text: string): RiakObject {
   const value = {
     value: Buffer.from(text),

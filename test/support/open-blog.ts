@@ -1,4 +1,4 @@
-/** Blogs on the memory backend: two `openBlog` on one `RiakKv` are two programs on one cluster. */
+/** Opens blogs on the in-memory backend. Two blogs on one `RiakKv` act as two servers on one cluster. */
 
 import { expect } from 'vitest'
 import { ringpostModule, ringpostModuleName } from '../../mapreduce/ringpost-mapreduce.ts'
@@ -28,7 +28,7 @@ export function recordingLog(): Log & { readonly lines: readonly LogLine[] } {
   }
 }
 
-/** @param modules - `none`: a cluster that cannot run our jobs; every source is read. */
+/** @param modules - `none` simulates a cluster that cannot run our jobs, so the store reads every source object. */
 export function memoryRiak(
   clock: Clock = realClock(),
   seed = 1,
@@ -41,7 +41,7 @@ export function memoryRiak(
   })
 }
 
-/** Blogs that a file of tests opened so far: each gets random numbers of its own, and the same ones whatever ran before. */
+/** Counts blogs per test file, so that each gets a distinct seed that does not depend on earlier files. */
 const opened = { file: '', count: 0 }
 
 function nextSeed(): number {
@@ -51,7 +51,7 @@ function nextSeed(): number {
   return 1_000 + opened.count
 }
 
-/** For `stop-blogs.ts`. Weak, because some tests measure memory. */
+/** Used by `stop-blogs.ts`. The references are weak because some tests measure memory. */
 export const openedBlogs: WeakRef<Blog>[] = []
 
 export async function blogOn(
@@ -64,7 +64,7 @@ export async function blogOn(
     readonly isSingleNode?: boolean
     readonly isAlone?: boolean
     readonly passwords?: Passwords
-    /** Default: none, for the real one takes a second to begin. */
+    /** Off by default, because the real check takes a second to load. */
     readonly judgePassword?: CheckPasswordStrength
   } = {},
 ): Promise<Blog> {

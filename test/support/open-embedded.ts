@@ -1,4 +1,4 @@
-/** An embedded node on a memory disk and a clock that a test moves. */
+/** Opens an embedded node with an in-memory disk and a fake clock. */
 
 import { openRiakNode, type EmbeddedRiakNode } from '../../src/embedded/node/node.ts'
 import type { NodeOptions } from '../../src/embedded/node/node-options.ts'
@@ -14,7 +14,6 @@ export interface OpenedNode {
   readonly disk: NodeOptions['disk']
 }
 
-/** @param options - anything to be other than usual. */
 export async function openEmbedded(options: Partial<NodeOptions> = {}): Promise<OpenedNode> {
   const clock = fakeClock()
   const disk = options.disk ?? new MemoryDisk()

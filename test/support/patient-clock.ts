@@ -2,7 +2,7 @@ import { limits } from '../../src/kernel/limits.ts'
 import type { Clock } from '../../src/kernel/ports.ts'
 import { realClock } from './real-clock.ts'
 
-/** The machine's clock, but an answer waits for what follows it however busy the machine is. */
+/** The system clock with a longer deadline for derived writes, so that a save waits for them even on a busy machine. */
 export function patientClock(): Clock {
   const clock = realClock()
   const { derivedInlineMsMax } = limits

@@ -1,10 +1,9 @@
 /**
- * What a stranger types where a name, a title or a remark was expected: ways out of text, attributes,
- * URLs, Markdown, scripts, styles, XML and JSON. What runs calls `pwned()`; what breaks out makes an
- * element or an attribute of that name.
+ * Injection payloads for text, attributes, URLs, Markdown, scripts, styles, XML and JSON. A successful payload calls
+ * `pwned()` or creates an element or attribute with that name.
  */
 export const payloads: readonly string[] = [
-  // Out of text and of every kind of quote.
+  // Escaping from text and quoted attributes.
   `<script>pwned()</script>`,
   `"><script>pwned()</script>`,
   `'><img src=x onerror=pwned()>`,
@@ -18,7 +17,7 @@ export const payloads: readonly string[] = [
   `]]><script>pwned()</script>`,
   `&lt;script&gt;pwned()&lt;/script&gt;&#60;img src=x onerror=pwned()&#62;`,
   `\u2028<img src=x onerror=pwned()>\u0000<\u0000script>pwned()</script>`,
-  // Elements that act.
+  // Active elements.
   `<img src=x onerror=pwned()><svg onload=pwned()><body onload=pwned()>`,
   `<iframe src="javascript:pwned()"></iframe><iframe srcdoc="<script>parent.pwned()</script>"></iframe>`,
   `<object data="data:text/html,<script>parent.pwned()</script>"></object><embed src="javascript:pwned()">`,
@@ -28,7 +27,7 @@ export const payloads: readonly string[] = [
   `<details open ontoggle=pwned()><summary>s</summary></details><video><source onerror=pwned()></video>`,
   `<marquee onstart=pwned()>m</marquee><a href=# style="animation-name:x" onanimationstart=pwned()>a</a>`,
   `<pwned></pwned><custom-element is="pwned" onclick=pwned()>c</custom-element>`,
-  // Addresses that act.
+  // Dangerous URLs.
   `<a href="javascript:pwned()">a</a><a href="JaVaScRiPt:pwned()">b</a><a href=" &#x01;javascript:pwned()">c</a>`,
   `<a href="java&#9;script:pwned()">a</a><a href="java&NewLine;script&colon;pwned()">b</a><a href="vbscript:x">c</a>`,
   `<a href="data:text/html,<script>pwned()</script>">a</a><img src="data:text/html,x"><img srcset="javascript:pwned() 1x">`,
@@ -38,7 +37,7 @@ export const payloads: readonly string[] = [
   `javascript:pwned()`,
   `https://a.example/"onmouseover="pwned()`,
   `https://a.example/' onmouseover=pwned() '`,
-  // What one parser reads otherwise than the next.
+  // Parser differentials (mutation XSS).
   `<math><mtext><table><mglyph><style><!--</style><img title="--&gt;&lt;img src=1 onerror=pwned()&gt;">`,
   `<svg></p><style><a id="</style><img src=1 onerror=pwned()>">`,
   `<noscript><p title="</noscript><img src=x onerror=pwned()>"></noscript>`,
@@ -46,14 +45,14 @@ export const payloads: readonly string[] = [
   `<form><math><mtext></form><form><mglyph><svg><mtext><textarea><path id="</textarea><img onerror=pwned() src=1>">`,
   `<select><template><style><a title="</style><img src=x onerror=pwned()>"></select>`,
   `<IMG """><SCRIPT>pwned()</SCRIPT>"><img/src=x/onerror=pwned()><<script>pwned();//<</script>`,
-  // In Markdown's own constructs.
+  // Injection through Markdown syntax.
   '```html"onmouseover=pwned()\n</code></pre><img src=x onerror=pwned()>\n```',
   '`</code><img src=x onerror=pwned()>`',
   `| <img src=x onerror=pwned()> | b |\n|---|---|\n| </td><script>pwned()</script> | \`<svg onload=pwned()>\` |`,
   `# h <img src=x onerror=pwned()> {#"onclick=pwned()}\n\n[^"><script>pwned()</script>]: x\n\nfn[^"><script>pwned()</script>]`,
   `<div id="main" name="body"><a id="location" name="getElementById"></a></div>`,
   `> [!TIP]"><script>pwned()</script>\n> x`,
-  // Out of a header or a line.
+  // Header injection, path traversal and template injection.
   `x\r\nSet-Cookie: pwned=1\r\n\r\n<script>pwned()</script>`,
   `../../../../etc/passwd%00<script>pwned()</script>`,
   `{{constructor.constructor('pwned()')()}}\${pwned()}<%= pwned() %>`,

@@ -1,14 +1,14 @@
-/** Frames that a real Riak 3.2.3 answered, from `test/golden/captures`. */
+/** Reads the Protocol Buffers exchanges with Riak 3.2.3 in `test/golden/captures`. */
 
 import { readCapture } from './captures.ts'
 
 export interface CapturedExchange {
   readonly name: string
   readonly sent: Buffer
-  /** `body` may be cut off at its end: `length` is what Riak said (code and body). */
+  /** `body` may be truncated. `length` is the declared frame length, including the code. */
   readonly answers: readonly { readonly code: number; readonly length: number; body: Buffer }[]
   readonly isClosed: boolean
-  /** No answer was seen on a connection that stayed open. */
+  /** Whether the connection stayed open without a response. */
   readonly isCut: boolean
 }
 

@@ -13,12 +13,12 @@ import { openListeningNode } from './listening-node.ts'
 import { recordingLog } from './open-blog.ts'
 
 export interface PbCluster {
-  /** One client for each program, with connections of its own. */
+  /** One client per server, each with its own connections. */
   readonly clients: readonly RiakKv[]
   readonly close: () => Promise<void>
 }
 
-/** @returns also `disk`: what the node stores, byte for byte. */
+/** Also returns the node's `disk`, for inspecting stored bytes. */
 export async function openPbCluster(
   count: number,
   name = 'dev1@127.0.0.1',

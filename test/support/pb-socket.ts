@@ -1,4 +1,4 @@
-/** A bare Protocol Buffers client over a real socket: it sends any bytes, and reads frames. */
+/** A low-level Protocol Buffers client that sends arbitrary bytes and reads frames. */
 
 import { connect, type Socket } from 'node:net'
 import { FrameDecoder } from '../../src/wire/frame.ts'
@@ -11,9 +11,9 @@ export interface Frame {
 export interface PbSocket {
   readonly socket: Socket
   send(bytes: Uint8Array): void
-  /** The next `count` frames. @throws Error where the connection closes before they are there. */
+  /** Reads the next `count` frames. @throws if the connection closes first. */
   read(count: number): Promise<readonly Frame[]>
-  /** Resolves when the connection is closed, with the frames that nobody has read. */
+  /** Resolves with the unread frames when the connection closes. */
   readonly closed: Promise<readonly Frame[]>
   destroy(): void
 }
@@ -28,7 +28,7 @@ export async function pbConnect(port: number): Promise<PbSocket> {
   return frames
 }
 
-/** @param socket - of TCP or TLS. */
+/** @param socket - a TCP or TLS socket. */
 export function framesOf(socket: Socket): PbSocket {
   const decoder = new FrameDecoder(1_000_000_000)
   const frames: Frame[] = []

@@ -1,4 +1,4 @@
-/** Nodes' links in one process: a network in memory, and one clock that tests move. */
+/** Connects peers in one process, with an in-memory network and a shared fake clock. */
 
 import { onTestFinished, vi } from 'vitest'
 import { laboratoryTimers } from '../../src/embedded/ring/cluster-timers.ts'
@@ -10,9 +10,9 @@ import { memoryNetwork } from './memory-network.ts'
 
 export interface PeerWorld {
   readonly clock: FakeClock
-  /** Closed when the test ends. @param port - 0: any free one. */
+  /** Opens a peer that closes when the test ends. @param port - 0 picks a free port. */
   open(self: string, port?: number): Promise<Peers>
-  /** Moves the clock on until it holds, 10 ms a turn. */
+  /** Advances the clock in 10 ms steps until the condition holds. */
   until(holds: () => boolean): Promise<void>
 }
 

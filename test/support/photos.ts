@@ -1,6 +1,6 @@
 /**
- * Pictures that say more than they show: around the data of a picture stand a place, an owner and a camera, each with
- * the word `secret` in it, in every way that the format knows.
+ * Builds media files with private metadata (location, owner, camera). The value of `secret` appears in every metadata
+ * container that the format supports.
  */
 
 import { crc32 } from 'node:zlib'
@@ -18,7 +18,7 @@ const u32 = (value: number): Buffer => {
 }
 const u32Little = (value: number): Buffer => u32(value).reverse()
 
-/** Big-endian: the owner, the turn, and a GPS list that leads to the place. */
+/** Builds big-endian EXIF data with an owner, an orientation and a GPS pointer. */
 export function exif(orientation: number): Buffer {
   const entry = (tag: number, type: number, count: number, value: Buffer): Buffer =>
     Buffer.concat([u16(tag), u16(type), u32(count), value])
@@ -36,7 +36,7 @@ export function exif(orientation: number): Buffer {
 const segment = (marker: number, body: Buffer): Buffer =>
   Buffer.concat([Buffer.from([0xff, marker]), u16(body.length + 2), body])
 
-/** @param jpeg - a whole one; its own segments follow. */
+/** @param jpeg - a complete JPEG, whose segments follow the added ones. */
 export function jpegWith(jpeg: Buffer, orientation: number): Buffer {
   return Buffer.concat([
     jpeg.subarray(0, 2),
@@ -46,7 +46,7 @@ export function jpegWith(jpeg: Buffer, orientation: number): Buffer {
     segment(0xe2, latin1(`MPF\0${secret}`)),
     segment(0xfe, latin1(secret)),
     jpeg.subarray(2),
-    // A second picture, as phones add them, and a film behind it.
+    // Phones append a second image and a video.
     jpeg.subarray(0, 2),
     segment(0xe1, Buffer.concat([latin1('Exif\0\0'), exif(1)])),
     latin1(secret),
@@ -78,7 +78,7 @@ export function pngWith(png: Buffer, orientation: number): Buffer {
 const part = (name: string, body: Buffer): Buffer =>
   Buffer.concat([latin1(name), u32Little(body.length), body, Buffer.alloc(body.length % 2)])
 
-/** @param webp - with or without a chunk that says what follows. */
+/** @param webp - may or may not have a VP8X chunk. */
 export function webpWith(
   webp: Buffer,
   orientation: number,
@@ -116,7 +116,7 @@ const box = (name: string, ...bodies: Buffer[]): Buffer => {
   return Buffer.concat([u32(body.length + 8), latin1(name), body])
 }
 
-/** An AVIF as far as boxes go: its picture is the words `the picture`. */
+/** Builds an AVIF box structure with placeholder image data. */
 export function avifWith(orientation: number): {
   readonly bytes: Buffer
   readonly picture: string
@@ -152,7 +152,7 @@ export function avifWith(orientation: number): {
   return { bytes, picture }
 }
 
-/** A film of a phone: its place stands beside the tracks. */
+/** Builds a phone video with a location next to its tracks. */
 export function filmWith(): Buffer {
   const place = box('udta', box('\xa9xyz', latin1(`+59.91+010.75/${secret}`)))
   const track = box('trak', box('tkhd', latin1('a track')), box('udta', latin1(secret)))

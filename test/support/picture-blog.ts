@@ -1,4 +1,4 @@
-/** The blog of the pictures in the README: a programmer's own, with readers who answer. */
+/** The programmer's blog, with comments, shown in the README screenshots. */
 
 import sharp from 'sharp'
 
@@ -117,7 +117,7 @@ const waiting: readonly Told[] = [
   },
 ]
 
-/** A history that parts and joins again, in many fine lines. */
+/** Draws a history that forks and merges. */
 function drawnSiblings(): Promise<Buffer> {
   const strands = (colour: string, side: number): string[] =>
     Array.from({ length: 22 }, (_, at) => {
@@ -133,7 +133,7 @@ function drawnSiblings(): Promise<Buffer> {
   return sharp(Buffer.from(svg)).png().toBuffer()
 }
 
-/** Comments are as far apart as people write them: the clock is moved on. */
+/** Advances the clock between comments to give them realistic times. */
 export async function fillPictureBlog(blog: WatchedBlog, clock: VirtualClock): Promise<void> {
   blog.site_settings = {
     ...blog.site_settings,

@@ -1,4 +1,4 @@
-/** The real program as a child process: started in a folder of its own, on ports of its own, ended by pid. */
+/** Runs the CLI as a child process with its own folder and ports. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -18,9 +18,8 @@ const slices = 30
 let step = 2 * Math.floor((Math.random() * portsEach) / 2)
 
 /**
- * A port that was free a moment ago, and that nobody else takes meanwhile: below the range from which the system
- * gives ports to clients and to `listen(0)`, out of a slice that belongs to this worker alone, and not given twice
- * before the whole slice was. Always an even one: the one above it is for a program that takes two.
+ * Returns a port that was just free and that no other test will take. Each worker cycles through its own slice below
+ * the ephemeral range. The port is even, leaving the next one for a process that needs two.
  */
 export async function freePort(): Promise<number> {
   const slice = Number(process.env['VITEST_POOL_ID'] ?? 0) % slices
@@ -45,7 +44,7 @@ async function isFree(port: number): Promise<boolean> {
   return true
 }
 
-/** A base port whose node's two ports, 17 and 18 above it, were free a moment ago. */
+/** Returns a base port whose node ports (base + 17 and base + 18) were just free. */
 export async function freeBasePort(): Promise<number> {
   for (;;) {
     const pbPort = await freePort()
@@ -53,7 +52,7 @@ export async function freeBasePort(): Promise<number> {
   }
 }
 
-/** A fresh folder that the caller removes with `remove`. */
+/** Creates a temporary folder. The caller must call `remove`. */
 export function freshFolder(name: string): { path: string; remove: () => void } {
   const path = mkdtempSync(join(tmpdir(), `ringpost-${name}-`))
   return {
@@ -63,22 +62,22 @@ export function freshFolder(name: string): { path: string; remove: () => void } 
 }
 
 export interface Stage {
-  /** This test's own folder. */
+  /** The current test's temporary folder. */
   readonly path: () => string
-  /** Where its data is. */
+  /** The environment that selects the test's data folder. */
   readonly env: () => Record<string, string>
-  /** Kills it when the test ends, if it still runs. */
+  /** Registers a process to be killed when the test ends. */
   readonly remember: <T extends Run>(started: T) => T
-  /** It was ended by the test. */
+  /** Unregisters a process that the test has stopped itself. */
   readonly forget: (started: Run) => void
 }
 
-/** A folder and a list of processes for each test of a suite; both are gone after it. */
+/** Gives each test a temporary folder and a process list, and cleans up both afterwards. */
 export function stage(name: string): Stage {
   let folder: ReturnType<typeof freshFolder> | undefined
   const alive = new Set<Run>()
   const path = (): string => {
-    if (folder === undefined) throw new Error('the folder is there during a test only')
+    if (folder === undefined) throw new Error('the folder only exists during a test')
     return folder.path
   }
   beforeEach(() => {
@@ -102,7 +101,7 @@ export function stage(name: string): Stage {
   }
 }
 
-/** Polls until `holds` is truthy; throws with `what` after `withinMs`. */
+/** Polls until `condition` returns neither undefined nor false. Throws after `timeoutMs`. */
 export async function until<T>(
   what: string,
   withinMs: number,
@@ -118,7 +117,7 @@ export async function until<T>(
       last = error
     }
     if (performance.now() > deadline) {
-      throw new Error(`not within ${withinMs} ms: ${what}`, { cause: last })
+      throw new Error(`timed out after ${withinMs} ms waiting until: ${what}`, { cause: last })
     }
     await new Promise((again) => setTimeout(again, 25))
   }
@@ -136,7 +135,7 @@ export interface Run {
 interface RunOptions {
   readonly script?: string
   readonly input?: string
-  /** Default: the folder of the tests. */
+  /** Defaults to the test runner's working directory. */
   readonly cwd?: string
 }
 
@@ -176,7 +175,7 @@ export function run(
   }
 }
 
-/** Runs to the end. */
+/** Runs a command and waits for it to exit. */
 export async function runToEnd(
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
@@ -187,14 +186,14 @@ export async function runToEnd(
   return { code, stdout: started.stdout(), output: started.output() }
 }
 
-/** Resident memory of a process now, MB; NaN once it is gone (Linux). */
+/** A process's resident memory in MB, or NaN after it exits. Linux only. */
 export function residentMb(pid: number): number {
   if (!existsSync(`/proc/${pid}/status`)) return Number.NaN
   const status = readFileSync(`/proc/${pid}/status`, 'utf8')
   return Number(/VmRSS:\s+(\d+) kB/.exec(status)?.[1] ?? Number.NaN) / 1024
 }
 
-/** Watches a process until it ends. @returns a function that gives the highest it saw, MB. */
+/** Samples a process's memory until it exits. @returns a function that stops sampling and returns the peak in MB. */
 export function residentPeakMb(pid: number): () => number {
   let peak = 0
   const watch = setInterval(() => {
@@ -214,7 +213,7 @@ export interface Served extends Run {
   readonly pbPort: number
 }
 
-/** `ringpost serve` until it answers `/healthz` and `/readyz`. */
+/** Starts `ringpost serve` and waits until it is ready. */
 export async function serve(env: Readonly<Record<string, string>>): Promise<Served> {
   const port = await freePort()
   const pbPort = await freePort()
@@ -238,7 +237,7 @@ export async function serve(env: Readonly<Record<string, string>>): Promise<Serv
   return { ...server, url, env: all, pbPort }
 }
 
-/** `ringpost serve` as far as `/healthz`: the store may be away. */
+/** Starts `ringpost serve` and waits only for `/healthz`, so the store may be unreachable. */
 export async function serveUnready(
   { remember }: Stage,
   env: Readonly<Record<string, string>>,
@@ -250,7 +249,7 @@ export async function serveUnready(
   return { ...server, url }
 }
 
-/** A token from `ringpost token create`: the last line, alone. */
+/** Runs `ringpost token create` and returns the token from its last line. */
 export async function createToken(
   env: Readonly<Record<string, string>>,
   scope: 'read' | 'write' | 'admin' = 'write',
@@ -268,7 +267,7 @@ export interface CreatedPost {
   readonly revision: string
 }
 
-/** A published post, made through the API of the server at `url`. */
+/** Publishes a post through the API. */
 export async function createPost(
   url: string,
   token: string,

@@ -1,18 +1,18 @@
-/** JavaScript phases run for a test: in an engine of its own, given nothing but their text. */
+/** Runs a JavaScript MapReduce phase in an isolated QuickJS context. */
 
 import quickjsRelease from '@jitl/quickjs-wasmfile-release-sync'
 import { newQuickJSWASMModuleFromVariant, type QuickJSSyncVariant } from 'quickjs-emscripten-core'
 import type { JsonValue } from '../../src/kernel/json.ts'
 
 export interface JavascriptPhase {
-  /** @throws where the phase does. */
+  /** @throws if the phase throws. */
   readonly call: (...given: readonly JsonValue[]) => JsonValue
   readonly close: () => void
 }
 
-/** @param source - of an anonymous function. */
+/** @param source - the source of an anonymous function. */
 export async function openPhase(source: string): Promise<JavascriptPhase> {
-  // Its types are those of its CommonJS build, where `default` is one step further away.
+  // The package's types describe its CommonJS build, which nests `default` one level deeper.
   const release = quickjsRelease as unknown as QuickJSSyncVariant
   const quickjs = await newQuickJSWASMModuleFromVariant(release)
   const context = quickjs.newContext()

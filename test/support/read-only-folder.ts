@@ -1,4 +1,4 @@
-/** Folders that can be read and not written, also by root: mounted over themselves. */
+/** Makes folders read-only, even for root, with a bind mount. */
 
 import { spawnSync } from 'node:child_process'
 import { afterEach } from 'vitest'
@@ -11,19 +11,19 @@ function mount(...args: string[]): void {
   if (status !== 0) throw new Error(String(stderr))
 }
 
-/** @returns makes it writable again, which the end of the test does, too. */
+/** @returns a function that makes the folder writable again. This also happens when the test ends. */
 export function readOnly(folder: string): () => void {
   mount('--bind', folder, folder)
   mounted.add(folder)
   mount('-o', 'remount,bind,ro', folder)
   return () => {
-    // Somebody may still read there.
+    // Unmount lazily, because files may still be open.
     spawnSync('umount', ['--lazy', folder])
     mounted.delete(folder)
   }
 }
 
-/** Whether this user may do that. */
+/** Whether the current user may create bind mounts. */
 export function canMount(): boolean {
   const { path, remove } = freshFolder('mount')
   try {

@@ -1,6 +1,6 @@
 /**
- * Every page that readers see, and every state of it, of a blog whose authors and commenters write nothing but Greek
- * and digits: whatever else is on a page are the blog's own words.
+ * Renders every public page in every state. All user content is Greek or digits, so any other text on a page is
+ * interface text.
  */
 
 import { pageStaleMs } from '../../src/http/cache/page-cache.ts'
@@ -19,7 +19,7 @@ const away = new OperationError('BLOG_UNAVAILABLE', 'ω')
 const foreign = { 'sec-fetch-site': 'cross-site', origin: 'https://evil.example' }
 const mine = { author: 'Ζωή', email: '', url: '', body: 'Καλό' }
 
-/** What rendering adds words to. */
+/** Markdown whose rendering includes translated labels. */
 const marked =
   '> [!NOTE]\n> α\n\n> [!TIP]\n> β\n\n> [!IMPORTANT]\n> γ\n\n> [!WARNING]\n> δ\n\n> [!CAUTION]\n> ε\n\n' +
   '- [x] ζ\n- [ ] η\n'
@@ -51,14 +51,14 @@ const settings: Partial<SiteSettings> = {
 
 interface Stage {
   readonly app: TestApp
-  /** What the search answers next, or fails with. */
+  /** The next search result or error. */
   found: Partial<SearchResponse> | Error
   /** The posts, by slug. */
   readonly posts: Map<string, PostView>
   readonly pages: Map<string, string>
 }
 
-/** @returns what was done to get there → the answer's text. */
+/** @returns each response body, keyed by a description of its state. */
 export async function readerStates(language: string): Promise<ReadonlyMap<string, string>> {
   const stage = openStage(language)
   await fill(stage)
@@ -148,7 +148,7 @@ async function fill({ app, posts }: Stage): Promise<void> {
   app.clock.advance(limits.listingLagMs)
 }
 
-/** Answers upon answers, one to a comment that is not shown, and more than a page of them. */
+/** Adds nested replies, a reply to a hidden comment, and more than one page of comments. */
 async function discuss({ app, posts }: Pick<Stage, 'app' | 'posts'>): Promise<void> {
   const { comments } = app.blog
   let said = 0

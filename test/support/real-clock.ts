@@ -1,3 +1,3 @@
-/** The machine's clock behind the port, for tests that talk to real sockets. */
+/** The system clock, for tests that use real sockets. */
 
 export { systemClock as realClock } from '../../src/runtime/system-clock.ts'

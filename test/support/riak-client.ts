@@ -1,4 +1,4 @@
-/** The facade over real sockets, for tests: quiet, seeded, stopped when the test ends. */
+/** A seeded Riak client over real sockets that stops when the test ends. */
 
 import { onTestFinished } from 'vitest'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
@@ -39,7 +39,7 @@ export async function stub(port = 0): Promise<StubRiak> {
   return opened
 }
 
-/** @returns `work`'s result and how long it took, ms. */
+/** @returns the result of `work` and its duration. */
 export async function timed<T>(work: () => Promise<T>): Promise<{ value: T; ms: number }> {
   const start = performance.now()
   const value = await work()

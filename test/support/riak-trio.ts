@@ -1,19 +1,21 @@
 /**
- * A stand-in for a cluster of three Riak nodes, for stories of loss and return: three listeners, each
- * with an address and a node name, before one store.
+ * A mock three-node Riak cluster for failure and recovery tests: three named listeners in front of one store.
  *
- *     127.0.0.1:a ─ c1 ┐ stop, kill, freeze, slow, bring back: of each listener by itself
- *     127.0.0.1:b ─ c2 ├─▶ trio-rules.ts (what a cluster in trouble answers) ─▶ one embedded node
+ *     127.0.0.1:a ─ c1 ┐ each can be stopped, killed, frozen, slowed and restored
+ *     127.0.0.1:b ─ c2 ├─▶ trio-rules.ts (responses of a degraded cluster) ─▶ one embedded node
  *     127.0.0.1:c ─ c3 ┘
  *
- * What it is: the answers and the timing that a blog server meets, all from one seed: refused and reset
- * connections, silence, slowness; a node that listens before it knows what a get is; false not-founds at default quorum and at r=1 notfound_ok=false while a
- * node is away and for a time after its return; unmet quorums that were stored; time-outs of keys that have
- * two replicas on a silent node, and of absent ones read with notfound_ok=false, which wait for all three;
- * fallbacks in preference lists; queries that lack vnodes.
+ * From one seed, it simulates:
+ * - refused and reset connections, and unresponsive or slow nodes
+ * - a node that listens before its KV service has started
+ * - false not-founds, at the default quorum and at r=1 notfound_ok=false, during and shortly after an outage
+ * - writes that are stored but report an unmet quorum
+ * - timeouts for keys with two replicas on an unresponsive node
+ * - timeouts for missing keys read with notfound_ok=false, which waits for all three replicas
+ * - fallbacks in preflists, and queries with insufficient vnodes
  *
- * What it is not: replication. There is one copy of everything, so that nothing is ever old, no handoff
- * takes place, and a put over a key that seemed absent makes its sibling at once.
+ * It does not simulate replication. Reads are never stale, there is no handoff, and a put after a false not-found
+ * creates a sibling immediately.
  *
  * Source: captures/quorum of a Riak 3.2.3.
  */
@@ -34,26 +36,26 @@ import { unrulyNetwork } from './unruly-network.ts'
 
 export interface TrioNode {
   readonly name: string
-  /** `127.0.0.1:port`, the same for its whole life. */
+  /** `127.0.0.1:port`, stable across restarts. */
   readonly address: string
   readonly connections: number
-  /** Cleanly: what is under way is answered, then connections are refused. */
+  /** Finishes requests in flight, then refuses connections. */
   stop(): Promise<void>
-  /** At once: connections are reset, then refused. */
+  /** Resets all connections immediately and refuses new ones. */
   kill(): Promise<void>
-  /** It accepts and never answers: a process that is stopped, a network that drops. */
+  /** Accepts connections but never responds, like a suspended process or a network that drops packets. */
   freeze(): void
-  /** Each piece of data is this much later, ms; 0: as before. */
+  /** Delays every chunk of data. 0 removes the delay. */
   slow(ms: number): void
-  /** From whatever it was: it answers. */
+  /** Recovers from any of these faults. */
   bringBack(): Promise<void>
 }
 
 export interface RiakTrio {
   readonly nodes: readonly [TrioNode, TrioNode, TrioNode]
-  /** As `RIAK_NODES` wants them. */
+  /** The addresses in `RIAK_NODES` format. */
   readonly addresses: string
-  /** What really is stored. */
+  /** The underlying node, without faults. */
   readonly store: EmbeddedRiakNode
   readonly misbehaved: Readonly<Misbehaved>
   readonly isTroubled: boolean
@@ -64,10 +66,10 @@ export type TrioOptions = Partial<Omit<TrioRulesOptions, 'names' | 'nowMs'>>
 
 const names = ['c1@127.0.0.1', 'c2@127.0.0.1', 'c3@127.0.0.1'] as const
 const quiet: Log = { write: () => undefined }
-/** Where a request does not say (Riak's default). */
+/** Riak's default request timeout. */
 const timeoutMsDefault = 60_000
 
-/** One of three names before the one store. @param isStarting - listens, and has no services yet. */
+/** Creates one named node in front of the shared store. While `isStarting`, it listens but has no services. */
 function memberOf(
   store: EmbeddedRiakNode,
   name: string,
@@ -91,9 +93,9 @@ function memberOf(
       if (fate === 'timeout') throw await overdue(options.timeoutMs)
       if (fate === 'primaries away') throw new RiakError(rules.unmetPrimaries(of, key))
       const result = await store.get(of, key, options)
-      // What never was cannot be falsely absent.
+      // A missing object cannot produce a false not-found.
       if (result.kind === 'notfound') {
-        // Without a value to end it, such a read waits for every replica to say so.
+        // With no value to return, this read waits for every replica.
         if (fate === 'silent absence') throw await overdue(options.timeoutMs)
         return result
       }
@@ -182,7 +184,10 @@ async function openMember(
   }
 }
 
-/** @param options - defaults: what the captures saw, a return in 130 s, silence noticed after 60 s. */
+/**
+ * @param options - the defaults follow the captures: recovery takes 130 s, and an unresponsive node is detected after
+ *   60 s.
+ */
 export async function openRiakTrio(options: TrioOptions = {}): Promise<RiakTrio> {
   const clock = systemClock()
   const { seed = 1, startMs = 300 } = options

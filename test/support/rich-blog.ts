@@ -1,10 +1,10 @@
-/** A blog with one of everything that can happen to one, by the store's own verbs. */
+/** Fills a blog with every kind of content and state through the store's API. */
 
 import { buildStarterTypes } from '../../src/http/admin/kinds/starters.ts'
 import { english } from '../../src/http/words/messages.ts'
 import type { Blog, PostInput, SaveResult } from '../../src/store/blog/blog.ts'
 
-/** What no page links to: redirects, what was deleted or is not out yet. */
+/** Unlinked paths: redirects and deleted or unpublished posts. */
 export const hiddenPaths = [
   '/posts/old-name',
   '/posts/gone',
@@ -24,7 +24,7 @@ const png = Uint8Array.from(
   (sign) => sign.charCodeAt(0),
 )
 
-/** @returns once all that follows is written. */
+/** Resolves once all derived data is written. */
 export async function fillRichBlog(blog: Blog): Promise<void> {
   const add = (input: PostInput): Promise<SaveResult> =>
     blog.posts.create({ status: 'published', author: 'Ann', ...input }, { by: 'ann' })
@@ -87,7 +87,7 @@ export async function fillRichBlog(blog: Blog): Promise<void> {
   await blog.settle()
 }
 
-/** Two saves on one revision that clash: an open conflict, and a history of several parents. */
+/** Saves concurrent edits of one revision, leaving an open conflict and a branched history. */
 async function editApart(blog: Blog, { post }: SaveResult): Promise<void> {
   const ifMatch = [post.revision]
   const save = (input: PostInput, by: string): Promise<SaveResult | undefined> =>

@@ -1,4 +1,4 @@
-/** Ring states as tests need them: a cluster made without a network. */
+/** Builds ring states without a network. */
 
 import { claim } from '../../src/embedded/ring/claim.ts'
 import {
@@ -15,7 +15,7 @@ export const addressOf = (id: number): Member['address'] => ({
   port: 9_000 + id,
 })
 
-/** Members `dev1@127.0.0.1` … who own a ring evenly and have all seen it; the first is the claimant. */
+/** Builds a balanced, converged ring of `dev1@127.0.0.1` and so on. The first member is the claimant. */
 export function clusterOf(count: number, size = 64): RingState {
   const names = devs(count)
   const [first = ''] = names
@@ -31,7 +31,7 @@ export function devs(count: number): string[] {
   return Array.from({ length: count }, (_, id) => `dev${id + 1}@127.0.0.1`)
 }
 
-/** As after enough gossip. */
+/** Marks the ring as seen by all members, as after gossip converges. */
 export function seenByAll(state: RingState): RingState {
   return ringMembers(state).reduce((ring, name) => reconcile(ring, ring, name).state, state)
 }

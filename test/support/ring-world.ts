@@ -1,4 +1,4 @@
-/** A cluster's ring managers in one process; data arrives as soon as it has to move. */
+/** Runs a cluster's ring managers in one process. Transfers complete immediately. */
 
 import { onTestFinished } from 'vitest'
 import { laboratoryTimers } from '../../src/embedded/ring/cluster-timers.ts'
@@ -20,13 +20,13 @@ export interface RingNode {
 export class RingWorld {
   readonly peers: PeerWorld = peerWorld()
   readonly nodes = new Map<string, RingNode>()
-  /** Told that they are no members any more. */
+  /** Nodes that were notified of their removal from the cluster. */
   readonly removed: string[] = []
-  /** False: nothing that has to move arrives. */
+  /** Set to false to stall transfers. */
   isMoving = true
   #starts = 0
 
-  /** Start the nodes 1 to `count`, each alone. */
+  /** Starts `count` standalone nodes. */
   async start(count: number): Promise<readonly RingNode[]> {
     const started: RingNode[] = []
     for (const name of devs(count)) started.push(await this.open(name))
@@ -70,7 +70,7 @@ export class RingWorld {
     await peers.close()
   }
 
-  /** Members of one ring: joined, planned, committed, moved. */
+  /** Starts nodes, joins them and waits for the transfers. */
   async cluster(count: number): Promise<readonly RingNode[]> {
     const nodes = await this.start(count)
     const [first, ...others] = nodes
@@ -81,7 +81,7 @@ export class RingWorld {
     return nodes
   }
 
-  /** All of them members of one ring that they have all seen, and nothing on its way. */
+  /** Waits until the nodes share a converged ring with no pending transfers. */
   settled(nodes: readonly RingNode[]): Promise<void> {
     const names = nodes.map(({ name }) => name).toSorted()
     return this.peers.until(
@@ -98,7 +98,7 @@ export class RingWorld {
     )
   }
 
-  /** An answer that needs time to pass. */
+  /** Advances the clock until the promise settles. */
   async soon<T>(answer: Promise<T>): Promise<T> {
     let isHere = false
     const here = (): void => {

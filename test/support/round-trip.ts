@@ -1,4 +1,4 @@
-/** Exports of a blog, and what comes of them, in folders of their own. */
+/** Helpers that export and restore blogs through temporary folders. */
 
 import { join } from 'node:path'
 import { expect } from 'vitest'
@@ -14,7 +14,7 @@ import { blogOn, memoryRiak } from './open-blog.ts'
 import { freshFolder } from './program.ts'
 import { realClock } from './real-clock.ts'
 
-/** A blog on a cluster of its own. */
+/** Opens a blog on a new in-memory store. */
 export async function newBlog(): Promise<{ readonly blog: Blog; readonly riak: MemoryRiakKv }> {
   const riak = memoryRiak()
   return { blog: await blogOn(riak), riak }
@@ -22,7 +22,7 @@ export async function newBlog(): Promise<{ readonly blog: Blog; readonly riak: M
 
 export interface Exported {
   readonly manifest: Manifest
-  /** What was told as missing. */
+  /** The items reported as missing. */
   readonly missing: readonly string[]
 }
 
@@ -54,7 +54,7 @@ export async function exported(
 
 export interface SourceItem {
   readonly report: RestoreReport
-  /** What was told as failed: `what: reason`. */
+  /** The reported failures, as `item: reason`. */
   readonly failed: readonly string[]
 }
 
@@ -79,7 +79,7 @@ export async function brought(blog: Blog, place: string): Promise<SourceItem> {
   }
 }
 
-/** Posts and all else as `created updated unchanged failed`. */
+/** Sums the counts of all record types. */
 export function sums(
   report: RestoreReport,
 ): readonly [created: number, updated: number, unchanged: number, failed: number] {
@@ -89,7 +89,7 @@ export function sums(
   return [sum('created'), sum('updated'), sum('unchanged'), sum('failed')]
 }
 
-/** A folder for exports; removed with `remove`. */
+/** Creates a temporary folder for exports. The caller must call `remove`. */
 export function exportsFolder(): { at(name: string): string; remove(): void } {
   const { path, remove } = freshFolder('export')
   return { at: (name) => join(path, name), remove }

@@ -1,6 +1,6 @@
-/** Long tests are shorter in the gate than before a release: `npm run test:all` sets TEST_ALL. */
+/** Long tests are shortened in CI. Before a release, `npm run test:all` sets TEST_ALL to run them in full. */
 
 export const isWhole = process.env['TEST_ALL'] === '1'
 
-/** @returns `all` in `npm run test:all`, otherwise `short`: repetitions, seconds, sizes. */
+/** Chooses a count, duration or size: `all` under `npm run test:all`, otherwise `short`. */
 export const rounds = (short: number, all: number): number => (isWhole ? all : short)

@@ -1,4 +1,4 @@
-/** A blog with something to show: every kind of text the pages must carry well. */
+/** A sample blog with every kind of content that pages must render. */
 
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { createVirtualClock } from './virtual-clock.ts'
@@ -97,7 +97,7 @@ function manyChanges(): string {
 }
 
 type Ids = ReadonlyMap<string, string>
-/** Written once a process: other blogs begin with a copy of it. */
+/** Built once per process and copied into other blogs. */
 let sample: Promise<{ readonly blog: WatchedBlog; readonly ids: Ids }> | undefined
 
 async function writeSample(): Promise<{ readonly blog: WatchedBlog; readonly ids: Ids }> {

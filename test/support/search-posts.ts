@@ -1,4 +1,4 @@
-/** Posts for an index, and questions to it. */
+/** Helpers that index posts and query the search engine synchronously. */
 
 import { SearchEngine } from '../../src/search/engine.ts'
 import type {
@@ -11,7 +11,7 @@ import type { SearchPost } from '../../src/search/index/search-index.ts'
 
 let version = 0
 
-/** Published long ago, unless it says otherwise. */
+/** Builds a post that is already published by default. */
 export function searchable(id: string, post: Partial<SearchPost> = {}): SearchPost {
   version += 1
   const usual = { version, changedMs: version, shownFromMs: 1_000, title: id, tags: [], text: '' }

@@ -1,5 +1,5 @@
 /**
- * A node whose security is on, before a stub: it speaks STARTTLS, asks for user and password, and passes on what follows.
+ * Simulates Riak security in front of a stub: it requires STARTTLS and authentication, then proxies the connection.
  *
  * Source: riak_api src/riak_api_pb_server.erl, `wait_for_tls` and `wait_for_auth`.
  */
@@ -15,9 +15,9 @@ import type { StubRiak } from './stub-riak.ts'
 export interface SecuredRiak {
   /** `localhost:port`. */
   readonly address: string
-  /** `USER:PASSWORD` of each sign-in, in order; the user of a certificate has no password. */
+  /** `USER:PASSWORD` for each authentication attempt, in order. Certificate users have no password. */
   readonly signIns: readonly string[]
-  /** `riak admin security enable` and `disable`; connections that are open go on. */
+  /** Like `riak admin security enable` and `disable`. Open connections are unaffected. */
   isOn: boolean
   openConnections(): number
 }
@@ -51,7 +51,7 @@ interface SecuredOptions {
   readonly password: string
 }
 
-/** Closed when the test ends. */
+/** The server closes when the test ends. */
 export async function openSecuredRiak(
   behind: StubRiak,
   { certificate, password }: SecuredOptions,

@@ -1,4 +1,4 @@
-/** Drawn examples are the same in every run; `npm run test:all` draws others each time. */
+/** Fixes the fast-check seed, except under `npm run test:all`. */
 
 import fc from 'fast-check'
 

@@ -1,4 +1,4 @@
-/** A form of a page as a browser sends it: what is hidden, typed and ticked, and the button pressed. */
+/** Extracts the fields that a browser would submit for an HTML form. */
 
 import { unescapeHtml } from '../../src/kernel/text.ts'
 
@@ -8,8 +8,9 @@ function attributesOf(tag: string): ReadonlyMap<string, string> {
 }
 
 /**
- * @param html - of the page. @param mark - stands in the start tag of the form.
- * @param how.tick - values of boxes to tick besides those that are ticked; `button`: its value.
+ * @param marker - text in the form's opening tag.
+ * @param options.tick - values of additional checkboxes to check.
+ * @param options.button - the name and value of the submit button.
  */
 export function sentForm(
   html: string,

@@ -1,4 +1,4 @@
-/** A server with several sites on the memory backend, as `ringpost serve` makes them. */
+/** A multi-site server on the in-memory backend, assembled like `ringpost serve`. */
 
 import { openLibrary } from '../../src/server/sites/library.ts'
 import { createApp, type BlogApp, type Library } from '../../src/http/app.tsx'
@@ -15,16 +15,16 @@ import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 export interface TestSite {
   readonly blog: Blog
   readonly app: BlogApp
-  /** Status and text of a page, as a stranger gets it. */
+  /** Fetches a page's status and body, anonymously by default. */
   read(path: string, headers?: Record<string, string>): Promise<{ status: number; text: string }>
 }
 
 export interface SeveralSites {
-  /** Its first site is `blog`. */
+  /** The first site is named `blog`. */
   site(name: string): TestSite
-  /** The site with empty caches, also of other sites' posts. */
+  /** Reopens a site with empty caches, including the cache of other sites' posts. */
   restarted(name: string): Promise<TestSite>
-  /** As after `ringpost site remove`. */
+  /** Simulates `ringpost site remove`. */
   remove(name: string): void
   close(): Promise<void>
 }
@@ -107,7 +107,7 @@ export async function severalSites(
   }
 }
 
-/** Signs in, with a new account where there is none. @returns the cookie. */
+/** Signs in, creating the account if necessary. @returns the session cookie. */
 export async function signIn({ blog }: TestSite, name: string): Promise<string> {
   const account =
     (await blog.authors.read(name)) ?? (await blog.authors.add({ name, role: 'editor' }, 'root'))
@@ -115,7 +115,7 @@ export async function signIn({ blog }: TestSite, name: string): Promise<string> 
   return `__Host-ringpost_session=${token}`
 }
 
-/** Sends a form of `/admin` as somebody who is signed in. */
+/** Submits an admin form as the given user. */
 export async function sendAs(
   name: string,
   site: TestSite,
@@ -126,7 +126,7 @@ export async function sendAs(
   return site.app.request(path, { method: 'POST', headers, body: new URLSearchParams(fields) })
 }
 
-/** As a click in the library does, by somebody with an account on both sites. @returns the id of the post there. */
+/** Adds a post from the library as a user with accounts on both sites. @returns its id on the target site. */
 export async function takeAt(
   sites: SeveralSites,
   name: string,
@@ -135,7 +135,7 @@ export async function takeAt(
   await signIn(sites.site(home.site), 'ada')
   const answer = await sendAs('ada', sites.site(name), '/admin/library', home)
   const id = /taken=(\w+)/.exec(answer.headers.get('location') ?? '')?.[1]
-  if (id === undefined) throw new Error(`not taken: ${answer.status}`)
+  if (id === undefined) throw new Error(`adding the post failed with status ${answer.status}`)
   await sites.site(name).blog.settle()
   return id
 }

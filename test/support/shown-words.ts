@@ -1,10 +1,10 @@
-/** What a reader of a page reads: the text of its HTML, white space as browsers show it. */
+/** Extracts the visible text of HTML, collapsing whitespace as browsers do. */
 
 import { DomHandler, Parser } from 'htmlparser2'
 
 type Node = DomHandler['root']['children'][number]
 
-/** Between these and what stands beside them no blank is seen. */
+/** These elements add no whitespace around their content. */
 const inLine = new Set([
   ...[
     'a',
@@ -26,12 +26,12 @@ const inLine = new Set([
   ...['wbr', 'time', 'ruby', 'rt', 'rp', 'acronym', 'big', 'strike', 'label'],
 ])
 
-/** @returns one line. */
+/** @returns the text as a single line. */
 export function shownWords(html: string): string {
   const handler = new DomHandler()
   new Parser(handler, { decodeEntities: true }).end(html)
   const words = textOf(handler.root.children)
-  // A blank without width, between two pieces of code that touch, is not seen.
+  // The zero-width space between adjacent code spans is invisible.
   return words.replaceAll('\u200b', '').replace(/\s+/g, ' ').trim()
 }
 

@@ -1,7 +1,7 @@
 /**
- * Several nodes' vnodes in one process, each on its own memory disk, under one ring: for what a single
- * node cannot show (replicas that are away, lost, or stale). Messages are function calls, which a test may
- * hold back, repeat or lose (`carry`); a node that is down takes none.
+ * Runs the vnodes of several nodes in one process, with in-memory disks and a shared ring, to test unreachable, lost
+ * and stale replicas. Messages are function calls that a test can delay, duplicate or drop through `carry`. A node that
+ * is down receives none.
  */
 
 import { expect } from 'vitest'
@@ -51,7 +51,7 @@ export interface SmallClusterOptions {
 
 const quiet = { write: () => undefined }
 
-/** On its way from one node to another. */
+/** A message in transit between nodes. */
 export interface Message {
   readonly from: string
   readonly to: string
@@ -60,9 +60,9 @@ export interface Message {
 
 export class SmallCluster {
   readonly clock: FakeClock = fakeClock()
-  /** How messages between nodes travel: as often and as late as it calls `deliver`. */
+  /** Controls delivery between nodes. It may call `deliver` late, repeatedly or never. */
   carry: (message: Message, deliver: () => void) => void = (_, deliver) => deliver()
-  /** Repairs that reads have begun, in stale vnodes. */
+  /** The number of read repairs started on stale vnodes. */
   repaired = 0
   private readonly random: Random = seededRandom(7)
   private readonly hosts = new Map<string, Host>()
@@ -123,13 +123,13 @@ export class SmallCluster {
     this.down.delete(node)
   }
 
-  /** `kill -9`: nothing that the node has begun goes on. */
+  /** Simulates `kill -9`, aborting all of the node's work. */
   crash(node: string): void {
     this.host(node).disk.takeOut()
     this.stop(node)
   }
 
-  /** A node's disk, to be troubled. */
+  /** Returns a node's disk for fault injection. */
   disk(node: string): LabDisk {
     return this.host(node).disk
   }
@@ -138,7 +138,7 @@ export class SmallCluster {
     return this.down.has(node)
   }
 
-  /** What is on the disk is all there is. */
+  /** Restarts a node with only the state on its disk. */
   async restart(node: string): Promise<void> {
     const { disk } = this.host(node)
     this.crash(node)
@@ -146,7 +146,7 @@ export class SmallCluster {
     this.up(node)
   }
 
-  /** Lose every object of a node; with `forget` also the vnodes' own ids. */
+  /** Deletes all of a node's objects. `forget` also deletes its vnode ids. */
   async wipe(node: string, forget = false): Promise<void> {
     const { disk } = this.host(node)
     if (forget) {
@@ -162,7 +162,7 @@ export class SmallCluster {
       }
     }
     await disk.write(changes)
-    // An emptied disk comes with a start: a node keeps in memory what it has read.
+    // Restart the node to clear its read cache.
     await this.start(node, disk)
   }
 
@@ -175,7 +175,7 @@ export class SmallCluster {
     return { ring: this.ring, isUp, buckets: this.buckets }
   }
 
-  /** The vnodes as the node `from` reaches them. */
+  /** The transport that node `from` uses to reach vnodes. */
   private transport(from: string): VnodeTransport {
     const send = (to: string, kind: Message['kind'], deliver: (vnodes: LocalVnodes) => void) => {
       const arrive = (): void => {
@@ -254,7 +254,7 @@ export class SmallCluster {
     return this.run(key, makeObject, options)
   }
 
-  /** Raise the counter of a type with `datatype=counter`. @returns its value as the put saw it. */
+  /** Increments a counter data type. @returns the value that the put saw. */
   async count(
     key: string,
     amount: number,
@@ -264,7 +264,7 @@ export class SmallCluster {
     return readCounterValue((await this.update(key, op, options)).values, 'counter')
   }
 
-  /** Change a data type. */
+  /** Applies a data type operation. */
   update(
     key: string,
     op: DataOp,
@@ -293,7 +293,7 @@ export class SmallCluster {
     return runPut(machinery, this.at(key), makeObject, how, dataOp)
   }
 
-  /** Time passes until it is answered. @returns nothing where that is an error. */
+  /** Advances the clock until the request settles. @returns undefined if it fails. */
   async answered<T>(asked: Promise<T>): Promise<T | undefined> {
     let answer: { readonly value: T | undefined } | undefined
     asked.then(
@@ -311,17 +311,17 @@ export class SmallCluster {
     }
   }
 
-  /** What a node adds to a value: a tag and a time of its own. */
+  /** Generates the unique vtag and timestamp that a node adds to a value. */
   private nextStamp() {
     this.stamp++
     const lastModified = { seconds: 1_000, micros: this.stamp }
     return { vtag: `tag${this.stamp}`, lastModified, dot: undefined }
   }
 
-  /** Hand an object to one vnode as a handoff or a repair does. */
+  /** Writes an object to one vnode, as handoff or read repair does. */
   hand(to: VnodeRef, key: string, object: RiakObject): Promise<void> {
     const settings = this.buckets.settings(this.at(key))
-    if (settings === undefined) throw new Error('the type is active')
+    if (settings === undefined) throw new Error('the bucket type is not active')
     const put: VnodePut = {
       at: this.at(key),
       object,
@@ -338,10 +338,10 @@ export class SmallCluster {
   }
 
   /**
-   * The end of a story: everybody is up, hints go home, and reads repair until there is nothing to repair. Then
-   * every disk is held to what `lab-invariants.ts` asks of whole nodes.
+   * Brings all nodes up, runs hinted handoff and reads until no repairs remain. Then checks each disk against the
+   * invariants in `lab-invariants.ts`.
    *
-   * @returns what all primaries hold, byte for byte, and nobody else.
+   * @returns the object, which is identical on all primaries and absent elsewhere.
    */
   async converged(key: string): Promise<RiakObject | undefined> {
     for (const node of this.nodes) this.up(node)
@@ -352,7 +352,7 @@ export class SmallCluster {
       await this.settle()
     }
     const [first, ...others] = this.preflist(key)
-    if (first === undefined) throw new Error('somebody owns it')
+    if (first === undefined) throw new Error('the preflist is empty')
     const bytes = await this.bytes(first, key)
     for (const other of others) expect(await this.bytes(other, key)).toEqual(bytes)
     await this.expectDisks(key, bytes === undefined ? 0 : others.length + 1)
@@ -365,16 +365,16 @@ export class SmallCluster {
       const held = await disk.objects()
       found += held.filter(({ at }) => Buffer.from(at.key).toString() === key).length
       await expectIndexes(node, disk)
-      if (!this.mayPrune) expect(disk.setBack, 'replicas whose clock went back').toEqual([])
+      if (!this.mayPrune) expect(disk.setBack, 'replicas whose vector clock regressed').toEqual([])
     }
-    expect(found, `copies of ${key}`).toBe(replicas)
+    expect(found, `replicas of ${key}`).toBe(replicas)
   }
 
   private get mayPrune(): boolean {
     return this.options.props?.['big_vclock'] !== undefined
   }
 
-  /** Hinted handoff of one key: to the owner, then gone from here. */
+  /** Runs hinted handoff for one key: sends it to the owner and deletes the local replica. */
   async giveBack(node: string, key: string): Promise<void> {
     for (const [partition, owner] of this.ring.owners.entries()) {
       const vnode = { partition, node }
@@ -385,7 +385,7 @@ export class SmallCluster {
     }
   }
 
-  /** What one vnode holds, past every quorum. */
+  /** Reads an object directly from one vnode. */
   async stored(to: VnodeRef, key: string): Promise<RiakObject | undefined> {
     const copies = await this.host(to.node).backend.readReplicas([to.partition], this.at(key))
     return copies[0]
@@ -395,7 +395,7 @@ export class SmallCluster {
     return this.host(to.node).disk.kept.get(objectKey(to.partition, this.at(key)))
   }
 
-  /** Let everything that waits only for other promises happen. */
+  /** Flushes pending microtasks. */
   async settle(): Promise<void> {
     for (let turn = 0; turn < 200; turn++) await Promise.resolve()
   }

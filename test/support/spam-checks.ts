@@ -1,4 +1,4 @@
-/** Spam checks that say what a test wants, and what they were asked; what a comment keeps of one. */
+/** A mock spam check that records its calls, and a sample check record. */
 
 import type { CheckRecord } from '../../buckets/comments/schema.ts'
 import type {
@@ -9,7 +9,7 @@ import type {
   Verdict,
 } from '../../src/spam/spam-check.ts'
 
-/** What is stored with a comment that Akismet was not there to check. */
+/** The record stored with a comment when Akismet is unreachable. */
 export function uncheckedRecord(atMs: number): CheckRecord {
   return {
     atMs,
@@ -27,7 +27,7 @@ export interface ScriptedCheck extends SpamCheck {
   verdict: Verdict
   answer: SpamReportResult
   is: CheckState
-  /** `check`, `spam` or `ham` with what was sent, in order. */
+  /** All calls with their submissions, in order. */
   readonly asked: { readonly call: 'check' | 'spam' | 'ham'; readonly of: Submission }[]
 }
 

@@ -1,4 +1,4 @@
-/** A table as phpMyAdmin writes it into a copy of a database. */
+/** Formats a table as in a phpMyAdmin SQL dump. */
 
 export type Row = Readonly<Record<string, string | number>>
 

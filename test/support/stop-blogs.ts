@@ -1,10 +1,10 @@
-/** Files of unit tests share a process: a blog that one leaves open would go on looking for changes while the next ones run. */
+/** Unit test files share a process, so a blog left open would keep polling for changes during later files. */
 
 import { afterAll } from 'vitest'
 import { openedBlogs } from './open-blog.ts'
 
 afterAll(() => {
-  // Not awaited: a test may hold a call of the store for ever.
+  // Not awaited, because a test may have blocked a store call indefinitely.
   for (const blog of openedBlogs.splice(0))
     blog
       .deref()

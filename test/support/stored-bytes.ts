@@ -1,9 +1,9 @@
-/** Everything that a store holds, as text: keys, values and index entries of every bucket type. */
+/** Searches the keys, values and index entries of every bucket type. */
 
 import { bucketTypes } from '../../buckets/bucket-types.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 
-/** @returns the objects in which a word occurs, in upper or lower case. */
+/** @returns the objects that contain the word, ignoring case. */
 export async function objectsWith(riak: RiakKv, word: string): Promise<readonly string[]> {
   const found: string[] = []
   const wanted = word.toLowerCase()

@@ -1,12 +1,12 @@
 /**
- * Riak nodes of other versions, backends and states of health: an embedded node behind a stub that
- * passes everything on, but for what such a node answers otherwise.
+ * Simulates other Riak versions, backends and failure states. A stub proxies requests to an embedded node, except those
+ * that a persona handles.
  *
- *     client ──▶ stub ──▶ embedded node         a whole node: what is put can be read
- *                  └──▶ an answer of its own     `persona`, byte for byte as captured
+ *     client ──▶ stub ──▶ embedded node       stores and returns real data
+ *                  └──▶ persona              responds byte for byte as captured
  *
- * Texts are those of Riak KV 3.2.3, seen on Protocol Buffers (test/golden/captures and a node with bitcask);
- * 2.2.3 differs from it in what is named here.
+ * The messages were captured from Riak KV 3.2.3 over Protocol Buffers (test/golden/captures and a node with bitcask).
+ * Differences in 2.2.3 are noted below.
  */
 
 import { connect, type Socket } from 'node:net'
@@ -22,26 +22,26 @@ import { openListeningNode } from './listening-node.ts'
 import { stub } from './riak-client.ts'
 import type { StubRequest, StubRiak } from './stub-riak.ts'
 
-/** @param instead - called where the answer is there, which then is dropped. */
+/** Forwards a request. @param instead - called in place of relaying the response. */
 type Pass = (request: StubRequest, instead?: () => void) => void
 
-/** Answers requests that a node of its kind answers otherwise. @returns whether it has. */
+/** Overrides the response to some requests. @returns whether it handled the request. */
 export type Persona = (request: StubRequest, pass: Pass) => boolean
 
 export interface OpenedPersona {
   readonly node: StubRiak
   readonly address: string
-  /** Every further persona goes before those that are there. */
+  /** Adds a persona that takes precedence over the existing ones. */
   be(persona: Persona): void
 }
 
-/** What a 3.2.3 says to a map in JavaScript; to a reduce it says nothing but the crash it ends in. */
+/** Error messages of Riak 3.2.3. It rejects a JavaScript map, but crashes on a JavaScript reduce. */
 export const texts = {
   javascriptMap:
     'Phase 0: The PhaseSpec part of the argument for riak_kv_mrc_map must be of one of the following forms:\n' +
     '   {modfun, Module :: atom(), Function :: atom()}\n   {qfun, Function :: function()}\n' +
     '   {strfun, Source :: string()}\n   {strfun, {Bucket :: binary(), Key :: binary()}}\n',
-  /** Its beginning. */
+  /** Only the start of the message. */
   javascriptReduce:
     'Error processing incoming message: error:function_clause:[{riak_kv_w_reduce,\n' +
     `${' '.repeat(59)}reduce_compat,\n${' '.repeat(59)}[{jsfun,\n`,
@@ -69,7 +69,9 @@ function languageOf(request: StubRequest, phase: 'map' | 'reduce'): string | und
   return jobOf(request).query.find((one) => phase in one)?.[phase]?.language
 }
 
-/** OpenRiak 3.2 and 3.4 without our module: no JavaScript, and a reduce in it ends the connection. */
+/**
+ * OpenRiak 3.2 and 3.4 without our module. JavaScript is unsupported, and a JavaScript reduce closes the connection.
+ */
 export const openRiak: Persona = (request) => {
   if (request.name !== 'RpbMapRedReq') return false
   if (languageOf(request, 'map') === 'javascript') request.error(texts.javascriptMap)
@@ -81,7 +83,7 @@ export const openRiak: Persona = (request) => {
   return true
 }
 
-/** Basho 2.2.3 without our module: JavaScript is run by the node behind. */
+/** Basho Riak 2.2.3 without our module. The embedded node runs the JavaScript. */
 export const basho223: Persona = (request) => {
   if (request.name === 'RpbGetServerInfoReq') {
     const bytes = (text: string): Buffer => Buffer.from(text)
@@ -96,20 +98,20 @@ export const basho223: Persona = (request) => {
   return isErlang
 }
 
-/** An index entry of a put is dropped without a word; only the query says that there are none. */
+/** Bitcask silently drops index entries on put. Only queries report that indexes are unsupported. */
 export const bitcask: Persona = (request) => {
   if (request.name !== 'RpbIndexReq') return false
   request.error(texts.bitcaskIndex)
   return true
 }
 
-/** Whatever is asked, a ping as well; the connection stays open. */
+/** Rejects every request, including pings, but leaves the connection open. */
 export const securityOn: Persona = (request) => {
   request.error(texts.security)
   return true
 }
 
-/** The type was never created there, or is not active. */
+/** A node on which the bucket type is missing or inactive. */
 export function without(type: string): Persona {
   return (request) => {
     const named = (request.message as { readonly type?: Uint8Array }).type
@@ -127,7 +129,7 @@ export function without(type: string): Persona {
   }
 }
 
-/** Puts are stored, and answered with `error`: what `node_confirms` that is not met does. */
+/** Stores puts but responds with `error`, as when `node_confirms` is not met. */
 export function storedBut(error: string, times: number): Persona {
   let left = times
   return (request, pass) => {
@@ -138,7 +140,7 @@ export function storedBut(error: string, times: number): Persona {
   }
 }
 
-/** Requests of these kinds are refused with `error`, so often. */
+/** Rejects the first `times` requests of the given types with `error`. */
 export function refusing(names: readonly MessageName[], error: string, times = Infinity): Persona {
   let left = times
   return (request) => {
@@ -149,7 +151,7 @@ export function refusing(names: readonly MessageName[], error: string, times = I
   }
 }
 
-/** Parts of an answer, and then an error where the rest should be: too few vnodes are up. */
+/** Sends a partial result, followed by an insufficient vnodes error. */
 export const endsHalfWay: Persona = (request) => {
   const bytes = [Buffer.from('half')]
   if (request.name === 'RpbListKeysReq') request.reply('RpbListKeysResp', { keys: bytes })
@@ -161,7 +163,7 @@ export const endsHalfWay: Persona = (request) => {
   return true
 }
 
-/** A node of an older version, that does not know the message. */
+/** An older node that does not support the message. */
 export function unaware(name: MessageName): Persona {
   return refusing([name], `Unknown message code: ${messageCodes[name]}`)
 }
@@ -183,7 +185,7 @@ async function openEmbeddedPb(more: {
   return listener.port
 }
 
-/** One upstream connection for each of the client's: a connection has one request in flight. */
+/** Uses one upstream connection per client connection, since each allows one request in flight. */
 function relayTo(port: number): Pass {
   const upstreams = new WeakMap<Socket, { socket: Socket; answered: (bytes: Buffer) => void }>()
   const open = (client: Socket): { socket: Socket; answered: (bytes: Buffer) => void } => {
@@ -208,7 +210,7 @@ function relayTo(port: number): Pass {
   }
 }
 
-/** A node that answers as `persona` says, and as an embedded one where it says nothing. */
+/** Opens a node that responds through `persona` and falls back to an embedded node. */
 export async function openRiakLike(
   persona: Persona,
   behind: { readonly hasModule?: boolean; readonly runsJavascript?: boolean } = {},

@@ -1,8 +1,7 @@
 /**
- * A Protocol Buffers server on a real socket that answers, or misbehaves, as a test says: what a
- * broken, overloaded or half-dead Riak node does to its client.
+ * A scriptable Protocol Buffers server on a real socket, for simulating broken or overloaded Riak nodes.
  *
- * By default it is a polite empty node: ping, server info, not-found, stored.
+ * By default it acts as a healthy empty node: pings and writes succeed, and reads return not found.
  */
 
 import { createServer, type AddressInfo, type Socket } from 'node:net'
@@ -19,7 +18,7 @@ export interface StubRequest {
   readonly name: MessageName
   readonly message: Messages[MessageName]
   readonly socket: Socket
-  /** Counted from 1, for this message name, over all connections. */
+  /** The 1-based sequence number for this message type, across all connections. */
   readonly serial: number
   reply<N extends MessageName>(name: N, message: Messages[N]): void
   error(text: string): void
@@ -30,13 +29,13 @@ type Handler = (request: StubRequest) => void
 export interface StubRiak {
   readonly port: number
   readonly address: string
-  /** How a kind of request is answered from now on; undefined restores the default. */
+  /** Sets the handler for a message type. Undefined restores the default. */
   on(name: MessageName, handler: Handler | undefined): void
   /** Called for each new connection, before anything is read. */
   onConnection(handler: ((socket: Socket) => void) | undefined): void
-  /** Requests received so far. */
+  /** Counts the requests of one type. */
   received(name: MessageName): number
-  /** Requests received, as they came. */
+  /** All requests, in arrival order. */
   readonly requests: readonly StubRequest[]
   openConnections(): number
   /** Reset every connection. */

@@ -1,4 +1,4 @@
-/** The HTTP side over the real store in memory and a standing clock, as most of its tests want it. */
+/** The default fixture for HTTP tests: the app on the real in-memory store, with a virtual clock. */
 
 import type { Log } from '../../src/kernel/ports.ts'
 import type { SetupOffer } from '../../src/http/context/app-context.ts'
@@ -14,20 +14,20 @@ export interface TestApp {
   readonly clock: VirtualClock
   /** Events of level warn and above. */
   readonly logged: string[]
-  /** Takes up the pages that were kept, and begins to keep them. */
+  /** Loads the persisted pages and starts persisting new ones. */
   start(): Promise<void>
   close(): Promise<void>
-  /** The app itself, for a server. */
+  /** The app's fetch handler, for use with a real server. */
   readonly fetch: (request: Request, bindings?: object) => Response | Promise<Response>
   get(path: string, headers?: Record<string, string>): Promise<Response>
-  /** JSON in, with the token `W` (scope write) unless another is named; '' for none. */
+  /** Sends JSON. The default token is `W` (write scope); pass '' for none. */
   send(
     method: string,
     path: string,
     body?: unknown,
     options?: { token?: string; headers?: Record<string, string> },
   ): Promise<Response>
-  /** A JSON body of unknown length, with the token `W`. */
+  /** Streams a JSON body of unknown length with the token `W`. */
   stream(
     path: string,
     body: ReadableStream<Uint8Array>,
@@ -53,9 +53,9 @@ export function openTestApp(
     pictures?: NonNullable<AppDeps['pictures']>
     downloads?: NonNullable<AppDeps['downloads']>
     imports?: NonNullable<AppDeps['imports']>
-    /** Default: only `logged` is kept. */
+    /** By default, events are only recorded in `logged`. */
     log?: Log
-    /** Opened over what the app has. */
+    /** Creates the search from the app's dependencies. */
     search?: (deps: Pick<AppDeps, 'clock' | 'log'> & { readonly blog: WatchedBlog }) => Search
   } = {},
 ): TestApp {

@@ -1,4 +1,4 @@
-/** A blog server on a trio of nodes, with a post to comment on, for stories of a store that goes away. */
+/** A blog server on the mock three-node cluster, for store outage tests. */
 
 import { join } from 'node:path'
 import { openRiakTrio, type RiakTrio, type TrioOptions } from './riak-trio.ts'
@@ -9,7 +9,7 @@ export interface TrioBlog {
   readonly server: Served
   readonly env: Readonly<Record<string, string>>
   readonly token: string
-  /** @returns the answer to a post of this title; the same key makes it the same post. */
+  /** Creates a post through the API. @param key - the idempotency key. */
   write(title: string, key?: string): Promise<Response>
   allGone(): Promise<void>
   allBack(): Promise<void>
@@ -17,7 +17,7 @@ export interface TrioBlog {
 
 const secret = 'a secret of thirty-two characters!!'
 
-/** What `ringpost serve` is given to run on these nodes, with a folder of its own. */
+/** The environment for running `ringpost serve` on these nodes with its own data folder. */
 export function serverOn(trio: RiakTrio, stage: Stage, name: string): Record<string, string> {
   return {
     RIAK_NODES: trio.addresses,
@@ -26,7 +26,7 @@ export function serverOn(trio: RiakTrio, stage: Stage, name: string): Record<str
   }
 }
 
-/** @param options.known - of the three nodes, how many RIAK_NODES names; default: all. */
+/** @param options.known - how many of the three nodes RIAK_NODES lists. Defaults to all. */
 export async function openTrioBlog(
   stage: Stage,
   options: TrioOptions & { readonly known?: number } = {},
@@ -73,7 +73,7 @@ export function writePost(
   })
 }
 
-/** Posts this title, and waits until its page and the listing of its tag show it. @returns its slug. */
+/** Publishes a post and waits until its page and listings show it. @returns its slug. */
 export async function publish(url: string, token: string, title: string): Promise<string> {
   const answer = await writePost(url, token, title)
   if (answer.status !== 201) throw new Error(`${answer.status}: ${await answer.text()}`)

@@ -1,12 +1,11 @@
 /**
- * What three Riak nodes answer while one is away and after it has returned, drawn from a seed: the rules
- * of `riak-trio.ts`, without sockets.
+ * The seeded fault model behind `riak-trio.ts`: how three Riak nodes respond during and after the outage of one.
  *
- *     all up ──lost──▶ trouble ──returned──▶ trouble until `returnMs` later ──▶ all up
+ *     healthy ──lost──▶ degraded ──returned──▶ degraded for `returnMs` ──▶ healthy
  *
- * In trouble a share of the keys is falsely absent for a kind of read, at any address, for as long as
- * nothing fetched or wrote the object (then a read repair, or the put, has reached the replicas that
- * answered). `captures/quorum`: 10 of 160 keys with one node down, 4–12 of 40 after a return.
+ * While degraded, a share of the keys returns false not-founds for each kind of read, on any node, until a read repair
+ * or put reaches the replicas. `captures/quorum` shows 10 of 160 keys with one node down, and 4–12 of 40 after
+ * recovery.
  *
  * Source: captures/quorum of a Riak 3.2.3 (s1, s4); basho/riak_kv src/riak_kv_get_fsm.erl, riak_kv_put_fsm.erl.
  */
@@ -29,26 +28,26 @@ import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import type { Random } from '../../src/kernel/ports.ts'
 
 const replicas = 3
-/** So small that one key in eight has two primaries on the first node. */
+/** Small enough that one key in eight has two primaries on the first node. */
 const ringSize = 16
 
 export interface TrioRulesOptions {
   readonly names: readonly string[]
   readonly seed: number
-  /** How long a returned node is without what was written while it was away, ms. */
+  /** How long a recovered node lacks the writes it missed. */
   readonly returnMs: number
-  /** The share of keys that are falsely absent, for each kind of read. */
+  /** The share of keys that return a false not-found, for each kind of read. */
   readonly falseShare: number
-  /** The share of quorum writes with a node away that are stored, but answered as an unmet quorum. */
+  /** The share of quorum writes during an outage that are stored but report an unmet quorum. */
   readonly unmetShare: number
-  /** How long a node that starts listens before it knows what a get is, ms. */
+  /** How long a starting node listens before its KV service is available. */
   readonly startMs: number
-  /** How long the others believe in a node that has gone silent, ms (Erlang's `net_ticktime`). */
+  /** How long it takes to detect an unresponsive node (Erlang's `net_ticktime`). */
   readonly tickMs: number
   readonly nowMs: () => number
 }
 
-/** `silent absence`: a time-out where nothing is stored; as it is where something is. */
+/** `silent absence` times out if the key is missing and succeeds otherwise. */
 export type ReadFate =
   | 'as it is'
   | 'notfound'
@@ -58,7 +57,7 @@ export type ReadFate =
   | 'silent absence'
 export type WriteFate = 'as it is' | 'stored, unmet' | 'stored, timeout'
 
-/** How often each kind of misbehaviour happened. */
+/** How often each fault occurred. */
 export interface Misbehaved {
   notFound: number
   unsatisfied: number
@@ -71,11 +70,11 @@ export class TrioRules {
   readonly #options: TrioRulesOptions
   readonly #ring
   readonly #random: Random
-  /** Name → since when, ms. */
+  /** When each unresponsive node stopped responding, by name. */
   readonly #silent = new Map<string, number>()
   readonly #gone = new Set<string>()
   #troubleUntilMs = 0
-  /** A new draw of keys with each loss and each return. */
+  /** Each failure and recovery selects a new set of affected keys. */
   #phase = 0
   readonly #repaired = new Set<string>()
 
@@ -135,7 +134,7 @@ export class TrioRules {
     return this.preflist(of, key).filter(({ role }) => role === 'primary').length
   }
 
-  /** Nodes that are away for good or silent leave too few vnodes for a query that needs a third of all. */
+  /** A coverage query needs a third of all vnodes, so it fails with two nodes down and hangs on an unresponsive one. */
   coverage(): 'whole' | 'too few' | 'silent' {
     const away = this.#options.names.filter((name) => !this.#isUp(name)).length
     if (away >= 2) return 'too few'
@@ -143,14 +142,14 @@ export class TrioRules {
     return isSilent ? 'silent' : 'whole'
   }
 
-  /** How many of its three replicas are on a node that is silent, while nobody knows that yet. */
+  /** Counts the key's replicas on unresponsive nodes that have not been detected yet. */
   #waiting(of: BucketId, key: Uint8Array): number {
     if (this.#silent.size === 0) return 0
     const holders = primaries(this.#ring, this.#first(of, key), replicas)
     return holders.filter(({ node }) => this.#silent.has(node) && this.#isUp(node)).length
   }
 
-  /** A quorum of its replicas will not answer. */
+  /** Whether too many replicas are unresponsive to reach a quorum. */
   #waitsForSilent(of: BucketId, key: Uint8Array): boolean {
     return this.#waiting(of, key) >= 2
   }
@@ -165,7 +164,7 @@ export class TrioRules {
   }
 
   read(of: BucketId, key: Uint8Array, options: NodeGetOptions): ReadFate {
-    // Before any vnode is asked (riak_kv_get_fsm); the blog asks for all of them, or none.
+    // riak_kv_get_fsm checks this before contacting any vnode. The blog only uses `pr=all` or no `pr`.
     if (options.pr === 'all' && this.#primariesUp(of, key) < replicas) return 'primaries away'
     const isSingle = options.r === 1 || options.r === 'one'
     if (!isSingle && this.#waitsForSilent(of, key)) {
@@ -187,7 +186,7 @@ export class TrioRules {
     return 'notfound'
   }
 
-  /** An object was fetched: the replicas that lacked it are repaired. */
+  /** Records a successful read, which repairs the replicas that lacked the object. */
   fetched(of: BucketId, key: Uint8Array): void {
     if (this.isTroubled) this.#repaired.add(TrioRules.#nameOf(of, key))
   }

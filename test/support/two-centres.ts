@@ -1,6 +1,6 @@
 /**
- * Two clusters that replicate, as two data centres with Riak do: each object goes over with its clock, and the other
- * side merges it with what it has.
+ * Simulates Riak replication between two data centres. Each object is sent with its vector clock and merged on the
+ * other side.
  *
  * Source: OpenRiak/riak_kv src/riak_client.erl `repl_push/4` (a put with `asis`).
  */
@@ -18,10 +18,10 @@ export interface TwoCentres {
   readonly norths: RiakKv
   readonly souths: RiakKv
   /**
-   * Everything that one side has and the other has not goes over, both ways.
+   * Replicates all differing objects in both directions.
    *
-   * @param mayGo - what is lost on the way: a full synchronisation brings it later.
-   * @returns how many objects changed.
+   * @param shouldSend - return false to drop an object, which a later full sync delivers.
+   * @returns the number of objects that changed.
    */
   replicate(mayGo?: (type: string, key: string) => boolean): Promise<number>
 }
@@ -44,7 +44,7 @@ export async function openTwoCentres(): Promise<TwoCentres> {
 }
 
 function clientOf({ clients: [client] }: Cluster): RiakKv {
-  if (client === undefined) throw new Error('one client was asked for')
+  if (client === undefined) throw new Error('expected one client')
   return client
 }
 

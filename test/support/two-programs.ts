@@ -1,4 +1,4 @@
-/** One blog with two programs, over any backend: each story gets a cluster, or a part of one, and a site of its own. */
+/** Runs one blog on two servers over any backend. Each test gets its own site. */
 
 import { afterEach, beforeEach } from 'vitest'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
@@ -6,7 +6,7 @@ import type { Blog } from '../../src/store/blog/blog.ts'
 import { barrier, interceptRiak, type Hooks } from './intercept-riak.ts'
 import { blogOn } from './open-blog.ts'
 
-/** A cluster and two ways to it. */
+/** Two connections to one cluster. */
 export interface StoryCluster {
   readonly first: RiakKv
   readonly second: RiakKv
@@ -21,14 +21,14 @@ export interface Stage {
   readonly riak: RiakKv
   readonly one: Blog
   readonly two: Blog
-  /** The hooks of program one. */
+  /** The first server's hooks. */
   readonly hooks: Hooks
   readonly hooksOfTwo: Hooks
 }
 
 let sites = 0
 
-/** @param siteNames - what the sites' names begin with. @returns the stage of the story that runs. */
+/** @param sitePrefix - the prefix of the generated site names. @returns a getter for the current test's fixture. */
 export function stageForEach(open: () => Promise<StoryCluster>, siteNames: string): () => Stage {
   let cluster: StoryCluster
   let stage: Stage
@@ -49,7 +49,7 @@ export function stageForEach(open: () => Promise<StoryCluster>, siteNames: strin
   return () => stage
 }
 
-/** Neither puts an object of this type, or of this type and key, before the other is about to. */
+/** Makes two puts concurrent: each server's put of this type (and key) waits for the other's. */
 export function bothAtOnce({ hooks, hooksOfTwo }: Stage, type: string, key?: string): void {
   const meet = barrier(2)
   const hold = async (at: { readonly type: string; readonly key: string }): Promise<void> => {

@@ -1,26 +1,26 @@
 /**
- * TCP behind the `Network` port that misbehaves as a machine does: its process stops running (silent: the kernel still
- * accepts, nothing is read and nothing written), is far away (every byte is late), or dies (connections are reset).
+ * A TCP `Network` with fault injection. It simulates a suspended process (the kernel accepts connections, but no data
+ * flows), latency, and a crash (connections are reset).
  *
- * Not here: refusing connections (close the listener).
+ * To refuse connections, close the listener.
  */
 
 import { createServer, type AddressInfo, type Socket } from 'node:net'
 import type { Connection, Network } from '../../src/kernel/ports.ts'
 
 export interface UnrulyNetwork extends Network {
-  /** Nothing is read or written any more, on old connections and new ones; until `thaw`. */
+  /** Stops all data on existing and new connections until `thaw`. */
   freeze(): void
-  /** What was held back is delivered, in order: late requests are carried out after all. */
+  /** Delivers buffered data in order, so delayed requests are still executed. */
   thaw(): void
-  /** Each piece of data, in either direction, arrives this much later. */
+  /** Delays every chunk in both directions. */
   delay(ms: number): void
-  /** As a killed process does it: RST. */
+  /** Sends RST on all connections, like a killed process. */
   resetAll(): void
   readonly connections: number
 }
 
-/** One direction of one connection: pieces go through in order, late, or not at all. */
+/** One direction of a connection. It delivers chunks in order, subject to the current faults. */
 class Lane {
   readonly #world: World
   readonly #deliver: (piece: Uint8Array) => void
@@ -32,7 +32,7 @@ class Lane {
     this.#deliver = deliver
   }
 
-  /** @returns false while earlier pieces wait. */
+  /** @returns false if the chunk was queued. */
   push(piece: Uint8Array): boolean {
     const { isFrozen, delayMs } = this.#world
     if (this.#held.length === 0 && !isFrozen && delayMs === 0) {
@@ -102,7 +102,7 @@ function connectionOf(socket: Socket, world: World): { connection: Connection; l
       closed = done
       if (socket.destroyed) done()
     },
-    // The peers of these tests read what they asked for: nothing has to wait for them.
+    // Test clients always read their responses, so no backpressure is needed.
     write: (piece) => {
       outward.push(piece)
       return true

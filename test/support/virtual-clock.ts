@@ -1,9 +1,9 @@
-/** A clock that stands still until a test moves it. */
+/** A clock that only advances when the test tells it to. */
 
 import type { Clock, Timer } from '../../src/kernel/ports.ts'
 
 export interface VirtualClock extends Clock {
-  /** Move on, running what falls due. */
+  /** Advances the time and runs due timers. */
   advance(ms: number): void
 }
 

@@ -1,6 +1,6 @@
 /**
- * The real store in memory for tests of the HTTP side. It counts the verbs that are called, and can be made to do to a
- * page what a store can do: be away, be slow, fail in one verb.
+ * The real in-memory store, instrumented for HTTP tests. It counts operations and can make them slow or fail,
+ * individually or all together.
  */
 
 import { MemoryRiakKv } from './memory-riak/memory-riak-kv.ts'
@@ -23,40 +23,40 @@ import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 export const testPassword = 'a good long password'
 
 export interface WatchedBlog extends Blog {
-  /** Every verb fails with this while set. */
+  /** While set, every operation fails with this error. */
   failure: Error | undefined
-  /** Verbs that fail alone, e.g. `comments.ofPost`; `posts.read ID`: for that one. */
+  /** Errors for single operations, keyed like `comments.ofPost`, or `posts.read ID` for one id. */
   readonly failing: Map<string, Error>
-  /** How often each verb was called. */
+  /** Call counts by operation. */
   readonly calls: Map<string, number>
-  /** Awaited by every verb while set: a store that takes its time. */
+  /** While set, every operation awaits this, to simulate a slow store. */
   delay: (() => Promise<void>) | undefined
-  /** What its keeper says, in place of the real one. */
+  /** Overrides the index scheduler's state. */
   kept: IndexSchedulerState | undefined
-  /** Comments that its queue could not read. */
+  /** Comments that the moderation queue reports as unreadable. */
   unread: readonly string[]
-  /** Fields of comments, by their id, that no form takes: as an older program may have stored them. */
+  /** Field overrides by comment id, for values that validation rejects but an older version may have stored. */
   readonly stored: Map<string, Partial<QueuedComment>>
-  /** The same of the settings. */
+  /** The site settings, assignable without validation. */
   site_settings: SiteSettings
   spam_report: { readonly killed: number } | undefined
-  /** A token that is this very text. */
+  /** Registers a token with exactly this value. */
   addToken(token: string, scope: Scope): void
-  /** An account that can sign in with {@link testPassword}. */
+  /** Adds an account that can sign in with {@link testPassword}. */
   addAccount(name: string, role: Role): void
-  /** Signed in: the `Cookie` header of a browser. */
+  /** Starts a session and returns its `Cookie` header. */
   signIn(name: string): Promise<{ readonly cookie: string }>
-  /** Tells of a change that was made elsewhere. */
+  /** Emits a change event as if from another server. */
   change(change: StoreChange): void
   /**
-   * Begins with all that another blog holds, as if it had been written here.
+   * Initialises this blog with a copy of another blog's data.
    *
-   * @returns false if something was done here before, or it is another time: then it must be written.
+   * @returns false if this blog has already been used or its time differs. The caller must then write the data itself.
    */
   beginWith(other: WatchedBlog): boolean
 }
 
-/** What is behind a blog, for `beginWith`. */
+/** Internal state that `beginWith` needs. */
 const insides = new WeakMap<WatchedBlog, Inside>()
 interface Inside {
   readonly riak: MemoryRiakKv
@@ -66,7 +66,7 @@ interface Inside {
 
 type Call = (...args: readonly unknown[]) => unknown
 
-/** Verbs that answer at once, and so can neither wait nor fail. */
+/** Synchronous operations, which cannot be delayed or failed. */
 const immediate = new Set([
   ...['posts.freshId', 'comments.cursorAt', 'comments.discard', 'walk.onSeen'],
   ...['reports.counted', 'reports.onDue'],
@@ -96,7 +96,7 @@ const exampleSettings: SiteSettings = {
   kinds: [],
 }
 
-/** @param clock - says what time it is; the store's own short waits end whether it moves or not. */
+/** @param clock - provides the time only. The store's short timers run in real time. */
 export function openWatchedBlog(clock: Clock): WatchedBlog {
   const random = ascendingRandom()
   const { nowMs, monotonicMs } = clock
@@ -115,7 +115,7 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
   const tokens = new Map<string, Scope>()
   const listeners = new Set<(change: StoreChange) => void>()
   let settings = exampleSettings
-  /** What a test has prepared is there before anything is asked. */
+  /** Pending test setup, which every operation awaits. */
   let prepared: Promise<unknown> = Promise.resolve()
 
   function count(verb: string): void {
@@ -130,7 +130,7 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
     if (failure) throw failure
   }
 
-  /** The same verbs, each counted, and as slow or broken as the test says. */
+  /** Wraps a group of operations with call counting and fault injection. */
   function watched<G extends object>(group: string, verbs: G): G {
     return new Proxy(verbs, {
       get(target, name) {
@@ -219,7 +219,7 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
         return { name: `holder of ${scope}`, scope }
       },
     }),
-    // There is no other server here: `two-servers.test.ts` has two.
+    // This fixture has a single server, so there are no remote changes.
     changes: {
       isCurrent: () => false,
       unchangedSinceMs: (kind) => real.changes.unchangedSinceMs(kind),
@@ -290,11 +290,11 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
 }
 
 interface AscendingRandom extends Random {
-  /** How many ids were made. */
+  /** The number of ids generated. */
   made: number
 }
 
-/** While the clock of a test stands still, ids are in the order of their making all the same. */
+/** Keeps ids in creation order even while the test clock is stopped. */
 function ascendingRandom(): AscendingRandom {
   const random = seededRandom(1)
   const own: AscendingRandom = {

@@ -1,4 +1,4 @@
-/** A stored file's bytes in one piece. */
+/** Reads a stored media file into one buffer. */
 
 import type { Media } from '../../src/store/blog/blog.ts'
 

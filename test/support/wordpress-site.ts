@@ -1,8 +1,8 @@
 /**
- * A small site as WordPress exports it, in the forms of WXR 1.0, 1.1 and 1.2: what these say differently, and every
- * kind of thing that a shop, a menu or a plugin leaves among the posts.
+ * Builds small WordPress exports in WXR 1.0, 1.1 and 1.2, covering their differences and the items that shops, menus
+ * and plugins add.
  *
- * Written after what export.php of WordPress 3.0, 3.1 and 6.6 prints.
+ * Modelled on the output of export.php in WordPress 3.0, 3.1 and 6.6.
  */
 
 export type WxrVersion = '1.0' | '1.1' | '1.2'
@@ -12,7 +12,7 @@ export interface WordpressItem {
   readonly type?: string
   readonly title: string
   readonly slug?: string
-  /** Path of the old site; default: the post's date and slug. */
+  /** The path on the old site. Defaults to the post's date and slug. */
   readonly link?: string
   readonly status?: string
   readonly password?: string
@@ -42,7 +42,7 @@ export const oldSite = 'https://old.example'
 
 const cdata = (text: string): string => `<![CDATA[${text.replaceAll(']]>', ']]]]><![CDATA[>')}]]>`
 
-/** 1.2 has everything in CDATA; the ones before had it where somebody had met trouble. */
+/** WXR 1.2 uses CDATA everywhere. Earlier versions use it only for some fields. */
 function plain(version: WxrVersion, text: string): string {
   return version === '1.2' ? cdata(text) : text.replace(/&/g, '&amp;').replace(/</g, '&lt;')
 }
@@ -128,7 +128,7 @@ ${(item.comments ?? []).map((comment) => commentOf(version, comment)).join('\n')
 	</item>`
 }
 
-/** 1.0 says each twice, and calls tags by another name. */
+/** WXR 1.0 writes each term twice and uses the domain `tag` instead of `post_tag`. */
 function termOf(
   version: WxrVersion,
   [domain, nicename, name]: readonly [string, string, string],

@@ -1,4 +1,4 @@
-/** People who write on a blog of the real store, each in a browser of their own without scripts. */
+/** Signed-in authors on a real store, each with a separate browser session without JavaScript. */
 
 import { createApp } from '../../src/http/app.tsx'
 import type { Blog, Role } from '../../src/store/blog/blog.ts'
@@ -10,13 +10,12 @@ import { sentForm } from './sent-form.ts'
 export interface Writer {
   readonly name: string
   get(path: string): Promise<Response>
-  /** As our own page sends it. */
+  /** Submits a same-origin form. */
   post(path: string, fields: Readonly<Record<string, string>> | URLSearchParams): Promise<Response>
-  /** The same browser, led to another server. */
+  /** Returns the same session on another server. */
   at(server: Server): Writer
 }
 
-/** A server of the blog. */
 export type Server = ReturnType<typeof createApp>
 
 export function serverOf(blog: Blog, publicUrl = 'https://blog.example'): Server {
@@ -54,11 +53,11 @@ function browserAt(server: Server, name: string, cookies: Map<string, string>): 
   }
 }
 
-/** An open editor: the page as it was when it was opened, however old it is by now. */
+/** An editor form as it was loaded, which may since have become stale. */
 export interface OpenText {
-  /** Types over a field of the form. */
+  /** Changes a form field. */
   type(field: string, change: (text: string) => string): void
-  /** Presses a button of the form. @returns what the page after it says, as text. */
+  /** Submits the form. @returns the text of the resulting page. */
   press(button: 'keep' | 'draft' | 'publish' | 'delete'): Promise<string>
 }
 
@@ -83,13 +82,13 @@ export async function openText(writer: Writer, postId: string): Promise<OpenText
   }
 }
 
-/** What is read of a page. */
+/** Extracts the visible text of a page. */
 export function plainText(html: string): string {
   const words = html.replace(/<(head|style|script)[ >].*?<\/\1>/gs, ' ').replace(/<[^>]+>/g, ' ')
   return unescapeHtml(words).replace(/\s+/g, ' ')
 }
 
-/** Everything that one store has, merged into another as siblings are. */
+/** Merges all data from one store into another, as siblings are merged. */
 export async function bringAll(from: Blog, to: Blog): Promise<void> {
   for await (const step of from.backups.walk({ addresses: true })) {
     if (step.kind === 'copy') await to.backups.restore(step.copy)

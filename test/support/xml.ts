@@ -1,10 +1,10 @@
-/** A strict reader of small XML documents: what it accepts, every feed reader does. */
+/** A strict parser for small XML documents. Any feed reader accepts what it accepts. */
 
 export interface XmlElement {
   readonly name: string
   readonly attributes: ReadonlyMap<string, string>
   readonly children: XmlElement[]
-  /** Own text, entities resolved. */
+  /** The element's direct text, with entities resolved. */
   text: string
 }
 
@@ -32,7 +32,7 @@ function readAttributes(source: string): ReadonlyMap<string, string> {
   return attributes
 }
 
-/** @throws Error where the document is not well formed, or holds what XML 1.0 cannot. */
+/** @throws if the document is not well-formed or contains characters that XML 1.0 forbids. */
 export function parseXml(source: string): XmlElement {
   if (/[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/u.test(source)) {
     throw new Error('a character that XML 1.0 does not allow')

@@ -1,11 +1,11 @@
-%%% @doc One node of Riak for `riak eval', as far as cluster/install-module.sh asks it: a fresh virtual
-%%% machine each time, which finds modules where that node, installed to so far, would.
+%%% @doc Mocks the parts of `riak eval' that cluster/install-module.sh uses. Each call starts a new VM with the code path
+%%%   that the node would have.
 %%%
-%%% Environment: EXPRESSION; NODE_FOLDER with `etc' and `data'; MEMBERS, further nodes, none of them up.
+%%% Environment: EXPRESSION; NODE_FOLDER, which contains `etc' and `data'; MEMBERS, other nodes that are all down.
 -module(fake_riak).
 
 -export([main/0]).
-%% In place of riak_core_ring_manager, riak_core_ring and riak_kv_mrc_pipe.
+%% Mocks of riak_core_ring_manager, riak_core_ring and riak_kv_mrc_pipe.
 -export([get_my_ring/0, all_member_status/1, mapred/3]).
 
 main() ->
@@ -18,7 +18,7 @@ main() ->
                 {error, enoent} -> []
             end,
     ok = application:set_env(riak_kv, add_paths, Paths),
-    %% A node that was not restarted still has what was added to its path by hand.
+    %% Until it restarts, a node keeps paths that were added manually.
     ok = code:add_paths(Paths ++ [filename:join([Folder, "data", "ringpost"])]),
     {ok, Tokens, _} = erl_scan:string(os:getenv("EXPRESSION")),
     {ok, Expressions} = erl_parse:parse_exprs(Tokens),

@@ -1,5 +1,5 @@
-%%% @doc Stands in for Riak's module of this name, in tests only: the three accessors that jobs use, over
-%%% a value of our own. Contents are pairs of metadata (a dict, as Riak's) and value.
+%%% @doc A mock of Riak's riak_object with the three accessors that jobs use. Contents are pairs of a metadata dict and a
+%%%   value, as in Riak.
 -module(riak_object).
 -export([new/3, bucket/1, key/1, get_contents/1]).
 

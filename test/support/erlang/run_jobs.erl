@@ -1,5 +1,5 @@
-%%% @doc Calls functions of `ringpost_mapreduce' as a Riak node does: one JSON question a line of the
-%%% first file, one JSON answer a line of the second. An exception is an answer too: {"failed": text}.
+%%% @doc Calls `ringpost_mapreduce' as a Riak node does. Reads one JSON request per line from the first file and writes
+%%%   one JSON result per line to the second. An exception becomes {"failed": text}.
 -module(run_jobs).
 -export([main/1]).
 

@@ -1,22 +1,22 @@
-/** Attackers: each opens connections one after another, sends what it was given, and takes what comes. */
+/** Fuzzing clients that send generated input over successive local connections. */
 
 import { connect } from 'node:net'
 import fc from 'fast-check'
 
-/** How a connection ended: what came back, and whether the server closed it. */
+/** The bytes received, and whether the server closed the connection. */
 export interface Sent {
   readonly answer: Buffer
   readonly isClosed: boolean
 }
 
-/** What came back is kept up to this much: enough to see what it is. */
+/** Enough of a response to identify it. */
 const keptBytesMax = 65_536
 
 /**
- * Send, and wait for the end of the connection, or until nothing has come for `quietMs` after the
- * first byte, or for `patienceMs` at all. Never rejects: a reset is an answer like another.
+ * Sends bytes and waits until the connection closes, is idle for `quietMs` after receiving data, or receives nothing
+ * for `patienceMs`. Never rejects, not even on a reset.
  *
- * @param isAll - say that no more will come: a server that waits for more gives up at once.
+ * @param isAll - half-closes the socket, so that the server does not wait for more input.
  */
 export function sendTo(
   port: number,
@@ -54,18 +54,18 @@ export function sendTo(
 
 export interface Attack {
   readonly name: string
-  /** Connections at once. */
+  /** The number of concurrent connections. */
   readonly parallel: number
   readonly port: number
   readonly what: fc.Arbitrary<Buffer>
-  /** Default: as it is, on a connection of its own. */
+  /** By default, each sample is sent unchanged on a new connection. */
   readonly send?: (port: number, bytes: Buffer, isAll: boolean) => Promise<unknown>
 }
 
 const sendPlain: NonNullable<Attack['send']> = (port, bytes, isAll) =>
   sendTo(port, bytes, { isAll })
 
-/** @returns how many connections were used up. The same seed sends the same things. */
+/** @returns the number of connections used. The same seed sends the same input. */
 export async function attack(
   { parallel, port, what, send = sendPlain }: Attack,
   seed: number,
@@ -77,7 +77,7 @@ export async function attack(
       const samples = fc.sample(what, { seed: seed + who * 1_000_003 + round, numRuns: 20 })
       for (const bytes of samples) {
         if (isOver()) return
-        // A server that waits for the rest of a broken request is waited for now and then only.
+        // Only one connection in eight stays open, since the server may wait for the rest of an incomplete request.
         await send(port, bytes, sent % 8 !== 0)
         sent++
       }

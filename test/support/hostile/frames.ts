@@ -1,6 +1,6 @@
 /**
- * Protocol Buffers frames that mean harm: noise, messages of the right grammar with wild values, and
- * such messages with their bytes changed. All stay in buckets named `fuzz`.
+ * Generates Protocol Buffers fuzz input: random bytes, valid messages with extreme values, and mutated messages. All
+ * use the `fuzz` buckets.
  */
 
 import fc from 'fast-check'
@@ -11,7 +11,7 @@ import { anyJob } from './jobs.ts'
 const texts = (...words: string[]): fc.Arbitrary<Buffer> =>
   fc.constantFrom(...words).map((word) => Buffer.from(word))
 
-/** Bucket types of the attack's own; the blog's are never named. */
+/** These never include the blog's bucket types. */
 const types = texts('fuzz', 'fuzz', 'fuzzcounters', 'default', 'nosuch', '')
 const buckets = texts('fuzz', 'fuzz', 'fuzz', 'fuzz2', '', 'fuzz\u0000\u0001')
 const keys = fc.oneof(
@@ -26,7 +26,7 @@ const someBytes = fc.oneof(
   { weight: 3, arbitrary: fc.uint8Array({ maxLength: 40 }).map((bytes) => Buffer.from(bytes)) },
   { weight: 1, arbitrary: fc.nat(300_000).map((length) => Buffer.alloc(length, 'x')) },
 )
-/** Small numbers, quorum words, and the ends of the range. A timeout of an hour is nobody's harm. */
+/** Small numbers, symbolic quorum values and boundary values. Very long timeouts are harmless. */
 const numbers = fc.oneof(
   { weight: 6, arbitrary: fc.nat(5) },
   { weight: 2, arbitrary: fc.integer({ min: 4_294_967_290, max: 4_294_967_295 }) },
@@ -47,7 +47,7 @@ const wild: Values = {
   numbers,
 }
 
-/** Any message of this name, nested `depth` deep at most. */
+/** Generates a message of the given type, nested at most `depth` levels. */
 export function anyMessage(
   name: keyof typeof fieldTable,
   depth: number,
@@ -74,7 +74,7 @@ const requests = (Object.keys(messageCodes) as MessageName[]).filter(
   (name) => name.endsWith('Req') && name !== 'RpbMapRedReq',
 )
 
-/** A message that decodes, whatever it asks for. */
+/** Any well-formed request. */
 const anyRequest: fc.Arbitrary<Buffer> = fc
   .constantFrom(...requests)
   .chain((name) => anyMessage(name, 3, wild).map((message) => encodeFrame(name, message as never)))
@@ -86,7 +86,7 @@ const anyJobFrame: fc.Arbitrary<Buffer> = fc
   })
   .map((message) => encodeFrame('RpbMapRedReq', message))
 
-/** A frame whose length is right and whose body is noise. */
+/** A frame with a correct length and a random body. */
 const anyNoise: fc.Arbitrary<Buffer> = fc
   .tuple(fc.oneof(fc.constantFrom(...Object.values(messageCodes)), fc.nat(255)), noise(200))
   .map(([code, body]) => framed(code, body))
@@ -103,7 +103,7 @@ export function framed(code: number, body: Uint8Array): Buffer {
   return frame
 }
 
-/** Bytes overwritten, cut out, doubled; the length of the frame right again, or left wrong. */
+/** Overwrites, removes or duplicates bytes, without correcting the frame length. */
 export function mutated(whole: fc.Arbitrary<Buffer>): fc.Arbitrary<Buffer> {
   const change = fc.record({ at: fc.nat(), byte: fc.nat(255), how: fc.nat(3), count: fc.nat(20) })
   return fc.tuple(whole, fc.array(change, { minLength: 1, maxLength: 6 })).map(([bytes, changes]) =>
@@ -126,7 +126,7 @@ export function relengthed(bytes: Buffer): Buffer {
   return bytes.length < 6 ? bytes : framed(bytes[4] ?? 0, bytes.subarray(5))
 }
 
-/** What one connection sends: one frame or a few, of any of these kinds. */
+/** The input for one connection: one to four frames of any of these kinds. */
 export const hostileFrames: fc.Arbitrary<Buffer> = fc
   .array(
     fc.oneof(

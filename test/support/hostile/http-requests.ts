@@ -1,4 +1,4 @@
-/** HTTP requests that mean harm: wild values in the right places, and any of their bytes changed. */
+/** Generates HTTP fuzz input: requests with extreme values, and mutated requests. */
 
 import fc from 'fast-check'
 import { anyJob } from './jobs.ts'
@@ -149,7 +149,7 @@ function requestTo(path: fc.Arbitrary<string>): fc.Arbitrary<Buffer> {
     })
 }
 
-/** @returns what one connection sends: a request, a few one after another, or a changed one. */
+/** @returns the input for one connection: a request, pipelined requests, a mutated request or random bytes. */
 function hostile(path: fc.Arbitrary<string>): fc.Arbitrary<Buffer> {
   const one = requestTo(path)
   return fc.oneof(
@@ -163,12 +163,12 @@ function hostile(path: fc.Arbitrary<string>): fc.Arbitrary<Buffer> {
   )
 }
 
-/** For the node's HTTP port. */
+/** Requests for the node's HTTP API. */
 export const hostileRiakRequests: fc.Arbitrary<Buffer> = hostile(riakPaths)
-/** For the pages. */
+/** Requests for the blog server. */
 export const hostilePageRequests: fc.Arbitrary<Buffer> = hostile(pagePaths)
 
-/** A job over HTTP, whole and well formed but for the job. */
+/** Well-formed HTTP requests that contain a fuzzed MapReduce job. */
 export const hostileJobRequests: fc.Arbitrary<Buffer> = fc
   .tuple(anyJob, fc.boolean())
   .map(([job, isChunked]) =>

@@ -1,4 +1,4 @@
-/** MapReduce jobs that mean harm: wild but of the right grammar, of wrong grammar, and no JSON at all. */
+/** Generates MapReduce fuzz input: jobs with extreme values, malformed jobs and invalid JSON. */
 
 import fc from 'fast-check'
 
@@ -92,7 +92,7 @@ const erlang = fc.record(
   { requiredKeys: ['language', 'module', 'function'] },
 )
 
-/** Each is hostile in its own way; none needs long to be refused or ended but by its deadline. */
+/** Each source is either rejected quickly or stopped by its deadline. */
 export const hostileSources: readonly string[] = [
   'function(v) { return [v.key] }',
   'function(v) { return v }',
@@ -161,7 +161,7 @@ const odd: fc.Arbitrary<string> = fc.oneof(
   fc.string({ maxLength: 200 }),
 )
 
-/** A piece of the text doubled, cut out or replaced. */
+/** A job with part of its JSON removed or replaced. */
 const broken = fc
   .tuple(job, fc.nat(), fc.nat(30), fc.string({ maxLength: 5 }))
   .map(([text, at, count, other]) => {

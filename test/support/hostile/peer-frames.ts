@@ -1,6 +1,6 @@
 /**
- * What the port between nodes gets that is not from a node of the cluster: noise and broken greetings from
- * strangers, and nonsense from one who knows the cookie. All that decodes stays in buckets named `fuzz`.
+ * Generates fuzz input for the inter-node port: random bytes and invalid handshakes from unauthenticated clients, and
+ * invalid requests from authenticated ones. Decodable requests use the `fuzz` bucket.
  */
 
 import { serialize } from 'node:v8'
@@ -18,7 +18,7 @@ import fc from 'fast-check'
 
 const codes = fc.constantFrom(...Object.values(linkCodes), 16, 32)
 
-/** A proof made with a word that is not the cluster's, for a challenge that was never given. */
+/** A handshake with the wrong cookie, for a challenge that was never issued. */
 const wrongGreeting = fc
   .record({ cookie: noise(40), nonce: fc.uint8Array({ maxLength: 2 * nonceBytes }) })
   .map(({ cookie, nonce }) => {
@@ -77,12 +77,12 @@ const services = [
   ...['peers.serve', 'entropy.tree', 'nosuch'],
 ]
 
-/** Questions that a node asks another, with the wrong words. */
+/** Calls to peer services with invalid arguments. */
 const question = fc
   .tuple(fc.constantFrom(...services), fc.oneof(noise(60), fc.jsonValue({ maxDepth: 2 })))
   .map(([service, request]) => asked(service)(request))
 
-/** From somebody who does not know the cookie. */
+/** Frames from a client that does not know the cookie. */
 export const strangerFrames: fc.Arbitrary<Buffer> = fc.oneof(
   noise(3_000),
   wrongGreeting,
@@ -92,7 +92,7 @@ export const strangerFrames: fc.Arbitrary<Buffer> = fc.oneof(
   fc.tuple(wrongGreeting, vnodeRequest).map((frames) => Buffer.concat(frames)),
 )
 
-/** From somebody who does. */
+/** Frames from an authenticated client. */
 export const linkedFrames: fc.Arbitrary<Buffer> = fc
   .array(
     fc.oneof(
@@ -107,14 +107,14 @@ export const linkedFrames: fc.Arbitrary<Buffer> = fc
   )
   .map((frames) => Buffer.concat(frames))
 
-/** @returns the frame that answers the challenge of this one connection. */
+/** @returns the handshake frame for this connection's challenge. */
 export function greet(cookie: Uint8Array, challenge: Uint8Array): Buffer {
   const own = { nonce: Buffer.alloc(nonceBytes, 1), name: 'stranger@127.0.0.1' }
   const theirs = readChallenge(challenge) ?? Buffer.alloc(nonceBytes)
   return framed(linkCodes.introduction, writeIntroduction(cookie, 'caller', theirs, own))
 }
 
-/** Greets as a node of the cluster does, says `bytes`, and hangs up. */
+/** Authenticates as a cluster node, sends `bytes` and closes the connection. */
 export function sendLinked(cookie: Uint8Array): (port: number, bytes: Buffer) => Promise<Sent> {
   return async (port, bytes) => {
     const socket = await pbConnect(port)

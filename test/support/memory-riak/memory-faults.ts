@@ -1,5 +1,5 @@
 /**
- * Faults that a test asks its Riak for. A real cluster shows each of them while nodes are down.
+ * Fault injection for the in-memory Riak. A real cluster shows each of these faults while nodes are down.
  *
  * @example kv.faults.inject({ call: 'put', type: 'slugs' }, { kind: 'lose-answer' })
  */
@@ -8,23 +8,22 @@ import type { StoreError } from '../../../src/kernel/errors.ts'
 import type { CallKind } from '../../../src/riak/riak-kv.ts'
 
 export type Fault =
-  /** Nothing is done; the call fails with this error. */
+  /** The call fails with this error and has no effect. */
   | { readonly kind: 'fail'; readonly error: StoreError }
-  /** It is done, but no answer comes: `BLOG_TIMEOUT`, indefinite for writes. */
+  /** The call takes effect but its response is lost: `BLOG_TIMEOUT`, indefinite for writes. */
   | { readonly kind: 'lose-answer' }
-  /** It reaches the store this much later; past its deadline the caller hears `BLOG_TIMEOUT`, and it
-   *  is done nevertheless when it arrives. */
+  /** The call is delayed. If it misses its deadline, the caller gets `BLOG_TIMEOUT`, but it still takes effect. */
   | { readonly kind: 'delay'; readonly delayMs: number }
-  /** A read answers "not found" although the object is there: a primary that just returned. */
+  /** A read returns "not found" for an existing object, like a primary that has just recovered. */
   | { readonly kind: 'not-found' }
 
-/** Which calls are hit; absent fields match everything. */
+/** Selects the affected calls. Omitted fields match everything. */
 export interface FaultMatch {
   readonly call?: CallKind
   readonly type?: string
   readonly bucket?: string
   readonly key?: string | ((key: string) => boolean)
-  /** Hit only this many calls. Default 1; `Infinity` until withdrawn. */
+  /** The number of calls to affect, 1 by default. `Infinity` lasts until the fault is removed. */
   readonly times?: number
   /** Let this many matching calls pass first. */
   readonly skip?: number
@@ -47,7 +46,7 @@ interface Plan {
 export class MemoryFaults {
   readonly #plans: Plan[] = []
 
-  /** @returns withdraws the fault; idempotent. */
+  /** @returns an idempotent function that removes the fault. */
   inject(match: FaultMatch, fault: Fault): () => void {
     const plan: Plan = { match, fault, skip: match.skip ?? 0, left: match.times ?? 1 }
     this.#plans.push(plan)
@@ -59,15 +58,16 @@ export class MemoryFaults {
     this.inject({ call }, { kind: 'fail', error })
   }
 
-  /** Withdraw every fault. */
+  /** Removes all faults. */
   clear(): void {
     this.#plans.length = 0
   }
 
   /**
-   * The fault for this call, if any: the oldest plan that matches; its use is counted.
+   * Consumes one use of the oldest fault that matches this call.
    *
-   * @param isOfKey - only plans that name a key: for one input of a job, which was a call itself.
+   * @param requiresKey - only matches faults that name a key. Used for job inputs, since the job itself already counted
+   *   as a call.
    */
   take(place: CallPlace, isOfKey = false): Fault | undefined {
     for (const plan of [...this.#plans]) {

@@ -1,8 +1,7 @@
 /**
- * The embedded node on a disk in memory, and the blog's Riak client on it.
+ * An in-memory embedded node connected directly to the blog's Riak client.
  *
- * Their frames pass without a socket, and no timer of theirs runs: no request times out on a busy machine, and a test
- * has nothing to stop.
+ * There are no sockets and no timers, so requests cannot time out on a busy machine and tests need no cleanup.
  */
 
 import { EventEmitter } from 'node:events'
@@ -23,12 +22,12 @@ import { MemoryDisk } from '../../../src/runtime/memory-disk.ts'
 import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 
 export interface MemoryNodeOptions {
-  /** Dates what is stored. */
+  /** Provides timestamps for stored objects. */
   readonly nowMs: () => number
   readonly seed: number
   readonly modules: RegisteredModules
   readonly deleteMode: 'keep' | 'immediate'
-  /** What it begins with. Default: the blog's bucket types. */
+  /** The initial disk. By default it contains only the blog's bucket types. */
   readonly disk?: Promise<Disk> | undefined
 }
 
@@ -55,7 +54,7 @@ export async function openMemoryNode(options: MemoryNodeOptions): Promise<Memory
   return { client: await connectRiak({ nodes: ['memory'], ...ports, makeConnection }), disk }
 }
 
-/** Made once in a process and never changed: creating the types takes longer than most tests. */
+/** An immutable template built once per process, because creating the types takes longer than most tests. */
 let diskWithTypes: Promise<Disk> | undefined
 
 async function createTypes(): Promise<Disk> {
@@ -73,7 +72,7 @@ export async function copyOf(disk: Disk): Promise<Disk> {
   return copy
 }
 
-/** What the client takes for a connection of basho-riak-client, and the node for a socket. */
+/** Acts as a basho-riak-client connection for the client and as a socket for the node. */
 class DirectConnection extends EventEmitter implements Connection {
   readonly #answers = new ResponseDecoder()
   #toNode: (frame: Uint8Array) => void = ignore

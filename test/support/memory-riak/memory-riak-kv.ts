@@ -1,4 +1,4 @@
-/** The Riak of the store's tests: the embedded node in memory, and before it the faults that a test asks for. */
+/** The `RiakKv` used by store tests: an in-memory embedded node with fault injection. */
 
 import { OperationError, type StoreError } from '../../../src/kernel/errors.ts'
 import type { Location } from '../../../src/kernel/location.ts'
@@ -11,19 +11,18 @@ import { copyOf, openMemoryNode, type MemoryNode } from './memory-node.ts'
 import type * as kv from '../../../src/riak/riak-kv.ts'
 
 export interface MemoryRiakOptions {
-  /** Dates what is stored, and times the delays of faults. */
+  /** Provides timestamps and schedules injected delays. */
   readonly clock: Clock
   readonly random?: Random
-  /** A tombstone goes at once, as it does in Riak after 3 s. Default: it stays. */
+  /** Reaps tombstones immediately, as Riak does after 3 s. By default they remain. */
   readonly reaps?: boolean
-  /** What MapReduce phases find by module and function, beside Riak's own. */
+  /** MapReduce modules in addition to the built-in ones. */
   readonly modules?: RegisteredModules
 }
 
 type Bucket = Pick<Location, 'type' | 'bucket'>
 
 export class MemoryRiakKv implements kv.RiakKv {
-  /** What goes wrong next. */
   readonly faults: MemoryFaults = new MemoryFaults()
   readonly #options: MemoryRiakOptions
   readonly #counts = { ...noCalls }
@@ -37,14 +36,14 @@ export class MemoryRiakKv implements kv.RiakKv {
   }
 
   /**
-   * Says how many nodes are up. With none, every call fails with `BLOG_UNAVAILABLE`. With some away, calls go on (use
-   * `faults` for false not-founds), and `health()` tells since when.
+   * Sets how many nodes are up. With none, every call fails with `BLOG_UNAVAILABLE`. Otherwise calls succeed (use
+   * `faults` for false not-founds), and `health()` reports when the state changed.
    */
   setHealth(up: number, of: number): void {
     this.#health = { up, of, changedAtMs: this.#options.clock.monotonicMs() }
   }
 
-  /** Begins again with what another one has stored. */
+  /** Replaces all data with a copy of another store's. */
   copyFrom(other: MemoryRiakKv): void {
     this.#node = this.#open(other.#opened().then(({ disk }) => copyOf(disk)))
   }
@@ -71,7 +70,7 @@ export class MemoryRiakKv implements kv.RiakKv {
     return this.#call({ call: 'delete', ...at }, options, async (riak) => {
       await riak.delete(at, options)
       if (this.#options.reaps !== true) return
-      // A read that finds the tombstone on all replicas removes it, behind its answer but in the same turn.
+      // A read that finds the tombstone on all replicas reaps it after responding, in the same event loop turn.
       await riak.get(at, { r: 'all' })
       await new Promise(setImmediate)
     })
@@ -162,7 +161,7 @@ export class MemoryRiakKv implements kv.RiakKv {
     })
   }
 
-  /** A job reads one replica of each input: a fault may make it a primary that has just returned empty. */
+  /** A job reads one replica per input. A fault can simulate a primary that has just recovered without data. */
   #withFaults(map: MapFunction): MapFunction {
     return (input, arg) => {
       const fault = input.values && this.faults.take({ call: 'mapReduce', ...input }, true)
@@ -170,7 +169,7 @@ export class MemoryRiakKv implements kv.RiakKv {
     }
   }
 
-  /** One call, from its request to its answer, with whatever goes wrong on the way. */
+  /** Runs one call and applies any matching fault. */
   async #call<T>(
     place: CallPlace,
     options: kv.CallOptions | undefined,

@@ -1,4 +1,4 @@
-/** What authors may expect of a post, from their requests and the responses alone. It merges nothing. */
+/** The expected state of a post, derived only from requests and responses, without any merge logic. */
 
 import type { ConflictView, PostInput, PostView } from '../../../src/store/blog/blog.ts'
 
@@ -86,12 +86,14 @@ const wordsIn = ({ title, body }: PostInput = {}): readonly string[] =>
 const does = (write: Write, effect: 'retracts' | 'reverses', retraction: Retraction): boolean =>
   actions[write.action][effect]?.includes(retraction) === true
 
-/** With the writes that their authors had seen. */
+/** Adds the writes that the authors of `writes` had seen. */
 export const withSeen = (writes: readonly Write[]): readonly Write[] => [
   ...new Set(writes.flatMap((write) => [write, ...write.seen])),
 ]
 
-/** Holds for what readers see at any time. @param writes - those that have reached their server. */
+/**
+ * Checks the invariants that hold for readers at all times. @param writes - the writes that have reached their server.
+ */
 export function* checkRetractions(post: PostView, writes: readonly Write[]): Generator<string> {
   const all = withSeen(writes)
   for (const write of writes) {
@@ -111,7 +113,7 @@ export function* checkRetractions(post: PostView, writes: readonly Write[]): Gen
   }
 }
 
-/** Holds once all replicas are merged. */
+/** Checks the invariants that hold once all replicas are merged. */
 export function* checkHealed(
   post: PostView,
   conflicts: readonly ConflictView[],

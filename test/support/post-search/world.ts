@@ -51,7 +51,7 @@ interface Response {
 export interface World extends Readonly<Record<SideName, Side>> {
   readonly setup: Setup
   readonly steps: readonly Step[]
-  /** Of the create, then of each step. */
+  /** The response to the create, followed by one per step. */
   readonly responses: readonly Response[]
   readonly writes: readonly Write[]
 }
