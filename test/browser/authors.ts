@@ -4,14 +4,14 @@ import { join } from 'node:path'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { expect } from 'vitest'
 
-import { runToEnd, serve, type Served } from '../support/program.ts'
+import { runToEnd, serve, type RunningServer } from '../support/program.ts'
 import { axeViolations, keepPicture, overflow } from './chromium.ts'
 
 const password = 'three words of theirs'
 
 export interface Author {
   readonly name: string
-  readonly server: Served
+  readonly server: RunningServer
   readonly context: BrowserContext
 }
 

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { createToken, freeBasePort, freshFolder, run, runToEnd, until } from '../support/program.ts'
 import type { Run } from '../support/program.ts'
-import { isWhole } from '../support/rounds.ts'
+import { isFullRun } from '../support/rounds.ts'
 import {
   judged,
   keepApart,
@@ -25,7 +25,7 @@ import { hasBrowser, openBrowser } from './chromium.ts'
 const body = 'The sky is blue.\n\nGrass is green.\n\nSnow is white.\n'
 
 // `lab.test.ts` holds the same in the gate, with the Lab's own nodes.
-describe.runIf(hasBrowser && isWhole)(
+describe.runIf(hasBrowser && isFullRun)(
   'on both sides of a broken network',
   { timeout: 600_000 },
   () => {

@@ -12,7 +12,7 @@ import type { Result } from 'lighthouse'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { freePort } from '../support/program.ts'
-import { isWhole } from '../support/rounds.ts'
+import { isFullRun } from '../support/rounds.ts'
 import { ordinaryPost, importedBlogUrl } from './blogs.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 
@@ -90,7 +90,7 @@ describe.skipIf(!hasBrowser)('Lighthouse', () => {
   })
   afterAll(() => browser.close())
 
-  test.for(isWhole ? ['/', ordinaryPost] : [ordinaryPost])(
+  test.for(isFullRun ? ['/', ordinaryPost] : [ordinaryPost])(
     'finds nothing wrong with %s of the imported blog',
     async (path) => {
       const real = importedBlogUrl()

@@ -5,8 +5,8 @@ import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { homeNames, presetNames } from '../../buckets/sites/theme.ts'
-import { htmlFaults } from '../support/html-faults.ts'
-import { isWhole } from '../support/rounds.ts'
+import { findHtmlErrors } from '../support/validate-html.ts'
+import { isFullRun } from '../support/rounds.ts'
 import { serveSample, type ServedSample } from './blogs.ts'
 import {
   asVisitor,
@@ -82,13 +82,13 @@ describe.skipIf(!hasBrowser)('a theme', () => {
       })
       await page.addInitScript(watchShifts)
       const usual = homeNames[presetNames.indexOf(preset) % homeNames.length] ?? 'full'
-      for (const home of isWhole ? homeNames : [usual]) {
+      for (const home of isFullRun ? homeNames : [usual]) {
         await sample.blog.changeSettings({ look: { preset, home, accent: '#ffcc00' } }, 'ann')
         for (const path of home === 'full' ? ['/', '/posts/everything', '/archive'] : ['/']) {
           const answer = await page.goto(sample.url + path, { waitUntil: 'load' })
           const html = (await answer?.text()) ?? ''
           const name = `${preset}, ${home}, ${path}`
-          expect(await htmlFaults(html), name).toEqual([])
+          expect(await findHtmlErrors(html), name).toEqual([])
           expect(gzipSync(html).byteLength, name).toBeLessThan(path === '/' ? 30_000 : 14_000)
           expect(await page.evaluate('window.shifted'), name).toBe(0)
           await judge(page, name)

@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
-import { isWhole } from '../support/rounds.ts'
+import { isFullRun } from '../support/rounds.ts'
 import { samplePaths, serveSample, type ServedSample } from './blogs.ts'
 import {
   asVisitor,
@@ -19,7 +19,7 @@ import type { Complaints, View } from './chromium.ts'
 const views = [
   { width: 1280, colorScheme: 'light' },
   { width: 320, colorScheme: 'dark' },
-  ...(isWhole
+  ...(isFullRun
     ? ([
         { width: 1280, colorScheme: 'dark' },
         { width: 320, colorScheme: 'light' },

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { readImageSize } from '../../src/http/markdown/image-sizes.ts'
 import { sharpImageScaler } from '../../src/runtime/sharp-images.ts'
-import { jpegWith, pngWith, secret, webpWith } from '../support/photos.ts'
+import { jpegWithMetadata, pngWithMetadata, secret, webpWithMetadata } from '../support/photos.ts'
 import { openTestApp, type TestApp } from '../support/test-app.ts'
 import { asVisitor, hasBrowser, keepPicture, openBrowser } from './chromium.ts'
 
@@ -103,9 +103,9 @@ describe.skipIf(!hasBrowser)('a photo', { timeout: 120_000 }, () => {
 
   const turns = [1, 3, 6, 8]
   test.each([
-    ['image/jpeg', jpegWith],
-    ['image/png', pngWith],
-    ['image/webp', (webp: Buffer, turn: number) => webpWith(webp, turn, size)],
+    ['image/jpeg', jpegWithMetadata],
+    ['image/png', pngWithMetadata],
+    ['image/webp', (webp: Buffer, turn: number) => webpWithMetadata(webp, turn, size)],
   ] as const)('of the type %s, turned or not', async (contentType, withWords) => {
     const plain = Buffer.from(await page.evaluate<string>(drawn(contentType)), 'base64')
     for (const turn of turns) {

@@ -13,8 +13,8 @@ import type { Browser, Page } from 'playwright-core'
 import sharp from 'sharp'
 
 import { sharpImageScaler } from '../../src/runtime/sharp-images.ts'
-import { fillOneOfFive } from '../support/five-blogs.ts'
-import { fillPictureBlog } from '../support/picture-blog.ts'
+import { fillDemoBlog } from '../support/demo-blogs.ts'
+import { fillScreenshotBlog } from '../support/screenshot-blog.ts'
 import { scriptedCheck } from '../support/spam-checks.ts'
 import { openTestApp, type TestApp } from '../support/test-app.ts'
 import { asVisitor, hasBrowser, openBrowser } from './chromium.ts'
@@ -125,7 +125,7 @@ const browser = await openBrowser()
 const five = new Map<string, TestApp>()
 for (const name of ['quiet', 'magazine', 'workshop', 'poster', 'letter']) {
   const each = openTestApp({ publicUrl: 'http://127.0.0.1', pictures })
-  await fillOneOfFive(each, name)
+  await fillDemoBlog(each, name)
   five.set(name, each)
 }
 const app = openTestApp({
@@ -133,7 +133,7 @@ const app = openTestApp({
   pictures,
   spam: { check: scriptedCheck(), mode: 'act' },
 })
-await fillPictureBlog(app.blog, app.clock)
+await fillScreenshotBlog(app.blog, app.clock)
 app.blog.addAccount('vilem', 'editor')
 const { cookie } = await app.blog.signIn('vilem')
 const { url, close } = await serveApp(app)

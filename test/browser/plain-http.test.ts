@@ -13,7 +13,7 @@ import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { png } from '../support/files.ts'
-import { freshFolder, serve, until, type Served } from '../support/program.ts'
+import { freshFolder, serve, until, type RunningServer } from '../support/program.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 
 const password = 'seven quiet herons at dawn'
@@ -60,7 +60,7 @@ async function statusOfPost(page: Page): Promise<number> {
 describe.skipIf(!hasBrowser)('over plain http, at a name of the home network', () => {
   const folder = freshFolder('plain-http')
   let browser: Browser
-  let server: Served
+  let server: RunningServer
   let neighbour: Awaited<ReturnType<typeof startNeighbour>>
   let owner: BrowserContext
   let page: Page

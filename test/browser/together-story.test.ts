@@ -11,11 +11,11 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { Laboratory } from '../support/laboratory.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { createToken, freshFolder, until } from '../support/program.ts'
-import { isWhole, rounds } from '../support/rounds.ts'
+import { isFullRun, rounds } from '../support/rounds.ts'
 import { open, publish, read, save, sitDown, type Author, type Headers } from './authors.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 
-const seed = Number(process.env['SEED'] ?? (isWhole ? Date.now() % 1_000_000 : 1))
+const seed = Number(process.env['SEED'] ?? (isFullRun ? Date.now() % 1_000_000 : 1))
 const stepsOfPhase = Number(process.env['STEPS'] ?? rounds(15, 150))
 const first = 'The sky is blue.\n\nGrass is green.\n\nSnow is white.\n'
 

@@ -3,7 +3,7 @@
 import { Parser } from 'htmlparser2'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
-import { htmlFaults } from '../support/html-faults.ts'
+import { findHtmlErrors } from '../support/validate-html.ts'
 import { until } from '../support/program.ts'
 import { importedBlogUrl, realPaths, samplePaths, serveSample, type ServedSample } from './blogs.ts'
 import { judgeAtom, judgeJsonFeed, judgeRss, judgeSitemap } from './judge-feeds.ts'
@@ -40,12 +40,12 @@ function overBoth(
 
 describe('HTML has no error', () => {
   test.each(samplePaths)('on %s of the sample blog', async (path) => {
-    expect(await htmlFaults(await (await fetch(sample.url + path)).text())).toEqual([])
+    expect(await findHtmlErrors(await (await fetch(sample.url + path)).text())).toEqual([])
   })
 
   test.for(realPaths)('on %s of the imported blog', async (path) => {
     const real = importedBlogUrl()
-    expect(await htmlFaults(await (await fetch(real + path)).text())).toEqual([])
+    expect(await findHtmlErrors(await (await fetch(real + path)).text())).toEqual([])
   })
 
   test('on a preview, and on a form that is shown again with its errors', async () => {
@@ -58,7 +58,7 @@ describe('HTML has no error', () => {
         method: 'POST',
         body: new URLSearchParams(fields),
       })
-      expect(await htmlFaults(await answer.text())).toEqual([])
+      expect(await findHtmlErrors(await answer.text())).toEqual([])
     }
   })
 })
@@ -188,7 +188,9 @@ describe('a judge that is never displeased is no judge', () => {
 
   test('of HTML: a missing alt and a heading that jumps are named', async () => {
     const html = await (await fetch(sample.url)).text()
-    expect(await htmlFaults(html.replace('</main>', '<img src="a.png"></main>'))).toHaveLength(1)
-    expect(await htmlFaults(html.replace('</main>', '<h6>jump</h6></main>'))).not.toEqual([])
+    expect(await findHtmlErrors(html.replace('</main>', '<img src="a.png"></main>'))).toHaveLength(
+      1,
+    )
+    expect(await findHtmlErrors(html.replace('</main>', '<h6>jump</h6></main>'))).not.toEqual([])
   })
 })

@@ -11,18 +11,18 @@ import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 
 import { openArchive } from '../../src/export/archive-reader.ts'
-import { rightKey, spamAuthor, startAkismet } from '../support/akismet-stand-in.ts'
-import type { AkismetStandIn } from '../support/akismet-stand-in.ts'
-import { htmlFaults } from '../support/html-faults.ts'
+import { rightKey, spamAuthor, startAkismet } from '../support/mock-akismet.ts'
+import type { MockAkismet } from '../support/mock-akismet.ts'
+import { findHtmlErrors } from '../support/validate-html.ts'
 import {
   createPost,
   createToken,
   freshFolder,
   serve,
   until,
-  type Served,
+  type RunningServer,
 } from '../support/program.ts'
-import { isWhole } from '../support/rounds.ts'
+import { isFullRun } from '../support/rounds.ts'
 import {
   asVisitor,
   axeViolations,
@@ -40,8 +40,8 @@ const patienceMs = 60_000
 
 /** One run of the program with all who come to it. */
 interface Stage {
-  readonly server: Served
-  readonly akismet: AkismetStandIn
+  readonly server: RunningServer
+  readonly akismet: MockAkismet
   readonly width: number
 }
 
@@ -57,7 +57,7 @@ async function look(page: Page, width: number, name: string): Promise<void> {
   expect(await axeViolations(page), name).toEqual([])
   // What the server sent: a browser hides the faults that it mends.
   const html = await (await page.request.get(page.url())).text()
-  expect(await htmlFaults(html), name).toEqual([])
+  expect(await findHtmlErrors(html), name).toEqual([])
 }
 
 async function setUp(page: Page, { server, width }: Stage): Promise<void> {
@@ -101,7 +101,7 @@ async function bringIn(page: Page, { server, width }: Stage): Promise<void> {
   await archive.close()
 }
 
-async function publish(server: Served): Promise<void> {
+async function publish(server: RunningServer): Promise<void> {
   const token = await createToken(server.env)
   const posts = [
     {
@@ -193,7 +193,7 @@ async function commentWithoutScript(
 }
 
 /** What anybody who comes by now reads below the post. */
-async function commentsNow(server: Served): Promise<string> {
+async function commentsNow(server: RunningServer): Promise<string> {
   const html = await (await fetch(`${server.url}/posts/${slug}`)).text()
   return /<section id="comments"[\s\S]*?<\/section>/.exec(html)?.[0] ?? ''
 }
@@ -213,7 +213,7 @@ async function signIn(page: Page, stage: Stage): Promise<void> {
   await page.waitForURL(`${server.url}/admin/comments`)
 }
 
-const queueOf = (server: Served, status: string): string =>
+const queueOf = (server: RunningServer, status: string): string =>
   `${server.url}/admin/comments?status=${status}`
 
 async function decide(page: Page, button: string, author: string): Promise<void> {
@@ -295,8 +295,8 @@ async function otherPages(page: Page, { server, width }: Stage): Promise<void> {
 describe.skipIf(!hasBrowser)('from the first minute of a blog to its moderation', () => {
   let browser: Browser
   let folder: ReturnType<typeof freshFolder>
-  let akismet: AkismetStandIn
-  let server: Served
+  let akismet: MockAkismet
+  let server: RunningServer
   let moderator: BrowserContext | undefined
 
   beforeAll(async () => {
@@ -321,7 +321,7 @@ describe.skipIf(!hasBrowser)('from the first minute of a blog to its moderation'
     folder.remove()
   })
 
-  test.each(isWhole ? [1280, 320] : [1280])(
+  test.each(isFullRun ? [1280, 320] : [1280])(
     'everything works at %d px, as its people would do it',
     async (width) => {
       const stage: Stage = { server, akismet, width }

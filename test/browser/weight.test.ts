@@ -6,7 +6,7 @@ import type { Browser } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { until } from '../support/program.ts'
-import { isWhole } from '../support/rounds.ts'
+import { isFullRun } from '../support/rounds.ts'
 import { ordinaryPost, importedBlogUrl, realPaths, samplePaths, serveSample } from './blogs.ts'
 import type { ServedSample } from './blogs.ts'
 import { asVisitor, hasBrowser, listen, openBrowser } from './chromium.ts'
@@ -140,7 +140,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
   test.each(samplePaths)(
     '%s asks nobody else for anything, and nothing on it moves',
     async (path) => {
-      for (const width of isWhole ? [1280, 320] : [320]) await visit(sample.url, path, width)
+      for (const width of isFullRun ? [1280, 320] : [320]) await visit(sample.url, path, width)
     },
   )
 
@@ -171,6 +171,6 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
 
   test.for(realPaths)('%s of the imported blog neither', async (path) => {
     const real = importedBlogUrl()
-    for (const width of isWhole ? [1280, 320] : [1280]) await visit(real, path, width)
+    for (const width of isFullRun ? [1280, 320] : [1280]) await visit(real, path, width)
   })
 })

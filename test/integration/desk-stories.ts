@@ -10,12 +10,12 @@ import type {
   PostView,
   SaveResult,
 } from '../../src/store/blog/blog.ts'
-import { forgetIndex } from '../support/forget-index.ts'
-import { stageForEach, type Stage, type StoryCluster } from '../support/two-programs.ts'
+import { removeIndex } from '../support/remove-index.ts'
+import { useTwoServers, type TwoServers, type ClusterConnections } from '../support/two-servers.ts'
 
-export function deskStories(name: string, open: () => Promise<StoryCluster>): void {
+export function deskStories(name: string, open: () => Promise<ClusterConnections>): void {
   describe(`authors (${name})`, () => {
-    const on = stageForEach(open, 'desk')
+    const on = useTwoServers(open, 'desk')
 
     newsStories(on)
     conflictStories(on)
@@ -41,7 +41,7 @@ async function save(
   return (await blog.posts.save(base.id, input, { ifMatch, mode: 'change', by, resolves }))!
 }
 
-function newsStories(on: () => Stage): void {
+function newsStories(on: () => TwoServers): void {
   test('a save on an old text says who saved what since, newest first; one on the newest says nothing', async () => {
     const { one, two } = on()
     const first = await made(one, { title: 'A', body: lines('1', '2', '3', '4', '5') })
@@ -91,7 +91,7 @@ function newsStories(on: () => Stage): void {
   })
 }
 
-function conflictStories(on: () => Stage): void {
+function conflictStories(on: () => TwoServers): void {
   test('a conflict in the body shows the base and both texts, and where the shown one stands', async () => {
     const { one, two } = on()
     const first = await made(one, { title: 'A', body: lines('1', 'two', '3', '4') })
@@ -151,7 +151,7 @@ const text = (title: string, body = ''): PostInput => ({ title, body })
 /** 64 digits that nobody else draws. */
 const drawn = (digit: string): string => digit.repeat(64)
 
-function draftStories(on: () => Stage): void {
+function draftStories(on: () => TwoServers): void {
   const post = '01HZ0000000000000000000000'
   const bodies = async (blog: Blog, author = 'ann'): Promise<readonly string[] | undefined> =>
     (await blog.drafts.read(post, author))?.versions.map(({ fields }) => fields.body)
@@ -261,7 +261,7 @@ async function tick(): Promise<void> {
   while (Date.now() <= now) await afterTurn()
 }
 
-function shelfStories(on: () => Stage): void {
+function shelfStories(on: () => TwoServers): void {
   const listed = async (blog: Blog, request: Partial<AdminPostQuery>): Promise<readonly string[]> =>
     (await blog.adminPosts.page({ shelf: 'draft', limit: 50, ...request })).posts.map(
       ({ title }) => title,
@@ -367,7 +367,7 @@ function shelfStories(on: () => Stage): void {
     const { one, two, riak, site } = on()
     const old = await made(one, { title: 'old' })
     await one.settle()
-    await forgetIndex(riak, { type: 'posts', bucket: site, key: old.id }, 'desk_bin')
+    await removeIndex(riak, { type: 'posts', bucket: site, key: old.id }, 'desk_bin')
     expect(await listed(two, {})).toEqual([])
     expect(await two.jobs.verify()).toEqual([
       expect.objectContaining({ kind: 'missing', object: `posts/${site}/${old.id}`, id: old.id }),

@@ -165,7 +165,7 @@ describe('doctor', () => {
 
   test('a cluster with none of the types is one finding', async () => {
     const like = await openRiakLike(() => false)
-    like.be((request) => {
+    like.addPersona((request) => {
       const named = (request.message as { readonly type?: Uint8Array }).type
       if (named === undefined || Buffer.from(named).toString() === 'default') return false
       request.error('no_type')

@@ -5,8 +5,8 @@
 
 import { expect, onTestFinished, test } from 'vitest'
 import type { PostInput } from '../../src/store/blog/blog.ts'
-import { severalSites, takeAt, type SeveralSites } from '../support/several-sites.ts'
-import { openTwoCentres } from '../support/two-centres.ts'
+import { severalSites, addFromLibrary, type SeveralSites } from '../support/several-sites.ts'
+import { openTwoCentres } from '../support/two-data-centres.ts'
 
 const names = ['blog', 'garden', 'kitchen'] as const
 const pages = ['/', '/tags/green', '/archive', '/feed.atom', '/feed.rss', '/feed.json'] as const
@@ -61,9 +61,9 @@ test('both sides edit, show and withdraw posts of other sites, and agree when th
   const { post: roses } = await publish(north, 'Roses')
   const { post: herbs } = await publish(north, 'Herbs')
   const { post: tulips } = await publish(north, 'Tulips')
-  const inGarden = await takeAt(north, 'garden', { site: 'blog', post: roses.id })
-  await takeAt(north, 'kitchen', { site: 'blog', post: roses.id })
-  await takeAt(north, 'garden', { site: 'blog', post: tulips.id })
+  const inGarden = await addFromLibrary(north, 'garden', { site: 'blog', post: roses.id })
+  await addFromLibrary(north, 'kitchen', { site: 'blog', post: roses.id })
+  await addFromLibrary(north, 'garden', { site: 'blog', post: tulips.id })
   await heal()
 
   // Edited on both sides; a title of its own on one.
@@ -75,11 +75,11 @@ test('both sides edit, show and withdraw posts of other sites, and agree when th
   await change(south, tulips.id, { title: 'Tulips, corrected' })
   // Taken on both sides; withdrawn again on one of them.
   for (const side of [north, south]) {
-    await takeAt(side, 'garden', { site: 'blog', post: herbs.id })
+    await addFromLibrary(side, 'garden', { site: 'blog', post: herbs.id })
   }
-  const herbsInKitchen = await takeAt(north, 'kitchen', { site: 'blog', post: herbs.id })
+  const herbsInKitchen = await addFromLibrary(north, 'kitchen', { site: 'blog', post: herbs.id })
   await change(north, herbsInKitchen, { status: 'deleted' }, 'kitchen')
-  await takeAt(south, 'kitchen', { site: 'blog', post: herbs.id })
+  await addFromLibrary(south, 'kitchen', { site: 'blog', post: herbs.id })
   await heal()
 
   const [one, other] = [await shown(north), await shown(south)]

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { ringpostModule, type MapName } from '../../mapreduce/ringpost-mapreduce.ts'
 import { compileErlang, whyNoErlang, type ErlangJobs } from '../support/erlang-jobs.ts'
-import { damagedObject, wholeObject } from '../support/mapreduce-arbitraries.ts'
+import { damagedObject, validObject } from '../support/mapreduce-arbitraries.ts'
 import { mapCases, mapNames, reduceCases, sortedRows } from '../support/mapreduce-cases.ts'
 import type { JsonValue } from '../../src/kernel/json.ts'
 
@@ -46,7 +46,7 @@ describe.skipIf(whyNoErlang !== undefined)(
     })
 
     test('generated and damaged values give what they give in TypeScript, without an exception', () => {
-      const questions = [...fc.sample(wholeObject, 100), ...fc.sample(damagedObject, 200)].flatMap(
+      const questions = [...fc.sample(validObject, 100), ...fc.sample(damagedObject, 200)].flatMap(
         (object) => mapNames.map((map) => ({ function: map, object })),
       )
       const answers = erlang.ask(questions)

@@ -8,7 +8,12 @@ import { describe, expect, test } from 'vitest'
 import type { Blog, CommentStatus } from '../../src/store/blog/blog.ts'
 import { visitorRetentionMs } from '../../src/store/comments/spam-reports.ts'
 import { until } from '../support/program.ts'
-import { stageForEach, type Stage, type StoryCluster, bothAtOnce } from '../support/two-programs.ts'
+import {
+  useTwoServers,
+  type TwoServers,
+  type ClusterConnections,
+  synchronisePuts,
+} from '../support/two-servers.ts'
 import { uncheckedRecord } from '../support/spam-checks.ts'
 
 const password = 'a few good words'
@@ -19,11 +24,11 @@ const heardMs = 60_000
 /** @param siteNames - what the sites' names begin with. */
 export function moderatorStories(
   name: string,
-  open: () => Promise<StoryCluster>,
+  open: () => Promise<ClusterConnections>,
   siteNames = 'moderators',
 ): void {
   describe(`moderators and administrators (${name})`, () => {
-    const on = stageForEach(open, siteNames)
+    const on = useTwoServers(open, siteNames)
 
     accountStories(on)
     sessionStories(on)
@@ -33,7 +38,7 @@ export function moderatorStories(
   })
 }
 
-function accountStories(on: () => Stage): void {
+function accountStories(on: () => TwoServers): void {
   test('an account made through one signs in through the other, with the role it was given', async () => {
     const { one, two } = on()
     const made = await one.authors.add({ name: 'Ana', role: 'editor', password }, 'operator')
@@ -46,7 +51,7 @@ function accountStories(on: () => Stage): void {
 
   test('one name made through both at the same moment is one account, at both the same; the other is set aside', async () => {
     const { one, two } = on()
-    bothAtOnce(on(), 'authors')
+    synchronisePuts(on(), 'authors')
     await Promise.allSettled([
       one.authors.add({ name: 'ana', role: 'editor', password }, 'operator'),
       two.authors.add({ name: 'ana', role: 'admin', password: otherPassword }, 'operator'),
@@ -61,7 +66,7 @@ function accountStories(on: () => Stage): void {
   })
 }
 
-function sessionStories(on: () => Stage): void {
+function sessionStories(on: () => TwoServers): void {
   test('a session begun at one is known at the other; ended at the other it is over at both', async () => {
     const { one, two } = on()
     const ana = await one.authors.add({ name: 'ana', role: 'editor', password }, 'operator')
@@ -94,10 +99,10 @@ function sessionStories(on: () => Stage): void {
   })
 }
 
-function settingStories(on: () => Stage): void {
+function settingStories(on: () => TwoServers): void {
   test('two settings changed at the same moment through two programs are both kept', async () => {
     const { one, two } = on()
-    bothAtOnce(on(), 'sites')
+    synchronisePuts(on(), 'sites')
     await Promise.all([
       one.changeSettings({ title: 'Ring of Keys' }, 'ann'),
       two.changeSettings({ tagline: 'Ünder way' }, 'bob'),
@@ -122,7 +127,7 @@ async function addChecked(
   return (await blog.comments.add(postId, input, held))!.comment.id
 }
 
-function reportStories(on: () => Stage): void {
+function reportStories(on: () => TwoServers): void {
   test('a decision made at one is due at the other, is taken by one of them, and once accepted is due nowhere', async () => {
     const { one, two } = on()
     const { post } = await one.posts.create({ title: 'Talk', status: 'published' }, { by: 'ann' })
@@ -157,7 +162,7 @@ function reportStories(on: () => Stage): void {
   })
 }
 
-function counterStories(on: () => Stage): void {
+function counterStories(on: () => TwoServers): void {
   test('spam put away through two programs is counted once each, taken back is not counted; both say the same', async () => {
     const { one, two } = on()
     const { post } = await one.posts.create({ title: 'Talk', status: 'published' }, { by: 'ann' })

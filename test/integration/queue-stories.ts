@@ -8,22 +8,27 @@ import { setImmediate as afterTurn } from 'node:timers/promises'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { comments as commentBucket } from '../../buckets/comments/bucket.ts'
 import type { Blog, CommentStatus, PostView, QueuedComment } from '../../src/store/blog/blog.ts'
-import { forgetIndex } from '../support/forget-index.ts'
+import { removeIndex } from '../support/remove-index.ts'
 import { lost } from '../support/intercept-riak.ts'
-import { stageForEach, type Stage, type StoryCluster, bothAtOnce } from '../support/two-programs.ts'
+import {
+  useTwoServers,
+  type TwoServers,
+  type ClusterConnections,
+  synchronisePuts,
+} from '../support/two-servers.ts'
 
-interface QueueStage extends Stage {
+interface QueueStage extends TwoServers {
   readonly post: PostView
 }
 
 /** @param siteNames - what the sites' names begin with. */
 export function queueStories(
   name: string,
-  open: () => Promise<StoryCluster>,
+  open: () => Promise<ClusterConnections>,
   siteNames = 'queue',
 ): void {
   describe(`the moderation queue (${name})`, () => {
-    const stageOf = stageForEach(open, siteNames)
+    const stageOf = useTwoServers(open, siteNames)
     let post: PostView
     beforeEach(async () => {
       const input = { title: 'Café talk', status: 'published' } as const
@@ -174,7 +179,7 @@ function decisionStories(on: () => QueueStage): void {
   test('two decisions at the same moment: one list names the comment, on both servers the same', async () => {
     const { one, two, post } = on()
     const id = await comment(one, post.id, 'hello')
-    bothAtOnce(on(), 'comments')
+    synchronisePuts(on(), 'comments')
     await Promise.all([
       one.comments.moderate(id, 'approved', 'ann'),
       two.comments.moderate(id, 'spam', 'bob'),
@@ -299,8 +304,8 @@ function walkStories(on: () => QueueStage): void {
 }
 
 /** As a program without a queue wrote it. */
-function forgetQueue({ riak, site }: Stage, postId: string, id: string): Promise<void> {
-  return forgetIndex(riak, { type: 'comments', bucket: site, key: `${postId}/${id}` }, 'queue_bin')
+function forgetQueue({ riak, site }: TwoServers, postId: string, id: string): Promise<void> {
+  return removeIndex(riak, { type: 'comments', bucket: site, key: `${postId}/${id}` }, 'queue_bin')
 }
 
 function healStories(on: () => QueueStage): void {

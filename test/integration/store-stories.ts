@@ -9,7 +9,12 @@ import type { Blog, PostView, SaveResult } from '../../src/store/blog/blog.ts'
 import { blogOn } from '../support/open-blog.ts'
 import { interceptRiak, lost } from '../support/intercept-riak.ts'
 import { rounds } from '../support/rounds.ts'
-import { stageForEach, type Stage, type StoryCluster, bothAtOnce } from '../support/two-programs.ts'
+import {
+  useTwoServers,
+  type TwoServers,
+  type ClusterConnections,
+  synchronisePuts,
+} from '../support/two-servers.ts'
 
 /** Saves of each program on one old text. */
 const stale = rounds(25, 100)
@@ -19,11 +24,11 @@ const text = (...lines: readonly string[]): string => lines.map((line) => `${lin
 /** @param siteNames - what the sites' names begin with. */
 export function storeStories(
   name: string,
-  open: () => Promise<StoryCluster>,
+  open: () => Promise<ClusterConnections>,
   siteNames = 'story',
 ): void {
   describe(`stories of the store (${name})`, () => {
-    const on = stageForEach(open, siteNames)
+    const on = useTwoServers(open, siteNames)
 
     mergeStories(on)
     historyStories(on)
@@ -55,7 +60,7 @@ async function edit(
   return saved
 }
 
-async function expectOneText({ one, two }: Stage, id: string): Promise<PostView> {
+async function expectOneText({ one, two }: TwoServers, id: string): Promise<PostView> {
   const [left, right] = await Promise.all([one.posts.read(id), two.posts.read(id)])
   expect(left).toBeDefined()
   expect(right).toEqual(left)
@@ -76,11 +81,11 @@ async function historyOf(blog: Blog, id: string): Promise<ReadonlySet<string>> {
   return ids
 }
 
-function mergeStories(on: () => Stage): void {
+function mergeStories(on: () => TwoServers): void {
   test('two authors save at once, in different places: both edits are there, on both servers', async () => {
     const { one, two } = on()
     const post = await publish(one, 'Shared', text('one', 'two', 'three', 'four'))
-    bothAtOnce(on(), 'posts')
+    synchronisePuts(on(), 'posts')
     const saves = await Promise.all([
       edit(one, post.id, post.revision, { body: text('one!', 'two', 'three', 'four') }, 'ann'),
       edit(two, post.id, post.revision, { body: text('one', 'two', 'three', 'four?') }, 'bob'),
@@ -99,7 +104,7 @@ function mergeStories(on: () => Stage): void {
   test('two authors save at once, in the same place: the later is shown, the conflict names both, and saying so settles it', async () => {
     const { one, two } = on()
     const post = await publish(one, 'Shared', text('one', 'two', 'three'))
-    bothAtOnce(on(), 'posts')
+    synchronisePuts(on(), 'posts')
     await Promise.all([
       edit(one, post.id, post.revision, { body: text('one', 'TWO of ann', 'three') }, 'ann'),
       edit(two, post.id, post.revision, { body: text('one', 'second of bob', 'three') }, 'bob'),
@@ -138,7 +143,7 @@ function mergeStories(on: () => Stage): void {
     const right = history.find((id) => id !== post.revision && !left.post.revision.includes(id))
     expect(right).toBeDefined()
     const parents = `${left.post.revision}.${right!}`
-    bothAtOnce(on(), 'posts')
+    synchronisePuts(on(), 'posts')
     await Promise.all([
       edit(one, post.id, parents, { body: text('a1', 'b by one', 'c', 'd1') }),
       edit(two, post.id, parents, { body: text('a1', 'b', 'c by two', 'd1') }, 'bob'),
@@ -162,7 +167,7 @@ function mergeStories(on: () => Stage): void {
   test('delete against edit: the edit survives as a draft, and the conflict says so', async () => {
     const { one, two } = on()
     const post = await publish(one, 'Kept', text('a', 'b'))
-    bothAtOnce(on(), 'posts')
+    synchronisePuts(on(), 'posts')
     await Promise.all([
       edit(one, post.id, post.revision, { status: 'deleted' }),
       edit(two, post.id, post.revision, { body: text('a', 'b, still wanted') }, 'bob'),
@@ -179,7 +184,7 @@ function mergeStories(on: () => Stage): void {
       { title: 'Tagged', status: 'published', tags: ['a', 'b'] },
       { by: 'ann' },
     )
-    bothAtOnce(on(), 'posts')
+    synchronisePuts(on(), 'posts')
     await Promise.all([
       edit(one, post.id, post.revision, { tags: ['a', 'b', 'new'] }),
       edit(two, post.id, post.revision, { tags: ['b'] }, 'bob'),
@@ -231,7 +236,7 @@ function mergeStories(on: () => Stage): void {
   })
 }
 
-function historyStories(on: () => Stage): void {
+function historyStories(on: () => TwoServers): void {
   test('an If-Match older than the remembered history is merged all the same', async () => {
     const { one, two } = on()
     const post = await publish(one, 'Long kept', text('first', 'middle', 'last'))
@@ -332,7 +337,7 @@ function historyStories(on: () => Stage): void {
   })
 }
 
-function unseenStories(on: () => Stage): void {
+function unseenStories(on: () => TwoServers): void {
   test('a post whose every copy is on the other side of a cut is saved all the same, and merged after it', async () => {
     const { two, riak, site } = on()
     const post = await publish(two, 'Elsewhere', text('a', 'b', 'c'))
@@ -376,10 +381,10 @@ function unseenStories(on: () => Stage): void {
   })
 }
 
-function addressStories(on: () => Stage): void {
+function addressStories(on: () => TwoServers): void {
   test('two posts claim one slug at once: both are reachable, one by a number it keeps', async () => {
     const { one, two } = on()
-    bothAtOnce(on(), 'slugs', 'same-title')
+    synchronisePuts(on(), 'slugs', 'same-title')
     const made = await Promise.all([
       publish(one, 'Same Title', text('by one')),
       publish(two, 'Same Title', text('by two')),
@@ -438,7 +443,7 @@ function addressStories(on: () => Stage): void {
   })
 }
 
-function commentStories(on: () => Stage): void {
+function commentStories(on: () => TwoServers): void {
   const approved = { verdict: 'approved' } as const
 
   test('a comment edited during its moderation is held: the decision was about another text', async () => {
@@ -450,7 +455,7 @@ function commentStories(on: () => Stage): void {
       { verdict: 'pending' },
     )
     const { id } = made!.comment
-    bothAtOnce(on(), 'comments')
+    synchronisePuts(on(), 'comments')
     await Promise.all([
       one.comments.moderate(id, 'approved', 'ann'),
       two.comments.edit(id, { body: 'buy pills' }),
@@ -493,7 +498,7 @@ function commentStories(on: () => Stage): void {
   })
 }
 
-function crashStories(on: () => Stage): void {
+function crashStories(on: () => TwoServers): void {
   test.each(['slugs', 'indexes', 'revisions'])(
     'a program that dies before it writes %s: the post is there, and the sweeper does the rest',
     async (type) => {

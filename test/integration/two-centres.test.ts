@@ -6,7 +6,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import type { Blog, PostInput } from '../../src/store/blog/blog.ts'
 import { blogOn } from '../support/open-blog.ts'
-import { openTwoCentres } from '../support/two-centres.ts'
+import { openTwoCentres } from '../support/two-data-centres.ts'
 
 const by = { by: 'ann' }
 const approved = { verdict: 'approved' } as const

@@ -4,7 +4,7 @@
  */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { createToken, freshFolder, serve, until, type Served } from '../support/program.ts'
+import { createToken, freshFolder, serve, until, type RunningServer } from '../support/program.ts'
 import { serverEnv } from './blog.ts'
 import type { LiveCluster } from './cluster.ts'
 import { powerOf } from './power.ts'
@@ -19,7 +19,7 @@ const quietMs = 4_000
 export function allGone(live: LiveCluster): void {
   describe.skipIf(typeof live.power === 'string')('all nodes gone, and back', () => {
     const folder = freshFolder('live-gone')
-    let server: Served
+    let server: RunningServer
     let headers: Record<string, string>
 
     beforeAll(async () => {

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { makePosts, writePosts } from '../bench/blog-data.ts'
 import { corpusPath } from '../support/corpus.ts'
 import { createToken, freshFolder, runToEnd, serve, until } from '../support/program.ts'
-import type { Served } from '../support/program.ts'
+import type { RunningServer } from '../support/program.ts'
 import { parseXml } from '../support/xml.ts'
 import type { LiveCluster } from './cluster.ts'
 import { connectTo } from './connection.ts'
@@ -51,8 +51,8 @@ class Stage {
   readonly folder: { readonly path: string; readonly remove: () => void }
   readonly nodes: readonly string[]
   readonly envs: readonly [Record<string, string>, Record<string, string>]
-  one!: Served
-  two!: Served
+  one!: RunningServer
+  two!: RunningServer
   #token = ''
 
   constructor(live: LiveCluster) {
@@ -74,7 +74,7 @@ class Stage {
     this.folder.remove()
   }
 
-  ask(server: Served, path: string, init: RequestInit = {}): Promise<Response> {
+  ask(server: RunningServer, path: string, init: RequestInit = {}): Promise<Response> {
     const headers = { authorization: `Bearer ${this.#token}`, 'content-type': 'application/json' }
     return fetch(server.url + path, {
       ...init,
@@ -82,11 +82,17 @@ class Stage {
     })
   }
 
-  send(server: Served, method: string, path: string, body: object, more = {}): Promise<Response> {
+  send(
+    server: RunningServer,
+    method: string,
+    path: string,
+    body: object,
+    more = {},
+  ): Promise<Response> {
     return this.ask(server, path, { method, body: JSON.stringify(body), headers: more })
   }
 
-  async create(server: Served, input: object): Promise<{ post: Post; etag: string }> {
+  async create(server: RunningServer, input: object): Promise<{ post: Post; etag: string }> {
     const answer = await this.send(server, 'POST', '/api/posts', { status: 'published', ...input })
     const text = await answer.text()
     expect(answer.status, text).toBe(201)
@@ -99,7 +105,7 @@ class Stage {
 }
 
 /** A page as any reader gets it: 200, and its text. */
-async function page(server: Served, path: string): Promise<string> {
+async function page(server: RunningServer, path: string): Promise<string> {
   const answer = await fetch(server.url + path)
   expect(answer.status, path).toBe(200)
   return answer.text()
@@ -210,7 +216,7 @@ function writingTests(on: () => Stage): void {
     const { one, two } = on()
     const made = await on().create(one, { title: 'Live and well', body: 'First.', tags: ['live'] })
     const { id } = made.post
-    const read = async (server: Served): Promise<Post> =>
+    const read = async (server: RunningServer): Promise<Post> =>
       (await (await on().ask(server, `/api/posts/${id}`)).json()) as Post
     expect(await read(two)).toMatchObject({ title: 'Live and well', body: 'First.' })
     const path = `/api/posts/${id}`

@@ -8,8 +8,8 @@ import { riakKvContract } from '../contract/riak-kv.contract.ts'
 import { moderatorStories } from '../integration/moderator-stories.ts'
 import { queueStories } from '../integration/queue-stories.ts'
 import { storeStories } from '../integration/store-stories.ts'
-import type { StoryCluster } from '../support/two-programs.ts'
-import { goldenCases, goldenRows, storedOtherwise } from '../support/golden-rows.ts'
+import type { ClusterConnections } from '../support/two-servers.ts'
+import { goldenCases, describeGoldenTable, describeAlteredCases } from '../support/golden-rows.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { allGone } from './all-gone.ts'
 import { blogEndToEnd } from './blog.ts'
@@ -26,7 +26,7 @@ const connectOne = (node: number) => connectTo([nodes[node % nodes.length]!])
 /** Two programs, each on another node. @param as - what becomes of their connections. */
 async function twoConnections(
   as: (riak: RiakKv) => RiakKv = (riak) => riak,
-): Promise<StoryCluster> {
+): Promise<ClusterConnections> {
   const [first, second] = (await Promise.all([connectOne(0), connectOne(1)])).map(as)
   const close = async (): Promise<void> => {
     await Promise.all([first!.stop(), second!.stop()])
@@ -53,12 +53,14 @@ describe(`on ${name}`, () => {
 
   storeStories('two connections', () => twoConnections(), `${names}story`)
   // What is in no index yet is in no list: an index query asks one replica of each key.
-  const openIndexed = (): Promise<StoryCluster> => twoConnections(insistent)
+  const openIndexed = (): Promise<ClusterConnections> => twoConnections(insistent)
   queueStories('two connections', openIndexed, `${names}queue`)
   moderatorStories('two connections', openIndexed, `${names}moderators`)
 
-  console.log(`live  golden table: ${[`${goldenCases} objects`, ...storedOtherwise()].join('; ')}`)
-  goldenRows(
+  console.log(
+    `live  golden table: ${[`${goldenCases} objects`, ...describeAlteredCases()].join('; ')}`,
+  )
+  describeGoldenTable(
     'the cluster',
     async () => {
       const riak = await connectTo(nodes)

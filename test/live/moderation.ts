@@ -11,7 +11,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { CommentStatus } from '../../src/store/blog/blog.ts'
 import { connectTo } from './connection.ts'
 import { FormBrowser } from '../support/form-browser.ts'
-import { until, type Served } from '../support/program.ts'
+import { until, type RunningServer } from '../support/program.ts'
 import { sentForm } from '../support/sent-form.ts'
 import type { LiveCluster } from './cluster.ts'
 import { ModeratedBlog } from './moderators.ts'
@@ -46,7 +46,7 @@ export function moderation(live: LiveCluster): void {
       await inQueue(blog, two, 'Across the ring.')
       const told = await blog.decidePage(two, one, 'approved')
       expect(told).toMatchObject({ done: [expect.any(String)], failed: [] })
-      const shows = async (server: Served, words: string): Promise<boolean> =>
+      const shows = async (server: RunningServer, words: string): Promise<boolean> =>
         (await (await fetch(`${server.url}/posts/${slug}`)).text()).includes(words)
       for (const server of blog.servers) {
         await until('readers see it', eventuallyMs, () => shows(server, 'Across the ring.'))
@@ -94,7 +94,7 @@ export function moderation(live: LiveCluster): void {
 
 async function commentByForm(
   blog: ModeratedBlog,
-  server: Served,
+  server: RunningServer,
   slug: string,
   body: string,
 ): Promise<void> {
@@ -108,7 +108,7 @@ async function commentByForm(
 
 async function editByForm(
   blog: ModeratedBlog,
-  server: Served,
+  server: RunningServer,
   path: string,
   body: string,
 ): Promise<void> {
@@ -122,7 +122,7 @@ async function editByForm(
 }
 
 /** An index asks one replica of a comment, which may have it a moment later than the others. */
-async function inQueue(blog: ModeratedBlog, server: Served, words: string): Promise<void> {
+async function inQueue(blog: ModeratedBlog, server: RunningServer, words: string): Promise<void> {
   await until(`${words} waits`, eventuallyMs, async () => {
     const waiting = await blog.list(server, 'pending')
     return !(waiting instanceof Response) && waiting.some(({ body }) => body === words)
@@ -174,7 +174,7 @@ class Bustle {
     return [...lines, again]
   }
 
-  #server(n: number): Served {
+  #server(n: number): RunningServer {
     return this.#blog.servers[n % 2]!
   }
 

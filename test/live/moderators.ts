@@ -4,9 +4,15 @@
  */
 
 import { expect } from 'vitest'
-import { rightKey, startAkismet, type AkismetStandIn } from '../support/akismet-stand-in.ts'
+import { rightKey, startAkismet, type MockAkismet } from '../support/mock-akismet.ts'
 import { FormBrowser } from '../support/form-browser.ts'
-import { createToken, freshFolder, runToEnd, serve, type Served } from '../support/program.ts'
+import {
+  createToken,
+  freshFolder,
+  runToEnd,
+  serve,
+  type RunningServer,
+} from '../support/program.ts'
 import { sentForm } from '../support/sent-form.ts'
 import type { CommentStatus } from '../../src/store/blog/blog.ts'
 import { openOutcome } from '../../src/http/admin/moderation/moderation-form.ts'
@@ -33,8 +39,8 @@ export interface Told {
 
 export class ModeratedBlog {
   readonly #folder: ReturnType<typeof freshFolder>
-  readonly akismet: AkismetStandIn
-  readonly servers: readonly [Served, Served]
+  readonly akismet: MockAkismet
+  readonly servers: readonly [RunningServer, RunningServer]
   /** The browser of the account `mo`, a moderator; not signed in. */
   readonly browser: FormBrowser
   /** The browser of somebody who comments: what the signed-in moderator writes does not wait. */
@@ -44,8 +50,8 @@ export class ModeratedBlog {
 
   private constructor(
     folder: ReturnType<typeof freshFolder>,
-    akismet: AkismetStandIn,
-    servers: readonly [Served, Served],
+    akismet: MockAkismet,
+    servers: readonly [RunningServer, RunningServer],
     token: string,
   ) {
     this.#folder = folder
@@ -81,11 +87,11 @@ export class ModeratedBlog {
   }
 
   /** Ends the session that this browser had. */
-  signIn(server: Served, browser = this.browser): Promise<Response> {
+  signIn(server: RunningServer, browser = this.browser): Promise<Response> {
     return browser.at(server.url).post('/admin/login', { name: 'mo', password })
   }
 
-  ask(server: Served, path: string, init: RequestInit = {}): Promise<Response> {
+  ask(server: RunningServer, path: string, init: RequestInit = {}): Promise<Response> {
     const headers = { authorization: `Bearer ${this.#token}`, ...jsonType }
     return fetch(server.url + path, {
       ...init,
@@ -93,7 +99,10 @@ export class ModeratedBlog {
     })
   }
 
-  async publish(server: Served, title: string): Promise<{ readonly id: string; slug: string }> {
+  async publish(
+    server: RunningServer,
+    title: string,
+  ): Promise<{ readonly id: string; slug: string }> {
     const body = JSON.stringify({ title, body: 'Text.', status: 'published' })
     const answer = await this.ask(server, '/api/posts', { method: 'POST', body })
     const text = await answer.text()
@@ -102,7 +111,7 @@ export class ModeratedBlog {
   }
 
   /** A stranger's comment, each from an address of its own. The same text is the same comment. */
-  comment(server: Served, postId: string, body: string): Promise<Response> {
+  comment(server: RunningServer, postId: string, body: string): Promise<Response> {
     this.#visitors++
     const address = `198.18.${this.#visitors >> 8}.${this.#visitors & 255}`
     return fetch(`${server.url}/api/posts/${postId}/comments`, {
@@ -114,8 +123,8 @@ export class ModeratedBlog {
 
   /** All that the page of the list shows, decided by its bar; the form may be sent to the other server. */
   async decidePage(
-    shownBy: Served,
-    sentTo: Served,
+    shownBy: RunningServer,
+    sentTo: RunningServer,
     to: CommentStatus,
     from: CommentStatus = 'pending',
   ): Promise<Told | Response> {
@@ -133,7 +142,10 @@ export class ModeratedBlog {
   }
 
   /** A list to its end. @returns the answer where it could not be read whole. */
-  async list(server: Served, status: CommentStatus): Promise<readonly ListedComment[] | Response> {
+  async list(
+    server: RunningServer,
+    status: CommentStatus,
+  ): Promise<readonly ListedComment[] | Response> {
     const listed: ListedComment[] = []
     for (let cursor: string | null = ''; cursor !== null;) {
       const more: string = cursor === '' ? '' : `&cursor=${encodeURIComponent(cursor)}`
@@ -149,7 +161,7 @@ export class ModeratedBlog {
     return listed
   }
 
-  async killed(server: Served): Promise<number | undefined> {
+  async killed(server: RunningServer): Promise<number | undefined> {
     const page = await (await fetch(`${server.url}/archive`)).text()
     const found = /At least ([\d,]+) comment spams? killed/.exec(page)?.[1]
     return found === undefined ? undefined : Number(found.replaceAll(',', ''))

@@ -4,8 +4,8 @@
  */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { Traffic, missingOf } from '../support/blog-traffic.ts'
-import { createToken, freshFolder, serve, until, type Served } from '../support/program.ts'
+import { Traffic, findMissingWrites } from '../support/blog-traffic.ts'
+import { createToken, freshFolder, serve, until, type RunningServer } from '../support/program.ts'
 import { serverEnv } from './blog.ts'
 import type { LiveCluster } from './cluster.ts'
 import { powerOf } from './power.ts'
@@ -25,7 +25,7 @@ export function oneGone(live: LiveCluster): void {
   const isPossible = typeof live.power !== 'string' && live.members.length > 1
   describe.skipIf(!isPossible || live.nodes.length < 2)('one node gone, and back', () => {
     const folder = freshFolder('live-loss')
-    let server: Served
+    let server: RunningServer
     let traffic: Traffic
 
     beforeAll(async () => {
@@ -71,7 +71,7 @@ export function oneGone(live: LiveCluster): void {
 
       const began = performance.now()
       await until('all that was acknowledged is there, once', settledMsMax, async () => {
-        const missing = await missingOf(server.url, traffic.acknowledged)
+        const missing = await findMissingWrites(server.url, traffic.acknowledged)
         if (missing.length > 0) throw new Error(missing.slice(0, 20).join('\n'))
         return true
       })

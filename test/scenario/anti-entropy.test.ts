@@ -7,7 +7,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 
 import { partitionRange } from '../../src/embedded/objects/disk-keys.ts'
-import { LabCluster, labBucket, patiently, type LabOptions } from '../support/lab-cluster.ts'
+import { LabCluster, labBucket, waitOptions, type LabOptions } from '../support/lab-cluster.ts'
 import { LabDisk } from '../support/lab-disk.ts'
 import { LabHistory } from '../support/lab-history.ts'
 import { expectInvariants } from '../support/lab-invariants.ts'
@@ -56,7 +56,7 @@ async function compared(times: number): Promise<void> {
     for (const [n, exchanges] of count().entries()) {
       expect(exchanges).toBeGreaterThan((before[n] ?? 0) + times * exchangesOfARound)
     }
-  }, patiently)
+  }, waitOptions)
 }
 /** Each of a node's 13 vnodes compares what it shares with its neighbours. */
 const exchangesOfARound = 50
@@ -68,7 +68,7 @@ test('40 verify_aae: a replica that was never written, objects lost under trees 
   await history.put(0, 'once', 'v', undefined, { nVal: 1 })
   await vi.waitFor(async () => {
     expect(await cluster.replicas('once')).toHaveLength(3)
-  }, patiently)
+  }, waitOptions)
   for (const partition of partitionsOf(1)) await empty(cluster.at(1).disk, partition)
   await cluster.kill(2)
   await cluster.start(2)

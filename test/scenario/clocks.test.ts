@@ -3,9 +3,9 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { expectAccounted, expectInvariants } from '../support/lab-invariants.ts'
-import { LabCluster, patiently } from '../support/lab-cluster.ts'
+import { LabCluster, waitOptions } from '../support/lab-cluster.ts'
 import { LabHistory, type Attempt } from '../support/lab-history.ts'
-import { SmallCluster, textsOf } from '../support/small-cluster.ts'
+import { SmallCluster, siblingTexts } from '../support/small-cluster.ts'
 
 const nodes = ['a', 'b', 'c', 'd', 'e']
 
@@ -25,7 +25,7 @@ test('27 verify_vclock_prune: many writers, nodes away and lost: clocks stay wit
       const context = found.kind === 'found' && draw(4) > 0 ? found.object : undefined
       const value = `v${round}`
       const acknowledged = await cluster.put('k', value, context, { by, dw: 2 })
-      attempts.push({ key: 'k', text: value, replaces: textsOf(context), acknowledged })
+      attempts.push({ key: 'k', text: value, replaces: siblingTexts(context), acknowledged })
       const counted = cluster.preflist('k').find(({ node }) => node === by)!
       expect((await cluster.stored(counted, 'k'))?.vclock.length).toBeLessThanOrEqual(limit)
       cluster.clock.advance(5_000)
@@ -71,7 +71,7 @@ describe('56 clocks that jump by up to an hour, back and forth, each node by its
     const draw = (count: number): number => random.uint32() % count
     for (let round = 0; round < 200; round++) {
       const [n, key] = [draw(5), `key-${draw(10)}`]
-      cluster.wrongByMs.set(cluster.names[draw(5)] ?? '', draw(2 * hourMs) - hourMs)
+      cluster.clockSkewMs.set(cluster.names[draw(5)] ?? '', draw(2 * hourMs) - hourMs)
       const seen = draw(4) === 0 ? undefined : await history.read(n, key)
       if (seen?.vclock !== undefined && draw(8) === 0) await history.delete(n, key, seen)
       else await history.put(n, key, `v${round}`, seen)
@@ -84,14 +84,14 @@ describe('56 clocks that jump by up to an hour, back and forth, each node by its
     const history = new LabHistory(cluster)
     const all = { dw: 'all' } as const
     await history.put(0, 'k', 'first', undefined, all)
-    cluster.wrongByMs.set('b@lab', -hourMs)
+    cluster.clockSkewMs.set('b@lab', -hourMs)
     await history.put(1, 'k', 'second, blind', undefined, all)
     const seen = await history.read(2, 'k')
     expect(seen.texts).toEqual(['first'])
     await history.put(1, 'k', 'third', seen, all)
     await vi.waitFor(async () => {
       expect((await history.read(2, 'k', { r: 'all' })).texts).toEqual(['third'])
-    }, patiently)
+    }, waitOptions)
     await expectInvariants(cluster)
   })
 })

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { readCounterValue } from '../../src/embedded/datatype/data-values.ts'
-import { SmallCluster, textsOf, type SmallClusterOptions } from '../support/small-cluster.ts'
+import { SmallCluster, siblingTexts, type SmallClusterOptions } from '../support/small-cluster.ts'
 
 /** The first coordinator stores what it is asked to, and nobody hears of it. */
 async function silenced(options: SmallClusterOptions) {
@@ -23,12 +23,12 @@ test('58 coordinator retry: the coordinator stores and falls silent: another is 
   const { cluster, first, by, heal } = await silenced({})
   const put = cluster.put('k', 'v', undefined, { by, dw: 2 })
   await cluster.settle()
-  expect(textsOf(await cluster.stored(first, 'k'))).toEqual(['v'])
+  expect(siblingTexts(await cluster.stored(first, 'k'))).toEqual(['v'])
   cluster.clock.advance(3_000)
   const stored = await put
   heal()
   const left = await cluster.converged('k')
-  expect(textsOf(left)).toEqual(['v'])
+  expect(siblingTexts(left)).toEqual(['v'])
   expect(left?.vclock.length, 'both have counted it').toBeGreaterThan(stored.vclock.length)
 })
 

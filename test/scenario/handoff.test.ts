@@ -3,8 +3,8 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
 
 import { objectKey } from '../../src/embedded/objects/disk-keys.ts'
-import { LabCluster, patiently, type LabMember } from '../support/lab-cluster.ts'
-import type { HeldObject } from '../support/lab-disk.ts'
+import { LabCluster, waitOptions, type LabMember } from '../support/lab-cluster.ts'
+import type { StoredReplica } from '../support/lab-disk.ts'
 import { LabHistory } from '../support/lab-history.ts'
 import { expectInvariants } from '../support/lab-invariants.ts'
 import { bytes } from '../support/open-embedded.ts'
@@ -15,7 +15,7 @@ let cluster: LabCluster
 afterEach(() => cluster.close())
 
 /** Copies that nodes keep for others. */
-async function hints(): Promise<readonly (HeldObject & { readonly member: LabMember })[]> {
+async function hints(): Promise<readonly (StoredReplica & { readonly member: LabMember })[]> {
   const { owners } = cluster.ring()
   const held = cluster.running().map(async (member) => {
     const objects = await member.disk.objects()
@@ -74,7 +74,7 @@ describe('14: objects are damaged on the disk of the node that hands them over',
     const held = await member.disk.objects()
     await Promise.all(held.map((object) => damage({ ...object, member })))
     await cluster.join(0, 3)
-    await vi.waitFor(() => expect(new Set(cluster.ring().owners).size).toBe(4), patiently)
+    await vi.waitFor(() => expect(new Set(cluster.ring().owners).size).toBe(4), waitOptions)
     for (const [n, key] of keys.entries()) {
       expect((await history.read(3, key, { r: 'all' })).texts).toEqual([`v${n}`])
     }

@@ -4,7 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 
 import { afterEach, expect, test, vi } from 'vitest'
 
-import { LabCluster, patiently } from '../support/lab-cluster.ts'
+import { LabCluster, waitOptions } from '../support/lab-cluster.ts'
 import { LabHistory } from '../support/lab-history.ts'
 import { expectInvariants } from '../support/lab-invariants.ts'
 
@@ -21,7 +21,7 @@ const owned = (count: number): Promise<void> =>
   vi.waitFor(() => {
     expect(new Set(cluster.ring().owners).size).toBe(count)
     expect(cluster.running().flatMap(({ node }) => node.membership.transfers())).toEqual([])
-  }, patiently)
+  }, waitOptions)
 
 test('11: a node joins while clients write, and is killed before its data comes, and with some of it; so is one that sends: nothing is lost, and nothing that was replaced comes back (one partition at a time)', async () => {
   cluster = await LabCluster.alone({ timers: { handoffConcurrency: 1 } })
@@ -48,7 +48,7 @@ test('11: a node joins while clients write, and is killed before its data comes,
   await cluster.start(4)
   await vi.waitFor(async () => {
     expect(await cluster.at(4).disk.objects()).not.toEqual([])
-  }, patiently)
+  }, waitOptions)
   await cluster.kill(4)
   await cluster.kill(1)
   await cluster.start(1)

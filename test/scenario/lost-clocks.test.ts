@@ -8,7 +8,7 @@ import { expect, test } from 'vitest'
 import type { RiakObject } from '../../src/embedded/objects/riak-object.ts'
 import type { Attempt } from '../support/lab-history.ts'
 import { expectAccounted } from '../support/lab-invariants.ts'
-import { SmallCluster, textsOf } from '../support/small-cluster.ts'
+import { SmallCluster, siblingTexts } from '../support/small-cluster.ts'
 
 const two = { nodes: ['a', 'b', 'c', 'd', 'e'], props: { n_val: 2 } }
 
@@ -35,16 +35,16 @@ test('22 kv679_dataloss_fb2: a primary that forgot what it counted, and fallback
 
   await cluster.wipe(first)
   cluster.up(first)
-  await cluster.giveBack(other, 'k')
+  await cluster.handOff(other, 'k')
   cluster.up(early)
-  await cluster.giveBack(early, 'k')
+  await cluster.handOff(early, 'k')
   const found = await cluster.get('k', { r: 2 })
   await cluster.settle()
   if (found.kind !== 'found') throw new Error('dave is there')
   await cluster.put('k', 'emma', found.object, { by: first, dw: 2 })
 
   cluster.up(later)
-  expect(textsOf(await cluster.converged('k'))).toEqual(['charlie', 'emma'])
+  expect(siblingTexts(await cluster.converged('k'))).toEqual(['charlie', 'emma'])
 })
 
 /** A client's writes, as `expectAccounted` wants them. */
@@ -52,7 +52,7 @@ function writer(cluster: SmallCluster) {
   const attempts: Attempt[] = []
   const put = async (text: string, by: string, over?: RiakObject): Promise<RiakObject> => {
     const acknowledged = await cluster.put('k', text, over, { by, dw: 2 })
-    attempts.push({ key: 'k', text, replaces: textsOf(over), acknowledged })
+    attempts.push({ key: 'k', text, replaces: siblingTexts(over), acknowledged })
     await cluster.settle()
     return acknowledged
   }
@@ -78,7 +78,7 @@ test.each([
     }
     await put('last', by)
     const left = await cluster.converged('k')
-    expect(textsOf(left).toSorted()).toEqual([...written, 'last'].toSorted())
+    expect(siblingTexts(left).toSorted()).toEqual([...written, 'last'].toSorted())
     expectAccounted('k', attempts, left?.values ?? [])
   },
 )
@@ -105,14 +105,14 @@ test.each([
     await put('beside', primaries[0]!)
     const found = await cluster.get('k', { r: 3 })
     if (found.kind !== 'found') throw new Error('the primaries have it')
-    expect(textsOf(found.object)).toEqual(['beside', 'first'])
+    expect(siblingTexts(found.object)).toEqual(['beside', 'first'])
     await put('after', primaries[0]!, found.object)
     for (const node of fallbacks) {
       await cluster.restart(node)
       if (areLost) await cluster.wipe(node, true)
     }
     const left = await cluster.converged('k')
-    expect(textsOf(left)).toEqual(areLost ? ['after'] : ['after', 'again'])
+    expect(siblingTexts(left)).toEqual(areLost ? ['after'] : ['after', 'again'])
     if (!areLost) expectAccounted('k', attempts, left?.values ?? [])
   },
 )

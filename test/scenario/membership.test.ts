@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { getMemberStatus } from '../../src/embedded/ring/ring-state.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
-import { LabCluster, labBucket, patiently } from '../support/lab-cluster.ts'
+import { LabCluster, labBucket, waitOptions } from '../support/lab-cluster.ts'
 import { LabHistory } from '../support/lab-history.ts'
 import { expectInvariants } from '../support/lab-invariants.ts'
 
@@ -43,13 +43,13 @@ async function owned(...names: readonly string[]): Promise<void> {
       expect(ownersOf(n)).toEqual(ownersOf(members[0] ?? 0))
       expect([...new Set(ownersOf(n))].toSorted()).toEqual(names)
     }
-  }, patiently)
+  }, waitOptions)
 }
 
 /** Told that it is no member any more, a node ends. */
 async function ended(n: number): Promise<void> {
   const name = cluster.names[n]
-  await vi.waitFor(() => expect(cluster.removed).toContain(name), patiently)
+  await vi.waitFor(() => expect(cluster.removed).toContain(name), waitOptions)
   await cluster.stop(n)
 }
 
@@ -93,7 +93,7 @@ describe('2: staged changes', () => {
     expect(await membershipOf(1).callClaimant({ op: 'clear' })).toEqual({ kind: 'done' })
     for (const n of [3, 4]) {
       // Alone again: it may ask anew.
-      await vi.waitFor(() => expect(statusAt(n, cluster.names[n] ?? '')).toBe('valid'), patiently)
+      await vi.waitFor(() => expect(statusAt(n, cluster.names[n] ?? '')).toBe('valid'), waitOptions)
       expect(await membershipOf(n).join(b)).toBe('done')
     }
     const stage = (node: string, kind: 'replace' | 'force-replace', by: string) =>
@@ -101,7 +101,7 @@ describe('2: staged changes', () => {
     expect(await stage(c, 'replace', d)).toEqual({ kind: 'done' })
     await vi.waitFor(async () => {
       expect(await membershipOf(0).callClaimant({ op: 'plan' })).toMatchObject({ kind: 'planned' })
-    }, patiently)
+    }, waitOptions)
     expect(await stage(b, 'force-replace', e)).toEqual({ kind: 'done' })
     const commit = await membershipOf(0).callClaimant({ op: 'commit' })
     expect(commit).toEqual({ kind: 'refused', reason: 'plan-changed' })
@@ -133,18 +133,18 @@ describe('3: the claimant stops', () => {
     expect([ownersOf(1), ownersOf(3)]).toEqual([before, before])
     await vi.waitFor(async () => {
       expect(await membershipOf(2).down(a)).toBe('done')
-    }, patiently)
+    }, waitOptions)
     const endWrites = writeAt(1, 2)
     await vi.waitFor(() => {
       for (const n of [1, 2, 3]) expect(cluster.at(n).node.ring().claimant).toBe(b)
-    }, patiently)
+    }, waitOptions)
     await cluster.start(0)
     await vi.waitFor(() => {
       for (const n of [0, 1, 2, 3]) {
         expect(statusAt(n, a)).toBe('valid')
         expect(cluster.at(n).node.ring().claimant).toBe(b)
       }
-    }, patiently)
+    }, waitOptions)
     expect(await membershipOf(0).callClaimant(leave)).toEqual({ kind: 'done' })
     await cluster.commit(0)
     await endWrites()
@@ -212,10 +212,10 @@ describe('5: leave, force-remove and rejoin while clients write', () => {
     // The first that it meets is the one that has left.
     for (const n of [0, 1, 2]) cluster.at(n).peers.cut([d])
     await cluster.start(3)
-    await vi.waitFor(() => expect(cluster.at(3).peers.isUp(e)).toBe(true), patiently)
+    await vi.waitFor(() => expect(cluster.at(3).peers.isUp(e)).toBe(true), waitOptions)
     await membershipOf(3).survey()
     for (const n of [0, 1, 2]) cluster.at(n).peers.heal()
-    await vi.waitFor(() => expect(cluster.removed).toContain(d), patiently)
+    await vi.waitFor(() => expect(cluster.removed).toContain(d), waitOptions)
     expect([...new Set(ownersOf(4))]).toEqual([e])
     expect(cluster.removed).toEqual([e, d])
   })
@@ -246,7 +246,7 @@ describe('8: members stop while they gossip', () => {
         expect(node.buckets.props(labBucket).get('small_vclock')).toBe(55)
         expect(node.membership.state().members.get(a)?.place).toBe('rack-3')
       }
-    }, patiently)
+    }, waitOptions)
     await expectInvariants(cluster, history)
   })
 })

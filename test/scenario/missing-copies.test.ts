@@ -3,7 +3,7 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { wipeDisk } from '../../src/embedded/node/wipe-disk.ts'
 import type { EmbeddedRiakNode } from '../../src/embedded/node/node.ts'
-import { LabCluster, labBucket, patiently } from '../support/lab-cluster.ts'
+import { LabCluster, labBucket, waitOptions } from '../support/lab-cluster.ts'
 import { LabDisk } from '../support/lab-disk.ts'
 import { bytes } from '../support/open-embedded.ts'
 
@@ -34,7 +34,7 @@ async function countsUntilCovered(from: number, at: number): Promise<ReadonlySet
   await vi.waitFor(async () => {
     counts.add(await keysAt(node))
     expect(peers.isCovering(cluster.names[at] ?? '')).toBe(true)
-  }, patiently)
+  }, waitOptions)
   return counts.add(await keysAt(node))
 }
 
@@ -59,13 +59,13 @@ test('so is a node that took the place of a dead one, with a new disk', async ()
   const { membership } = cluster.at(0).node
   await vi.waitFor(async () => {
     expect(await membership.down(dead)).toBe('done')
-  }, patiently)
+  }, waitOptions)
   expect(await cluster.at(5).node.membership.join(first)).toBe('done')
   const change = { kind: 'force-replace', by: cluster.names[5] ?? '' } as const
   expect(await membership.callClaimant({ op: 'stage', node: dead, change })).toEqual({
     kind: 'done',
   })
   await cluster.commit(0)
-  await vi.waitFor(() => expect(membership.ring().owners).toContain(cluster.names[5]), patiently)
+  await vi.waitFor(() => expect(membership.ring().owners).toContain(cluster.names[5]), waitOptions)
   expect(await countsUntilCovered(0, 5)).toEqual(new Set([count]))
 })

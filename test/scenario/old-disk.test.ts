@@ -14,7 +14,7 @@ import type { RiakKv } from '../../src/riak/riak-kv.ts'
 import { systemClock } from '../../src/runtime/system-clock.ts'
 import { tcpNetwork } from '../../src/runtime/tcp-network.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
-import { LabCluster, patiently } from '../support/lab-cluster.ts'
+import { LabCluster, waitOptions } from '../support/lab-cluster.ts'
 import { LabDisk } from '../support/lab-disk.ts'
 import { blogOn, recordingLog } from '../support/open-blog.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
@@ -57,7 +57,7 @@ class World {
     await cluster.join(0, ...Array.from({ length: members - 1 }, (_, n) => n + 1))
     await vi.waitFor(
       () => ensureBucketTypes(cluster.at(0).node.bucketTypes, blogTenant.bucketTypes),
-      patiently,
+      waitOptions,
     )
     const world = new World(cluster)
     for (let n = 0; n < members; n++) await world.#listen(n, 0)
@@ -97,7 +97,7 @@ class World {
   setClocks(wrongMs: number): void {
     this.#wrongMs = wrongMs
     for (const name of this.cluster.names) {
-      this.cluster.wrongByMs.set(name, this.#aheadMs + wrongMs)
+      this.cluster.clockSkewMs.set(name, this.#aheadMs + wrongMs)
     }
   }
 
@@ -182,7 +182,7 @@ describe('a node with an old disk', () => {
     await world.heal()
     await vi.waitFor(async () => {
       expect(await world.pass(1)).toEqual([])
-    }, patiently)
+    }, waitOptions)
     expect(world.log.lines.at(-1)?.event).toBe('all Riak nodes have recovered their data')
   })
 
@@ -209,7 +209,7 @@ describe('a node with an old disk', () => {
     const change = { op: 'stage', node: cluster.names[2]!, change: { kind: 'leave' } } as const
     await cluster.at(0).node.membership.callClaimant(change)
     await cluster.commit(0)
-    await vi.waitFor(() => expect(cluster.removed).toEqual([cluster.names[2]]), patiently)
+    await vi.waitFor(() => expect(cluster.removed).toEqual([cluster.names[2]]), waitOptions)
     // The process of a node ends when it has left.
     await world.stop(2)
     expect(await world.pass(10)).toEqual([])

@@ -1,7 +1,7 @@
 /** What a read answers while replicas are missing or late, and what it leaves behind. */
 
 import { expect, test } from 'vitest'
-import { SmallCluster, textsOf } from '../support/small-cluster.ts'
+import { SmallCluster, siblingTexts } from '../support/small-cluster.ts'
 
 const nodes = ['a', 'b', 'c', 'd', 'e']
 
@@ -25,15 +25,15 @@ test.each([0, 1, 2])(
       for (const deliver of late.splice(0)) deliver()
       const found = await reading
       await cluster.settle()
-      return found.kind === 'found' ? textsOf(found.object) : [found.kind]
+      return found.kind === 'found' ? siblingTexts(found.object) : [found.kind]
     }
     expect(await read(true)).toEqual(['notfound'])
-    expect(textsOf(await cluster.stored(empty, 'k'))).toEqual(['v'])
+    expect(siblingTexts(await cluster.stored(empty, 'k'))).toEqual(['v'])
     await cluster.wipe(empty.node)
     expect(await read(false)).toEqual(['v'])
     expect(await read(true)).toEqual(['v'])
     cluster.carry = (_, deliver) => deliver()
-    expect(textsOf(await cluster.converged('k'))).toEqual(['v'])
+    expect(siblingTexts(await cluster.converged('k'))).toEqual(['v'])
   },
 )
 
@@ -66,11 +66,11 @@ test.each([
     await cluster.settle()
     const held = await Promise.all(home.map((vnode) => cluster.bytes(vnode, 'k')))
     expect(held).toEqual([held[0], held[0], held[0]])
-    expect(textsOf(await cluster.stored(faulty, 'k'))).toEqual(['today'])
+    expect(siblingTexts(await cluster.stored(faulty, 'k'))).toEqual(['today'])
     expect(cluster.repaired).toBe(1)
     for (const node of nodes) await cluster.get('k', { by: node, r: 3 })
     await cluster.settle()
     expect(cluster.repaired).toBe(1)
-    expect(textsOf(await cluster.converged('k'))).toEqual(['today'])
+    expect(siblingTexts(await cluster.converged('k'))).toEqual(['today'])
   },
 )

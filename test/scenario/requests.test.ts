@@ -2,7 +2,7 @@
 
 import { afterEach, describe, expect, test, vi } from 'vitest'
 
-import { LabCluster, labBucket, patiently } from '../support/lab-cluster.ts'
+import { LabCluster, labBucket, waitOptions } from '../support/lab-cluster.ts'
 import { LabDisk } from '../support/lab-disk.ts'
 import { LabHistory } from '../support/lab-history.ts'
 import { expectInvariants } from '../support/lab-invariants.ts'
@@ -29,7 +29,7 @@ describe('13: requests before vnodes are up', () => {
       release = resolve
     })
     const started = cluster.start(2, disk)
-    await vi.waitFor(() => expect(cluster.at(0).peers.isUp('c@lab')).toBe(true), patiently)
+    await vi.waitFor(() => expect(cluster.at(0).peers.isUp('c@lab')).toBe(true), waitOptions)
     const all = { w: 'all', dw: 'all', timeoutMs: 10_000 } as const
     for (const [n, key] of keys.entries()) await history.put(n % 2, key, `v${n}`, undefined, all)
     release()

@@ -8,7 +8,7 @@ import { expect, test } from 'vitest'
 import { LabCluster } from '../support/lab-cluster.ts'
 import { LabHistory, type Attempt } from '../support/lab-history.ts'
 import { expectAccounted, expectInvariants } from '../support/lab-invariants.ts'
-import { SmallCluster, textsOf } from '../support/small-cluster.ts'
+import { SmallCluster, siblingTexts } from '../support/small-cluster.ts'
 
 /**
  * A key is written, changed, has siblings, is deleted, reaped and written anew, through two of its nodes in turn.
@@ -25,7 +25,7 @@ async function lifeOfAKey(at: number, cut: 'before' | 'after'): Promise<boolean>
     const asked = cluster.isDown(by) ? second : by
     const found = await cluster.answered(cluster.get('k', { by: asked }))
     const context = found?.kind === 'notfound' || isBlind ? undefined : found?.object
-    const replaces = textsOf(context)
+    const replaces = siblingTexts(context)
     const attempt: Attempt = { key: 'k', text: value, replaces, acknowledged: undefined }
     attempts.push(attempt)
     const put = cluster.put('k', value, context, { by: asked, timeoutMs: 10_000 })

@@ -5,7 +5,7 @@ import { afterEach, describe, expect, test } from 'vitest'
 import { LabCluster } from '../support/lab-cluster.ts'
 import { LabHistory } from '../support/lab-history.ts'
 import { expectInvariants } from '../support/lab-invariants.ts'
-import { SmallCluster, textsOf } from '../support/small-cluster.ts'
+import { SmallCluster, siblingTexts } from '../support/small-cluster.ts'
 
 const nodes = ['a', 'b', 'c', 'd', 'e']
 
@@ -23,7 +23,7 @@ test('23 kv679_tombstone2: a node that slept through the reaping brings its tomb
   cluster.clock.advance(15_000)
   await cluster.settle()
   const held = await Promise.all(cluster.preflist('k').map((vnode) => cluster.stored(vnode, 'k')))
-  expect(held.map(textsOf).flat(), 'all others have reaped it').toEqual([])
+  expect(held.map(siblingTexts).flat(), 'all others have reaped it').toEqual([])
 
   await cluster.put('k', 'jon', undefined, { by, dw: 3 })
   await cluster.restart(patsy)
@@ -31,7 +31,7 @@ test('23 kv679_tombstone2: a node that slept through the reaping brings its tomb
     expect((await cluster.get('k')).kind).toBe('found')
     await cluster.settle()
   }
-  expect(textsOf(await cluster.converged('k'))).toContain('jon')
+  expect(siblingTexts(await cluster.converged('k'))).toContain('jon')
 })
 
 describe('25 verify_delete_onreplace, deletewithfailure (delete mode keep, N=3)', () => {
@@ -86,7 +86,7 @@ describe('57 reap against a slow node', () => {
     cluster.clock.advance(absentMs)
     await cluster.settle()
     const left = await cluster.converged('k')
-    return textsOf(left).includes('v')
+    return siblingTexts(left).includes('v')
   }
 
   const comeBack = async (deleteMode: 'keep' | number): Promise<readonly number[]> => {

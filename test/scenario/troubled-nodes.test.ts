@@ -10,7 +10,7 @@ import { LabCluster, labBucket } from '../support/lab-cluster.ts'
 import { LabHistory } from '../support/lab-history.ts'
 import { expectInvariants } from '../support/lab-invariants.ts'
 import { bytes, text } from '../support/open-embedded.ts'
-import { SmallCluster, found, textsOf } from '../support/small-cluster.ts'
+import { SmallCluster, found, siblingTexts } from '../support/small-cluster.ts'
 
 vi.setConfig({ testTimeout: 60_000 })
 let cluster: LabCluster
@@ -63,13 +63,13 @@ test('34 overload: what waits for a vnode that is stuck is bounded, others answe
   const goOn = few.disk(stuck).stall()
   const waiting = Array.from({ length: vnodeQueueMax }, () => few.get('k', { r: 3, by }))
   await expect(few.get('k', { r: 3, by })).rejects.toThrow('overload')
-  const others = () => few.get('k', { r: 2, by }).then((read) => textsOf(found(read)), String)
+  const others = () => few.get('k', { r: 2, by }).then((read) => siblingTexts(found(read)), String)
   await expect.poll(others).toEqual(['before'])
   await expect(few.put('k', 'refused', before, { dw: 3, by })).rejects.toThrow('overload')
   await few.put('k', 'meanwhile', found(await few.get('k', { by })), { by: stuck })
   goOn()
   for (const read of await Promise.all(waiting)) expect(read.kind).toBe('found')
-  expect(textsOf(await few.converged('k'))).toEqual(['meanwhile'])
+  expect(siblingTexts(await few.converged('k'))).toEqual(['meanwhile'])
 })
 
 test('35 verify_readonly: a node whose disk takes no writes keeps no client from writing, and has all once there is room', async () => {

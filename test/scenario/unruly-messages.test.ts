@@ -5,7 +5,7 @@ import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import type { Random } from '../../src/kernel/ports.ts'
 import type { Attempt } from '../support/lab-history.ts'
 import { expectAccounted } from '../support/lab-invariants.ts'
-import { SmallCluster, textsOf, type SmallClusterOptions } from '../support/small-cluster.ts'
+import { SmallCluster, siblingTexts, type SmallClusterOptions } from '../support/small-cluster.ts'
 
 const seeds = Array.from({ length: 20 }, (_, n) => n + 1)
 const nodes = ['a', 'b', 'c', 'd', 'e']
@@ -38,7 +38,7 @@ async function writeOnce(
 ): Promise<void> {
   const found = await cluster.answered(cluster.get('k', { by, timeoutMs: 1_000 }))
   const context = found?.kind === 'found' ? found.object : undefined
-  const replaces = textsOf(context)
+  const replaces = siblingTexts(context)
   const attempt: Attempt = { key: 'k', text: value, replaces, acknowledged: undefined }
   attempts.push(attempt)
   const put = cluster.put('k', value, context, { by, timeoutMs: 5_000 })
@@ -66,7 +66,7 @@ test(`55 packet replay, reordering, delays of minutes: no acknowledged write is 
     await calm(cluster)
     const left = await cluster.converged('k')
     expectAccounted(`k, seed ${seed}`, attempts, left?.values ?? [])
-    expect(new Set(textsOf(left)).size, 'nothing twice').toBe(left?.values.length)
+    expect(new Set(siblingTexts(left)).size, 'nothing twice').toBe(left?.values.length)
     acknowledged += attempts.filter((attempt) => attempt.acknowledged !== undefined).length
   }
   expect(acknowledged).toBeGreaterThan(seeds.length * 8)

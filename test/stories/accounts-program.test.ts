@@ -1,11 +1,11 @@
 /** The first account by its link, others at the terminal, and what of all this no log ever holds. */
 import { describe, expect, test } from 'vitest'
 import { FormBrowser } from '../support/form-browser.ts'
-import { type Served, run, runToEnd, serve, stage, until } from '../support/program.ts'
+import { type RunningServer, run, runToEnd, serve, stage, until } from '../support/program.ts'
 
 const password = 'a few good words'
 
-function linkOf(server: Served): string {
+function linkOf(server: RunningServer): string {
   const path = /\/admin\/setup\?token=([\w-]{22})$/m.exec(server.stdout())
   if (path === null) throw new Error(`no link was printed:\n${server.output()}`)
   return path[0]

@@ -3,7 +3,14 @@
 import { describe, expect, test } from 'vitest'
 
 import { startMailServer, type MailServer, type ReceivedMail } from '../support/mail-server.ts'
-import { createToken, freePort, serve, stage, until, type Served } from '../support/program.ts'
+import {
+  createToken,
+  freePort,
+  serve,
+  stage,
+  until,
+  type RunningServer,
+} from '../support/program.ts'
 import { sentForm } from '../support/sent-form.ts'
 
 const post = '/posts/bread'
@@ -14,7 +21,7 @@ describe('mail about answers', () => {
   test('is confirmed, comes after an outage and a crash, and ends when the reader says so', async () => {
     const port = await freePort()
     let mails: MailServer = await startMailServer(port)
-    const start = async (): Promise<Served> =>
+    const start = async (): Promise<RunningServer> =>
       remember(
         await serve({
           ...env(),

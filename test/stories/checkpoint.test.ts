@@ -2,15 +2,22 @@
 import { existsSync, mkdirSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { createPost, createToken, runToEnd, serve, stage, type Served } from '../support/program.ts'
+import {
+  createPost,
+  createToken,
+  runToEnd,
+  serve,
+  stage,
+  type RunningServer,
+} from '../support/program.ts'
 
 describe('a checkpoint', { timeout: 150_000 }, () => {
   const { path, env, remember, forget } = stage('checkpoint')
   const data = (): string => join(path(), 'data')
 
-  const writer = (server: Served, token: string) => (slug: string) =>
+  const writer = (server: RunningServer, token: string) => (slug: string) =>
     createPost(server.url, token, { title: slug, slug })
-  const statuses = (server: Served, slugs: readonly string[]): Promise<number[]> =>
+  const statuses = (server: RunningServer, slugs: readonly string[]): Promise<number[]> =>
     Promise.all(slugs.map(async (slug) => (await fetch(`${server.url}/posts/${slug}`)).status))
 
   test('taken while posts are written has all that was acknowledged before; moved into place, it is the blog of then', async () => {

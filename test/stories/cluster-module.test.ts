@@ -5,8 +5,8 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { addFakeAdmin, clusterFolder, ownCommands } from '../support/cluster-scripts.ts'
-import type { OwnCommands, ScriptRun } from '../support/cluster-scripts.ts'
+import { addFakeAdmin, clusterFolder, createMockCommands } from '../support/cluster-scripts.ts'
+import type { MockCommands, ScriptRun } from '../support/cluster-scripts.ts'
 import { whyNoErlang } from '../support/erlang-jobs.ts'
 import { freshFolder } from '../support/program.ts'
 
@@ -16,10 +16,10 @@ const otp25 = { status: 'sys_system_version : <<"Erlang/OTP 25 [erts-13.1.5] [so
 const listed = { 'bucket-type list': 'default (active)\nok\n' }
 
 let folder: ReturnType<typeof freshFolder>
-let own: OwnCommands
+let own: MockCommands
 beforeEach(() => {
   folder = freshFolder('cluster-module')
-  own = ownCommands(folder.path)
+  own = createMockCommands(folder.path)
 })
 afterEach(() => {
   folder.remove()

@@ -3,8 +3,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { addFakeAdmin, ownCommands } from '../support/cluster-scripts.ts'
-import type { ClusterScript, OwnCommands, ScriptRun } from '../support/cluster-scripts.ts'
+import { addFakeAdmin, createMockCommands } from '../support/cluster-scripts.ts'
+import type { ClusterScript, MockCommands, ScriptRun } from '../support/cluster-scripts.ts'
 import { freshFolder } from '../support/program.ts'
 
 const answers = {
@@ -14,10 +14,10 @@ const answers = {
 const node = 'riak6@127.0.0.1'
 
 let folder: ReturnType<typeof freshFolder>
-let own: OwnCommands
+let own: MockCommands
 beforeEach(() => {
   folder = freshFolder('cluster-repair')
-  own = ownCommands(folder.path)
+  own = createMockCommands(folder.path)
 })
 afterEach(() => {
   folder.remove()

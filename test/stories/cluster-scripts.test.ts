@@ -2,9 +2,13 @@
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { bucketTypes, bucketTypesForRiakAdmin } from '../../buckets/bucket-types.ts'
-import { addEmbeddedAdmin, ownCommands, type OwnCommands } from '../support/cluster-scripts.ts'
+import {
+  addEmbeddedAdmin,
+  createMockCommands,
+  type MockCommands,
+} from '../support/cluster-scripts.ts'
 import { freeBasePort, freshFolder, riakAdmin, run, until, type Run } from '../support/program.ts'
-import { isWhole } from '../support/rounds.ts'
+import { isFullRun } from '../support/rounds.ts'
 
 const forms = [
   'riak admin',
@@ -21,13 +25,13 @@ const types = bucketTypesForRiakAdmin()
 
 let folder: ReturnType<typeof freshFolder>
 let node: Run
-let own: OwnCommands
+let own: MockCommands
 let data: Readonly<Record<string, string>>
 
 beforeAll(async () => {
   folder = freshFolder('cluster-scripts')
   data = { RINGPOST_DATA: `${folder.path}/data` }
-  own = ownCommands(folder.path)
+  own = createMockCommands(folder.path)
   addEmbeddedAdmin(own)
   const base = await freeBasePort()
   node = run(['riak', 'start', '--base-port', String(base)], data)
@@ -42,7 +46,7 @@ afterAll(async () => {
 const through = (form: string): Record<string, string> => ({ ...data, RIAK_ADMIN: form })
 
 // Each form with a stand-in for Riak: `cluster-words.test.ts`.
-test.each(isWhole ? forms : forms.slice(-3))(
+test.each(isFullRun ? forms : forms.slice(-3))(
   'a new type is created and activated, and is as it must be the second time (RIAK_ADMIN="%s")',
   (form) => {
     const name = `of_form_${forms.indexOf(form)}`

@@ -2,8 +2,8 @@
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { readAdminCapture } from '../support/admin-captures.ts'
-import { addFakeAdmin, ownCommands } from '../support/cluster-scripts.ts'
-import type { Answers, OwnCommands } from '../support/cluster-scripts.ts'
+import { addFakeAdmin, createMockCommands } from '../support/cluster-scripts.ts'
+import type { CommandOutputs, MockCommands } from '../support/cluster-scripts.ts'
 import { freshFolder } from '../support/program.ts'
 
 const captured = (path: string): string => readAdminCapture(path).stdout
@@ -11,10 +11,10 @@ const listed = 'default (active)\nok\n'
 const sib = 'sib {"props":{"n_val":3,"allow_mult":true}}\n'
 
 let folder: ReturnType<typeof freshFolder>
-let own: OwnCommands
+let own: MockCommands
 beforeEach(() => {
   folder = freshFolder('cluster-words')
-  own = ownCommands(folder.path)
+  own = createMockCommands(folder.path)
 })
 afterEach(() => {
   folder.remove()
@@ -92,7 +92,7 @@ test('grants.sh lets the doctor ask which node has an object of a type', () => {
 
 describe('bucket-types.sh', () => {
   const single = (name: string): string => captured(`admin-single/${name}`)
-  const types = (answers: Answers, input = sib, ...args: readonly string[]) => {
+  const types = (answers: CommandOutputs, input = sib, ...args: readonly string[]) => {
     const admin = addFakeAdmin(own, { 'bucket-type list': listed, ...answers })
     return { ...own.run('bucket-types', env, { input, args }), asked: admin.asked() }
   }
@@ -228,7 +228,7 @@ describe('bucket-types.sh', () => {
 })
 
 describe('health.sh and wait-settled.sh', () => {
-  const healthy: Answers = {
+  const healthy: CommandOutputs = {
     'bucket-type list': listed,
     'cluster status': captured('admin-cluster/18-cluster-status'),
     ringready: captured('admin-cluster/14-ringready'),
@@ -237,7 +237,7 @@ describe('health.sh and wait-settled.sh', () => {
     status: captured('admin-cluster/21-status'),
   }
   const health = (
-    answers: Answers,
+    answers: CommandOutputs,
     form = 'riak-admin',
     evaluate = '',
     more: Readonly<Record<string, string>> = {},

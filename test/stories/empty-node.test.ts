@@ -5,7 +5,7 @@
 
 import { afterEach, describe, expect, test } from 'vitest'
 
-import { Traffic, missingOf } from '../support/blog-traffic.ts'
+import { Traffic, findMissingWrites } from '../support/blog-traffic.ts'
 import { Laboratory } from '../support/laboratory.ts'
 import { createToken, runToEnd, serve, stage, until } from '../support/program.ts'
 
@@ -48,7 +48,7 @@ describe('a node that comes back empty', () => {
     expect(traffic.writesOf(phase).taken).toBeGreaterThan(10)
     expect(traffic.writesOf(phase).refused).toBe(0)
     await until('everything acknowledged is there without it', 60_000, async () => {
-      const missing = await missingOf(server.url, traffic.acknowledged)
+      const missing = await findMissingWrites(server.url, traffic.acknowledged)
       if (missing.length > 0) throw new Error(missing.slice(0, 20).join('\n'))
       return true
     })

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { createToken, freePort, run, runToEnd, serve, stage, until } from '../support/program.ts'
-import { isWhole } from '../support/rounds.ts'
+import { isFullRun } from '../support/rounds.ts'
 
 describe('ringpost export', { timeout: 150_000 }, () => {
   const { path, env, remember } = stage('export')
@@ -55,7 +55,7 @@ describe('ringpost export', { timeout: 150_000 }, () => {
     ['a folder of JSON', 'json', 'copy'],
     ['a zip of Markdown', 'markdown', 'copy.zip'],
   ] as const
-  test.each(isWhole ? forms : forms.slice(-1))(
+  test.each(isFullRun ? forms : forms.slice(-1))(
     'beside a server, as %s, brought into an empty store: the same pages',
     async (_what, format, name) => {
       // Both are the same site to the world: links are built from its address.
@@ -149,7 +149,7 @@ describe('ringpost export', { timeout: 150_000 }, () => {
   })
 
   // Imports of Markdown and of WordPress are killed in the gate, too.
-  test.runIf(isWhole)(
+  test.runIf(isFullRun)(
     'an import that is killed and begun again leaves nothing out and nothing twice',
     async () => {
       await runToEnd(['import', writePosts(300)], env())

@@ -6,7 +6,7 @@ import { readdirSync, readlinkSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { openTrioBlog, publish, type TrioBlog } from '../support/trio-blog.ts'
 import { residentMb, stage, until } from '../support/program.ts'
-import { isWhole } from '../support/rounds.ts'
+import { isFullRun } from '../support/rounds.ts'
 
 /** The promise; what it takes is printed. */
 const normalWithinMs = 5_000
@@ -82,7 +82,7 @@ describe('all nodes are gone, and come back', () => {
     const ticket = /name="ticket" value="([^"]*)"/.exec(page)?.[1] ?? ''
     expect(ticket).not.toBe('')
 
-    await blog.allGone()
+    await blog.killAllNodes()
     await isNoticed(blog)
     expect((await fetch(`${url}/healthz`)).status).toBe(200)
 
@@ -139,7 +139,7 @@ describe('all nodes are gone, and come back', () => {
       expect(text).toContain(`action="/posts/${slug}/comments"`)
     }
 
-    await blog.allBack()
+    await blog.recoverAllNodes()
     const tookMs = await isNormal(blog, slug, 'After the return')
     console.log(`normal ${Math.round(tookMs)} ms after the nodes listened again`)
     // All of it, pages and their copies: a busy machine may take longer than the store does.
@@ -166,7 +166,7 @@ describe('all nodes are gone, and come back', () => {
   })
 
   // The client alone is held to the same in `integration/riak/rounds.test.ts`.
-  test.runIf(isWhole)(
+  test.runIf(isFullRun)(
     `${rounds} times: the same process, no socket and no memory more than after the first ${warmUp}`,
     async () => {
       const blog = await openTrioBlog(own, { falseShare: 0, startMs: 0 })
@@ -177,7 +177,7 @@ describe('all nodes are gone, and come back', () => {
       const returns: number[] = []
       const marks: { readonly sockets: number; readonly mb: number }[] = []
       for (let n = 1; n <= rounds; n++) {
-        await blog.allGone()
+        await blog.killAllNodes()
         const [copy, refused] = await Promise.all([
           fetch(`${url}/posts/${slug}`, { headers: { cookie: 'ringpost_x=1' } }),
           blog.write(`Round ${n}`, `round-${n}`),
@@ -185,7 +185,7 @@ describe('all nodes are gone, and come back', () => {
         expect([n, copy.status, copy.headers.get('ringpost-stale')]).toEqual([n, 200, '1'])
         expect([n, refused.status, refused.headers.has('retry-after')]).toEqual([n, 503, true])
         await Promise.all([copy.arrayBuffer(), refused.arrayBuffer()])
-        await blog.allBack()
+        await blog.recoverAllNodes()
         const began = performance.now()
         await until(`round ${n}: a write is taken`, 30_000, async () => {
           const answer = await blog.write(`Round ${n}`, `round-${n}`)

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { pageStaleMs } from '../../src/http/cache/page-cache.ts'
 import { limits } from '../../src/kernel/limits.ts'
 import { serve, serveUnready, stage, until } from '../support/program.ts'
-import { openTrioBlog, publish, serverOn, writePost } from '../support/trio-blog.ts'
+import { openTrioBlog, publish, trioServerEnv, writePost } from '../support/trio-blog.ts'
 
 const own = stage('servers')
 
@@ -14,7 +14,7 @@ describe('a server that starts while nodes are away', () => {
     const slug = await publish(blog.server.url, blog.token, 'From before')
     await blog.server.kill('SIGTERM')
     own.forget(blog.server)
-    await blog.allGone()
+    await blog.killAllNodes()
     const server = await serveUnready(own, blog.env)
     expect((await fetch(`${server.url}/readyz`)).status).toBe(503)
     for (const path of ['/', `/posts/${slug}`, '/feed.atom']) {
@@ -24,7 +24,7 @@ describe('a server that starts while nodes are away', () => {
       expect(await answer.text()).toMatch(/temporarily unavailable/i)
     }
     expect((await writePost(server.url, blog.token, 'Too early', 'early')).status).toBe(503)
-    await blog.allBack()
+    await blog.recoverAllNodes()
     const began = performance.now()
     await until('the post is on its page', 30_000, async () => {
       const answer = await fetch(`${server.url}/posts/${slug}`)
@@ -76,8 +76,8 @@ describe('a server that starts while nodes are away', () => {
       }
       return !ready.isSettled
     })
-    await third.bringBack()
-    const second = await serveUnready(own, serverOn(blog.trio, own, 'second'))
+    await third.recover()
+    const second = await serveUnready(own, trioServerEnv(blog.trio, own, 'second'))
     const statuses = new Map<number, number>()
     for (let round = 0; round < 20 && blog.trio.isTroubled; round++) {
       for (const slug of slugs) {
@@ -91,7 +91,7 @@ describe('a server that starts while nodes are away', () => {
     }
     console.log(`pages of a server that started after the return: ${JSON.stringify([...statuses])}`)
     expect([...statuses.keys()].filter((status) => status !== 200 && status !== 503)).toEqual([])
-    expect(blog.trio.misbehaved.notFound).toBeGreaterThan(0)
+    expect(blog.trio.faultCounts.notFound).toBeGreaterThan(0)
     expect(statuses.size).toBeGreaterThan(0)
     for (const slug of slugs) {
       await until(`${slug} is readable again`, 60_000, async () => {
@@ -110,7 +110,7 @@ describe('two servers on the same nodes', () => {
   test('a token, a form and a cookie of one are good at the other; what one takes is on the pages of the other in seconds', async () => {
     const blog = await openTrioBlog(own, { falseShare: 0 })
     const { server: first, trio } = blog
-    const second = own.remember(await serve(serverOn(trio, own, 'second')))
+    const second = own.remember(await serve(trioServerEnv(trio, own, 'second')))
     const slug = await publish(first.url, blog.token, 'By the first')
 
     // What one takes, by its token at the other, and how late its neighbour shows it.

@@ -6,7 +6,7 @@
  * The nodes are a stand-in (`support/riak-trio.ts`); real clusters are met by `npm run test:live`.
  */
 import { describe, expect, test } from 'vitest'
-import { Traffic, missingOf } from '../support/blog-traffic.ts'
+import { Traffic, findMissingWrites } from '../support/blog-traffic.ts'
 import { stage, until } from '../support/program.ts'
 import { openTrioBlog, publish } from '../support/trio-blog.ts'
 
@@ -34,15 +34,15 @@ describe('one of three nodes goes and comes back', () => {
     await during('healthy', 3_000)
     await three.stop()
     await during('one stopped', 3_000)
-    await three.bringBack()
+    await three.recover()
     await during('back from a stop', 4_000)
     await two.kill()
     await during('one killed', 3_000)
-    await two.bringBack()
+    await two.recover()
     await during('back from a kill', 3_500)
     one.freeze()
     await during('one silent', 5_000)
-    await one.bringBack()
+    await one.recover()
     await during('back from silence', 2_000)
     two.slow(150)
     await during('one slow (150 ms each way)', 3_000)
@@ -50,7 +50,7 @@ describe('one of three nodes goes and comes back', () => {
     await during('healthy again', 1_500)
     await traffic.stop()
     console.log(traffic.report())
-    console.log(`misbehaved: ${JSON.stringify(trio.misbehaved)}`)
+    console.log(`misbehaved: ${JSON.stringify(trio.faultCounts)}`)
 
     expect(traffic.broken).toEqual([])
     expect(server.child.exitCode).toBe(null)
@@ -58,10 +58,10 @@ describe('one of three nodes goes and comes back', () => {
       expect(traffic.writesOf(phase).taken, phase).toBeGreaterThan(0)
       expect(traffic.writesOf(phase).refused, `${phase}: writes refused`).toBe(0)
     }
-    expect(trio.misbehaved.notFound).toBeGreaterThan(0)
+    expect(trio.faultCounts.notFound).toBeGreaterThan(0)
     const began = performance.now()
     await until('everything acknowledged is there, once, and listed', 120_000, async () => {
-      const missing = await missingOf(server.url, traffic.acknowledged)
+      const missing = await findMissingWrites(server.url, traffic.acknowledged)
       if (missing.length > 0) throw new Error(missing.slice(0, 20).join('\n'))
       return true
     })

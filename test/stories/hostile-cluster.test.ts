@@ -13,10 +13,15 @@ import { nodeLogPath } from '../../src/embedded/laboratory/node-process.ts'
 import { readNodeFiles, type NodeFile } from '../../src/embedded/commands/node-file.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
-import { attack, sendTo, type Attack, type Sent } from '../support/hostile/attack.ts'
+import { attack, sendTo, type Attack, type SendResult } from '../support/hostile/attack.ts'
 import { hostileFrames } from '../support/hostile/frames.ts'
 import { hostileJobRequests, hostileRiakRequests } from '../support/hostile/http-requests.ts'
-import { greet, linkedFrames, sendLinked, strangerFrames } from '../support/hostile/peer-frames.ts'
+import {
+  buildHandshake,
+  authenticatedFrames,
+  sendAuthenticated,
+  unauthenticatedFrames,
+} from '../support/hostile/peer-frames.ts'
 import { Laboratory } from '../support/laboratory.ts'
 import { pbConnect } from '../support/pb-socket.ts'
 import {
@@ -128,7 +133,7 @@ describe('a cluster among strangers', () => {
   const peersPort = (node: number): number => files[node]?.peers?.port ?? 0
 
   /** A stranger hears the challenge, and nothing else. */
-  const heardNothing = ({ answer }: Sent): boolean => answer.length <= challengeBytes
+  const heardNothing = ({ answer }: SendResult): boolean => answer.length <= challengeBytes
 
   test('a node with another cookie gets nowhere, nor does a greeting that was overheard', async () => {
     const own = `${folder.path}/another-cookie`
@@ -148,7 +153,7 @@ describe('a cluster among strangers', () => {
 
     const overheard = await pbConnect(peersPort(0))
     const [challenge] = await overheard.read(1)
-    const greeting = greet(cookie, challenge!.body)
+    const greeting = buildHandshake(cookie, challenge!.body)
     const again = await sendTo(peersPort(0), greeting, { patienceMs: 10_000, quietMs: 10_000 })
     expect(again.isClosed).toBe(true)
     expect(heardNothing(again)).toBe(true)
@@ -166,15 +171,21 @@ describe('a cluster among strangers', () => {
       const sent = await sendTo(port, bytes, { isAll })
       if (!heardNothing(sent)) answered.push(sent.answer.length)
     }
-    const send = sendLinked(cookie)
+    const send = sendAuthenticated(cookie)
     const attacks = files.flatMap(({ pb, http, peers }): readonly Attack[] => {
       const [web, between] = [http?.port ?? 0, peers?.port ?? 0]
       return [
         { name: 'frames', parallel: 3, port: pb.port, what: hostileFrames },
         { name: 'HTTP', parallel: 2, port: web, what: hostileRiakRequests },
         { name: 'jobs', parallel: 1, port: web, what: hostileJobRequests },
-        { name: 'strangers', parallel: 2, port: between, what: strangerFrames, send: asStranger },
-        { name: 'with the cookie', parallel: 1, port: between, what: linkedFrames, send },
+        {
+          name: 'strangers',
+          parallel: 2,
+          port: between,
+          what: unauthenticatedFrames,
+          send: asStranger,
+        },
+        { name: 'with the cookie', parallel: 1, port: between, what: authenticatedFrames, send },
       ]
     })
     const end = performance.now() + attackMs

@@ -28,7 +28,7 @@ import {
   runToEnd,
   serve,
   until,
-  type Served,
+  type RunningServer,
 } from '../support/program.ts'
 import { rounds } from '../support/rounds.ts'
 
@@ -83,7 +83,7 @@ class Reader {
 
 describe('hostile jobs, frames and requests', () => {
   let folder: ReturnType<typeof freshFolder>
-  let server: Served
+  let server: RunningServer
   let httpPort: number
   let reader: Reader
   let peakMb = 0

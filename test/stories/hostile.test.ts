@@ -9,7 +9,7 @@ import {
   residentMb,
   serve,
   until,
-  type Served,
+  type RunningServer,
 } from '../support/program.ts'
 
 const opened = (port: number): Promise<Socket> =>
@@ -21,7 +21,7 @@ const opened = (port: number): Promise<Socket> =>
 
 describe('bad input', () => {
   let folder: ReturnType<typeof freshFolder>
-  let server: Served
+  let server: RunningServer
   let headers: Record<string, string>
   let postId: string
   beforeAll(async () => {

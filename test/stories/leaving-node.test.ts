@@ -5,7 +5,7 @@
 
 import { afterEach, expect, test } from 'vitest'
 
-import { Traffic, missingOf } from '../support/blog-traffic.ts'
+import { Traffic, findMissingWrites } from '../support/blog-traffic.ts'
 import { Laboratory } from '../support/laboratory.ts'
 import { createToken, riakAdmin, runToEnd, serve, stage, until } from '../support/program.ts'
 
@@ -54,7 +54,7 @@ test('a node that leaves takes no acknowledged write with it, and none is refuse
   }
   await until('everything acknowledged is there without it', 60_000, async () => {
     const missing = await Promise.all(
-      traffic.map((each) => missingOf(server.url, each.acknowledged)),
+      traffic.map((each) => findMissingWrites(server.url, each.acknowledged)),
     )
     if (missing.flat().length > 0) throw new Error(missing.flat().slice(0, 20).join('\n'))
     return true

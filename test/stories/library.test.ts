@@ -16,8 +16,8 @@ import {
   stage,
   until,
 } from '../support/program.ts'
-import type { Served } from '../support/program.ts'
-import { isWhole } from '../support/rounds.ts'
+import type { RunningServer } from '../support/program.ts'
+import { isFullRun } from '../support/rounds.ts'
 
 const password = 'a few good words'
 const sites = ['first', 'garden', 'kitchen'] as const
@@ -26,7 +26,7 @@ const paths = [
   '/api/graph?from=post:roses&depth=2',
 ]
 
-describe.runIf(isWhole)('posts of other sites on both sides of a broken network', () => {
+describe.runIf(isFullRun)('posts of other sites on both sides of a broken network', () => {
   const { path, env, remember } = stage('library')
 
   test('are edited, withdrawn, and the same everywhere when it is whole again', async () => {
@@ -34,7 +34,7 @@ describe.runIf(isWhole)('posts of other sites on both sides of a broken network'
     const args = ['--nodes', '5', '--base-port', String(base), '--timers', 'laboratory']
     const nodes = remember(run(['riak', 'start', ...args], env()))
     await until('the nodes are one cluster', 120_000, () => /form one cluster/.test(nodes.output()))
-    const open = async (name: string, port: number): Promise<Served> =>
+    const open = async (name: string, port: number): Promise<RunningServer> =>
       remember(
         await serve({
           RIAK_NODES: `127.0.0.1:${port}`,
@@ -56,7 +56,7 @@ describe.runIf(isWhole)('posts of other sites on both sides of a broken network'
     for (const name of ['blog', 'garden', 'kitchen']) {
       await say(['author', 'add', 'ada', '--role', 'admin', '--site', name], `${password}\n`)
     }
-    const read = async (server: Served, site: string, at: string): Promise<string> => {
+    const read = async (server: RunningServer, site: string, at: string): Promise<string> => {
       const answer = await fetch(server.url + at, {
         headers: { 'x-forwarded-host': `${site}.test` },
       })
@@ -69,7 +69,7 @@ describe.runIf(isWhole)('posts of other sites on both sides of a broken network'
     }
     const token = await createToken(north.env)
     const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' }
-    const api = async (server: Served, method: string, id: string, body: object) => {
+    const api = async (server: RunningServer, method: string, id: string, body: object) => {
       const answer = await fetch(`${server.url}/api/posts${id}`, {
         method,
         headers: { ...headers, 'if-match': '*', 'x-forwarded-host': 'first.test' },
@@ -109,7 +109,7 @@ describe.runIf(isWhole)('posts of other sites on both sides of a broken network'
     expect(withdrawn.status).toBe(303)
     expect((await riak('heal')).code).toBe(0)
 
-    const all = (server: Served): Promise<readonly string[]> =>
+    const all = (server: RunningServer): Promise<readonly string[]> =>
       Promise.all(sites.flatMap((site) => paths.map((at) => read(server, site, at))))
     const shown = await until('both servers show the same', 300_000, async () => {
       const [one, other] = [await all(north), await all(south)]

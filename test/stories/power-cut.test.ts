@@ -3,11 +3,11 @@
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { CutDisk, whyNoCutDisk } from '../support/cut-disk.ts'
+import { PowerLossDisk, powerLossSkipReason } from '../support/power-loss-disk.ts'
 import { createToken, freshFolder, serve, stage, until } from '../support/program.ts'
 
 const tried = freshFolder('power-cut-tried')
-const whyNot = whyNoCutDisk(tried.path)
+const whyNot = powerLossSkipReason(tried.path)
 if (whyNot !== undefined) console.log(`skipped: ${whyNot}`)
 tried.remove()
 
@@ -16,7 +16,7 @@ const written = 60
 
 const { path, env, remember, forget } = stage('power-cut')
 
-async function cutAmidWrites(disk: CutDisk): Promise<readonly string[]> {
+async function cutAmidWrites(disk: PowerLossDisk): Promise<readonly string[]> {
   const data = join(disk.folder, 'data')
   mkdirSync(data)
   const server = remember(await serve({ ...env(), RINGPOST_DATA: data }))
@@ -58,7 +58,7 @@ async function cutAmidWrites(disk: CutDisk): Promise<readonly string[]> {
 test.skipIf(whyNot !== undefined)(
   'a power cut amid writes takes nothing that was acknowledged',
   async () => {
-    const disk = new CutDisk(path())
+    const disk = new PowerLossDisk(path())
     try {
       expect(await cutAmidWrites(disk)).toEqual([])
     } finally {

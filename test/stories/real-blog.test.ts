@@ -17,18 +17,18 @@ import {
   runToEnd,
   serve,
   until,
-  type Served,
+  type RunningServer,
 } from '../support/program.ts'
-import { isWhole } from '../support/rounds.ts'
+import { isFullRun } from '../support/rounds.ts'
 import { parseXml } from '../support/xml.ts'
 
 const source = corpusPath('nodejs-blog') ?? ''
 const isThere = source !== ''
 
-describe.runIf(isThere && isWhole)('the Node.js blog', () => {
+describe.runIf(isThere && isFullRun)('the Node.js blog', () => {
   let folder: ReturnType<typeof freshFolder>
   let env: Record<string, string>
-  let server: Served
+  let server: RunningServer
   const files = isThere
     ? readdirSync(source, { recursive: true, encoding: 'utf8' }).filter((f) => /\.mdx?$/.test(f))
     : []

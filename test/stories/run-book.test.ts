@@ -9,8 +9,8 @@ import helpTexts from '../../src/embedded/console/help-texts.json' with { type: 
 import {
   addEmbeddedAdmin,
   clusterFolder,
-  ownCommands,
-  type OwnCommands,
+  createMockCommands,
+  type MockCommands,
 } from '../support/cluster-scripts.ts'
 import { whyNoErlang } from '../support/erlang-jobs.ts'
 import { freeBasePort, freshFolder, run, runToEnd, until, type Run } from '../support/program.ts'
@@ -85,14 +85,14 @@ describe('the run book', () => {
 
 describe('on an embedded node', () => {
   let folder: ReturnType<typeof freshFolder>
-  let own: OwnCommands
+  let own: MockCommands
   let node: Run
   let env: Readonly<Record<string, string>>
 
   beforeAll(async () => {
     folder = freshFolder('run-book')
     env = { RINGPOST_DATA: `${folder.path}/data`, RIAK_ADMIN: 'riak admin', RIAK_LOOK_S: '0' }
-    own = ownCommands(folder.path)
+    own = createMockCommands(folder.path)
     addEmbeddedAdmin(own)
     const base = await freeBasePort()
     node = run(['riak', 'start', '--base-port', String(base)], env)
@@ -103,7 +103,7 @@ describe('on an embedded node', () => {
     folder.remove()
   })
 
-  const sh = (command: string): ReturnType<OwnCommands['shell']> => own.shell(command, env)
+  const sh = (command: string): ReturnType<MockCommands['shell']> => own.shell(command, env)
 
   test('each riak admin command runs, but for those that need several nodes', () => {
     const failed = adminCommands.filter((command) => sh(`riak admin ${command}`).code !== 0)

@@ -6,12 +6,23 @@ import { activeSitesMax } from '../../src/server/sites/active-sites.ts'
 import { FormBrowser } from '../support/form-browser.ts'
 import { blogOn } from '../support/open-blog.ts'
 import { connect } from '../support/riak-client.ts'
-import { createToken, runToEnd, serve, stage, until, type Served } from '../support/program.ts'
+import {
+  createToken,
+  runToEnd,
+  serve,
+  stage,
+  until,
+  type RunningServer,
+} from '../support/program.ts'
 
 const password = 'a few good words'
 
 /** As a browser asks that found this server by the name of `host`. */
-function ask(server: Served, host: string, path = '/'): Promise<{ status: number; text: string }> {
+function ask(
+  server: RunningServer,
+  host: string,
+  path = '/',
+): Promise<{ status: number; text: string }> {
   return new Promise((resolve, reject) => {
     const asked = request(`${server.url}${path}`, { headers: { host } }, (answer) => {
       let text = ''

@@ -3,10 +3,10 @@
  * held, and decisions about them are sent when it is back, whatever became of the server meanwhile.
  */
 import { describe, expect, test } from 'vitest'
-import type { AkismetStandIn } from '../support/akismet-stand-in.ts'
-import { discardWord, rightKey, spamAuthor, startAkismet } from '../support/akismet-stand-in.ts'
+import type { MockAkismet } from '../support/mock-akismet.ts'
+import { discardWord, rightKey, spamAuthor, startAkismet } from '../support/mock-akismet.ts'
 import { createToken, freePort, runToEnd, serve, stage, until } from '../support/program.ts'
-import type { Served } from '../support/program.ts'
+import type { RunningServer } from '../support/program.ts'
 
 interface Made {
   readonly id: string
@@ -16,7 +16,7 @@ interface Made {
 describe('spam, with the real program', () => {
   const { env, remember, forget } = stage('spam')
 
-  const start = async (port: number, more: Record<string, string> = {}): Promise<Served> =>
+  const start = async (port: number, more: Record<string, string> = {}): Promise<RunningServer> =>
     remember(
       await serve({
         ...env(),
@@ -27,7 +27,7 @@ describe('spam, with the real program', () => {
     )
 
   const send = async (
-    server: Served,
+    server: RunningServer,
     method: string,
     path: string,
     body: object,
@@ -44,17 +44,17 @@ describe('spam, with the real program', () => {
     return { code: response.status, made: (await response.json()) as Made }
   }
 
-  const makePost = async (server: Served, token: string): Promise<string> => {
+  const makePost = async (server: RunningServer, token: string): Promise<string> => {
     const body = { title: 'One', slug: 'one', body: 'x', status: 'published' }
     const { code, made } = await send(server, 'POST', '/api/posts', body, token)
     expect(code).toBe(201)
     return `/api/posts/${made.id}/comments`
   }
 
-  const told = (akismet: AkismetStandIn, name: string): string[] =>
+  const told = (akismet: MockAkismet, name: string): string[] =>
     akismet.callsOf(name).map(({ fields }) => fields['comment_content'] ?? '')
 
-  const metric = async (server: Served, name: string): Promise<number | undefined> => {
+  const metric = async (server: RunningServer, name: string): Promise<number | undefined> => {
     const text = await (await fetch(`${server.url}/metrics`)).text()
     const found = new RegExp(`^${name}(?:\\{[^}]*\\})? (\\S+)$`, 'm').exec(text)?.[1]
     return found === undefined ? undefined : Number(found)

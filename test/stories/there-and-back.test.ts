@@ -15,11 +15,11 @@ import { openImport } from '../../src/import/open-import.ts'
 import type { ImportFormat } from '../../src/import/source/import-source.ts'
 import type { Blog } from '../../src/store/blog/blog.ts'
 import { corpusPath } from '../support/corpus.ts'
-import { everyPage } from '../support/every-page.ts'
-import { largeSlug, oldAddress, wordpressExport } from '../support/large-blog.ts'
+import { crawlBlog } from '../support/crawl-blog.ts'
+import { largeSlug, oldPermalink, wordpressExport } from '../support/large-blog.ts'
 import { realClock } from '../support/real-clock.ts'
-import { isWhole, rounds } from '../support/rounds.ts'
-import { brought, exported, exportsFolder, newBlog } from '../support/round-trip.ts'
+import { isFullRun, rounds } from '../support/rounds.ts'
+import { runTestRestore, runTestExport, exportsFolder, newBlog } from '../support/round-trip.ts'
 
 interface Source {
   readonly name: string
@@ -75,7 +75,7 @@ const sources: readonly Source[] = [
     pagesMin: 2 * generated.posts,
     questions: ['entry', 'bafi'],
     paths: [7, 60, generated.posts - 1].flatMap((n) => [
-      oldAddress(n),
+      oldPermalink(n),
       `/?p=${n}`,
       `/posts/${largeSlug(n)}`,
     ]),
@@ -126,12 +126,12 @@ function differences(
 }
 
 describe.each(sources)('$name', (source) => {
-  test.skipIf(source.path === undefined || (source.isLong === true && !isWhole))(
+  test.skipIf(source.path === undefined || (source.isLong === true && !isFullRun))(
     'exported in either form and brought into an empty store: every page has the same bytes',
     async () => {
       const blog = await imported(source)
       const { questions, paths } = source
-      const pages = await everyPage(blog, { questions, paths })
+      const pages = await crawlBlog(blog, { questions, paths })
       expect(pages.size).toBeGreaterThan(source.pagesMin)
       for (const path of paths) expect(pages.get(path)?.slice(0, 3), path).toMatch(/^(200|301)$/)
       for (const [layout, name] of [
@@ -139,15 +139,15 @@ describe.each(sources)('$name', (source) => {
         ['markdown', 'blog'],
       ] as const) {
         const place = folder.at(`${source.posts} ${layout} ${name}`)
-        const { manifest, missing } = await exported(blog, place, { layout })
+        const { manifest, missing } = await runTestExport(blog, place, { layout })
         expect(missing).toEqual([])
         expect(manifest).toMatchObject({ complete: true, counts: { posts: source.posts } })
 
         const { blog: empty } = await newBlog()
-        const { report, failed } = await brought(empty, place)
+        const { report, failed } = await runTestRestore(empty, place)
         expect(failed).toEqual([])
         expect(report.damage).toEqual([])
-        const copied = await everyPage(empty, { questions, paths })
+        const copied = await crawlBlog(empty, { questions, paths })
         expect([...copied.keys()]).toEqual([...pages.keys()])
         expect(differences(pages, copied)).toEqual([])
         await empty.stop()

@@ -24,7 +24,7 @@ export function readAdminCapture(path: string): AdminCapture {
 }
 
 /** Sorts the transfer counts, which real Riak prints in hash table order. */
-export function withoutOrder(text: string): readonly string[] {
+export function normaliseLineOrder(text: string): readonly string[] {
   const lines = text.split('\n')
   const isTally = (line: string): boolean => /^ {2}\d+ (transfers|reassigned) from/.test(line)
   return [...lines.filter((line) => !isTally(line)), ...lines.filter(isTally).toSorted()]

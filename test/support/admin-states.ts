@@ -13,9 +13,9 @@ import { sentForm } from './sent-form.ts'
 import { openTestApp, type TestApp } from './test-app.ts'
 import { testPassword } from './watched-blog.ts'
 
-const away = new OperationError('BLOG_UNAVAILABLE', 'ω')
-const own = { 'sec-fetch-site': 'same-origin' }
-const byScript = { accept: 'application/json' }
+const unavailable = new OperationError('BLOG_UNAVAILABLE', 'ω')
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
+const acceptJson = { accept: 'application/json' }
 
 export const greekSettings: Partial<SiteSettings> = {
   title: 'Ιστολόγιο',
@@ -41,7 +41,7 @@ export const greekSettings: Partial<SiteSettings> = {
 
 type Headers = Readonly<Record<string, string>>
 
-interface Stage {
+interface Fixture {
   readonly app: TestApp
   readonly pages: Map<string, string>
   readonly languages: Headers
@@ -50,22 +50,22 @@ interface Stage {
 }
 
 /** @param language - the `Accept-Language` header. @returns each page's HTML, keyed by a description of its state. */
-export async function adminStates(language: string): Promise<ReadonlyMap<string, string>> {
+export async function renderAdminStates(language: string): Promise<ReadonlyMap<string, string>> {
   const pages = new Map<string, string>()
   const languages = { 'accept-language': language }
   await readSetup(pages, languages)
-  const stage = openStage(pages, languages)
-  await readLogin(stage)
-  const posts = await write(stage)
-  await readAll(stage)
-  await readWriting(stage, posts)
-  await readMerging(stage, posts)
-  await readAccount(stage)
-  await readRefusals(stage)
+  const fixture = openFixture(pages, languages)
+  await readLogin(fixture)
+  const posts = await createPosts(fixture)
+  await readAll(fixture)
+  await readWriting(fixture, posts)
+  await readMerging(fixture, posts)
+  await readAccount(fixture)
+  await readRejections(fixture)
   return pages
 }
 
-function openStage(pages: Stage['pages'], languages: Headers): Stage {
+function openFixture(pages: Fixture['pages'], languages: Headers): Fixture {
   const app = openTestApp()
   app.blog.site_settings = { ...app.blog.site_settings, ...greekSettings, language: 'el' }
   for (const [name, role] of [
@@ -77,34 +77,34 @@ function openStage(pages: Stage['pages'], languages: Headers): Stage {
   }
   const as = async (name: string): Promise<Record<string, string>> => ({
     ...languages,
-    ...own,
+    ...sameOrigin,
     ...(await app.blog.signIn(name)),
   })
   return { app, pages, languages, as }
 }
 
 /** Records a page after following any redirect. For a JSON response, records the HTML that a script would display. */
-async function keep(
-  { app, pages }: Stage,
+async function recordPage(
+  { app, pages }: Fixture,
   name: string,
-  answer: Response,
+  response: Response,
   headers: Record<string, string>,
 ): Promise<string> {
-  const next = answer.headers.get('location')
-  const shown = next === null ? answer : await app.get(next, headers)
+  const next = response.headers.get('location')
+  const shown = next === null ? response : await app.get(next, headers)
   const text = await shown.text()
   const isJson = shown.headers.get('content-type')?.includes('json') === true
-  pages.set(name, isJson ? toldIn(JSON.parse(text) as object) : text)
+  pages.set(name, isJson ? extractDisplayedText(JSON.parse(text) as object) : text)
   return text
 }
 
 /** Extracts the HTML fragments and error messages from a JSON response. */
-function toldIn(answer: object): string {
+function extractDisplayedText(response: object): string {
   const {
     parts = {},
     errors = [],
     detail = '',
-  } = answer as {
+  } = response as {
     readonly parts?: Readonly<Record<string, string>>
     readonly errors?: readonly { readonly message: string }[]
     readonly detail?: string
@@ -113,7 +113,7 @@ function toldIn(answer: object): string {
   return [...Object.values(parts), ...faults].join('\n')
 }
 
-async function readSetup(pages: Stage['pages'], languages: Headers): Promise<void> {
+async function readSetup(pages: Fixture['pages'], languages: Headers): Promise<void> {
   let state: ReturnType<SetupOffer['stateOf']> = 'open'
   const setup: SetupOffer = {
     isOpen: () => true,
@@ -121,14 +121,14 @@ async function readSetup(pages: Stage['pages'], languages: Headers): Promise<voi
     use: () => Promise.resolve('used'),
   }
   const app = openTestApp({ setup })
-  const read = async (name: string, answer: Response): Promise<void> => {
-    pages.set(name, await answer.text())
+  const read = async (name: string, response: Response): Promise<void> => {
+    pages.set(name, await response.text())
   }
   const path = '/admin/setup?token=1'
   app.blog.site_settings = { ...app.blog.site_settings, ...greekSettings }
   await read('login of a new blog', await app.get('/admin/login', languages))
   await read('setup', await app.get(path, languages))
-  const headers = { ...languages, ...own }
+  const headers = { ...languages, ...sameOrigin }
   const fields = { token: '1', title: '', name: 'Ζωή', account: '', password: '1', again: '2' }
   await read('setup: refused', await app.form('/admin/setup', fields, headers))
   const more = {
@@ -138,7 +138,7 @@ async function readSetup(pages: Stage['pages'], languages: Headers): Promise<voi
     password: testPassword,
     again: testPassword,
   }
-  app.blog.failing.set('changeSettings', away)
+  app.blog.failing.set('changeSettings', unavailable)
   await read('setup: away', await app.form('/admin/setup', { ...more, name: 'zoe' }, headers))
   for (const closed of ['wrong', 'used', 'expired'] as const) {
     state = closed
@@ -149,18 +149,23 @@ async function readSetup(pages: Stage['pages'], languages: Headers): Promise<voi
   await read('setup: none', await without.get(path, languages))
 }
 
-async function readLogin(stage: Stage): Promise<void> {
-  const { app, languages } = stage
-  const headers = { ...languages, ...own }
-  for (const said of ['', 'out', 'here', 'ended', 'ready']) {
-    const path = `/admin/login?signed=${said}`
-    await keep(stage, path, await app.get(path, languages), headers)
+async function readLogin(fixture: Fixture): Promise<void> {
+  const { app, languages } = fixture
+  const headers = { ...languages, ...sameOrigin }
+  for (const state of ['', 'out', 'here', 'ended', 'ready']) {
+    const path = `/admin/login?signed=${state}`
+    await recordPage(fixture, path, await app.get(path, languages), headers)
   }
   const send = async (name: string, fields: Record<string, string>): Promise<void> => {
-    await keep(stage, `login: ${name}`, await app.form('/admin/login', fields, headers), headers)
+    await recordPage(
+      fixture,
+      `login: ${name}`,
+      await app.form('/admin/login', fields, headers),
+      headers,
+    )
   }
   await send('no name', { name: 'Ζωή', password: '1' })
-  app.blog.failing.set('authors.verify', away)
+  app.blog.failing.set('authors.verify', unavailable)
   await send('away', { name: 'ann', password: '1' })
   app.blog.failing.clear()
   for (let n = 0; n <= loginTries + 1; n++) await send('wrong', { name: 'ed', password: '1' })
@@ -175,11 +180,11 @@ interface Posts {
   readonly clash: PostView
 }
 
-async function write({ app, as }: Stage): Promise<Posts> {
+async function createPosts({ app, as }: Fixture): Promise<Posts> {
   const { posts, comments, drafts } = app.blog
   const add = async (slug: string, input: PostInput = {}): Promise<PostView> => {
-    const said = { title: 'Τίτλος', body: 'Άλφα.\n\nΒήτα.\n\nΓάμα.\n', tags: ['γάτα'] }
-    return (await posts.create({ ...said, slug, author: 'Άννα', ...input }, { by: 'ann' })).post
+    const defaults = { title: 'Τίτλος', body: 'Άλφα.\n\nΒήτα.\n\nΓάμα.\n', tags: ['γάτα'] }
+    return (await posts.create({ ...defaults, slug, author: 'Άννα', ...input }, { by: 'ann' })).post
   }
   const published = await add('published', { status: 'published' })
   const later = new Date(app.clock.nowMs() + 86_400_000).toISOString()
@@ -193,7 +198,7 @@ async function write({ app, as }: Stage): Promise<Posts> {
     { ...on, by: 'ed' },
   )
   await comments.add(published.id, { author: 'Νίκος', body: 'Λόγια' }, { verdict: 'pending' })
-  const made = {
+  const created = {
     published,
     draft: await add('draft', { type: 'dish', data: { hot: true } }),
     scheduled: await add('scheduled', { status: 'published', publishedAt: later }),
@@ -203,106 +208,106 @@ async function write({ app, as }: Stage): Promise<Posts> {
   }
   const typed = { fields: { title: '', body: 'Σκέψη' }, basedOn: [], replaces: [], keeps: [] }
   await drafts.save(posts.freshId(), 'ann', typed)
-  await drafts.save(made.draft.id, 'ann', { ...typed, basedOn: [made.draft.revision] })
-  await drafts.save(made.draft.id, 'ed', { ...typed, basedOn: [made.draft.revision] })
+  await drafts.save(created.draft.id, 'ann', { ...typed, basedOn: [created.draft.revision] })
+  await drafts.save(created.draft.id, 'ed', { ...typed, basedOn: [created.draft.revision] })
   await as('ann')
   await app.blog.settle()
-  return made
+  return created
 }
 
 /** Renders every page in the menu for each role. */
-async function readAll(stage: Stage): Promise<void> {
+async function readAll(fixture: Fixture): Promise<void> {
   for (const name of ['ann', 'ed', 'bob']) {
-    const headers = await stage.as(name)
+    const headers = await fixture.as(name)
     for (const { path, get, menu } of adminRoutes) {
       if (get === undefined || menu === undefined) continue
-      await keep(stage, `${path} of ${name}`, await stage.app.get(path, headers), headers)
+      await recordPage(fixture, `${path} of ${name}`, await fixture.app.get(path, headers), headers)
     }
   }
 }
 
-async function readWriting(stage: Stage, posts: Posts): Promise<void> {
-  const { app } = stage
-  const headers = await stage.as('ann')
-  const look = async (path: string): Promise<string> =>
-    keep(stage, path, await app.get(path, headers), headers)
-  for (const shelf of ['draft', 'scheduled', 'published', 'deleted', 'conflict']) {
-    await look(`/admin/posts?shelf=${shelf}`)
-    await look(`/admin/posts?shelf=${shelf}&find=${encodeURIComponent('ω')}`)
+async function readWriting(fixture: Fixture, posts: Posts): Promise<void> {
+  const { app } = fixture
+  const headers = await fixture.as('ann')
+  const visit = async (path: string): Promise<string> =>
+    recordPage(fixture, path, await app.get(path, headers), headers)
+  for (const filter of ['draft', 'scheduled', 'published', 'deleted', 'conflict']) {
+    await visit(`/admin/posts?shelf=${filter}`)
+    await visit(`/admin/posts?shelf=${filter}&find=${encodeURIComponent('ω')}`)
   }
-  await look(`/admin/posts?thrown=${posts.draft.id}`)
-  await look('/admin/posts/new')
-  await look('/admin/posts/new?first')
+  await visit(`/admin/posts?thrown=${posts.draft.id}`)
+  await visit('/admin/posts/new')
+  await visit('/admin/posts/new?first')
   for (const { id } of Object.values(posts)) {
-    await look(`/admin/posts/${id}`)
-    await look(`/admin/preview/${id}`)
+    await visit(`/admin/posts/${id}`)
+    await visit(`/admin/preview/${id}`)
   }
   const { id } = posts.published
   const path = `/admin/posts/${id}`
   const press = async (
-    deed: string,
+    action: string,
     typed: Record<string, string> = {},
     more: Headers = {},
   ): Promise<void> => {
     const form = sentForm(await (await app.get(path, headers)).text(), 'id="writing"')
-    for (const [name, text] of Object.entries({ do: deed, ...typed })) form.set(name, text)
+    for (const [name, text] of Object.entries({ do: action, ...typed })) form.set(name, text)
     const all = { ...headers, ...more }
-    const how = `${deed} ${JSON.stringify(typed).slice(0, 60)} ${more['accept'] ?? ''}`
-    await keep(stage, `pressed: ${how}`, await app.form(path, form, all), headers)
+    const how = `${action} ${JSON.stringify(typed).slice(0, 60)} ${more['accept'] ?? ''}`
+    await recordPage(fixture, `pressed: ${how}`, await app.form(path, form, all), headers)
   }
   const wrong = { title: '', relations: 'ω', slug: '...', aliases: '../ω' }
-  for (const more of [{}, byScript]) {
-    for (const deed of ['keep', 'draft', 'publish', 'delete', 'restore'])
-      await press(deed, {}, more)
+  for (const more of [{}, acceptJson]) {
+    for (const action of ['keep', 'draft', 'publish', 'delete', 'restore'])
+      await press(action, {}, more)
     await press('keep', wrong, more)
     await press('keep', { title: 'ω'.repeat(limits.titleCharsMax + 1) }, more)
     await press('keep', { writer: 'bob' }, more)
     await press('keep', { slug: 'page' }, more)
   }
-  const others = await app.get(`${path}/others`, { ...(await stage.as('ed')), ...byScript })
-  await keep(stage, 'others', others, headers)
-  await look(path)
+  const others = await app.get(`${path}/others`, { ...(await fixture.as('ed')), ...acceptJson })
+  await recordPage(fixture, 'others', others, headers)
+  await visit(path)
 }
 
-async function readMerging(stage: Stage, { clash, published }: Posts): Promise<void> {
-  const { app } = stage
-  const headers = await stage.as('ann')
+async function readMerging(fixture: Fixture, { clash, published }: Posts): Promise<void> {
+  const { app } = fixture
+  const headers = await fixture.as('ann')
   const path = `/admin/posts/${clash.id}`
-  const look = async (at: string): Promise<string> =>
-    keep(stage, at, await app.get(at, headers), headers)
-  await look(`/admin/posts/${published.id}/history`)
-  const history = await look(`${path}/history`)
-  await look(`${path}/history?back`)
+  const visit = async (at: string): Promise<string> =>
+    recordPage(fixture, at, await app.get(at, headers), headers)
+  await visit(`/admin/posts/${published.id}/history`)
+  const history = await visit(`${path}/history`)
+  await visit(`${path}/history?back`)
   const revisions = [...history.matchAll(/name="a" value="([0-9a-f]{64})"/g)].map(([, id]) => id)
   for (const view of ['one', 'two']) {
-    await look(`${path}/compare?a=now&b=${revisions.at(-1)}&view=${view}`)
-    await look(`${path}/compare?a=${revisions.at(-1)}&b=${revisions.at(1)}&view=${view}`)
+    await visit(`${path}/compare?a=now&b=${revisions.at(-1)}&view=${view}`)
+    await visit(`${path}/compare?a=${revisions.at(-1)}&b=${revisions.at(1)}&view=${view}`)
   }
-  const page = await look(`${path}/conflicts`)
+  const page = await visit(`${path}/conflicts`)
   const ids = [...new Set([...page.matchAll(/name="answer-([0-9a-f]{64})"/g)].map(([, id]) => id))]
   const decide = async (name: string, fields: Record<string, string>): Promise<void> => {
-    const answer = await app.form(`${path}/conflicts`, fields, headers)
-    await keep(stage, `conflicts: ${name}`, answer, headers)
+    const response = await app.form(`${path}/conflicts`, fields, headers)
+    await recordPage(fixture, `conflicts: ${name}`, response, headers)
   }
   await decide('one of them', { [`answer-${ids[0]}`]: 'hidden' })
   await decide('all', Object.fromEntries(ids.map((id) => [`answer-${id}`, 'shown'])))
   await decide('too late', { [`answer-${ids[0]}`]: 'own', [`own-${ids[0]}`]: 'ω' })
-  await look(`${path}/history`)
+  await visit(`${path}/history`)
 }
 
-async function readAccount(stage: Stage): Promise<void> {
-  const { app } = stage
-  const headers = await stage.as('bob')
+async function readAccount(fixture: Fixture): Promise<void> {
+  const { app } = fixture
+  const headers = await fixture.as('bob')
   for (const done of ['profile', 'password', 'session']) {
     const path = `/admin/account?done=${done}`
-    await keep(stage, path, await app.get(path, headers), headers)
+    await recordPage(fixture, path, await app.get(path, headers), headers)
   }
   const send = async (
     name: string,
     path: string,
     fields: Record<string, string>,
   ): Promise<void> => {
-    await keep(stage, `account: ${name}`, await app.form(path, fields, headers), headers)
+    await recordPage(fixture, `account: ${name}`, await app.form(path, fields, headers), headers)
   }
   const password = '/admin/account/password'
   await send('wrong', '/admin/account', { displayName: '', email: 'ω', url: 'ω ω' })
@@ -314,22 +319,22 @@ async function readAccount(stage: Stage): Promise<void> {
 }
 
 /** Renders rejected forms and forbidden pages. */
-async function readRefusals(stage: Stage): Promise<void> {
-  const { app, languages } = stage
-  const headers = await stage.as('bob')
+async function readRejections(fixture: Fixture): Promise<void> {
+  const { app, languages } = fixture
+  const headers = await fixture.as('bob')
   const other = await app.blog.posts.bySlug('page')
   const id = other.kind === 'post' ? other.post.id : ''
   for (const path of ['/admin/settings', `/admin/posts/${id}`]) {
-    await keep(stage, `forbidden: ${path}`, await app.get(path, headers), headers)
+    await recordPage(fixture, `forbidden: ${path}`, await app.get(path, headers), headers)
   }
-  const signedOut = { ...languages, ...own }
+  const signedOut = { ...languages, ...sameOrigin }
   const send = async (name: string, path: string, as: Record<string, string>): Promise<void> => {
-    await keep(stage, name, await app.form(path, { email: '', old: '' }, as), as)
+    await recordPage(fixture, name, await app.form(path, { email: '', old: '' }, as), as)
   }
   await send('signed out', '/admin/posts/new', signedOut)
   await send('signed out: form', '/admin/account', signedOut)
   await send('signed out: files', '/admin/media', signedOut)
-  app.blog.failing.set('authors.change', away)
+  app.blog.failing.set('authors.change', unavailable)
   await send('away: form', '/admin/account', headers)
   app.blog.failing.clear()
 }

@@ -8,14 +8,14 @@ import { sentForm } from './sent-form.ts'
 import type { Server, Writer } from './writers.ts'
 
 export const appVerifier = 'a-verifier-that-is-at-least-forty-three-characters-long'
-export const appAddresses = {
+export const appUrls = {
   client_id: 'https://app.example/',
   redirect_uri: 'https://app.example/back?from=blog',
 }
 
 export function consentPath(fields: Readonly<Record<string, string>> = {}): string {
-  const asked = new URLSearchParams({
-    ...appAddresses,
+  const params = new URLSearchParams({
+    ...appUrls,
     response_type: 'code',
     state: 'a state & more',
     code_challenge: createHash('sha256').update(appVerifier).digest('base64url'),
@@ -23,7 +23,7 @@ export function consentPath(fields: Readonly<Record<string, string>> = {}): stri
     scope: 'create update delete',
     ...fields,
   })
-  return `/admin/apps?${asked.toString()}`
+  return `/admin/apps?${params.toString()}`
 }
 
 /** Submits the consent form. @returns the redirect URL. */
@@ -40,23 +40,23 @@ export async function consent(
 
 export async function redeem(
   server: Server,
-  back: URL,
+  redirectUrl: URL,
   fields: Readonly<Record<string, string>> = {},
   path = '/indieauth/token',
 ): Promise<Response> {
-  const code = back.searchParams.get('code') ?? ''
+  const code = redirectUrl.searchParams.get('code') ?? ''
   const all = {
     grant_type: 'authorization_code',
     code,
     code_verifier: appVerifier,
-    ...appAddresses,
+    ...appUrls,
   }
   return server.request(path, { method: 'POST', body: new URLSearchParams({ ...all, ...fields }) })
 }
 
 export async function appToken(server: Server, writer: Writer, scope: string): Promise<string> {
-  const answer = await redeem(server, await consent(writer, { scope }))
-  return ((await answer.json()) as { access_token: string }).access_token
+  const response = await redeem(server, await consent(writer, { scope }))
+  return ((await response.json()) as { access_token: string }).access_token
 }
 
 export async function apiToken(blog: Blog, scope: 'read' | 'write' = 'write'): Promise<string> {
@@ -74,24 +74,24 @@ export interface MicropubClient {
 
 /** @param token - an empty string omits the `Authorization` header. */
 export function micropubClient(server: Server, token: string): MicropubClient {
-  const signed = token === '' ? {} : { authorization: `Bearer ${token}` }
+  const authHeaders = token === '' ? {} : { authorization: `Bearer ${token}` }
   const client: MicropubClient = {
     async send(sent, path = '/micropub') {
       const isForm = typeof sent === 'string' || sent instanceof FormData
       const form = typeof sent === 'string' ? new URLSearchParams(sent) : (sent as FormData)
-      const headers = isForm ? signed : { ...signed, 'content-type': 'application/json' }
+      const headers = isForm ? authHeaders : { ...authHeaders, 'content-type': 'application/json' }
       const body = isForm ? form : JSON.stringify(sent)
       return server.request(path, { method: 'POST', headers, body })
     },
     async create(body) {
-      const answer = await client.send(body)
-      if (answer.status !== 201) throw new Error(`${answer.status} ${await answer.text()}`)
-      return answer.headers.get('location') ?? ''
+      const response = await client.send(body)
+      if (response.status !== 201) throw new Error(`${response.status} ${await response.text()}`)
+      return response.headers.get('location') ?? ''
     },
-    query: async (query) => server.request(`/micropub?${query}`, { headers: signed }),
+    query: async (query) => server.request(`/micropub?${query}`, { headers: authHeaders }),
     async source(url) {
-      const answer = await client.query(`q=source&url=${encodeURIComponent(url)}`)
-      return ((await answer.json()) as { properties: Record<string, unknown[]> }).properties
+      const response = await client.query(`q=source&url=${encodeURIComponent(url)}`)
+      return ((await response.json()) as { properties: Record<string, unknown[]> }).properties
     },
   }
   return client

@@ -11,7 +11,7 @@ import { until } from './program.ts'
 /** Listings are tracked separately from post pages, because their index may lag behind writes. */
 type Kind = 'post page' | 'listing' | 'API read' | 'post' | 'comment'
 
-interface Seen {
+interface Sample {
   readonly phase: string
   readonly kind: Kind
   readonly status: number
@@ -21,7 +21,7 @@ interface Seen {
 }
 
 /** A write that was accepted, possibly after retries. */
-interface Taken {
+interface AcceptedWrite {
   readonly phase: string
   /** Time since the first attempt. */
   readonly ms: number
@@ -47,20 +47,20 @@ export interface TrafficOptions {
 }
 
 /** A response slower than this counts as a failure. */
-const patienceMs = 20_000
+const requestTimeoutMs = 20_000
 
 export class Traffic {
   readonly acknowledged: Acknowledged[]
   /** Descriptions of the guarantees that were violated. */
   readonly broken: string[] = []
-  readonly seen: Seen[] = []
+  readonly seen: Sample[] = []
   readonly #options: TrafficOptions
   readonly #random
-  readonly #taken: Taken[] = []
+  readonly #accepted: AcceptedWrite[] = []
   readonly #work: Promise<void>[] = []
   #phase = 'healthy'
   #phaseBegan = performance.now()
-  #isOver = false
+  #isStopped = false
   #written = 0
 
   constructor(options: TrafficOptions) {
@@ -91,13 +91,13 @@ export class Traffic {
   }
 
   async stop(): Promise<void> {
-    this.#isOver = true
+    this.#isStopped = true
     await Promise.all(this.#work)
   }
 
   writesOf(phase: string): { readonly taken: number; readonly refused: number } {
-    const writes = this.seen.filter((one) => {
-      return one.phase === phase && (one.kind === 'post' || one.kind === 'comment')
+    const writes = this.seen.filter((sample) => {
+      return sample.phase === phase && (sample.kind === 'post' || sample.kind === 'comment')
     })
     const taken = writes.filter(({ status }) => status < 300).length
     return { taken, refused: writes.length - taken }
@@ -106,7 +106,7 @@ export class Traffic {
   /** The p99 latency of page reads, excluding the first second of the phase. */
   pageP99Ms(phase: string): number {
     const pages = this.seen.filter(
-      (one) => one.phase === phase && one.kind === 'post page' && one.atMs > 1_000,
+      (sample) => sample.phase === phase && sample.kind === 'post page' && sample.atMs > 1_000,
     )
     return quantile(pages, 0.99)
   }
@@ -114,21 +114,21 @@ export class Traffic {
   /** Formats one line per phase, with the statuses and latencies of reads and writes. */
   report(): string {
     const phases = [...new Set(this.seen.map(({ phase }) => phase))]
-    return phases.map((phase) => this.#reportOf(phase)).join('\n')
+    return phases.map((phase) => this.#formatPhase(phase)).join('\n')
   }
 
-  #reportOf(phase: string): string {
-    const own = this.seen.filter((one) => one.phase === phase)
-    const isWrite = ({ kind }: Seen): boolean => kind === 'post' || kind === 'comment'
-    const reads = own.filter((one) => !isWrite(one))
+  #formatPhase(phase: string): string {
+    const samples = this.seen.filter((sample) => sample.phase === phase)
+    const isWrite = ({ kind }: Sample): boolean => kind === 'post' || kind === 'comment'
+    const reads = samples.filter((sample) => !isWrite(sample))
     const later = reads.filter(({ atMs }) => atMs > 1_000)
     return [
       phase.padEnd(28),
       `pages ${statuses(reads)} p50 ${quantile(reads, 0.5)} p99 ${quantile(reads, 0.99)}`,
       `(after 1 s: p50 ${quantile(later, 0.5)} p99 ${quantile(later, 0.99)} max ${quantile(later, 1)}) ms`,
-      `writes ${statuses(own.filter(isWrite))} p99 ${quantile(own.filter(isWrite), 0.99)} ms,`,
+      `writes ${statuses(samples.filter(isWrite))} p99 ${quantile(samples.filter(isWrite), 0.99)} ms,`,
       `taken in at most ${quantile(
-        this.#taken.filter((one) => one.phase === phase),
+        this.#accepted.filter((sample) => sample.phase === phase),
         1,
       )} ms`,
     ].join('  ')
@@ -138,29 +138,29 @@ export class Traffic {
     return from[this.#random.uint32() % Math.max(1, from.length)]
   }
 
-  async #ask(
+  async #request(
     kind: Kind,
     path: string,
     init: RequestInit = {},
   ): Promise<{ readonly status: number; readonly headers: Headers; readonly text: string }> {
     const phase = this.#phase
-    const began = performance.now()
-    const atMs = began - this.#phaseBegan
+    const startMs = performance.now()
+    const atMs = startMs - this.#phaseBegan
     const note = (status: number): void => {
-      this.seen.push({ phase, kind, status, atMs, ms: performance.now() - began })
+      this.seen.push({ phase, kind, status, atMs, ms: performance.now() - startMs })
     }
     try {
-      const answer = await fetch(this.#options.url + path, {
+      const response = await fetch(this.#options.url + path, {
         redirect: 'manual',
-        signal: AbortSignal.timeout(patienceMs),
+        signal: AbortSignal.timeout(requestTimeoutMs),
         ...init,
       })
-      const text = await answer.text()
-      note(answer.status)
-      if (answer.status === 503 && !/^\d+$/.test(answer.headers.get('retry-after') ?? '')) {
+      const text = await response.text()
+      note(response.status)
+      if (response.status === 503 && !/^\d+$/.test(response.headers.get('retry-after') ?? '')) {
         this.broken.push(`${phase}: ${path}: 503 without Retry-After`)
       }
-      return { status: answer.status, headers: answer.headers, text }
+      return { status: response.status, headers: response.headers, text }
     } catch (error) {
       note(0)
       this.broken.push(`${phase}: ${path}: no response (${String(error)})`)
@@ -170,46 +170,48 @@ export class Traffic {
 
   async #read(): Promise<void> {
     const headers = { cookie: 'ringpost_x=1' }
-    while (!this.#isOver) {
+    while (!this.#isStopped) {
       const post = this.#pick(this.acknowledged)
       const draw = this.#random.uint32() % 10
       if (post === undefined || draw < 2) {
         const path = this.#pick(['/', '/archive', '/tags', '/tags/traffic', '/feed.atom']) ?? '/'
         await this.#readListing(path, headers)
       } else if (draw < 4) {
-        const { status } = await this.#ask('API read', `/api/posts/${post.id}`)
-        if (status !== 200 && status !== 503) this.#break(`/api/posts/${post.id}`, status)
+        const { status } = await this.#request('API read', `/api/posts/${post.id}`)
+        if (status !== 200 && status !== 503) this.#recordViolation(`/api/posts/${post.id}`, status)
       } else {
         const path = `/posts/${post.slug}`
-        const first = await this.#ask('post page', path, { headers })
+        const first = await this.#request('post page', path, { headers })
         // A post saved while its slug could not be checked receives that slug later.
         const moved = first.status === 301 ? first.headers.get('location') : null
         const { status, text } =
           moved === null
             ? first
-            : await this.#ask('post page', new URL(moved, 'http://blog').pathname, { headers })
-        if (status !== 200 && status !== 503) this.#break(path, status)
-        if (status === 200 && !text.includes(post.title)) this.#break(path, 'another text')
+            : await this.#request('post page', new URL(moved, 'http://blog').pathname, { headers })
+        if (status !== 200 && status !== 503) this.#recordViolation(path, status)
+        if (status === 200 && !text.includes(post.title))
+          this.#recordViolation(path, 'another text')
       }
     }
   }
 
   async #readListing(path: string, headers: Record<string, string>): Promise<void> {
     const hadPosts = this.acknowledged.length > 0
-    const { status, text } = await this.#ask('listing', path, { headers })
-    if (status !== 200 && status !== 503) this.#break(path, status)
+    const { status, text } = await this.#request('listing', path, { headers })
+    if (status !== 200 && status !== 503) this.#recordViolation(path, status)
     const isEmpty = /Nothing here yet|<feed(?:(?!<entry>)[\s\S])*$/.test(text)
-    if (status === 200 && hadPosts && path !== '/tags' && isEmpty) this.#break(path, 'empty')
+    if (status === 200 && hadPosts && path !== '/tags' && isEmpty)
+      this.#recordViolation(path, 'empty')
   }
 
-  #break(path: string, what: number | string): void {
+  #recordViolation(path: string, what: number | string): void {
     this.broken.push(`${this.#phase}: ${path}: ${what}`)
   }
 
   /** Alternates between posts and comments. Retries a 503 with the same idempotency key. */
   async #write(): Promise<void> {
     const { writePauseMs = 40 } = this.#options
-    while (!this.#isOver) {
+    while (!this.#isStopped) {
       const n = ++this.#written
       const post = n % 2 === 0 ? this.#pick(this.acknowledged) : undefined
       if (post === undefined) await this.#writePost(n)
@@ -230,15 +232,15 @@ export class Traffic {
   async #send(kind: Kind, path: string, body: object, n: number): Promise<unknown> {
     const init = { method: 'POST', headers: this.#headers(n), body: JSON.stringify(body) }
     const phase = this.#phase
-    const began = performance.now()
-    while (!this.#isOver) {
-      const { status, text } = await this.#ask(kind, path, init)
+    const startMs = performance.now()
+    while (!this.#isStopped) {
+      const { status, text } = await this.#request(kind, path, init)
       if (status === 201) {
-        this.#taken.push({ phase, ms: performance.now() - began })
+        this.#accepted.push({ phase, ms: performance.now() - startMs })
         return JSON.parse(text)
       }
       if (status !== 503) {
-        this.#break(`POST ${path}`, `${status} ${text.slice(0, 200)}`)
+        this.#recordViolation(`POST ${path}`, `${status} ${text.slice(0, 200)}`)
         return undefined
       }
       await new Promise((later) => setTimeout(later, 100))
@@ -262,7 +264,7 @@ export class Traffic {
   }
 }
 
-function statuses(seen: readonly Seen[]): string {
+function statuses(seen: readonly Sample[]): string {
   const counts = new Map<number, number>()
   for (const { status } of seen) counts.set(status, (counts.get(status) ?? 0) + 1)
   return [...counts].map(([status, count]) => `${count}×${status || 'none'}`).join(' ') || 'none'
@@ -274,7 +276,7 @@ function quantile(seen: readonly { readonly ms: number }[], share: number): numb
 }
 
 /** Lists acknowledged writes that are missing. Checks each post's page, the full listing and the post's comments. */
-export async function missingOf(
+export async function findMissingWrites(
   url: string,
   acknowledged: readonly Acknowledged[],
 ): Promise<readonly string[]> {
@@ -291,11 +293,11 @@ export async function missingOf(
     }
     if (!listed.has(post.id)) missing.push(`${post.id} is not listed`)
     if (post.comments.length === 0) continue
-    const answer = await fetch(`${url}/api/posts/${post.id}/comments?limit=1000`)
-    const shown = await answer.text()
+    const response = await fetch(`${url}/api/posts/${post.id}/comments?limit=1000`)
+    const shown = await response.text()
     for (const comment of post.comments) {
       const count = shown.split(`"body":"${comment}"`).length - 1
-      if (count !== 1) missing.push(`${comment} of ${post.id}: ${count} times (${answer.status})`)
+      if (count !== 1) missing.push(`${comment} of ${post.id}: ${count} times (${response.status})`)
     }
   }
   return missing
@@ -306,9 +308,9 @@ async function listedIds(url: string): Promise<ReadonlySet<string>> {
   let cursor: string | null = ''
   while (cursor !== null) {
     const more: string = cursor === '' ? '' : `&cursor=${encodeURIComponent(cursor)}`
-    const answer = await fetch(`${url}/api/posts?view=summary&limit=100${more}`)
-    if (!answer.ok) return ids
-    const page = (await answer.json()) as { posts: { id: string }[]; next: string | null }
+    const response = await fetch(`${url}/api/posts?view=summary&limit=100${more}`)
+    if (!response.ok) return ids
+    const page = (await response.json()) as { posts: { id: string }[]; next: string | null }
     for (const { id } of page.posts) ids.add(id)
     cursor = page.next
   }

@@ -82,7 +82,7 @@ export class CapturedCluster {
   }
 
   /** @param count - as in `riak-admin transfer-limit`. 0 disables handoff. */
-  async transfersAtOnce(count: number): Promise<void> {
+  async setTransferLimit(count: number): Promise<void> {
     await this.lab.at(0).node.healing.handoffSettings({ limit: count })
   }
 

@@ -5,7 +5,7 @@ import type { CapturedCluster } from './captured-cluster.ts'
 import { readCapture } from './captures.ts'
 
 /** Counts by response, e.g. `200` or `503 PR-value unsatisfied: 1/2`. */
-export type Answers = Readonly<Record<string, number>>
+export type ResponseCounts = Readonly<Record<string, number>>
 
 export interface CountedRequests {
   /** The preceding comment in the capture. */
@@ -20,12 +20,12 @@ export interface CountedRequests {
   readonly node: number
   /** The query string, or `default` if there is none. */
   readonly query: string
-  readonly answers: Answers
+  readonly answers: ResponseCounts
 }
 
 /** The ports of dev1, dev2 and dev3 in the capture. */
 const ports = ['18218', '18228', '18238']
-const width = 8
+const concurrency = 8
 
 /** @param state - a folder of `captures/quorum` in which requests were counted. */
 export function readCounts(state: string): readonly CountedRequests[] {
@@ -38,7 +38,7 @@ export function readCounts(state: string): readonly CountedRequests[] {
     const [, method = '', prefix = '', count, port = '', query = '', answers = ''] = found
     const node = ports.indexOf(port) + 1
     const about = { moment, method, bucket: 'q', prefix, query, node, first: 0 }
-    return [{ ...about, count: Number(count), answers: JSON.parse(answers) as Answers }]
+    return [{ ...about, count: Number(count), answers: JSON.parse(answers) as ResponseCounts }]
   })
 }
 
@@ -46,7 +46,7 @@ export function readCounts(state: string): readonly CountedRequests[] {
  * Reads the counts captured while two nodes recovered. Each parameter set used its own 40 keys. @param moment - e.g.
  * `t=23.0s`.
  */
-export function readReturn(moment: string): readonly CountedRequests[] {
+export function readRecoveryCounts(moment: string): readonly CountedRequests[] {
   const lines = readCapture('quorum/s4-second-return/reads-during-return').split('\n')
   const line = lines.find((each) => each.startsWith(`${moment} `)) ?? ''
   return [...line.matchAll(/(\S+) (\{.*?\})/g)].map(([, query = '', answers = ''], set) => ({
@@ -58,28 +58,28 @@ export function readReturn(moment: string): readonly CountedRequests[] {
     count: 40,
     node: 1,
     query,
-    answers: JSON.parse(answers) as Answers,
+    answers: JSON.parse(answers) as ResponseCounts,
   }))
 }
 
-export async function countAgain(
+export async function replayCounts(
   cluster: CapturedCluster,
   { method, bucket, prefix, first, count, node, query }: Omit<CountedRequests, 'answers'>,
-): Promise<Answers> {
+): Promise<ResponseCounts> {
   const answers: Record<string, number> = {}
   const tail = query === 'default' ? '' : `?${query}`
-  const ask = async (key: number): Promise<void> => {
+  const request = async (key: number): Promise<void> => {
     const { status, body } = await exchange(cluster.ports(node).http, {
       method,
       target: `/buckets/${bucket}/keys/${prefix}${key}${tail}`,
       ...(method === 'PUT' && { headers: [['Content-Type', 'text/plain']], body: 'v' }),
     })
-    const answer = status === 503 ? `503 ${body.trim()}` : String(status)
-    answers[answer] = (answers[answer] ?? 0) + 1
+    const outcome = status === 503 ? `503 ${body.trim()}` : String(status)
+    answers[outcome] = (answers[outcome] ?? 0) + 1
   }
-  for (let at = first; at < first + count; at += width) {
-    const keys = Array.from({ length: Math.min(width, first + count - at) }, (_, n) => at + n)
-    await Promise.all(keys.map(ask))
+  for (let at = first; at < first + count; at += concurrency) {
+    const keys = Array.from({ length: Math.min(concurrency, first + count - at) }, (_, n) => at + n)
+    await Promise.all(keys.map(request))
   }
   return answers
 }

@@ -4,7 +4,7 @@ import { claimFresh } from './fresh-ring.ts'
 import type { Change, Plan, Transition } from '../../src/embedded/ring/claimant.ts'
 import { recordRingChange, withMember } from '../../src/embedded/ring/ring-state.ts'
 import type { MemberStatus, RingState, Transfer } from '../../src/embedded/ring/ring-state.ts'
-import { addressOf, clusterOf, seenByAll } from './ring-states.ts'
+import { memberAddress, buildClusterState, seenByAll } from './ring-states.ts'
 
 export const dev = (id: number): string => `dev${id}@127.0.0.1`
 
@@ -22,7 +22,7 @@ export interface RingShape {
 }
 
 /** Computes the owners before the given moves. */
-function undone(owners: readonly string[], moves: Moves): { owners: string[]; ids: number[] } {
+function undoMoves(owners: readonly string[], moves: Moves): { owners: string[]; ids: number[] } {
   const before = [...owners]
   const ids: number[] = []
   for (const [from, to, count] of moves) {
@@ -37,7 +37,7 @@ function undone(owners: readonly string[], moves: Moves): { owners: string[]; id
   return { owners: before, ids }
 }
 
-export function ringOf({
+export function buildRing({
   owners,
   moves = [],
   statuses = {},
@@ -45,7 +45,7 @@ export function ringOf({
   claimant = owners[0] ?? 1,
 }: RingShape): RingState {
   const future = claimFresh(64, owners.map(dev)).owners
-  const now = undone(future, moves)
+  const now = undoMoves(future, moves)
   const transfers = now.ids
     .toSorted((a, b) => a - b)
     .map((partition): Transfer => {
@@ -58,7 +58,7 @@ export function ringOf({
     ...Object.keys(statuses).map(Number),
   ])
   let ring: RingState = {
-    ...clusterOf(1),
+    ...buildClusterState(1),
     members: new Map(),
     seen: new Map(),
     claimant: dev(claimant),
@@ -66,7 +66,7 @@ export function ringOf({
   for (const id of ids) {
     ring = withMember(ring, dev(id), dev(id), {
       status: statuses[id] ?? 'valid',
-      address: addressOf(id),
+      address: memberAddress(id),
       place: places[id],
     })
   }
@@ -75,11 +75,11 @@ export function ringOf({
 
 /** @param reassigned - partitions that change owner immediately, without a transfer. */
 export function transitionTo(shape: RingShape, reassigned: Moves = []): Transition {
-  const after = ringOf(shape)
-  return { before: { ...after, owners: undone(after.owners, reassigned).owners }, after }
+  const after = buildRing(shape)
+  return { before: { ...after, owners: undoMoves(after.owners, reassigned).owners }, after }
 }
 
-export function planOf(
+export function buildPlan(
   changes: readonly (readonly [number, Change])[],
   ...transitions: readonly Transition[]
 ): Plan {

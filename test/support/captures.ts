@@ -11,8 +11,8 @@ import { readFileSync } from 'node:fs'
 const folders = new Map<string, ReadonlyMap<string, string>>()
 
 function readFolder(folder: string): ReadonlyMap<string, string> {
-  const known = folders.get(folder)
-  if (known !== undefined) return known
+  const cached = folders.get(folder)
+  if (cached !== undefined) return cached
   const file = new URL(`../golden/captures/${folder}.txt`, import.meta.url)
   const blocks = readFileSync(file, 'utf8')
     .split(/^#### /m)

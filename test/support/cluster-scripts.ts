@@ -26,7 +26,7 @@ export interface ScriptRun {
 export const clusterFolder: string = fileURLToPath(new URL('../../cluster/', import.meta.url))
 
 /** Mock commands that come first on `PATH`. */
-export interface OwnCommands {
+export interface MockCommands {
   readonly folder: string
   /** Runs `cluster/NAME.sh` with only `PATH` and the given environment. */
   readonly run: (
@@ -35,12 +35,12 @@ export interface OwnCommands {
     options?: { readonly args?: readonly string[]; readonly input?: string },
   ) => ScriptRun
   /** Runs a command line in the project root. */
-  readonly shell: (typed: string, env: Readonly<Record<string, string>>) => ScriptRun
+  readonly shell: (commandLine: string, env: Readonly<Record<string, string>>) => ScriptRun
   /** Installs a shell script as a command. */
   readonly add: (name: string, text: string) => string
 }
 
-export function ownCommands(folder: string): OwnCommands {
+export function createMockCommands(folder: string): MockCommands {
   const bin = join(folder, 'bin')
   mkdirSync(bin, { recursive: true })
   const call = (args: readonly string[], env: Readonly<Record<string, string>>, input: string) => {
@@ -54,11 +54,11 @@ export function ownCommands(folder: string): OwnCommands {
     })
     return { code: status, stdout, stderr }
   }
-  const own: OwnCommands = {
+  const commands: MockCommands = {
     folder,
     run: (script, env, { args = [], input = '' } = {}) =>
       call([join(clusterFolder, `${script}.sh`), ...args], env, input),
-    shell: (typed, env) => call(['-c', typed], env, ''),
+    shell: (commandLine, env) => call(['-c', commandLine], env, ''),
     add: (name, text) => {
       const path = join(bin, name)
       writeFileSync(path, `#!/bin/sh\n${text}`)
@@ -66,32 +66,38 @@ export function ownCommands(folder: string): OwnCommands {
       return path
     },
   }
-  addDocker(own)
-  addSsh(own)
-  return own
+  addDocker(commands)
+  addSsh(commands)
+  return commands
 }
 
 /** Mocks `docker exec [-it] CONTAINER ARGS…`, which passes arguments unchanged but not the environment. */
-function addDocker(own: OwnCommands): void {
-  own.add('docker', 'shift\ncase $1 in -*) shift ;; esac\nshift\nunset USE_NODETOOL\nexec "$@"\n')
+function addDocker(commands: MockCommands): void {
+  commands.add(
+    'docker',
+    'shift\ncase $1 in -*) shift ;; esac\nshift\nunset USE_NODETOOL\nexec "$@"\n',
+  )
 }
 
 /** Mocks `ssh HOST ARGS…`, which joins the arguments with spaces for the remote shell to parse again. */
-function addSsh(own: OwnCommands): void {
-  own.add('ssh', 'shift\nunset USE_NODETOOL\nexec sh -c "$*"\n')
+function addSsh(commands: MockCommands): void {
+  commands.add('ssh', 'shift\nunset USE_NODETOOL\nexec sh -c "$*"\n')
 }
 
 /** Installs `npx ringpost` and the embedded node's `riak-admin` and `riak admin`. */
-export function addEmbeddedAdmin(own: OwnCommands): void {
+export function addEmbeddedAdmin(commands: MockCommands): void {
   const call = `exec '${process.execPath}' '${riakAdmin}' "$@"\n`
-  own.add('riak-admin', call)
-  own.add('riak', `[ "$1" = admin ] || { echo "riak: no command $1" && exit 1; }\nshift\n${call}`)
+  commands.add('riak-admin', call)
+  commands.add(
+    'riak',
+    `[ "$1" = admin ] || { echo "riak: no command $1" && exit 1; }\nshift\n${call}`,
+  )
   // Avoids the one-second startup of the real npx.
-  own.add('npx', `shift\nexec '${process.execPath}' '${ringpost}' "$@"\n`)
+  commands.add('npx', `shift\nexec '${process.execPath}' '${ringpost}' "$@"\n`)
 }
 
 /** Output by argument list. Array entries are printed on successive calls, and the last one repeats. */
-export type Answers = Readonly<Record<string, string | readonly string[]>>
+export type CommandOutputs = Readonly<Record<string, string | readonly string[]>>
 
 export interface FakeAdmin {
   /** One line per call: the value of USE_NODETOOL or `-`, then the arguments. */
@@ -99,17 +105,21 @@ export interface FakeAdmin {
 }
 
 /** Installs a `riak-admin` and `riak admin` that print only the given output and always exit with 0. */
-export function addFakeAdmin(own: OwnCommands, answers: Answers, evaluate = ''): FakeAdmin {
-  const folder = join(own.folder, 'answers')
+export function addFakeAdmin(
+  commands: MockCommands,
+  outputs: CommandOutputs,
+  evaluate = '',
+): FakeAdmin {
+  const folder = join(commands.folder, 'answers')
   rmSync(folder, { recursive: true, force: true })
   mkdirSync(folder)
-  for (const [words, texts] of Object.entries(answers)) {
-    const name = join(folder, words.replaceAll(/[ /]/g, '_'))
+  for (const [args, texts] of Object.entries(outputs)) {
+    const name = join(folder, args.replaceAll(/[ /]/g, '_'))
     for (const [at, text] of [texts].flat().entries()) writeFileSync(`${name}.${at}`, text)
   }
-  const log = join(own.folder, 'asked')
+  const log = join(commands.folder, 'asked')
   writeFileSync(log, '')
-  own.add(
+  commands.add(
     'riak-admin',
     [
       `echo "\${USE_NODETOOL:--} $*" >>'${log}'`,
@@ -120,7 +130,7 @@ export function addFakeAdmin(own: OwnCommands, answers: Answers, evaluate = ''):
       'exit 0\n',
     ].join('\n'),
   )
-  own.add(
+  commands.add(
     'riak',
     `case $1 in\n  admin) shift; exec riak-admin "$@" ;;\n  eval) ${evaluate}\n  ;;\nesac\n`,
   )

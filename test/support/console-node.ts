@@ -12,9 +12,9 @@ import { Security } from '../../src/embedded/security/security.ts'
 import { MemoryDisk } from '../../src/runtime/memory-disk.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { fakeRiakNode } from './fake-riak-node.ts'
-import { addressOf } from './ring-states.ts'
+import { memberAddress } from './ring-states.ts'
 
-export interface Told {
+export interface MockResponses {
   readonly survey?: Partial<RingSurvey>
   readonly join?: Awaited<ReturnType<Membership['join']>>
   readonly down?: Awaited<ReturnType<Membership['down']>>
@@ -25,15 +25,15 @@ export interface Told {
   readonly entropy?: readonly EntropyReport[]
 }
 
-export function aloneRing(name: string): RingState {
-  return freshState(name, addressOf(1), 'lab', 64)
+export function singleNodeRing(name: string): RingState {
+  return freshState(name, memberAddress(1), 'lab', 64)
 }
 
 /** @param responses - overrides the default successful responses. */
 export function consoleNode(
   self: string,
-  ring: RingState = aloneRing(self),
-  told: Told = {},
+  ring: RingState = singleNodeRing(self),
+  responses: MockResponses = {},
 ): ConsoleNode {
   return {
     ...fakeRiakNode(),
@@ -45,19 +45,19 @@ export function consoleNode(
     membership: {
       self,
       state: () => ring,
-      survey: async () => ({ down: [], isReady: true, differing: undefined, ...told.survey }),
-      join: async () => told.join ?? 'done',
-      down: async () => told.down ?? 'done',
-      callClaimant: async () => told.ask ?? { kind: 'done' },
+      survey: async () => ({ down: [], isReady: true, differing: undefined, ...responses.survey }),
+      join: async () => responses.join ?? 'done',
+      down: async () => responses.down ?? 'done',
+      callClaimant: async () => responses.ask ?? { kind: 'done' },
     },
     healing: {
       nowMs: () => Date.parse('2026-11-23T08:25:00Z'),
-      transfers: async () => told.transfers ?? new Map([[self, { active: [], waiting: [] }]]),
+      transfers: async () => responses.transfers ?? new Map([[self, { active: [], waiting: [] }]]),
       handoffSettings: async (change) => {
         const settings = { limit: 2, outbound: true, inbound: true, port: 18_099, ...change }
-        return new Map((told.limits ?? [self]).map((name) => [name, settings]))
+        return new Map((responses.limits ?? [self]).map((name) => [name, settings]))
       },
-      entropyReport: () => told.entropy ?? [],
+      entropyReport: () => responses.entropy ?? [],
       vnodeIdentities: () => new Map(),
     },
   }

@@ -22,42 +22,42 @@ export interface CraftedFile {
 /** @param total - the entry count declared in the end of central directory record. */
 export function craftedZip(files: readonly CraftedFile[], total: number = files.length): Buffer {
   const parts: Buffer[] = []
-  const places: number[] = []
+  const headerOffsets: number[] = []
   const directory: Buffer[] = []
   let offset = 0
   for (const file of files) {
-    const plain = bytesOf(file.bytes)
+    const plain = toBuffer(file.bytes)
     const packed = file.isPacked === true ? deflateRawSync(plain) : plain
-    const place = file.at === undefined ? offset : (places[file.at] ?? 0)
-    places.push(place)
-    const facts = factsOf(file, plain, packed)
+    const headerOffset = file.at === undefined ? offset : (headerOffsets[file.at] ?? 0)
+    headerOffsets.push(headerOffset)
+    const fields = buildHeaderFields(file, plain, packed)
     if (file.at === undefined) {
-      const header = Buffer.concat([Buffer.from('PK\u0003\u0004'), facts.common, facts.name])
+      const header = Buffer.concat([Buffer.from('PK\u0003\u0004'), fields.common, fields.name])
       parts.push(header, packed)
       offset += header.length + packed.length
     }
-    directory.push(directoryEntry(file, facts, place))
+    directory.push(directoryEntry(file, fields, headerOffset))
   }
-  const listed = Buffer.concat(directory)
+  const centralDirectory = Buffer.concat(directory)
   const end = Buffer.alloc(22)
   end.write('PK\u0005\u0006', 'latin1')
   end.writeUInt16LE(Math.min(total, 0xffff), 8)
   end.writeUInt16LE(Math.min(total, 0xffff), 10)
-  end.writeUInt32LE(listed.length, 12)
+  end.writeUInt32LE(centralDirectory.length, 12)
   end.writeUInt32LE(offset, 16)
   const isLarge = total > 0xffff
-  const end64 = isLarge ? largeEnd(total, listed.length, offset) : Buffer.alloc(0)
-  return Buffer.concat([...parts, listed, end64, end])
+  const end64 = isLarge ? buildZip64End(total, centralDirectory.length, offset) : Buffer.alloc(0)
+  return Buffer.concat([...parts, centralDirectory, end64, end])
 }
 
 /** Avoids a copy, because a zip bomb refers to the same bytes hundreds of times. */
-function bytesOf(bytes: Uint8Array | string): Buffer {
+function toBuffer(bytes: Uint8Array | string): Buffer {
   return typeof bytes === 'string'
     ? Buffer.from(bytes)
     : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
 }
 
-interface Facts {
+interface HeaderFields {
   readonly name: Buffer
   /** The fields shared by both headers, from "version needed" to "extra field length". */
   readonly common: Buffer
@@ -66,7 +66,7 @@ interface Facts {
   readonly plainBytes: number
 }
 
-function factsOf(file: CraftedFile, plain: Buffer, packed: Buffer): Facts {
+function buildHeaderFields(file: CraftedFile, plain: Buffer, packed: Buffer): HeaderFields {
   const name = Buffer.from(file.name)
   const isUtf8 = typeof file.name === 'string'
   const plainBytes = file.byteLength ?? plain.length
@@ -83,12 +83,12 @@ function factsOf(file: CraftedFile, plain: Buffer, packed: Buffer): Facts {
   return { name, common, extra, packedBytes: packed.length, plainBytes }
 }
 
-function directoryEntry(file: CraftedFile, facts: Facts, place: number): Buffer {
-  const { name, extra, packedBytes, plainBytes } = facts
-  const common = Buffer.from(facts.common)
+function directoryEntry(file: CraftedFile, fields: HeaderFields, headerOffset: number): Buffer {
+  const { name, extra, packedBytes, plainBytes } = fields
+  const common = Buffer.from(fields.common)
   const rest = Buffer.alloc(14)
   rest.writeUInt32LE(((file.mode ?? 0) << 16) >>> 0, 6)
-  rest.writeUInt32LE(place, 10)
+  rest.writeUInt32LE(headerOffset, 10)
   if (file.isZip64 === true) {
     common.writeUInt32LE(0xffff_ffff, 14)
     common.writeUInt32LE(0xffff_ffff, 18)
@@ -97,14 +97,14 @@ function directoryEntry(file: CraftedFile, facts: Facts, place: number): Buffer 
     extra.writeUInt16LE(24, 2)
     extra.writeBigUInt64LE(BigInt(plainBytes), 4)
     extra.writeBigUInt64LE(BigInt(packedBytes), 12)
-    extra.writeBigUInt64LE(BigInt(place), 20)
+    extra.writeBigUInt64LE(BigInt(headerOffset), 20)
   }
   common.writeUInt16LE(extra.length, 24)
   const madeByUnix = Buffer.from([20, 3])
   return Buffer.concat([Buffer.from('PK\u0001\u0002'), madeByUnix, common, rest, name, extra])
 }
 
-function largeEnd(total: number, listedBytes: number, offset: number): Buffer {
+function buildZip64End(total: number, listedBytes: number, offset: number): Buffer {
   const end = Buffer.alloc(56 + 20)
   end.write('PK\u0006\u0006', 'latin1')
   end.writeBigUInt64LE(44n, 4)

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { MapName, MappedObject } from '../../mapreduce/ringpost-mapreduce.ts'
-import { toldOf } from './mapreduce-cases.ts'
+import { buildPhaseArgs } from './mapreduce-cases.ts'
 import type { JsonValue } from '../../src/kernel/json.ts'
 
 const sources = [
@@ -16,19 +16,19 @@ const sources = [
 ].map((path) => fileURLToPath(new URL(path, import.meta.url)))
 
 /** Why Erlang tests must be skipped, or undefined if they can run. */
-export const whyNoErlang: string | undefined = missingPart()
+export const whyNoErlang: string | undefined = findMissingDependency()
 
-function missingPart(): string | undefined {
+function findMissingDependency(): string | undefined {
   const needed =
     'io:format("~p", [[M || M <- [mochijson2, crypto], code:which(M) =:= non_existing]]), halt().'
-  const asked = spawnSync('erl', ['-noshell', '-noinput', '-eval', needed], { encoding: 'utf8' })
-  if (asked.error !== undefined) return 'no Erlang on this machine (erlang-base)'
+  const probe = spawnSync('erl', ['-noshell', '-noinput', '-eval', needed], { encoding: 'utf8' })
+  if (probe.error !== undefined) return 'no Erlang on this machine (erlang-base)'
   if (spawnSync('erlc', ['-h']).error !== undefined) return 'no erlc on this machine (erlang-base)'
-  if (asked.stdout === '[]') return undefined
-  return `Erlang lacks ${asked.stdout} (erlang-mochiweb, erlang-crypto)`
+  if (probe.stdout === '[]') return undefined
+  return `Erlang lacks ${probe.stdout} (erlang-mochiweb, erlang-crypto)`
 }
 
-export type ErlangQuestion =
+export type ErlangCall =
   | {
       readonly function: MapName
       readonly object: MappedObject
@@ -38,7 +38,7 @@ export type ErlangQuestion =
 
 export interface ErlangJobs {
   /** Runs all calls in one VM. @returns the rows or `{failed}` for each call. */
-  readonly ask: (questions: readonly ErlangQuestion[]) => readonly JsonValue[]
+  readonly ask: (calls: readonly ErlangCall[]) => readonly JsonValue[]
   readonly close: () => void
 }
 
@@ -47,31 +47,31 @@ export function compileErlang(): ErlangJobs {
   const folder = mkdtempSync(join(tmpdir(), 'ringpost-erlang-'))
   execFileSync('erlc', ['-Wall', '-Werror', '-o', folder, ...sources])
   return {
-    ask: (questions) => {
-      const [asked, answered] = [join(folder, 'asked'), join(folder, 'answered')]
-      writeFileSync(asked, questions.map((question) => `${questionJson(question)}\n`).join(''))
+    ask: (calls) => {
+      const [inputFile, outputFile] = [join(folder, 'asked'), join(folder, 'answered')]
+      writeFileSync(inputFile, calls.map((call) => `${encodeCall(call)}\n`).join(''))
       execFileSync('erl', [
         ...['-noshell', '-noinput', '-pa', folder],
-        ...['-run', 'run_jobs', 'main', asked, answered],
+        ...['-run', 'run_jobs', 'main', inputFile, outputFile],
       ])
-      const lines = readFileSync(answered, 'utf8').trimEnd().split('\n')
+      const lines = readFileSync(outputFile, 'utf8').trimEnd().split('\n')
       return lines.map((line) => JSON.parse(line) as JsonValue)
     },
     close: () => rmSync(folder, { recursive: true }),
   }
 }
 
-function questionJson(question: ErlangQuestion): string {
-  if (question.function === 'reduce_rows') return JSON.stringify(question)
-  const { type, bucket, key, values } = question.object
+function encodeCall(call: ErlangCall): string {
+  if (call.function === 'reduce_rows') return JSON.stringify(call)
+  const { type, bucket, key, values } = call.object
   const stored = values?.map(({ value, isTombstone }) => ({
     base64: Buffer.from(value).toString('base64'),
     isTombstone,
   }))
   const object = { type, bucket, key, values: stored ?? null }
   return JSON.stringify({
-    function: question.function,
+    function: call.function,
     object,
-    ...(question.told ?? toldOf(question.object)),
+    ...(call.told ?? buildPhaseArgs(call.object)),
   })
 }

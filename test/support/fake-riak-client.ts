@@ -84,24 +84,24 @@ export interface FakeClient {
 
 /** @param hooks - optional callbacks for each new connection and each request. */
 export function fakeRiakClient(
-  react: {
+  hooks: {
     readonly connecting?: (connection: FakeConnection) => void
     readonly executing?: (connection: FakeConnection) => void
   } = {},
 ): FakeClient {
   const made: FakeConnection[] = []
-  class Made extends FakeConnection {
+  class TrackedConnection extends FakeConnection {
     constructor(options: ConnectionOptions) {
-      super(options, (connection) => react.executing?.(connection))
+      super(options, (connection) => hooks.executing?.(connection))
       made.push(this)
     }
 
     override connect(): void {
-      react.connecting?.(this)
+      hooks.connecting?.(this)
     }
   }
   return {
-    makeConnection: (options) => new Made(options),
+    makeConnection: (options) => new TrackedConnection(options),
     made,
     alive: () => made.filter((connection) => !connection.closed),
   }

@@ -4,7 +4,7 @@ import type { RiakNode } from '../../src/embedded/node/node.ts'
 import { RiakError, type BucketId } from '../../src/embedded/objects/requests.ts'
 import type { RiakObject } from '../../src/embedded/objects/riak-object.ts'
 
-function place(of: BucketId, key: Uint8Array): string {
+function objectId(of: BucketId, key: Uint8Array): string {
   return [of.type, of.bucket, key].map((part) => Buffer.from(part).toString('latin1')).join('/')
 }
 
@@ -15,7 +15,7 @@ export function fakeRiakNode(overrides: Partial<RiakNode> = {}): RiakNode {
     name: 'fake@127.0.0.1',
     version: '3.2.3',
     get: async (of, key) => {
-      const object = objects.get(place(of, key))
+      const object = objects.get(objectId(of, key))
       return object === undefined ? { kind: 'notfound' } : { kind: 'found', object }
     },
     put: async (of, key = Buffer.from(`made${++counter}`), content, options) => {
@@ -31,12 +31,13 @@ export function fakeRiakNode(overrides: Partial<RiakNode> = {}): RiakNode {
           },
         ],
       }
-      objects.set(place(of, key), object)
+      objects.set(objectId(of, key), object)
       const isReturned = options.returnBody === true || options.returnHead === true
       return { key, object: isReturned ? object : undefined }
     },
     update: () => Promise.reject(new RiakError('no data types here')),
-    delete: (of, key) => Promise.resolve(objects.delete(place(of, key)) ? 'deleted' : 'notfound'),
+    delete: (of, key) =>
+      Promise.resolve(objects.delete(objectId(of, key)) ? 'deleted' : 'notfound'),
     listKeys: async function* () {
       yield [Buffer.from('a'), Buffer.from('b')]
     },

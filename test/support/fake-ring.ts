@@ -39,11 +39,11 @@ export function fakeRing(size: number, nodes: readonly string[]): FakeRing {
 }
 
 /** Wraps a store so that it uses this ring. Keys of preflist requests are appended to `requestedKeys`. */
-export function onRing(riak: RiakKv, ring: FakeRing, asked: string[] = []): RiakKv {
+export function onRing(riak: RiakKv, ring: FakeRing, requestedKeys: string[] = []): RiakKv {
   const preflist: RiakKv['preflist'] = async (at) => {
     // Propagate any fault injected into the store.
     await riak.preflist(at)
-    asked.push(at.key)
+    requestedKeys.push(at.key)
     return ring.preflist(at.key)
   }
   const get: RiakKv['get'] = async (at, options) => {

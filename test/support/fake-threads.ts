@@ -6,7 +6,7 @@ export interface FakeThread {
   readonly posted: readonly unknown[]
   readonly isTerminated: boolean
   /** Emits a message from the worker. */
-  say(message: unknown): void
+  emit(message: unknown): void
   break(reason: string): void
 }
 
@@ -29,7 +29,7 @@ export function createFakeThreads(): FakeThreads {
         get isTerminated() {
           return isTerminated
         },
-        say: (message) => {
+        emit: (message) => {
           if (!isTerminated) receive(message)
         },
         break: (reason) => ended(reason),

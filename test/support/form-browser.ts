@@ -1,6 +1,6 @@
 /** An HTTP client that submits forms and stores cookies. It does not run scripts or follow redirects. */
 
-const ownSite = { 'sec-fetch-site': 'same-origin' }
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 
 export class FormBrowser {
   readonly #url: string
@@ -36,18 +36,18 @@ export class FormBrowser {
     fields: Readonly<Record<string, string>> | URLSearchParams | FormData,
   ): Promise<Response> {
     const body = fields instanceof FormData ? fields : new URLSearchParams(fields)
-    return this.#send(path, { method: 'POST', body, headers: ownSite })
+    return this.#send(path, { method: 'POST', body, headers: sameOrigin })
   }
 
   async #send(path: string, init: RequestInit): Promise<Response> {
     const cookie = [...this.#cookies].map(([name, value]) => `${name}=${value}`).join('; ')
-    const own = init.headers as Record<string, string> | undefined
-    const headers = { ...this.#headers, ...own, cookie }
-    const answer = await fetch(`${this.#url}${path}`, { ...init, headers, redirect: 'manual' })
-    for (const each of answer.headers.getSetCookie()) {
-      const [, name = '', value = ''] = /^([^=]+)=([^;]*)/.exec(each) ?? []
+    const requestHeaders = init.headers as Record<string, string> | undefined
+    const headers = { ...this.#headers, ...requestHeaders, cookie }
+    const response = await fetch(`${this.#url}${path}`, { ...init, headers, redirect: 'manual' })
+    for (const setCookie of response.headers.getSetCookie()) {
+      const [, name = '', value = ''] = /^([^=]+)=([^;]*)/.exec(setCookie) ?? []
       this.#cookies.set(name, value)
     }
-    return answer
+    return response
   }
 }

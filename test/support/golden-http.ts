@@ -6,9 +6,9 @@
 
 import { gunzipSync } from 'node:zlib'
 import { expect } from 'vitest'
-import { comparedWords } from './compared-words.ts'
+import { normaliseResponses } from './normalise-responses.ts'
 import type { CapturedHttp, HttpExchange } from './http-captures.ts'
-import type { HttpGot } from './http-exchange.ts'
+import type { HttpTestResponse } from './http-exchange.ts'
 
 const date = /^[A-Z][a-z]{2}, \d\d [A-Z][a-z]{2} \d{4} \d\d:\d\d:\d\d GMT$/
 const tag = /^"[0-9A-Za-z]{20,22}"$/
@@ -20,18 +20,23 @@ export class GoldenHttp {
 
   /** Returns the captured request with this run's vector clocks and ETags. */
   sendable(captured: HttpExchange): HttpExchange {
-    const known = (text: string): string => {
+    const substitute = (text: string): string => {
       for (const [theirs, ours] of this.learned) {
         if (text.includes(theirs)) return text.replace(theirs, ours)
       }
       return text
     }
-    const headers = captured.headers.map(([name, value]) => [name, known(value)] as const)
-    return { ...captured, target: known(captured.target), headers, body: known(captured.body) }
+    const headers = captured.headers.map(([name, value]) => [name, substitute(value)] as const)
+    return {
+      ...captured,
+      target: substitute(captured.target),
+      headers,
+      body: substitute(captured.body),
+    }
   }
 
   /** @returns Riak's response, so that the caller can compare bodies. */
-  compareHeads({ answer, method }: HttpExchange, ours: HttpGot): CapturedHttp {
+  compareHeads({ answer, method }: HttpExchange, ours: HttpTestResponse): CapturedHttp {
     expect(answer, 'the capture has a response').toBeDefined()
     const theirs = answer!
     expect(`${ours.status} ${ours.reason}`).toBe(`${theirs.status} ${theirs.reason}`)
@@ -67,17 +72,20 @@ export class GoldenHttp {
         this.learned.set(theirs, ours)
         return
       default:
-        expect(`${name}: ${shape(ours)}`).toBe(`${name}: ${shape(theirs)}`)
+        expect(`${name}: ${maskVariableParts(ours)}`).toBe(`${name}: ${maskVariableParts(theirs)}`)
     }
   }
 
-  compareBody(theirs: CapturedHttp, ours: HttpGot): void {
-    const isPacked = ours.header('Content-Encoding') === 'gzip'
-    const [theirText, ourText] = isPacked
+  compareBody(theirs: CapturedHttp, ours: HttpTestResponse): void {
+    const isGzipped = ours.header('Content-Encoding') === 'gzip'
+    const [theirText, ourText] = isGzipped
       ? [gunzipSync(Buffer.from(theirs.body, 'latin1')), gunzipSync(ours.bytes)].map(String)
       : [theirs.body, ours.body]
-    const words = comparedWords(shape(theirText!), shape(ourText!))
-    expect(words.ours).toBe(words.theirs)
+    const normalised = normaliseResponses(
+      maskVariableParts(theirText!),
+      maskVariableParts(ourText!),
+    )
+    expect(normalised.ours).toBe(normalised.theirs)
     this.#learnTags(theirText!, ourText!)
   }
 
@@ -93,7 +101,7 @@ export class GoldenHttp {
 }
 
 /** Masks generated keys, ETags, boundaries, dates and the details of JSON parse errors. */
-function shape(text: string): string {
+function maskVariableParts(text: string): string {
   return text
     .replace(/(Couldn't decode JSON: ).*/, '$1WHY')
     .replace(/[A-Z][a-z]{2}, \d\d [A-Z][a-z]{2} \d{4} \d\d:\d\d:\d\d GMT/g, 'DATE')
@@ -106,7 +114,7 @@ function shape(text: string): string {
 /** Compares the items of a plain, chunked or multipart list. Ignores one extra bucket on the captured node. */
 export function compareItems(theirs: string, ours: string): void {
   const items = (text: string): readonly string[] =>
-    shape(text)
+    maskVariableParts(text)
       .replace(/^--.*$/gm, '')
       .split(/[[\]]/)
       .filter((piece) => /^["{\d]/.test(piece) && !piece.startsWith('{"phase"'))

@@ -12,31 +12,31 @@ import { pbConnect, type Frame } from './pb-socket.ts'
 import { encodeBody } from './pb-messages.ts'
 
 /** Real Riak stops responding after these requests, so the ping check is skipped. */
-const deaf = new Set(['huge length'])
+const hangingCases = new Set(['huge length'])
 
 /** Sends a captured request, reads the responses and checks that the connection closes or stays usable as captured. */
-export async function askCaptured(
+export async function replayExchange(
   port: number,
   exchange: CapturedExchange,
 ): Promise<readonly Frame[]> {
   const socket = await pbConnect(port)
   socket.send(exchange.sent)
   if (exchange.isClosed) return socket.closed
-  const answers = await socket.read(exchange.answers.length)
-  if (!deaf.has(exchange.name)) {
+  const responses = await socket.read(exchange.answers.length)
+  if (!hangingCases.has(exchange.name)) {
     socket.send(Buffer.from('0000000101', 'hex'))
     const [pong] = await socket.read(1)
     expect(pong?.code).toBe(2)
   }
   socket.destroy()
-  return answers
+  return responses
 }
 
 /** @param of - selects the part of a vector clock to compare. Defaults to actor lengths and counters. */
 export function compareFrame(
   captured: CapturedExchange['answers'][number],
   ours: Frame,
-  of: ClockView = actorsOf,
+  of: ClockView = summariseActors,
 ): void {
   if (captured.code === 0) compareErrors(captured, ours)
   else if (captured.code === 10) compareContents('RpbGetResp', captured.body, ours.body, of)
@@ -55,7 +55,7 @@ function compareContents(
     // Re-encoding verifies that exactly the expected fields are present, in Riak's order.
     expect(encodeBody(name, message).toString('hex')).toBe(body.toString('hex'))
     return {
-      clock: viewed(message.vclock, of),
+      clock: viewClock(message.vclock, of),
       body: encodeBody(name, mask(message)).toString('hex'),
     }
   })
@@ -75,12 +75,14 @@ function mask(message: Message<'RpbGetResp'>): Message<'RpbGetResp'> {
 
 type ClockView = (clock: Vclock) => unknown
 
-const actorsOf: ClockView = (clock) => clock.map(({ actor, counter }) => [actor.length, counter])
+const summariseActors: ClockView = (clock) =>
+  clock.map(({ actor, counter }) => [actor.length, counter])
 
 /** Sums the counters of all actors. */
-export const writesOf: ClockView = (clock) => clock.reduce((sum, { counter }) => sum + counter, 0)
+export const countWrites: ClockView = (clock) =>
+  clock.reduce((sum, { counter }) => sum + counter, 0)
 
-function viewed(vclock: Uint8Array | undefined, of: ClockView): unknown {
+function viewClock(vclock: Uint8Array | undefined, of: ClockView): unknown {
   return vclock && of(decodeVclock(vclock))
 }
 
@@ -89,15 +91,15 @@ function viewed(vclock: Uint8Array | undefined, of: ClockView): unknown {
  * not leak local paths.
  */
 function compareErrors(captured: CapturedExchange['answers'][number], ours: Frame): void {
-  const whole = captured.length === captured.body.length + 1
-  if (whole) {
+  const isComplete = captured.length === captured.body.length + 1
+  if (isComplete) {
     expect(ours.body.toString('hex')).toBe(captured.body.toString('hex'))
     return
   }
-  const words = errorText(ours)
-  if (words.endsWith(':[]')) {
+  const message = errorText(ours)
+  if (message.endsWith(':[]')) {
     // For a crashed job, the embedded node omits Riak's stack trace.
-    expect(words.slice(0, -1)).toBe(capturedText(captured.body).slice(0, words.length - 1))
+    expect(message.slice(0, -1)).toBe(capturedText(captured.body).slice(0, message.length - 1))
     return
   }
   const [theirLines, ourLines] = [capturedText(captured.body), errorText(ours)].map((text) =>
@@ -107,8 +109,8 @@ function compareErrors(captured: CapturedExchange['answers'][number], ours: Fram
   const compared = last === -1 ? theirLines! : theirLines!.slice(0, last)
   expect(compared.length).toBeGreaterThan(1)
   for (const [at, line] of compared.entries()) {
-    const isCut = at === theirLines!.length - 1
-    expect(isCut ? ourLines![at]?.slice(0, line.length) : ourLines![at]).toBe(line)
+    const isTruncated = at === theirLines!.length - 1
+    expect(isTruncated ? ourLines![at]?.slice(0, line.length) : ourLines![at]).toBe(line)
   }
   expect(ourLines!.join('\n')).not.toMatch(/\.ts|node:|\/home|\/work|\/tmp/)
 }

@@ -17,10 +17,12 @@ import type { JsonValue } from '../../src/kernel/json.ts'
 export const goldenCases: number = mapCases.length
 
 /** Describes the cases that cannot be stored exactly as written. */
-export function storedOtherwise(): readonly string[] {
+export function describeAlteredCases(): readonly string[] {
   return mapCases.flatMap(({ name, object }) => {
-    const isHeavy = object.values?.some((each) => each.isTombstone && each.value.length > 0)
-    return isHeavy === true
+    const hasTombstoneValue = object.values?.some(
+      (each) => each.isTombstone && each.value.length > 0,
+    )
+    return hasTombstoneValue === true
       ? [`"${name}" is stored without its value, because Riak tombstones have none`]
       : []
   })
@@ -36,7 +38,7 @@ export interface GoldenCluster {
  * @param languages - the job languages that the cluster supports.
  * @param bucket - an otherwise unused bucket.
  */
-export function goldenRows(
+export function describeGoldenTable(
   name: string,
   open: () => Promise<GoldenCluster>,
   languages: readonly JobLanguage[],
@@ -53,21 +55,21 @@ export function goldenRows(
     }, 120_000)
     afterAll(() => cluster.close())
 
-    const asked = languages.flatMap((language) =>
+    const jobs = languages.flatMap((language) =>
       types.flatMap((type) => mapNames.map((map) => ({ language, type, map }))),
     )
-    test.each(asked)('$map over $type, as $language', async ({ language, type, map }) => {
+    test.each(jobs)('$map over $type, as $language', async ({ language, type, map }) => {
       const objects = cases.filter(
         (each) => each.type === type && (language === 'erlang' || isUtf8(each)),
       )
       const keys = objects.map(({ key }) => key)
-      const answer = await cluster.riak.mapReduce({
+      const results = await cluster.riak.mapReduce({
         inputs: jobInputs({ type, bucket }, keys),
         query: jobPhases(language, map, { type, bucket }),
       })
       const rows = objects.flatMap((object) => ringpostModule.map[map](object))
       const { reduce_rows } = ringpostModule.reduce
-      expect(reduce_rows(answer)).toEqual(reduce_rows(rows as readonly JsonValue[]))
+      expect(reduce_rows(results)).toEqual(reduce_rows(rows as readonly JsonValue[]))
     })
 
     test.runIf(languages.includes('javascript'))(
@@ -96,14 +98,14 @@ async function store(
   riak: RiakKv,
   { type, bucket, key, values = [] }: MappedObject,
 ): Promise<void> {
-  const place = { type, bucket, key }
+  const location = { type, bucket, key }
   const put = (value: Uint8Array): Promise<unknown> =>
-    riak.put(place, { value, contentType: 'application/json' }, { w: 'all', dw: 'all' })
+    riak.put(location, { value, contentType: 'application/json' }, { w: 'all', dw: 'all' })
   const deleted = values.filter(({ isTombstone }) => isTombstone)
   for (const { value } of deleted) await put(value)
-  const seen = deleted.length === 0 ? undefined : await riak.get(place)
+  const seen = deleted.length === 0 ? undefined : await riak.get(location)
   for (const { value, isTombstone } of values) if (!isTombstone) await put(value)
-  if (seen !== undefined) await riak.delete(place, { context: seen.context, rw: 'all' })
+  if (seen !== undefined) await riak.delete(location, { context: seen.context, rw: 'all' })
 }
 
 function isUtf8({ values = [] }: MappedObject): boolean {

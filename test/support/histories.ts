@@ -62,7 +62,7 @@ export function histories(steps = 14): fc.Arbitrary<History> {
     pick: fc.nat(1_000),
     edit: fc.nat(1_000),
   })
-  return fc.array(step, { maxLength: steps }).map(play)
+  return fc.array(step, { maxLength: steps }).map(runSteps)
 }
 
 export const rootFields: PostFields = {
@@ -74,7 +74,7 @@ export const rootFields: PostFields = {
   author: 'ana',
 }
 
-function play(steps: readonly Step[]): History {
+function runSteps(steps: readonly Step[]): History {
   const root = revisionOf(rootFields)
   const saved = new Map([[root.id, root]])
   const servers = Array.from({ length: serverCount }, () => newPost('post', root))
@@ -98,7 +98,7 @@ function save(value: PostValue, step: Step, index: number, saved: Map<string, Re
       ? [known[step.pick % known.length]!]
       : heads.filter((_id, at) => at === step.pick % heads.length || (step.pick >> at) % 2 === 0)
   const parents = ids.map((id) => saved.get(id)!)
-  const revision = revisionOf(edited(parents[0]!.fields, step.edit), parents, {
+  const revision = revisionOf(applyEdit(parents[0]!.fields, step.edit), parents, {
     author: `author ${step.server}`,
     // Wall clocks are skewed, and may be behind revisions that the server has already seen.
     nowMs: 1_000 + index * 10 - step.server * 25,
@@ -107,7 +107,7 @@ function save(value: PostValue, step: Step, index: number, saved: Map<string, Re
   return revision
 }
 
-function edited(fields: PostFields, edit: number): PostFields {
+function applyEdit(fields: PostFields, edit: number): PostFields {
   const lines = fields.body.split('\n')
   const at = edit % Math.max(1, lines.length - 1)
   switch (edit % 9) {
@@ -136,11 +136,11 @@ function edited(fields: PostFields, edit: number): PostFields {
 export function readBases(
   value: PostValue,
   saved: ReadonlyMap<string, Revision>,
-  can: (id: string) => boolean = () => true,
+  isReadable: (id: string) => boolean = () => true,
 ): ReadonlyMap<string, Revision> {
   const bases = new Map<string, Revision>()
   for (;;) {
-    const readable = neededBases(value, bases).filter((id) => can(id) && !bases.has(id))
+    const readable = neededBases(value, bases).filter((id) => isReadable(id) && !bases.has(id))
     if (readable.length === 0) return bases
     for (const id of readable) bases.set(id, saved.get(id)!)
   }

@@ -9,7 +9,7 @@ import type { WatchedBlog } from './watched-blog.ts'
 /** The slug of the post that contains the nth payload. */
 export const hostileSlug = (n: number): string => `hostile-${n}`
 
-const settingsOf = (payload: string): WatchedBlog['site_settings'] => ({
+const buildSettings = (payload: string): WatchedBlog['site_settings'] => ({
   title: payload,
   tagline: payload,
   about: payload,
@@ -56,7 +56,7 @@ const settingsOf = (payload: string): WatchedBlog['site_settings'] => ({
 
 /** Puts the nth payload in every site setting. */
 export function setHostileSettings(blog: WatchedBlog, n: number): void {
-  blog.site_settings = settingsOf(payloads[n] ?? '')
+  blog.site_settings = buildSettings(payloads[n] ?? '')
   blog.change({ kind: 'settings' })
 }
 

@@ -4,7 +4,7 @@
 
 import fc from 'fast-check'
 
-const blank = fc.constantFrom('', '', ' ', ' ', '  ', '\n', '&nbsp;', ' &nbsp;')
+const whitespace = fc.constantFrom('', '', ' ', ' ', '  ', '\n', '&nbsp;', ' &nbsp;')
 const word = fc.constantFrom(
   ...['Porto', 'and', 'é', 'x', '2', 'snake_case', '漢字', 'שלום', '🎉', '\u200b', "it's"],
   ...['(so)', '.', ',', '…', '“q”', '-', '#', '!', '*', '**', '_', '__', '~', '~~', '`', '|', '1.'],
@@ -23,9 +23,9 @@ const word = fc.constantFrom(
   ],
 )
 const words = fc
-  .array(fc.tuple(blank, word, blank), { minLength: 1, maxLength: 3 })
+  .array(fc.tuple(whitespace, word, whitespace), { minLength: 1, maxLength: 3 })
   .map((all) => all.flat().join(''))
-const lineNames = fc.constantFrom(
+const inlineTags = fc.constantFrom(
   ...['b', 'strong', 'i', 'em', 'span', 'code', 'sub', 'u', 's', 'del', 'small', 'mark', 'font'],
   ...['kbd', 'cite', 'tt', 'q', 'abbr', 'big'],
 )
@@ -35,9 +35,9 @@ export const { line, block } = fc.letrec<{ piece: string; line: string; block: s
   piece: fc.oneof(
     { maxDepth: 4, depthSize: 'small' },
     words,
-    blank,
+    whitespace,
     fc.constantFrom('<br>', '<br /> ', ' <br>', '<img src="a.png" alt="">', '<wbr>', '<b></b>'),
-    fc.tuple(lineNames, tie('line')).map(([name, inner]) => `<${name}>${inner}</${name}>`),
+    fc.tuple(inlineTags, tie('line')).map(([name, inner]) => `<${name}>${inner}</${name}>`),
     tie('line').map((inner) => `<a href="/to">${inner.replace(/<\/?a\b[^>]*>/g, '')}</a>`),
   ),
   line: fc.array(tie('piece'), { minLength: 1, maxLength: 4 }).map((all) => all.join('')),

@@ -25,14 +25,14 @@ export interface CapturedHttp {
 export function readHttpExchange(path: string, name: string): HttpExchange {
   const text = readCapture(`${path}/${name}`)
   const end = text.indexOf('\n')
-  const command = parseCurl(shellWords(text.slice(2, end)))
+  const command = parseCurl(splitShellArgs(text.slice(2, end)))
   // Some captures end with the request's duration.
-  const answer = text.slice(end + 1).replace(/\n# time_total=\S+\n?$/, '')
-  return { name, ...command, answer: parseAnswer(answer, command.method === 'HEAD') }
+  const response = text.slice(end + 1).replace(/\n# time_total=\S+\n?$/, '')
+  return { name, ...command, answer: parseResponse(response, command.method === 'HEAD') }
 }
 
 /** Splits arguments that are quoted or backslash-escaped as by `printf %q`. */
-function shellWords(line: string): readonly string[] {
+function splitShellArgs(line: string): readonly string[] {
   return [...line.trim().matchAll(/'([^']*)'|(?:\\.|\$'(?:\\.|[^'])*'|[^\s\\'])+/gs)].map(
     ([word, quoted]) => quoted ?? word.replace(/\\(.)/gs, '$1'),
   )
@@ -57,8 +57,8 @@ function parseCurl(words: readonly string[]): Omit<HttpExchange, 'name' | 'answe
       if (value === '') removed.add(name.toLowerCase())
       else headers.set(name.toLowerCase(), [name, value])
     } else if (word === '-u') {
-      const packed = Buffer.from(next).toString('base64')
-      headers.set('authorization', ['Authorization', `Basic ${packed}`])
+      const credentials = Buffer.from(next).toString('base64')
+      headers.set('authorization', ['Authorization', `Basic ${credentials}`])
     } else if (/^https?:/.test(word)) target = word.replace(/^https?:\/\/[^/]*/, '')
     if (['-X', '-d', '--data-binary', '-H', '-u'].includes(word)) at++
   }
@@ -66,11 +66,16 @@ function parseCurl(words: readonly string[]): Omit<HttpExchange, 'name' | 'answe
     headers.set('content-type', ['Content-Type', 'application/x-www-form-urlencoded'])
   }
   for (const name of removed) headers.delete(name)
-  const usual = body === undefined ? 'GET' : 'POST'
-  return { method: method ?? usual, target, headers: [...headers.values()], body: body ?? '' }
+  const defaultMethod = body === undefined ? 'GET' : 'POST'
+  return {
+    method: method ?? defaultMethod,
+    target,
+    headers: [...headers.values()],
+    body: body ?? '',
+  }
 }
 
-export function parseAnswer(text: string, isHead: boolean): CapturedHttp | undefined {
+export function parseResponse(text: string, isHead: boolean): CapturedHttp | undefined {
   const [head = '', ...rest] = text.replaceAll('\r\n', '\n').split('\n\n')
   const [status = '', ...lines] = head.split('\n')
   const found = /^HTTP\/1\.1 (\d{3}) (.*)$/.exec(status)
@@ -81,9 +86,9 @@ export function parseAnswer(text: string, isHead: boolean): CapturedHttp | undef
   })
   // Preserve the body's line endings, except for the final newline that the capture added.
   const start = /\r?\n\r?\n/.exec(text)
-  const whole = start === null ? '' : text.slice(start.index + start[0].length)
+  const rawBody = start === null ? '' : text.slice(start.index + start[0].length)
   const length = headers.find(([name]) => name.toLowerCase() === 'content-length')?.[1]
-  const isKnown = length !== undefined && rest.length > 0
-  const body = isKnown ? whole.slice(0, Number(length)) : whole.replace(/\n$/, '')
+  const hasLength = length !== undefined && rest.length > 0
+  const body = hasLength ? rawBody.slice(0, Number(length)) : rawBody.replace(/\n$/, '')
   return { status: Number(found[1]), reason: found[2] ?? '', headers, body: isHead ? '' : body }
 }

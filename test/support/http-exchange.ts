@@ -4,7 +4,7 @@ import { request } from 'node:http'
 import { request as secureRequest } from 'node:https'
 import type { CapturedHttp } from './http-captures.ts'
 
-export interface HttpSent {
+export interface HttpTestRequest {
   readonly method?: string
   readonly target: string
   readonly headers?: readonly (readonly [name: string, value: string])[]
@@ -13,39 +13,40 @@ export interface HttpSent {
   readonly ca?: string
 }
 
-export interface HttpGot extends CapturedHttp {
+export interface HttpTestResponse extends CapturedHttp {
   readonly bytes: Buffer
   /** Looks up a header case-insensitively. */
   readonly header: (name: string) => string | undefined
 }
 
 /** Sends one request on a new connection. */
-export function exchange(port: number, sent: HttpSent): Promise<HttpGot> {
+export function exchange(port: number, options: HttpTestRequest): Promise<HttpTestResponse> {
   return new Promise((resolve, reject) => {
-    const headers = (sent.headers ?? []).flat()
-    const isNamed = headers.some((name, at) => at % 2 === 0 && name.toLowerCase() === 'host')
-    const body = typeof sent.body === 'string' ? Buffer.from(sent.body, 'latin1') : sent.body
+    const headers = (options.headers ?? []).flat()
+    const hasHost = headers.some((name, at) => at % 2 === 0 && name.toLowerCase() === 'host')
+    const body =
+      typeof options.body === 'string' ? Buffer.from(options.body, 'latin1') : options.body
     const hasLength = headers.some((name) => /^(content-length|transfer-encoding)$/i.test(name))
-    const outgoing = (sent.ca === undefined ? request : secureRequest)({
-      ...(sent.ca !== undefined && { ca: sent.ca }),
+    const outgoing = (options.ca === undefined ? request : secureRequest)({
+      ...(options.ca !== undefined && { ca: options.ca }),
       host: '127.0.0.1',
       port,
       agent: false,
-      method: sent.method ?? 'GET',
-      path: sent.target,
+      method: options.method ?? 'GET',
+      path: options.target,
       headers: [
-        ...(isNamed ? [] : ['Host', `127.0.0.1:${port}`]),
+        ...(hasHost ? [] : ['Host', `127.0.0.1:${port}`]),
         ...headers,
         ...(body === undefined || hasLength ? [] : ['Content-Length', String(body.length)]),
       ],
     })
     outgoing.on('error', reject)
     outgoing.on('response', (incoming) => {
-      const pieces: Buffer[] = []
+      const chunks: Buffer[] = []
       incoming.on('error', reject)
-      incoming.on('data', (piece: Buffer) => pieces.push(piece))
+      incoming.on('data', (chunk: Buffer) => chunks.push(chunk))
       incoming.on('end', () => {
-        const bytes = Buffer.concat(pieces)
+        const bytes = Buffer.concat(chunks)
         const raw = incoming.rawHeaders
         const fields = raw.flatMap((name, at): (readonly [string, string])[] =>
           at % 2 === 0 ? [[name, raw[at + 1] ?? '']] : [],

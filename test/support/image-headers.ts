@@ -15,7 +15,7 @@ export const webp = Buffer.from(
   'hex',
 )
 /** The header of an 8 × 4 JPEG with an EXIF rotation of 90°. */
-export const turnedJpeg = Buffer.from(
+export const rotatedJpeg = Buffer.from(
   'ffd8' +
     'ffe1002245786966000049492a000800000001001201030001000000060000000000' +
     '0000' +

@@ -14,18 +14,18 @@ import { blogOn, memoryRiak } from './open-blog.ts'
 import { realClock } from './real-clock.ts'
 
 /** Gives each test an empty folder and an empty blog. */
-export function emptyForEach(begin: (root: string, blog: Blog) => void): void {
-  let end = (): Promise<void> => Promise.resolve()
+export function emptyForEach(onSetup: (root: string, blog: Blog) => void): void {
+  let cleanUp = (): Promise<void> => Promise.resolve()
   beforeEach(async () => {
     const root = mkdtempSync(join(tmpdir(), 'ringpost-import-'))
     const blog = await blogOn(memoryRiak())
-    end = async () => {
+    cleanUp = async () => {
       await blog.stop()
       rmSync(root, { recursive: true, force: true })
     }
-    begin(root, blog)
+    onSetup(root, blog)
   })
-  afterEach(() => end())
+  afterEach(() => cleanUp())
 }
 
 export function writeInto(
@@ -39,14 +39,14 @@ export function writeInto(
 }
 
 /** @param messages - collects each failure reason and the kind of each note. */
-export function hears(said: string[] = []): ImportListener {
-  const nothing = (): void => undefined
+export function recordingListener(messages: string[] = []): ImportListener {
+  const ignore = (): void => undefined
   return {
-    read: nothing,
-    found: nothing,
-    failed: (origin, reason) => said.push(`${origin}: ${reason}`),
-    noted: (_origin, { kind }) => said.push(kind),
-    done: nothing,
+    read: ignore,
+    found: ignore,
+    failed: (origin, reason) => messages.push(`${origin}: ${reason}`),
+    noted: (_origin, { kind }) => messages.push(kind),
+    done: ignore,
   }
 }
 
@@ -54,10 +54,15 @@ export function hears(said: string[] = []): ImportListener {
 export async function importFrom(
   source: ImportSource,
   blog: Blog,
-  more: Partial<ImportOptions> = {},
+  overrides: Partial<ImportOptions> = {},
 ): Promise<ImportReport> {
   try {
-    const report = await importAll(source, { blog, clock: realClock(), listener: hears(), ...more })
+    const report = await importAll(source, {
+      blog,
+      clock: realClock(),
+      listener: recordingListener(),
+      ...overrides,
+    })
     await blog.settle()
     return report
   } finally {
@@ -69,10 +74,14 @@ export async function importFrom(
  * Imports like `ringpost import`. @param messages - see `recordingListener`. @returns the summary line that the command
  * prints.
  */
-export async function importInto(blog: Blog, path: string, said?: string[]): Promise<string> {
+export async function importInto(blog: Blog, path: string, messages?: string[]): Promise<string> {
   const options = { format: undefined, html: 'markdown', media: undefined } as const
   const opened = await openImport(path, options)
-  const report = await opened.run({ blog, clock: realClock(), listener: hears(said) })
+  const report = await opened.run({
+    blog,
+    clock: realClock(),
+    listener: recordingListener(messages),
+  })
   await opened.close()
   await blog.settle()
   return counts(report)

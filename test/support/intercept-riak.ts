@@ -20,13 +20,13 @@ export interface Hooks {
 }
 
 export function interceptRiak(riak: RiakKv, hooks: Hooks): RiakKv {
-  const patience = hooks.timeoutMs === undefined ? {} : { timeoutMs: hooks.timeoutMs }
+  const timeout = hooks.timeoutMs === undefined ? {} : { timeoutMs: hooks.timeoutMs }
   return new Proxy(riak, {
     get(target, name) {
       if (name === 'put') {
         const put: RiakKv['put'] = async (at, content, options) => {
           await hooks.beforePut?.(at, content)
-          const stored = await target.put(at, content, { ...options, ...patience })
+          const stored = await target.put(at, content, { ...options, ...timeout })
           await hooks.afterPut?.(at)
           return stored
         }
@@ -35,7 +35,7 @@ export function interceptRiak(riak: RiakKv, hooks: Hooks): RiakKv {
       if (name === 'get') {
         const get: RiakKv['get'] = async (at, options) => {
           await hooks.beforeGet?.(at)
-          return hooks.lateGet?.(at) ?? target.get(at, { ...options, ...patience })
+          return hooks.lateGet?.(at) ?? target.get(at, { ...options, ...timeout })
         }
         return get
       }
@@ -62,10 +62,10 @@ export function barrier(count: number): () => Promise<void> {
   const opened = new Promise<void>((resolve) => {
     open = resolve
   })
-  let come = 0
+  let arrived = 0
   return () => {
-    come++
-    if (come >= count) open()
+    arrived++
+    if (arrived >= count) open()
     return opened
   }
 }

@@ -36,7 +36,7 @@ export async function runJob(
 }
 
 /** @throws if the job succeeds. */
-export async function failureOf(node: RiakNode, job: JobInJson): Promise<JobFailure> {
+export async function runFailingJob(node: RiakNode, job: JobInJson): Promise<JobFailure> {
   try {
     await runJob(node, job)
   } catch (error) {
@@ -47,7 +47,7 @@ export async function failureOf(node: RiakNode, job: JobInJson): Promise<JobFail
 }
 
 /** Returns the JSON details that a client receives for a failed phase. */
-export function toldOf(failure: JobFailure): Readonly<Record<string, unknown>> {
+export function parseFailureDetails(failure: JobFailure): Readonly<Record<string, unknown>> {
   if (failure.kind !== 'phase') throw new Error(`expected a phase failure, got ${failure.kind}`)
   return JSON.parse(writeJson(failure.details)) as Record<string, unknown>
 }

@@ -26,10 +26,10 @@ import { bucketId, bytes, text, withType } from './open-embedded.ts'
 import { realClock } from './real-clock.ts'
 
 /** Ten times the duration seen on a busy machine. */
-export const patiently = { timeout: 20_000, interval: 20 }
-const atLab = (name: string): string => `${name}@lab`
-const quiet = { write: () => undefined }
-const hurried: ClusterTimers = {
+export const waitOptions = { timeout: 20_000, interval: 20 }
+const toNodeName = (name: string): string => `${name}@lab`
+const silentLog = { write: () => undefined }
+const fastTimers: ClusterTimers = {
   ...laboratoryTimers,
   handoffTickMs: 50,
   vnodeInactivityMs: 200,
@@ -69,28 +69,29 @@ export class LabCluster {
   readonly members: LabMember[] = []
   readonly options: LabOptions
   /** Wall clock skew by node name. Tests may change it at any time. */
-  readonly wrongByMs = new Map<string, number>()
+  readonly clockSkewMs = new Map<string, number>()
   /** Nodes that were notified of their removal from the cluster. */
   readonly removed: string[] = []
   #ring: Ring | undefined
   #next: Ring | undefined
   /** Partitions whose data has reached the new owner, even if the ring does not show it yet. See `reown`. */
   readonly arrived: Set<number> = new Set()
-  #isHesitant = false
+  #defersRingChange = false
   /** The number of handoff ticks by node. */
   readonly ticks: Map<string, number> = new Map()
   #timers: ClusterTimers
   readonly #network = memoryNetwork()
-  readonly #away = new Set<number>()
+  readonly #stopped = new Set<number>()
   /** Pending shutdowns of killed nodes. */
-  readonly #ending: Promise<unknown>[] = []
+  readonly #shutdowns: Promise<unknown>[] = []
   #starts = 0
 
   private constructor(options: LabOptions) {
     this.options = options
     this.names =
-      options.names ?? ['a', 'b', 'c', 'd', 'e', 'f', 'g'].slice(0, options.nodes ?? 5).map(atLab)
-    this.#timers = { ...hurried, ...options.timers }
+      options.names ??
+      ['a', 'b', 'c', 'd', 'e', 'f', 'g'].slice(0, options.nodes ?? 5).map(toNodeName)
+    this.#timers = { ...fastTimers, ...options.timers }
   }
 
   /** Starts a cluster whose ring the test changes with `reown`. */
@@ -125,7 +126,7 @@ export class LabCluster {
     await vi.waitFor(async () => {
       expect(await node.bucketTypes.activate('t')).toEqual({ kind: 'done' })
       for (const { node: member } of this.#joined()) member.buckets.props(labBucket)
-    }, patiently)
+    }, waitOptions)
   }
 
   async #startAll(): Promise<void> {
@@ -134,9 +135,9 @@ export class LabCluster {
 
   async #start(self: string, disk: LabDisk): Promise<LabMember> {
     const real = realClock()
-    const nowMs = (): number => real.nowMs() + (this.wrongByMs.get(self) ?? 0)
+    const nowMs = (): number => real.nowMs() + (this.clockSkewMs.get(self) ?? 0)
     const clock = { ...real, nowMs }
-    const shared = { clock, random: seededRandom(++this.#starts), log: quiet }
+    const shared = { clock, random: seededRandom(++this.#starts), log: silentLog }
     const timers = this.#timers
     const peers = await openPeers({
       ...shared,
@@ -167,7 +168,7 @@ export class LabCluster {
       ring: () => this.ring(),
       transfers: () => {
         this.ticks.set(self, (this.ticks.get(self) ?? 0) + 1)
-        return this.#transfersOf(self)
+        return this.#pendingTransfers(self)
       },
       isComing: (partition: number) =>
         this.#next?.owners[partition] === self && this.ring().owners[partition] !== self,
@@ -198,7 +199,7 @@ export class LabCluster {
         const seen = this.names.filter((name) => peers.isServing(name) && !others.includes(name))
         expect(seen).toEqual(up.filter((name) => !cut.includes(name)))
       }
-    }, patiently)
+    }, waitOptions)
   }
 
   at(n: number): LabMember {
@@ -208,7 +209,7 @@ export class LabCluster {
   }
 
   running(): readonly LabMember[] {
-    return this.members.filter((_, n) => !this.#away.has(n))
+    return this.members.filter((_, n) => !this.#stopped.has(n))
   }
 
   /** The ring as seen by the first running node. */
@@ -233,11 +234,11 @@ export class LabCluster {
     const { membership } = this.at(n).node
     let plan: Plan | undefined
     await vi.waitFor(async () => {
-      const answer = await membership.callClaimant({ op: 'plan' })
-      if (answer.kind !== 'planned') throw new Error('not planned')
-      plan = answer.plan
+      const response = await membership.callClaimant({ op: 'plan' })
+      if (response.kind !== 'planned') throw new Error('not planned')
+      plan = response.plan
       expect(await membership.callClaimant({ op: 'commit' })).toEqual({ kind: 'done' })
-    }, patiently)
+    }, waitOptions)
     if (plan === undefined) throw new Error('not planned')
     return plan
   }
@@ -271,7 +272,7 @@ export class LabCluster {
   /** Stops a node gracefully, letting requests in flight finish. */
   async stop(n: number): Promise<void> {
     const { node, peers } = this.at(n)
-    this.#away.add(n)
+    this.#stopped.add(n)
     await node.stop()
     await peers.close()
     await this.linked()
@@ -280,17 +281,17 @@ export class LabCluster {
   /** Simulates `kill -9`: only data already on disk survives. */
   async kill(n: number): Promise<void> {
     const { node, peers, disk } = this.at(n)
-    this.#away.add(n)
-    disk.takeOut()
+    this.#stopped.add(n)
+    disk.detach()
     await peers.close()
-    this.#ending.push(node.stop().catch(() => undefined))
+    this.#shutdowns.push(node.stop().catch(() => undefined))
     await this.linked()
   }
 
   /** @param disk - defaults to the node's previous disk. */
   async start(n: number, disk: LabDisk = new LabDisk(this.at(n).disk)): Promise<void> {
     this.members[n] = await this.#start(this.names[n] ?? '', disk)
-    this.#away.delete(n)
+    this.#stopped.delete(n)
     // Nodes do not gossip metadata when the test controls the ring, so create the type here.
     if (this.#ring !== undefined) await withType(this.at(n).node, 't', this.options.props)
     await this.linked()
@@ -300,14 +301,14 @@ export class LabCluster {
   async restart(timers: Partial<ClusterTimers>): Promise<void> {
     this.#timers = { ...this.#timers, ...timers }
     for (const n of this.names.keys()) {
-      if (!this.#away.has(n)) await this.stop(n)
+      if (!this.#stopped.has(n)) await this.stop(n)
       await this.start(n)
     }
   }
 
   /** Restarts a node with an empty disk. */
   async lose(n: number): Promise<void> {
-    if (!this.#away.has(n)) await this.stop(n)
+    if (!this.#stopped.has(n)) await this.stop(n)
     await this.start(n, new LabDisk())
   }
 
@@ -315,17 +316,17 @@ export class LabCluster {
    * Reassigns each partition once its data has been transferred. @param defersRingChange - leaves the ring unchanged
    * until `settle`.
    */
-  reown(owners: readonly string[], isHesitant = false): void {
+  reown(owners: readonly string[], defersRingChange = false): void {
     this.#next = claimFresh(64, owners)
-    this.#isHesitant = isHesitant
+    this.#defersRingChange = defersRingChange
   }
 
   settle(): void {
-    this.#isHesitant = false
+    this.#defersRingChange = false
     for (const partition of this.arrived) this.#transferred(partition)
   }
 
-  #transfersOf(self: string): readonly { readonly partition: number; readonly to: string }[] {
+  #pendingTransfers(self: string): readonly { readonly partition: number; readonly to: string }[] {
     const { owners } = this.ring()
     const next = this.#next?.owners ?? owners
     return owners.flatMap((owner, partition) => {
@@ -336,7 +337,7 @@ export class LabCluster {
 
   #transferred(partition: number): void {
     this.arrived.add(partition)
-    if (this.#isHesitant) return
+    if (this.#defersRingChange) return
     const to = this.#next?.owners[partition]
     if (to === undefined) return
     const { owners, claimant } = this.ring()
@@ -354,9 +355,9 @@ export class LabCluster {
     for (const { peers, disk } of this.running()) {
       for (let partition = 0; partition < 64; partition++) {
         const at = objectKey(partition, { ...labBucket, key: bytes(key) })
-        const bytesOf = await disk.kept.get(at)
-        if (bytesOf === undefined) continue
-        const texts = decodeObject(bytesOf).values.map(({ value }) => text(value))
+        const stored = await disk.kept.get(at)
+        if (stored === undefined) continue
+        const texts = decodeObject(stored).values.map(({ value }) => text(value))
         found.push({ node: peers.self, partition, texts: texts.toSorted() })
       }
     }
@@ -379,6 +380,6 @@ export class LabCluster {
       await node.stop()
       await peers.close()
     }
-    await Promise.all(this.#ending)
+    await Promise.all(this.#shutdowns)
   }
 }

@@ -13,7 +13,7 @@ import type { Disk, DiskChange, DiskRange } from '../../src/kernel/ports.ts'
 import { MemoryDisk } from '../../src/runtime/memory-disk.ts'
 
 /** An object as stored in one partition. */
-export interface HeldObject {
+export interface StoredReplica {
   readonly partition: number
   readonly at: Bkey
   readonly bytes: Uint8Array
@@ -25,24 +25,26 @@ const indexes = Buffer.from('i')
 export class LabDisk implements Disk {
   readonly kept: MemoryDisk
   /** The `partition/key` of each object that was overwritten by a non-descendant. */
-  readonly setBack: string[]
+  readonly clockRegressions: string[]
   /** Scans wait for this promise, to simulate a slow start. */
   ready: Promise<void> = Promise.resolve()
-  #isOut = false
+  #isDetached = false
   #isFull = false
-  #crash: { left: number; readonly cut: 'before' | 'after'; readonly told: () => void } | undefined
+  #crash:
+    | { left: number; readonly cut: 'before' | 'after'; readonly onCrash: () => void }
+    | undefined
   /** While set, all operations wait for this promise. */
   #stall: Promise<void> | undefined
 
   /** @param from - the disk of the node's previous run. */
   constructor(from?: LabDisk) {
     this.kept = from?.kept ?? new MemoryDisk()
-    this.setBack = from?.setBack ?? []
+    this.clockRegressions = from?.clockRegressions ?? []
   }
 
   /** Simulates a crash: further reads and writes fail. */
-  takeOut(): void {
-    this.#isOut = true
+  detach(): void {
+    this.#isDetached = true
   }
 
   /**
@@ -50,18 +52,18 @@ export class LabDisk implements Disk {
    * callback.
    */
   crashAt(count: number, cut: 'before' | 'after', told: () => void): void {
-    this.#crash = { left: count, cut, told }
+    this.#crash = { left: count, cut, onCrash: told }
   }
 
   /** Blocks all operations until the returned function is called. */
   stall(): () => void {
-    let goOn = (): void => undefined
+    let resume = (): void => undefined
     this.#stall = new Promise((resolve) => {
-      goOn = resolve
+      resume = resolve
     })
     return () => {
       this.#stall = undefined
-      goOn()
+      resume()
     }
   }
 
@@ -72,24 +74,24 @@ export class LabDisk implements Disk {
 
   get(key: Uint8Array): Promise<Uint8Array | undefined> {
     if (this.#stall) return this.#stall.then(() => this.get(key))
-    return this.#isOut ? gone() : this.kept.get(key)
+    return this.#isDetached ? rejectDetached() : this.kept.get(key)
   }
 
   getMany(keys: readonly Uint8Array[]): Promise<readonly (Uint8Array | undefined)[]> {
     if (this.#stall) return this.#stall.then(() => this.getMany(keys))
-    return this.#isOut ? gone() : this.kept.getMany(keys)
+    return this.#isDetached ? rejectDetached() : this.kept.getMany(keys)
   }
 
   write(changes: readonly DiskChange[]): Promise<void> {
     if (this.#stall) return this.#stall.then(() => this.write(changes))
-    if (this.#isOut) return gone()
+    if (this.#isDetached) return rejectDetached()
     if (this.#isFull) return Promise.reject(new Error('ENOSPC: no space left on device, write'))
     const puts = changes.filter((change) => change.kind === 'put' && change.key[0] === objects[0])
     const replaced = this.kept.getMany(puts.map(({ key }) => key))
     const crash = this.#crash
     if (crash !== undefined && --crash.left === 0) {
-      this.takeOut()
-      crash.told()
+      this.detach()
+      crash.onCrash()
       if (crash.cut === 'before') return never
       return this.kept.write(changes).then(() => never)
     }
@@ -103,10 +105,10 @@ export class LabDisk implements Disk {
 
   #compare(before: Uint8Array, change: DiskChange | undefined): void {
     if (change?.kind !== 'put') return
-    const [old, now] = [readable(before), readable(change.value)]
+    const [old, now] = [tryDecode(before), tryDecode(change.value)]
     if (old === undefined || (now !== undefined && descends(now.vclock, old.vclock))) return
-    const { partition, at } = placeOf(change.key)
-    this.setBack.push(`${partition}/${Buffer.from(at.key).toString()}`)
+    const { partition, at } = parseObjectKey(change.key)
+    this.clockRegressions.push(`${partition}/${Buffer.from(at.key).toString()}`)
   }
 
   async *scan(
@@ -118,16 +120,16 @@ export class LabDisk implements Disk {
   }
 
   close(): Promise<void> {
-    this.takeOut()
+    this.detach()
     return Promise.resolve()
   }
 
-  async objects(): Promise<readonly HeldObject[]> {
-    const held: HeldObject[] = []
+  async objects(): Promise<readonly StoredReplica[]> {
+    const replicas: StoredReplica[] = []
     for await (const [key, bytes] of this.kept.scan({ gte: objects, lt: afterPrefix(objects) })) {
-      held.push({ ...placeOf(key), bytes })
+      replicas.push({ ...parseObjectKey(key), bytes })
     }
-    return held
+    return replicas
   }
 
   /** The keys of all index entries, as hexadecimal text. */
@@ -140,14 +142,14 @@ export class LabDisk implements Disk {
   }
 }
 
-function placeOf(key: Uint8Array): { readonly partition: number; readonly at: Bkey } {
+function parseObjectKey(key: Uint8Array): { readonly partition: number; readonly at: Bkey } {
   const reader = new KeyReader(key)
   const at = { type: reader.part(), bucket: reader.part(), key: reader.rest() }
   return { partition: Buffer.from(key).readUInt16BE(1), at }
 }
 
 /** Returns undefined for an object that a test has corrupted. */
-function readable(bytes: Uint8Array): RiakObject | undefined {
+function tryDecode(bytes: Uint8Array): RiakObject | undefined {
   try {
     return decodeObject(bytes)
   } catch {
@@ -157,6 +159,6 @@ function readable(bytes: Uint8Array): RiakObject | undefined {
 
 const never = new Promise<never>(() => undefined)
 
-function gone(): Promise<never> {
+function rejectDetached(): Promise<never> {
   return Promise.reject(new OperationError('BLOG_UNAVAILABLE', 'the disk was taken out'))
 }

@@ -14,7 +14,7 @@ import { labBucket, type LabCluster } from './lab-cluster.ts'
 import { bytes, text } from './open-embedded.ts'
 
 /** The result of a read, used as the causal context of a write. */
-export interface Seen {
+export interface ReadContext {
   readonly texts: readonly string[]
   readonly vclock: Uint8Array | undefined
 }
@@ -28,7 +28,7 @@ export interface Attempt {
   acknowledged: RiakObject | undefined
 }
 
-const nothingSeen: Seen = { texts: [], vclock: undefined }
+const emptyContext: ReadContext = { texts: [], vclock: undefined }
 
 export class LabHistory {
   readonly attempts: Attempt[] = []
@@ -38,9 +38,9 @@ export class LabHistory {
     this.#cluster = cluster
   }
 
-  async read(n: number, key: string, options: NodeGetOptions = {}): Promise<Seen> {
+  async read(n: number, key: string, options: NodeGetOptions = {}): Promise<ReadContext> {
     const found = await this.#cluster.at(n).node.get(labBucket, bytes(key), options)
-    if (found.kind === 'notfound') return nothingSeen
+    if (found.kind === 'notfound') return emptyContext
     const { values, vclock } = found.object
     const live = values.filter(({ isTombstone }) => !isTombstone)
     return { texts: live.map(({ value }) => text(value)), vclock: encodeVclock(vclock) }
@@ -55,26 +55,31 @@ export class LabHistory {
     n: number,
     key: string,
     value: string,
-    over: Seen = nothingSeen,
+    over: ReadContext = emptyContext,
     options: NodePutOptions & Pick<ObjectContent, 'indexes'> = {},
   ): Promise<void> {
-    const { indexes = [], ...how } = options
+    const { indexes = [], ...putOptions } = options
     const attempt = this.#attempt(key, value, over)
     const context = over.vclock === undefined ? {} : { vclock: over.vclock }
     const content = { value: bytes(value), indexes }
     const { node } = this.#cluster.at(n)
-    const all = { returnBody: true, ...context, ...how }
+    const all = { returnBody: true, ...context, ...putOptions }
     attempt.acknowledged = (await node.put(labBucket, bytes(key), content, all)).object
   }
 
   /** @throws RiakError */
-  async delete(n: number, key: string, over: Seen, options: NodeDeleteOptions = {}): Promise<void> {
+  async delete(
+    n: number,
+    key: string,
+    over: ReadContext,
+    options: NodeDeleteOptions = {},
+  ): Promise<void> {
     this.#attempt(key, undefined, over)
     const context = over.vclock === undefined ? {} : { vclock: over.vclock }
     await this.#cluster.at(n).node.delete(labBucket, bytes(key), { ...context, ...options })
   }
 
-  #attempt(key: string, written: string | undefined, over: Seen): Attempt {
+  #attempt(key: string, written: string | undefined, over: ReadContext): Attempt {
     const attempt = { key, text: written, replaces: over.texts, acknowledged: undefined }
     this.attempts.push(attempt)
     return attempt

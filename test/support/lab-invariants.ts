@@ -8,8 +8,8 @@ import { collectIndexTerms } from '../../src/embedded/objects/index-entries.ts'
 import { decodeObject } from '../../src/embedded/objects/object-codec.ts'
 import { isDeleted } from '../../src/embedded/objects/riak-object.ts'
 import type { ObjectValue, RiakObject } from '../../src/embedded/objects/riak-object.ts'
-import { patiently, type LabCluster, type LabMember } from './lab-cluster.ts'
-import type { HeldObject, LabDisk } from './lab-disk.ts'
+import { waitOptions, type LabCluster, type LabMember } from './lab-cluster.ts'
+import type { StoredReplica, LabDisk } from './lab-disk.ts'
 import type { Attempt, LabHistory } from './lab-history.ts'
 import { text } from './open-embedded.ts'
 
@@ -22,18 +22,18 @@ import { text } from './open-embedded.ts'
 export async function expectInvariants(
   cluster: LabCluster,
   history?: LabHistory,
-  patience: typeof patiently = patiently,
+  wait: typeof waitOptions = waitOptions,
 ): Promise<void> {
   await vi.waitFor(async () => {
     expectOneRing(cluster)
-    expectNothingMoves(cluster)
+    expectNoHandoff(cluster)
     await expectEqualReplicas(cluster)
-  }, patience)
+  }, wait)
   if (history !== undefined) await expectHistory(cluster, history)
   if (cluster.options.deleteMode !== 'keep') await expectReaped(cluster)
   for (const { disk, peers } of cluster.running()) await expectIndexes(peers.self, disk)
-  await expectNothingToHeal(cluster)
-  const setBack = cluster.running().flatMap(({ disk }) => disk.setBack)
+  await expectNoRepairs(cluster)
+  const setBack = cluster.running().flatMap(({ disk }) => disk.clockRegressions)
   expect(setBack, 'replicas whose vector clock regressed').toEqual([])
 }
 
@@ -44,7 +44,7 @@ function expectOneRing(cluster: LabCluster): void {
   expect(owners.filter((owner) => !members.includes(owner))).toEqual([])
 }
 
-function expectNothingMoves(cluster: LabCluster): void {
+function expectNoHandoff(cluster: LabCluster): void {
   for (const { node } of cluster.running()) {
     expect(node.healing.handoffReport()).toEqual({ active: [], waiting: [] })
     expect(node.membership.transfers()).toEqual([])
@@ -53,58 +53,62 @@ function expectNothingMoves(cluster: LabCluster): void {
 
 /** All N primaries of a key store identical bytes, and no other vnode stores it. */
 async function expectEqualReplicas(cluster: LabCluster): Promise<void> {
-  for (const [name, copies] of await copiesOf(cluster)) {
-    const [first] = copies
+  for (const [name, replicas] of await collectReplicas(cluster)) {
+    const [first] = replicas
     if (first === undefined) continue
     const { node } = first.member
-    const home = node.preflist(first.at, first.at.key).map((entry) => placeName(entry))
-    const found = copies.map(({ member, partition }) =>
-      placeName({ node: member.peers.self, partition }),
+    const primaries = node.preflist(first.at, first.at.key).map((entry) => vnodeName(entry))
+    const found = replicas.map(({ member, partition }) =>
+      vnodeName({ node: member.peers.self, partition }),
     )
-    expect({ [name]: found.toSorted() }).toEqual({ [name]: home.toSorted() })
-    const different = copies.filter(({ bytes }) => Buffer.compare(bytes, first.bytes) !== 0)
+    expect({ [name]: found.toSorted() }).toEqual({ [name]: primaries.toSorted() })
+    const different = replicas.filter(({ bytes }) => Buffer.compare(bytes, first.bytes) !== 0)
     if (different.length > 0) {
-      expect(different.map(shown), `replicas of ${name}`).toEqual(different.map(() => shown(first)))
+      expect(different.map(describeReplica), `replicas of ${name}`).toEqual(
+        different.map(() => describeReplica(first)),
+      )
     }
     expect(different, `bytes of the replicas of ${name}`).toEqual([])
   }
 }
 
-interface Copy extends HeldObject {
+interface Replica extends StoredReplica {
   readonly member: LabMember
 }
 
 /** Groups all replicas by `type/bucket/key`. */
-async function copiesOf(cluster: LabCluster): Promise<ReadonlyMap<string, readonly Copy[]>> {
-  const copies = new Map<string, Copy[]>()
+async function collectReplicas(
+  cluster: LabCluster,
+): Promise<ReadonlyMap<string, readonly Replica[]>> {
+  const replicas = new Map<string, Replica[]>()
   for (const member of cluster.running()) {
     for (const held of await member.disk.objects()) {
       const { type, bucket, key } = held.at
       const name = [type, bucket, key].map(text).join('/')
-      copies.set(name, [...(copies.get(name) ?? []), { ...held, member }])
+      replicas.set(name, [...(replicas.get(name) ?? []), { ...held, member }])
     }
   }
-  return copies
+  return replicas
 }
 
-const placeName = (of: { readonly partition: number; readonly node: string }): string =>
+const vnodeName = (of: { readonly partition: number; readonly node: string }): string =>
   `${of.partition} ${of.node}`
 
-function shown({ bytes }: HeldObject): unknown {
+function describeReplica({ bytes }: StoredReplica): unknown {
   const { vclock, values } = decodeObject(bytes)
-  return { clock: vclock.map(dotName), values: values.map(textOf) }
+  return { clock: vclock.map(dotName), values: values.map(formatValue) }
 }
 
 const dotName = ({ actor, counter }: Dot): string =>
   `${Buffer.from(actor).toString('hex')}:${counter}`
 
-const textOf = ({ value, isTombstone }: ObjectValue): string =>
+const formatValue = ({ value, isTombstone }: ObjectValue): string =>
   isTombstone ? '(deleted)' : text(value)
 
 /** No acknowledged write is lost, no unwritten value appears, and no dot is used for two values. */
 async function expectHistory(cluster: LabCluster, { attempts }: LabHistory): Promise<void> {
   const left = new Map<string, RiakObject>()
-  for (const [first] of (await copiesOf(cluster)).values()) {
+  for (const [first] of (await collectReplicas(cluster)).values()) {
     if (first !== undefined) left.set(text(first.at.key), decodeObject(first.bytes))
   }
   const mayRestart = cluster.options.deleteMode !== 'keep'
@@ -125,7 +129,7 @@ export function expectAccounted(
   attempts: readonly Attempt[],
   values: readonly ObjectValue[],
 ): void {
-  const texts = values.map(textOf)
+  const texts = values.map(formatValue)
   const isAccounted = (written: string | undefined): boolean =>
     written === undefined ||
     texts.includes(written) ||
@@ -147,8 +151,8 @@ function expectDotsOnce(
   for (const value of objects.flatMap((each) => each?.values ?? [])) {
     if (value.dot === undefined) continue
     const name = dotName(value.dot)
-    const before = known.get(name) ?? textOf(value)
-    expect(textOf(value), `dot ${name} of ${key} is used for two values`).toBe(before)
+    const before = known.get(name) ?? formatValue(value)
+    expect(formatValue(value), `dot ${name} of ${key} is used for two values`).toBe(before)
     known.set(name, before)
   }
 }
@@ -171,24 +175,24 @@ function expectClockAhead(
  */
 async function expectReaped(cluster: LabCluster): Promise<void> {
   const [{ node } = cluster.at(0)] = cluster.running()
-  const readDead = async (): Promise<readonly string[]> => {
-    const copies = [...(await copiesOf(cluster)).values()]
-    const dead = copies.flatMap((ofKey) =>
+  const readTombstones = async (): Promise<readonly string[]> => {
+    const replicas = [...(await collectReplicas(cluster)).values()]
+    const dead = replicas.flatMap((ofKey) =>
       ofKey.filter(({ bytes }) => isDeleted(decodeObject(bytes))).slice(0, 1),
     )
     for (const { at } of dead) await node.get(at, at.key, { r: 'all' })
     return dead.map(({ at }) => text(at.key))
   }
-  if ((await readDead()).length === 0) return
+  if ((await readTombstones()).length === 0) return
   let timesClean = 0
   await vi.waitFor(
     async () => {
-      const dead = await readDead()
+      const dead = await readTombstones()
       timesClean = dead.length === 0 ? timesClean + 1 : 0
       expect(dead, 'tombstones').toEqual([])
       expect(timesClean, 'consecutive checks without tombstones').toBe(2)
     },
-    { ...patiently, interval: 250 },
+    { ...waitOptions, interval: 250 },
   )
 }
 
@@ -203,7 +207,7 @@ export async function expectIndexes(node: string, disk: LabDisk): Promise<void> 
 }
 
 /** Another full round of anti-entropy exchanges finds no differences on any non-empty vnode. */
-async function expectNothingToHeal(cluster: LabCluster): Promise<void> {
+async function expectNoRepairs(cluster: LabCluster): Promise<void> {
   if (cluster.running().length === 1) return
   const count = async () => {
     const counted = []
@@ -214,21 +218,21 @@ async function expectNothingToHeal(cluster: LabCluster): Promise<void> {
     }
     return counted
   }
-  const compared = async (times: number): ReturnType<typeof count> => {
+  const waitForExchanges = async (times: number): ReturnType<typeof count> => {
     const before = await count()
     await vi.waitFor(async () => {
       for (const [n, { exchanges }] of (await count()).entries()) {
         expect(exchanges).toBeGreaterThanOrEqual((before[n]?.exchanges ?? 0) + times)
       }
-    }, patiently)
+    }, waitOptions)
     return count()
   }
   const sums = (counts: Awaited<ReturnType<typeof count>>) => counts.map(({ sum }) => sum)
   // First let any exchange finish that started before the replicas converged.
-  const before = await compared(1)
-  const after = await compared(exchangesOfARound)
+  const before = await waitForExchanges(1)
+  const after = await waitForExchanges(exchangesPerRound)
   expect(sums(after), 'differences that anti-entropy found').toEqual(sums(before))
 }
 
 /** With N=3, a vnode belongs to three preflists and shares each with two other vnodes. */
-const exchangesOfARound = 6
+const exchangesPerRound = 6

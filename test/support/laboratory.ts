@@ -13,7 +13,7 @@ import { parseNodeName, readNodeFiles } from '../../src/embedded/commands/node-f
 import { freePort, riakAdmin, run, runToEnd, until, type Run } from './program.ts'
 
 /** Covers the Lab page's port and those of five nodes. */
-const portsWanted = 60
+const portCount = 60
 
 export interface Replica {
   readonly node: string
@@ -44,9 +44,16 @@ export class Laboratory {
     const { nodes = 5, args = [] } = options
     const basePort = await freeRange()
     const all = ['--nodes', String(nodes), '--base-port', String(basePort)]
-    const quick = ['--timers', 'laboratory', '--storage-sync', 'off', '--riak-javascript', 'off']
+    const fastFlags = [
+      '--timers',
+      'laboratory',
+      '--storage-sync',
+      'off',
+      '--riak-javascript',
+      'off',
+    ]
     const started = remember(
-      run(['riak', 'start', ...all, ...quick, ...args], { RINGPOST_DATA: data }),
+      run(['riak', 'start', ...all, ...fastFlags, ...args], { RINGPOST_DATA: data }),
     )
     await until('the nodes have formed a cluster', 120_000, () => {
       const ended = started.child.exitCode
@@ -72,11 +79,15 @@ export class Laboratory {
 
   /** Retries activation until the type has reached every member. */
   async makeType(type: string, props: object): Promise<void> {
-    const ask = (...args: readonly string[]) =>
+    const runAdmin = (...args: readonly string[]) =>
       runToEnd(['bucket-type', ...args], this.env, { script: riakAdmin })
-    const created = await ask('create', type, JSON.stringify({ props }))
+    const created = await runAdmin('create', type, JSON.stringify({ props }))
     expect(created.code, created.output).toBe(0)
-    await until(`${type} is active`, 60_000, async () => (await ask('activate', type)).code === 0)
+    await until(
+      `${type} is active`,
+      60_000,
+      async () => (await runAdmin('activate', type)).code === 0,
+    )
   }
 
   async addresses(): Promise<readonly string[]> {
@@ -89,11 +100,11 @@ export class Laboratory {
   }
 
   async cut(left: readonly number[], right: readonly number[]): Promise<void> {
-    const tell = (from: readonly number[], to: readonly number[]) =>
+    const disconnect = (from: readonly number[], to: readonly number[]) =>
       from.map((node) =>
-        this.#tell(node, 'cut', ...to.map((other) => parseNodeName(String(other)))),
+        this.#sendCommand(node, 'cut', ...to.map((other) => parseNodeName(String(other)))),
       )
-    await Promise.all([...tell(left, right), ...tell(right, left)])
+    await Promise.all([...disconnect(left, right), ...disconnect(right, left)])
   }
 
   async heal(): Promise<void> {
@@ -114,7 +125,7 @@ export class Laboratory {
     if (file !== undefined) await terminateNode(file, 'SIGKILL')
   }
 
-  async #tell(node: number, ...words: readonly string[]): Promise<void> {
+  async #sendCommand(node: number, ...words: readonly string[]): Promise<void> {
     await sendNodeCommand(
       this.#data,
       ['laboratory', ...words],
@@ -143,8 +154,8 @@ export class Laboratory {
     const { owners } = (await this.report(1)) ?? { owners: [] }
     const found = await Promise.all(
       files.map(async ({ name }) => {
-        const copies = await fetchNodeReplicas(this.#data, name, type, bucket, key)
-        return copies.map(({ partition, clock, values }) => ({
+        const replicas = await fetchNodeReplicas(this.#data, name, type, bucket, key)
+        return replicas.map(({ partition, clock, values }) => ({
           node: name,
           partition,
           isPrimary: owners[partition] === name,
@@ -169,6 +180,6 @@ export async function freeRange(): Promise<number> {
   for (;;) {
     const first = await freePort()
     // The range must fit into this worker's slice of 400 ports.
-    if ((first % 400) + portsWanted < 400) return first
+    if ((first % 400) + portCount < 400) return first
   }
 }

@@ -13,7 +13,7 @@ export interface LargeBlog {
 }
 
 /** A post's permalink on the old site. */
-export const oldAddress = (n: number): string => `/archives/${n}`
+export const oldPermalink = (n: number): string => `/archives/${n}`
 export const largeSlug = (n: number): string => `entry-${n}`
 
 const firstMs = Date.UTC(2004, 0, 1)
@@ -34,27 +34,27 @@ export function* wordpressExport({ posts, comments }: LargeBlog): Generator<stri
     'xmlns:content="http://purl.org/rss/1.0/modules/content/" xmlns:dc="http://purl.org/dc/elements/1.1/">' +
     '<channel><link>https://old.example</link><wp:base_site_url>https://old.example</wp:base_site_url>\n'
   )
-  let left = comments
+  let remaining = comments
   for (let n = 0; n < posts; n++) {
-    const mean = left / (posts - n)
+    const mean = remaining / (posts - n)
     const drawn = below(100) === 0 ? Math.round(20 * mean) : below(Math.round(1.6 * mean) + 1)
-    const count = n === posts - 1 ? left : Math.min(left, drawn)
+    const count = n === posts - 1 ? remaining : Math.min(remaining, drawn)
     const dateMs = firstMs + Math.floor(((lastMs - firstMs) * n) / posts)
-    const firstComment = comments - left + 1
-    left -= count
+    const firstComment = comments - remaining + 1
+    remaining -= count
     const text = texts[below(textCount)] ?? ''
-    const talk = discussion({ firstComment, count, dateMs, below })
-    yield post({ n, dateMs, text: `Entry ${n}.\n\n${text}`, tags: tagsOf(n, below) }, talk)
+    const commentsXml = discussion({ firstComment, count, dateMs, below })
+    yield post({ n, dateMs, text: `Entry ${n}.\n\n${text}`, tags: pickTags(n, below) }, commentsXml)
   }
   yield '</channel></rss>\n'
 }
 
-function tagsOf(n: number, below: Below): readonly string[] {
-  const some = below(3) === 0 ? ['news'] : []
+function pickTags(n: number, below: Below): readonly string[] {
+  const tags = below(3) === 0 ? ['news'] : []
   const common = commonTags[below(12)]
-  if (common !== undefined) some.push(common)
-  if (below(4) === 0) some.push(`topic ${below(4_000)}`)
-  return n % 50 === 0 ? [] : some
+  if (common !== undefined) tags.push(common)
+  if (below(4) === 0) tags.push(`topic ${below(4_000)}`)
+  return n % 50 === 0 ? [] : tags
 }
 
 interface Post {
@@ -67,7 +67,7 @@ interface Post {
 function post({ n, dateMs, text, tags }: Post, comments: string): string {
   const date = wordpressDate(dateMs)
   return [
-    `<item><title>Entry ${n} of many</title><link>https://old.example${oldAddress(n)}</link>`,
+    `<item><title>Entry ${n} of many</title><link>https://old.example${oldPermalink(n)}</link>`,
     `<dc:creator><![CDATA[Author ${n % 7}]]></dc:creator>`,
     `<guid isPermaLink="false">https://old.example/?p=${n}</guid>`,
     `<content:encoded><![CDATA[${text}]]></content:encoded><wp:post_id>${n}</wp:post_id>`,

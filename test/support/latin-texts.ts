@@ -5,45 +5,47 @@ import { DomHandler, Parser } from 'htmlparser2'
 type Node = DomHandler['root']['children'][number]
 
 /** Elements without interface text. `content` only repeats a post. */
-const silent = new Set(
+const skippedElements = new Set(
   'script style code id guid pubdate lastbuilddate language content content:encoded inputencoding'.split(
     ' ',
   ),
 )
 /** Attributes that are displayed or read by screen readers. */
-const said = ['title', 'aria-label', 'alt', 'placeholder']
+const textAttributes = ['title', 'aria-label', 'alt', 'placeholder']
 
 export const latinWords = (text: string): readonly string[] => text.match(/[a-z]{2,}/gi) ?? []
 
 /** Extracts the messages passed to browser scripts, without placeholders. */
-function phrasesIn(words: unknown): readonly string[] {
-  if (typeof words === 'string') return [words.replace(/\{\w+:?/g, '')]
-  return Object.values(words ?? {}).flatMap(phrasesIn)
+function extractMessages(messages: unknown): readonly string[] {
+  if (typeof messages === 'string') return [messages.replace(/\{\w+:?/g, '')]
+  return Object.values(messages ?? {}).flatMap(extractMessages)
 }
 
 /** Extracts text nodes and text attributes, skipping code and scripts. */
-function textsIn(nodes: readonly Node[]): readonly string[] {
+function extractTexts(nodes: readonly Node[]): readonly string[] {
   return nodes.flatMap((node) => {
     if (node.nodeType === 3) return 'data' in node ? [node.data] : []
-    if (!('attribs' in node) || silent.has(node.name)) return []
+    if (!('attribs' in node) || skippedElements.has(node.name)) return []
     const { attribs } = node
     // Skip elements that are explicitly marked as English.
     if (attribs['lang'] === 'en') return []
-    const isWords = /^(?:description|og:title|og:description)$/.test(
+    const isTextMeta = /^(?:description|og:title|og:description)$/.test(
       attribs['name'] ?? attribs['property'] ?? '',
     )
-    const own = isWords ? [attribs['content'] ?? ''] : said.map((name) => attribs[name] ?? '')
-    const words = JSON.parse(attribs['data-words'] ?? '""') as unknown
-    return [...own, ...phrasesIn(words), ...textsIn(node.children)]
+    const attributeTexts = isTextMeta
+      ? [attribs['content'] ?? '']
+      : textAttributes.map((name) => attribs[name] ?? '')
+    const messages = JSON.parse(attribs['data-words'] ?? '""') as unknown
+    return [...attributeTexts, ...extractMessages(messages), ...extractTexts(node.children)]
   })
 }
 
 /** @param allowed - words that may appear. @returns the strings that contain other Latin words. */
-export function latinIn(page: string, known: ReadonlySet<string>): readonly string[] {
+export function findLatinText(page: string, allowed: ReadonlySet<string>): readonly string[] {
   const handler = new DomHandler()
   new Parser(handler, { decodeEntities: true }).end(page)
-  return textsIn(handler.root.children)
+  return extractTexts(handler.root.children)
     .map((text) => text.replace(/(?:https?:\/\/|@)\S+|\b[\w-]+\.example\b/g, ''))
-    .filter((text) => latinWords(text).some((word) => !known.has(word)))
+    .filter((text) => latinWords(text).some((word) => !allowed.has(word)))
     .map((text) => text.trim().slice(0, 200))
 }

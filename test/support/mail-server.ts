@@ -52,10 +52,10 @@ function parseMail(mail: string): Pick<ReceivedMail, 'headers' | 'text'> {
   )
   const body = mail.slice(end + 4)
   const isQuoted = headers.get('content-transfer-encoding') === 'quoted-printable'
-  return { headers, text: (isQuoted ? unquoted(body) : body).replaceAll('\r\n', '\n') }
+  return { headers, text: (isQuoted ? decodeQuotedPrintable(body) : body).replaceAll('\r\n', '\n') }
 }
 
-function unquoted(body: string): string {
+function decodeQuotedPrintable(body: string): string {
   const bytes = body
     .replace(/=\r\n/g, '')
     .replace(/=([0-9A-F]{2})/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)))

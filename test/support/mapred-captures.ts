@@ -36,12 +36,12 @@ export function readJobs(): readonly CapturedJob[] {
       name,
       body: quoted ?? bare ?? '',
       isChunked: command.includes('?chunked=true'),
-      answer: answerOf(text.slice(command.length + 1)),
+      answer: parseResponse(text.slice(command.length + 1)),
     }
   })
 }
 
-function answerOf(reply: string): CapturedJob['answer'] {
+function parseResponse(reply: string): CapturedJob['answer'] {
   const end = reply.indexOf('\r\n\r\n')
   if (end === -1) return undefined
   const head = reply.slice(0, end)

@@ -123,11 +123,12 @@ export const storedComment = fc
     decision: fc.option(fc.record({ status, clock, isOfFirst: fc.boolean() })),
   })
   .map(({ of, first, isFresh, verdict, edit, decision }) => {
-    const words = isFresh && of.createdAtMs >= 0 ? { ...first, clock: of.createdAtMs + 1 } : first
-    const made = newComment(of, words, { status: verdict, by: 'server' })
-    const edited = edit === null ? made : editText(made, edit)
+    const original =
+      isFresh && of.createdAtMs >= 0 ? { ...first, clock: of.createdAtMs + 1 } : first
+    const created = newComment(of, original, { status: verdict, by: 'server' })
+    const edited = edit === null ? created : editText(created, edit)
     if (decision === null) return edited
-    const judged = textHash(decision.isOfFirst ? words : edited.text)
+    const judged = textHash(decision.isOfFirst ? original : edited.text)
     return moderate(edited, { status: decision.status, judged, by: 'ben', clock: decision.clock })
   })
 
@@ -142,16 +143,16 @@ const storedSlug = fc.record({
   ),
 })
 
-function objectOf(type: string, bytes: Uint8Array): MappedObject {
+function toMappedObject(type: string, bytes: Uint8Array): MappedObject {
   const values = [{ value: bytes, isTombstone: false }]
   return { type, bucket: 'blog', key: 'key/😀', values }
 }
 
 /** An object encoded by its bucket's codec. */
-export const wholeObject: fc.Arbitrary<MappedObject> = fc.oneof(
-  storedPost.map((value) => objectOf('posts', posts.encode(value))),
-  storedComment.map((value) => objectOf('comments', comments.encode(value))),
-  storedSlug.map((value) => objectOf('slugs', slugs.encode(value))),
+export const validObject: fc.Arbitrary<MappedObject> = fc.oneof(
+  storedPost.map((value) => toMappedObject('posts', posts.encode(value))),
+  storedComment.map((value) => toMappedObject('comments', comments.encode(value))),
+  storedSlug.map((value) => toMappedObject('slugs', slugs.encode(value))),
 )
 
 type Damage = (text: string) => Uint8Array
@@ -188,16 +189,18 @@ const junk: fc.Arbitrary<string> = fc.oneof(
 )
 
 /** Replaces one JSON value. */
-const otherValue: fc.Arbitrary<Damage> = fc.tuple(fc.nat(), junk).map(([pick, value]) => (json) => {
-  const values = [...json.matchAll(/:("(?:[^"\\]|\\.)*"|-?\d+|null|\[\]|\{\})/g)]
-  const found = values[pick % values.length]
-  if (found === undefined) return Buffer.from(json)
-  const at = found.index + 1
-  return Buffer.from(json.slice(0, at) + value + json.slice(at + found[0].length - 1))
-})
+const replaceValue: fc.Arbitrary<Damage> = fc
+  .tuple(fc.nat(), junk)
+  .map(([pick, value]) => (json) => {
+    const values = [...json.matchAll(/:("(?:[^"\\]|\\.)*"|-?\d+|null|\[\]|\{\})/g)]
+    const found = values[pick % values.length]
+    if (found === undefined) return Buffer.from(json)
+    const at = found.index + 1
+    return Buffer.from(json.slice(0, at) + value + json.slice(at + found[0].length - 1))
+  })
 
 /** Renames one JSON key, so that a field is missing and another is unknown or duplicated. */
-const otherName: fc.Arbitrary<Damage> = fc
+const renameKey: fc.Arbitrary<Damage> = fc
   .tuple(fc.nat(), fc.constantFrom('x', 'id', 'clock', 'isReference', '__proto__'))
   .map(([pick, name]) => (json) => {
     const names = [...json.matchAll(/"(\w+)":/g)]
@@ -221,15 +224,15 @@ const punctuation: fc.Arbitrary<Damage> = fc
     fc.constantFrom(',', ' ', '\n', '{', '}', '[', ']', '"', ':', '1', '\u00a0', '/**/'),
   )
   .map(([pick, mark]) => (json) => {
-    const places = [...json.matchAll(/[{}[\]:,]/g)]
-    const at = (places[pick % places.length]?.index ?? 0) + (pick % 2)
+    const delimiters = [...json.matchAll(/[{}[\]:,]/g)]
+    const at = (delimiters[pick % delimiters.length]?.index ?? 0) + (pick % 2)
     return Buffer.from(json.slice(0, at) + mark + json.slice(at))
   })
 
 /** An object as left by disk corruption, another client or a newer version. */
 export const damagedObject: fc.Arbitrary<MappedObject> = fc
-  .tuple(wholeObject, fc.oneof(otherValue, otherValue, otherName, bytesChanged, punctuation))
+  .tuple(validObject, fc.oneof(replaceValue, replaceValue, renameKey, bytesChanged, punctuation))
   .map(([object, damage]) => {
     const stored = Buffer.from(object.values![0]!.value).toString('utf8')
-    return objectOf(object.type, damage(stored))
+    return toMappedObject(object.type, damage(stored))
   })

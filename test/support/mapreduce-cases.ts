@@ -68,21 +68,21 @@ function readTable(name: string): unknown {
 
 function readCase({ name, object, rows }: GoldenRow): MapCase {
   const { type, bucket, key } = object
-  const left: JsonValue = ['unresolved', type, bucket, key]
+  const unresolved: JsonValue = ['unresolved', type, bucket, key]
   const values = object.values?.map((value) => ({
-    value: bytesOf(value),
+    value: encodeValue(value),
     isTombstone: value.isTombstone === true,
   }))
   return {
     name,
     object: { type, bucket, key, values },
     rows: Object.fromEntries(
-      mapNames.map((map) => [map, sortedRows(rows[map] ?? [left])]),
+      mapNames.map((map) => [map, sortedRows(rows[map] ?? [unresolved])]),
     ) as MapCase['rows'],
   }
 }
 
-function bytesOf({ json, text, base64, body }: GoldenValue): Uint8Array {
+function encodeValue({ json, text, base64, body }: GoldenValue): Uint8Array {
   if (base64 !== undefined) return Buffer.from(base64, 'base64')
   if (text !== undefined) return Buffer.from(text)
   if (body !== undefined) {
@@ -98,7 +98,7 @@ export function sortedRows(rows: readonly JsonValue[]): readonly JsonValue[] {
 }
 
 /** The arguments that `jobInputs` and `jobPhases` pass to a phase along with the object. */
-export function toldOf({ type, bucket, key }: MappedObject): {
+export function buildPhaseArgs({ type, bucket, key }: MappedObject): {
   readonly keyData: JsonValue
   readonly arg: JsonValue
 } {
@@ -106,7 +106,7 @@ export function toldOf({ type, bucket, key }: MappedObject): {
 }
 
 /** The result that Riak substitutes for a JavaScript map when the object is not found. */
-export function notFoundAnswer({ type, bucket, key }: MappedObject): JsonValue {
+export function notFoundResult({ type, bucket, key }: MappedObject): JsonValue {
   const named = { bucket, key, keydata: key }
   return { not_found: type === 'default' ? named : { bucket_type: type, ...named } }
 }

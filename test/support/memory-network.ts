@@ -19,19 +19,19 @@ export function memoryNetwork(): PeerNetwork {
     connect: async ({ port }) => {
       const accept = listeners.get(port)
       if (accept === undefined) throw new OperationError('BLOG_UNAVAILABLE', 'nobody listens')
-      const [near, far] = pipe()
-      accept(far)
-      return near
+      const [client, server] = pipe()
+      accept(server)
+      return client
     },
   }
 }
 
 function pipe(): readonly [Connection, Connection] {
-  const near = new MemoryConnection()
-  const far = new MemoryConnection()
-  near.other = far
-  far.other = near
-  return [near, far]
+  const client = new MemoryConnection()
+  const server = new MemoryConnection()
+  client.other = server
+  server.other = client
+  return [client, server]
 }
 
 class MemoryConnection implements Connection {
@@ -99,9 +99,9 @@ class MemoryConnection implements Connection {
 
   #deliver(): void {
     while (!this.#isPaused && this.#receive !== undefined) {
-      const piece = this.#unread.shift()
-      if (piece === undefined) return
-      this.#receive(piece)
+      const chunk = this.#unread.shift()
+      if (chunk === undefined) return
+      this.#receive(chunk)
     }
   }
 }

@@ -1,7 +1,7 @@
 import type { RiakObject } from '../../src/embedded/objects/riak-object.ts'
 
 /** Creates an object with one value and an empty vector clock. */
-export function objectOf(text: string): RiakObject {
+export function singleValueObject(text: string): RiakObject {
   const value = {
     value: Buffer.from(text),
     isTombstone: false,

@@ -20,7 +20,7 @@ export interface PbSocket {
 
 export async function pbConnect(port: number): Promise<PbSocket> {
   const socket = connect({ host: '127.0.0.1', port, noDelay: true })
-  const frames = framesOf(socket)
+  const frames = wrapPbSocket(socket)
   await new Promise<void>((resolve, reject) => {
     socket.once('connect', resolve)
     socket.once('error', reject)
@@ -29,13 +29,13 @@ export async function pbConnect(port: number): Promise<PbSocket> {
 }
 
 /** @param socket - a TCP or TLS socket. */
-export function framesOf(socket: Socket): PbSocket {
+export function wrapPbSocket(socket: Socket): PbSocket {
   const decoder = new FrameDecoder(1_000_000_000)
   const frames: Frame[] = []
   let isClosed = false
   let wake = (): void => undefined
-  socket.on('data', (piece) => {
-    decoder.push(piece)
+  socket.on('data', (chunk) => {
+    decoder.push(chunk)
     for (let event = decoder.next(); event.kind === 'frame'; event = decoder.next()) {
       frames.push({ code: event.code, body: Buffer.from(event.body) })
     }

@@ -37,7 +37,7 @@ const segment = (marker: number, body: Buffer): Buffer =>
   Buffer.concat([Buffer.from([0xff, marker]), u16(body.length + 2), body])
 
 /** @param jpeg - a complete JPEG, whose segments follow the added ones. */
-export function jpegWith(jpeg: Buffer, orientation: number): Buffer {
+export function jpegWithMetadata(jpeg: Buffer, orientation: number): Buffer {
   return Buffer.concat([
     jpeg.subarray(0, 2),
     segment(0xe1, Buffer.concat([latin1('Exif\0\0'), exif(orientation)])),
@@ -61,7 +61,7 @@ const chunk = (name: string, body: Buffer): Buffer =>
     u32(crc32(Buffer.concat([latin1(name), body]))),
   ])
 
-export function pngWith(png: Buffer, orientation: number): Buffer {
+export function pngWithMetadata(png: Buffer, orientation: number): Buffer {
   const header = 8 + 25
   return Buffer.concat([
     png.subarray(0, header),
@@ -75,11 +75,11 @@ export function pngWith(png: Buffer, orientation: number): Buffer {
   ])
 }
 
-const part = (name: string, body: Buffer): Buffer =>
+const riffChunk = (name: string, body: Buffer): Buffer =>
   Buffer.concat([latin1(name), u32Little(body.length), body, Buffer.alloc(body.length % 2)])
 
 /** @param webp - may or may not have a VP8X chunk. */
-export function webpWith(
+export function webpWithMetadata(
   webp: Buffer,
   orientation: number,
   size: { readonly width: number; readonly height: number },
@@ -89,15 +89,15 @@ export function webpWith(
   const flags = (isExtended ? (webp[20] ?? 0) : 0) | 0x08 | 0x04
   const body = Buffer.concat([
     latin1('WEBP'),
-    part('VP8X', Buffer.from([flags, 0, 0, 0, ...sides])),
+    riffChunk('VP8X', Buffer.from([flags, 0, 0, 0, ...sides])),
     webp.subarray(isExtended ? 30 : 12),
-    part('EXIF', exif(orientation)),
-    part('XMP ', latin1(xmp)),
+    riffChunk('EXIF', exif(orientation)),
+    riffChunk('XMP ', latin1(xmp)),
   ])
   return Buffer.concat([latin1('RIFF'), u32Little(body.length), body, latin1(secret)])
 }
 
-export function gifWith(gif: Buffer, tableBytes: number): Buffer {
+export function gifWithMetadata(gif: Buffer, tableBytes: number): Buffer {
   const head = 13 + tableBytes
   const trailer = Buffer.from([...Array.from({ length: 256 }, (_, at) => 255 - at), 0])
   return Buffer.concat([
@@ -117,7 +117,7 @@ const box = (name: string, ...bodies: Buffer[]): Buffer => {
 }
 
 /** Builds an AVIF box structure with placeholder image data. */
-export function avifWith(orientation: number): {
+export function avifWithMetadata(orientation: number): {
   readonly bytes: Buffer
   readonly picture: string
 } {
@@ -153,12 +153,12 @@ export function avifWith(orientation: number): {
 }
 
 /** Builds a phone video with a location next to its tracks. */
-export function filmWith(): Buffer {
-  const place = box('udta', box('\xa9xyz', latin1(`+59.91+010.75/${secret}`)))
+export function videoWithMetadata(): Buffer {
+  const location = box('udta', box('\xa9xyz', latin1(`+59.91+010.75/${secret}`)))
   const track = box('trak', box('tkhd', latin1('a track')), box('udta', latin1(secret)))
   return Buffer.concat([
     box('ftyp', latin1('isom\0\0\0\0isommp42')),
     box('mdat', latin1('the film')),
-    box('moov', box('mvhd', latin1('a film')), track, place, box('meta', latin1(secret))),
+    box('moov', box('mvhd', latin1('a film')), track, location, box('meta', latin1(secret))),
   ])
 }

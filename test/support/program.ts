@@ -13,9 +13,9 @@ export const ringpost = fileURLToPath(new URL('bin/ringpost.js', root))
 export const riakAdmin = fileURLToPath(new URL('bin/riak-admin.js', root))
 
 const firstPort = 20_000
-const portsEach = 400
+const portsPerWorker = 400
 const slices = 30
-let step = 2 * Math.floor((Math.random() * portsEach) / 2)
+let step = 2 * Math.floor((Math.random() * portsPerWorker) / 2)
 
 /**
  * Returns a port that was just free and that no other test will take. Each worker cycles through its own slice below
@@ -23,12 +23,12 @@ let step = 2 * Math.floor((Math.random() * portsEach) / 2)
  */
 export async function freePort(): Promise<number> {
   const slice = Number(process.env['VITEST_POOL_ID'] ?? 0) % slices
-  for (let tried = 0; tried < portsEach; tried += 2) {
-    step = (step + 2) % portsEach
-    const port = firstPort + slice * portsEach + step
+  for (let tried = 0; tried < portsPerWorker; tried += 2) {
+    step = (step + 2) % portsPerWorker
+    const port = firstPort + slice * portsPerWorker + step
     if (await isFree(port)) return port
   }
-  throw new Error(`no free port of ${portsEach} from ${firstPort + slice * portsEach}`)
+  throw new Error(`no free port of ${portsPerWorker} from ${firstPort + slice * portsPerWorker}`)
 }
 
 async function isFree(port: number): Promise<boolean> {
@@ -61,7 +61,7 @@ export function freshFolder(name: string): { path: string; remove: () => void } 
   }
 }
 
-export interface Stage {
+export interface ProcessFixture {
   /** The current test's temporary folder. */
   readonly path: () => string
   /** The environment that selects the test's data folder. */
@@ -73,7 +73,7 @@ export interface Stage {
 }
 
 /** Gives each test a temporary folder and a process list, and cleans up both afterwards. */
-export function stage(name: string): Stage {
+export function stage(name: string): ProcessFixture {
   let folder: ReturnType<typeof freshFolder> | undefined
   const alive = new Set<Run>()
   const path = (): string => {
@@ -103,21 +103,23 @@ export function stage(name: string): Stage {
 
 /** Polls until `condition` returns neither undefined nor false. Throws after `timeoutMs`. */
 export async function until<T>(
-  what: string,
-  withinMs: number,
-  holds: () => Promise<T | undefined | false> | T | undefined | false,
+  description: string,
+  timeoutMs: number,
+  condition: () => Promise<T | undefined | false> | T | undefined | false,
 ): Promise<T> {
-  const deadline = performance.now() + withinMs
-  let last: unknown
+  const deadline = performance.now() + timeoutMs
+  let lastError: unknown
   for (;;) {
     try {
-      const value = await holds()
+      const value = await condition()
       if (value !== undefined && value !== false) return value
     } catch (error) {
-      last = error
+      lastError = error
     }
     if (performance.now() > deadline) {
-      throw new Error(`timed out after ${withinMs} ms waiting until: ${what}`, { cause: last })
+      throw new Error(`timed out after ${timeoutMs} ms waiting until: ${description}`, {
+        cause: lastError,
+      })
     }
     await new Promise((again) => setTimeout(again, 25))
   }
@@ -152,20 +154,20 @@ export function run(
   })
   child.stdin.end(options.input ?? '')
   let stdout = ''
-  let both = ''
+  let combined = ''
   child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
     stdout += chunk
-    both += chunk
+    combined += chunk
   })
   child.stderr.setEncoding('utf8').on('data', (chunk: string) => {
-    both += chunk
+    combined += chunk
   })
   const ended = new Promise<number | string>((resolve) => {
     child.on('close', (code, signal) => resolve(code ?? signal ?? 'unknown'))
   })
   return {
     child,
-    output: () => both,
+    output: () => combined,
     stdout: () => stdout,
     ended,
     kill: (signal = 'SIGKILL') => {
@@ -207,14 +209,14 @@ export function residentPeakMb(pid: number): () => number {
   }
 }
 
-export interface Served extends Run {
+export interface RunningServer extends Run {
   readonly url: string
   readonly env: Readonly<Record<string, string>>
   readonly pbPort: number
 }
 
 /** Starts `ringpost serve` and waits until it is ready. */
-export async function serve(env: Readonly<Record<string, string>>): Promise<Served> {
+export async function serve(env: Readonly<Record<string, string>>): Promise<RunningServer> {
   const port = await freePort()
   const pbPort = await freePort()
   const all = {
@@ -239,7 +241,7 @@ export async function serve(env: Readonly<Record<string, string>>): Promise<Serv
 
 /** Starts `ringpost serve` and waits only for `/healthz`, so the store may be unreachable. */
 export async function serveUnready(
-  { remember }: Stage,
+  { remember }: ProcessFixture,
   env: Readonly<Record<string, string>>,
 ): Promise<Run & { readonly url: string }> {
   const port = env['PORT'] ?? String(await freePort())
@@ -254,9 +256,12 @@ export async function createToken(
   env: Readonly<Record<string, string>>,
   scope: 'read' | 'write' | 'admin' = 'write',
 ): Promise<string> {
-  const made = await runToEnd(['token', 'create', '--name', `test-${scope}`, '--scope', scope], env)
-  const token = made.stdout.trimEnd().split('\n').at(-1) ?? ''
-  if (made.code !== 0 || token === '') throw new Error(`token create: ${made.output}`)
+  const result = await runToEnd(
+    ['token', 'create', '--name', `test-${scope}`, '--scope', scope],
+    env,
+  )
+  const token = result.stdout.trimEnd().split('\n').at(-1) ?? ''
+  if (result.code !== 0 || token === '') throw new Error(`token create: ${result.output}`)
   return token
 }
 
@@ -273,11 +278,11 @@ export async function createPost(
   token: string,
   fields: Readonly<Record<string, unknown>> & { readonly title: string },
 ): Promise<CreatedPost> {
-  const answer = await fetch(`${url}/api/posts`, {
+  const response = await fetch(`${url}/api/posts`, {
     method: 'POST',
     headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
     body: JSON.stringify({ body: 'Text.', status: 'published', ...fields }),
   })
-  if (answer.status !== 201) throw new Error(`${answer.status}: ${await answer.text()}`)
-  return (await answer.json()) as CreatedPost
+  if (response.status !== 201) throw new Error(`${response.status}: ${await response.text()}`)
+  return (await response.json()) as CreatedPost
 }

@@ -6,7 +6,7 @@ import type { JsonValue } from '../../src/kernel/json.ts'
 
 export interface JavascriptPhase {
   /** @throws if the phase throws. */
-  readonly call: (...given: readonly JsonValue[]) => JsonValue
+  readonly call: (...args: readonly JsonValue[]) => JsonValue
   readonly close: () => void
 }
 
@@ -19,8 +19,8 @@ export async function openPhase(source: string): Promise<JavascriptPhase> {
   const code = `(function (given) { return JSON.stringify((${source}).apply(null, JSON.parse(given))) })`
   const phase = context.unwrapResult(context.evalCode(code))
   return {
-    call: (...given) => {
-      using argument = context.newString(JSON.stringify(given))
+    call: (...args) => {
+      using argument = context.newString(JSON.stringify(args))
       using result = context.unwrapResult(context.callFunction(phase, context.undefined, argument))
       return JSON.parse(context.getString(result)) as JsonValue
     },

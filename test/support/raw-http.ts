@@ -3,7 +3,7 @@
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
 
-export interface RawAnswer {
+export interface RawResponse {
   readonly status: number
   /** The headers in order, with lowercase names. */
   readonly headers: readonly (readonly [name: string, value: string])[]
@@ -36,9 +36,9 @@ export async function sendRaw(port: number, bytes: string): Promise<string> {
 }
 
 /** @param raw - consecutive responses with `Content-Length`. @throws on a malformed status line or header. */
-export function answersIn(said: string): readonly RawAnswer[] {
-  const answers: RawAnswer[] = []
-  for (let rest = said; rest !== '';) {
+export function parseRawResponses(raw: string): readonly RawResponse[] {
+  const responses: RawResponse[] = []
+  for (let rest = raw; rest !== '';) {
     const end = rest.indexOf('\r\n\r\n')
     const [first = '', ...lines] = rest.slice(0, end).split('\r\n')
     const [, status] = /^HTTP\/1\.1 (\d{3}) /.exec(first) ?? []
@@ -49,16 +49,20 @@ export function answersIn(said: string): readonly RawAnswer[] {
       return [name.toLowerCase(), value] as const
     })
     const length = Number(headers.find(([name]) => name === 'content-length')?.[1] ?? Infinity)
-    answers.push({ status: Number(status), headers, body: rest.slice(end + 4, end + 4 + length) })
+    responses.push({ status: Number(status), headers, body: rest.slice(end + 4, end + 4 + length) })
     rest = rest.slice(end + 4 + length)
   }
-  return answers
+  return responses
 }
 
 /** Builds a request with `Connection: close`. */
-export function closing(method: string, target: string, more: readonly string[] = []): string {
-  const host = more.some((line) => /^host\s*:/i.test(line)) ? [] : ['Host: blog.example']
-  return [`${method} ${target} HTTP/1.1`, ...host, ...more, 'Connection: close', '', ''].join(
+export function buildRawRequest(
+  method: string,
+  target: string,
+  headers: readonly string[] = [],
+): string {
+  const host = headers.some((line) => /^host\s*:/i.test(line)) ? [] : ['Host: blog.example']
+  return [`${method} ${target} HTTP/1.1`, ...host, ...headers, 'Connection: close', '', ''].join(
     '\r\n',
   )
 }

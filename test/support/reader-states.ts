@@ -15,20 +15,20 @@ import { scriptedCheck } from './spam-checks.ts'
 import { openTestApp, type TestApp } from './test-app.ts'
 
 const secret = 'a secret of tests'
-const away = new OperationError('BLOG_UNAVAILABLE', 'ω')
-const foreign = { 'sec-fetch-site': 'cross-site', origin: 'https://evil.example' }
-const mine = { author: 'Ζωή', email: '', url: '', body: 'Καλό' }
+const unavailable = new OperationError('BLOG_UNAVAILABLE', 'ω')
+const crossSite = { 'sec-fetch-site': 'cross-site', origin: 'https://evil.example' }
+const commentFields = { author: 'Ζωή', email: '', url: '', body: 'Καλό' }
 
 /** Markdown whose rendering includes translated labels. */
-const marked =
+const labelledMarkdown =
   '> [!NOTE]\n> α\n\n> [!TIP]\n> β\n\n> [!IMPORTANT]\n> γ\n\n> [!WARNING]\n> δ\n\n> [!CAUTION]\n> ε\n\n' +
   '- [x] ζ\n- [ ] η\n'
 
 const settings: Partial<SiteSettings> = {
   title: 'Ιστολόγιο',
   tagline: 'Σημειώσεις',
-  about: `Γράφω.\n\n${marked}`,
-  colophon: `Φτιάχτηκε.\n\n${marked}`,
+  about: `Γράφω.\n\n${labelledMarkdown}`,
+  colophon: `Φτιάχτηκε.\n\n${labelledMarkdown}`,
   stuff: [{ name: 'Μολύβι', url: 'https://pencil.example/' }],
   menu: [{ name: 'Σελίδα', url: '/pages/page' }],
   spamSince: 2009,
@@ -49,7 +49,7 @@ const settings: Partial<SiteSettings> = {
   ],
 }
 
-interface Stage {
+interface Fixture {
   readonly app: TestApp
   /** The next search result or error. */
   found: Partial<SearchResponse> | Error
@@ -59,20 +59,20 @@ interface Stage {
 }
 
 /** @returns each response body, keyed by a description of its state. */
-export async function readerStates(language: string): Promise<ReadonlyMap<string, string>> {
-  const stage = openStage(language)
-  await fill(stage)
-  await readPages(stage)
-  await readSearch(stage)
-  await writeComments(stage)
-  await readErrors(stage)
-  await readEmpty(stage, language)
-  return stage.pages
+export async function renderPublicStates(language: string): Promise<ReadonlyMap<string, string>> {
+  const fixture = openFixture(language)
+  await fill(fixture)
+  await readPages(fixture)
+  await readSearch(fixture)
+  await writeComments(fixture)
+  await readErrors(fixture)
+  await readEmpty(fixture, language)
+  return fixture.pages
 }
 
-function openStage(language: string): Stage {
-  const stage: { found: Stage['found'] } = { found: {} }
-  const answer: SearchResponse = {
+function openFixture(language: string): Fixture {
+  const fixture: { found: Fixture['found'] } = { found: {} }
+  const response: SearchResponse = {
     results: [],
     total: 0,
     isLoose: false,
@@ -82,11 +82,11 @@ function openStage(language: string): Stage {
   const search: Search = {
     start: () => undefined,
     stop: () => Promise.resolve(),
-    state: () => answer.state,
+    state: () => response.state,
     find: () =>
-      stage.found instanceof Error
-        ? Promise.reject(stage.found)
-        : Promise.resolve({ ...answer, ...stage.found }),
+      fixture.found instanceof Error
+        ? Promise.reject(fixture.found)
+        : Promise.resolve({ ...response, ...fixture.found }),
   } as Partial<Search> as Search
   const app = openTestApp({
     search: () => search,
@@ -95,15 +95,15 @@ function openStage(language: string): Stage {
   app.blog.site_settings = { ...app.blog.site_settings, ...settings, language }
   app.blog.spam_report = { killed: 7 }
   app.blog.addAccount('ann', 'editor')
-  return Object.assign(stage, { app, posts: new Map(), pages: new Map() })
+  return Object.assign(fixture, { app, posts: new Map(), pages: new Map() })
 }
 
-async function fill({ app, posts }: Stage): Promise<void> {
+async function fill({ app, posts }: Fixture): Promise<void> {
   const write = async (slug: string, input: PostInput = {}): Promise<void> => {
-    const said = { title: 'Τίτλος', body: 'Κείμενο.', tags: ['γάτα'], author: 'Άννα' }
+    const defaults = { title: 'Τίτλος', body: 'Κείμενο.', tags: ['γάτα'], author: 'Άννα' }
     const publishedAt = '2016-03-02T10:00:00.000Z'
     const { post } = await app.blog.posts.create(
-      { ...said, slug, publishedAt, status: 'published', ...input },
+      { ...defaults, slug, publishedAt, status: 'published', ...input },
       { by: 'ann' },
     )
     posts.set(slug, post)
@@ -120,7 +120,7 @@ async function fill({ app, posts }: Stage): Promise<void> {
       `${heading.repeat(4)}\`\`\`\nκώδικας\n\`\`\`\n\nΛέξη[^1].\n\n[^1]: Σημείωση.\n\n` +
       'https://youtu.be/aaaaaaaaaaa\n\nhttps://vimeo.com/123456\n\n' +
       'https://www.openstreetmap.org/#map=12/1.5/2.5\n\nhttps://www.google.com/maps?q=1\n\n' +
-      `https://social.example/@zoe/123456789012345678\n\n${marked}`,
+      `https://social.example/@zoe/123456789012345678\n\n${labelledMarkdown}`,
     type: 'dish',
     data: { hot: true, day: '2016-03-02', at: '2016-03-02T10:00:00.000Z' },
   })
@@ -143,42 +143,42 @@ async function fill({ app, posts }: Stage): Promise<void> {
     { status: 'deleted' },
     { ifMatch: '*', mode: 'change', by: 'ann' },
   )
-  await discuss({ app, posts })
+  await addComments({ app, posts })
   await app.blog.settle()
   app.clock.advance(limits.listingLagMs)
 }
 
 /** Adds nested replies, a reply to a hidden comment, and more than one page of comments. */
-async function discuss({ app, posts }: Pick<Stage, 'app' | 'posts'>): Promise<void> {
+async function addComments({ app, posts }: Pick<Fixture, 'app' | 'posts'>): Promise<void> {
   const { comments } = app.blog
-  let said = 0
-  const say = async (slug: string, parent: string | null, more = {}): Promise<string> => {
+  let count = 0
+  const addComment = async (slug: string, parent: string | null, more = {}): Promise<string> => {
     const added = await comments.add(
       posts.get(slug)!.id,
-      { author: 'Νίκος', body: `Λόγια ${(said += 1)}`, parent },
+      { author: 'Νίκος', body: `Λόγια ${(count += 1)}`, parent },
       { verdict: 'approved', ...more },
     )
     return added!.comment.id
   }
   let parent: string | null = null
-  for (let depth = 0; depth < 8; depth++) parent = await say('two', parent)
-  await say('two', null, { account: 'ann' })
-  app.blog.stored.set(await say('two', null), { author: '' })
-  const hidden = await say('one', null)
-  await say('one', hidden)
+  for (let depth = 0; depth < 8; depth++) parent = await addComment('two', parent)
+  await addComment('two', null, { account: 'ann' })
+  app.blog.stored.set(await addComment('two', null), { author: '' })
+  const hidden = await addComment('one', null)
+  await addComment('one', hidden)
   await comments.moderate(hidden, 'deleted', 'ann')
-  const first = await say('series', null)
-  for (let n = 0; n < limits.pageComments; n++) await say('series', first)
+  const first = await addComment('series', null)
+  for (let n = 0; n < limits.pageComments; n++) await addComment('series', first)
 }
 
-const read = async ({ app, pages }: Stage, path: string, headers = {}): Promise<string> => {
+const read = async ({ app, pages }: Fixture, path: string, headers = {}): Promise<string> => {
   const text = await (await app.get(path, headers)).text()
   pages.set(path, text)
   return text
 }
 
-async function readPages(stage: Stage): Promise<void> {
-  const { posts, app, pages } = stage
+async function readPages(fixture: Fixture): Promise<void> {
+  const { posts, app, pages } = fixture
   const paths = [
     ...['/', '/?page=2', '/?page=3', '/about', '/pages/page', '/subscribe', '/tags/γάτα/subscribe'],
     ...[
@@ -200,21 +200,21 @@ async function readPages(stage: Stage): Promise<void> {
     ],
     ...['/feed.atom', '/feed.rss', '/posts/two/comments.atom', '/opensearch.xml'],
   ]
-  for (const path of paths) await read(stage, encodeURI(path))
+  for (const path of paths) await read(fixture, encodeURI(path))
   const more = /\?comments=([^#"]+)#/.exec(pages.get('/posts/series') ?? '')?.[1] ?? 'none'
-  await read(stage, `/posts/series?comments=${more}`)
+  await read(fixture, `/posts/series?comments=${more}`)
   const reply = /\?reply=([^#"]+)/.exec(pages.get('/posts/two') ?? '')?.[1] ?? 'none'
-  await read(stage, `/posts/two?reply=${reply}`)
-  await read(stage, previewLink(posts.get('draft')!.id, app.clock.nowMs(), secret).path)
+  await read(fixture, `/posts/two?reply=${reply}`)
+  await read(fixture, previewLink(posts.get('draft')!.id, app.clock.nowMs(), secret).path)
 }
 
-async function readSearch(stage: Stage): Promise<void> {
-  const post = stage.posts.get('two')!
+async function readSearch(fixture: Fixture): Promise<void> {
+  const post = fixture.posts.get('two')!
   const piece = [{ text: 'Λέξη', isMatch: true }]
   const results = [{ post, title: piece, text: piece }] as unknown as SearchResponse['results']
   const state = (more: object) =>
     ({ isWhole: false, known: 3, unread: 0, ...more }) as SearchResponse['state']
-  const answers: Record<string, Stage['found']> = {
+  const responses: Record<string, Fixture['found']> = {
     nothing: {},
     one: { results, total: 1 },
     loose: { results, total: 1_234, isLoose: true, meant: 'λέξη' },
@@ -224,19 +224,19 @@ async function readSearch(stage: Stage): Promise<void> {
     'reading-of': { state: state({ archive: 20 }) },
     starting: new SearchUnavailableError('BLOG_UNAVAILABLE', 'ω'),
     busy: new SearchUnavailableError('BLOG_OVERLOADED', 'ω'),
-    away,
+    away: unavailable,
   }
-  await read(stage, '/search')
-  await read(stage, `/search?q=${encodeURIComponent('ω'.repeat(limits.searchQueryCharsMax + 1))}`)
-  for (const [name, found] of Object.entries(answers)) {
-    stage.found = found
+  await read(fixture, '/search')
+  await read(fixture, `/search?q=${encodeURIComponent('ω'.repeat(limits.searchQueryCharsMax + 1))}`)
+  for (const [name, found] of Object.entries(responses)) {
+    fixture.found = found
     const page = name === 'loose' ? '&page=2' : ''
-    const path = `/search?q=${encodeURIComponent(`λ${Object.keys(answers).indexOf(name)}`)}${page}`
-    stage.pages.set(`search: ${name}`, await (await stage.app.get(path)).text())
+    const path = `/search?q=${encodeURIComponent(`λ${Object.keys(responses).indexOf(name)}`)}${page}`
+    fixture.pages.set(`search: ${name}`, await (await fixture.app.get(path)).text())
   }
 }
 
-async function writeComments({ app, pages }: Stage): Promise<void> {
+async function writeComments({ app, pages }: Fixture): Promise<void> {
   const path = '/posts/two/comments'
   const ticket = /name="ticket" value="([^"]*)"/.exec(pages.get('/posts/two') ?? '')?.[1] ?? ''
   const send = async (
@@ -244,9 +244,9 @@ async function writeComments({ app, pages }: Stage): Promise<void> {
     fields: Record<string, string>,
     headers = {},
   ): Promise<Response> => {
-    const answer = await app.form(path, { ticket, ...mine, ...fields }, headers)
-    pages.set(`comment: ${name}`, await answer.clone().text())
-    return answer
+    const response = await app.form(path, { ticket, ...commentFields, ...fields }, headers)
+    pages.set(`comment: ${name}`, await response.clone().text())
+    return response
   }
   const long = '1'.repeat(5_000)
   await send('empty', { author: '', body: '' })
@@ -254,9 +254,9 @@ async function writeComments({ app, pages }: Stage): Promise<void> {
   await send('long', { author: long, email: long, url: long, body: long.repeat(20) })
   await send('answers nothing', { parent: 'ω' })
   await send('preview', { preview: '1' })
-  await send('foreign', {}, foreign)
+  await send('foreign', {}, crossSite)
   await send('too large', { body: 'ω'.repeat(limits.formBytesMax) })
-  for (const failure of [away, new OperationError('BLOG_TOO_LARGE', 'ω')]) {
+  for (const failure of [unavailable, new OperationError('BLOG_TOO_LARGE', 'ω')]) {
     app.blog.failing.set('comments.add', failure)
     await send(`not stored: ${failure.code}`, {})
   }
@@ -264,43 +264,43 @@ async function writeComments({ app, pages }: Stage): Promise<void> {
   const sent = await send('held', {})
   const cookie = (sent.headers.get('set-cookie') ?? '').split(';')[0] ?? ''
   const id = /ringpost_own=([0-9A-Z]{26})/.exec(cookie)?.[1] ?? ''
-  const look = async (name: string, at: string, headers: Record<string, string> = { cookie }) => {
+  const visit = async (name: string, at: string, headers: Record<string, string> = { cookie }) => {
     pages.set(`comment: ${name}`, await (await app.get(at, headers)).text())
   }
-  await look('held, seen', '/posts/two?comment=held')
-  await look('signed in', '/posts/two', await app.blog.signIn('ann'))
+  await visit('held, seen', '/posts/two?comment=held')
+  await visit('signed in', '/posts/two', await app.blog.signIn('ann'))
   const edit = `${path}/${id}/edit`
-  await look('edit', edit)
-  await look('edit of another', edit, {})
+  await visit('edit', edit)
+  await visit('edit of another', edit, {})
   const save = async (name: string, fields: Record<string, string>): Promise<void> => {
     pages.set(`edit: ${name}`, await (await app.form(edit, fields, { cookie })).text())
   }
   await save('empty', { body: '' })
   await save('preview', { body: 'Νέο', preview: '1' })
-  app.blog.failing.set('comments.edit', away)
+  app.blog.failing.set('comments.edit', unavailable)
   await save('not stored', { body: 'Νέο' })
   app.blog.failing.clear()
   await app.blog.comments.moderate(id, 'approved', 'ann')
-  await look('shown', `/posts/two?comment=shown`)
-  app.blog.failing.set('comments.ofPost', away)
-  await look('thread away', `/posts/two?comment=shown&x=1`)
+  await visit('shown', `/posts/two?comment=shown`)
+  app.blog.failing.set('comments.ofPost', unavailable)
+  await visit('thread away', `/posts/two?comment=shown&x=1`)
   app.blog.failing.clear()
   await save('deleted', { delete: '1' })
-  await look('deleted, seen', '/posts/two?comment=deleted')
+  await visit('deleted, seen', '/posts/two?comment=deleted')
   await save('gone', { body: 'Νέο' })
   const other = await send('another', { body: 'Άλλο' })
   await send('sent again after it was deleted', {})
   for (let n = 0; n < commentBurstMax; n++) await send('too many', { body: `Καλό ${n}` })
-  const kept = (other.headers.get('set-cookie') ?? '').split(';')[0] ?? ''
-  const otherId = /([0-9A-Z]{26})-\w+\.[\w-]+$/.exec(kept)?.[1] ?? ''
-  const again = await app.form(`${path}/${otherId}/edit`, { body: 'Νέο' }, { cookie: kept })
+  const otherCookie = (other.headers.get('set-cookie') ?? '').split(';')[0] ?? ''
+  const otherId = /([0-9A-Z]{26})-\w+\.[\w-]+$/.exec(otherCookie)?.[1] ?? ''
+  const again = await app.form(`${path}/${otherId}/edit`, { body: 'Νέο' }, { cookie: otherCookie })
   pages.set('edit: too many', await again.text())
   for (let n = 0; n <= previewBurstMax; n++) await send('too many previews', { preview: '1' })
-  await look('to nowhere', `/posts/two/comments/${'0'.repeat(26)}`)
+  await visit('to nowhere', `/posts/two/comments/${'0'.repeat(26)}`)
 }
 
-async function readErrors(stage: Stage): Promise<void> {
-  const { app, pages } = stage
+async function readErrors(fixture: Fixture): Promise<void> {
+  const { app, pages } = fixture
   const look = { home: 'excerpts' }
   app.blog.site_settings = { ...app.blog.site_settings, look, spamSince: null }
   app.blog.change({ kind: 'settings' })
@@ -308,7 +308,7 @@ async function readErrors(stage: Stage): Promise<void> {
   pages.set('400', await (await app.get('/posts/two?comments=1')).text())
   pages.set('405', await (await app.send('DELETE', '/archive', undefined, { token: '' })).text())
   pages.set('404 of a form', await (await app.form('/nowhere', {})).text())
-  app.blog.failure = away
+  app.blog.failure = unavailable
   app.clock.advance(pageStaleMs)
   pages.set('a copy', await (await app.get('/')).text())
   pages.set('503', await (await app.get('/archive/2014')).text())
@@ -320,7 +320,7 @@ async function readErrors(stage: Stage): Promise<void> {
 }
 
 /** Reads the pages of an empty blog, before and after its set-up. */
-async function readEmpty({ pages }: Stage, language: string): Promise<void> {
+async function readEmpty({ pages }: Fixture, language: string): Promise<void> {
   for (const isOpen of [true, false]) {
     const setup = {
       isOpen: () => isOpen,
@@ -340,7 +340,7 @@ async function readEmpty({ pages }: Stage, language: string): Promise<void> {
     for (const path of ['/', '/archive', '/tags', '/about']) {
       pages.set(`empty: ${path} ${isOpen}`, await (await app.get(path)).text())
     }
-    app.blog.failure = away
+    app.blog.failure = unavailable
     app.clock.advance(3_600_000)
     pages.set(
       `front page away ${isOpen}`,

@@ -15,7 +15,7 @@ export interface LogLine {
 
 export async function connect(
   nodes: readonly string[],
-  more: Partial<ConnectOptions> & { readonly lines?: LogLine[] } = {},
+  overrides: Partial<ConnectOptions> & { readonly lines?: LogLine[] } = {},
 ): Promise<RiakKv> {
   const kv = await connectRiak({
     nodes,
@@ -23,10 +23,10 @@ export async function connect(
     random: seededRandom(1),
     log: {
       write: (level, event, fields) => {
-        more.lines?.push({ level, event, fields })
+        overrides.lines?.push({ level, event, fields })
       },
     },
-    ...more,
+    ...overrides,
   })
   onTestFinished(() => kv.stop())
   return kv

@@ -31,8 +31,8 @@ import { MemoryDisk } from '../../src/runtime/memory-disk.ts'
 import { systemClock } from '../../src/runtime/system-clock.ts'
 import { messageCodes } from '../../src/wire/messages.ts'
 import { withType } from './open-embedded.ts'
-import { TrioRules, type Misbehaved, type TrioRulesOptions } from './trio-rules.ts'
-import { unrulyNetwork } from './unruly-network.ts'
+import { TrioRules, type FaultCounts, type TrioRulesOptions } from './trio-rules.ts'
+import { faultyNetwork } from './faulty-network.ts'
 
 export interface TrioNode {
   readonly name: string
@@ -48,7 +48,7 @@ export interface TrioNode {
   /** Delays every chunk of data. 0 removes the delay. */
   slow(ms: number): void
   /** Recovers from any of these faults. */
-  bringBack(): Promise<void>
+  recover(): Promise<void>
 }
 
 export interface RiakTrio {
@@ -57,7 +57,7 @@ export interface RiakTrio {
   readonly addresses: string
   /** The underlying node, without faults. */
   readonly store: EmbeddedRiakNode
-  readonly misbehaved: Readonly<Misbehaved>
+  readonly faultCounts: Readonly<FaultCounts>
   readonly isTroubled: boolean
   close(): Promise<void>
 }
@@ -65,22 +65,22 @@ export interface RiakTrio {
 export type TrioOptions = Partial<Omit<TrioRulesOptions, 'names' | 'nowMs'>>
 
 const names = ['c1@127.0.0.1', 'c2@127.0.0.1', 'c3@127.0.0.1'] as const
-const quiet: Log = { write: () => undefined }
+const silentLog: Log = { write: () => undefined }
 /** Riak's default request timeout. */
 const timeoutMsDefault = 60_000
 
 /** Creates one named node in front of the shared store. While `isStarting`, it listens but has no services. */
-function memberOf(
+function createMemberNode(
   store: EmbeddedRiakNode,
   name: string,
-  world: { readonly rules: TrioRules; readonly clock: Clock; readonly isStarting: () => boolean },
+  deps: { readonly rules: TrioRules; readonly clock: Clock; readonly isStarting: () => boolean },
 ): RiakNode {
-  const { rules, clock, isStarting } = world
+  const { rules, clock, isStarting } = deps
   const assertStarted = (code: number): void => {
     if (isStarting()) throw new RiakError(`Unknown message code: ${code}`)
   }
-  const overdue = async (timeoutMs: number | undefined): Promise<RiakError> => {
-    await new Promise<void>((over) => clock.after(timeoutMs ?? timeoutMsDefault, over))
+  const waitForTimeout = async (timeoutMs: number | undefined): Promise<RiakError> => {
+    await new Promise<void>((resolve) => clock.after(timeoutMs ?? timeoutMsDefault, resolve))
     return new RiakError('timeout')
   }
   return {
@@ -89,33 +89,33 @@ function memberOf(
     mapReduce: store.mapReduce,
     async get(of, key, options) {
       assertStarted(messageCodes.RpbGetReq)
-      const fate = rules.read(of, key, options)
-      if (fate === 'timeout') throw await overdue(options.timeoutMs)
-      if (fate === 'primaries away') throw new RiakError(rules.unmetPrimaries(of, key))
+      const outcome = rules.read(of, key, options)
+      if (outcome === 'timeout') throw await waitForTimeout(options.timeoutMs)
+      if (outcome === 'primaries away') throw new RiakError(rules.unmetPrimaries(of, key))
       const result = await store.get(of, key, options)
       // A missing object cannot produce a false not-found.
       if (result.kind === 'notfound') {
         // With no value to return, this read waits for every replica.
-        if (fate === 'silent absence') throw await overdue(options.timeoutMs)
+        if (outcome === 'silent absence') throw await waitForTimeout(options.timeoutMs)
         return result
       }
-      if (fate === 'notfound') return { kind: 'notfound' }
-      if (fate === 'unsatisfied') throw new RiakError('{r_val_unsatisfied,1,0}')
+      if (outcome === 'notfound') return { kind: 'notfound' }
+      if (outcome === 'unsatisfied') throw new RiakError('{r_val_unsatisfied,1,0}')
       rules.fetched(of, key)
       return result
     },
     async put(of, key, content, options) {
       assertStarted(messageCodes.RpbPutReq)
-      const fate = key === undefined ? 'as it is' : rules.write(of, key, options)
+      const outcome = key === undefined ? 'as it is' : rules.write(of, key, options)
       const stored = await store.put(of, key, content, options)
-      if (fate === 'stored, timeout') throw await overdue(options.timeoutMs)
-      if (fate === 'stored, unmet') throw new RiakError('{w_val_unsatisfied,2,1}')
+      if (outcome === 'stored, timeout') throw await waitForTimeout(options.timeoutMs)
+      if (outcome === 'stored, unmet') throw new RiakError('{w_val_unsatisfied,2,1}')
       return stored
     },
     async *index(query) {
       assertStarted(messageCodes.RpbIndexReq)
       const coverage = rules.coverage()
-      if (coverage === 'silent') throw await overdue(query.timeoutMs)
+      if (coverage === 'silent') throw await waitForTimeout(query.timeoutMs)
       if (coverage === 'too few') throw new RiakError('{error,insufficient_vnodes_available}')
       return yield* store.index(query)
     },
@@ -125,10 +125,10 @@ function memberOf(
         return { partition, node, isPrimary: role === 'primary' }
       })
     },
-    update: (...about) => store.update(...about),
-    delete: (...about) => store.delete(...about),
-    listKeys: (...about) => store.listKeys(...about),
-    listBuckets: (...about) => store.listBuckets(...about),
+    update: (...args) => store.update(...args),
+    delete: (...args) => store.delete(...args),
+    listKeys: (...args) => store.listKeys(...args),
+    listBuckets: (...args) => store.listBuckets(...args),
     buckets: store.buckets,
     stats: () => ({ ...store.stats(), nodename: name }),
     stop: () => Promise.resolve(),
@@ -138,15 +138,15 @@ function memberOf(
 async function openMember(
   store: EmbeddedRiakNode,
   name: string,
-  world: { readonly rules: TrioRules; readonly clock: Clock; readonly startMs: number },
+  deps: { readonly rules: TrioRules; readonly clock: Clock; readonly startMs: number },
 ): Promise<TrioNode> {
-  const { rules, clock } = world
+  const { rules, clock } = deps
   let startedMs = 0
   const isStarting = (): boolean => clock.monotonicMs() < startedMs
-  const node = memberOf(store, name, { rules, clock, isStarting })
-  const network = unrulyNetwork()
+  const node = createMemberNode(store, name, { rules, clock, isStarting })
+  const network = faultyNetwork()
   const listen = (port: number): Promise<PbListener> =>
-    startPbListener({ node, network, clock, log: quiet, host: '127.0.0.1', port })
+    startPbListener({ node, network, clock, log: silentLog, host: '127.0.0.1', port })
   let listener: PbListener | undefined = await listen(0)
   const { port } = listener
   const close = async (): Promise<void> => {
@@ -172,10 +172,10 @@ async function openMember(
       network.freeze()
     },
     slow: (ms) => network.delay(ms),
-    bringBack: async () => {
+    recover: async () => {
       network.delay(0)
       if (listener === undefined) {
-        startedMs = clock.monotonicMs() + world.startMs
+        startedMs = clock.monotonicMs() + deps.startMs
         listener = await listen(port)
       }
       rules.returned(name)
@@ -196,7 +196,7 @@ export async function openRiakTrio(options: TrioOptions = {}): Promise<RiakTrio>
     disk: new MemoryDisk(),
     clock,
     random: seededRandom(seed),
-    log: quiet,
+    log: silentLog,
     modules: new Map([[ringpostModuleName, ringpostModule]]),
   })
   for (const { type, props } of bucketTypes) await withType(store, type, { ...props })
@@ -219,13 +219,13 @@ export async function openRiakTrio(options: TrioOptions = {}): Promise<RiakTrio>
     nodes,
     addresses: nodes.map(({ address }) => address).join(','),
     store,
-    misbehaved: rules.counts,
+    faultCounts: rules.counts,
     get isTroubled() {
       return rules.isTroubled
     },
     close: async () => {
       for (const node of nodes) {
-        await node.bringBack()
+        await node.recover()
         await node.stop()
       }
       await store.stop()

@@ -21,7 +21,7 @@ const png = Uint8Array.from(
   atob(
     'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
   ),
-  (sign) => sign.charCodeAt(0),
+  (char) => char.charCodeAt(0),
 )
 
 /** Resolves once all derived data is written. */
@@ -39,9 +39,9 @@ export async function fillRichBlog(blog: Blog): Promise<void> {
     type: 'recipe',
     data: { cookTime: 5, recipeIngredient: ['water', 'leaves'] },
   })
-  await editApart(blog, first)
+  await editConcurrently(blog, first)
   await commentOn(blog, first.post.id)
-  await addPicture(blog, add)
+  await addMedia(blog, add)
   await add({ title: 'Twice', slug: 'twice', body: 'One.', publishedAt: '2011-01-01T00:00:00Z' })
   await add({ title: 'Twice', slug: 'twice', body: 'Two.', publishedAt: '2011-01-02T00:00:00Z' })
   const gone = await add({
@@ -88,7 +88,7 @@ export async function fillRichBlog(blog: Blog): Promise<void> {
 }
 
 /** Saves concurrent edits of one revision, leaving an open conflict and a branched history. */
-async function editApart(blog: Blog, { post }: SaveResult): Promise<void> {
+async function editConcurrently(blog: Blog, { post }: SaveResult): Promise<void> {
   const ifMatch = [post.revision]
   const save = (input: PostInput, by: string): Promise<SaveResult | undefined> =>
     blog.posts.save(post.id, input, { ifMatch, mode: 'change', by })
@@ -135,25 +135,22 @@ async function commentOn(blog: Blog, postId: string): Promise<void> {
   await add('Buy!', 'spam')
   const approved = await add('Good.', 'pending')
   await blog.comments.moderate(approved!.comment.id, 'approved', 'ann')
-  const thrown = await add('Thrown out.', 'approved')
-  await blog.comments.moderate(thrown!.comment.id, 'deleted', 'ann')
+  const deleted = await add('Thrown out.', 'approved')
+  await blog.comments.moderate(deleted!.comment.id, 'deleted', 'ann')
   blog.comments.discard()
 }
 
-async function addPicture(
-  blog: Blog,
-  add: (input: PostInput) => Promise<SaveResult>,
-): Promise<void> {
+async function addMedia(blog: Blog, add: (input: PostInput) => Promise<SaveResult>): Promise<void> {
   const put = async (bytes: Uint8Array, name: string, contentType: string): Promise<string> =>
     (await blog.media.put({ bytes, name, contentType, by: 'ann' })).file.hash
   const hash = await put(png, 'A dot (1).png', 'image/png')
   await blog.media.addRedirects(hash, ['wp-content/uploads/dot.png'])
   const large = new Uint8Array(2_200_000).map((_, at) => at % 251)
-  const film = await put(large, 'film.mp4', 'video/mp4')
+  const video = await put(large, 'film.mp4', 'video/mp4')
   await add({
     title: 'Pictures',
     slug: 'pictures',
-    body: `![dot](/media/${hash}/A%20dot%20%281%29.png)\n\n[film](/media/${film}/film.mp4)`,
+    body: `![dot](/media/${hash}/A%20dot%20%281%29.png)\n\n[film](/media/${video}/film.mp4)`,
     publishedAt: '2010-10-10T10:10:10.000Z',
     tags: ['pictures'],
   })

@@ -10,19 +10,19 @@ import {
 } from '../../src/embedded/ring/ring-state.ts'
 import type { Member, RingState } from '../../src/embedded/ring/ring-state.ts'
 
-export const addressOf = (id: number): Member['address'] => ({
+export const memberAddress = (id: number): Member['address'] => ({
   host: '127.0.0.1',
   port: 9_000 + id,
 })
 
 /** Builds a balanced, converged ring of `dev1@127.0.0.1` and so on. The first member is the claimant. */
-export function clusterOf(count: number, size = 64): RingState {
+export function buildClusterState(count: number, size = 64): RingState {
   const names = devs(count)
   const [first = ''] = names
-  let state = freshState(first, addressOf(1), 'lab', size)
+  let state = freshState(first, memberAddress(1), 'lab', size)
   const { owners } = state
   for (const [id, name] of names.entries()) {
-    state = withMember(state, first, name, { status: 'valid', address: addressOf(id + 1) })
+    state = withMember(state, first, name, { status: 'valid', address: memberAddress(id + 1) })
   }
   return seenByAll(recordRingChange({ ...state, owners: claim({ owners, members: names }) }, first))
 }

@@ -20,19 +20,19 @@ export async function newBlog(): Promise<{ readonly blog: Blog; readonly riak: M
   return { blog: await blogOn(riak), riak }
 }
 
-export interface Exported {
+export interface ExportResult {
   readonly manifest: Manifest
   /** The items reported as missing. */
   readonly missing: readonly string[]
 }
 
-export async function exported(
+export async function runTestExport(
   blog: Blog,
-  place: string,
+  path: string,
   options: Partial<ExportRequest> = {},
-): Promise<Exported> {
+): Promise<ExportResult> {
   const missing: string[] = []
-  const manifest = await exportTo(place, {
+  const manifest = await exportTo(path, {
     blog,
     clock: realClock(),
     replace: false,
@@ -45,22 +45,22 @@ export async function exported(
     listener: {
       found: () => undefined,
       done: () => undefined,
-      missing: (what) => missing.push(what),
+      missing: (item) => missing.push(item),
     },
     ...options,
   })
   return { manifest, missing }
 }
 
-export interface SourceItem {
+export interface RestoreResult {
   readonly report: RestoreReport
   /** The reported failures, as `item: reason`. */
   readonly failed: readonly string[]
 }
 
-export async function brought(blog: Blog, place: string): Promise<SourceItem> {
-  const archive = await openExportArchive(place)
-  expect(archive, `${place} is an export`).toBeDefined()
+export async function runTestRestore(blog: Blog, path: string): Promise<RestoreResult> {
+  const archive = await openExportArchive(path)
+  expect(archive, `${path} is an export`).toBeDefined()
   const failed: string[] = []
   try {
     const report = await restoreExport(archive!, {
@@ -69,7 +69,7 @@ export async function brought(blog: Blog, place: string): Promise<SourceItem> {
       listener: {
         found: () => undefined,
         done: () => undefined,
-        failed: (what, reason) => failed.push(`${what}: ${reason}`),
+        failed: (item, reason) => failed.push(`${item}: ${reason}`),
       },
     })
     await blog.settle()
@@ -80,7 +80,7 @@ export async function brought(blog: Blog, place: string): Promise<SourceItem> {
 }
 
 /** Sums the counts of all record types. */
-export function sums(
+export function sumCounts(
   report: RestoreReport,
 ): readonly [created: number, updated: number, unchanged: number, failed: number] {
   const all = Object.values(report.of)

@@ -1,6 +1,6 @@
 /** Long tests are shortened in CI. Before a release, `npm run test:all` sets TEST_ALL to run them in full. */
 
-export const isWhole = process.env['TEST_ALL'] === '1'
+export const isFullRun = process.env['TEST_ALL'] === '1'
 
 /** Chooses a count, duration or size: `all` under `npm run test:all`, otherwise `short`. */
-export const rounds = (short: number, all: number): number => (isWhole ? all : short)
+export const rounds = (short: number, all: number): number => (isFullRun ? all : short)

@@ -14,11 +14,18 @@ let version = 0
 /** Builds a post that is already published by default. */
 export function searchable(id: string, post: Partial<SearchPost> = {}): SearchPost {
   version += 1
-  const usual = { version, changedMs: version, shownFromMs: 1_000, title: id, tags: [], text: '' }
-  return { ...usual, id, ...post }
+  const defaults = {
+    version,
+    changedMs: version,
+    shownFromMs: 1_000,
+    title: id,
+    tags: [],
+    text: '',
+  }
+  return { ...defaults, id, ...post }
 }
 
-export interface AskedEngine {
+export interface EngineClient {
   readonly engine: SearchEngine
   readonly put: (...posts: readonly SearchPost[]) => SearchProtocol['put']['answer']
   readonly find: (query: string, nowMs?: number) => FoundIds
@@ -28,26 +35,26 @@ export interface AskedEngine {
   ) => SearchProtocol[K]['answer']
 }
 
-export function engineOf(...posts: readonly SearchPost[]): AskedEngine {
+export function createTestEngine(...posts: readonly SearchPost[]): EngineClient {
   const engine = new SearchEngine({ site: 'blog', elapsedMs: () => performance.now() })
-  const asked = askedEngine(engine)
-  if (posts.length > 0) asked.put(...posts)
-  return asked
+  const client = wrapEngine(engine)
+  if (posts.length > 0) client.put(...posts)
+  return client
 }
 
-export function askedEngine(engine: SearchEngine): AskedEngine {
-  const asked: AskedEngine = {
+export function wrapEngine(engine: SearchEngine): EngineClient {
+  const client: EngineClient = {
     engine,
-    put: (...posts) => asked.ask('put', { posts }),
-    find: (query, nowMs = 2_000_000) => asked.ask('find', { query, nowMs, offset: 0, limit: 100 }),
+    put: (...posts) => client.ask('put', { posts }),
+    find: (query, nowMs = 2_000_000) => client.ask('find', { query, nowMs, offset: 0, limit: 100 }),
     ask(kind, request) {
-      const answers: EngineReply[] = []
+      const replies: EngineReply[] = []
       engine.handle({ kind, ...request } as EngineRequest, (value) => {
-        answers.push(value)
+        replies.push(value)
       })
-      while (answers.length === 0) engine.work()
-      return answers[0]!
+      while (replies.length === 0) engine.work()
+      return replies[0]!
     },
   }
-  return asked
+  return client
 }

@@ -25,8 +25,8 @@ export interface SecuredRiak {
 const frameBytesMax = 65_536
 const text = (bytes: Uint8Array = Buffer.alloc(0)): string => Buffer.from(bytes).toString()
 
-function refuse(socket: Socket, why: string): void {
-  socket.write(encodeFrame('RpbErrorResp', { errmsg: Buffer.from(why), errcode: 0 }))
+function sendError(socket: Socket, reason: string): void {
+  socket.write(encodeFrame('RpbErrorResp', { errmsg: Buffer.from(reason), errcode: 0 }))
 }
 
 /** Reads one message; the socket is paused afterwards. */
@@ -35,14 +35,14 @@ function nextMessage(
 ): Promise<{ readonly code: number; readonly body: Uint8Array }> {
   const decoder = new FrameDecoder(frameBytesMax)
   return new Promise((resolve) => {
-    const take = (piece: Buffer): void => {
-      decoder.push(piece)
+    const onData = (chunk: Buffer): void => {
+      decoder.push(chunk)
       const event = decoder.next()
       if (event.kind !== 'frame') return
-      socket.off('data', take).pause()
+      socket.off('data', onData).pause()
       resolve(event)
     }
-    socket.on('data', take).resume()
+    socket.on('data', onData).resume()
   })
 }
 
@@ -53,14 +53,14 @@ interface SecuredOptions {
 
 /** The server closes when the test ends. */
 export async function openSecuredRiak(
-  behind: StubRiak,
+  upstream: StubRiak,
   { certificate, password }: SecuredOptions,
 ): Promise<SecuredRiak> {
   const signIns: string[] = []
   const sockets = new Set<Socket>()
 
-  const passOn = (client: Socket): void => {
-    const node = connect(behind.port, '127.0.0.1')
+  const proxy = (client: Socket): void => {
+    const node = connect(upstream.port, '127.0.0.1')
     node.on('error', () => client.destroy())
     client.on('close', () => node.destroy())
     client.pipe(node).pipe(client)
@@ -68,28 +68,28 @@ export async function openSecuredRiak(
   const signIn = async (plain: Socket): Promise<void> => {
     const first = await nextMessage(plain)
     if (first.code !== messageCodes.RpbStartTls) {
-      refuse(plain, 'Security is enabled, please STARTTLS first')
+      sendError(plain, 'Security is enabled, please STARTTLS first')
       return
     }
     plain.write(encodeFrame('RpbStartTls', {}))
     const tls = new TLSSocket(plain, { isServer: true, ...certificate })
     tls.on('error', () => undefined)
     const { body } = await nextMessage(tls)
-    const asked = decodeMessage('RpbAuthReq', body)
-    signIns.push(`${text(asked.user)}:${text(asked.password)}`)
-    if (text(asked.user) !== 'blog' || text(asked.password) !== password) {
-      refuse(tls, 'Authentication failed')
+    const credentials = decodeMessage('RpbAuthReq', body)
+    signIns.push(`${text(credentials.user)}:${text(credentials.password)}`)
+    if (text(credentials.user) !== 'blog' || text(credentials.password) !== password) {
+      sendError(tls, 'Authentication failed')
       return
     }
     tls.write(encodeFrame('RpbAuthResp', {}))
-    passOn(tls)
+    proxy(tls)
   }
 
   const server = createServer((socket) => {
     sockets.add(socket)
     socket.on('close', () => sockets.delete(socket)).on('error', () => undefined)
     if (secured.isOn) void signIn(socket)
-    else passOn(socket)
+    else proxy(socket)
   })
   const secured = {
     address: '',

@@ -2,7 +2,7 @@
 
 import { unescapeHtml } from '../../src/kernel/text.ts'
 
-function attributesOf(tag: string): ReadonlyMap<string, string> {
+function parseAttributes(tag: string): ReadonlyMap<string, string> {
   const found = [...tag.matchAll(/([\w-]+)(?:="([^"]*)")?/g)].slice(1)
   return new Map(found.map(([, name = '', value = '']) => [name, unescapeHtml(value)]))
 }
@@ -14,34 +14,34 @@ function attributesOf(tag: string): ReadonlyMap<string, string> {
  */
 export function sentForm(
   html: string,
-  mark: string,
-  how: { readonly tick?: readonly string[]; readonly button?: readonly [string, string] } = {},
+  marker: string,
+  options: { readonly tick?: readonly string[]; readonly button?: readonly [string, string] } = {},
 ): URLSearchParams {
   const form = [...html.matchAll(/<form [^>]*>.*?<\/form>/gs)].find(([text]) =>
-    text.slice(0, text.indexOf('>')).includes(mark),
+    text.slice(0, text.indexOf('>')).includes(marker),
   )?.[0]
-  if (form === undefined) throw new Error(`no form with ${mark}`)
+  if (form === undefined) throw new Error(`no form with ${marker}`)
   const fields = new URLSearchParams()
   for (const [tag] of form.matchAll(/<input [^>]*>/g)) {
-    const attributes = attributesOf(tag)
+    const attributes = parseAttributes(tag)
     const [name, value = ''] = [attributes.get('name'), attributes.get('value')]
-    const isBox = /^(?:checkbox|radio)$/.test(attributes.get('type') ?? '')
-    const isTicked = attributes.has('checked') || how.tick?.includes(value) === true
-    if (name !== undefined && (!isBox || isTicked)) fields.append(name, value)
+    const isCheckable = /^(?:checkbox|radio)$/.test(attributes.get('type') ?? '')
+    const isChecked = attributes.has('checked') || options.tick?.includes(value) === true
+    if (name !== undefined && (!isCheckable || isChecked)) fields.append(name, value)
   }
   for (const [, tag = '', text = ''] of form.matchAll(/(<textarea [^>]*>)\n?([^<]*)</g)) {
-    const name = attributesOf(tag).get('name')
+    const name = parseAttributes(tag).get('name')
     if (name !== undefined) fields.append(name, unescapeHtml(text).replaceAll('\n', '\r\n'))
   }
   for (const [, tag = '', options = ''] of form.matchAll(/(<select [^>]*>)(.*?)<\/select>/gs)) {
-    const name = attributesOf(tag).get('name')
-    const all = [...options.matchAll(/<option[^>]*>/g)].map(([option]) => attributesOf(option))
+    const name = parseAttributes(tag).get('name')
+    const all = [...options.matchAll(/<option[^>]*>/g)].map(([option]) => parseAttributes(option))
     const chosen = all.find((option) => option.has('selected')) ?? all[0]
     if (name !== undefined && chosen !== undefined) fields.append(name, chosen.get('value') ?? '')
   }
-  if (how.button !== undefined) {
-    const [name, value] = how.button
-    const tags = [...form.matchAll(/<button [^>]*>/g)].map(([tag]) => attributesOf(tag))
+  if (options.button !== undefined) {
+    const [name, value] = options.button
+    const tags = [...form.matchAll(/<button [^>]*>/g)].map(([tag]) => parseAttributes(tag))
     if (!tags.some((each) => each.get('name') === name && each.get('value') === value)) {
       throw new Error(`no button ${name}=${value}`)
     }

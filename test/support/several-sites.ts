@@ -29,7 +29,7 @@ export interface SeveralSites {
   close(): Promise<void>
 }
 
-const urlOf = (name: string): string => `https://${name}.example`
+const siteUrl = (name: string): string => `https://${name}.example`
 
 export async function severalSites(
   riak: RiakKv,
@@ -51,13 +51,13 @@ export async function severalSites(
       random: seededRandom(++random),
       passwords: cheapPasswords(),
     })
-  let others: readonly OtherSite[] = names.map((name) => ({ name, url: urlOf(name) }))
-  const openIt = (): Library =>
+  let others: readonly OtherSite[] = names.map((name) => ({ name, url: siteUrl(name) }))
+  const createLibrary = (): Library =>
     openLibrary({
-      first: { name: 'blog', url: urlOf('blog') },
+      first: { name: 'blog', url: siteUrl('blog') },
       others: () => others,
       open: ({ name }) => open(name),
-      rolesAt: (name, asked) => first.authors.sitesOf(name, asked),
+      rolesAt: (name, requested) => first.authors.sitesOf(name, requested),
       ask: async ({ name, url }, path) => {
         const site = sites.get(name) ?? (await start(name, sites.get('blog')?.app))
         sites.set(name, site)
@@ -65,10 +65,10 @@ export async function severalSites(
       },
       clock,
     })
-  let library = openIt()
+  let library = createLibrary()
   const start = async (name: string, firstApp?: BlogApp): Promise<TestSite> => {
     const blog = name === 'blog' ? first : await open(name)
-    const config = { publicUrl: urlOf(name), trustProxy: 0, secret: `the secret of ${name}` }
+    const config = { publicUrl: siteUrl(name), trustProxy: 0, secret: `the secret of ${name}` }
     const search = isSearched ? { search: searchOn(blog) } : {}
     const more = { ...search, ...(firstApp ? { firstApp } : {}) }
     const app = createApp({ blog, clock, log, config, library, ...more })
@@ -77,8 +77,8 @@ export async function severalSites(
       blog,
       app,
       async read(path, headers = {}) {
-        const answer = await app.request(path, { headers })
-        return { status: answer.status, text: await answer.text() }
+        const response = await app.request(path, { headers })
+        return { status: response.status, text: await response.text() }
       },
     }
   }
@@ -92,7 +92,7 @@ export async function severalSites(
       return found
     },
     restarted(name) {
-      library = openIt()
+      library = createLibrary()
       return start(name, firstApp)
     },
     async close() {
@@ -127,15 +127,15 @@ export async function sendAs(
 }
 
 /** Adds a post from the library as a user with accounts on both sites. @returns its id on the target site. */
-export async function takeAt(
+export async function addFromLibrary(
   sites: SeveralSites,
   name: string,
-  home: { readonly site: string; readonly post: string },
+  source: { readonly site: string; readonly post: string },
 ): Promise<string> {
-  await signIn(sites.site(home.site), 'ada')
-  const answer = await sendAs('ada', sites.site(name), '/admin/library', home)
-  const id = /taken=(\w+)/.exec(answer.headers.get('location') ?? '')?.[1]
-  if (id === undefined) throw new Error(`adding the post failed with status ${answer.status}`)
+  await signIn(sites.site(source.site), 'ada')
+  const response = await sendAs('ada', sites.site(name), '/admin/library', source)
+  const id = /taken=(\w+)/.exec(response.headers.get('location') ?? '')?.[1]
+  if (id === undefined) throw new Error(`adding the post failed with status ${response.status}`)
   await sites.site(name).blog.settle()
   return id
 }

@@ -49,7 +49,7 @@ export interface SmallClusterOptions {
   readonly ringSize?: number
 }
 
-const quiet = { write: () => undefined }
+const silentLog = { write: () => undefined }
 
 /** A message in transit between nodes. */
 export interface Message {
@@ -95,13 +95,13 @@ export class SmallCluster {
   private async start(node: string, disk: LabDisk): Promise<void> {
     const actors = new VnodeActors(disk, this.random, node)
     await actors.load(this.ring.size)
-    const backend = new VnodeBackend(disk, quiet)
+    const backend = new VnodeBackend(disk, silentLog)
     const vnodes = new LocalVnodes({
       node,
       backend,
       actors,
       clock: this.clock,
-      log: quiet,
+      log: silentLog,
       deleteMode: this.options.deleteMode ?? 3_000,
       keptBytes: 0,
       counters: { onGet: () => undefined, onPut: () => undefined },
@@ -125,7 +125,7 @@ export class SmallCluster {
 
   /** Simulates `kill -9`, aborting all of the node's work. */
   crash(node: string): void {
-    this.host(node).disk.takeOut()
+    this.host(node).disk.detach()
     this.stop(node)
   }
 
@@ -184,32 +184,32 @@ export class SmallCluster {
       if (to === from) arrive()
       else this.carry({ from, to, kind }, arrive)
     }
-    const answer = (vnode: VnodeRef, deliver: () => void): void => {
+    const reply = (vnode: VnodeRef, deliver: () => void): void => {
       if (this.down.has(vnode.node)) return
       if (vnode.node === from) deliver()
       else this.carry({ from: vnode.node, to: from, kind: 'answer' }, deliver)
     }
-    const told =
+    const relayEvents =
       (on: OnPutEvent): OnPutEvent =>
       (vnode, event) => {
-        answer(vnode, () => on(vnode, event))
+        reply(vnode, () => on(vnode, event))
       }
     return {
       get: (to, at, on) => {
         for (const vnode of to) {
           send(vnode.node, 'get', (vnodes) => {
             vnodes.get([vnode], at, (_, found) => {
-              answer(vnode, () => on(vnode, found))
+              reply(vnode, () => on(vnode, found))
             })
           })
         }
       },
       getMany: () => Promise.reject(new Error('no keyspace is read here')),
       put: (to, put, on) => {
-        send(to.node, 'put', (vnodes) => vnodes.put(to, put, told(on)))
+        send(to.node, 'put', (vnodes) => vnodes.put(to, put, relayEvents(on)))
       },
       coordinate: (to, along, put, on) => {
-        send(to.node, 'coordinate', (vnodes) => vnodes.coordinate(to, along, put, told(on)))
+        send(to.node, 'coordinate', (vnodes) => vnodes.coordinate(to, along, put, relayEvents(on)))
       },
       reap: (to, at, tombstone) => {
         send(to.node, 'reap', (vnodes) => vnodes.reap(to, at, tombstone))
@@ -226,8 +226,8 @@ export class SmallCluster {
     key: string,
     options: NodeGetOptions & { readonly by?: string } = {},
   ): Promise<NodeGetResult> {
-    const { by = this.preflist(key)[0]?.node ?? 'a', ...how } = options
-    const machinery = {
+    const { by = this.preflist(key)[0]?.node ?? 'a', ...requestOptions } = options
+    const deps = {
       cluster: this.cluster,
       transport: this.transport(by),
       clock: this.clock,
@@ -235,7 +235,7 @@ export class SmallCluster {
         this.repaired += stale
       },
     }
-    return runGet(machinery, this.at(key), how)
+    return runGet(deps, this.at(key), requestOptions)
   }
 
   /** @param by - the node that receives the request. */
@@ -283,30 +283,30 @@ export class SmallCluster {
     options: NodePutOptions & { readonly by?: string },
     dataOp?: DataOp,
   ): Promise<RiakObject> {
-    const { by = this.preflist(key)[0]?.node ?? 'a', ...how } = options
-    const machinery = {
+    const { by = this.preflist(key)[0]?.node ?? 'a', ...requestOptions } = options
+    const deps = {
       cluster: this.cluster,
       transport: this.transport(by),
       clock: this.clock,
       node: by,
     }
-    return runPut(machinery, this.at(key), makeObject, how, dataOp)
+    return runPut(deps, this.at(key), makeObject, requestOptions, dataOp)
   }
 
   /** Advances the clock until the request settles. @returns undefined if it fails. */
-  async answered<T>(asked: Promise<T>): Promise<T | undefined> {
-    let answer: { readonly value: T | undefined } | undefined
-    asked.then(
+  async answered<T>(request: Promise<T>): Promise<T | undefined> {
+    let result: { readonly value: T | undefined } | undefined
+    request.then(
       (value) => {
-        answer = { value }
+        result = { value }
       },
       () => {
-        answer = { value: undefined }
+        result = { value: undefined }
       },
     )
     for (;;) {
       await this.settle()
-      if (answer !== undefined) return answer.value
+      if (result !== undefined) return result.value
       this.clock.advance(50)
     }
   }
@@ -319,7 +319,7 @@ export class SmallCluster {
   }
 
   /** Writes an object to one vnode, as handoff or read repair does. */
-  hand(to: VnodeRef, key: string, object: RiakObject): Promise<void> {
+  putReplica(to: VnodeRef, key: string, object: RiakObject): Promise<void> {
     const settings = this.buckets.settings(this.at(key))
     if (settings === undefined) throw new Error('the bucket type is not active')
     const put: VnodePut = {
@@ -345,7 +345,7 @@ export class SmallCluster {
    */
   async converged(key: string): Promise<RiakObject | undefined> {
     for (const node of this.nodes) this.up(node)
-    for (const node of this.nodes) await this.giveBack(node, key)
+    for (const node of this.nodes) await this.handOff(node, key)
     for (let before = -1; before !== this.repaired;) {
       before = this.repaired
       await this.get(key, { r: 'all' })
@@ -365,7 +365,8 @@ export class SmallCluster {
       const held = await disk.objects()
       found += held.filter(({ at }) => Buffer.from(at.key).toString() === key).length
       await expectIndexes(node, disk)
-      if (!this.mayPrune) expect(disk.setBack, 'replicas whose vector clock regressed').toEqual([])
+      if (!this.mayPrune)
+        expect(disk.clockRegressions, 'replicas whose vector clock regressed').toEqual([])
     }
     expect(found, `replicas of ${key}`).toBe(replicas)
   }
@@ -375,20 +376,20 @@ export class SmallCluster {
   }
 
   /** Runs hinted handoff for one key: sends it to the owner and deletes the local replica. */
-  async giveBack(node: string, key: string): Promise<void> {
+  async handOff(node: string, key: string): Promise<void> {
     for (const [partition, owner] of this.ring.owners.entries()) {
       const vnode = { partition, node }
-      const kept = owner === node ? undefined : await this.stored(vnode, key)
-      if (kept === undefined) continue
-      await this.hand({ partition, node: owner }, key, kept)
-      await this.host(node).vnodes.drop(vnode, this.at(key), kept.vclock)
+      const hinted = owner === node ? undefined : await this.stored(vnode, key)
+      if (hinted === undefined) continue
+      await this.putReplica({ partition, node: owner }, key, hinted)
+      await this.host(node).vnodes.drop(vnode, this.at(key), hinted.vclock)
     }
   }
 
   /** Reads an object directly from one vnode. */
   async stored(to: VnodeRef, key: string): Promise<RiakObject | undefined> {
-    const copies = await this.host(to.node).backend.readReplicas([to.partition], this.at(key))
-    return copies[0]
+    const replicas = await this.host(to.node).backend.readReplicas([to.partition], this.at(key))
+    return replicas[0]
   }
 
   async bytes(to: VnodeRef, key: string): Promise<Uint8Array | undefined> {
@@ -401,7 +402,7 @@ export class SmallCluster {
   }
 }
 
-export function textsOf(object: RiakObject | undefined): string[] {
+export function siblingTexts(object: RiakObject | undefined): string[] {
   return (object?.values ?? []).map((value) =>
     value.isTombstone ? '(deleted)' : Buffer.from(value.value).toString(),
   )

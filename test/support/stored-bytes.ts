@@ -4,7 +4,10 @@ import { bucketTypes } from '../../buckets/bucket-types.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
 
 /** @returns the objects that contain the word, ignoring case. */
-export async function objectsWith(riak: RiakKv, word: string): Promise<readonly string[]> {
+export async function findObjectsContaining(
+  riak: RiakKv,
+  word: string,
+): Promise<readonly string[]> {
   const found: string[] = []
   const wanted = word.toLowerCase()
   for (const { type, props } of bucketTypes) {
@@ -12,11 +15,11 @@ export async function objectsWith(riak: RiakKv, word: string): Promise<readonly 
       for (const key of await riak.listKeys({ type, bucket })) {
         const fetched = props.datatype ? undefined : await riak.get({ type, bucket, key })
         const siblings = fetched?.siblings ?? []
-        const held = siblings.map(({ value, indexes, userMeta, isTombstone }) => {
+        const contents = siblings.map(({ value, indexes, userMeta, isTombstone }) => {
           const text = Buffer.from(value).toString('latin1')
           return JSON.stringify([text, indexes, userMeta, isTombstone])
         })
-        const all = [key, ...held].join('\n')
+        const all = [key, ...contents].join('\n')
         if (all.toLowerCase().includes(wanted)) found.push(`${type}/${bucket}/${key}: ${all}`)
       }
     }

@@ -23,16 +23,16 @@ import { stub } from './riak-client.ts'
 import type { StubRequest, StubRiak } from './stub-riak.ts'
 
 /** Forwards a request. @param instead - called in place of relaying the response. */
-type Pass = (request: StubRequest, instead?: () => void) => void
+type Forward = (request: StubRequest, instead?: () => void) => void
 
 /** Overrides the response to some requests. @returns whether it handled the request. */
-export type Persona = (request: StubRequest, pass: Pass) => boolean
+export type Persona = (request: StubRequest, forward: Forward) => boolean
 
 export interface OpenedPersona {
   readonly node: StubRiak
   readonly address: string
   /** Adds a persona that takes precedence over the existing ones. */
-  be(persona: Persona): void
+  addPersona(persona: Persona): void
 }
 
 /** Error messages of Riak 3.2.3. It rejects a JavaScript map, but crashes on a JavaScript reduce. */
@@ -60,13 +60,13 @@ interface SentJob {
   readonly query: readonly Readonly<Record<string, { readonly language: string }>>[]
 }
 
-function jobOf(request: StubRequest): SentJob {
+function parseJob(request: StubRequest): SentJob {
   const { request: bytes } = request.message as { readonly request: Uint8Array }
   return JSON.parse(Buffer.from(bytes).toString()) as SentJob
 }
 
-function languageOf(request: StubRequest, phase: 'map' | 'reduce'): string | undefined {
-  return jobOf(request).query.find((one) => phase in one)?.[phase]?.language
+function phaseLanguage(request: StubRequest, phase: 'map' | 'reduce'): string | undefined {
+  return parseJob(request).query.find((one) => phase in one)?.[phase]?.language
 }
 
 /**
@@ -74,11 +74,11 @@ function languageOf(request: StubRequest, phase: 'map' | 'reduce'): string | und
  */
 export const openRiak: Persona = (request) => {
   if (request.name !== 'RpbMapRedReq') return false
-  if (languageOf(request, 'map') === 'javascript') request.error(texts.javascriptMap)
-  else if (languageOf(request, 'reduce') === 'javascript') {
+  if (phaseLanguage(request, 'map') === 'javascript') request.error(texts.javascriptMap)
+  else if (phaseLanguage(request, 'reduce') === 'javascript') {
     request.error(texts.javascriptReduce)
     request.socket.end()
-  } else if (languageOf(request, 'map') === 'erlang') request.error(texts.noModule)
+  } else if (phaseLanguage(request, 'map') === 'erlang') request.error(texts.noModule)
   else return false
   return true
 }
@@ -93,7 +93,7 @@ export const basho223: Persona = (request) => {
     })
     return true
   }
-  const isErlang = request.name === 'RpbMapRedReq' && languageOf(request, 'map') === 'erlang'
+  const isErlang = request.name === 'RpbMapRedReq' && phaseLanguage(request, 'map') === 'erlang'
   if (isErlang) request.error(texts.noModule)
   return isErlang
 }
@@ -130,29 +130,29 @@ export function without(type: string): Persona {
 }
 
 /** Stores puts but responds with `error`, as when `node_confirms` is not met. */
-export function storedBut(error: string, times: number): Persona {
-  let left = times
-  return (request, pass) => {
-    if (request.name !== 'RpbPutReq' || left === 0) return false
-    left--
-    pass(request, () => request.error(error))
+export function failingAfterWrite(error: string, times: number): Persona {
+  let remaining = times
+  return (request, forward) => {
+    if (request.name !== 'RpbPutReq' || remaining === 0) return false
+    remaining--
+    forward(request, () => request.error(error))
     return true
   }
 }
 
 /** Rejects the first `times` requests of the given types with `error`. */
-export function refusing(names: readonly MessageName[], error: string, times = Infinity): Persona {
-  let left = times
+export function rejecting(names: readonly MessageName[], error: string, times = Infinity): Persona {
+  let remaining = times
   return (request) => {
-    if (!names.includes(request.name) || left === 0) return false
-    left--
+    if (!names.includes(request.name) || remaining === 0) return false
+    remaining--
     request.error(error)
     return true
   }
 }
 
 /** Sends a partial result, followed by an insufficient vnodes error. */
-export const endsHalfWay: Persona = (request) => {
+export const failsMidStream: Persona = (request) => {
   const bytes = [Buffer.from('half')]
   if (request.name === 'RpbListKeysReq') request.reply('RpbListKeysResp', { keys: bytes })
   else if (request.name === 'RpbIndexReq') request.reply('RpbIndexResp', { keys: bytes })
@@ -164,11 +164,11 @@ export const endsHalfWay: Persona = (request) => {
 }
 
 /** An older node that does not support the message. */
-export function unaware(name: MessageName): Persona {
-  return refusing([name], `Unknown message code: ${messageCodes[name]}`)
+export function withoutMessage(name: MessageName): Persona {
+  return rejecting([name], `Unknown message code: ${messageCodes[name]}`)
 }
 
-async function openEmbeddedPb(more: {
+async function openEmbeddedPb(options: {
   readonly hasModule: boolean
   readonly runsJavascript: boolean
 }): Promise<number> {
@@ -177,8 +177,8 @@ async function openEmbeddedPb(more: {
   const engine = openJavascriptEngine({ clock, log, threads: workerThreads() })
   onTestFinished(() => engine.close())
   const { node, listener, close } = await openListeningNode('riak@127.0.0.1', {
-    ...(more.hasModule && { modules: new Map([[ringpostModuleName, ringpostModule]]) }),
-    ...(more.runsJavascript && { javascript: engine }),
+    ...(options.hasModule && { modules: new Map([[ringpostModuleName, ringpostModule]]) }),
+    ...(options.runsJavascript && { javascript: engine }),
   })
   onTestFinished(close)
   await ensureBucketTypes(node.bucketTypes, blogTenant.bucketTypes)
@@ -186,19 +186,19 @@ async function openEmbeddedPb(more: {
 }
 
 /** Uses one upstream connection per client connection, since each allows one request in flight. */
-function relayTo(port: number): Pass {
+function relayTo(port: number): Forward {
   const upstreams = new WeakMap<Socket, { socket: Socket; answered: (bytes: Buffer) => void }>()
   const open = (client: Socket): { socket: Socket; answered: (bytes: Buffer) => void } => {
     const socket = connect(port, '127.0.0.1')
-    const made: { socket: Socket; answered: (bytes: Buffer) => void } = {
+    const upstream: { socket: Socket; answered: (bytes: Buffer) => void } = {
       socket,
       answered: () => undefined,
     }
     socket.on('error', () => undefined)
-    socket.on('data', (bytes) => made.answered(bytes))
+    socket.on('data', (bytes) => upstream.answered(bytes))
     client.on('close', () => socket.destroy())
-    upstreams.set(client, made)
-    return made
+    upstreams.set(client, upstream)
+    return upstream
   }
   return (request, instead) => {
     const up = upstreams.get(request.socket) ?? open(request.socket)
@@ -213,25 +213,25 @@ function relayTo(port: number): Pass {
 /** Opens a node that responds through `persona` and falls back to an embedded node. */
 export async function openRiakLike(
   persona: Persona,
-  behind: { readonly hasModule?: boolean; readonly runsJavascript?: boolean } = {},
+  options: { readonly hasModule?: boolean; readonly runsJavascript?: boolean } = {},
 ): Promise<OpenedPersona> {
   const port = await openEmbeddedPb({
-    hasModule: behind.hasModule === true,
-    runsJavascript: behind.runsJavascript === true,
+    hasModule: options.hasModule === true,
+    runsJavascript: options.runsJavascript === true,
   })
   const node = await stub()
-  const pass = relayTo(port)
+  const forward = relayTo(port)
   let personas: readonly Persona[] = [persona]
   for (const name of Object.keys(messageCodes) as MessageName[]) {
     if (!name.endsWith('Req')) continue
     node.on(name, (request) => {
-      if (!personas.some((one) => one(request, pass))) pass(request)
+      if (!personas.some((one) => one(request, forward))) forward(request)
     })
   }
   return {
     node,
     address: node.address,
-    be: (next) => {
+    addPersona: (next) => {
       personas = [next, ...personas]
     },
   }

@@ -44,7 +44,7 @@ export interface StubRiak {
   close(): Promise<void>
 }
 
-const polite: Partial<Record<MessageName, Handler>> = {
+const defaultHandlers: Partial<Record<MessageName, Handler>> = {
   RpbPingReq: (request) => request.reply('RpbPingResp', {}),
   RpbGetServerInfoReq: (request) => {
     const bytes = (text: string): Buffer => Buffer.from(text)
@@ -68,13 +68,13 @@ export async function openStubRiak(port = 0): Promise<StubRiak> {
   const sockets = new Set<Socket>()
   const counts = new Map<MessageName, number>()
   const requests: StubRequest[] = []
-  let greet: ((socket: Socket) => void) | undefined
+  let onConnect: ((socket: Socket) => void) | undefined
 
   const serve = (socket: Socket): void => {
     sockets.add(socket)
     socket.on('close', () => sockets.delete(socket))
     socket.on('error', () => undefined)
-    greet?.(socket)
+    onConnect?.(socket)
     const decoder = new FrameDecoder(frameBytesMax)
     socket.on('data', (chunk) => {
       decoder.push(chunk)
@@ -90,13 +90,13 @@ export async function openStubRiak(port = 0): Promise<StubRiak> {
           message: decodeMessage(name, event.body),
           socket,
           serial,
-          reply: (answer, message) => {
-            if (!socket.destroyed) socket.write(encodeFrame(answer, message))
+          reply: (responseName, message) => {
+            if (!socket.destroyed) socket.write(encodeFrame(responseName, message))
           },
           error: (text) => request.reply('RpbErrorResp', { errmsg: Buffer.from(text), errcode: 0 }),
         }
         requests.push(request)
-        const handler = handlers.get(name) ?? polite[name]
+        const handler = handlers.get(name) ?? defaultHandlers[name]
         handler?.(request)
       }
     })
@@ -116,7 +116,7 @@ export async function openStubRiak(port = 0): Promise<StubRiak> {
       else handlers.set(name, handler)
     },
     onConnection: (handler) => {
-      greet = handler
+      onConnect = handler
     },
     received: (name) => counts.get(name) ?? 0,
     requests,

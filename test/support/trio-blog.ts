@@ -2,39 +2,43 @@
 
 import { join } from 'node:path'
 import { openRiakTrio, type RiakTrio, type TrioOptions } from './riak-trio.ts'
-import { createToken, serve, until, type Served, type Stage } from './program.ts'
+import { createToken, serve, until, type RunningServer, type ProcessFixture } from './program.ts'
 
 export interface TrioBlog {
   readonly trio: RiakTrio
-  readonly server: Served
+  readonly server: RunningServer
   readonly env: Readonly<Record<string, string>>
   readonly token: string
   /** Creates a post through the API. @param key - the idempotency key. */
   write(title: string, key?: string): Promise<Response>
-  allGone(): Promise<void>
-  allBack(): Promise<void>
+  killAllNodes(): Promise<void>
+  recoverAllNodes(): Promise<void>
 }
 
 const secret = 'a secret of thirty-two characters!!'
 
 /** The environment for running `ringpost serve` on these nodes with its own data folder. */
-export function serverOn(trio: RiakTrio, stage: Stage, name: string): Record<string, string> {
+export function trioServerEnv(
+  trio: RiakTrio,
+  fixture: ProcessFixture,
+  name: string,
+): Record<string, string> {
   return {
     RIAK_NODES: trio.addresses,
-    RINGPOST_DATA: join(stage.path(), name),
+    RINGPOST_DATA: join(fixture.path(), name),
     SESSION_SECRET: secret,
   }
 }
 
 /** @param options.known - how many of the three nodes RIAK_NODES lists. Defaults to all. */
 export async function openTrioBlog(
-  stage: Stage,
+  fixture: ProcessFixture,
   options: TrioOptions & { readonly known?: number } = {},
 ): Promise<TrioBlog> {
   const trio = await openRiakTrio(options)
   const known = trio.nodes.slice(0, options.known).map(({ address }) => address)
-  const env = { ...serverOn(trio, stage, 'first'), RIAK_NODES: known.join(',') }
-  const server = stage.remember(await serve(env))
+  const env = { ...trioServerEnv(trio, fixture, 'first'), RIAK_NODES: known.join(',') }
+  const server = fixture.remember(await serve(env))
   const token = await createToken(env)
   return {
     trio,
@@ -42,11 +46,11 @@ export async function openTrioBlog(
     env,
     token,
     write: (title, key) => writePost(server.url, token, title, key),
-    allGone: async () => {
+    killAllNodes: async () => {
       await Promise.all(trio.nodes.map((node) => node.kill()))
     },
-    allBack: async () => {
-      await Promise.all(trio.nodes.map((node) => node.bringBack()))
+    recoverAllNodes: async () => {
+      await Promise.all(trio.nodes.map((node) => node.recover()))
     },
   }
 }
@@ -75,9 +79,9 @@ export function writePost(
 
 /** Publishes a post and waits until its page and listings show it. @returns its slug. */
 export async function publish(url: string, token: string, title: string): Promise<string> {
-  const answer = await writePost(url, token, title)
-  if (answer.status !== 201) throw new Error(`${answer.status}: ${await answer.text()}`)
-  const { slug } = (await answer.json()) as { readonly slug: string }
+  const response = await writePost(url, token, title)
+  if (response.status !== 201) throw new Error(`${response.status}: ${await response.text()}`)
+  const { slug } = (await response.json()) as { readonly slug: string }
   await until(`${title} is shown`, 30_000, async () => {
     const pages = await Promise.all(
       [`/posts/${slug}`, '/tags/story', '/'].map((path) => fetch(url + path)),

@@ -48,17 +48,17 @@ export interface TrioRulesOptions {
 }
 
 /** `silent absence` times out if the key is missing and succeeds otherwise. */
-export type ReadFate =
+export type ReadOutcome =
   | 'as it is'
   | 'notfound'
   | 'primaries away'
   | 'unsatisfied'
   | 'timeout'
   | 'silent absence'
-export type WriteFate = 'as it is' | 'stored, unmet' | 'stored, timeout'
+export type WriteOutcome = 'as it is' | 'stored, unmet' | 'stored, timeout'
 
 /** How often each fault occurred. */
-export interface Misbehaved {
+export interface FaultCounts {
   notFound: number
   unsatisfied: number
   unmet: number
@@ -66,14 +66,14 @@ export interface Misbehaved {
 }
 
 export class TrioRules {
-  readonly counts: Misbehaved = { notFound: 0, unsatisfied: 0, unmet: 0, timeouts: 0 }
+  readonly counts: FaultCounts = { notFound: 0, unsatisfied: 0, unmet: 0, timeouts: 0 }
   readonly #options: TrioRulesOptions
   readonly #ring
   readonly #random: Random
   /** When each unresponsive node stopped responding, by name. */
-  readonly #silent = new Map<string, number>()
-  readonly #gone = new Set<string>()
-  #troubleUntilMs = 0
+  readonly #unresponsive = new Map<string, number>()
+  readonly #down = new Set<string>()
+  #degradedUntilMs = 0
   /** Each failure and recovery selects a new set of affected keys. */
   #phase = 0
   readonly #repaired = new Set<string>()
@@ -85,37 +85,37 @@ export class TrioRules {
   }
 
   lost(name: string): void {
-    this.#gone.add(name)
-    this.#turn()
+    this.#down.add(name)
+    this.#nextPhase()
   }
 
   fellSilent(name: string): void {
-    this.#silent.set(name, this.#options.nowMs())
+    this.#unresponsive.set(name, this.#options.nowMs())
   }
 
   returned(name: string): void {
-    const wasMissed = this.#gone.delete(name) || this.#isNoticed(name)
-    this.#silent.delete(name)
+    const wasMissed = this.#down.delete(name) || this.#isDetected(name)
+    this.#unresponsive.delete(name)
     if (!wasMissed) return
-    this.#troubleUntilMs = this.#options.nowMs() + this.#options.returnMs
-    this.#turn()
+    this.#degradedUntilMs = this.#options.nowMs() + this.#options.returnMs
+    this.#nextPhase()
   }
 
-  #turn(): void {
+  #nextPhase(): void {
     this.#phase++
     this.#repaired.clear()
   }
 
-  #isNoticed(name: string): boolean {
-    const since = this.#silent.get(name)
+  #isDetected(name: string): boolean {
+    const since = this.#unresponsive.get(name)
     return since !== undefined && this.#options.nowMs() - since >= this.#options.tickMs
   }
 
-  readonly #isUp = (name: string): boolean => !this.#gone.has(name) && !this.#isNoticed(name)
+  readonly #isUp = (name: string): boolean => !this.#down.has(name) && !this.#isDetected(name)
 
   get isTroubled(): boolean {
-    const isWhole = this.#options.names.every(this.#isUp)
-    return !isWhole || this.#options.nowMs() < this.#troubleUntilMs
+    const areAllUp = this.#options.names.every(this.#isUp)
+    return !areAllUp || this.#options.nowMs() < this.#degradedUntilMs
   }
 
   #first(of: BucketId, key: Uint8Array): number {
@@ -136,26 +136,28 @@ export class TrioRules {
 
   /** A coverage query needs a third of all vnodes, so it fails with two nodes down and hangs on an unresponsive one. */
   coverage(): 'whole' | 'too few' | 'silent' {
-    const away = this.#options.names.filter((name) => !this.#isUp(name)).length
-    if (away >= 2) return 'too few'
-    const isSilent = this.#options.names.some((name) => this.#silent.has(name) && this.#isUp(name))
+    const downCount = this.#options.names.filter((name) => !this.#isUp(name)).length
+    if (downCount >= 2) return 'too few'
+    const isSilent = this.#options.names.some(
+      (name) => this.#unresponsive.has(name) && this.#isUp(name),
+    )
     return isSilent ? 'silent' : 'whole'
   }
 
   /** Counts the key's replicas on unresponsive nodes that have not been detected yet. */
-  #waiting(of: BucketId, key: Uint8Array): number {
-    if (this.#silent.size === 0) return 0
+  #countUnresponsive(of: BucketId, key: Uint8Array): number {
+    if (this.#unresponsive.size === 0) return 0
     const holders = primaries(this.#ring, this.#first(of, key), replicas)
-    return holders.filter(({ node }) => this.#silent.has(node) && this.#isUp(node)).length
+    return holders.filter(({ node }) => this.#unresponsive.has(node) && this.#isUp(node)).length
   }
 
   /** Whether too many replicas are unresponsive to reach a quorum. */
-  #waitsForSilent(of: BucketId, key: Uint8Array): boolean {
-    return this.#waiting(of, key) >= 2
+  #lacksQuorum(of: BucketId, key: Uint8Array): boolean {
+    return this.#countUnresponsive(of, key) >= 2
   }
 
-  #draw(...words: readonly (string | number)[]): number {
-    const text = [this.#options.seed, this.#phase, ...words].join(' ')
+  #draw(...parts: readonly (string | number)[]): number {
+    const text = [this.#options.seed, this.#phase, ...parts].join(' ')
     return createHash('sha256').update(text).digest().readUInt32BE(0) / 2 ** 32
   }
 
@@ -163,16 +165,16 @@ export class TrioRules {
     return [of.type, of.bucket, key].map((part) => Buffer.from(part).toString('latin1')).join('/')
   }
 
-  read(of: BucketId, key: Uint8Array, options: NodeGetOptions): ReadFate {
+  read(of: BucketId, key: Uint8Array, options: NodeGetOptions): ReadOutcome {
     // riak_kv_get_fsm checks this before contacting any vnode. The blog only uses `pr=all` or no `pr`.
     if (options.pr === 'all' && this.#primariesUp(of, key) < replicas) return 'primaries away'
     const isSingle = options.r === 1 || options.r === 'one'
-    if (!isSingle && this.#waitsForSilent(of, key)) {
+    if (!isSingle && this.#lacksQuorum(of, key)) {
       this.counts.timeouts++
       return 'timeout'
     }
-    const isPatient = options.notFoundOk === false && options.basicQuorum !== true
-    if (isPatient && this.#waiting(of, key) > 0) return 'silent absence'
+    const waitsForAll = options.notFoundOk === false && options.basicQuorum !== true
+    if (waitsForAll && this.#countUnresponsive(of, key) > 0) return 'silent absence'
     if (!this.isTroubled) return 'as it is'
     const name = TrioRules.#nameOf(of, key)
     if (this.#repaired.has(name)) return 'as it is'
@@ -191,15 +193,15 @@ export class TrioRules {
     if (this.isTroubled) this.#repaired.add(TrioRules.#nameOf(of, key))
   }
 
-  write(of: BucketId, key: Uint8Array, options: NodePutOptions): WriteFate {
+  write(of: BucketId, key: Uint8Array, options: NodePutOptions): WriteOutcome {
     const isSingle = options.w === 1 || options.w === 'one'
-    if (!isSingle && this.#waitsForSilent(of, key)) {
+    if (!isSingle && this.#lacksQuorum(of, key)) {
       this.counts.timeouts++
       return 'stored, timeout'
     }
     this.fetched(of, key)
-    const isShort = !this.#options.names.every(this.#isUp)
-    if (isSingle || !isShort) return 'as it is'
+    const hasNodeDown = !this.#options.names.every(this.#isUp)
+    if (isSingle || !hasNodeDown) return 'as it is'
     if (this.#random.uint32() / 2 ** 32 >= this.#options.unmetShare) return 'as it is'
     this.counts.unmet++
     return 'stored, unmet'

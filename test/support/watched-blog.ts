@@ -57,8 +57,8 @@ export interface WatchedBlog extends Blog {
 }
 
 /** Internal state that `beginWith` needs. */
-const insides = new WeakMap<WatchedBlog, Inside>()
-interface Inside {
+const internals = new WeakMap<WatchedBlog, Internals>()
+interface Internals {
   readonly riak: MemoryRiakKv
   readonly random: AscendingRandom
   readonly openedAtMs: number
@@ -67,7 +67,7 @@ interface Inside {
 type Call = (...args: readonly unknown[]) => unknown
 
 /** Synchronous operations, which cannot be delayed or failed. */
-const immediate = new Set([
+const synchronous = new Set([
   ...['posts.freshId', 'comments.cursorAt', 'comments.discard', 'walk.onSeen'],
   ...['reports.counted', 'reports.onDue'],
 ])
@@ -118,40 +118,42 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
   /** Pending test setup, which every operation awaits. */
   let prepared: Promise<unknown> = Promise.resolve()
 
-  function count(verb: string): void {
-    blog.calls.set(verb, (blog.calls.get(verb) ?? 0) + 1)
+  function count(operation: string): void {
+    blog.calls.set(operation, (blog.calls.get(operation) ?? 0) + 1)
   }
-  async function enter(verb: string, first?: unknown): Promise<void> {
-    count(verb)
+  async function beforeOperation(operation: string, first?: unknown): Promise<void> {
+    count(operation)
     await prepared
     await blog.delay?.()
     const failure =
-      blog.failure ?? blog.failing.get(verb) ?? blog.failing.get(`${verb} ${String(first)}`)
+      blog.failure ??
+      blog.failing.get(operation) ??
+      blog.failing.get(`${operation} ${String(first)}`)
     if (failure) throw failure
   }
 
   /** Wraps a group of operations with call counting and fault injection. */
-  function watched<G extends object>(group: string, verbs: G): G {
-    return new Proxy(verbs, {
+  function instrument<G extends object>(group: string, operations: G): G {
+    return new Proxy(operations, {
       get(target, name) {
         const found: unknown = Reflect.get(target, name)
         if (typeof found !== 'function') return found
         const call = found.bind(target) as Call
-        const verb = `${group}.${String(name)}`
-        if (immediate.has(verb)) {
+        const operation = `${group}.${String(name)}`
+        if (synchronous.has(operation)) {
           return (...args: readonly unknown[]) => {
-            count(verb)
+            count(operation)
             return call(...args)
           }
         }
-        if (iterables.has(verb)) {
+        if (iterables.has(operation)) {
           return async function* (...args: readonly unknown[]) {
-            await enter(verb)
+            await beforeOperation(operation)
             yield* call(...args) as AsyncIterable<unknown>
           }
         }
         return async (...args: readonly unknown[]) => {
-          await enter(verb, args[0])
+          await beforeOperation(operation, args[0])
           return call(...args)
         }
       },
@@ -162,8 +164,8 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
     ...comment,
     ...blog.stored.get(comment.id),
   })
-  const comments = watched('comments', real.comments)
-  const realTokens = watched('tokens', real.tokens)
+  const comments = instrument('comments', real.comments)
+  const realTokens = instrument('tokens', real.tokens)
   const blog: WatchedBlog = {
     ...real,
     failure: undefined,
@@ -180,19 +182,19 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
     set site_settings(changed) {
       settings = changed
     },
-    posts: watched('posts', real.posts),
-    adminPosts: watched('desk', real.adminPosts),
-    drafts: watched('drafts', real.drafts),
-    listings: watched('listings', real.listings),
-    relations: watched('relations', real.relations),
-    authors: watched('authors', real.authors),
-    sessions: watched('sessions', real.sessions),
-    media: watched('media', real.media),
-    postScan: watched('walk', real.postScan),
-    backups: watched('copies', real.backups),
-    comments: withOwn(comments, {
-      async queue(asked) {
-        const found = await comments.queue(asked)
+    posts: instrument('posts', real.posts),
+    adminPosts: instrument('desk', real.adminPosts),
+    drafts: instrument('drafts', real.drafts),
+    listings: instrument('listings', real.listings),
+    relations: instrument('relations', real.relations),
+    authors: instrument('authors', real.authors),
+    sessions: instrument('sessions', real.sessions),
+    media: instrument('media', real.media),
+    postScan: instrument('walk', real.postScan),
+    backups: instrument('copies', real.backups),
+    comments: withOverrides(comments, {
+      async queue(query) {
+        const found = await comments.queue(query)
         const unread = [...found.unread, ...blog.unread]
         return { ...found, comments: found.comments.map(asStored), unread }
       },
@@ -211,11 +213,11 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
         return [...decided, ...failing.map(({ id }) => ({ id, outcome: 'failed' as const }))]
       },
     }),
-    tokens: withOwn(realTokens, {
+    tokens: withOverrides(realTokens, {
       async authenticate(token) {
         const scope = tokens.get(token)
         if (scope === undefined) return realTokens.authenticate(token)
-        await enter('tokens.authenticate')
+        await beforeOperation('tokens.authenticate')
         return { name: `holder of ${scope}`, scope }
       },
     }),
@@ -232,17 +234,17 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
       verifiedAtMs: async () => blog.kept?.verifiedAtMs ?? real.indexScheduler.verifiedAtMs(),
     },
     async settings() {
-      await enter('settings')
+      await beforeOperation('settings')
       return settings
     },
     async changeSettings(...args) {
-      await enter('changeSettings')
+      await beforeOperation('changeSettings')
       const changed = await real.changeSettings(...args)
       settings = { ...settings, ...pick(changed, Object.keys(args[0])) }
       return settings
     },
     async spamReport() {
-      await enter('spamReport')
+      await beforeOperation('spamReport')
       return blog.spam_report
     },
     onChange(listener) {
@@ -254,7 +256,7 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
       }
     },
     async health() {
-      await enter('health')
+      await beforeOperation('health')
       return real.health()
     },
     addToken: (token, scope) => void tokens.set(token, scope),
@@ -278,40 +280,40 @@ export function openWatchedBlog(clock: Clock): WatchedBlog {
       for (const listener of listeners) listener(change)
     },
     beginWith(other) {
-      const from = insides.get(other)
+      const from = internals.get(other)
       if (from === undefined || blog.calls.size > 0 || nowMs() !== from.openedAtMs) return false
       riak.copyFrom(from.riak)
-      random.made = from.random.made
+      random.idCount = from.random.idCount
       return true
     },
   }
-  insides.set(blog, { riak, random, openedAtMs: nowMs() })
+  internals.set(blog, { riak, random, openedAtMs: nowMs() })
   return blog
 }
 
 interface AscendingRandom extends Random {
   /** The number of ids generated. */
-  made: number
+  idCount: number
 }
 
 /** Keeps ids in creation order even while the test clock is stopped. */
 function ascendingRandom(): AscendingRandom {
   const random = seededRandom(1)
-  const own: AscendingRandom = {
-    made: 0,
+  const ascending: AscendingRandom = {
+    idCount: 0,
     uint32: () => random.uint32(),
     bytes(count) {
       const bytes = random.bytes(count)
-      if (count >= 4) new DataView(bytes.buffer).setUint32(0, ++own.made)
+      if (count >= 4) new DataView(bytes.buffer).setUint32(0, ++ascending.idCount)
       return bytes
     },
   }
-  return own
+  return ascending
 }
 
-function withOwn<G extends object>(verbs: G, own: Partial<G>): G {
-  return new Proxy(verbs, {
-    get: (target, name) => Reflect.get(name in own ? own : target, name) as unknown,
+function withOverrides<G extends object>(operations: G, overrides: Partial<G>): G {
+  return new Proxy(operations, {
+    get: (target, name) => Reflect.get(name in overrides ? overrides : target, name) as unknown,
   })
 }
 

@@ -18,7 +18,7 @@ export interface Writer {
 
 export type Server = ReturnType<typeof createApp>
 
-export function serverOf(blog: Blog, publicUrl = 'https://blog.example'): Server {
+export function createBlogServer(blog: Blog, publicUrl = 'https://blog.example'): Server {
   const config = { publicUrl, trustProxy: 0, secret: 'a secret of tests' }
   return createApp({ blog, clock: realClock(), log: recordingLog(), config })
 }
@@ -38,12 +38,12 @@ function browserAt(server: Server, name: string, cookies: Map<string, string>): 
   const send = async (path: string, init: RequestInit): Promise<Response> => {
     const cookie = [...cookies].map((pair) => pair.join('=')).join('; ')
     const headers = { cookie, 'sec-fetch-site': 'same-origin' }
-    const answer = await server.request(path, { ...init, headers })
-    for (const each of answer.headers.getSetCookie()) {
-      const [, key = '', value = ''] = /^([^=]+)=([^;]*)/.exec(each) ?? []
+    const response = await server.request(path, { ...init, headers })
+    for (const setCookie of response.headers.getSetCookie()) {
+      const [, key = '', value = ''] = /^([^=]+)=([^;]*)/.exec(setCookie) ?? []
       cookies.set(key, value)
     }
-    return answer
+    return response
   }
   return {
     name,
@@ -54,14 +54,14 @@ function browserAt(server: Server, name: string, cookies: Map<string, string>): 
 }
 
 /** An editor form as it was loaded, which may since have become stale. */
-export interface OpenText {
+export interface EditorSession {
   /** Changes a form field. */
   type(field: string, change: (text: string) => string): void
   /** Submits the form. @returns the text of the resulting page. */
   press(button: 'keep' | 'draft' | 'publish' | 'delete'): Promise<string>
 }
 
-export async function openText(writer: Writer, postId: string): Promise<OpenText> {
+export async function openEditorSession(writer: Writer, postId: string): Promise<EditorSession> {
   const path = `/admin/posts/${postId}`
   const html = await (await writer.get(path)).text()
   const form = sentForm(html, 'id="writing"')
@@ -73,10 +73,10 @@ export async function openText(writer: Writer, postId: string): Promise<OpenText
     },
     press: async (button) => {
       form.set('do', button)
-      const answer = await writer.post(path, form)
-      const { status } = answer
+      const response = await writer.post(path, form)
+      const { status } = response
       if (status !== 303) throw new Error(`${writer.name} could not save: ${status}`)
-      const next = await writer.get(answer.headers.get('location') ?? '')
+      const next = await writer.get(response.headers.get('location') ?? '')
       return plainText(await next.text())
     },
   }
@@ -84,12 +84,12 @@ export async function openText(writer: Writer, postId: string): Promise<OpenText
 
 /** Extracts the visible text of a page. */
 export function plainText(html: string): string {
-  const words = html.replace(/<(head|style|script)[ >].*?<\/\1>/gs, ' ').replace(/<[^>]+>/g, ' ')
-  return unescapeHtml(words).replace(/\s+/g, ' ')
+  const text = html.replace(/<(head|style|script)[ >].*?<\/\1>/gs, ' ').replace(/<[^>]+>/g, ' ')
+  return unescapeHtml(text).replace(/\s+/g, ' ')
 }
 
 /** Merges all data from one store into another, as siblings are merged. */
-export async function bringAll(from: Blog, to: Blog): Promise<void> {
+export async function replicateAll(from: Blog, to: Blog): Promise<void> {
   for await (const step of from.backups.walk({ addresses: true })) {
     if (step.kind === 'copy') await to.backups.restore(step.copy)
   }

@@ -8,12 +8,18 @@ export interface XmlElement {
   text: string
 }
 
-const known: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" }
+const entities: Readonly<Record<string, string>> = {
+  amp: '&',
+  lt: '<',
+  gt: '>',
+  quot: '"',
+  apos: "'",
+}
 
 function resolve(text: string): string {
-  return text.replace(/&([^;]*);?/g, (whole, name: string) => {
-    const char = known[name]
-    if (char === undefined || !whole.endsWith(';')) throw new Error(`unknown entity ${whole}`)
+  return text.replace(/&([^;]*);?/g, (entity, name: string) => {
+    const char = entities[name]
+    if (char === undefined || !entity.endsWith(';')) throw new Error(`unknown entity ${entity}`)
     return char
   })
 }

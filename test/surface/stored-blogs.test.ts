@@ -28,7 +28,7 @@ import {
   unsaved,
 } from '../golden/blog/words.ts'
 import { freshFolder } from '../support/program.ts'
-import { brought, newBlog, sums } from '../support/round-trip.ts'
+import { runTestRestore, newBlog, sumCounts } from '../support/round-trip.ts'
 
 const golden = (name: string): string =>
   fileURLToPath(new URL(`../golden/blog/${name}`, import.meta.url))
@@ -161,15 +161,15 @@ describe('an export that an earlier version wrote', () => {
     async (name) => {
       const { blog } = await newBlog()
       onTestFinished(() => blog.stop())
-      const { report, failed } = await brought(blog, golden(name))
+      const { report, failed } = await runTestRestore(blog, golden(name))
       expect([report.damage, failed]).toEqual([[], []])
       await expectPosts(blog)
       await expectConflict(blog)
       await expectTheRest(blog)
       expect(await blog.jobs.verify()).toEqual([])
 
-      const again = await brought(blog, golden(name))
-      const [created, updated, unchanged, lost] = sums(again.report)
+      const again = await runTestRestore(blog, golden(name))
+      const [created, updated, unchanged, lost] = sumCounts(again.report)
       expect([created, updated, lost]).toEqual([0, 0, 0])
       expect(unchanged).toBeGreaterThan(0)
     },

@@ -5,7 +5,12 @@ import { markdownSource } from '../../../src/import/markdown/markdown-source.ts'
 import { openSourceFolder } from '../../../src/import/source/source-folder.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { cpuMs } from '../../support/cpu-ms.ts'
-import { emptyForEach, hears, importFrom, writeInto } from '../../support/import-into.ts'
+import {
+  emptyForEach,
+  recordingListener,
+  importFrom,
+  writeInto,
+} from '../../support/import-into.ts'
 
 let root: string
 let blog: Blog
@@ -43,7 +48,7 @@ test.each([
 ])('rejects front matter with %s and imports the other files', async (_, text, reason) => {
   writeInto(root, { 'bomb.md': text, 'zz-good.md': '# Good\n\nText\n' })
   const errors: string[] = []
-  const listener = { ...hears(errors), noted: () => undefined }
+  const listener = { ...recordingListener(errors), noted: () => undefined }
   const before = cpuMs()
   const report = await importFrom(markdownSource(await openSourceFolder(root)), blog, { listener })
   expect((await blog.posts.bySlug('zz-good')).kind).toBe('post')

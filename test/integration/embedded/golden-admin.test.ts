@@ -9,9 +9,9 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { runConsole } from '../../../src/embedded/console/console.ts'
 import { isReady } from '../../../src/embedded/ring/ring-state.ts'
-import { readAdminCapture, withoutOrder } from '../../support/admin-captures.ts'
+import { readAdminCapture, normaliseLineOrder } from '../../support/admin-captures.ts'
 import { dev } from '../../support/captured-rings.ts'
-import { LabCluster, patiently } from '../../support/lab-cluster.ts'
+import { LabCluster, waitOptions } from '../../support/lab-cluster.ts'
 
 /** What is taken out of both texts, and why. */
 const differences: readonly (readonly [name: RegExp, what: RegExp, reason: string])[] = [
@@ -55,7 +55,7 @@ function typed(on: number, folder: string, ...names: readonly string[]): void {
     test(`dev${on}: ${name}${but}`, async () => {
       const captured = readAdminCapture(name)
       const plain = (text: string): readonly string[] =>
-        withoutOrder(own.reduce((rest, [, what]) => rest.replaceAll(what, ''), text))
+        normaliseLineOrder(own.reduce((rest, [, what]) => rest.replaceAll(what, ''), text))
       const { node } = cluster.at(on - 1)
       const ask = async (): Promise<void> => {
         const { stdout, exitCode } = await runConsole(node, captured.argv)
@@ -63,14 +63,14 @@ function typed(on: number, folder: string, ...names: readonly string[]): void {
         expect(exitCode).toBe(captured.exitCode)
       }
       if (/status|ringready|transfers/.test(name)) {
-        await vi.waitFor(ask, patiently)
+        await vi.waitFor(ask, waitOptions)
         return
       }
       // The next change was typed when the last one was over.
       await vi.waitFor(() => {
         const states = cluster.running().map((member) => member.node.membership.state())
         expect(states.every((state) => isReady(state) && state.transfers.length === 0)).toBe(true)
-      }, patiently)
+      }, waitOptions)
       await ask()
     })
   }
@@ -83,7 +83,7 @@ const membership = 'admin-membership'
 function renewed(...nodes: readonly number[]): void {
   test(`${nodes.map((n) => `dev${n}`).join(' and ')} may go, and start anew`, async () => {
     for (const n of nodes) {
-      await vi.waitFor(() => expect(cluster.removed).toContain(dev(n)), patiently)
+      await vi.waitFor(() => expect(cluster.removed).toContain(dev(n)), waitOptions)
       await cluster.lose(n - 1)
     }
     cluster.removed.length = 0

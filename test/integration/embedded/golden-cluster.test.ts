@@ -10,9 +10,9 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { CapturedCluster } from '../../support/captured-cluster.ts'
 import { captureNames } from '../../support/captures.ts'
-import { countAgain, readCounts, readReturn } from '../../support/captured-counts.ts'
+import { replayCounts, readCounts, readRecoveryCounts } from '../../support/captured-counts.ts'
 import { GoldenHttp, compareItems } from '../../support/golden-http.ts'
-import { askCaptured, compareFrame, writesOf } from '../../support/golden-pb.ts'
+import { replayExchange, compareFrame, countWrites } from '../../support/golden-pb.ts'
 import { readHttpExchange } from '../../support/http-captures.ts'
 import type { HttpExchange } from '../../support/http-captures.ts'
 import { exchange } from '../../support/http-exchange.ts'
@@ -49,10 +49,10 @@ async function compareHttp(
 }
 
 async function comparePb(cluster: CapturedCluster, captured: CapturedExchange): Promise<void> {
-  const answers = await askCaptured(cluster.ports(1).pb, captured)
+  const answers = await replayExchange(cluster.ports(1).pb, captured)
   expect(answers.map(({ code }) => code)).toEqual(captured.answers.map(({ code }) => code))
   for (const [at, frame] of captured.answers.entries()) {
-    compareFrame(frame, answers[at]!, writesOf)
+    compareFrame(frame, answers[at]!, countWrites)
   }
 }
 
@@ -112,31 +112,31 @@ describe('captures/quorum', () => {
     for (const line of written) {
       const { method, prefix, count, node, query, moment } = line
       test(`${moment}: ${method} ${prefix}* x${count} on dev${node}, ${query}`, async () => {
-        expect(await countAgain(cluster, line)).toEqual(line.answers)
+        expect(await replayCounts(cluster, line)).toEqual(line.answers)
       })
     }
   })
 
   describe('s4-second-return: both nodes back, what was written meanwhile is on dev1 alone', () => {
     const [writing] = readCounts('s4-second-return')
-    const reading = readReturn('t=23.0s')
+    const reading = readRecoveryCounts('t=23.0s')
     // The most forgiving and the strictest of eight: 320 keys each.
     const after = readCounts('s4-second-return').filter(
       ({ moment, query }) => moment.startsWith('170 s') && ['r=1', 'pr=2'].includes(query),
     )
 
     beforeAll(async () => {
-      expect(await countAgain(cluster, writing!)).toEqual(writing!.answers)
-      await cluster.transfersAtOnce(0)
+      expect(await replayCounts(cluster, writing!)).toEqual(writing!.answers)
+      await cluster.setTransferLimit(0)
       await cluster.start(2)
       await cluster.start(3)
       // The first read of a key repairs it, where dev1 owns a replica: only then are the numbers steady.
-      for (const line of reading) await countAgain(cluster, line)
+      for (const line of reading) await replayCounts(cluster, line)
     })
 
     for (const line of reading) {
       test(`before any handoff the same keys are "not found": ${line.query}`, async () => {
-        const ours = await countAgain(cluster, line)
+        const ours = await replayCounts(cluster, line)
         // Which of two answers without a value came first decides between the others.
         if (line.query === 'notfound_ok=false') expect(ours['200']).toBe(line.answers['200'])
         else expect(ours).toEqual(line.answers)
@@ -144,15 +144,15 @@ describe('captures/quorum', () => {
     }
 
     test('after handoff every acknowledged write is read on dev1 and dev3, r=1 and pr=2', async () => {
-      await cluster.transfersAtOnce(8)
+      await cluster.setTransferLimit(8)
       const [strictest] = after.filter(({ query }) => query === 'pr=2')
       await vi.waitFor(
         async () => {
-          expect(await countAgain(cluster, strictest!)).toEqual(strictest!.answers)
+          expect(await replayCounts(cluster, strictest!)).toEqual(strictest!.answers)
         },
         { timeout: 60_000, interval: 500 },
       )
-      for (const line of after) expect(await countAgain(cluster, line)).toEqual(line.answers)
+      for (const line of after) expect(await replayCounts(cluster, line)).toEqual(line.answers)
     })
   })
 })

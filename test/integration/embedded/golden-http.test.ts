@@ -8,8 +8,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { readCrdtResult } from '../../../src/embedded/datatype/data-values.ts'
 import { captureNames, readCapture } from '../../support/captures.ts'
 import { GoldenHttp, compareItems } from '../../support/golden-http.ts'
-import { exchange, type HttpGot } from '../../support/http-exchange.ts'
-import { parseAnswer, readHttpExchange, type HttpExchange } from '../../support/http-captures.ts'
+import { exchange, type HttpTestResponse } from '../../support/http-exchange.ts'
+import { parseResponse, readHttpExchange, type HttpExchange } from '../../support/http-captures.ts'
 import { openHttpNode, type HttpNode } from '../../support/http-node.ts'
 import { withType } from '../../support/open-embedded.ts'
 
@@ -117,7 +117,7 @@ async function prepare({ httpPort, clock }: HttpNode, name: string): Promise<voi
   }
 }
 
-function compare(captured: HttpExchange, ours: HttpGot): void {
+function compare(captured: HttpExchange, ours: HttpTestResponse): void {
   const theirs = golden.compareHeads(captured, ours)
   if (captured.name === '005-stats') {
     const names = (text: string) => Object.keys(JSON.parse(text) as object).toSorted()
@@ -174,7 +174,7 @@ describe('captures whose requests stand in no file', () => {
     target: string,
     body: string | Uint8Array,
     headers: readonly (readonly [string, string])[] = [],
-  ): Promise<HttpGot> =>
+  ): Promise<HttpTestResponse> =>
     exchange(embedded.httpPort, {
       method: 'PUT',
       target,
@@ -223,7 +223,7 @@ describe('captures whose requests stand in no file', () => {
     const target = '/types/sib/buckets/s/keys/many'
     for (let n = 1; n <= 100; n++) expect((await put(target, `value ${n}`)).status).toBe(204)
     for (const name of ['281-sibling-max-101', '282-sibling-max-102']) {
-      const captured = parseAnswer(readCapture(`http/${name}`).replace(/^#.*\n/, ''), false)
+      const captured = parseResponse(readCapture(`http/${name}`).replace(/^#.*\n/, ''), false)
       const refused = await put(target, name)
       expect(refused.status).toBe(captured!.status)
       expect(refused.body.trimEnd()).toBe(captured!.body.trimEnd())

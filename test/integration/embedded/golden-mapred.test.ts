@@ -15,7 +15,7 @@ import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { tcpNetwork } from '../../../src/runtime/tcp-network.ts'
 import { systemClock } from '../../../src/runtime/system-clock.ts'
 import { decodeMessage } from '../../../src/wire/messages.ts'
-import { comparedWords } from '../../support/compared-words.ts'
+import { normaliseResponses } from '../../support/normalise-responses.ts'
 import { fakeClock, type FakeClock } from '../../support/fake-clock.ts'
 import {
   capturedModules,
@@ -161,7 +161,7 @@ describe('jobs over HTTP answer as Riak did', () => {
           rest: comparable(withoutInput(job, masked(rest))),
         }
       }
-      const words = comparedWords(shape(job.answer.body), shape(answer.body))
+      const words = normaliseResponses(shape(job.answer.body), shape(answer.body))
       expect(words.ours).toEqual(words.theirs)
     })
   }
@@ -220,7 +220,7 @@ describe('jobs over Protocol Buffers answer as Riak did', () => {
         withoutInput({ id }, masked(errorText(body))).replaceAll('...', '')
       // The captured text may be cut off.
       const whole = errorOf(captured.at(-1)!.body)
-      const words = comparedWords(whole, errorOf(frames.at(-1)!.body))
+      const words = normaliseResponses(whole, errorOf(frames.at(-1)!.body))
       const wanted = words.theirs as string
       expect((words.ours as string).slice(0, wanted.length)).toBe(wanted)
     })

@@ -5,7 +5,7 @@
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { decodeMessage, encodeFrame } from '../../../src/wire/messages.ts'
-import { askCaptured, compareFrame } from '../../support/golden-pb.ts'
+import { replayExchange, compareFrame } from '../../support/golden-pb.ts'
 import { openListeningNode, type ListeningNode } from '../../support/listening-node.ts'
 import { readExchanges, type CapturedExchange } from '../../support/pb-captures.ts'
 import { pbConnect, type Frame } from '../../support/pb-socket.ts'
@@ -51,7 +51,7 @@ describe.each(['pb/raw', 'pb/raw-2'])('golden frames of %s', (file) => {
         await compareLists(embedded, answered)
         return
       }
-      const answers = await askCaptured(embedded.listener.port, answered)
+      const answers = await replayExchange(embedded.listener.port, answered)
       expect(answers.map(({ code }) => code)).toEqual(answered.answers.map(({ code }) => code))
       for (const [at, captured] of answered.answers.entries()) {
         compareFrame(captured, answers[at]!)

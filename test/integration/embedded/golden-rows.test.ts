@@ -11,7 +11,7 @@ import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { connectRiak } from '../../../src/riak/client/connect-riak.ts'
 import { systemClock } from '../../../src/runtime/system-clock.ts'
 import { workerThreads } from '../../../src/runtime/worker-threads.ts'
-import { goldenRows, type GoldenCluster } from '../../support/golden-rows.ts'
+import { describeGoldenTable, type GoldenCluster } from '../../support/golden-rows.ts'
 import { openListeningNode } from '../../support/listening-node.ts'
 import { recordingLog } from '../../support/open-blog.ts'
 
@@ -32,4 +32,4 @@ async function open(): Promise<GoldenCluster> {
   return { riak, close }
 }
 
-goldenRows('the embedded node', open, ['erlang', 'javascript'])
+describeGoldenTable('the embedded node', open, ['erlang', 'javascript'])

@@ -16,7 +16,7 @@ import { GoldenHttp } from '../../support/golden-http.ts'
 import { readHttpExchange } from '../../support/http-captures.ts'
 import { exchange } from '../../support/http-exchange.ts'
 import { readExchanges } from '../../support/pb-captures.ts'
-import { framesOf, pbConnect, type PbSocket } from '../../support/pb-socket.ts'
+import { wrapPbSocket, pbConnect, type PbSocket } from '../../support/pb-socket.ts'
 
 let riak: Riak
 let node: EmbeddedRiakNode
@@ -130,7 +130,7 @@ async function securely(): Promise<PbSocket> {
     secured.once('secureConnect', resolve)
     secured.once('error', reject)
   })
-  return framesOf(secured)
+  return wrapPbSocket(secured)
 }
 
 describe('over HTTP and HTTPS, security on', () => {

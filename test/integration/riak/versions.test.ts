@@ -14,14 +14,14 @@ import { connect, stub, type LogLine } from '../../support/riak-client.ts'
 import {
   basho223,
   bitcask,
-  endsHalfWay,
+  failsMidStream,
   openRiak,
   openRiakLike,
-  refusing,
+  rejecting,
   securityOn,
-  storedBut,
+  failingAfterWrite,
   texts,
-  unaware,
+  withoutMessage,
   without,
 } from '../../support/stub-riak-versions.ts'
 import type { OpenedPersona, Persona } from '../../support/stub-riak-versions.ts'
@@ -148,7 +148,7 @@ describe('a backend without indexes (bitcask)', () => {
 describe('a bucket type that is missing', () => {
   test('every call says so, whatever words Riak has for it; the connection that crashed is replaced', async () => {
     const node = await openRiakLike(without('posts'))
-    node.be(without('counters'))
+    node.addPersona(without('counters'))
     const kv = await connect([node.address])
     const missing = { code: 'BLOG_NO_BUCKET_TYPE', outcome: 'definite', node: node.address }
     await expect(kv.get(at)).rejects.toMatchObject(missing)
@@ -207,7 +207,7 @@ describe('errors that are half a success', () => {
       const node = await openRiakLike(plain)
       const kv = await connect([node.address])
       const { blog } = await blogBefore(kv)
-      node.be(storedBut(error, 1))
+      node.addPersona(failingAfterWrite(error, 1))
       const written = { title: 'Once', body: 'Text', status: 'published' } as const
       const { post: made } = await blog.posts.create(written, { by: 'ann' })
       await blog.settle()
@@ -220,7 +220,7 @@ describe('errors that are half a success', () => {
   )
 
   test('the facade calls such a put uncertain, and names the node', async () => {
-    const node = await openRiakLike(storedBut('{node_confirms_val_unsatisfied,3,2}', 1))
+    const node = await openRiakLike(failingAfterWrite('{node_confirms_val_unsatisfied,3,2}', 1))
     const kv = await connect([node.address])
     await expect(kv.put(at, content)).rejects.toMatchObject({
       code: 'BLOG_QUORUM_UNMET',
@@ -233,7 +233,7 @@ describe('errors that are half a success', () => {
   })
 
   test('an answer that ends in an error is an error, and no part of it is an answer (keys, index, job)', async () => {
-    const node = await openRiakLike(endsHalfWay, { hasModule: true })
+    const node = await openRiakLike(failsMidStream, { hasModule: true })
     const kv = await connect([node.address])
     const unmet = { code: 'BLOG_QUORUM_UNMET', outcome: 'definite' }
     await expect(kv.listKeys(at)).rejects.toMatchObject(unmet)
@@ -246,19 +246,19 @@ describe('errors that are half a success', () => {
   test('overload is told as such, is not asked again by the facade, and a write gets past it', async () => {
     const node = await openRiakLike(plain)
     const kv = await connect([node.address])
-    node.be(refusing(['RpbGetReq', 'RpbPutReq'], 'overload', 2))
+    node.addPersona(rejecting(['RpbGetReq', 'RpbPutReq'], 'overload', 2))
     await expect(kv.get(at)).rejects.toMatchObject({ code: 'BLOG_OVERLOADED' })
     const uncertain = { code: 'BLOG_OVERLOADED', outcome: 'indefinite' }
     await expect(kv.put(at, content)).rejects.toMatchObject(uncertain)
     const { blog } = await blogBefore(kv)
-    node.be(refusing(['RpbPutReq'], 'overload', 1))
+    node.addPersona(rejecting(['RpbPutReq'], 'overload', 1))
     const { post } = await blog.posts.create({ title: 'A', body: 'b' }, { by: 'ann' })
     expect((await blog.posts.read(post.id))?.title).toBe('A')
     await blog.stop()
   })
 
   test('a message that an older node does not know is refused in words, and the connection is kept', async () => {
-    const node = await openRiakLike(unaware('RpbGetBucketKeyPreflistReq'))
+    const node = await openRiakLike(withoutMessage('RpbGetBucketKeyPreflistReq'))
     const kv = await connect([node.address])
     await expect(kv.preflist(at)).rejects.toMatchObject({ code: 'BLOG_REFUSED_BY_RIAK' })
     await expect(kv.preflist(at)).rejects.toThrow(/Unknown message code: 33/)
@@ -275,7 +275,7 @@ describe('several nodes', () => {
   test('a write that one node refuses for its vnodes goes past it (w=dw=1, the same bytes)', async () => {
     const [one, two] = await pair()
     const kv = await connect([one.address, two.address])
-    one.be(refusing(['RpbPutReq'], '{insufficient_vnodes,1,need,2}'))
+    one.addPersona(rejecting(['RpbPutReq'], '{insufficient_vnodes,1,need,2}'))
     const { blog } = await blogBefore(kv)
     for (let n = 0; n < 6; n++) {
       const { post } = await blog.posts.create({ title: `Post ${n}`, body: 'Text' }, { by: 'ann' })

@@ -4,13 +4,13 @@ import { connect } from 'node:net'
 import fc from 'fast-check'
 
 /** The bytes received, and whether the server closed the connection. */
-export interface Sent {
+export interface SendResult {
   readonly answer: Buffer
   readonly isClosed: boolean
 }
 
 /** Enough of a response to identify it. */
-const keptBytesMax = 65_536
+const responseBytesMax = 65_536
 
 /**
  * Sends bytes and waits until the connection closes, is idle for `quietMs` after receiving data, or receives nothing
@@ -22,25 +22,25 @@ export function sendTo(
   port: number,
   bytes: Uint8Array,
   { quietMs = 30, patienceMs = 4_000, isAll = false } = {},
-): Promise<Sent> {
+): Promise<SendResult> {
   return new Promise((resolve) => {
     const socket = connect({ host: '127.0.0.1', port })
-    const pieces: Buffer[] = []
+    const chunks: Buffer[] = []
     let length = 0
     let isClosed = false
     let timer = setTimeout(end, patienceMs)
     function end(): void {
       clearTimeout(timer)
       socket.destroy()
-      resolve({ answer: Buffer.concat(pieces), isClosed })
+      resolve({ answer: Buffer.concat(chunks), isClosed })
     }
     socket.on('connect', () => {
       if (isAll) socket.end(bytes)
       else socket.write(bytes)
     })
-    socket.on('data', (piece) => {
-      if (length < keptBytesMax) pieces.push(piece)
-      length += piece.length
+    socket.on('data', (chunk) => {
+      if (length < responseBytesMax) chunks.push(chunk)
+      length += chunk.length
       clearTimeout(timer)
       timer = setTimeout(end, quietMs)
     })
@@ -69,20 +69,20 @@ const sendPlain: NonNullable<Attack['send']> = (port, bytes, isAll) =>
 export async function attack(
   { parallel, port, what, send = sendPlain }: Attack,
   seed: number,
-  isOver: () => boolean,
+  isStopped: () => boolean,
 ): Promise<number> {
   let sent = 0
-  const one = async (who: number): Promise<void> => {
-    for (let round = 0; !isOver(); round++) {
-      const samples = fc.sample(what, { seed: seed + who * 1_000_003 + round, numRuns: 20 })
+  const runClient = async (client: number): Promise<void> => {
+    for (let round = 0; !isStopped(); round++) {
+      const samples = fc.sample(what, { seed: seed + client * 1_000_003 + round, numRuns: 20 })
       for (const bytes of samples) {
-        if (isOver()) return
+        if (isStopped()) return
         // Only one connection in eight stays open, since the server may wait for the rest of an incomplete request.
         await send(port, bytes, sent % 8 !== 0)
         sent++
       }
     }
   }
-  await Promise.all(Array.from({ length: parallel }, (_, who) => one(who)))
+  await Promise.all(Array.from({ length: parallel }, (_, client) => runClient(client)))
   return sent
 }

@@ -38,7 +38,7 @@ export interface Values {
   readonly numbers: fc.Arbitrary<number>
 }
 
-const wild: Values = {
+const extremeValues: Values = {
   bytes: (field) => {
     if (field === 'type') return types
     if (field === 'bucket') return buckets
@@ -53,7 +53,7 @@ export function anyMessage(
   depth: number,
   values: Values,
 ): fc.Arbitrary<object> {
-  const valueOf = (field: string, [, type]: FieldSpec): fc.Arbitrary<unknown> => {
+  const generateField = (field: string, [, type]: FieldSpec): fc.Arbitrary<unknown> => {
     if (type === 'bytes') return values.bytes(field)
     if (type === 'uint32') return values.numbers
     if (type === 'bool') return fc.boolean()
@@ -63,7 +63,7 @@ export function anyMessage(
   }
   const fields = Object.entries(fieldTable[name] as Readonly<Record<string, FieldSpec>>)
   const parts = fields.map(([field, spec]) => {
-    const value = valueOf(field, spec)
+    const value = generateField(field, spec)
     const isList = spec[2] === 'repeated'
     return [field, isList ? fc.array(value, { minLength: 1, maxLength: 4 }) : value] as const
   })
@@ -77,7 +77,9 @@ const requests = (Object.keys(messageCodes) as MessageName[]).filter(
 /** Any well-formed request. */
 const anyRequest: fc.Arbitrary<Buffer> = fc
   .constantFrom(...requests)
-  .chain((name) => anyMessage(name, 3, wild).map((message) => encodeFrame(name, message as never)))
+  .chain((name) =>
+    anyMessage(name, 3, extremeValues).map((message) => encodeFrame(name, message as never)),
+  )
 
 const anyJobFrame: fc.Arbitrary<Buffer> = fc
   .record({
@@ -104,25 +106,27 @@ export function framed(code: number, body: Uint8Array): Buffer {
 }
 
 /** Overwrites, removes or duplicates bytes, without correcting the frame length. */
-export function mutated(whole: fc.Arbitrary<Buffer>): fc.Arbitrary<Buffer> {
+export function mutated(original: fc.Arbitrary<Buffer>): fc.Arbitrary<Buffer> {
   const change = fc.record({ at: fc.nat(), byte: fc.nat(255), how: fc.nat(3), count: fc.nat(20) })
-  return fc.tuple(whole, fc.array(change, { minLength: 1, maxLength: 6 })).map(([bytes, changes]) =>
-    changes.reduce<Buffer>((before, { at, byte, how, count }) => {
-      if (before.length === 0) return before
-      const place = at % before.length
-      if (how === 0)
-        return Buffer.concat([before.subarray(0, place), before.subarray(place + count)])
-      if (how === 1) {
-        return Buffer.concat([before.subarray(0, place + count), before.subarray(place)])
-      }
-      const changed = Buffer.from(before)
-      changed[place] = how === 2 ? byte : (changed[place] ?? 0) ^ (1 << (byte & 7))
-      return changed
-    }, bytes),
-  )
+  return fc
+    .tuple(original, fc.array(change, { minLength: 1, maxLength: 6 }))
+    .map(([bytes, changes]) =>
+      changes.reduce<Buffer>((before, { at, byte, how, count }) => {
+        if (before.length === 0) return before
+        const offset = at % before.length
+        if (how === 0)
+          return Buffer.concat([before.subarray(0, offset), before.subarray(offset + count)])
+        if (how === 1) {
+          return Buffer.concat([before.subarray(0, offset + count), before.subarray(offset)])
+        }
+        const changed = Buffer.from(before)
+        changed[offset] = how === 2 ? byte : (changed[offset] ?? 0) ^ (1 << (byte & 7))
+        return changed
+      }, bytes),
+    )
 }
 
-export function relengthed(bytes: Buffer): Buffer {
+export function fixFrameLength(bytes: Buffer): Buffer {
   return bytes.length < 6 ? bytes : framed(bytes[4] ?? 0, bytes.subarray(5))
 }
 
@@ -131,11 +135,11 @@ export const hostileFrames: fc.Arbitrary<Buffer> = fc
   .array(
     fc.oneof(
       { weight: 4, arbitrary: anyRequest },
-      { weight: 4, arbitrary: mutated(anyRequest).map(relengthed) },
+      { weight: 4, arbitrary: mutated(anyRequest).map(fixFrameLength) },
       { weight: 2, arbitrary: mutated(anyRequest) },
       { weight: 2, arbitrary: anyNoise },
       { weight: 2, arbitrary: anyJobFrame },
-      { weight: 1, arbitrary: mutated(anyJobFrame).map(relengthed) },
+      { weight: 1, arbitrary: mutated(anyJobFrame).map(fixFrameLength) },
       { weight: 1, arbitrary: noise(3_000) },
     ),
     { minLength: 1, maxLength: 4 },

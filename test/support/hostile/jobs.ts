@@ -8,14 +8,14 @@ const scalar: fc.Arbitrary<unknown> = fc.oneof(
   fc.string({ maxLength: 20 }),
   fc.double({ noNaN: true, noDefaultInfinity: true }),
 )
-const wild: fc.Arbitrary<unknown> = fc.oneof(scalar, fc.jsonValue({ maxDepth: 4 }))
+const anyValue: fc.Arbitrary<unknown> = fc.oneof(scalar, fc.jsonValue({ maxDepth: 4 }))
 
 const keyInputs = fc.array(
   fc.oneof(
     { weight: 6, arbitrary: fc.tuple(fc.constant('fuzz'), names) },
-    { weight: 2, arbitrary: fc.tuple(fc.constant('fuzz'), names, wild) },
-    { weight: 1, arbitrary: fc.tuple(fc.constant('fuzz'), names, wild, names) },
-    { weight: 1, arbitrary: wild },
+    { weight: 2, arbitrary: fc.tuple(fc.constant('fuzz'), names, anyValue) },
+    { weight: 1, arbitrary: fc.tuple(fc.constant('fuzz'), names, anyValue, names) },
+    { weight: 1, arbitrary: anyValue },
   ),
   { maxLength: 50 },
 )
@@ -31,7 +31,7 @@ const filter: fc.Arbitrary<unknown> = fc.oneof(
     ['or', [['starts_with', 'k']], [['neq', 'k2']]],
     ['not', [['nosuch']]],
   ),
-  fc.array(wild, { maxLength: 4 }),
+  fc.array(anyValue, { maxLength: 4 }),
 )
 const inputs: fc.Arbitrary<unknown> = fc.oneof(
   { weight: 5, arbitrary: keyInputs },
@@ -54,8 +54,8 @@ const inputs: fc.Arbitrary<unknown> = fc.oneof(
       { requiredKeys: ['bucket', 'index'] },
     ),
   },
-  { weight: 1, arbitrary: fc.record({ module: names, function: names, arg: wild }) },
-  { weight: 1, arbitrary: wild },
+  { weight: 1, arbitrary: fc.record({ module: names, function: names, arg: anyValue }) },
+  { weight: 1, arbitrary: anyValue },
 )
 
 const erlang = fc.record(
@@ -85,9 +85,9 @@ const erlang = fc.record(
         { reduce_phase_only_1: true },
         { sub: 1 },
       ),
-      wild,
+      anyValue,
     ),
-    keep: fc.oneof(fc.boolean(), wild),
+    keep: fc.oneof(fc.boolean(), anyValue),
   },
   { requiredKeys: ['language', 'module', 'function'] },
 )
@@ -120,7 +120,7 @@ const javascript = fc.record(
       'eval',
       '__proto__',
     ),
-    arg: wild,
+    arg: anyValue,
     keep: fc.boolean(),
   },
   { requiredKeys: ['language'] },
@@ -130,8 +130,8 @@ const phase: fc.Arbitrary<unknown> = fc.oneof(
   { weight: 6, arbitrary: erlang.map((spec) => ({ reduce: spec })) },
   { weight: 3, arbitrary: javascript.map((spec) => ({ map: spec })) },
   { weight: 2, arbitrary: javascript.map((spec) => ({ reduce: spec })) },
-  { weight: 1, arbitrary: fc.record({ link: wild }) },
-  { weight: 1, arbitrary: wild },
+  { weight: 1, arbitrary: fc.record({ link: anyValue }) },
+  { weight: 1, arbitrary: anyValue },
 )
 const job = fc
   .record(
@@ -140,7 +140,7 @@ const job = fc
   )
   .map((value) => JSON.stringify(value))
 
-const odd: fc.Arbitrary<string> = fc.oneof(
+const pathological: fc.Arbitrary<string> = fc.oneof(
   fc.nat(100_000).map((depth) => '['.repeat(depth)),
   fc.nat(50_000).map((depth) => `{"inputs":${'['.repeat(depth)}${']'.repeat(depth)}}`),
   fc.nat(20_000).map((depth) => '{"a":'.repeat(depth)),
@@ -165,14 +165,14 @@ const odd: fc.Arbitrary<string> = fc.oneof(
 const broken = fc
   .tuple(job, fc.nat(), fc.nat(30), fc.string({ maxLength: 5 }))
   .map(([text, at, count, other]) => {
-    const place = at % text.length
-    return text.slice(0, place) + other + text.slice(place + count)
+    const offset = at % text.length
+    return text.slice(0, offset) + other + text.slice(offset + count)
   })
 
 export const anyJob: fc.Arbitrary<Buffer> = fc
   .oneof(
     { weight: 6, arbitrary: job },
     { weight: 2, arbitrary: broken },
-    { weight: 1, arbitrary: odd },
+    { weight: 1, arbitrary: pathological },
   )
   .map((text) => Buffer.from(text))

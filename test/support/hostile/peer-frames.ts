@@ -11,19 +11,19 @@ import {
   linkCodes,
 } from '../../../src/embedded/peers/peer-link.ts'
 import { pbConnect } from '../pb-socket.ts'
-import type { Sent } from './attack.ts'
-import { framed, mutated, noise, relengthed } from './frames.ts'
+import type { SendResult } from './attack.ts'
+import { framed, mutated, noise, fixFrameLength } from './frames.ts'
 import { encodeObject } from '../../../src/embedded/objects/object-codec.ts'
 import fc from 'fast-check'
 
 const codes = fc.constantFrom(...Object.values(linkCodes), 16, 32)
 
 /** A handshake with the wrong cookie, for a challenge that was never issued. */
-const wrongGreeting = fc
+const invalidHandshake = fc
   .record({ cookie: noise(40), nonce: fc.uint8Array({ maxLength: 2 * nonceBytes }) })
   .map(({ cookie, nonce }) => {
-    const own = { nonce, name: 'dev2@127.0.0.1' }
-    return framed(linkCodes.introduction, writeIntroduction(cookie, 'caller', nonce, own))
+    const identity = { nonce, name: 'dev2@127.0.0.1' }
+    return framed(linkCodes.introduction, writeIntroduction(cookie, 'caller', nonce, identity))
   })
 
 const anyNoise = fc.tuple(codes, noise(300)).map(([code, body]) => framed(code, body))
@@ -60,14 +60,16 @@ const put = fc.record({ at, object, isRepair: fc.boolean() }).map((some) => ({
 /** The ring has 64 partitions; higher numbers belong to no node. */
 const partition = fc.nat(70)
 const partitions = fc.array(partition, { maxLength: 4 })
-const asked =
+const encodeCall =
   (service: string) =>
   (request: unknown): Buffer =>
     framed(linkCodes.call, serialize([9, service, request]))
 const vnodeRequest: fc.Arbitrary<Buffer> = fc.oneof(
-  fc.record({ at, partitions }).map(asked('vnode.get')),
-  fc.record({ id: fc.nat(), partitions, isCoordinated: fc.boolean(), put }).map(asked('vnode.put')),
-  fc.record({ at, partition, tombstone: object }).map(asked('vnode.reap')),
+  fc.record({ at, partitions }).map(encodeCall('vnode.get')),
+  fc
+    .record({ id: fc.nat(), partitions, isCoordinated: fc.boolean(), put })
+    .map(encodeCall('vnode.put')),
+  fc.record({ at, partition, tombstone: object }).map(encodeCall('vnode.reap')),
 )
 
 const services = [
@@ -78,49 +80,53 @@ const services = [
 ]
 
 /** Calls to peer services with invalid arguments. */
-const question = fc
+const invalidCall = fc
   .tuple(fc.constantFrom(...services), fc.oneof(noise(60), fc.jsonValue({ maxDepth: 2 })))
-  .map(([service, request]) => asked(service)(request))
+  .map(([service, request]) => encodeCall(service)(request))
 
 /** Frames from a client that does not know the cookie. */
-export const strangerFrames: fc.Arbitrary<Buffer> = fc.oneof(
+export const unauthenticatedFrames: fc.Arbitrary<Buffer> = fc.oneof(
   noise(3_000),
-  wrongGreeting,
-  mutated(wrongGreeting).map(relengthed),
-  mutated(wrongGreeting),
+  invalidHandshake,
+  mutated(invalidHandshake).map(fixFrameLength),
+  mutated(invalidHandshake),
   anyNoise,
-  fc.tuple(wrongGreeting, vnodeRequest).map((frames) => Buffer.concat(frames)),
+  fc.tuple(invalidHandshake, vnodeRequest).map((frames) => Buffer.concat(frames)),
 )
 
 /** Frames from an authenticated client. */
-export const linkedFrames: fc.Arbitrary<Buffer> = fc
+export const authenticatedFrames: fc.Arbitrary<Buffer> = fc
   .array(
     fc.oneof(
       vnodeRequest,
-      mutated(vnodeRequest).map(relengthed),
+      mutated(vnodeRequest).map(fixFrameLength),
       mutated(vnodeRequest),
       anyNoise,
-      question,
-      mutated(question).map(relengthed),
+      invalidCall,
+      mutated(invalidCall).map(fixFrameLength),
     ),
     { minLength: 1, maxLength: 4 },
   )
   .map((frames) => Buffer.concat(frames))
 
 /** @returns the handshake frame for this connection's challenge. */
-export function greet(cookie: Uint8Array, challenge: Uint8Array): Buffer {
-  const own = { nonce: Buffer.alloc(nonceBytes, 1), name: 'stranger@127.0.0.1' }
+export function buildHandshake(cookie: Uint8Array, challenge: Uint8Array): Buffer {
+  const identity = { nonce: Buffer.alloc(nonceBytes, 1), name: 'stranger@127.0.0.1' }
   const theirs = readChallenge(challenge) ?? Buffer.alloc(nonceBytes)
-  return framed(linkCodes.introduction, writeIntroduction(cookie, 'caller', theirs, own))
+  return framed(linkCodes.introduction, writeIntroduction(cookie, 'caller', theirs, identity))
 }
 
 /** Authenticates as a cluster node, sends `bytes` and closes the connection. */
-export function sendLinked(cookie: Uint8Array): (port: number, bytes: Buffer) => Promise<Sent> {
+export function sendAuthenticated(
+  cookie: Uint8Array,
+): (port: number, bytes: Buffer) => Promise<SendResult> {
   return async (port, bytes) => {
     const socket = await pbConnect(port)
     const [challenge] = await socket.read(1)
-    socket.socket.end(Buffer.concat([greet(cookie, challenge?.body ?? Buffer.alloc(0)), bytes]))
-    const answers = await socket.closed
-    return { answer: Buffer.concat(answers.map(({ body }) => body)), isClosed: true }
+    socket.socket.end(
+      Buffer.concat([buildHandshake(cookie, challenge?.body ?? Buffer.alloc(0)), bytes]),
+    )
+    const responses = await socket.closed
+    return { answer: Buffer.concat(responses.map(({ body }) => body)), isClosed: true }
   }
 }

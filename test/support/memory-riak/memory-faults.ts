@@ -29,7 +29,7 @@ export interface FaultMatch {
   readonly skip?: number
 }
 
-export interface CallPlace {
+export interface CallTarget {
   readonly call: CallKind
   readonly type?: string
   readonly bucket?: string
@@ -69,10 +69,10 @@ export class MemoryFaults {
    * @param requiresKey - only matches faults that name a key. Used for job inputs, since the job itself already counted
    *   as a call.
    */
-  take(place: CallPlace, isOfKey = false): Fault | undefined {
+  take(target: CallTarget, requiresKey = false): Fault | undefined {
     for (const plan of [...this.#plans]) {
-      if (isOfKey && plan.match.key === undefined) continue
-      if (!isHit(plan.match, place)) continue
+      if (requiresKey && plan.match.key === undefined) continue
+      if (!matchesCall(plan.match, target)) continue
       if (plan.skip > 0) {
         plan.skip--
         continue
@@ -90,11 +90,11 @@ export class MemoryFaults {
   }
 }
 
-function isHit(match: FaultMatch, place: CallPlace): boolean {
-  if (match.call !== undefined && match.call !== place.call) return false
-  if (match.type !== undefined && match.type !== place.type) return false
-  if (match.bucket !== undefined && match.bucket !== place.bucket) return false
+function matchesCall(match: FaultMatch, target: CallTarget): boolean {
+  if (match.call !== undefined && match.call !== target.call) return false
+  if (match.type !== undefined && match.type !== target.type) return false
+  if (match.bucket !== undefined && match.bucket !== target.bucket) return false
   if (match.key === undefined) return true
-  if (place.key === undefined) return false
-  return typeof match.key === 'string' ? match.key === place.key : match.key(place.key)
+  if (target.key === undefined) return false
+  return typeof match.key === 'string' ? match.key === target.key : match.key(target.key)
 }

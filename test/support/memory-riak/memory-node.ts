@@ -38,18 +38,22 @@ export interface MemoryNode {
 
 const ignore = (): void => undefined
 const log = { write: ignore }
-const place = { name: 'memory@127.0.0.1', ringSize: 8 }
+const nodeDefaults = { name: 'memory@127.0.0.1', ringSize: 8 }
 
-function stillClock(nowMs: () => number): Clock {
+function createTimerlessClock(nowMs: () => number): Clock {
   const after = () => ({ cancel: ignore })
   return { nowMs, monotonicMs: () => 0, after, afterTurn: queueMicrotask }
 }
 
 export async function openMemoryNode(options: MemoryNodeOptions): Promise<MemoryNode> {
   const { modules, deleteMode } = options
-  const ports = { clock: stillClock(options.nowMs), random: seededRandom(options.seed), log }
-  const disk = await (options.disk ?? copyOf(await (diskWithTypes ??= createTypes())))
-  const node = await openRiakNode({ ...place, ...ports, disk, modules, deleteMode })
+  const ports = {
+    clock: createTimerlessClock(options.nowMs),
+    random: seededRandom(options.seed),
+    log,
+  }
+  const disk = await (options.disk ?? cloneDisk(await (diskWithTypes ??= createTypes())))
+  const node = await openRiakNode({ ...nodeDefaults, ...ports, disk, modules, deleteMode })
   const makeConnection = (): Connection => new DirectConnection(node, ports.clock)
   return { client: await connectRiak({ nodes: ['memory'], ...ports, makeConnection }), disk }
 }
@@ -59,13 +63,13 @@ let diskWithTypes: Promise<Disk> | undefined
 
 async function createTypes(): Promise<Disk> {
   const disk = new MemoryDisk()
-  const ports = { clock: stillClock(() => 0), random: seededRandom(1), log }
-  const node = await openRiakNode({ ...place, ...ports, disk })
+  const ports = { clock: createTimerlessClock(() => 0), random: seededRandom(1), log }
+  const node = await openRiakNode({ ...nodeDefaults, ...ports, disk })
   await ensureBucketTypes(node.bucketTypes, blogTenant.bucketTypes)
   return disk
 }
 
-export async function copyOf(disk: Disk): Promise<Disk> {
+export async function cloneDisk(disk: Disk): Promise<Disk> {
   const copy = new MemoryDisk()
   const all = { gte: new Uint8Array(0), lt: Uint8Array.of(255, 255) }
   for await (const [key, value] of disk.scan(all)) await copy.write([{ kind: 'put', key, value }])
@@ -74,13 +78,13 @@ export async function copyOf(disk: Disk): Promise<Disk> {
 
 /** Acts as a basho-riak-client connection for the client and as a socket for the node. */
 class DirectConnection extends EventEmitter implements Connection {
-  readonly #answers = new ResponseDecoder()
+  readonly #decoder = new ResponseDecoder()
   #toNode: (frame: Uint8Array) => void = ignore
   #command: Command | undefined
 
   constructor(node: RiakNode, clock: Clock) {
     super()
-    const lose = (): void => queueMicrotask(() => this.emit('connectionClosed', this))
+    const disconnect = (): void => queueMicrotask(() => this.emit('connectionClosed', this))
     const socket = {
       remote: 'memory',
       onData: (receive: (frame: Uint8Array) => void) => void (this.#toNode = receive),
@@ -90,7 +94,7 @@ class DirectConnection extends EventEmitter implements Connection {
         return true
       },
       ...{ onClose: ignore, onDrain: ignore, pause: ignore, resume: ignore },
-      ...{ end: lose, destroy: lose },
+      ...{ end: disconnect, destroy: disconnect },
     }
     new PbConnection(socket, { node, clock, log, refusalMs: 0, onHeld: ignore, onClosed: ignore })
   }
@@ -113,7 +117,7 @@ class DirectConnection extends EventEmitter implements Connection {
   }
 
   #receive(bytes: Uint8Array): void {
-    for (const { code, message } of this.#answers.decode(bytes)) {
+    for (const { code, message } of this.#decoder.decode(bytes)) {
       this.emit('responseReceived', this, this.#command, code, message)
     }
   }

@@ -6,8 +6,8 @@ import type { Clock, Random, Disk } from '../../../src/kernel/ports.ts'
 import type { MapFunction, RegisteredModules } from '../../../src/embedded/mapreduce/flow.ts'
 import { checkTimeout } from '../../../src/riak/client/connect-riak.ts'
 import { type CallKind, noCalls, callKinds } from '../../../src/riak/riak-kv.ts'
-import { MemoryFaults, type CallPlace } from './memory-faults.ts'
-import { copyOf, openMemoryNode, type MemoryNode } from './memory-node.ts'
+import { MemoryFaults, type CallTarget } from './memory-faults.ts'
+import { cloneDisk, openMemoryNode, type MemoryNode } from './memory-node.ts'
 import type * as kv from '../../../src/riak/riak-kv.ts'
 
 export interface MemoryRiakOptions {
@@ -45,7 +45,7 @@ export class MemoryRiakKv implements kv.RiakKv {
 
   /** Replaces all data with a copy of another store's. */
   copyFrom(other: MemoryRiakKv): void {
-    this.#node = this.#open(other.#opened().then(({ disk }) => copyOf(disk)))
+    this.#node = this.#open(other.#opened().then(({ disk }) => cloneDisk(disk)))
   }
 
   ping(options?: kv.CallOptions) {
@@ -94,8 +94,8 @@ export class MemoryRiakKv implements kv.RiakKv {
   }
 
   setBucketProps(of: Bucket, props: kv.BucketProps) {
-    const place = { call: 'setBucketProps', ...of } as const
-    return this.#call(place, {}, (riak) => riak.setBucketProps(of, props))
+    const target = { call: 'setBucketProps', ...of } as const
+    return this.#call(target, {}, (riak) => riak.setBucketProps(of, props))
   }
 
   resetBucketProps(of: Bucket) {
@@ -116,13 +116,13 @@ export class MemoryRiakKv implements kv.RiakKv {
 
   mapReduce(job: kv.MapReduceJob) {
     const of = 'bucket' in job.inputs ? job.inputs : job.inputs[0]
-    const place = of === undefined ? {} : { type: of.type, bucket: of.bucket }
-    return this.#call({ call: 'mapReduce', ...place }, job, (riak) => riak.mapReduce(job))
+    const target = of === undefined ? {} : { type: of.type, bucket: of.bucket }
+    return this.#call({ call: 'mapReduce', ...target }, job, (riak) => riak.mapReduce(job))
   }
 
   updateCounter(at: Location, amount: number, options?: kv.CallOptions) {
-    const place = { call: 'updateCounter', ...at } as const
-    return this.#call(place, options, (riak) => riak.updateCounter(at, amount))
+    const target = { call: 'updateCounter', ...at } as const
+    return this.#call(target, options, (riak) => riak.updateCounter(at, amount))
   }
 
   fetchCounter(at: Location, options?: kv.CallOptions) {
@@ -171,27 +171,27 @@ export class MemoryRiakKv implements kv.RiakKv {
 
   /** Runs one call and applies any matching fault. */
   async #call<T>(
-    place: CallPlace,
+    target: CallTarget,
     options: kv.CallOptions | undefined,
     send: (riak: kv.RiakKv, isHidden: boolean) => Promise<T>,
   ): Promise<T> {
-    this.#counts[place.call]++
+    this.#counts[target.call]++
     if (this.#isStopped) throw unavailable('the client was stopped')
     if (this.#health.up === 0) throw unavailable('no Riak node can be reached')
-    const fault = this.faults.take(place)
+    const fault = this.faults.take(target)
     if (fault?.kind === 'fail') throw fault.error
-    const answer = async (): Promise<T> =>
+    const execute = async (): Promise<T> =>
       send((await this.#opened()).client, fault?.kind === 'not-found')
     if (fault?.kind === 'lose-answer') {
-      await Promise.allSettled([answer()])
-      throw timedOut(place.call)
+      await Promise.allSettled([execute()])
+      throw timedOut(target.call)
     }
-    if (fault?.kind !== 'delay') return answer()
+    if (fault?.kind !== 'delay') return execute()
     const { clock } = this.#options
     const timeoutMs = checkTimeout(options?.timeoutMs)
     return new Promise((resolve, reject) => {
-      if (fault.delayMs > timeoutMs) clock.after(timeoutMs, () => reject(timedOut(place.call)))
-      clock.after(fault.delayMs, () => void answer().then(resolve, reject))
+      if (fault.delayMs > timeoutMs) clock.after(timeoutMs, () => reject(timedOut(target.call)))
+      clock.after(fault.delayMs, () => void execute().then(resolve, reject))
     })
   }
 }

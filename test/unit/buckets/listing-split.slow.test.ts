@@ -22,7 +22,7 @@ import {
 } from '../../../buckets/listing.ts'
 import type { Directory, Entry } from '../../../buckets/listing-schema.ts'
 import { limits } from '../../../src/kernel/limits.ts'
-import { interleave, ListingWorld, type Row } from '../../support/listing-world.ts'
+import { interleave, ListingModel, type Row } from '../../support/listing-model.ts'
 
 const bytesMax = 500
 
@@ -55,7 +55,7 @@ function createEntry(id: number, at: number, clock = 1, present = true): Entry<R
 }
 
 /** Collects all entries by following `next`. */
-function walk(world: ListingWorld): readonly Entry<Row>[] {
+function walk(world: ListingModel): readonly Entry<Row>[] {
   const directory = world.directory()
   const segments = world.segments()
   const collected: Entry<Row>[] = []
@@ -110,9 +110,9 @@ describe('interleaved listing writes and splits', () => {
       readonly picks: readonly (readonly [number, number])[]
       readonly cuts: readonly boolean[]
     },
-    afterEach: (world: ListingWorld) => void,
-  ): ListingWorld {
-    const world = new ListingWorld(bytesMax)
+    afterEach: (world: ListingModel) => void,
+  ): ListingModel {
+    const world = new ListingModel(bytesMax)
     const program = function* (mine: readonly Entry<Row>[]): Generator<undefined, void> {
       for (const [n, entry] of mine.entries()) {
         yield* world.write(entry)
@@ -166,7 +166,7 @@ describe('interleaved listing writes and splits', () => {
   })
 
   test('place an entry correctly when its writer has missed two splits', () => {
-    const world = new ListingWorld(bytesMax)
+    const world = new ListingModel(bytesMax)
     const finish = (program: Generator<undefined, void>): void => interleave([program], [])
     for (let at = 0; at < 12; at += 2) finish(world.write(createEntry(at, at)))
     finish(world.cut())
@@ -210,7 +210,7 @@ test('the directory and segments of a long listing fit the object size limit', (
   // Sizes are scaled down by a factor of 30. The entries of a million posts take 400 MB.
   const sizeMax = 2_000
   const objectMax = (limits.objectBytesMax / limits.segmentBytesMax) * sizeMax
-  const world = new ListingWorld(sizeMax)
+  const world = new ListingModel(sizeMax)
   for (let n = 0; n < 8_000; n++) {
     const id = `p${String(n).padStart(6, '0')}`
     const entry = { id, sort: id, clock: 1, version: '1', present: true, data: n }

@@ -19,7 +19,13 @@ import { DestinationInUseError } from '../../../src/export/workspace.ts'
 import { openExportArchive } from '../../../src/import/restore/export-archive.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
-import { brought, exported, exportsFolder, newBlog, sums } from '../../support/round-trip.ts'
+import {
+  runTestRestore,
+  runTestExport,
+  exportsFolder,
+  newBlog,
+  sumCounts,
+} from '../../support/round-trip.ts'
 
 const folder = exportsFolder()
 let blog: Blog
@@ -57,15 +63,15 @@ afterAll(() => {
 
 describe('an export', () => {
   test('of an unchanged blog has equal bytes each time, but for the manifest', async () => {
-    await exported(blog, place)
-    await exported(blog, `${place}-again`)
+    await runTestExport(blog, place)
+    await runTestExport(blog, `${place}-again`)
     const sumsOf = (at: string): string => readFileSync(join(at, 'SHA256SUMS'), 'utf8')
     expect(sumsOf(`${place}-again`)).toBe(sumsOf(place))
   })
 
   test('in which a named object is not found is not complete, and says which', async () => {
     riak.faults.inject({ call: 'get', type: 'revisions', times: Infinity }, { kind: 'not-found' })
-    const { manifest, missing } = await exported((await again()).blog, place)
+    const { manifest, missing } = await runTestExport((await again()).blog, place)
     expect(manifest.complete).toBe(false)
     expect(missing).toEqual([expect.stringContaining(`revisions/${postId}/`)])
     expect(manifest.gaps).toEqual(missing)
@@ -77,19 +83,19 @@ describe('an export', () => {
       { type: 'posts', bucket: 'blog', key: '01ARZ3NDEKTSV4RRFFQ69G5FAV' },
       { value: bytes, contentType: 'application/json' },
     )
-    const { manifest, missing } = await exported(blog, place)
+    const { manifest, missing } = await runTestExport(blog, place)
     expect(manifest.complete).toBe(false)
     expect(missing[0]).toContain('posts/01ARZ3NDEKTSV4RRFFQ69G5FAV: it cannot be read')
     const { blog: other } = await newBlog()
-    const { report } = await brought(other, place)
+    const { report } = await runTestRestore(other, place)
     expect(report.of.quarantine.created).toBe(1)
     expect(report.of.posts).toMatchObject({ created: 2, failed: 0 })
   })
 
   test('without addresses has none, and takes none away where it is brought', async () => {
-    await exported(blog, place, { addresses: false })
+    await runTestExport(blog, place, { addresses: false })
     expect(readFileSync(join(place, 'blog.ndjson'), 'utf8')).not.toContain('r@example.org')
-    const { report } = await brought(blog, place)
+    const { report } = await runTestRestore(blog, place)
     expect(report.of.comments.unchanged).toBe(1)
     const [comment] = (await blog.comments.queue({ status: 'approved', limit: 5 })).comments
     expect(comment).toMatchObject({ email: 'r@example.org', status: 'approved' })
@@ -98,31 +104,33 @@ describe('an export', () => {
   test('takes no place where something else stands, and an older export only when told to', async () => {
     mkdirSync(place)
     writeFileSync(join(place, 'letter.txt'), 'mine')
-    await expect(exported(blog, place, { replace: true })).rejects.toThrow(DestinationInUseError)
+    await expect(runTestExport(blog, place, { replace: true })).rejects.toThrow(
+      DestinationInUseError,
+    )
     rmSync(join(place, 'letter.txt'))
-    await exported(blog, place)
-    await expect(exported(blog, place)).rejects.toThrow(/--replace/)
-    await exported(blog, place, { replace: true })
+    await runTestExport(blog, place)
+    await expect(runTestExport(blog, place)).rejects.toThrow(/--replace/)
+    await runTestExport(blog, place, { replace: true })
     expect(existsSync(`${place}.partial`)).toBe(false)
   })
 
   test('that was killed is cleared away by the next, and what it had set aside is put back', async () => {
-    await exported(blog, place)
+    await runTestExport(blog, place)
     const partial = `${place}.partial`
     mkdirSync(partial)
     writeFileSync(join(partial, 'owner.json'), '{"pid":2147483646}')
     renameSync(place, join(partial, 'old'))
-    await expect(exported(blog, place)).rejects.toThrow(/is an export of/)
+    await expect(runTestExport(blog, place)).rejects.toThrow(/is an export of/)
     expect(existsSync(join(place, 'manifest.json'))).toBe(true)
     mkdirSync(partial)
     writeFileSync(join(partial, 'letter.txt'), 'mine')
-    await expect(exported(blog, place, { replace: true })).rejects.toThrow(/move it elsewhere/)
+    await expect(runTestExport(blog, place, { replace: true })).rejects.toThrow(/move it elsewhere/)
   })
 
   test('that began on a full disk does not keep the next one away', async () => {
     mkdirSync(`${place}.partial`)
     writeFileSync(join(`${place}.partial`, 'owner.json'), '')
-    await exported(blog, place)
+    await runTestExport(blog, place)
     expect(existsSync(join(place, 'manifest.json'))).toBe(true)
     expect(existsSync(`${place}.partial`)).toBe(false)
   })
@@ -130,56 +138,59 @@ describe('an export', () => {
 
 describe('an import', () => {
   test('of what is there already writes nothing, and may be repeated', async () => {
-    await exported(blog, place)
+    await runTestExport(blog, place)
     const { blog: other, riak: store } = await newBlog()
-    await brought(other, place)
+    await runTestRestore(other, place)
     const puts = store.counts()['put']
-    const { report } = await brought(other, place)
-    expect(sums(report).slice(0, 2)).toEqual([0, 0])
+    const { report } = await runTestRestore(other, place)
+    expect(sumCounts(report).slice(0, 2)).toEqual([0, 0])
     expect(store.counts()['put']).toBe(puts)
   })
 
   test('into a blog that went on loses neither side', async () => {
-    await exported(blog, place)
+    await runTestExport(blog, place)
     const { blog: other } = await newBlog()
-    await brought(other, place)
+    await runTestRestore(other, place)
     await other.posts.save(postId, { title: 'Theirs' }, { ifMatch: '*', mode: 'change', by: 'bob' })
     await blog.posts.save(postId, { body: 'ours' }, { ifMatch: '*', mode: 'change', by: 'ann' })
-    await exported(blog, `${place}-later`)
-    const { report } = await brought(other, `${place}-later`)
+    await runTestExport(blog, `${place}-later`)
+    const { report } = await runTestRestore(other, `${place}-later`)
     expect(report.of.posts).toMatchObject({ updated: 1, unchanged: 1 })
     expect(await other.posts.read(postId)).toMatchObject({ title: 'Theirs', body: 'ours' })
   })
 
   test('of a Markdown file that a person changed saves what was changed', async () => {
-    await exported(blog, place, { layout: 'markdown' })
+    await runTestExport(blog, place, { layout: 'markdown' })
     const day = (await blog.posts.read(postId))!.publishedAt!.slice(0, 10)
     const file = join(place, 'posts', `${day}-one`, 'index.md')
     writeFileSync(file, readFileSync(file, 'utf8').replace('second', 'by hand'))
     const { blog: other } = await newBlog()
-    const { report, failed } = await brought(other, place)
+    const { report, failed } = await runTestRestore(other, place)
     expect(failed).toEqual([])
     expect(report.edited).toMatchObject({ updated: 1 })
     expect(await other.posts.read(postId)).toMatchObject({ title: 'One', body: 'by hand' })
-    expect((await brought(other, place)).report.edited).toMatchObject({ updated: 0, unchanged: 1 })
+    expect((await runTestRestore(other, place)).report.edited).toMatchObject({
+      updated: 0,
+      unchanged: 1,
+    })
   })
 
   test('of a record that is does not match its hash refuses it alone', async () => {
-    await exported(blog, place)
+    await runTestExport(blog, place)
     const file = join(place, 'blog.ndjson')
     writeFileSync(file, readFileSync(file, 'utf8').replace('"body":"first"', '"body":"forged"'))
     const { blog: other } = await newBlog()
-    const { report, failed } = await brought(other, place)
+    const { report, failed } = await runTestRestore(other, place)
     expect(failed).toEqual([expect.stringContaining('does not match its hash')])
     expect(report.damage).toEqual(['blog.ndjson: checksum mismatch'])
     expect(report.of.posts.created).toBe(2)
   })
 
   test('of records that end too soon brings the whole ones and counts the rest as missing', async () => {
-    await exported(blog, place)
+    await runTestExport(blog, place)
     const file = join(place, 'blog.ndjson')
     truncateSync(file, readFileSync(file).length - 40)
-    const { report } = await brought((await newBlog()).blog, place)
+    const { report } = await runTestRestore((await newBlog()).blog, place)
     expect(report.broken).toBe(1)
     expect(report.damage[0]).toContain('checksum mismatch')
     expect(report.of.posts.created).toBe(2)
@@ -199,7 +210,7 @@ describe('an import', () => {
       /SHA256SUMS is missing/,
     ],
   ])('refuses %s in words', async (_what, spoil, words) => {
-    await exported(blog, place)
+    await runTestExport(blog, place)
     spoil(place)
     const opening = openExportArchive(place)
     await expect(opening).rejects.toThrow(ArchiveError)
@@ -207,12 +218,12 @@ describe('an import', () => {
   })
 
   test('follows no link, and no name that leads out of the folder', async () => {
-    await exported(blog, place)
+    await runTestExport(blog, place)
     const outside = folder.at(`outside${n}`)
     renameSync(join(place, 'blog.ndjson'), outside)
     symlinkSync(outside, join(place, 'blog.ndjson'))
     appendFileSync(join(place, 'SHA256SUMS'), `${'0'.repeat(64)}  ../outside${n}\n`)
-    const { report } = await brought((await newBlog()).blog, place)
+    const { report } = await runTestRestore((await newBlog()).blog, place)
     expect(report.of.posts.created).toBe(0)
     const damage = report.damage.join('\n')
     expect(damage).toContain('blog.ndjson is not a regular file')
@@ -221,15 +232,15 @@ describe('an import', () => {
 
   test('of a zip that was cut off says so', async () => {
     const zip = `${place}.zip`
-    await exported(blog, zip)
+    await runTestExport(blog, zip)
     truncateSync(zip, readFileSync(zip).length - 30)
     await expect(openExportArchive(zip)).rejects.toThrow(/no whole zip file/)
   })
 
   test('of a line without end stops at its bound', async () => {
-    await exported(blog, place)
+    await runTestExport(blog, place)
     writeFileSync(join(place, 'blog.ndjson'), 'x'.repeat(5_000_000))
-    const { report } = await brought((await newBlog()).blog, place)
+    const { report } = await runTestRestore((await newBlog()).blog, place)
     expect(report.damage.join('\n')).toContain('checksum mismatch')
     expect(report.of.posts.created).toBe(0)
   })

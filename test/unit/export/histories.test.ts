@@ -10,7 +10,7 @@ import { posts } from '../../../buckets/posts/bucket.ts'
 import { revisions } from '../../../buckets/posts/schema.ts'
 import { histories } from '../../support/histories.ts'
 import { rounds } from '../../support/rounds.ts'
-import { brought, exported, exportsFolder, newBlog } from '../../support/round-trip.ts'
+import { runTestRestore, runTestExport, exportsFolder, newBlog } from '../../support/round-trip.ts'
 
 const folder = exportsFolder()
 const id = '01ARZ3NDEKTSV4RRFFQ69G5FAV'
@@ -37,12 +37,12 @@ test('an export of any history, brought into an empty store and exported again, 
       await blog.sweeper.sweepOnce(0)
       await blog.settle()
       const place = folder.at(`h${++n}`)
-      const first = await exported(blog, place)
+      const first = await runTestExport(blog, place)
       expect(first.missing).toEqual([])
       const { blog: other } = await newBlog()
-      const { failed } = await brought(other, place)
+      const { failed } = await runTestRestore(other, place)
       expect(failed).toEqual([])
-      await exported(other, `${place}-again`)
+      await runTestExport(other, `${place}-again`)
       const records = (at: string): string => readFileSync(join(at, 'blog.ndjson'), 'utf8')
       expect(records(`${place}-again`)).toBe(records(place))
       expect(await other.posts.read(id)).toEqual(await blog.posts.read(id))
@@ -73,7 +73,7 @@ test('while posts are written, what is exported is whole: every revision has its
   }
   const writing = write()
   const place = folder.at('while')
-  const { missing } = await exported(blog, place)
+  const { missing } = await runTestExport(blog, place)
   isOver = true
   await writing
   expect(missing).toEqual([])
@@ -106,5 +106,5 @@ test('while posts are written, what is exported is whole: every revision has its
       }
     }
   }
-  expect((await brought((await newBlog()).blog, place)).failed).toEqual([])
+  expect((await runTestRestore((await newBlog()).blog, place)).failed).toEqual([])
 })

@@ -10,11 +10,11 @@ import { openExportArchive } from '../../../src/import/restore/export-archive.ts
 import { limits } from '../../../src/kernel/limits.ts'
 import { craftedZip, type CraftedFile } from '../../support/crafted-zip.ts'
 import {
-  brought,
-  exported,
+  runTestRestore,
+  runTestExport,
   exportsFolder,
   newBlog,
-  type SourceItem,
+  type RestoreResult,
 } from '../../support/round-trip.ts'
 
 const folder = exportsFolder()
@@ -29,7 +29,7 @@ beforeAll(async () => {
   }
   await blog.settle()
   const place = folder.at('export')
-  await exported(blog, place)
+  await runTestExport(blog, place)
   files = readdirSync(place).map((name) => ({ name, bytes: readFileSync(join(place, name)) }))
 })
 afterAll(() => {
@@ -42,8 +42,8 @@ function written(...args: Parameters<typeof craftedZip>): string {
   return path
 }
 
-async function bring(...args: Parameters<typeof craftedZip>): Promise<SourceItem> {
-  return brought((await newBlog()).blog, written(...args))
+async function bring(...args: Parameters<typeof craftedZip>): Promise<RestoreResult> {
+  return runTestRestore((await newBlog()).blog, written(...args))
 }
 
 /** The export, with one of its files made other. */
@@ -137,7 +137,7 @@ describe('a zip', () => {
     bytes.fill(0xff, at + 20, at + 60)
     const path = folder.at(`z${++n}.zip`)
     writeFileSync(path, bytes)
-    const { report } = await brought((await newBlog()).blog, path)
+    const { report } = await runTestRestore((await newBlog()).blog, path)
     expect(report.damage[0]).toMatch(/^blog\.ndjson: it cannot be read/)
   })
 
@@ -178,7 +178,7 @@ describe('a zip', () => {
     const zip = await openZip(path)
     expect(zip.files[0]?.name).toBe('über')
     await zip.close()
-    expect((await brought((await newBlog()).blog, path)).report.of.posts.created).toBe(2)
+    expect((await runTestRestore((await newBlog()).blog, path)).report.of.posts.created).toBe(2)
   })
 })
 

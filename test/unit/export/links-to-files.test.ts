@@ -3,8 +3,8 @@ import { dirname, join } from 'node:path'
 
 import { afterAll, expect, test } from 'vitest'
 
-import { brought, exported, exportsFolder, newBlog } from '../../support/round-trip.ts'
-import { wholeFile } from '../../support/whole-file.ts'
+import { runTestRestore, runTestExport, exportsFolder, newBlog } from '../../support/round-trip.ts'
+import { readMediaBytes } from '../../support/read-media-bytes.ts'
 
 const folder = exportsFolder()
 afterAll(() => {
@@ -20,7 +20,7 @@ test('in a Markdown export every link to an uploaded file leads to it, by its sh
   const input = { title: 'Boats', body, status: 'published' } as const
   const { post } = await blog.posts.create(input, { by: 'ann' })
   const place = folder.at('boats')
-  await exported(blog, place, { layout: 'markdown' })
+  await runTestExport(blog, place, { layout: 'markdown' })
 
   const at = join(place, 'posts', readdirSync(join(place, 'posts'))[0]!, 'index.md')
   const links = [...readFileSync(at, 'utf8').matchAll(/\((\.\.[^)]+)\)/g)].map(([, to]) => to!)
@@ -28,18 +28,18 @@ test('in a Markdown export every link to an uploaded file leads to it, by its sh
   for (const link of links) expect(existsSync(join(dirname(at), decodeURI(link))), link).toBe(true)
 
   const { blog: empty } = await newBlog()
-  const { report, failed } = await brought(empty, place)
+  const { report, failed } = await runTestRestore(empty, place)
   expect([failed, report.damage]).toEqual([[], []])
   expect((await empty.posts.read(post.id))?.body).toBe(body)
   const digits = /\w{12}(?=\.)/.exec(file.shortName!)![0]
-  expect(await wholeFile(empty.media, digits)).toEqual(Buffer.from(bytes))
+  expect(await readMediaBytes(empty.media, digits)).toEqual(Buffer.from(bytes))
 })
 
 test('beside the texts of a Markdown export is nothing that readers of another site must not see', async () => {
   const { blog } = await newBlog()
   await blog.posts.create({ title: 'Boats', status: 'published' }, { by: 'ann' })
   const place = folder.at('for-hugo')
-  await exported(blog, place, { layout: 'markdown' })
+  await runTestExport(blog, place, { layout: 'markdown' })
   const published = readdirSync(join(place, 'posts'), { recursive: true, withFileTypes: true })
   expect(published.filter((each) => each.isFile()).map(({ name }) => name)).toEqual(['index.md'])
 })
@@ -52,8 +52,8 @@ test('a post and a file with names too long for a folder are exported all the sa
   const about = { contentType: 'image/png', by: 'ann', bytes: new Uint8Array([1]) }
   await blog.media.put({ ...about, name: `${title}.png` })
   const place = folder.at('long-names')
-  expect((await exported(blog, place, { layout: 'markdown' })).missing).toEqual([])
+  expect((await runTestExport(blog, place, { layout: 'markdown' })).missing).toEqual([])
   const { blog: empty } = await newBlog()
-  expect((await brought(empty, place)).failed).toEqual([])
+  expect((await runTestRestore(empty, place)).failed).toEqual([])
   expect((await empty.posts.read(post.id))?.title).toBe(title)
 })

@@ -3,9 +3,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import type { Blog } from '../../../src/store/blog/blog.ts'
-import { everyPage } from '../../support/every-page.ts'
+import { crawlBlog } from '../../support/crawl-blog.ts'
 import { fillRichBlog, hiddenPaths, questions } from '../../support/rich-blog.ts'
-import { brought, exported, exportsFolder, newBlog } from '../../support/round-trip.ts'
+import { runTestRestore, runTestExport, exportsFolder, newBlog } from '../../support/round-trip.ts'
 
 const folder = exportsFolder()
 const asked = { questions, paths: hiddenPaths }
@@ -15,7 +15,7 @@ let pages: ReadonlyMap<string, string>
 beforeAll(async () => {
   blog = (await newBlog()).blog
   await fillRichBlog(blog)
-  pages = await everyPage(blog, asked)
+  pages = await crawlBlog(blog, asked)
 })
 afterAll(() => {
   folder.remove()
@@ -24,17 +24,17 @@ afterAll(() => {
 describe.each(['json', 'markdown'] as const)('%s', (layout) => {
   test.each(['a folder', 'a file.zip'])('from %s: every page has the same bytes', async (name) => {
     const place = folder.at(`${layout} ${name}`)
-    const { manifest, missing } = await exported(blog, place, { layout })
+    const { manifest, missing } = await runTestExport(blog, place, { layout })
     expect(missing).toEqual([])
     expect(manifest).toMatchObject({ complete: true, counts: { posts: 33, media: 2 } })
 
     const { blog: empty } = await newBlog()
-    const { report, failed } = await brought(empty, place)
+    const { report, failed } = await runTestRestore(empty, place)
     expect(failed).toEqual([])
     expect(report.damage).toEqual([])
     expect(report.of.posts).toEqual({ created: 33, updated: 0, unchanged: 0, failed: 0 })
 
-    const copied = await everyPage(empty, asked)
+    const copied = await crawlBlog(empty, asked)
     expect([...copied.keys()]).toEqual([...pages.keys()])
     for (const [path, page] of pages) expect(copied.get(path), path).toBe(page)
     expect(pages.size).toBeGreaterThan(60)
@@ -48,9 +48,9 @@ describe.each(['json', 'markdown'] as const)('%s', (layout) => {
     const garden = { name: 'garden', url: 'https://garden.example' }
     await first.otherSites.add(garden, 'ann')
     const place = folder.at(`${layout} sites`)
-    await exported(first, place, { layout })
+    await runTestExport(first, place, { layout })
     const { blog: empty } = await newBlog()
-    expect((await brought(empty, place)).failed).toEqual([])
+    expect((await runTestRestore(empty, place)).failed).toEqual([])
     expect(await empty.otherSites.list()).toEqual([garden])
   })
 
@@ -60,11 +60,11 @@ describe.each(['json', 'markdown'] as const)('%s', (layout) => {
     const fields = { title: 'Half a thought' }
     await writing.drafts.save(id, 'ann', { fields, basedOn: [], replaces: [] })
     const place = folder.at(`${layout} unsaved`)
-    const { manifest, missing } = await exported(writing, place, { layout })
+    const { manifest, missing } = await runTestExport(writing, place, { layout })
     expect(missing).toEqual([])
     expect(manifest).toMatchObject({ complete: true, counts: { posts: 0, drafts: 1 } })
     const { blog: empty } = await newBlog()
-    expect((await brought(empty, place)).failed).toEqual([])
+    expect((await runTestRestore(empty, place)).failed).toEqual([])
     expect((await empty.drafts.read(id, 'ann'))?.versions[0]?.fields.title).toBe('Half a thought')
   })
 })

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest'
 
-import { htmlFaults } from '../../support/html-faults.ts'
+import { findHtmlErrors } from '../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'
 
 const path = '/posts/bread'
@@ -22,7 +22,7 @@ const send = (fields: Record<string, string>, headers: Record<string, string>): 
   app.form(`${path}/comments`, fields, headers)
 const read = async (headers?: Record<string, string>): Promise<string> => {
   const html = await (await app.get(path, headers)).text()
-  expect(await htmlFaults(html)).toEqual([])
+  expect(await findHtmlErrors(html)).toEqual([])
   return html
 }
 

@@ -3,7 +3,7 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { OperationError } from '../../../src/kernel/errors.ts'
-import { htmlFaults } from '../../support/html-faults.ts'
+import { findHtmlErrors } from '../../support/validate-html.ts'
 import { sentForm } from '../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'
 
@@ -53,7 +53,7 @@ describe.each<[string, () => Promise<unknown>]>([
     expect(html).toContain('An early word.')
     expect(html).toContain('Comments are closed.')
     expect(html).not.toMatch(/name="ticket"|\?reply=/)
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
   })
 
   test('give a text that was being typed back to its writer, and say why', async () => {

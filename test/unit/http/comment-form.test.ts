@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import { OperationError } from '../../../src/kernel/errors.ts'
-import { htmlFaults } from '../../support/html-faults.ts'
+import { findHtmlErrors } from '../../support/validate-html.ts'
 import { fillSampleBlog } from '../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'
 
@@ -56,7 +56,7 @@ describe('the comment form', () => {
     expect(own.headers.get('cache-control')).toBe('private, no-store')
     expect(html).toContain('held for moderation')
     expect(html).toContain('First &amp; <em>best</em>')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     const others = await (await app.get('/posts/short')).text()
     expect(others).not.toContain('held for moderation')
     expect(others).not.toContain('First &amp;')
@@ -99,7 +99,7 @@ describe('the comment form', () => {
       expect(html).toContain(words)
       if (field !== 'body') expect(html).toContain('>First &amp; *best*</textarea>')
       if (field !== 'author') expect(html).toContain('value="Ada &quot;Q&quot; &lt;Lovelace&gt;"')
-      expect(await htmlFaults(html)).toEqual([])
+      expect(await findHtmlErrors(html)).toEqual([])
       expect(await stored()).toBe(0)
     },
   )
@@ -110,7 +110,7 @@ describe('the comment form', () => {
     expect([sent.status, await stored()]).toEqual([200, 0])
     expect(html).toContain('First &amp; <em>best</em>')
     expect(html).toContain('>First &amp; *best*</textarea>')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
   })
 
   test.each([
@@ -127,7 +127,7 @@ describe('the comment form', () => {
       expect(sent.status).toBe(code)
       expect(html).toContain('First &amp; *best*</textarea>')
       expect(html).not.toContain('name="ticket"')
-      expect(await htmlFaults(html)).toEqual([])
+      expect(await findHtmlErrors(html)).toEqual([])
       expect(await stored()).toBe(0)
     },
   )
@@ -181,7 +181,7 @@ describe('the comment form', () => {
     expect([sent.status, sent.headers.get('retry-after')]).toEqual([503, '5'])
     expect(html).toContain('>First &amp; *best*</textarea>')
     expect(html).toContain(`name="ticket" value="${ticket}"`)
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
   })
 
   test.each([
@@ -213,7 +213,7 @@ describe('the comment form', () => {
       expect(html).toContain('name="parent" value="01HZZZZZZZ0000000000000007"')
       expect(html).toContain('>First &amp; *best*</textarea>')
       expect(html).toContain('Your text is still here')
-      expect(await htmlFaults(html)).toEqual([])
+      expect(await findHtmlErrors(html)).toEqual([])
       expect(app.logged.some((line) => line.includes(code))).toBe(status >= 500)
       app.blog.failing.clear()
       expect((await app.form(path, { ticket, ...all })).status).toBe(303)
@@ -254,7 +254,7 @@ describe('the comment form', () => {
     expect([shown.status, shown.headers.get('retry-after')]).toEqual([503, '5'])
     expect(html).toContain('<p>First &amp; <em>best</em></p>')
     expect(html).toContain('>First &amp; *best*</textarea>')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
   })
 
   test('slows down one address and keeps the text (TRUST_PROXY=0: the header is not believed)', async () => {

@@ -7,7 +7,7 @@ import type { Blog, CommentView } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { sentForm } from '../../support/sent-form.ts'
-import { serverOf, writerAt, type Server } from '../../support/writers.ts'
+import { createBlogServer, writerAt, type Server } from '../../support/writers.ts'
 
 let isIndexAway: boolean
 let blogs: readonly [Blog, Blog]
@@ -22,7 +22,7 @@ beforeEach(async () => {
     },
   })
   blogs = [await blogOn(riak), await blogOn(riak)]
-  other = serverOf(blogs[1])
+  other = createBlogServer(blogs[1])
   const { post } = await blogs[0].posts.create({ title: 'A', status: 'published' }, { by: 'ann' })
   const input = { author: 'guest', body: 'Hello.' }
   comment = (await blogs[0].comments.add(post.id, input, { verdict: 'pending' }))!.comment
@@ -32,7 +32,7 @@ const statusNow = async (): Promise<string | undefined> =>
   (await blogs[0].comments.read(comment.id, comment.postId))?.status
 
 test('by the form of the queue', async () => {
-  const moderator = await writerAt(serverOf(blogs[0]), blogs[0], 'eve')
+  const moderator = await writerAt(createBlogServer(blogs[0]), blogs[0], 'eve')
   const html = await (await moderator.get('/admin/comments')).text()
   const value = /name="one" value="(approved [^"]+)"/.exec(html)?.[1] ?? ''
   const form = sentForm(html, 'class="queue"', { button: ['one', value] })

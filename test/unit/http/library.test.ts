@@ -6,11 +6,11 @@ import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import type { PostView } from '../../../src/store/blog/blog.ts'
 import { requests } from '../../support/filled-blog.ts'
-import { htmlFaults } from '../../support/html-faults.ts'
+import { findHtmlErrors } from '../../support/validate-html.ts'
 import { interceptRiak, type Hooks } from '../../support/intercept-riak.ts'
 import { memoryRiak } from '../../support/open-blog.ts'
-import { brought, exported, exportsFolder } from '../../support/round-trip.ts'
-import { sendAs, severalSites, signIn, takeAt } from '../../support/several-sites.ts'
+import { runTestRestore, runTestExport, exportsFolder } from '../../support/round-trip.ts'
+import { sendAs, severalSites, signIn, addFromLibrary } from '../../support/several-sites.ts'
 import type { SeveralSites, TestSite } from '../../support/several-sites.ts'
 import { createVirtualClock } from '../../support/virtual-clock.ts'
 
@@ -37,7 +37,7 @@ async function publish(title: string, body = `Words of ${title}.`): Promise<stri
 }
 
 const take = (name: string, post: string): Promise<string> =>
-  takeAt(server, name, { site: 'blog', post })
+  addFromLibrary(server, name, { site: 'blog', post })
 
 describe('a post that other sites show', () => {
   test('is found in the library, taken with a click, and read there with the text of its home', async () => {
@@ -48,7 +48,7 @@ describe('a post that other sites show', () => {
     const library = await garden.read('/admin/library', { cookie })
     expect(library.text).toContain('href="https://blog.example/posts/roses"')
     expect(library.text).toContain('Cross-post')
-    expect(await htmlFaults(library.text)).toEqual([])
+    expect(await findHtmlErrors(library.text)).toEqual([])
 
     await take('garden', post)
     const page = await garden.read('/posts/roses')
@@ -56,7 +56,7 @@ describe('a post that other sites show', () => {
     expect(page.text).toContain('Red ones.')
     expect(page.text).toContain('<link rel="canonical" href="https://blog.example/posts/roses">')
     expect(page.text).toContain('src="https://blog.example/media/rose-0123456789ab.jpg"')
-    expect(await htmlFaults(page.text)).toEqual([])
+    expect(await findHtmlErrors(page.text)).toEqual([])
     expect((await garden.read('/tags/rosa')).text).toContain('Roses')
     expect((await garden.read('/feed.atom')).text).toContain(
       '<link rel="via" type="text/html" href="https://blog.example/posts/roses"/>',
@@ -144,7 +144,7 @@ describe('a post that other sites show', () => {
 
     const herbs = { title: 'Herbs', tags: ['green'], status: 'published' as const }
     const { post: ofGarden } = await garden.blog.posts.create(herbs, { by: 'ada' })
-    await takeAt(server, 'kitchen', { site: 'garden', post: ofGarden.id })
+    await addFromLibrary(server, 'kitchen', { site: 'garden', post: ofGarden.id })
     expect((await kitchen.read('/posts/herbs')).status).toBe(200)
     server.remove('garden')
     kitchen = await server.restarted('kitchen')
@@ -226,12 +226,12 @@ describe('a post that other sites show', () => {
     const folder = exportsFolder()
     onTestFinished(folder.remove)
     const place = folder.at('garden')
-    await exported(garden.blog, place, { layout: 'markdown' })
+    await runTestExport(garden.blog, place, { layout: 'markdown' })
     const [name = ''] = readdirSync(`${place}/posts`)
     const file = readFileSync(`${place}/posts/${name}/index.md`, 'utf8')
     expect(file).toContain(`home:\n    site: blog\n    post: ${post}`)
     // Another site of the server, so that the home is there.
-    expect((await brought(kitchen.blog, place)).failed).toEqual([])
+    expect((await runTestRestore(kitchen.blog, place)).failed).toEqual([])
     expect((await kitchen.read('/posts/roses')).text).toContain('Words of Roses.')
     expect(await kitchen.blog.jobs.verify()).toEqual([])
   })

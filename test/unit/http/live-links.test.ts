@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { createApp } from '../../../src/http/app.tsx'
 import type { Blog, TagCount } from '../../../src/store/blog/blog.ts'
-import { withoutEndpoints } from '../../support/every-page.ts'
+import { withoutEndpoints } from '../../support/crawl-blog.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
 

@@ -5,7 +5,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { createMailKey } from '../../../src/http/comments/mail-link.ts'
 import { OperationError } from '../../../src/kernel/errors.ts'
 import type { MailedComment } from '../../../src/store/blog/blog.ts'
-import { htmlFaults } from '../../support/html-faults.ts'
+import { findHtmlErrors } from '../../support/validate-html.ts'
 import { fillSampleBlog } from '../../support/sample-blog.ts'
 import { sentForm } from '../../support/sent-form.ts'
 import { openTestApp, testSecret, type TestApp } from '../../support/test-app.ts'
@@ -57,7 +57,7 @@ describe('the box for mail about answers', () => {
     const html = await sent.text()
     expect(html).toMatch(/<p class="error" id="email-error">/)
     expect(sentForm(html, '/comments').get('answers')).toBe('1')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
   })
 
   test('is the wish of that comment alone', async () => {
@@ -84,7 +84,7 @@ describe('the link in a mail', () => {
   test('changes nothing by being opened; its buttons do', async () => {
     const opened = await app.get(path)
     const html = await opened.text()
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     expect(html).toContain('Confirm email notifications for replies to your comments')
     expect(await wants()).toBeUndefined()
     const confirmed = await (await press(html, 'mail')).text()

@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 
 import { limits } from '../../../src/kernel/limits.ts'
 import type { PostInput, PostView } from '../../../src/store/blog/blog.ts'
-import { htmlFaults } from '../../support/html-faults.ts'
+import { findHtmlErrors } from '../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'
 
 let app: TestApp
@@ -113,7 +113,7 @@ describe('the page of an author', () => {
         'Alone',
       ])
     }
-    expect(await htmlFaults(await show('/authors/ana-lund'))).toEqual([])
+    expect(await findHtmlErrors(await show('/authors/ana-lund'))).toEqual([])
     const html = await show('/posts/together')
     expect(html).toContain('href="/authors/%C3%89mile-roy" rel="author">Émile Roy</a>, Jr., ')
     expect(html).toContain('"name":"Ana Lund","url":"https://blog.example/authors/ana-lund"')

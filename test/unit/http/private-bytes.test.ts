@@ -5,15 +5,15 @@ import { describe, expect, test } from 'vitest'
 import { sniffContentType } from '../../../buckets/media/file-types.ts'
 import { gif, png } from '../../support/files.ts'
 import {
-  avifWith,
+  avifWithMetadata,
   exif,
-  filmWith,
-  gifWith,
-  jpegWith,
-  pngWith,
+  videoWithMetadata,
+  gifWithMetadata,
+  jpegWithMetadata,
+  pngWithMetadata,
   profile,
   secret,
-  webpWith,
+  webpWithMetadata,
 } from '../../support/photos.ts'
 import { openTestApp } from '../../support/test-app.ts'
 
@@ -28,14 +28,14 @@ const jpeg = latin1(
 const webpData = 'VP8 \x04\0\0\0data'
 const webp = latin1(`RIFF\x10\0\0\0WEBP${webpData}`)
 
-const avif = avifWith(6)
+const avif = avifWithMetadata(6)
 const files: readonly (readonly [string, Buffer, shown: readonly string[]])[] = [
-  ['a JPEG', jpegWith(jpeg, 1), ['JFIF', profile, 'Adobe', jpegData]],
-  ['a PNG', pngWith(Buffer.from(png), 1), ['IHDR', 'IDAT', 'IEND']],
-  ['a WebP', webpWith(webp, 1, { width: 4, height: 3 }), [webpData]],
-  ['a GIF', gifWith(Buffer.from(gif), 6), ['NETSCAPE2.0']],
+  ['a JPEG', jpegWithMetadata(jpeg, 1), ['JFIF', profile, 'Adobe', jpegData]],
+  ['a PNG', pngWithMetadata(Buffer.from(png), 1), ['IHDR', 'IDAT', 'IEND']],
+  ['a WebP', webpWithMetadata(webp, 1, { width: 4, height: 3 }), [webpData]],
+  ['a GIF', gifWithMetadata(Buffer.from(gif), 6), ['NETSCAPE2.0']],
   ['an AVIF', avif.bytes, [avif.picture, 'av01']],
-  ['a film', filmWith(), ['the film', 'a track']],
+  ['a film', videoWithMetadata(), ['the film', 'a track']],
 ]
 
 async function stored(
@@ -80,9 +80,9 @@ describe('what a reader gets of', () => {
   })
 
   test.each([
-    ['a JPEG', jpegWith(jpeg, 6)],
-    ['a PNG', pngWith(Buffer.from(png), 6)],
-    ['a WebP', webpWith(webp, 6, { width: 4, height: 3 })],
+    ['a JPEG', jpegWithMetadata(jpeg, 6)],
+    ['a PNG', pngWithMetadata(Buffer.from(png), 6)],
+    ['a WebP', webpWithMetadata(webp, 6, { width: 4, height: 3 })],
   ])('%s that is turned says so, and nothing else', async (_what, bytes) => {
     const text = await textOf(await (await stored(bytes))())
     expect(text).toContain('II*\0\x08\0\0\0\x01\0\x12\x01\x03\0\x01\0\0\0\x06\0')
@@ -96,11 +96,11 @@ describe('what a reader gets of', () => {
   })
 
   test('a broken picture: what cannot be told from a secret is not sent', async () => {
-    const cut = jpegWith(jpeg, 6)
+    const cut = jpegWithMetadata(jpeg, 6)
     const broken = [
       cut.subarray(0, 60),
       Buffer.concat([cut.subarray(0, 2), latin1(secret), cut.subarray(2)]),
-      pngWith(Buffer.from(png), 1).subarray(0, 70),
+      pngWithMetadata(Buffer.from(png), 1).subarray(0, 70),
       avif.bytes.subarray(0, 200),
       Buffer.concat([latin1('GIF89a\x02\0\x03\0\0\0\0'), latin1(secret)]),
       Buffer.concat([latin1('RIFF\xff\xff\0\0WEBPEXIF\xff\xff\0\0'), exif(3)]),
@@ -111,7 +111,7 @@ describe('what a reader gets of', () => {
   })
 
   test('is asked for again by whoever keeps it as older versions sent it', async () => {
-    const get = await stored(jpegWith(jpeg, 1))
+    const get = await stored(jpegWithMetadata(jpeg, 1))
     const first = await get()
     const tag = first.headers.get('etag') ?? ''
     expect((await get({ 'if-none-match': tag })).status).toBe(304)

@@ -5,7 +5,7 @@ import { createApp, type BlogApp } from '../../../src/http/app.tsx'
 import type { Clock } from '../../../src/kernel/ports.ts'
 import type { Search } from '../../../src/search/search.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
-import { linksOf } from '../../support/every-page.ts'
+import { extractLinks } from '../../support/crawl-blog.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { searchOn } from '../../support/open-search.ts'
 import { until } from '../../support/program.ts'
@@ -74,7 +74,7 @@ async function crawl(): Promise<ReadonlyMap<string, Answer>> {
     if (found.has(path)) continue
     const answer = await ask(path)
     found.set(path, answer)
-    waiting.push(...linksOf(answer.text))
+    waiting.push(...extractLinks(answer.text))
   }
   return found
 }

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 
 import { hashEmail } from '../../../buckets/subscribers/reader.ts'
 import { createMailKey, subscriptionLink } from '../../../src/http/comments/mail-link.ts'
-import { htmlFaults } from '../../support/html-faults.ts'
+import { findHtmlErrors } from '../../support/validate-html.ts'
 import { openTestApp, testSecret, type TestApp } from '../../support/test-app.ts'
 
 const ana = 'ana@example.org'
@@ -80,7 +80,7 @@ describe('the link in a letter', () => {
   test('changes nothing when it is opened; its button confirms', async () => {
     const page = await open(link)
     expect(page).toMatch(/value="weekly"[^>]*>Confirm/)
-    expect(await htmlFaults(page)).toEqual([])
+    expect(await findHtmlErrors(page)).toEqual([])
     expect(await stateOfAna()).toBe('unconfirmed')
     await app.form(link, { choice: 'weekly' })
     await open(link)
@@ -119,7 +119,7 @@ describe('files of subscribers', () => {
     expect(again).toContain('Email addresses read: 2. Added or updated: 0.')
     expect(again).toContain('Will get email: 0. Will not get email: 2.')
     expect(again).toContain('<code>nobody</code>')
-    expect(await htmlFaults(again)).toEqual([])
+    expect(await findHtmlErrors(again)).toEqual([])
     expect(await app.blog.subscribers.count('left')).toBe(2)
   })
 
@@ -192,7 +192,7 @@ describe('newsletter delivery', () => {
     await app.blog.subscribers.recordProgress(hashEmail(ana), { isDropped: true })
     const page = await open(`${path}?state=dropped`, admin)
     expect(page).toContain(`name="restore" value="${restore}"`)
-    expect(await htmlFaults(page)).toEqual([])
+    expect(await findHtmlErrors(page)).toEqual([])
     expect(await (await app.form(path, { restore }, admin)).text()).toContain(
       '1 subscriber restored',
     )

@@ -7,8 +7,8 @@ import { OperationError } from '../../../src/kernel/errors.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { interceptRiak } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
-import { brought, exported, exportsFolder } from '../../support/round-trip.ts'
-import { severalSites, takeAt } from '../../support/several-sites.ts'
+import { runTestRestore, runTestExport, exportsFolder } from '../../support/round-trip.ts'
+import { severalSites, addFromLibrary } from '../../support/several-sites.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
 
 const config = { publicUrl: 'https://blog.example', trustProxy: 0, secret: 'shared by both' }
@@ -190,12 +190,12 @@ describe('within a second and a half, a page that is asked for all the time show
         old.posts.create({ title: `Old ${kind}`, kind, status: 'published' }, { by: 'ann' }),
       )
     }
-    await exported(old, folder.at('old'))
+    await runTestExport(old, folder.at('old'))
     await pass(86_400_000)
     await write('First')
     await readFor(12_000, '/')
     await withTime(read('/sitemap-site.xml'))
-    await withTime(brought(there, folder.at('old')))
+    await withTime(runTestRestore(there, folder.at('old')))
     expect.soft(await readFor(1_500, '/')).toContain('Old post')
     expect.soft(await withTime(read('/sitemap-site.xml'))).toContain('/pages/old-page')
   })
@@ -301,7 +301,7 @@ test('a post that its home withdraws leaves the other sites, also where nobody r
   onTestFinished(() => sites.close())
   there = await blogOn(riak, { clock })
   const id = await write('Roses')
-  await withTime(takeAt(sites, 'garden', { site: 'blog', post: id }))
+  await withTime(addFromLibrary(sites, 'garden', { site: 'blog', post: id }))
   here = sites.site('garden')
   await readFor(12_000, '/posts/roses')
   expect((await here.app.request('/posts/roses')).status).toBe(200)

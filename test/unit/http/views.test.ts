@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest'
 
-import { htmlFaults } from '../../support/html-faults.ts'
-import { shownWords } from '../../support/shown-words.ts'
+import { findHtmlErrors } from '../../support/validate-html.ts'
+import { extractVisibleText } from '../../support/visible-text.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'
 
 const reader = {
@@ -77,10 +77,12 @@ test('of a referrer only the name of another site is kept', async () => {
 test('the overview tells the views in words, too, and names no post that was erased', async () => {
   await app.get('/posts/boats', { ...reader, referer: 'https://news.example/' })
   const html = await overview()
-  expect(await htmlFaults(html)).toEqual([])
-  expect(shownWords(html)).toMatch(/1 view .*Top posts Boats <b> 1 Referrers news\.example 1/)
+  expect(await findHtmlErrors(html)).toEqual([])
+  expect(extractVisibleText(html)).toMatch(
+    /1 view .*Top posts Boats <b> 1 Referrers news\.example 1/,
+  )
   await app.blog.erasures.erase({ kind: 'post', id: postId }, 'ana')
-  expect(shownWords(await overview())).toMatch(/1 view (?!.*Boats)/)
+  expect(extractVisibleText(await overview())).toMatch(/1 view (?!.*Boats)/)
 })
 
 test('the overview names a post that only its link opens to those alone who may change it', async () => {

@@ -8,7 +8,7 @@ import { readSource } from '../../../src/import/check/source-content.ts'
 import { openImport } from '../../../src/import/open-import.ts'
 import { incompletePosts, missingFiles } from '../../../src/import/source/import-source.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
-import { emptyForEach, hears, writeInto } from '../../support/import-into.ts'
+import { emptyForEach, recordingListener, writeInto } from '../../support/import-into.ts'
 import { realClock } from '../../support/real-clock.ts'
 
 let root: string
@@ -30,7 +30,7 @@ async function check(
   const { noted, failed } = await opened.run({
     blog,
     clock: realClock(),
-    listener: hears(),
+    listener: recordingListener(),
     render: (body) => Promise.resolve(render(body)),
   })
   await opened.close()

@@ -8,7 +8,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { toUrn } from '../../../src/http/feeds/feed-source.ts'
 import { openImport } from '../../../src/import/open-import.ts'
 import { systemActors } from '../../../src/kernel/reserved-names.ts'
-import { hears, importInto, postAt, writeInto } from '../../support/import-into.ts'
+import { recordingListener, importInto, postAt, writeInto } from '../../support/import-into.ts'
 import { realClock } from '../../support/real-clock.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'
 
@@ -273,7 +273,7 @@ INSERT INTO \`field_data_body\` (\`entity_type\`, \`entity_id\`, \`body_value\`,
   writeFileSync(join(root, 'site.sql'), nodes)
   const options = { format: undefined, html: 'markdown', media: undefined } as const
   const opened = await openImport(join(root, 'site.sql'), { ...options, oldSite: 'f.example' })
-  await opened.run({ blog: app.blog, clock: realClock(), listener: hears() })
+  await opened.run({ blog: app.blog, clock: realClock(), listener: recordingListener() })
   await opened.close()
   await app.blog.settle()
   expect(await fetchText('/feed.rss')).toContain(

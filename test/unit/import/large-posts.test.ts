@@ -9,7 +9,7 @@ import { openGhost } from '../../../src/import/ghost/ghost-source.ts'
 import { markdownSource } from '../../../src/import/markdown/markdown-source.ts'
 import { openSourceFolder } from '../../../src/import/source/source-folder.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
-import { emptyForEach, importFrom, hears } from '../../support/import-into.ts'
+import { emptyForEach, importFrom, recordingListener } from '../../support/import-into.ts'
 import type { ImportListener } from '../../../src/import/run/import-run.ts'
 import { openWxr } from '../../../src/import/wordpress/wxr-source.ts'
 import { InlineFiles } from '../../../src/import/source/resolve-files.ts'
@@ -70,7 +70,7 @@ describe.each(Object.entries(formats))('large posts from %s', (_format, open) =>
   test('extracts a 6 MiB inline image, reports an oversized post and imports the rest', async () => {
     const failed: string[] = []
     const listener: ImportListener = {
-      ...hears(),
+      ...recordingListener(),
       failed: (_origin, reason) => failed.push(reason),
     }
     const report = await importFrom(await open(), blog, { listener })

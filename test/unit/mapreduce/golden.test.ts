@@ -7,10 +7,10 @@ import {
   javascriptValue,
   mapCases,
   mapNames,
-  notFoundAnswer,
+  notFoundResult,
   reduceCases,
   sortedRows,
-  toldOf,
+  buildPhaseArgs,
 } from '../../support/mapreduce-cases.ts'
 import { openPhase } from '../../support/quickjs.ts'
 import type { JsonValue } from '../../../src/kernel/json.ts'
@@ -41,11 +41,11 @@ describe('golden table: JavaScript in an isolated engine', async () => {
   })
 
   test.each(mapCases)('$name', ({ object, rows }) => {
-    const { keyData, arg } = toldOf(object)
+    const { keyData, arg } = buildPhaseArgs(object)
     for (const { name, phase } of phases) {
       const actual =
         object.values === undefined
-          ? [parseNotFound(notFoundAnswer(object))]
+          ? [parseNotFound(notFoundResult(object))]
           : phase.call(javascriptValue(object), keyData, arg)
       expect(sortedRows(actual as readonly JsonValue[]), name).toEqual(rows[name])
     }

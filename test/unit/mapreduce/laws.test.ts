@@ -8,13 +8,13 @@ import { commentRows, postRows } from '../../../mapreduce/rows.ts'
 import { javascriptSource } from '../../../mapreduce/job.ts'
 import { ringpostModule } from '../../../mapreduce/ringpost-mapreduce.ts'
 import type { MapName, MappedObject } from '../../../mapreduce/ringpost-mapreduce.ts'
-import { damagedObject, wholeObject } from '../../support/mapreduce-arbitraries.ts'
+import { damagedObject, validObject } from '../../support/mapreduce-arbitraries.ts'
 import {
   javascriptValue,
   mapCases,
   mapNames,
   sortedRows,
-  toldOf,
+  buildPhaseArgs,
 } from '../../support/mapreduce-cases.ts'
 import { openPhase } from '../../support/quickjs.ts'
 import type { JsonValue } from '../../../src/kernel/json.ts'
@@ -72,7 +72,7 @@ function claimRow(
 describe('map functions compared with the store', () => {
   test('return the same rows for valid values', () => {
     fc.assert(
-      fc.property(wholeObject, (object) => {
+      fc.property(validObject, (object) => {
         const rows = runMap(object, mapByType[object.type]!)
         const stored = Buffer.from(object.values![0]!.value).toString('utf8')
         // Values that a JavaScript phase cannot distinguish from corruption are left to the store.
@@ -111,7 +111,7 @@ describe('map functions compared with the store', () => {
 
   test('map_tags and map_months return the matching subset of map_posts', () => {
     fc.assert(
-      fc.property(wholeObject, (object) => {
+      fc.property(validObject, (object) => {
         const all = runMap(object, 'map_posts')
         if (isUnresolved(all)) return
         const wanted = (test: (index: string) => boolean): readonly JsonValue[] =>
@@ -135,13 +135,13 @@ describe('JavaScript map functions match TypeScript', async () => {
     for (const phase of phases.values()) phase.close()
   })
   const inJavascript = (object: MappedObject, map: MapName): readonly JsonValue[] => {
-    const { keyData, arg } = toldOf(object)
+    const { keyData, arg } = buildPhaseArgs(object)
     const given = phases.get(map)!.call(javascriptValue(object), keyData, arg)
     return sortedRows(given as readonly JsonValue[])
   }
 
   test.each([
-    ['for valid values', wholeObject, 100],
+    ['for valid values', validObject, 100],
     ['for corrupt values', damagedObject, 200],
   ] as const)('%s', (_what, objects, numRuns) => {
     fc.assert(

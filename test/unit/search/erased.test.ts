@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 
 import type { EngineReply } from '../../../src/search/engine.ts'
-import { engineOf, searchable } from '../../support/search-posts.ts'
+import { createTestEngine, searchable } from '../../support/search-posts.ts'
 
 test('the words of an erased post are in no saved index, and other posts are found as before', () => {
-  const { engine, put, find } = engineOf(
+  const { engine, put, find } = createTestEngine(
     searchable('heron', { text: 'A zebrafish and a heron' }),
     searchable('otter', { text: 'An otter' }),
   )

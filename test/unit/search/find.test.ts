@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { limits } from '../../../src/kernel/limits.ts'
 import { SearchEngine } from '../../../src/search/engine.ts'
 import { searchWordsMax } from '../../../src/search/query/plan.ts'
-import { askedEngine, engineOf, searchable } from '../../support/search-posts.ts'
+import { wrapEngine, createTestEngine, searchable } from '../../support/search-posts.ts'
 
 const aboutRiak = searchable('riak', {
   title: 'A ring of nodes',
@@ -32,7 +32,7 @@ describe('finding', () => {
     ['nothing', 'xylophone', []],
     ['no words at all', '?!', []],
   ])('%s', (_what, query, ids) => {
-    expect(engineOf(aboutRiak, aboutTea).find(query).ids).toEqual(ids)
+    expect(createTestEngine(aboutRiak, aboutTea).find(query).ids).toEqual(ids)
   })
 
   test.each([
@@ -42,11 +42,11 @@ describe('finding', () => {
     ['ספר', 'הספר'],
     ['りんご', 'リンゴ'],
   ])('a word in either of its usual forms (%s, %s)', (query, text) => {
-    expect(engineOf(searchable('book', { text })).find(query).ids).toEqual(['book'])
+    expect(createTestEngine(searchable('book', { text })).find(query).ids).toEqual(['book'])
   })
 
   test('the title beats the tag beats the text', () => {
-    const { find } = engineOf(
+    const { find } = createTestEngine(
       searchable('text', { text: 'otter otter otter otter otter otter' }),
       searchable('tag', { tags: ['otter'] }),
       searchable('title', { title: 'The otter and some other words of a title' }),
@@ -55,7 +55,7 @@ describe('finding', () => {
   })
 
   test('the very word beats its continuation, and that a misspelling of it', () => {
-    const { find } = engineOf(
+    const { find } = createTestEngine(
       searchable('longer', { text: 'clusters' }),
       searchable('exact', { text: 'cluster' }),
     )
@@ -68,36 +68,36 @@ describe('finding', () => {
       searchable('old', { title: 'x', text: 'same', shownFromMs: 1 }),
       searchable('a', { title: 'x', text: 'same', shownFromMs: 5 }),
     ]
-    expect(engineOf(...posts).find('same').ids).toEqual(['a', 'b', 'old'])
-    expect(engineOf(...posts.reverse()).find('same').ids).toEqual(['a', 'b', 'old'])
+    expect(createTestEngine(...posts).find('same').ids).toEqual(['a', 'b', 'old'])
+    expect(createTestEngine(...posts.reverse()).find('same').ids).toEqual(['a', 'b', 'old'])
   })
 
   test('a word that is known is not taken for its neighbour', () => {
     const posts = ['a', 'b', 'c'].map((id) => searchable(id, { text: 'node' }))
-    const { find } = engineOf(...posts, searchable('d', { text: 'note' }))
+    const { find } = createTestEngine(...posts, searchable('d', { text: 'note' }))
     expect(find('node').ids).toEqual(['a', 'b', 'c'])
   })
 
   test('what was meant is said where nothing has the word', () => {
-    const { find } = engineOf(aboutRiak, aboutTea)
+    const { find } = createTestEngine(aboutRiak, aboutTea)
     expect(find('Riak recieve').meant).toBe('Riak receive')
     expect(find('receive').meant).toBeUndefined()
   })
 
   test('where no post has all words, those with some are shown, and it is said', () => {
-    const { ids, isLoose } = engineOf(aboutRiak, aboutTea).find('copies afternoon')
+    const { ids, isLoose } = createTestEngine(aboutRiak, aboutTea).find('copies afternoon')
     expect(new Set(ids)).toEqual(new Set(['riak', 'tea']))
     expect(isLoose).toBe(true)
   })
 
   test('a word that half of the posts have is not insisted on', () => {
     const posts = Array.from({ length: 30 }, (_, n) => searchable(`p${n}`, { text: 'the rest' }))
-    const { find } = engineOf(...posts, searchable('otter', { title: 'Otter', text: '' }))
+    const { find } = createTestEngine(...posts, searchable('otter', { title: 'Otter', text: '' }))
     expect(find('the otter')).toMatchObject({ ids: ['otter'], isLoose: false })
   })
 
   test('a word in quotes is taken exactly', () => {
-    const { find } = engineOf(
+    const { find } = createTestEngine(
       searchable('one', { text: 'cluster' }),
       searchable('many', { text: 'clusters' }),
     )
@@ -116,7 +116,7 @@ describe('finding', () => {
     ['v20.11', ['version']],
     ['20.11.1', ['version']],
   ])('names with signs in them: %s', (query, ids) => {
-    const { find } = engineOf(
+    const { find } = createTestEngine(
       searchable('cms', { title: 'x', text: 'I moved to $BIGCMS last week' }),
       searchable('cpp', { title: 'x', text: 'Templates in C++ are fun' }),
       searchable('sharp', { title: 'x', text: 'C# as well' }),
@@ -140,7 +140,7 @@ describe('finding', () => {
     ['ราชการ', ['th']],
     ['φίλος', ['el']],
   ])('scripts of every kind: %s', (query, ids) => {
-    const { find } = engineOf(
+    const { find } = createTestEngine(
       searchable('zh', { text: '全文搜索引擎' }),
       searchable('ja', { text: '新しいサーバーを買う' }),
       searchable('ko', { text: '서버는 빠르다' }),
@@ -152,7 +152,7 @@ describe('finding', () => {
   })
 
   test('more words than count are as good as never typed', () => {
-    const { find } = engineOf(aboutRiak)
+    const { find } = createTestEngine(aboutRiak)
     const many = Array.from({ length: searchWordsMax }, () => 'riak').join(' ')
     expect(find(`${many} xylophone`)).toMatchObject({ ids: ['riak'], isLoose: false })
   })
@@ -161,7 +161,7 @@ describe('finding', () => {
     const posts = Array.from({ length: limits.searchResultsMax + 50 }, (_, n) =>
       searchable(`p${n}`, { text: 'otter', shownFromMs: n }),
     )
-    const { ask } = engineOf(...posts)
+    const { ask } = createTestEngine(...posts)
     const offset = limits.searchResultsMax - 5
     const found = ask('find', { query: 'otter', nowMs: 1e9, offset, limit: 10 })
     expect(found.total).toBe(posts.length)
@@ -171,25 +171,25 @@ describe('finding', () => {
 
 describe('an index that changes', () => {
   test('a post that changed is found by what it says now, and no longer by what it said', () => {
-    const { put, find } = engineOf(searchable('p', { text: 'before' }))
+    const { put, find } = createTestEngine(searchable('p', { text: 'before' }))
     put(searchable('p', { text: 'after' }))
     expect([find('before').ids, find('after').ids]).toEqual([[], ['p']])
   })
 
   test('a deleted post is found no more, and counts no more', () => {
-    const { put, find } = engineOf(searchable('p', { text: 'gone' }), searchable('q'))
+    const { put, find } = createTestEngine(searchable('p', { text: 'gone' }), searchable('q'))
     expect(put(searchable('p', { shownFromMs: undefined }))).toMatchObject({ posts: 1, known: 2 })
     expect(find('gone').ids).toEqual([])
   })
 
   test('a post of the future is found when its time comes', () => {
-    const { find } = engineOf(searchable('p', { text: 'otter', shownFromMs: 5_000 }))
+    const { find } = createTestEngine(searchable('p', { text: 'otter', shownFromMs: 5_000 }))
     expect([find('otter', 4_999).ids, find('otter', 5_000).ids]).toEqual([[], ['p']])
   })
 
   test('an older copy does not undo what is known (a replica that was away)', () => {
     const older = searchable('p', { text: 'older' })
-    const { put, find } = engineOf(searchable('p', { text: 'newer' }))
+    const { put, find } = createTestEngine(searchable('p', { text: 'newer' }))
     put(older)
     expect([find('older').ids, find('newer').ids]).toEqual([[], ['p']])
   })
@@ -203,11 +203,11 @@ describe('an index that changes', () => {
           text: `${word(n * 7 + times)} x${n}`,
         }),
       )
-    const often = engineOf()
+    const often = createTestEngine()
     for (let times = 0; times < 5; times++) often.put(...round(times))
     const before = often.ask('put', { posts: [] })
     while (often.engine.isWorking) often.engine.work()
-    const once = engineOf(...round(4))
+    const once = createTestEngine(...round(4))
     for (const query of ['otter', 'heron marten', 'x17', 'badgre']) {
       expect(often.find(query)).toEqual(once.find(query))
     }
@@ -215,7 +215,7 @@ describe('an index that changes', () => {
   })
 
   test('dead words go when it is rewritten, and it answers meanwhile', () => {
-    const { engine, put, find } = engineOf()
+    const { engine, put, find } = createTestEngine()
     const texts = (round: number) =>
       Array.from({ length: 600 }, (_, n) =>
         searchable(`p${n}`, { text: `word${round}x${n} otter` }),
@@ -237,7 +237,7 @@ describe('an index that changes', () => {
 
   test('a full index takes titles and tags, and no texts', () => {
     const engine = new SearchEngine({ site: 'blog', elapsedMs: () => 0, bytesMax: 3_000_000 })
-    const { put, find } = askedEngine(engine)
+    const { put, find } = wrapEngine(engine)
     let state = put()
     for (let n = 0; !state.isFull; n++) {
       const text = Array.from({ length: 2_000 }, (_, at) => `w${n}x${at}`).join(' ')
@@ -255,7 +255,7 @@ describe('an index that changes', () => {
 })
 
 test('a text that was shown need not be sent again, until its post changes', () => {
-  const { find, ask, put } = engineOf(searchable('pond', { version: 1, text: 'An otter' }))
+  const { find, ask, put } = createTestEngine(searchable('pond', { version: 1, text: 'An otter' }))
   const { sought, excerpts } = find('otter')
   expect(excerpts).toEqual([undefined])
   const texts = [{ id: 'pond', version: 1, title: 'pond', text: 'An otter' }]

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 
 import type { Piece } from '../../../src/search/query/excerpt.ts'
-import { askedEngine, engineOf, searchable } from '../../support/search-posts.ts'
+import { wrapEngine, createTestEngine, searchable } from '../../support/search-posts.ts'
 
 const shown = (pieces: readonly Piece[]): string =>
   pieces.map(({ text, isMatch }) => (isMatch ? `[${text}]` : text)).join('')
@@ -22,7 +22,7 @@ const posts = [
 
 describe('words in quotes', () => {
   test('are found where they stand side by side: in a text, a title or a tag', () => {
-    const { find } = engineOf(...posts)
+    const { find } = createTestEngine(...posts)
     const beside = ['text', 'title', 'hyphen', 'link', 'tag']
     expect(find('"event loop"').ids.toSorted()).toEqual(beside.toSorted())
     expect(find('event loop').total).toBe(posts.length)
@@ -43,7 +43,7 @@ describe('words in quotes', () => {
     ],
   ])('%s', (query, ids) => {
     expect(
-      engineOf(...posts)
+      createTestEngine(...posts)
         .find(query)
         .ids.toSorted(),
     ).toEqual(ids.toSorted())
@@ -58,7 +58,7 @@ describe('words in quotes', () => {
     ['"in C++ now"', ['sign']],
     ['"in C now"', ['sign']],
   ])('names with signs in them: %s', (query, ids) => {
-    const { find } = engineOf(
+    const { find } = createTestEngine(
       searchable('dotted', { title: 'x', text: 'We use Node.js streams now' }),
       searchable('joined', { title: 'x', text: 'We use nodejs streams today' }),
       searchable('apart', { title: 'x', text: 'a node js streams' }),
@@ -74,7 +74,7 @@ describe('words in quotes', () => {
     ['「搜索引擎」', ['side']],
     ['『搜索引擎』riak', ['side']],
   ])('scripts without spaces: %s', (query, ids) => {
-    const { find } = engineOf(
+    const { find } = createTestEngine(
       searchable('side', { title: 'x', text: '全文搜索引擎 Riak' }),
       searchable('other', { title: 'x', text: '引擎 索引 搜索 全文 riak' }),
     )
@@ -85,7 +85,7 @@ describe('words in quotes', () => {
     ['צה"ל ארה"ב', ['both', 'apart']],
     ['"צה"ל וארה"ב"', ['both']],
   ])('a sign within a Hebrew abbreviation is no quote: %s', (query, ids) => {
-    const { find } = engineOf(
+    const { find } = createTestEngine(
       searchable('both', { title: 'x', text: 'שיחה של צה"ל וארה"ב, צבא ארה"ב' }),
       searchable('apart', { title: 'x', text: 'נשיא ארה"ב ביקר בבסיס צה"ל' }),
       searchable('one', { title: 'x', text: 'הודעת צה"ל' }),
@@ -94,13 +94,13 @@ describe('words in quotes', () => {
   })
 
   test('are insisted on, where other words of the query are not', () => {
-    const { find } = engineOf(...posts)
+    const { find } = createTestEngine(...posts)
     const { ids, isLoose } = find('"the event loop" xylophone')
     expect([ids.toSorted(), isLoose]).toEqual([['text', 'title'], true])
   })
 
   test('that stand nowhere side by side: the words themselves are offered, where they find something', () => {
-    const { find } = engineOf(...posts)
+    const { find } = createTestEngine(...posts)
     expect(find('"server event"')).toMatchObject({ total: 0, meant: 'server event' })
     expect(find('"xylophone yodel"')).toMatchObject({ total: 0, meant: undefined })
   })
@@ -116,7 +116,7 @@ describe('words in quotes', () => {
       .map((words) => words.join(' '))
     fc.assert(
       fc.property(fc.array(text, { minLength: 1, maxLength: 8 }), asked, (texts, phrase) => {
-        const { put, find, ask } = engineOf()
+        const { put, find, ask } = createTestEngine()
         for (const again of ['before', '']) {
           const version = texts.map((each, n) =>
             searchable(`p${n}`, { title: 'x', text: again === '' ? each : phrase }),
@@ -128,7 +128,7 @@ describe('words in quotes', () => {
         )
         expect(find(`"${phrase}"`).ids.toSorted()).toEqual(expected)
         const saved = ask('save', { markMs: 0, isWhole: true })
-        const loaded = engineOf()
+        const loaded = createTestEngine()
         loaded.ask('load', { bytes: saved })
         expect(loaded.find(`"${phrase}"`).ids.toSorted()).toEqual(expected)
       }),
@@ -137,19 +137,19 @@ describe('words in quotes', () => {
   })
 
   test('are still found when the index was rewritten without what is dead', () => {
-    const { engine, put, find } = engineOf()
+    const { engine, put, find } = createTestEngine()
     const round = (text: string) =>
       Array.from({ length: 700 }, (_, n) => searchable(`p${n}`, { title: `${n}`, text }))
     put(...round('an event loop'))
     put(...round('a loop, an event'), searchable('one', { text: 'the event loop' }))
     expect(engine.isWorking).toBe(true)
     while (engine.isWorking) engine.work()
-    expect(askedEngine(engine).find('"event loop"').ids).toEqual(['one'])
+    expect(wrapEngine(engine).find('"event loop"').ids).toEqual(['one'])
     expect(find('event').total).toBe(701)
   })
 
   test('are marked where they stand side by side, and shown from there', () => {
-    const { find, ask } = engineOf(...posts)
+    const { find, ask } = createTestEngine(...posts)
     const far = 'One event here. '.repeat(60)
     const text = `${far}\n\nA loop, and an event.\n\n${far}\n\nHere is the *event* loop, and a loop.`
     const { sought } = find('"event loop" server')
@@ -167,7 +167,7 @@ describe('words in quotes', () => {
     ['"of node js"', '[Of] [Node.js] streams in Node.js'],
   ])('names of several parts are marked whole: %s', (query, marked) => {
     const text = 'Of Node.js streams in Node.js'
-    const { find, ask } = engineOf(searchable('p', { text: `${text}, nodejs streams` }))
+    const { find, ask } = createTestEngine(searchable('p', { text: `${text}, nodejs streams` }))
     const { sought } = find(query)
     const [excerpt] = ask('excerpts', {
       sought,
@@ -179,7 +179,7 @@ describe('words in quotes', () => {
 
   test('in scripts without spaces are marked as one stretch', () => {
     const text = `${'索引 '.repeat(400)}\n\n全文搜索引擎`
-    const { find, ask } = engineOf(searchable('p', { text }))
+    const { find, ask } = createTestEngine(searchable('p', { text }))
     const { sought } = find('"搜索引擎"')
     const [excerpt] = ask('excerpts', {
       sought,

@@ -9,7 +9,7 @@ import { searchThreads, type SearchThreads } from '../../../src/simulator/world/
 import { memoryFile, searchOn, type MemoryFile } from '../../support/open-search.ts'
 import { until } from '../../support/program.ts'
 import { realClock } from '../../support/real-clock.ts'
-import { brought, exported, exportsFolder } from '../../support/round-trip.ts'
+import { runTestRestore, runTestExport, exportsFolder } from '../../support/round-trip.ts'
 
 const stops: (() => Promise<void>)[] = []
 afterEach(async () => {
@@ -349,10 +349,10 @@ describe('posts of an old export keep their times, and are found', () => {
     const clock = { ...realClock(), nowMs: () => Date.now() - 365 * 86_400_000 }
     const old = await blogOn(memoryRiak(), { clock })
     await write(old, 'Old', 'walrus')
-    await exported(old, folder.at('old'))
+    await runTestExport(old, folder.at('old'))
     const riak = memoryRiak()
     await writeSome(riak, 1)
-    return { riak, bring: async () => brought(await blogOn(riak), folder.at('old')) }
+    return { riak, bring: async () => runTestRestore(await blogOn(riak), folder.at('old')) }
   }
 
   test('by a server that runs during the import', async () => {

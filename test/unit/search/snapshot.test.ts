@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 
 import { SearchEngine } from '../../../src/search/engine.ts'
-import { askedEngine, engineOf, searchable } from '../../support/search-posts.ts'
+import { wrapEngine, createTestEngine, searchable } from '../../support/search-posts.ts'
 import { rounds } from '../../support/rounds.ts'
 
 const posts = Array.from({ length: 300 }, (_, n) =>
@@ -13,15 +13,15 @@ const posts = Array.from({ length: 300 }, (_, n) =>
   }),
 )
 const saved = (): Uint8Array => {
-  const bytes = engineOf(...posts).ask('save', { markMs: 77, isWhole: true })
+  const bytes = createTestEngine(...posts).ask('save', { markMs: 77, isWhole: true })
   expect(bytes).toBeInstanceOf(Uint8Array)
   return bytes
 }
 
 describe('a saved index', () => {
   test('answers as it did before it was saved, and goes on', () => {
-    const before = engineOf(...posts)
-    const after = engineOf()
+    const before = createTestEngine(...posts)
+    const after = createTestEngine()
     const loaded = after.ask('load', { bytes: saved() })
     expect(loaded.facts).toEqual({ site: 'blog', markMs: 77, isWhole: true })
     expect(loaded.state.posts).toBe(270)
@@ -33,7 +33,7 @@ describe('a saved index', () => {
   })
 
   test('knows what it has, so that nothing is read again', () => {
-    const { ask } = engineOf()
+    const { ask } = createTestEngine()
     ask('load', { bytes: saved() })
     const changes = posts.map(({ id, changedMs }) => ({ id, changedMs }))
     expect(ask('unknown', { changes })).toEqual([])
@@ -44,8 +44,8 @@ describe('a saved index', () => {
   })
 
   test('of no posts is one, too', () => {
-    const bytes = engineOf().ask('save', { markMs: 0, isWhole: true })
-    expect(engineOf().ask('load', { bytes: bytes }).state.posts).toBe(0)
+    const bytes = createTestEngine().ask('save', { markMs: 0, isWhole: true })
+    expect(createTestEngine().ask('load', { bytes }).state.posts).toBe(0)
   })
 
   test('is over shared memory: a thread hands it on without a copy', () => {
@@ -57,14 +57,16 @@ describe('a saved index', () => {
     for (let at = 0; at < bytes.length; at += rounds(9_973, 997)) {
       const damaged = bytes.slice()
       damaged[at] = (damaged[at] ?? 0) ^ 0x10
-      expect(engineOf().ask('load', { bytes: damaged }).unusable).toBeDefined()
+      expect(createTestEngine().ask('load', { bytes: damaged }).unusable).toBeDefined()
     }
   })
 
   test('that was cut short is not used (any length)', () => {
     const bytes = saved()
     for (const length of [0, 7, 8, 19, 20, 21, 400, bytes.length - 1]) {
-      expect(engineOf().ask('load', { bytes: bytes.slice(0, length) }).unusable).toBeDefined()
+      expect(
+        createTestEngine().ask('load', { bytes: bytes.slice(0, length) }).unusable,
+      ).toBeDefined()
     }
   })
 
@@ -72,14 +74,14 @@ describe('a saved index', () => {
     const bytes = saved()
     const view = new DataView(bytes.buffer)
     view.setUint32(8, 99, true)
-    expect(engineOf().ask('load', { bytes }).unusable).toContain('format 99')
+    expect(createTestEngine().ask('load', { bytes }).unusable).toContain('format 99')
   })
 
   test('of another site is not used', () => {
     const bytes = saved()
-    const engine = engineOf()
+    const engine = createTestEngine()
     expect(engine.ask('load', { bytes }).unusable).toBeUndefined()
-    const other = askedEngine(new SearchEngine({ site: 'glob', elapsedMs: () => 0 }))
+    const other = wrapEngine(new SearchEngine({ site: 'glob', elapsedMs: () => 0 }))
     expect(other.ask('load', { bytes }).unusable).toBe('it is of the site blog')
   })
 })

@@ -8,7 +8,7 @@ import { afterEach, expect, test } from 'vitest'
 
 import { startPageServer, defaultHttpLimits } from '../../../src/server/http-server.ts'
 import type { PageServer, PageServerBounds } from '../../../src/server/http-server.ts'
-import { answersIn, openRaw, type Peer } from '../../support/raw-http.ts'
+import { parseRawResponses, openRaw, type Peer } from '../../support/raw-http.ts'
 import { until } from '../../support/program.ts'
 
 /** As good as none. */
@@ -75,7 +75,7 @@ test('a head that comes line by line, for ever, is closed in the time of a head'
   const stop = drip(peer, 'X-More: y\r\n')
   await until('it is closed', 10_000, () => peer.isClosed)
   stop()
-  expect(answersIn(peer.said).map(({ status }) => status)).toEqual([408])
+  expect(parseRawResponses(peer.said).map(({ status }) => status)).toEqual([408])
   await isServed()
 })
 
@@ -130,7 +130,7 @@ test('a connection that is kept and not used is closed in its time', async () =>
   const peer = await open()
   peer.socket.write('GET / HTTP/1.1\r\nHost: x\r\n\r\n')
   await until('it is closed', 10_000, () => peer.isClosed)
-  expect(answersIn(peer.said).map(({ status }) => status)).toEqual([200])
+  expect(parseRawResponses(peer.said).map(({ status }) => status)).toEqual([200])
 })
 
 test('the download of the blog may begin later than other answers', async () => {

@@ -18,9 +18,9 @@ import {
   spamAuthor,
   spamMail,
   startAkismet,
-  type AkismetStandIn,
+  type MockAkismet,
   type Behaviour,
-} from '../../support/akismet-stand-in.ts'
+} from '../../support/mock-akismet.ts'
 import { recordingLog } from '../../support/open-blog.ts'
 import { until } from '../../support/program.ts'
 import { createVirtualClock, type VirtualClock } from '../../support/virtual-clock.ts'
@@ -38,7 +38,7 @@ const submission: Submission = {
   isEdit: false,
 }
 
-let akismet: AkismetStandIn
+let akismet: MockAkismet
 let clock: VirtualClock
 let log: ReturnType<typeof recordingLog>
 let check: SpamCheck
@@ -171,7 +171,7 @@ describe('Akismet, when something is wrong with the account', () => {
     ['a site taken off', 'invalid', { 'x-akismet-alert-code': '10403' }, 'taken it from this site'],
     ['feedback with a suspended key', 'Invalid key', {}, 'suspended the key'],
   ])('%s: held, and told once, with what to do', async (_what, body, headers, words) => {
-    akismet.say({ body, headers })
+    akismet.respondWith({ body, headers })
     expect(await held()).toContain(words)
     expect(await held()).toContain(words)
     expect(akismet.calls).toHaveLength(1)
@@ -181,37 +181,37 @@ describe('Akismet, when something is wrong with the account', () => {
 
     clock.advance(akismetRefusedMs)
     expect(await check.report('spam', submission)).toBe('refused')
-    akismet.say(undefined)
+    akismet.respondWith(undefined)
     clock.advance(akismetRefusedMs)
     expect(await check.check(submission)).toEqual({ kind: 'ham' })
     expect(check.refusal?.()).toBeUndefined()
   })
 
   test('a key that is right and refused is not called wrong', async () => {
-    akismet.say({ body: 'invalid', headers: { 'x-akismet-alert-code': '10402' } })
+    akismet.respondWith({ body: 'invalid', headers: { 'x-akismet-alert-code': '10402' } })
     const answer = await check.verifyKey()
     expect(answer.kind === 'refused' && answer.reason).toContain('not paid for')
   })
 
   test('an error of one comment is no verdict about it, and none about the key', async () => {
-    akismet.say({ body: 'true', headers: { 'x-akismet-error': 'missing-required-field' } })
+    akismet.respondWith({ body: 'true', headers: { 'x-akismet-error': 'missing-required-field' } })
     expect(await held()).toContain('missing-required-field')
-    akismet.say({ body: 'Missing required field: user_ip.' })
+    akismet.respondWith({ body: 'Missing required field: user_ip.' })
     for (let n = 0; n < 5; n++) expect(await held()).toContain('misses something')
     expect([check.state(), check.refusal?.()]).toEqual(['well', undefined])
   })
 
   test('what it wants to see again later is held; spam is spam at once', async () => {
-    akismet.say({ body: 'false', headers: { 'x-akismet-recheck-after': '120' } })
+    akismet.respondWith({ body: 'false', headers: { 'x-akismet-recheck-after': '120' } })
     expect(await held()).toBe('Akismet is not sure yet')
-    akismet.say({ body: 'true', headers: { 'x-akismet-recheck-after': '120' } })
+    akismet.respondWith({ body: 'true', headers: { 'x-akismet-recheck-after': '120' } })
     expect(await check.check(submission)).toEqual({ kind: 'spam' })
-    akismet.say({ body: 'false', headers: { 'x-akismet-recheck-after': '0' } })
+    akismet.respondWith({ body: 'false', headers: { 'x-akismet-recheck-after': '0' } })
     expect(await check.check(submission)).toEqual({ kind: 'ham' })
   })
 
   test('an alert beside a good verdict changes nothing but the log', async () => {
-    akismet.say({ body: 'false', headers: { 'x-akismet-alert-code': '10502' } })
+    akismet.respondWith({ body: 'false', headers: { 'x-akismet-alert-code': '10502' } })
     expect(await check.check(submission)).toEqual({ kind: 'ham' })
     expect(await check.check(submission)).toEqual({ kind: 'ham' })
     expect(log.lines.map(({ level, event }) => [level, event])).toEqual([

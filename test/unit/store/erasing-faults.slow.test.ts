@@ -13,7 +13,7 @@ import { blogOn } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
 import { SharedWindow } from '../../../src/simulator/clients/shared-window.ts'
 import { splitOff } from '../../support/split-blog.ts'
-import { objectsWith } from '../../support/stored-bytes.ts'
+import { findObjectsContaining } from '../../support/stored-bytes.ts'
 
 const name = 'quokka'
 const email = `${name}@example.org`
@@ -81,7 +81,7 @@ describe('an erased person', () => {
     await heal()
     expect(await blog.subscribers.read(reader)).toBeUndefined()
     await runBackgroundJobs()
-    expect(await objectsWith(riak, name)).toEqual([])
+    expect(await findObjectsContaining(riak, name)).toEqual([])
   })
 
   test('loses the comments, autosaves and posts that only the other side of a partition had', async () => {
@@ -93,7 +93,7 @@ describe('an erased person', () => {
     await blog.erasures.erase({ ...person, withPosts: true }, by)
     await heal()
     await runBackgroundJobs()
-    expect(await objectsWith(riak, name)).toEqual([])
+    expect(await findObjectsContaining(riak, name)).toEqual([])
   })
 
   test('is not restored by an older export or a CSV row, even in a copy of the blog', async () => {
@@ -108,7 +108,7 @@ describe('an erased person', () => {
       const { backups: copies, subscribers } = await blogOn(store)
       for (const copy of [...newer, ...older]) await copies.restore(copy)
       expect(await subscribers.importOne({ email, state: 'each', createdMs: 1 })).toBe(false)
-      expect(await objectsWith(store, name)).toEqual([])
+      expect(await findObjectsContaining(store, name)).toEqual([])
     }
   })
 
@@ -129,7 +129,7 @@ describe('an erased person', () => {
     expect(await blog.authors.read(name)).toMatchObject({ email })
     expect(await blog.drafts.read(postId, name)).toBeDefined()
     await blog.erasures.erase(person, by)
-    expect(await objectsWith(riak, name)).toEqual([])
+    expect(await findObjectsContaining(riak, name)).toEqual([])
   })
 
   test('is removed from collaborative documents, whose other writers keep their unsaved text', async () => {
@@ -147,7 +147,7 @@ describe('an erased person', () => {
     await blog.erasures.erase(person, by)
     bens.typeBehind('blue', '!')
     expect((await bens.exchange(blog))?.shared?.isFull).toBe(true)
-    expect(await objectsWith(riak, name)).toEqual([])
+    expect(await findObjectsContaining(riak, name)).toEqual([])
     const stored = await riak.get({
       type: 'sites',
       bucket: 'blog',
@@ -188,7 +188,7 @@ describe('with two of three nodes down', () => {
       expect(kind === 'post' ? entries : await publicComments()).toEqual([])
       expect(await writer.erasures.list()).toMatchObject([{ kind, isPending: true }])
       await recover()
-      expect(await objectsWith(riak, 'axolotl')).toEqual([])
+      expect(await findObjectsContaining(riak, 'axolotl')).toEqual([])
     },
   )
 
@@ -212,7 +212,7 @@ describe('with two of three nodes down', () => {
       expect(await blog.erasures.erase({ kind, id }, by)).toMatchObject({ isPending: true })
       await heal()
       await recover()
-      expect(await objectsWith(riak, 'axolotl')).toEqual([])
+      expect(await findObjectsContaining(riak, 'axolotl')).toEqual([])
     },
   )
 })
@@ -233,6 +233,9 @@ test.each([3, 5, 7, 9, 11, 14, 18, 22])(
       blog.erasures.erase({ kind: 'person', id: name, withPosts: true }, by),
     ).rejects.toThrow('died')
     await runBackgroundJobs()
-    expect([...(await objectsWith(riak, name)), ...(await objectsWith(riak, word))]).toEqual([])
+    expect([
+      ...(await findObjectsContaining(riak, name)),
+      ...(await findObjectsContaining(riak, word)),
+    ]).toEqual([])
   },
 )

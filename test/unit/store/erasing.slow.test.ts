@@ -9,7 +9,7 @@ import { by, fillErasable, word, type FilledBlog } from '../../support/erasable-
 import { blogOn } from '../../support/open-blog.ts'
 import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { realClock } from '../../support/real-clock.ts'
-import { objectsWith } from '../../support/stored-bytes.ts'
+import { findObjectsContaining } from '../../support/stored-bytes.ts'
 
 /** A store that reaps tombstones immediately, as Riak does after 3 s. */
 function createRiak(reaps = true, clock = realClock()): MemoryRiakKv {
@@ -65,7 +65,7 @@ describe('a long-running erasure', () => {
       return Promise.reject(new OperationError('BLOG_OVERLOADED', 'busy'))
     })
     await blog.erasures.erase({ kind: 'post', id }, by)
-    expect(await objectsWith(riak, word)).toEqual([])
+    expect(await findObjectsContaining(riak, word)).toEqual([])
   })
 
   test('stays marked as failed while in-flight comment writes finish', async () => {
@@ -90,7 +90,7 @@ describe('a long-running erasure', () => {
 describe('an erased post', () => {
   test('leaves no content in any key, value or index entry', async () => {
     const { riak, blog, id, file } = await setUp()
-    expect((await objectsWith(riak, word)).length).toBeGreaterThan(15)
+    expect((await findObjectsContaining(riak, word)).length).toBeGreaterThan(15)
     expect(await blog.erasures.preview({ kind: 'post', id })).toMatchObject({
       title: `${word} again`,
       counts: { posts: 1, revisions: 2, drafts: 1, comments: 2, files: 1 },
@@ -98,9 +98,9 @@ describe('an erased post', () => {
     const done = await blog.erasures.erase({ kind: 'post', id }, by)
     expect(done).toMatchObject({ by, kind: 'post', counts: { posts: 1, comments: 2, files: 1 } })
     await blog.settle()
-    expect(await objectsWith(riak, word)).toEqual([])
+    expect(await findObjectsContaining(riak, word)).toEqual([])
     // Its hash stays in the record of the erasure.
-    const withFile = await objectsWith(riak, file)
+    const withFile = await findObjectsContaining(riak, file)
     expect(withFile.filter((text) => !text.startsWith('sites/blog/erasures/'))).toEqual([])
     expect(JSON.stringify(await blog.erasures.list())).not.toContain(id)
   })
@@ -141,7 +141,7 @@ describe('an erased post', () => {
     expect(await blog.posts.read(id, { seen })).toBeUndefined()
     expect(await blog.posts.revision(id, seen[0] ?? '')).toBeUndefined()
     await blog.settle()
-    expect(await objectsWith(riak, word)).toEqual([])
+    expect(await findObjectsContaining(riak, word)).toEqual([])
   })
 
   test('is not restored by an older export, and is erased elsewhere by a newer one', async () => {
@@ -152,7 +152,7 @@ describe('an erased post', () => {
     await blog.erasures.erase({ kind: 'post', id }, by)
     for (const copy of older) await blog.backups.restore(copy)
     await blog.settle()
-    expect(await objectsWith(riak, word)).toEqual([])
+    expect(await findObjectsContaining(riak, word)).toEqual([])
     const newer = await exportRecords(blog)
     expect(JSON.stringify(newer)).not.toContain(word)
     expect(await restored.posts.read(id)).toBeDefined()
@@ -174,7 +174,7 @@ describe('an erased post', () => {
     await otherServer.sweeper.sweepOnce(0)
     await blog.erasures.reapply()
     expect(await blog.posts.read(id)).toBeUndefined()
-    expect(await objectsWith(riak, word)).toEqual([])
+    expect(await findObjectsContaining(riak, word)).toEqual([])
   })
 
   test('is erased again, with its files, after a stale node restores it', async () => {
@@ -186,7 +186,7 @@ describe('an erased post', () => {
     expect(await blog.posts.read(id)).toBeUndefined()
     expect(await blog.posts.bySlug(`${word}-2`)).toEqual({ kind: 'gone' })
     expect(await blog.erasures.reapply()).toBeGreaterThan(9)
-    expect(await objectsWith(riak, word)).toEqual([])
+    expect(await findObjectsContaining(riak, word)).toEqual([])
     expect((await blog.posts.read(other))?.title).toBe('Trout')
     expect(await blog.erasures.reapply()).toBe(0)
   })
@@ -198,7 +198,7 @@ test('a file uploaded again after its erasure is preserved', async () => {
   const bytes = Buffer.from(`a picture of a ${word}`)
   await blog.media.put({ bytes, name: 'new.txt', contentType: 'text/plain', by })
   expect(await blog.erasures.reapply()).toBe(0)
-  expect((await objectsWith(riak, file)).length).toBeGreaterThan(1)
+  expect((await findObjectsContaining(riak, file)).length).toBeGreaterThan(1)
 })
 
 test('an unreaped Riak tombstone is not mistaken for resurrected data', async () => {
@@ -249,13 +249,13 @@ describe('an erased comment', () => {
       counts: { comments: 1, posts: 0 },
     })
     await blog.erasures.erase({ kind: 'comment', id }, by)
-    expect(await objectsWith(riak, secret)).toEqual([])
+    expect(await findObjectsContaining(riak, secret)).toEqual([])
     expect(await blog.comments.read(id)).toBeUndefined()
     const { comments, total } = await blog.comments.ofPost(other, { limit: 9 })
     expect([total, comments.map(({ author }) => author)]).toEqual([1, ['ben']])
     await blog.comments.edit(id, { body: secret }, undefined)
     await blog.comments.moderate(id, 'approved', by)
-    expect(await objectsWith(riak, secret)).toEqual([])
+    expect(await findObjectsContaining(riak, secret)).toEqual([])
     expect(await blog.jobs.verify()).toEqual([])
   })
 })
@@ -305,7 +305,7 @@ describe('an erased person', () => {
     const { riak, blog } = await withPerson()
     await blog.erasures.erase({ kind: 'person', id: email, withPosts: true }, by)
     await blog.settle()
-    expect(await objectsWith(riak, 'quokka')).toEqual([])
+    expect(await findObjectsContaining(riak, 'quokka')).toEqual([])
     expect(await blog.authors.verify('quokka', 'twelve green bottles')).toBeUndefined()
     expect(await blog.jobs.verify()).toEqual([])
   })
@@ -316,7 +316,7 @@ describe('an erased person', () => {
     await blog.erasures.erase({ kind: 'person', id: 'quokka', withPosts: true }, by)
     for (const { at, content } of old) await riak.put(at, content)
     await blog.erasures.reapply()
-    expect(await objectsWith(riak, 'quokka')).toEqual([])
+    expect(await findObjectsContaining(riak, 'quokka')).toEqual([])
   })
 
   test('has no valid token after an old disk restores only the token', async () => {
@@ -328,7 +328,7 @@ describe('an erased person', () => {
     expect(await blog.tokens.authenticate(token)).toBeUndefined()
     expect(await blog.tokens.list()).toEqual([])
     await blog.erasures.reapply()
-    expect(await objectsWith(riak, 'quokka')).toEqual([])
+    expect(await findObjectsContaining(riak, 'quokka')).toEqual([])
     expect(await blog.erasures.reapply()).toBe(0)
   })
 })

@@ -4,7 +4,7 @@ import { toShortHash } from '../../../buckets/media/urls.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { createVirtualClock } from '../../support/virtual-clock.ts'
-import { wholeFile } from '../../support/whole-file.ts'
+import { readMediaBytes } from '../../support/read-media-bytes.ts'
 import type { RiakKv } from '../../../src/riak/riak-kv.ts'
 
 const imageBytes = (size: number, seed = 31): Uint8Array =>
@@ -33,7 +33,7 @@ describe('media files', () => {
         'a.png',
         true,
       ])
-      expect(Buffer.compare((await wholeFile(blog.media, file.hash))!, bytes)).toBe(0)
+      expect(Buffer.compare((await readMediaBytes(blog.media, file.hash))!, bytes)).toBe(0)
       const opened = (await blog.media.open(file.hash))!
       for (const [start, end] of [
         [0, 1],
@@ -81,11 +81,11 @@ describe('media files', () => {
     const { context } = (await riak.get(at))!
     const bytes = { value: imageBytes(11).subarray(1), contentType: 'application/octet-stream' }
     await riak.put(at, bytes, { context })
-    await expect(wholeFile(blog.media, hash)).rejects.toMatchObject({
+    await expect(readMediaBytes(blog.media, hash)).rejects.toMatchObject({
       code: 'BLOG_UNREADABLE_VALUE',
     })
     riak.faults.inject({ call: 'get', key: `${hash}/0`, times: 2 }, { kind: 'not-found' })
-    await expect(wholeFile(blog.media, hash)).rejects.toMatchObject({ code: 'BLOG_UNSETTLED' })
+    await expect(readMediaBytes(blog.media, hash)).rejects.toMatchObject({ code: 'BLOG_UNSETTLED' })
     expect(await blog.media.open('0'.repeat(64))).toBeUndefined()
     expect(await blog.media.open('../x')).toBeUndefined()
   })
@@ -117,7 +117,7 @@ describe('a short media URL', () => {
     const blog = await blogOn(riak)
     const reads = async (): Promise<number> => {
       const before = riak.counts()['get'] ?? 0
-      expect(await wholeFile(blog.media, digits(file))).toEqual(Buffer.from(imageBytes(10)))
+      expect(await readMediaBytes(blog.media, digits(file))).toEqual(Buffer.from(imageBytes(10)))
       return (riak.counts()['get'] ?? 0) - before
     }
     expect([await reads(), await reads()]).toEqual([3, 2])

@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Blog } from '../../../src/store/blog/blog.ts'
 import { fill, type Filled, requests } from '../../support/filled-blog.ts'
-import { isWhole, rounds } from '../../support/rounds.ts'
+import { isFullRun, rounds } from '../../support/rounds.ts'
 
 const small = 10
 const large = rounds(2_000, 10_000)
@@ -90,7 +90,7 @@ describe(`Riak requests per page (${small} and ${large} posts)`, () => {
   })
 
   // `integration/index-jobs-pb.test.ts` tests the same with fewer posts.
-  test.runIf(isWhole)(
+  test.runIf(isFullRun)(
     'verify and rebuild of 10,000 posts read no post or slug individually',
     async () => {
       const { riak, blog } = filled[1]!

@@ -4,7 +4,7 @@ import { limits } from '../../../src/kernel/limits.ts'
 import type { Location } from '../../../src/kernel/location.ts'
 import type { MemoryRiakKv } from '../../support/memory-riak/memory-riak-kv.ts'
 import type { Blog } from '../../../src/store/blog/blog.ts'
-import { forgetIndex } from '../../support/forget-index.ts'
+import { removeIndex } from '../../support/remove-index.ts'
 import { interceptRiak, lost } from '../../support/intercept-riak.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../support/open-blog.ts'
 import { realClock } from '../../support/real-clock.ts'
@@ -200,7 +200,7 @@ describe('the sweeper', () => {
     const { riak, clock, open } = await setUp()
     const before = await open()
     const { post } = await before.posts.create({ title: 'Old' }, { by: 'ann' })
-    await forgetIndex(riak, { type: 'posts', bucket: 'blog', key: post.id }, 'desk_bin')
+    await removeIndex(riak, { type: 'posts', bucket: 'blog', key: post.id }, 'desk_bin')
     clock.advance(30 * 86_400_000)
     const blog = await open()
     expect((await blog.adminPosts.page({ shelf: 'draft', limit: 5 })).posts).toEqual([])

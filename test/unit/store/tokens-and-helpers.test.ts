@@ -3,7 +3,7 @@ import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import type { Scope } from '../../../src/store/blog/blog.ts'
 import { KeyedQueue, waitAtMost } from '../../../src/kernel/async.ts'
 import { derivedId, freshId, isId } from '../../../src/kernel/ids.ts'
-import { forgetIndex } from '../../support/forget-index.ts'
+import { removeIndex } from '../../support/remove-index.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 import { createVirtualClock } from '../../support/virtual-clock.ts'
 
@@ -29,7 +29,7 @@ describe('tokens', () => {
     const riak = memoryRiak(clock)
     const [one, two] = [await blogOn(riak, { clock }), await blogOn(riak, { clock })]
     const old = await one.tokens.create({ name: 'old', scope: 'read' })
-    await forgetIndex(riak, { type: 'tokens', bucket: 'blog', key: old.id }, 'kind_bin')
+    await removeIndex(riak, { type: 'tokens', bucket: 'blog', key: old.id }, 'kind_bin')
     clock.advance(1_000)
     const day = new Date(clock.nowMs() + 86_400_000).toISOString()
     const brief = await one.tokens.create({ name: 'brief', scope: 'admin', expiresAt: day })

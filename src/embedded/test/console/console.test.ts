@@ -11,7 +11,7 @@ import {
 import type { BucketTypes, BucketTypeStatus } from '../../ring/bucket-types.ts'
 import { RiakError } from '../../objects/requests.ts'
 import { readAdminCapture } from '../../../../test/support/admin-captures.ts'
-import { dev, ringOf } from '../../../../test/support/captured-rings.ts'
+import { dev, buildRing } from '../../../../test/support/captured-rings.ts'
 import { consoleNode } from '../../../../test/support/console-node.ts'
 
 const captured = (name: string): string => readAdminCapture(`admin-single/${name}`).stdout
@@ -166,7 +166,7 @@ describe('riak-admin', () => {
     'downgrade-objects',
     'cluster resize-ring 128',
   ])('%s: what an embedded node does not have is told in words, and fails', async (command) => {
-    const ring = ringOf({ owners: [1, 2, 3] })
+    const ring = buildRing({ owners: [1, 2, 3] })
     const answer = await runConsole(consoleNode(dev(1), ring), command.split(' '))
     expect(answer.exitCode).toBe(1)
     expect(answer.stdout).toMatch(/^[^:]+[.:][^]*\nerror\n$/)

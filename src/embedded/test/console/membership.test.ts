@@ -3,11 +3,11 @@ import { runConsole, type ConsoleNode } from '../../console/console.ts'
 import type { ClaimantError } from '../../ring/staged-changes.ts'
 import type { Plan } from '../../ring/claimant.ts'
 import type { RingState } from '../../ring/ring-state.ts'
-import { readAdminCapture, withoutOrder } from '../../../../test/support/admin-captures.ts'
-import { dev, planOf, ringOf, transitionTo } from '../../../../test/support/captured-rings.ts'
-import { consoleNode, type Told } from '../../../../test/support/console-node.ts'
+import { readAdminCapture, normaliseLineOrder } from '../../../../test/support/admin-captures.ts'
+import { dev, buildPlan, buildRing, transitionTo } from '../../../../test/support/captured-rings.ts'
+import { consoleNode, type MockResponses } from '../../../../test/support/console-node.ts'
 
-interface Announced extends Omit<Told, 'transfers'> {
+interface Announced extends Omit<MockResponses, 'transfers'> {
   readonly self?: number
   /** Partitions that wait, by node; `undefined`: it does not answer. */
   readonly waiting?: readonly (readonly [number, number | undefined])[]
@@ -25,16 +25,16 @@ function nodeOf(ring: RingState, { self = 1, waiting = [], ...told }: Announced)
 async function replay(name: string, node: ConsoleNode): Promise<void> {
   const captured = readAdminCapture(name)
   const answer = await runConsole(node, captured.argv)
-  expect(withoutOrder(answer.stdout)).toEqual(withoutOrder(captured.stdout))
+  expect(normaliseLineOrder(answer.stdout)).toEqual(normaliseLineOrder(captured.stdout))
   expect(answer.exitCode).toBe(captured.exitCode)
 }
 
 const refused = (reason: ClaimantError): Announced => ({ ask: { kind: 'refused', reason } })
 const planned = (plan: Plan): Announced => ({ ask: { kind: 'planned', plan } })
-const three = ringOf({ owners: [1, 2, 3] })
-const withFour = ringOf({ owners: [1, 2, 3], statuses: { 4: 'joining' } })
-const five = ringOf({ owners: [1, 2, 3, 5, 4] })
-const alone = ringOf({ owners: [1] })
+const three = buildRing({ owners: [1, 2, 3] })
+const withFour = buildRing({ owners: [1, 2, 3], statuses: { 4: 'joining' } })
+const five = buildRing({ owners: [1, 2, 3, 5, 4] })
+const alone = buildRing({ owners: [1] })
 
 describe('word for word what a real riak-admin said of a cluster', () => {
   const rack = { 1: 'rack1', 2: 'rack2' }
@@ -44,17 +44,17 @@ describe('word for word what a real riak-admin said of a cluster', () => {
     ['admin-cluster/03-join-already', three, { join: 'self-join' }],
     [
       'admin-cluster/04-member-status-staged',
-      ringOf({ owners: [1], statuses: { 2: 'joining', 3: 'joining' } }),
+      buildRing({ owners: [1], statuses: { 2: 'joining', 3: 'joining' } }),
     ],
     [
       'admin-cluster/05-cluster-status-staged',
-      ringOf({ owners: [1], statuses: { 2: 'joining', 3: 'joining' } }),
+      buildRing({ owners: [1], statuses: { 2: 'joining', 3: 'joining' } }),
     ],
     ['admin-cluster/06-commit-before-plan', three, refused('nothing-planned')],
     ['admin-cluster/08-commit', three],
     [
       'admin-cluster/09-member-status-during',
-      ringOf({
+      buildRing({
         owners: [1, 2, 3],
         moves: [
           [1, 2, 21],
@@ -64,7 +64,7 @@ describe('word for word what a real riak-admin said of a cluster', () => {
     ],
     [
       'admin-cluster/13-cluster-status-during',
-      ringOf({
+      buildRing({
         owners: [1, 2, 3],
         moves: [
           [1, 2, 21],
@@ -111,18 +111,18 @@ describe('word for word what a real riak-admin said of a cluster', () => {
       },
     ],
     ['admin-down/07-mark-down', three],
-    ['admin-down/08-member-status-down', ringOf({ owners: [1, 2, 3], statuses: { 3: 'down' } })],
+    ['admin-down/08-member-status-down', buildRing({ owners: [1, 2, 3], statuses: { 3: 'down' } })],
     [
       'admin-down/09-ring-status-down',
-      ringOf({ owners: [1, 2, 3], statuses: { 3: 'down' } }),
+      buildRing({ owners: [1, 2, 3], statuses: { 3: 'down' } }),
       { survey: { down: [dev(3)] } },
     ],
     [
       'admin-down/10b-cluster-status-down',
-      ringOf({ owners: [1, 2, 3], statuses: { 3: 'down' } }),
+      buildRing({ owners: [1, 2, 3], statuses: { 3: 'down' } }),
       { survey: { down: [dev(3)] } },
     ],
-    ['admin-membership/100-plan-nothing', three, planned(planOf([]))],
+    ['admin-membership/100-plan-nothing', three, planned(buildPlan([]))],
     ['admin-membership/102-clear-nothing', three],
     ['admin-membership/103-join-unreachable', three, { join: 'not-reachable' }],
     ['admin-membership/105-join-noarg', three],
@@ -145,11 +145,11 @@ describe('word for word what a real riak-admin said of a cluster', () => {
     ['admin-membership/151-leave', five],
     [
       'admin-membership/157-member-status-after',
-      ringOf({ owners: [1, 2, 3, 5], statuses: { 4: 'leaving' } }),
+      buildRing({ owners: [1, 2, 3, 5], statuses: { 4: 'leaving' } }),
     ],
     [
       'admin-membership/159-cluster-status-after',
-      ringOf({ owners: [1, 2, 3, 5], statuses: { 4: 'leaving' } }),
+      buildRing({ owners: [1, 2, 3, 5], statuses: { 4: 'leaving' } }),
     ],
     ['admin-membership/161-replace-bad-candidate', five, refused('invalid-replacement')],
     ['admin-membership/164-replace-noargs', five],
@@ -171,7 +171,7 @@ describe('word for word what a real riak-admin said of a cluster', () => {
     ['admin-membership/213-location-noarg', five],
     [
       'admin-membership/216-member-status',
-      ringOf({
+      buildRing({
         owners: [3, 1, 2],
         moves: [
           [3, 1, 21],
@@ -184,7 +184,7 @@ describe('word for word what a real riak-admin said of a cluster', () => {
     ['admin-membership/21a-location-plan-again', five, refused('not-ready')],
     [
       'admin-membership/22b-cluster-status-end',
-      ringOf({ owners: [3, 1, 2], places: rack, claimant: 1 }),
+      buildRing({ owners: [3, 1, 2], places: rack, claimant: 1 }),
     ],
     ['admin-membership/227d-leave-while-leaving', five, { self: 4, ...refused('already-leaving') }],
     ['admin-membership/302-single-resize', alone],
@@ -198,7 +198,7 @@ describe('word for word what a real riak-admin said of a cluster', () => {
   test.each<readonly [string, Plan]>([
     [
       'admin-cluster/07-plan',
-      planOf(
+      buildPlan(
         [
           [2, { kind: 'join' }],
           [3, { kind: 'join' }],
@@ -214,7 +214,7 @@ describe('word for word what a real riak-admin said of a cluster', () => {
     ],
     [
       'admin-membership/116-plan',
-      planOf(
+      buildPlan(
         [[4, { kind: 'join' }]],
         transitionTo({
           owners: [1, 2, 3, 4],
@@ -228,7 +228,7 @@ describe('word for word what a real riak-admin said of a cluster', () => {
     ],
     [
       'admin-membership/154-plan',
-      planOf(
+      buildPlan(
         [[4, { kind: 'leave' }]],
         transitionTo({
           owners: [1, 2, 3, 5],
@@ -245,7 +245,7 @@ describe('word for word what a real riak-admin said of a cluster', () => {
     ],
     [
       'admin-membership/167-plan',
-      planOf(
+      buildPlan(
         [
           [4, { kind: 'join' }],
           [5, { kind: 'replace', by: dev(4) }],
@@ -256,7 +256,7 @@ describe('word for word what a real riak-admin said of a cluster', () => {
     ],
     [
       'admin-membership/173-plan',
-      planOf(
+      buildPlan(
         [
           [4, { kind: 'force-replace', by: dev(5) }],
           [5, { kind: 'join' }],
@@ -266,7 +266,7 @@ describe('word for word what a real riak-admin said of a cluster', () => {
     ],
     [
       'admin-membership/193-plan',
-      planOf(
+      buildPlan(
         [[5, { kind: 'force-remove' }]],
         transitionTo(
           {
@@ -290,7 +290,7 @@ describe('word for word what a real riak-admin said of a cluster', () => {
     ],
     [
       'admin-membership/214-location-plan',
-      planOf(
+      buildPlan(
         [
           [1, { kind: 'set-location', place: 'rack1' }],
           [2, { kind: 'set-location', place: 'rack2' }],
@@ -306,7 +306,7 @@ describe('word for word what a real riak-admin said of a cluster', () => {
         }),
       ),
     ],
-    ['admin-membership/231-plan', planOf([[1, { kind: 'set-location', place: '' }]])],
+    ['admin-membership/231-plan', buildPlan([[1, { kind: 'set-location', place: '' }]])],
   ])('%s', (name, plan) => replay(name, nodeOf(three, planned(plan))))
 
   test('every partition of a node, as a table and as JSON', async () => {

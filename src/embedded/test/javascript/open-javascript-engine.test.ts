@@ -68,7 +68,7 @@ function lastSource(thread: FakeThread | undefined): string | undefined {
 }
 
 async function emit(thread: FakeThread | undefined, message: unknown): Promise<void> {
-  thread?.say(message)
+  thread?.emit(message)
   await settle()
 }
 

@@ -1,7 +1,11 @@
 /** What Riak 3.2 answers to requests that are slightly wrong, over real sockets. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { exchange, type HttpGot, type HttpSent } from '../../../../test/support/http-exchange.ts'
+import {
+  exchange,
+  type HttpTestResponse,
+  type HttpTestRequest,
+} from '../../../../test/support/http-exchange.ts'
 import { openHttpNode, type HttpNode } from '../../../../test/support/http-node.ts'
 import { withType } from '../../../../test/support/open-embedded.ts'
 
@@ -14,18 +18,18 @@ beforeAll(async () => {
 
 afterAll(() => embedded.close())
 
-type Headers = HttpSent['headers']
+type Headers = HttpTestRequest['headers']
 
 const ask = (
   method: string,
   target: string,
   headers: Headers = [],
   body?: string,
-): Promise<HttpGot> =>
+): Promise<HttpTestResponse> =>
   exchange(embedded.httpPort, { method, target, headers, ...(body !== undefined && { body }) })
 
 const plain = ['Content-Type', 'text/plain'] as const
-const put = (target: string, headers: Headers = [plain]): Promise<HttpGot> =>
+const put = (target: string, headers: Headers = [plain]): Promise<HttpTestResponse> =>
   ask('PUT', target, headers, 'x')
 
 describe('a content type', () => {

@@ -8,7 +8,11 @@ import type { ObjectValue } from '../../objects/riak-object.ts'
 import type { Message } from '../../../wire/fields.ts'
 import { decodeMessage, encodeFrame } from '../../../wire/messages.ts'
 import { readCapture } from '../../../../test/support/captures.ts'
-import { exchange, type HttpGot, type HttpSent } from '../../../../test/support/http-exchange.ts'
+import {
+  exchange,
+  type HttpTestResponse,
+  type HttpTestRequest,
+} from '../../../../test/support/http-exchange.ts'
 import { openHttpNode, type HttpNode } from '../../../../test/support/http-node.ts'
 import { bucketId, withType } from '../../../../test/support/open-embedded.ts'
 import { pbConnect } from '../../../../test/support/pb-socket.ts'
@@ -27,9 +31,9 @@ const plain = ['Content-Type', 'text/plain'] as const
 const ask = (
   method: string,
   target: string,
-  headers: HttpSent['headers'] = [],
+  headers: HttpTestRequest['headers'] = [],
   body?: string | Uint8Array,
-): Promise<HttpGot> =>
+): Promise<HttpTestResponse> =>
   exchange(embedded.httpPort, { method, target, headers, ...(body !== undefined && { body }) })
 
 async function pb(frame: Buffer): Promise<Buffer> {

@@ -2,7 +2,7 @@
 
 import { connect } from 'node:net'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { exchange, type HttpGot } from '../../../../test/support/http-exchange.ts'
+import { exchange, type HttpTestResponse } from '../../../../test/support/http-exchange.ts'
 import { openHttpNode, type HttpNode } from '../../../../test/support/http-node.ts'
 import { withType } from '../../../../test/support/open-embedded.ts'
 import { until } from '../../../../test/support/program.ts'
@@ -35,7 +35,7 @@ function put(target: string, headers: readonly (readonly [string, string])[] = [
 const get = (target: string, headers: readonly (readonly [string, string])[] = []) =>
   exchange(embedded.httpPort, { target, headers })
 
-const json = ({ body }: HttpGot): unknown => JSON.parse(body)
+const json = ({ body }: HttpTestResponse): unknown => JSON.parse(body)
 const allKeys = Array.from({ length: keysCount }, (_, n) => `k${n}`).toSorted()
 
 /** Concatenated objects, or parts, in one list. */

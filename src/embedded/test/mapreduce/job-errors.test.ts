@@ -1,7 +1,12 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import { printTerm } from '../../terms/print-term.ts'
 import type { EmbeddedRiakNode } from '../../node/node.ts'
-import { builtIn, failureOf, runJob, toldOf } from '../../../../test/support/jobs.ts'
+import {
+  builtIn,
+  runFailingJob,
+  runJob,
+  parseFailureDetails,
+} from '../../../../test/support/jobs.ts'
 import { bucketId, bytes, openEmbedded } from '../../../../test/support/open-embedded.ts'
 
 let node: EmbeddedRiakNode
@@ -27,14 +32,14 @@ describe('MapReduce job errors', () => {
     await open()
     const bySize = { arg: { reduce_phase_batch_size: 2 } }
     const full = { inputs: keys, query: [{ reduce: builtIn('reduce_string_to_integer', bySize) }] }
-    expect(toldOf(await failureOf(node, full))).toMatchObject({
+    expect(parseFailureDetails(await runFailingJob(node, full))).toMatchObject({
       phase: 0,
       error: 'function_clause',
       input: '{<<"num">>,<<"2">>}',
       type: 'error',
     })
     const atEnd = { inputs: keys, query: [{ reduce: builtIn('reduce_string_to_integer') }] }
-    const details = toldOf(await failureOf(node, atEnd))
+    const details = parseFailureDetails(await runFailingJob(node, atEnd))
     expect(details).toMatchObject({ phase: 0, input: null, type: null, stack: null })
     expect(details['error']).toBe('{function_clause,[]}')
   })
@@ -46,12 +51,12 @@ describe('MapReduce job errors', () => {
       { reduce: builtIn('reduce_identity', { arg }) },
     ]
     const full = { inputs: keys, query: query({ reduce_phase_batch_size: 2 }) }
-    const details = toldOf(await failureOf(node, full))
+    const details = parseFailureDetails(await runFailingJob(node, full))
     expect(details).toMatchObject({ phase: 1, type: 'throw' })
     expect(details['error']).toMatch(/^\{unhandled_entry,\s+\{r_object,<<"num">>/)
     expect(details['input']).toMatch(/^\{r_object,<<"num">>,<<"2">>/)
     const atEnd = { inputs: keys, query: query({ reduce_phase_only_1: true }) }
-    expect(toldOf(await failureOf(node, atEnd))).toMatchObject({
+    expect(parseFailureDetails(await runFailingJob(node, atEnd))).toMatchObject({
       phase: 1,
       error: expect.stringMatching(/^\{bad_return_value,\s+\{unhandled_entry,/) as string,
       input: null,
@@ -69,7 +74,7 @@ describe('MapReduce job errors', () => {
         { reduce: builtIn('reduce_count_inputs', options) },
         { map: builtIn('map_object_value') },
       ]
-      const details = toldOf(await failureOf(node, { inputs: keys, query }))
+      const details = parseFailureDetails(await runFailingJob(node, { inputs: keys, query }))
       expect(details).toMatchObject({ phase: 0, input })
       expect(details['error']).toMatch(
         input === null ? /^\{function_clause,\[\]\}$/ : /^function_clause$/,
@@ -88,7 +93,9 @@ describe('MapReduce job errors', () => {
         { map: builtIn('map_object_value', options) },
         { map: builtIn('map_object_value') },
       ]
-      const details = toldOf(await failureOf(node, { inputs: [['num', '1']], query }))
+      const details = parseFailureDetails(
+        await runFailingJob(node, { inputs: [['num', '1']], query }),
+      )
       expect(details).toMatchObject({ phase: 0, error: 'function_clause', type: 'error' })
       expect(details['input']).toMatch(input)
     },
@@ -101,7 +108,9 @@ describe('MapReduce job errors', () => {
     const counted = [...query, { reduce: builtIn('reduce_count_inputs') }]
     expect(await runJob(node, { inputs: 'none', query: counted })).toEqual({ 2: [0] })
     const kept = [{ reduce: builtIn('reduce_sum', { keep: true }) }, ...query.slice(1)]
-    expect(toldOf(await failureOf(node, { inputs: 'none', query: kept }))).toMatchObject({
+    expect(
+      parseFailureDetails(await runFailingJob(node, { inputs: 'none', query: kept })),
+    ).toMatchObject({
       phase: 0,
       error: 'function_clause',
       input: '0',
@@ -114,7 +123,7 @@ describe('MapReduce job errors', () => {
       { map: builtIn('map_object_value', { arg: { do_prereduce: true } }) },
       { reduce: builtIn('reduce_sum') },
     ]
-    expect(toldOf(await failureOf(node, { inputs: keys, query }))).toMatchObject({
+    expect(parseFailureDetails(await runFailingJob(node, { inputs: keys, query }))).toMatchObject({
       phase: 0,
       error: expect.stringMatching(/^\{badarith,/) as string,
     })
@@ -145,7 +154,7 @@ describe('MapReduce job errors', () => {
     'an invalid phase is identified by its position in the pipeline (%s)',
     async (_name, query, label) => {
       await open()
-      const failure = await failureOf(node, { inputs: keys, query })
+      const failure = await runFailingJob(node, { inputs: keys, query })
       expect(failure.kind === 'refused' && printTerm(failure.phase)).toBe(label)
     },
   )
@@ -159,7 +168,7 @@ describe('MapReduce job errors', () => {
   ])('a key filter fails listkeys with function_clause on %s', async (_name, key_filters) => {
     await open()
     const job = { inputs: { bucket: 'num', key_filters }, query: [] }
-    expect(toldOf(await failureOf(node, job))).toMatchObject({
+    expect(parseFailureDetails(await runFailingJob(node, job))).toMatchObject({
       phase: 'listkeys',
       error: 'function_clause',
       type: 'error',

@@ -8,10 +8,10 @@ import type { JavascriptCall, JavascriptEngine } from '../../javascript/javascri
 import {
   builtIn,
   erlang,
-  failureOf,
+  runFailingJob,
   runJob,
   startJob,
-  toldOf,
+  parseFailureDetails,
 } from '../../../../test/support/jobs.ts'
 import { bucketId, bytes, openEmbedded, withType } from '../../../../test/support/open-embedded.ts'
 import { fakeClock, type FakeClock } from '../../../../test/support/fake-clock.ts'
@@ -109,8 +109,8 @@ describe('a MapReduce job', () => {
     'fails with a Riak-style error when a registered map function %s',
     async (_how, spec, expectedError) => {
       await open()
-      const details = toldOf(
-        await failureOf(node, { inputs: [['num', '1']], query: [{ map: spec }] }),
+      const details = parseFailureDetails(
+        await runFailingJob(node, { inputs: [['num', '1']], query: [{ map: spec }] }),
       )
       expect(details).toMatchObject({ phase: 0, error: expectedError })
       expect(details['input']).toContain('{ok,{r_object,<<"num">>,<<"1">>')
@@ -128,7 +128,7 @@ describe('a MapReduce job', () => {
       const job = { inputs: 'num', query: [{ reduce: erlang('own', name) }] }
       if (expectedError === undefined) expect((await runJob(node, job))[0]).toHaveLength(8)
       else
-        expect(toldOf(await failureOf(node, job))).toMatchObject({
+        expect(parseFailureDetails(await runFailingJob(node, job))).toMatchObject({
           error: expectedError,
           input: null,
         })
@@ -139,7 +139,7 @@ describe('a MapReduce job', () => {
     await open()
     for (const name of ['constructor', 'toString', '__proto__', 'hasOwnProperty']) {
       const job = { inputs: 'num', query: [{ map: erlang('own', name) }] }
-      expect(await failureOf(node, job)).toEqual({
+      expect(await runFailingJob(node, job)).toEqual({
         kind: 'refused',
         phase: 0,
         text: `PhaseSpec specifies own:${name === '__proto__' ? "'__proto__'" : name}/3, which is not exported`,
@@ -160,7 +160,7 @@ describe('a MapReduce job', () => {
     await node.put(bucketId('default', 'num'), bytes('1'), { value: bytes('1') }, {})
     isAdvancing = true
     const job = { inputs: 'num', query: [{ map: builtIn('map_object_value') }], timeout: 5_000 }
-    expect(await failureOf(node, job)).toMatchObject({ kind: 'timeout' })
+    expect(await runFailingJob(node, job)).toMatchObject({ kind: 'timeout' })
   })
 
   test('times out while blocked on invalid key filters', async () => {
@@ -204,7 +204,7 @@ describe('a MapReduce job', () => {
     const job = { inputs: 'num', query: [{ map: builtIn('map_object_value') }] }
     const runs = []
     for (let n = 0; n < mapReduceJobsMax; n++) runs.push(await startJob(node, job))
-    expect(await failureOf(node, job)).toEqual({ kind: 'overload' })
+    expect(await runFailingJob(node, job)).toEqual({ kind: 'overload' })
     runs[0]!.abort()
     expect((await runJob(node, job))[0]).toHaveLength(8)
     for (const run of runs) run.abort()
@@ -217,7 +217,7 @@ describe('a MapReduce job', () => {
       { map: erlang('own', 'many') },
       { reduce: erlang('own', 'all', { arg: { reduce_phase_only_1: true } }) },
     ]
-    expect(await failureOf(node, { inputs, query })).toEqual({ kind: 'overload' })
+    expect(await runFailingJob(node, { inputs, query })).toEqual({ kind: 'overload' })
     // The failed job must have released its memory.
     expect((await runJob(node, { inputs: inputs.slice(0, 1), query }))[1]).toHaveLength(1_000)
   })
@@ -225,7 +225,7 @@ describe('a MapReduce job', () => {
   test('is counted in the pipeline statistics, as an error if it was rejected', async () => {
     await open()
     await runJob(node, { inputs: 'num', query: [] })
-    await failureOf(node, { inputs: 'num', query: [{ map: erlang('nope', 'nope') }] })
+    await runFailingJob(node, { inputs: 'num', query: [{ map: erlang('nope', 'nope') }] })
     expect(node.stats()).toMatchObject({
       pipeline_active: 0,
       pipeline_create_count: 1,
@@ -376,7 +376,7 @@ describe('a JavaScript phase', () => {
   test('fails with a Riak-style error when the code throws', async () => {
     await open({ javascript: fakeEngine(() => 'TypeError: x is undefined') })
     const job = { inputs: [['num', '1']], query: [{ map: source }] }
-    const details = toldOf(await failureOf(node, job))
+    const details = parseFailureDetails(await runFailingJob(node, job))
     expect(details).toEqual({
       phase: 0,
       error:
@@ -393,7 +393,7 @@ describe('a JavaScript phase', () => {
     await runJob(node, { inputs: [['num', '1']], query: [{ map: stored }] })
     expect(engine.calls[0]!.what).toEqual({ kind: 'source', source: 'function(v){}' })
     const job = { inputs: [['num', '1']], query: [{ map: { ...stored, key: 'gone' } }] }
-    expect(await failureOf(node, job)).toMatchObject({ kind: 'phase' })
+    expect(await runFailingJob(node, job)).toMatchObject({ kind: 'phase' })
   })
 
   test('fails on a value that is not UTF-8 or is too large', async () => {
@@ -403,7 +403,7 @@ describe('a JavaScript phase', () => {
     await node.put(of, bytes('big'), { value: Buffer.alloc(javascriptObjectBytesMax + 1, 97) }, {})
     for (const key of ['bin', 'big']) {
       const job = { inputs: [['big', key]], query: [{ map: source }] }
-      expect(await failureOf(node, job)).toMatchObject({ kind: 'phase' })
+      expect(await runFailingJob(node, job)).toMatchObject({ kind: 'phase' })
     }
   })
 })

@@ -5,7 +5,7 @@
 
 import { beforeEach, describe, expect, test } from 'vitest'
 import { descends } from '../../objects/vclock.ts'
-import { SmallCluster, found, textsOf } from '../../../../test/support/small-cluster.ts'
+import { SmallCluster, found, siblingTexts } from '../../../../test/support/small-cluster.ts'
 
 let cluster: SmallCluster
 beforeEach(async () => {
@@ -14,7 +14,7 @@ beforeEach(async () => {
 const replicas = async (key: string): Promise<string[]> => {
   const list = cluster.preflist(key)
   const all = await Promise.all(list.map((vnode) => cluster.stored(vnode, key)))
-  return all.map((object) => textsOf(object).join('|'))
+  return all.map((object) => siblingTexts(object).join('|'))
 }
 
 describe('a put', () => {
@@ -42,13 +42,13 @@ describe('a put', () => {
     const downNode = cluster.preflist('k')[2]?.node ?? ''
     cluster.stop(downNode)
     const stored = await cluster.put('k', 'v', undefined, { dw: 3 })
-    expect(textsOf(stored)).toEqual(['v'])
+    expect(siblingTexts(stored)).toEqual(['v'])
     expect(cluster.preflist('k').some(({ role }) => role === 'fallback')).toBe(true)
     await expect(cluster.put('k', 'w', stored, { pw: 3 })).rejects.toThrow(
       /^\{pw_val_unsatisfied,3,[12]\}$/,
     )
     // The put was rejected before reaching any vnode.
-    expect(textsOf(found(await cluster.get('k')))).toEqual(['v'])
+    expect(siblingTexts(found(await cluster.get('k')))).toEqual(['v'])
   })
 
   test('that misses node_confirms is stored nevertheless (captures/quorum, putfail)', async () => {
@@ -56,7 +56,7 @@ describe('a put', () => {
     await expect(one.put('k', 'v', undefined, { nodeConfirms: 2 })).rejects.toThrow(
       '{node_confirms_val_unsatisfied,2,1}',
     )
-    expect(textsOf(found(await one.get('k')))).toEqual(['v'])
+    expect(siblingTexts(found(await one.get('k')))).toEqual(['v'])
   })
 
   test('times out if a vnode never replies, but may still be stored', async () => {
@@ -65,7 +65,7 @@ describe('a put', () => {
     await cluster.settle()
     cluster.clock.advance(500)
     await expect(put).rejects.toThrow('timeout')
-    expect(textsOf(found(await cluster.get('k', { r: 1 })))).toEqual(['v'])
+    expect(siblingTexts(found(await cluster.get('k', { r: 1 })))).toEqual(['v'])
   })
 })
 
@@ -84,7 +84,7 @@ describe('read repair (19)', () => {
     const [first] = cluster.preflist('k')
     await cluster.wipe(first?.node ?? '')
     expect((await replicas('k')).filter((text) => text === '').length).toBeGreaterThan(0)
-    expect(textsOf(found(await cluster.get('k', { r: 3 })))).toEqual(['v'])
+    expect(siblingTexts(found(await cluster.get('k', { r: 3 })))).toEqual(['v'])
     await cluster.settle()
     expect(await replicas('k')).toEqual(['v', 'v', 'v'])
     // The repaired vnode starts a new epoch (kv679), which further reads propagate to the others.
@@ -106,7 +106,7 @@ describe('read repair (19)', () => {
     await cluster.settle()
     cluster.up(late?.node ?? '')
     expect((await replicas('k'))[2]).toBe('v')
-    expect(textsOf(found(await cluster.get('k')))).toEqual(['w'])
+    expect(siblingTexts(found(await cluster.get('k')))).toEqual(['w'])
     await cluster.settle()
     expect(await replicas('k')).toEqual(['w', 'w', 'w'])
   })
@@ -120,7 +120,7 @@ describe('read repair (19)', () => {
     expect((await cluster.get('k', { r: 2 })).kind).toBe('notfound')
     await cluster.settle()
     expect(await replicas('k')).toEqual(['v', 'v', 'v'])
-    expect(textsOf(stored)).toEqual(['v'])
+    expect(siblingTexts(stored)).toEqual(['v'])
   })
 
   test('notfound_ok=false with R=1 finds the value that one replica still has', async () => {
@@ -157,7 +157,7 @@ describe('lost replicas and new epochs (20–24, kv679)', () => {
     for (const text of ['a', 'b', 'c']) await cluster.put('k', text, undefined, { by, dw: 3 })
     await cluster.wipe(by)
     await cluster.put('k', 'after', undefined, { by, dw: 3 })
-    expect(textsOf(found(await cluster.get('k', { r: 3 })))).toEqual(['a', 'after', 'b', 'c'])
+    expect(siblingTexts(found(await cluster.get('k', { r: 3 })))).toEqual(['a', 'after', 'b', 'c'])
   })
 
   test('a coordinator that lost its data and vnode ID stores a new write as a sibling', async () => {
@@ -166,7 +166,7 @@ describe('lost replicas and new epochs (20–24, kv679)', () => {
     await cluster.put('k', 'a', undefined, { by, dw: 3 })
     await cluster.wipe(by, true)
     await cluster.put('k', 'b', undefined, { by, dw: 3 })
-    expect(textsOf(found(await cluster.get('k', { r: 3 })))).toEqual(['a', 'b'])
+    expect(siblingTexts(found(await cluster.get('k', { r: 3 })))).toEqual(['a', 'b'])
   })
 
   test('a coordinator starts a new epoch when the client context is ahead of its replica', async () => {
@@ -175,11 +175,11 @@ describe('lost replicas and new epochs (20–24, kv679)', () => {
     const first = await cluster.put('k', 'a', undefined, { by, dw: 3 })
     const second = await cluster.put('k', 'b', first, { by, dw: 3 })
     await cluster.wipe(by)
-    await cluster.hand(coordinator ?? { partition: 0, node: by }, 'k', first)
+    await cluster.putReplica(coordinator ?? { partition: 0, node: by }, 'k', first)
     const third = await cluster.put('k', 'c', second, { by, dw: 3 })
     expect(third.vclock.length).toBeGreaterThan(second.vclock.length)
     expect(descends(third.vclock, second.vclock)).toBe(true)
-    expect(textsOf(found(await cluster.get('k', { r: 3 })))).toEqual(['c'])
+    expect(siblingTexts(found(await cluster.get('k', { r: 3 })))).toEqual(['c'])
   })
 
   test('a vnode repaired with a stale replica does not reuse the dots it lost', async () => {
@@ -190,7 +190,7 @@ describe('lost replicas and new epochs (20–24, kv679)', () => {
     // Acknowledged by the coordinator, which then loses all it has; the others know the first alone.
     const lost = await cluster.put('k', 'lost', first, { by, w: 1, dw: 1 })
     await cluster.wipe(by)
-    await cluster.hand(vnode, 'k', first)
+    await cluster.putReplica(vnode, 'k', first)
     const repaired = await cluster.stored(vnode, 'k')
     expect(repaired?.vclock.map((entry) => entry.counter)).toEqual([1, 0])
     const next = await cluster.put('k', 'next', repaired, { by, dw: 1 })
@@ -211,7 +211,7 @@ describe('lost replicas and new epochs (20–24, kv679)', () => {
     cluster.up(primary?.node ?? '')
     const late = await cluster.put('k', 'late', undefined, { by: primary?.node ?? '', dw: 3 })
     expect(descends(onFallback.vclock, late.vclock)).toBe(false)
-    expect(textsOf(found(await cluster.get('k', { r: 3 })))).toContain('late')
+    expect(siblingTexts(found(await cluster.get('k', { r: 3 })))).toContain('late')
   })
 
   test('a stale tombstone does not override a value written after reaping (23)', async () => {
@@ -221,10 +221,10 @@ describe('lost replicas and new epochs (20–24, kv679)', () => {
     for (const vnode of ['a', 'b', 'c']) await cluster.wipe(vnode)
     await cluster.put('k', 'new', undefined, { dw: 3 })
     const [first] = list
-    await cluster.hand(first ?? { partition: 0, node: 'a' }, 'k', tombstone)
+    await cluster.putReplica(first ?? { partition: 0, node: 'a' }, 'k', tombstone)
     const result = await cluster.get('k', { r: 3 })
     expect(result.kind).toBe('found')
-    expect(textsOf(found(result))).toContain('new')
+    expect(siblingTexts(found(result))).toContain('new')
   })
 
   test('dots are never reused across wipes and restarts', async () => {
@@ -337,7 +337,7 @@ describe('tombstones (25, 57)', () => {
     await cluster.put('k', 'zombie', stored, { dw: 3 })
     const result = await cluster.get('k')
     expect(result.kind).toBe('found')
-    expect(textsOf(found(result))).toEqual(['(deleted)', 'zombie'])
+    expect(siblingTexts(found(result))).toEqual(['(deleted)', 'zombie'])
   })
 })
 
@@ -348,7 +348,7 @@ describe('limits (30)', () => {
     expect(found(await cluster.get('k')).values.length).toBe(100)
     const [first] = cluster.preflist('k')
     const foreign = await cluster.put('other', 'foreign', undefined)
-    await cluster.hand(first ?? { partition: 0, node: 'a' }, 'k', foreign)
+    await cluster.putReplica(first ?? { partition: 0, node: 'a' }, 'k', foreign)
     const stored = await cluster.stored(first ?? { partition: 0, node: 'a' }, 'k')
     expect(stored?.values.length).toBe(101)
   })
@@ -372,6 +372,6 @@ describe('limits (30)', () => {
       context = await small.put('k', `v${round}`, context, { dw: 3, by })
       expect(context.vclock.length).toBeLessThanOrEqual(3)
     }
-    expect(textsOf(found(await small.get('k', { r: 3 })))).toContain('v9')
+    expect(siblingTexts(found(await small.get('k', { r: 3 })))).toContain('v9')
   })
 })

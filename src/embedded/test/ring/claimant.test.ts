@@ -16,7 +16,12 @@ import {
   withMember,
 } from '../../ring/ring-state.ts'
 import type { RingState } from '../../ring/ring-state.ts'
-import { addressOf, clusterOf, devs, seenByAll } from '../../../../test/support/ring-states.ts'
+import {
+  memberAddress,
+  buildClusterState,
+  devs,
+  seenByAll,
+} from '../../../../test/support/ring-states.ts'
 
 const [dev1 = '', dev2 = '', dev3 = '', dev4 = '', dev5 = ''] = devs(5)
 const staged = (...changes: readonly (readonly [string, Change])[]): Staged => new Map(changes)
@@ -24,7 +29,7 @@ const staged = (...changes: readonly (readonly [string, Change])[]): Staged => n
 function withJoining(ring: RingState, name: string): RingState {
   return seenByAll(
     recordRingChange(
-      withMember(ring, dev1, name, { status: 'joining', address: addressOf(9) }),
+      withMember(ring, dev1, name, { status: 'joining', address: memberAddress(9) }),
       dev1,
     ),
   )
@@ -51,11 +56,11 @@ function runToCompletion(ring: RingState): RingState {
 }
 
 describe('validateStagedChange', () => {
-  const ring = withJoining(clusterOf(3), dev4)
+  const ring = withJoining(buildClusterState(3), dev4)
   const leaving = recordRingChange(withMember(ring, dev1, dev3, { status: 'leaving' }), dev1)
   test.each<readonly [string, RingState, string, Parameters<typeof validateStagedChange>[3]]>([
     ['not-member', ring, 'dev9', { kind: 'leave' }],
-    ['only-member', clusterOf(1), dev1, { kind: 'leave' }],
+    ['only-member', buildClusterState(1), dev1, { kind: 'leave' }],
     ['already-leaving', leaving, dev3, { kind: 'leave' }],
     ['is-claimant', ring, dev1, { kind: 'force-remove' }],
     ['is-claimant', ring, dev1, { kind: 'force-replace', by: dev4 }],
@@ -79,25 +84,25 @@ describe('validateStagedChange', () => {
 
 describe('cluster plan', () => {
   test.each<readonly [string, RingState, Staged, number]>([
-    ['a join', withJoining(clusterOf(3), dev4), staged(), 1],
-    ['a leave', clusterOf(5), staged([dev4, { kind: 'leave' }]), 2],
-    ['a leave of the claimant', clusterOf(5), staged([dev1, { kind: 'leave' }]), 2],
-    ['a forced removal', clusterOf(4), staged([dev3, { kind: 'force-remove' }]), 1],
+    ['a join', withJoining(buildClusterState(3), dev4), staged(), 1],
+    ['a leave', buildClusterState(5), staged([dev4, { kind: 'leave' }]), 2],
+    ['a leave of the claimant', buildClusterState(5), staged([dev1, { kind: 'leave' }]), 2],
+    ['a forced removal', buildClusterState(4), staged([dev3, { kind: 'force-remove' }]), 1],
     [
       'a replacement',
-      withJoining(clusterOf(4), dev5),
+      withJoining(buildClusterState(4), dev5),
       staged([dev3, { kind: 'replace', by: dev5 }]),
       2,
     ],
     [
       'a forced replacement',
-      withJoining(clusterOf(4), dev5),
+      withJoining(buildClusterState(4), dev5),
       staged([dev3, { kind: 'force-replace', by: dev5 }]),
       1,
     ],
     [
       'a location change',
-      clusterOf(3),
+      buildClusterState(3),
       staged([dev1, { kind: 'set-location', place: 'rack1' }]),
       0,
     ],
@@ -119,18 +124,18 @@ describe('cluster plan', () => {
   )
 
   test('is empty when nothing is staged', () => {
-    expect(makePlan(clusterOf(3), staged())).toEqual({ changes: [], transitions: [] })
+    expect(makePlan(buildClusterState(3), staged())).toEqual({ changes: [], transitions: [] })
   })
 
   test('replace transfers all partitions of the member to its replacement', () => {
-    const ring = withJoining(clusterOf(4), dev5)
+    const ring = withJoining(buildClusterState(4), dev5)
     const after = commitStaged(ring, staged([dev3, { kind: 'replace', by: dev5 }]))
     expect(after.transfers.map(({ partition }) => partition)).toEqual(ownedPartitions(ring, dev3))
     expect(new Set(after.transfers.map(({ to }) => to))).toEqual(new Set([dev5]))
   })
 
   test('force-replace reassigns partitions immediately without transfers', () => {
-    const ring = withJoining(clusterOf(4), dev5)
+    const ring = withJoining(buildClusterState(4), dev5)
     const after = commitStaged(ring, staged([dev3, { kind: 'force-replace', by: dev5 }]))
     expect(after.transfers).toEqual([])
     expect(ownedPartitions(after, dev5)).toEqual(ownedPartitions(ring, dev3))
@@ -140,10 +145,10 @@ describe('cluster plan', () => {
 
 describe('the claimant', () => {
   const gone = (status: 'down' | 'invalid') =>
-    seenByAll(recordRingChange(withMember(clusterOf(3), dev2, dev1, { status }), dev2))
+    seenByAll(recordRingChange(withMember(buildClusterState(3), dev2, dev1, { status }), dev2))
 
   test('does not change unless it is marked down', () => {
-    expect(advanceRing(clusterOf(3), dev2).claimant).toBe(dev1)
+    expect(advanceRing(buildClusterState(3), dev2).claimant).toBe(dev1)
   })
 
   test.each(['down', 'invalid'] as const)(
@@ -163,7 +168,10 @@ describe('the claimant', () => {
   })
 
   test('waits until every member has seen the ring', () => {
-    const ring = recordRingChange(withMember(clusterOf(3), dev1, dev3, { status: 'leaving' }), dev1)
+    const ring = recordRingChange(
+      withMember(buildClusterState(3), dev1, dev3, { status: 'leaving' }),
+      dev1,
+    )
     expect(isReady(ring)).toBe(false)
     expect(advanceRing(ring, dev1)).toBe(ring)
     expect(advanceRing(seenByAll(ring), dev1).transfers.length).toBeGreaterThan(0)
@@ -171,7 +179,7 @@ describe('the claimant', () => {
 
   test('installs completed transfers and starts no new ones while others are pending', () => {
     const ring = seenByAll(
-      recordRingChange(commitStaged(clusterOf(5), staged([dev4, { kind: 'leave' }])), dev1),
+      recordRingChange(commitStaged(buildClusterState(5), staged([dev4, { kind: 'leave' }])), dev1),
     )
     const [first, ...rest] = ring.transfers
     const arrived = { ...ring, transfers: [{ ...first!, isComplete: true }, ...rest] }
@@ -182,7 +190,7 @@ describe('the claimant', () => {
 
   test('transfers nothing to or from a member that is down', () => {
     const ring = seenByAll(
-      recordRingChange(withMember(clusterOf(5), dev1, dev3, { status: 'down' }), dev1),
+      recordRingChange(withMember(buildClusterState(5), dev1, dev3, { status: 'down' }), dev1),
     )
     const after = commitStaged(ring, staged([dev4, { kind: 'force-remove' }]))
     expect(ownedPartitions(after, dev3)).toEqual(ownedPartitions(ring, dev3))

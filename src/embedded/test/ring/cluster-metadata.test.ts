@@ -6,7 +6,7 @@ import { Buckets } from '../../ring/buckets.ts'
 import { ClusterMetadata } from '../../ring/cluster-metadata.ts'
 import { seededRandom } from '../../../simulator/world/seeded-random.ts'
 import { MemoryDisk } from '../../../runtime/memory-disk.ts'
-import { peerWorld, type PeerWorld } from '../../../../test/support/peer-world.ts'
+import { createPeerFixture, type PeerFixture } from '../../../../test/support/peer-fixture.ts'
 
 const names = ['a', 'b', 'c']
 const blog = { type: Buffer.from('default'), bucket: Buffer.from('blog') }
@@ -21,7 +21,7 @@ interface Member {
 
 let starts = 0
 
-async function start(world: PeerWorld, name: string, disk = new MemoryDisk()): Promise<Member> {
+async function start(world: PeerFixture, name: string, disk = new MemoryDisk()): Promise<Member> {
   const metadata = new ClusterMetadata(disk, seededRandom(++starts), name)
   await metadata.load()
   const peers = await world.open(name, 9_001 + names.indexOf(name))
@@ -33,8 +33,8 @@ async function start(world: PeerWorld, name: string, disk = new MemoryDisk()): P
   return { name, disk, buckets: new Buckets(metadata, () => 'a'), peers }
 }
 
-async function startAll(): Promise<{ world: PeerWorld; members: readonly Member[] }> {
-  const world = peerWorld()
+async function startAll(): Promise<{ world: PeerFixture; members: readonly Member[] }> {
+  const world = createPeerFixture()
   const members: Member[] = []
   for (const name of names) members.push(await start(world, name))
   await world.until(() => members.every(({ peers }) => names.every((name) => peers.isUp(name))))

@@ -2,9 +2,9 @@ import { describe, expect, test, vi } from 'vitest'
 import { decodeRing } from '../../ring/ring-codec.ts'
 import { ringMembers, getMemberStatus } from '../../ring/ring-state.ts'
 import { metaKeys } from '../../objects/meta-keys.ts'
-import { RingWorld, type RingNode } from '../../../../test/support/ring-world.ts'
+import { RingFixture, type RingNode } from '../../../../test/support/ring-fixture.ts'
 
-const planAndCommit = async (world: RingWorld, { ring }: RingNode) =>
+const planAndCommit = async (world: RingFixture, { ring }: RingNode) =>
   [
     await world.soon(ring.callClaimant({ op: 'plan' })),
     await world.soon(ring.callClaimant({ op: 'commit' })),
@@ -12,7 +12,7 @@ const planAndCommit = async (world: RingWorld, { ring }: RingNode) =>
 
 describe('cluster join', () => {
   test('a joining node uses its own ring until the join is committed', async () => {
-    const world = new RingWorld()
+    const world = new RingFixture()
     const [a, b] = (await world.start(2)) as [RingNode, RingNode]
     expect(await world.soon(b.ring.join(a.name))).toBe('done')
     expect(b.ring.ring().members).toEqual([b.name])
@@ -27,7 +27,7 @@ describe('cluster join', () => {
   })
 
   test('five nodes join in one commit and persist the same ring', async () => {
-    const world = new RingWorld()
+    const world = new RingFixture()
     const nodes = await world.cluster(5)
     const rings = await Promise.all(nodes.map(({ disk }) => disk.get(metaKeys.ring())))
     const owners = rings.map((ring) => ring && decodeRing(ring)?.owners)
@@ -37,7 +37,7 @@ describe('cluster join', () => {
   test.each([0, 1, 2])(
     'a node killed after %i disk writes of its join completes it on restart',
     async (count) => {
-      const world = new RingWorld()
+      const world = new RingFixture()
       const [a, b] = (await world.start(2)) as [RingNode, RingNode]
       await world.soon(b.ring.join(a.name))
       const write = b.disk.write.bind(b.disk)
@@ -57,7 +57,7 @@ describe('cluster join', () => {
   )
 
   test('a node whose join is cleared stays standalone and can join again', async () => {
-    const world = new RingWorld()
+    const world = new RingFixture()
     const [a, b] = (await world.start(2)) as [RingNode, RingNode]
     await world.soon(b.ring.join(a.name))
     await world.soon(a.ring.callClaimant({ op: 'clear' }))
@@ -68,7 +68,7 @@ describe('cluster join', () => {
   })
 
   test('a node cannot join itself or an unreachable node', async () => {
-    const world = new RingWorld()
+    const world = new RingFixture()
     const [a] = (await world.start(1)) as [RingNode]
     expect(await a.ring.join(a.name)).toBe('self-join')
     expect(await a.ring.join('dev9@127.0.0.1')).toBe('not-reachable')
@@ -78,7 +78,7 @@ describe('cluster join', () => {
 
 describe('cluster commit', () => {
   test('requires the staged changes to match the last plan', async () => {
-    const world = new RingWorld()
+    const world = new RingFixture()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
     const request = (op: 'plan' | 'commit') => world.soon(b.ring.callClaimant({ op }))
     const leave = (node: string) =>
@@ -96,7 +96,7 @@ describe('cluster commit', () => {
   })
 
   test('requires every member to be reachable or marked down', async () => {
-    const world = new RingWorld()
+    const world = new RingFixture()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
     await a.ring.callClaimant({ op: 'stage', node: b.name, change: { kind: 'leave' } })
     await world.soon(a.ring.callClaimant({ op: 'plan' }))
@@ -111,7 +111,7 @@ describe('cluster commit', () => {
 
 describe('cluster leave', () => {
   test('a member exits once it is drained, and starts a new single-node ring', async () => {
-    const world = new RingWorld()
+    const world = new RingFixture()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
     let isDrained = false
     c.ring.leaveWhen(() => isDrained)
@@ -127,7 +127,7 @@ describe('cluster leave', () => {
   })
 
   test('the next member becomes claimant when the claimant leaves', async () => {
-    const world = new RingWorld()
+    const world = new RingFixture()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
     await c.ring
       .callClaimant({ op: 'stage', node: a.name, change: { kind: 'leave' } })
@@ -142,7 +142,7 @@ describe('cluster leave', () => {
 
 describe('an unreachable member', () => {
   test('remains claimant until marked down, then rejoins as an ordinary member', async () => {
-    const world = new RingWorld()
+    const world = new RingFixture()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
     const { owners } = b.ring.ring()
     expect(await b.ring.down(a.name)).toBe('is-up')
@@ -158,7 +158,7 @@ describe('an unreachable member', () => {
   })
 
   test('rejoins its cluster when restarted with an empty disk', async () => {
-    const world = new RingWorld()
+    const world = new RingFixture()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
     await a.ring.metadata.put(metaKeys.type('posts'), new Map([['n_val', 2]]))
     await world.kill(c)
@@ -169,7 +169,7 @@ describe('an unreachable member', () => {
   })
 
   test('forms its own cluster when restarted with an empty disk and isAlone, as in Riak', async () => {
-    const world = new RingWorld()
+    const world = new RingFixture()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
     await world.kill(c)
     await world.peers.until(() => !a.peers.isUp(c.name))
@@ -186,7 +186,7 @@ describe('an unreachable member', () => {
   })
 
   test('becomes standalone when it returns after being force-removed', async () => {
-    const world = new RingWorld()
+    const world = new RingFixture()
     const [a, b, c] = (await world.cluster(3)) as [RingNode, RingNode, RingNode]
     await world.kill(c)
     await world.peers.until(() => !a.peers.isUp(c.name) && !b.peers.isUp(c.name))
@@ -203,7 +203,7 @@ describe('an unreachable member', () => {
 
 describe('membership during a network partition', () => {
   const partition = async (
-    world: RingWorld,
+    world: RingFixture,
     left: readonly RingNode[],
     right: readonly RingNode[],
   ) => {
@@ -217,7 +217,7 @@ describe('membership during a network partition', () => {
   }
 
   test('the minority claimant cannot commit, and the majority proceeds after marking it down', async () => {
-    const world = new RingWorld()
+    const world = new RingFixture()
     const nodes = await world.cluster(5)
     const [a, b, c, d, e] = nodes as [RingNode, RingNode, RingNode, RingNode, RingNode]
     await a.ring.callClaimant({ op: 'stage', node: b.name, change: { kind: 'leave' } })
@@ -238,7 +238,7 @@ describe('membership during a network partition', () => {
   })
 
   test('the majority ring wins if both sides marked each other down', async () => {
-    const world = new RingWorld()
+    const world = new RingFixture()
     const nodes = await world.cluster(5)
     const [a, b, c, d, e] = nodes as [RingNode, RingNode, RingNode, RingNode, RingNode]
     await partition(world, [a, b], [c, d, e])
@@ -273,7 +273,7 @@ describe('membership during a network partition', () => {
 })
 
 test('the cluster re-forms after all members restart in a different order', async () => {
-  const world = new RingWorld()
+  const world = new RingFixture()
   const nodes = await world.cluster(4)
   const { owners } = nodes[0]!.ring.ring()
   for (const node of nodes) await world.kill(node)

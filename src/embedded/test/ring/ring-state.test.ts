@@ -11,7 +11,7 @@ import {
   withMember,
 } from '../../ring/ring-state.ts'
 import type { RingState } from '../../ring/ring-state.ts'
-import { addressOf, clusterOf, devs } from '../../../../test/support/ring-states.ts'
+import { memberAddress, buildClusterState, devs } from '../../../../test/support/ring-states.ts'
 
 const [dev1 = '', dev2 = '', dev3 = '', dev4 = ''] = devs(4)
 const summarise = ({ owners, transfers, claimant, members }: RingState) => ({
@@ -23,21 +23,24 @@ const summarise = ({ owners, transfers, claimant, members }: RingState) => ({
 
 describe('a ring is ready', () => {
   test('once every member has seen its last change, whoever made it', () => {
-    const changed = recordRingChange(withMember(clusterOf(3), dev2, dev2, { place: 'rack1' }), dev2)
-    expect(isReady(clusterOf(3))).toBe(true)
+    const changed = recordRingChange(
+      withMember(buildClusterState(3), dev2, dev2, { place: 'rack1' }),
+      dev2,
+    )
+    expect(isReady(buildClusterState(3))).toBe(true)
     expect(isReady(changed)).toBe(false)
-    const at1 = reconcile(clusterOf(3), changed, dev1)
-    const at3 = reconcile(clusterOf(3), changed, dev3)
+    const at1 = reconcile(buildClusterState(3), changed, dev1)
+    const at3 = reconcile(buildClusterState(3), changed, dev3)
     expect(at1.change).toBe('ring')
     expect(isReady(at1.state)).toBe(false)
     expect(isReady(reconcile(at1.state, at3.state, dev1).state)).toBe(true)
   })
 
   test('without waiting for down or joining members', () => {
-    const ring = clusterOf(3)
+    const ring = buildClusterState(3)
     const down = recordRingChange(withMember(ring, dev1, dev3, { status: 'down' }), dev1)
     const joining = recordRingChange(
-      withMember(down, dev1, dev4, { status: 'joining', address: addressOf(4) }),
+      withMember(down, dev1, dev4, { status: 'joining', address: memberAddress(4) }),
       dev1,
     )
     expect(isReady(reconcile(joining, reconcile(ring, joining, dev2).state, dev1).state)).toBe(true)
@@ -45,7 +48,7 @@ describe('a ring is ready', () => {
 })
 
 describe('reconciling concurrent rings', () => {
-  const ring = clusterOf(3)
+  const ring = buildClusterState(3)
   const down = recordRingChange(withMember(ring, dev1, dev3, { status: 'down' }), dev1)
   const relocated = recordRingChange(withMember(ring, dev2, dev2, { place: 'rack1' }), dev2)
 
@@ -69,7 +72,7 @@ describe('reconciling concurrent rings', () => {
 })
 
 test('futureState marks a leaving member as exiting once all its partitions are transferred', () => {
-  const ring = withMember(clusterOf(2), dev1, dev2, { status: 'leaving' })
+  const ring = withMember(buildClusterState(2), dev1, dev2, { status: 'leaving' })
   const transfers = [...ring.owners.keys()]
     .filter((id) => ring.owners[id] === dev2)
     .map((partition) => ({ partition, from: dev2, to: dev1, isComplete: false }))
@@ -107,7 +110,7 @@ describe('ring gossip under random changes', () => {
   test('converges to one ready ring whose claimant and owners are members', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
-        const rings = nodes.map(() => clusterOf(4, 16))
+        const rings = nodes.map(() => buildClusterState(4, 16))
         for (const { kind, a, b, ...more } of steps) {
           const ring = rings[a]!
           const by = nodes[a]!

@@ -9,7 +9,7 @@ import type { Disk } from '../../../kernel/ports.ts'
 import { seededRandom } from '../../../simulator/world/seeded-random.ts'
 import { MemoryDisk } from '../../../runtime/memory-disk.ts'
 import { fakeClock } from '../../../../test/support/fake-clock.ts'
-import { objectOf } from '../../../../test/support/one-value.ts'
+import { singleValueObject } from '../../../../test/support/one-value.ts'
 
 const node = 'dev1@127.0.0.1'
 const bkey = (key: string) => ({
@@ -53,7 +53,10 @@ const replyText = (reply: GetReply | undefined): string =>
 
 describe('VnodeBackend.readReplicas', () => {
   test('returns the same instance for identical replicas', async () => {
-    const [old, now] = [encodeObject(objectOf('old')), encodeObject(objectOf('now'))]
+    const [old, now] = [
+      encodeObject(singleValueObject('old')),
+      encodeObject(singleValueObject('now')),
+    ]
     const disk = await diskWith([
       [1, 'k', old],
       [2, 'k', now],
@@ -74,7 +77,7 @@ describe('VnodeBackend.readReplicas', () => {
     const damaged = Buffer.from('rubbish')
     const disk = await diskWith([
       [1, 'k', damaged],
-      [2, 'k', encodeObject(objectOf('v'))],
+      [2, 'k', encodeObject(singleValueObject('v'))],
       [3, 'k', damaged],
     ])
     const logged: unknown[] = []
@@ -90,8 +93,8 @@ describe('VnodeBackend.readReplicas', () => {
 describe('LocalVnodes.getMany', () => {
   test('replies in request order, including missing objects', async () => {
     const disk = await diskWith([
-      [1, 'a', encodeObject(objectOf('A'))],
-      [2, 'b', encodeObject(objectOf('B'))],
+      [1, 'a', encodeObject(singleValueObject('A'))],
+      [2, 'b', encodeObject(singleValueObject('B'))],
     ])
     const vnodes = await vnodesOn(disk)
     const reads = [

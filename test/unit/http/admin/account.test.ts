@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { loginTries } from '../../../../src/http/admin/common/login-limit.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import { testPassword } from '../../../support/watched-blog.ts'
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 const own = { 'sec-fetch-site': 'same-origin' }
@@ -32,7 +32,7 @@ describe('the account page', () => {
   test('is valid, and shows who one is and where one is signed in', async () => {
     await app.blog.signIn('ana')
     const html = await (await app.get('/admin/account', session)).text()
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     expect(html).toContain('value="ana@example.org"')
     expect(html.match(/aria-label="Sign out /g)).toHaveLength(1)
     expect(html.match(/\(this session\)/g)).toHaveLength(1)
@@ -82,7 +82,7 @@ describe('a new password', () => {
     expect(answer.status).toBe(422)
     const html = await answer.text()
     expect(html).toContain(words)
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     expect(await app.blog.authors.verify('ana', testPassword)).toBeDefined()
   })
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 
 import type { ThemeSettings } from '../../../../buckets/sites/theme.ts'
 import { presets } from '../../../../src/http/themes/themes.ts'
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { sentForm } from '../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
@@ -51,7 +51,7 @@ describe('/admin/appearance', () => {
     const look = { css: 'h1 {\n  color: red;\n}', accent: '#123456', blocks: [{ id: 'tags' }] }
     for (const before of [{}, look]) {
       const { app, headers, save, typed, look: now } = await openDesk(before)
-      expect(await htmlFaults(await (await app.get(path, headers)).text())).toEqual([])
+      expect(await findHtmlErrors(await (await app.get(path, headers)).text())).toEqual([])
       expect((await save(await typed())).status).toBe(303)
       expect(await now()).toEqual(before)
     }

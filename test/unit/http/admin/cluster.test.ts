@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import { expect, test, vi } from 'vitest'
 
 import type { ClusterReport } from '../../../../src/http/context/app-context.ts'
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 
 const up = {
@@ -40,7 +40,7 @@ async function page(cluster?: () => Promise<ClusterReport>): Promise<string> {
   const answer = await app.get('/admin/cluster', await app.blog.signIn('ann'))
   const html = await answer.text()
   expect(answer.status).toBe(200)
-  expect(await htmlFaults(html)).toEqual([])
+  expect(await findHtmlErrors(html)).toEqual([])
   return html
 }
 

@@ -4,14 +4,14 @@ import { expect, test } from 'vitest'
 
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import type { Role } from '../../../../src/store/blog/blog.ts'
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 async function overview(app: TestApp, role: Role): Promise<string> {
   app.blog.addAccount('ann', role)
   const html = await (await app.get('/admin', await app.blog.signIn('ann'))).text()
-  expect(await htmlFaults(html)).toEqual([])
+  expect(await findHtmlErrors(html)).toEqual([])
   return html
 }
 

@@ -4,7 +4,7 @@ import { adminRoutes } from '../../../../src/http/admin/routes.ts'
 import { hasRole } from '../../../../src/http/admin/common/signed-in.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import type { Role } from '../../../../src/store/blog/blog.ts'
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 const own = { 'sec-fetch-site': 'same-origin' }
@@ -57,7 +57,7 @@ describe.each(gets)('GET $path', ({ path, role: needed }) => {
     // Some are asked for by the script of a page.
     if (answer.headers.get('content-type')?.startsWith('text/html') !== true) return
     const html = await answer.text()
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     expect(html).toContain('<meta name="robots" content="noindex">')
   })
 
@@ -94,7 +94,7 @@ describe.each(posts)('POST $path', ({ path, role: needed }) => {
     const html = await answer.text()
     expect(html).toContain('name="about" value="long &amp; &lt;dear&gt;"')
     expect(html).toContain(`action="${path}"`)
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     expect(writes()).toEqual([])
   })
 
@@ -103,7 +103,7 @@ describe.each(posts)('POST $path', ({ path, role: needed }) => {
     const html = await (await app.form(path, typed, own)).text()
     expect(html).toContain('re-enter the passwords')
     expect(html).not.toContain('secret')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
   })
 
   test.each(roles.filter((role) => !hasRole(role, needed)))(
@@ -149,7 +149,7 @@ describe.each(uploads)('POST $path, with files', ({ path }) => {
     expect([page.status, isRead]).toEqual([401, false])
     const html = await page.text()
     expect(html).toContain('select them again')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     expect(writes()).toEqual([])
   })
 
@@ -166,7 +166,7 @@ describe.each(uploads)('POST $path, with files', ({ path }) => {
     app.blog.failing.set('sessions.authenticate', new OperationError('BLOG_TIMEOUT', 'no answer'))
     const [answer] = await send({ ...own, ...session })
     expect([answer.status, answer.headers.get('retry-after')]).toEqual([503, '5'])
-    expect(await htmlFaults(await answer.text())).toEqual([])
+    expect(await findHtmlErrors(await answer.text())).toEqual([])
   })
 })
 

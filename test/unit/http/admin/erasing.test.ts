@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 
 import { createApp } from '../../../../src/http/app.tsx'
 import type { Blog, Role } from '../../../../src/store/blog/blog.ts'
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
 import { realClock } from '../../../support/real-clock.ts'
 
@@ -51,7 +51,7 @@ async function signIn(name: string, role: Role): Promise<void> {
 
 const page = async (answer: Response): Promise<string> => {
   const html = await answer.text()
-  expect(await htmlFaults(html)).toEqual([])
+  expect(await findHtmlErrors(html)).toEqual([])
   return html
 }
 

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest'
 
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 import { testPassword } from '../../../support/watched-blog.ts'
 
@@ -44,7 +44,7 @@ test.each(['Ana', 'ANA@example.org'])(
     const key = await mailedKey(name)
     expect(letters.map(({ to }) => to)).toEqual(['ana@example.org'])
     for (const path of ['/admin/forgotten', `/admin/reset?key=${key}`]) {
-      expect(await htmlFaults(await (await app.get(path)).text())).toEqual([])
+      expect(await findHtmlErrors(await (await app.get(path)).text())).toEqual([])
     }
     expect((await reset(key, '/admin/join')).status).toBe(410)
     expect((await reset(key)).status).toBe(303)

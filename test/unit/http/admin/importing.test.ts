@@ -6,7 +6,7 @@ import type {
   ImportState,
 } from '../../../../src/http/context/app-context.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 const own = { 'sec-fetch-site': 'same-origin' }
@@ -47,7 +47,7 @@ async function textOf(bytes: AsyncIterable<Uint8Array>): Promise<string> {
 
 async function page(): Promise<string> {
   const html = await (await app.get('/admin/import', await app.blog.signIn('ann'))).text()
-  expect(await htmlFaults(html)).toEqual([])
+  expect(await findHtmlErrors(html)).toEqual([])
   return html
 }
 

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { sentForm } from '../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
@@ -45,11 +45,11 @@ describe('the page of kinds', () => {
     )
     const page = await read('/admin/kinds?kind=recipe')
     expect(page).toContain('value="Ingredients"')
-    expect(await htmlFaults(page)).toEqual([])
+    expect(await findHtmlErrors(page)).toEqual([])
     const { post } = await app.blog.posts.create({ title: 'Soup' }, { by: 'ann' })
     const editor = await read(`/admin/posts/${post.id}`)
     expect(editor).toContain('name="data.recipe.recipeIngredient"')
-    expect(await htmlFaults(editor)).toEqual([])
+    expect(await findHtmlErrors(editor)).toEqual([])
   })
 
   test('a kind of one’s own gets fields, keeps their names when they are called otherwise, and loses emptied ones', async () => {
@@ -146,7 +146,7 @@ describe('a post of a kind', () => {
     const page = await read('/posts/soup')
     expect(page).toContain('<dt>Cook time (minutes)</dt><dd dir="auto">20</dd>')
     expect(page).toContain('<li dir="auto">&lt;b&gt;salt&lt;/b&gt;</li>')
-    expect(await htmlFaults(page)).toEqual([])
+    expect(await findHtmlErrors(page)).toEqual([])
     expect(jsonLdIn(page)['@graph']?.[1]).toMatchObject({
       '@type': 'Recipe',
       name: 'Soup',
@@ -228,7 +228,7 @@ describe('a post of a kind', () => {
     }
     await app.blog.posts.create(input, { by: 'ann' })
     const html = await read('/posts/soup')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     expect(html).toMatch(/Ready in 20 minutes.*<li>a \*leek\*<\/li>.*Hot\..*Steps/s)
     expect(html).toContain('<li>&lt;b&gt;salt&lt;/b&gt;</li>')
     expect(html).toContain('<li>[x](javascript:1)</li>')
@@ -253,7 +253,7 @@ describe('a post of a kind', () => {
     const path = `/admin/posts/${post.id}/conflicts`
     const html = await read(path)
     expect(html).toContain('changed the field “Cook time (minutes)”')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     const merged = await app.blog.posts.read(post.id)
     expect([merged?.data?.['cookTime'], merged?.conflicts.length]).toEqual([45, 1])
     await send(path, { [`answer-${merged?.conflicts[0]?.id}`]: 'hidden' })

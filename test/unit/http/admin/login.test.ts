@@ -4,7 +4,7 @@ import { loginTries } from '../../../../src/http/admin/common/login-limit.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import { limits } from '../../../../src/kernel/limits.ts'
 import { testPassword } from '../../../support/watched-blog.ts'
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 const own = { 'sec-fetch-site': 'same-origin' }
@@ -75,7 +75,7 @@ describe('signing in', () => {
     const html = await refused.text()
     expect(html).toContain('href="https://blog.example/admin/login"')
     expect(html).toContain('RINGPOST_URL=http://192.168.1.5:3000')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     // Browsers trust their own machine.
     for (const origin of ['https://blog.example', 'http://127.0.0.1:3000', 'http://localhost']) {
       expect([origin, (await at(origin)).status]).toEqual([origin, 303])
@@ -131,7 +131,7 @@ describe('signing in', () => {
     expect(first).not.toContain('not this one')
     expect(first).toBe(second.replace('value="nobody"', 'value="ana"'))
     expect(cookieOf(password, sessionName)).toBeUndefined()
-    expect(await htmlFaults(first)).toEqual([])
+    expect(await findHtmlErrors(first)).toEqual([])
   })
 
   test('a name that is markup is shown as text', async () => {
@@ -260,7 +260,7 @@ describe('on a public page', () => {
     expect(answer.headers.get('cache-control')).toBe('private, no-store')
     const html = await answer.text()
     expect(html).toContain('<a href="/admin">Ana</a>')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     expect(shared).not.toContain('href="/admin"')
     expect(await (await app.get('/')).text()).toBe(shared)
   })

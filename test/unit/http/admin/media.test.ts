@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { mediaPageFiles } from '../../../../src/http/admin/media/media.tsx'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import { gif, png } from '../../../support/files.ts'
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 const own = { 'sec-fetch-site': 'same-origin' }
@@ -27,7 +27,7 @@ function send(
 
 const library = async (query = ''): Promise<string> => {
   const html = await (await app.get(`/admin/media${query}`, session)).text()
-  expect(await htmlFaults(html)).toEqual([])
+  expect(await findHtmlErrors(html)).toEqual([])
   return html
 }
 
@@ -53,7 +53,7 @@ describe('the form of the library', () => {
     ])
     expect(answer.status).toBe(422)
     const html = await answer.text()
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     expect(html).toContain('File uploaded:')
     expect(html).toMatch(/&lt;b&gt;\.png: <\/strong>Unsupported file type/)
     expect(html).toMatch(/c\.png: <\/strong>The file is empty/)

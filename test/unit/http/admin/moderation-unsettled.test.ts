@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 const path = '/admin/comments'
@@ -10,7 +10,7 @@ async function shown(app: TestApp): Promise<string> {
   const answer = await app.get(path, { cookie })
   expect(answer.status).toBe(200)
   const html = await answer.text()
-  expect(await htmlFaults(html)).toEqual([])
+  expect(await findHtmlErrors(html)).toEqual([])
   return html
 }
 

@@ -4,7 +4,7 @@ import { queueSelectionMax } from '../../../../src/http/admin/moderation/moderat
 import { queuePageComments } from '../../../../src/http/admin/moderation/moderation.tsx'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import type { CommentStatus, PostView } from '../../../../src/store/blog/blog.ts'
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { sentForm } from '../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
@@ -38,7 +38,7 @@ async function show(query = ''): Promise<string> {
   const answer = await app.get(path + query, { cookie })
   expect(answer.status).toBe(200)
   const html = await answer.text()
-  expect(await htmlFaults(html)).toEqual([])
+  expect(await findHtmlErrors(html)).toEqual([])
   return html
 }
 
@@ -189,7 +189,7 @@ describe('deciding', () => {
     ])
     const end = decided.indexOf(`id="comment-${middle}"`)
     expect(decided.slice(decided.indexOf('class="queue"'), end)).toContain('1 comment approved')
-    expect(await htmlFaults(decided)).toEqual([])
+    expect(await findHtmlErrors(decided)).toEqual([])
     const undo = /name="undo" value="([^"]+)"/.exec(decided)![1]!
     const undone = await press(decided, ['undo', undo])
     expect(undone.indexOf('Undone')).toBeLessThan(undone.indexOf(`id="comment-${newest}"`))

@@ -5,7 +5,7 @@ import fc from 'fast-check'
 import { beforeEach, describe, expect, test } from 'vitest'
 
 import { mergeAuthors, type AuthorValue } from '../../../../buckets/authors/bucket.ts'
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { mergeLaws } from '../../../support/laws.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 import { testPassword } from '../../../support/watched-blog.ts'
@@ -139,7 +139,7 @@ async function add(): Promise<number> {
 test('a passkey is added, listed, signs in, and is removed for good', async () => {
   expect(await add()).toBe(303)
   const html = await (await app.get('/admin/account', session)).text()
-  expect(await htmlFaults(html)).toEqual([])
+  expect(await findHtmlErrors(html)).toEqual([])
   expect(html).toContain(`name="remove" value="${encoded(id)}"`)
   const answer = await app.form(
     '/admin/login',

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 
 import { invitationMs } from '../../../../src/http/admin/people/invitation.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 const own = { 'sec-fetch-site': 'same-origin' }
@@ -23,7 +23,7 @@ const send = (fields: Record<string, string>): Promise<Response> =>
 /** @returns the path of the link that the page shows. */
 async function linkIn(answer: Response): Promise<string> {
   const html = await answer.text()
-  expect(await htmlFaults(html)).toEqual([])
+  expect(await findHtmlErrors(html)).toEqual([])
   const address = /value="https:\/\/blog\.example(\/admin\/join\?key=[\w.-]+)"/.exec(html)?.[1]
   expect(address).toBeDefined()
   return address ?? ''
@@ -49,7 +49,7 @@ describe('an invitation', () => {
     })
     const page = await app.get(path)
     expect([page.status, page.headers.get('referrer-policy')]).toEqual([200, 'strict-origin'])
-    expect(await htmlFaults(await page.text())).toEqual([])
+    expect(await findHtmlErrors(await page.text())).toEqual([])
 
     const entered = await join(path)
     expect([entered.status, entered.headers.get('location')]).toEqual([303, '/admin'])
@@ -62,7 +62,7 @@ describe('an invitation', () => {
   test('asks for a name to sign in with where the name has other letters', async () => {
     const html = await (await invite('山田')).text()
     expect(html).toMatch(/<input id="account"[^>]* autofocus/)
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     await linkIn(await send({ do: 'invite', name: '山田', account: 'yamada', role: 'author' }))
     expect(await app.blog.authors.read('yamada')).toMatchObject({ displayName: '山田' })
   })
@@ -110,7 +110,7 @@ describe('an administrator', () => {
     const said = async (answer: Response): Promise<string> => {
       const page = await app.get(answer.headers.get('location') ?? '', session)
       const html = await page.text()
-      expect(await htmlFaults(html)).toEqual([])
+      expect(await findHtmlErrors(html)).toEqual([])
       return /role="status"><p>([^<]*)/.exec(html)?.[1] ?? ''
     }
     expect(await said(await send({ do: 'role', name: 'bob', role: 'editor' }))).toBe(
@@ -142,7 +142,7 @@ describe('an administrator', () => {
     await app.blog.authors.change('bob', { displayName: '<script>x</script>' }, 'bob')
     const html = await (await app.get('/admin/people?done=close&name=bob', session)).text()
     expect(html).not.toContain('<script>x')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     expect(
       await (await app.get('/admin/people?done=close&name=eve', session)).text(),
     ).not.toContain('role="status"')

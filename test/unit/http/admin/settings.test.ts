@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import { defaultColophon } from '../../../../src/store/blog/blog.ts'
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { sentForm } from '../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
@@ -23,7 +23,7 @@ describe('the settings', () => {
   })
   const open = async (): Promise<Record<string, string>> => {
     const html = await (await app.get('/admin/settings', headers)).text()
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     return fieldsOf(html)
   }
 
@@ -98,7 +98,7 @@ describe('the settings', () => {
     )
     expect(answer.status).toBe(422)
     const page = await answer.text()
-    expect(await htmlFaults(page)).toEqual([])
+    expect(await findHtmlErrors(page)).toEqual([])
     expect(page).toContain('id="stuff-error"')
     expect(page).toContain('id="title-error"')
     expect(page).toContain('evil javascript:alert(1)</textarea>')

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { openSetup, setupLinkMs } from '../../../../src/bootstrap/first-account.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import { seededRandom } from '../../../../src/simulator/world/seeded-random.ts'
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 import { createVirtualClock, type VirtualClock } from '../../../support/virtual-clock.ts'
 
@@ -51,7 +51,7 @@ describe('the link of a fresh blog', () => {
     const page = await show()
     expect([page.status, page.headers.get('referrer-policy')]).toEqual([200, 'strict-origin'])
     expect(page.headers.get('cache-control')).toBe('private, no-store')
-    expect(await htmlFaults(await page.text())).toEqual([])
+    expect(await findHtmlErrors(await page.text())).toEqual([])
 
     const answer = await send()
     const next = answer.headers.get('location') ?? ''
@@ -62,7 +62,7 @@ describe('the link of a fresh blog', () => {
     const html = await (await app.get(editor, { cookie })).text()
     expect(html).toContain('<strong>My blog</strong> is ready')
     expect(html).toContain('href="/admin/import"')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     expect(await app.blog.authors.verify('rusty', password)).toMatchObject({ role: 'admin' })
     expect((await app.blog.settings()).title).toBe('My blog')
     expect(done).toBe(1)
@@ -123,7 +123,7 @@ describe('the link of a fresh blog', () => {
       expect(html).toContain(words)
       expect(html).toContain('value="Rusty"')
       expect(html).not.toContain(password)
-      expect(await htmlFaults(html)).toEqual([])
+      expect(await findHtmlErrors(html)).toEqual([])
       expect((await send()).status).toBe(303)
     },
   )
@@ -139,7 +139,7 @@ describe('the link of a fresh blog', () => {
     const html = await (await send({ name: 'Лена' })).text()
     expect(html).toContain('value="Лена"')
     expect(html).toMatch(/<div id="own-account"><.*<input id="account"[^>]* autofocus/)
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
 
     expect((await send({ name: 'Лена', account: 'lena' })).status).toBe(303)
     expect(await app.blog.authors.verify('lena', password)).toMatchObject({ displayName: 'Лена' })

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 let app: TestApp
@@ -21,7 +21,7 @@ describe('the page of sites', () => {
     const html = await added.text()
     expect(added.status).toBe(200)
     expect(html).toContain('garden will be available at https://garden.example')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     expect(await app.blog.otherSites.list()).toEqual([
       { name: 'garden', url: 'https://garden.example' },
     ])
@@ -51,6 +51,6 @@ describe('the page of sites', () => {
     expect(refused.status).toBe(422)
     expect(html).toContain('The primary site already uses blog.example')
     expect(html).toContain('value="garden"')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
   })
 })

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest'
 
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 const own = { 'sec-fetch-site': 'same-origin' }
@@ -31,7 +31,7 @@ test('a token is shown once, opens what it may, and is ended at any time', async
     secret: await secret(),
   })
   const html = await made.text()
-  expect(await htmlFaults(html)).toEqual([])
+  expect(await findHtmlErrors(html)).toEqual([])
   const token = /id="made"[^>]* value="([^"]+)"/.exec(html)?.[1] ?? ''
   expect((await app.send('POST', '/api/posts', { title: 'x', body: 'y' }, { token })).status).toBe(
     201,

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest'
 
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 let app: TestApp
@@ -16,7 +16,7 @@ beforeEach(async () => {
 
 async function barOn(path: string, name: string): Promise<string> {
   const html = await (await app.get(path, await app.blog.signIn(name))).text()
-  expect(await htmlFaults(html)).toEqual([])
+  expect(await findHtmlErrors(html)).toEqual([])
   return /<div class="visitor">.*?<\/div>/s.exec(html)?.[0] ?? ''
 }
 

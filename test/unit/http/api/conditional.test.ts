@@ -4,7 +4,7 @@ import { beforeEach, expect, test } from 'vitest'
 
 import type { Blog, PostView } from '../../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
-import { serverOf, type Server } from '../../../support/writers.ts'
+import { createBlogServer, type Server } from '../../../support/writers.ts'
 
 let blog: Blog
 let server: Server
@@ -13,7 +13,7 @@ let authorization: string
 
 beforeEach(async () => {
   blog = await blogOn(memoryRiak())
-  server = serverOf(blog)
+  server = createBlogServer(blog)
   const input = { title: 'Shared', body: 'one\ntwo\nthree\n' }
   post = (await blog.posts.create(input, { by: 'ann' })).post
   authorization = `Bearer ${(await blog.tokens.create({ name: 'program', scope: 'write' })).token}`

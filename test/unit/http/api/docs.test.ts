@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest'
 
 import type { ApiDocument } from '../../../../src/http/api/openapi.ts'
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 
 let answer: Response
@@ -38,5 +38,5 @@ test('it needs no script, asks nobody else for anything, and is valid HTML', asy
   expect(html).not.toContain('<script')
   expect(answer.headers.get('content-security-policy')).toContain("script-src 'none'")
   expect([...html.matchAll(/<(?:link|img)[^>]+(?:href|src)="(?!\/assets\/)/g)]).toEqual([])
-  expect(await htmlFaults(html)).toEqual([])
+  expect(await findHtmlErrors(html)).toEqual([])
 })

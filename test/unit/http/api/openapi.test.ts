@@ -6,7 +6,7 @@ import type { ApiDocument } from '../../../../src/http/api/openapi.ts'
 import { createApp, type BlogApp } from '../../../../src/http/app.tsx'
 import type { Search } from '../../../../src/search/search.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
-import { judgeOf, type ApiJudge } from '../../../support/api-judge.ts'
+import { createApiValidator, type ApiValidator } from '../../../support/api-validator.ts'
 import { blogOn, memoryRiak, recordingLog } from '../../../support/open-blog.ts'
 import { searchOn } from '../../../support/open-search.ts'
 import { until } from '../../../support/program.ts'
@@ -16,7 +16,7 @@ let app: BlogApp
 let blog: Blog
 let search: Search
 let document: ApiDocument
-let api: ApiJudge
+let api: ApiValidator
 const tokens: Record<string, string> = { none: '' }
 /** `<operation> <status>` of everything that was answered. */
 const met = new Set<string>()
@@ -32,7 +32,7 @@ beforeAll(async () => {
     tokens[scope] = (await blog.tokens.create({ name: `${scope} program`, scope })).token
   }
   document = (await (await app.request('/api/openapi.json')).json()) as ApiDocument
-  api = judgeOf(document)
+  api = createApiValidator(document)
 }, 60_000)
 
 afterAll(async () => {
@@ -77,14 +77,14 @@ async function ask(id: string, sent: Sent = {}): Promise<{ status: number; json:
   })
   const text = await answer.text()
   const json = (text === '' ? '' : JSON.parse(text)) as Json
-  expect(api.judge(id, answer, json), `${id} ${text.slice(0, 500)}`).toEqual([])
+  expect(api.validateResponse(id, answer, json), `${id} ${text.slice(0, 500)}`).toEqual([])
   met.add(`${id} ${answer.status}`)
   return { status: answer.status, json }
 }
 
 /** A request that is right, and whose body is as described. */
 async function tell(id: string, sent: Sent & { readonly body: object }): Promise<Json> {
-  expect(api.judgeSent(id, sent.body)).toEqual([])
+  expect(api.validateRequest(id, sent.body)).toEqual([])
   const { status, json } = await ask(id, sent)
   expect(status, JSON.stringify(json)).toBeLessThan(300)
   return json
@@ -132,7 +132,7 @@ describe('every operation answers as it is described', () => {
 
   test('unsaved texts', async () => {
     const { id } = await tell('createPost', { body: { title: 'Text', body: '' } })
-    const params = { id: id }
+    const params = { id }
     const typed = { fields: { title: '', body: 'Once upon' } }
     const kept = await tell('keepDraft', { params, body: typed, token: 'write' })
     expect(kept.versions).toHaveLength(1)
@@ -153,7 +153,7 @@ describe('every operation answers as it is described', () => {
   test('comments and their moderation', async () => {
     const body = { title: 'Talk', body: '', status: 'published' }
     const { id } = await tell('createPost', { body })
-    const params = { id: id }
+    const params = { id }
     const comment = { author: 'Ada', email: 'ada@example.com', body: 'Hi' }
     await tell('addComment', { params, body: comment, token: 'write' })
     const held = await tell('addComment', {

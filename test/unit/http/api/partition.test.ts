@@ -7,7 +7,7 @@ import { startRiak } from '../../../../src/embedded/testing/index.ts'
 import { blogOn } from '../../../support/open-blog.ts'
 import { until, type CreatedPost } from '../../../support/program.ts'
 import { connect } from '../../../support/riak-client.ts'
-import { serverOf } from '../../../support/writers.ts'
+import { createBlogServer } from '../../../support/writers.ts'
 
 const timeoutMs = 20_000
 
@@ -15,7 +15,7 @@ async function startServer(pbPort: number) {
   const blog = await blogOn(await connect([`127.0.0.1:${pbPort}`]), { isSingleNode: false })
   onTestFinished(() => blog.stop())
   const { token } = await blog.tokens.create({ name: `client-${pbPort}`, scope: 'write' })
-  const app = serverOf(blog)
+  const app = createBlogServer(blog)
 
   /** Retries after a 503, as API clients must. */
   async function request(method: string, post: CreatedPost, body?: string): Promise<CreatedPost> {

@@ -8,11 +8,11 @@ import {
   micropubClient,
   redeem,
 } from '../../../support/app-client.ts'
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
 import {
   plainText,
-  serverOf,
+  createBlogServer,
   writerAt,
   type Server,
   type Writer,
@@ -27,8 +27,8 @@ beforeAll(async () => {
   const riak = memoryRiak()
   blog = await blogOn(riak, { isSingleNode: true })
   other = await blogOn(riak, { isSingleNode: true })
-  server = serverOf(blog)
-  second = serverOf(other)
+  server = createBlogServer(blog)
+  second = createBlogServer(other)
   ann = await writerAt(server, blog, 'ann', 'admin')
 })
 afterAll(() => Promise.all([blog.stop(), other.stop()]))
@@ -53,7 +53,7 @@ test('an app finds its way from the home page to a token, which is listed and ca
     `${link('authorization_endpoint')}?${consentPath().split('?')[1]}`,
   )
   expect(led.headers.get('location')).toBe(consentPath())
-  expect(await htmlFaults(await (await ann.get(consentPath())).text())).toEqual([])
+  expect(await findHtmlErrors(await (await ann.get(consentPath())).text())).toEqual([])
 
   const back = await consent(ann, { scope: 'create profile undelete' })
   expect(Object.fromEntries(back.searchParams)).toMatchObject({

@@ -12,14 +12,14 @@ import {
   type MetaWeblogClient,
 } from '../../../support/app-client.ts'
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
-import { serverOf, writerAt, type Server } from '../../../support/writers.ts'
+import { createBlogServer, writerAt, type Server } from '../../../support/writers.ts'
 
 let blog: Blog
 let server: Server
 let token: string
 beforeAll(async () => {
   blog = await blogOn(memoryRiak(), { isSingleNode: true })
-  server = serverOf(blog)
+  server = createBlogServer(blog)
   token = await apiToken(blog)
 })
 afterAll(() => blog.stop())

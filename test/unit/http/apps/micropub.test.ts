@@ -6,7 +6,7 @@ import { limits } from '../../../../src/kernel/limits.ts'
 import type { Blog, PostView } from '../../../../src/store/blog/blog.ts'
 import { apiToken, micropubClient, type MicropubClient } from '../../../support/app-client.ts'
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
-import { serverOf, type Server } from '../../../support/writers.ts'
+import { createBlogServer, type Server } from '../../../support/writers.ts'
 
 const pictures = {
   'image/jpeg': Buffer.from('ffd8ffe000104a46494600010100000100010000ffd9', 'hex'),
@@ -26,7 +26,7 @@ let token: string
 let app: MicropubClient
 beforeAll(async () => {
   blog = await blogOn(riak, { isSingleNode: true })
-  server = serverOf(blog)
+  server = createBlogServer(blog)
   token = await apiToken(blog)
   app = micropubClient(server, token)
 })
@@ -177,7 +177,7 @@ describe('updates', () => {
     const theirs = { body: text('One, by Ann.', 'Two.'), tags: ['hers'] }
     await blog.posts.save(post.id, theirs, { ifMatch: '*', mode: 'change', by: 'ann' })
     const second = await blogOn(riak, { isSingleNode: true })
-    const elsewhere = micropubClient(serverOf(second), token)
+    const elsewhere = micropubClient(createBlogServer(second), token)
     for (const last of ['Two, by the app.', 'Two, by the app, again.']) {
       await elsewhere.send({
         action: 'update',

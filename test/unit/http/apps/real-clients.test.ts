@@ -7,14 +7,14 @@ import { renderPostMarkdown } from '../../../../src/http/markdown/markdown.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { apiToken, micropubClient } from '../../../support/app-client.ts'
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
-import { serverOf, type Server } from '../../../support/writers.ts'
+import { createBlogServer, type Server } from '../../../support/writers.ts'
 
 let blog: Blog
 let server: Server
 let token: string
 beforeAll(async () => {
   blog = await blogOn(memoryRiak(), { isSingleNode: true })
-  server = serverOf(blog)
+  server = createBlogServer(blog)
   token = await apiToken(blog)
 })
 afterAll(() => blog.stop())

@@ -11,7 +11,7 @@ import {
   type MicropubClient,
 } from '../../../support/app-client.ts'
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
-import { serverOf, type Server } from '../../../support/writers.ts'
+import { createBlogServer, type Server } from '../../../support/writers.ts'
 
 const original = 'The ferry leaves at six.\n\nBring a coat.\n\nTickets are sold on board.'
 const byAnn = (body: string): string => body.replace('at six', 'at seven from pier two')
@@ -33,7 +33,7 @@ beforeAll(async () => {
   const riak = memoryRiak()
   blog = await blogOn(riak, { isSingleNode: true })
   other = await blogOn(riak, { isSingleNode: true })
-  servers = [serverOf(blog), serverOf(other)]
+  servers = [createBlogServer(blog), createBlogServer(other)]
 })
 afterAll(() => Promise.all([blog.stop(), other.stop()]))
 beforeEach(async () => {

@@ -8,7 +8,7 @@ import {
 } from '../../../../src/http/markdown/image-sizes.ts'
 import { createRenderedPosts } from '../../../../src/http/markdown/rendered-posts.ts'
 import { createVirtualClock } from '../../../support/virtual-clock.ts'
-import { gif, png, svg, turnedJpeg, webp } from '../../../support/image-headers.ts'
+import { gif, png, svg, rotatedJpeg, webp } from '../../../support/image-headers.ts'
 
 const hash = 'ab'.repeat(32)
 const own = `<img src="/media/${hash}/a%20map.png" alt="A map" decoding="async" />`
@@ -33,7 +33,7 @@ describe('sizes of pictures', () => {
     ['GIF', gif, { width: 5, height: 4 }],
     ['SVG, by its view box', svg, { width: 40, height: 20 }],
     ['WebP', webp, { width: 30, height: 20 }],
-    ['JPEG that lies on its side', turnedJpeg, { width: 4, height: 8 }],
+    ['JPEG that lies on its side', rotatedJpeg, { width: 4, height: 8 }],
   ])('are read from the first bytes: %s', (_name, bytes, size) => {
     expect(readImageSize(bytes)).toEqual(size)
   })

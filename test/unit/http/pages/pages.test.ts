@@ -5,7 +5,7 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import { loadAssets } from '../../../../src/http/files/assets.ts'
 import type { SetupOffer } from '../../../../src/http/context/app-context.ts'
-import { htmlFaults } from '../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
@@ -49,7 +49,7 @@ describe('every page', () => {
       const response = await app.get(path)
       const html = await response.text()
       expect(response.status).toBe(status)
-      expect(await htmlFaults(html)).toEqual([])
+      expect(await findHtmlErrors(html)).toEqual([])
       expect(html.match(/<h1[ >]/g)).toHaveLength(1)
       expect(html).toMatch(/<body><a class="skip" href="#main">/)
       for (const part of ['<header', '<nav', '<main', '<aside', '<footer', '<html lang="en">']) {
@@ -113,10 +113,10 @@ describe('every page', () => {
   test('whoever subscribes gets an address to copy, and no XML; so for a tag', async () => {
     const html = await read('/subscribe')
     expect(html).toContain('value="https://blog.example/feed.atom"')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     const ofTag = await read('/tags/riak/subscribe')
     expect(ofTag).toContain('value="https://blog.example/tags/riak/feed.atom"')
-    expect(await htmlFaults(ofTag)).toEqual([])
+    expect(await findHtmlErrors(ofTag)).toEqual([])
     expect((await app.get('/tags/nothing/subscribe')).status).toBe(404)
   })
 
@@ -147,7 +147,7 @@ describe('every page', () => {
     )
     const html = await (await own.get('/posts/long')).text()
     expect(html).toMatch(/<nav class="toc".*<a href="#one" dir="auto">One<\/a>/s)
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     expect(await (await own.get('/posts/brief')).text()).not.toContain('class="toc"')
   })
 
@@ -155,7 +155,7 @@ describe('every page', () => {
     const html = await (await openTestApp().get('/')).text()
     expect(html).toContain('href="/admin/posts/new"')
     expect(html).toContain('href="/admin/import"')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
   })
 
   test('the archive of a blog in its first year names its posts, not its months alone', async () => {
@@ -165,7 +165,7 @@ describe('every page', () => {
     const html = await (await own.get('/archive')).text()
     expect(html).toContain('<a href="/posts/hello">Hello</a>')
     expect(html).not.toContain('All years')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
   })
 
   test('a blog that nobody has set up says where the link for that is', async () => {
@@ -177,7 +177,7 @@ describe('every page', () => {
     const html = await (await openTestApp({ setup }).get('/')).text()
     expect(html).toContain('open the <b>Set up</b> link')
     expect(html).not.toContain('/admin/posts/new')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
   })
 })
 
@@ -268,7 +268,7 @@ describe('a post', () => {
     const html = await response.text()
     expect(response.status).toBe(200)
     expect(html).toContain('Comments could not be loaded')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
   })
 
   test('weighs less than 14 kB gzipped, its stylesheet in it (text of ordinary length)', async () => {
@@ -324,7 +324,7 @@ describe('a post', () => {
       const html = await response.text()
       expect([slug, response.status]).toEqual([slug, status])
       expect(html).not.toContain('secret text')
-      expect(await htmlFaults(html)).toEqual([])
+      expect(await findHtmlErrors(html)).toEqual([])
     }
     clock.advance(60_000)
     expect((await own.get('/posts/future')).status).toBe(200)

@@ -8,7 +8,7 @@ import { openSetup } from '../../../../src/bootstrap/first-account.ts'
 import { startPageServer } from '../../../../src/server/http-server.ts'
 import { limits } from '../../../../src/kernel/limits.ts'
 import { seededRandom } from '../../../../src/simulator/world/seeded-random.ts'
-import { closing, openRaw, sendRaw } from '../../../support/raw-http.ts'
+import { buildRawRequest, openRaw, sendRaw } from '../../../support/raw-http.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 import { createVirtualClock } from '../../../support/virtual-clock.ts'
@@ -175,7 +175,7 @@ test('an export whose connection breaks "did not arrive whole"', async () => {
 
 describe('over a socket', () => {
   const head = (length: string): string =>
-    closing('POST', '/api/posts', [
+    buildRawRequest('POST', '/api/posts', [
       'Authorization: Bearer W',
       'Content-Type: application/json',
       length,

@@ -8,14 +8,14 @@ import { limitJsonValues, parseForm } from '../../../../src/http/request/parse-b
 import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { apiToken, micropubClient, sendXml, xmlCall } from '../../../support/app-client.ts'
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
-import { serverOf, type Server } from '../../../support/writers.ts'
+import { createBlogServer, type Server } from '../../../support/writers.ts'
 
 let blog: Blog
 let server: Server
 let token: string
 beforeAll(async () => {
   blog = await blogOn(memoryRiak(), { isSingleNode: true })
-  server = serverOf(blog)
+  server = createBlogServer(blog)
   token = await apiToken(blog)
 })
 afterAll(() => blog.stop())

@@ -16,7 +16,7 @@ import {
   hostileSlug,
   setHostileSettings,
 } from '../../../support/hostile-blog.ts'
-import { dangersOf } from '../../../support/judge-html.ts'
+import { findUnsafeHtml } from '../../../support/unsafe-html.ts'
 import { searchOn } from '../../../support/open-search.ts'
 import { payloads } from '../../../support/payloads.ts'
 import { until } from '../../../support/program.ts'
@@ -34,7 +34,7 @@ async function harmless(asked: Response | Promise<Response>, what: string): Prom
   expect(answer.headers.get('content-type'), what).toContain('text/html')
   expect(answer.headers.get('content-security-policy'), what).not.toMatch(/unsafe|\*/)
   const html = await answer.text()
-  expect(dangersOf(html, { isFragment: false }), what).toEqual([])
+  expect(findUnsafeHtml(html, { isFragment: false }), what).toEqual([])
   return html
 }
 
@@ -165,7 +165,7 @@ describe('hostile words in what a search brings back', () => {
       }
       const text = await (await app.get(`/api/search?q=${coded}`)).text()
       for (const [, html = ''] of text.matchAll(/"(?:html|snippet)":("(?:[^"\\]|\\.)*")/g)) {
-        expect(dangersOf(JSON.parse(html) as string, { isFragment: true }), asked).toEqual([])
+        expect(findUnsafeHtml(JSON.parse(html) as string, { isFragment: true }), asked).toEqual([])
       }
     }
   }, 60_000)

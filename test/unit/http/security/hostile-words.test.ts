@@ -11,7 +11,7 @@ import {
   hostileSlug,
   setHostileSettings,
 } from '../../../support/hostile-blog.ts'
-import { dangersOf } from '../../../support/judge-html.ts'
+import { findUnsafeHtml } from '../../../support/unsafe-html.ts'
 import { payloads } from '../../../support/payloads.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 import { parseXml, type XmlElement } from '../../../support/xml.ts'
@@ -24,7 +24,7 @@ const page = async (answer: Response | Promise<Response>): Promise<string[]> => 
   if (status === 301) return []
   expect(headers.get('content-type')).toContain('text/html')
   expect(headers.get('content-security-policy')).not.toMatch(/unsafe|\*/)
-  return dangersOf(await (await answer).text(), { isFragment: false })
+  return findUnsafeHtml(await (await answer).text(), { isFragment: false })
 }
 
 describe('hostile words of authors and strangers', () => {
@@ -116,14 +116,14 @@ describe('hostile words in what other programs read', () => {
         const answer = await app.get(path)
         expect(answer.headers.get('content-type')).toMatch(/^application\/(?:atom\+|rss\+)?xml/)
         for (const html of contents(parseXml(await answer.text()))) {
-          expect(dangersOf(html, { isFragment: true }), path).toEqual([])
+          expect(findUnsafeHtml(html, { isFragment: true }), path).toEqual([])
         }
       }
       const json = (await (await app.get('/feed.json')).json()) as {
         items: { content_html?: string }[]
       }
       for (const { content_html = '' } of json.items) {
-        expect(dangersOf(content_html, { isFragment: true })).toEqual([])
+        expect(findUnsafeHtml(content_html, { isFragment: true })).toEqual([])
       }
     }
   })
@@ -155,7 +155,7 @@ describe('hostile words in what other programs read', () => {
         expect(answer.headers.get('x-content-type-options')).toBe('nosniff')
         const text = await answer.text()
         for (const [, html = ''] of text.matchAll(/"html":("(?:[^"\\]|\\.)*")/g)) {
-          expect(dangersOf(JSON.parse(html) as string, { isFragment: true })).toEqual([])
+          expect(findUnsafeHtml(JSON.parse(html) as string, { isFragment: true })).toEqual([])
         }
       }
     }
@@ -172,6 +172,6 @@ describe('the judge of this suite', () => {
       /^(?:&lt;|javascript:|https:|\[|!\[|`\/|\.\.|\{\{|` on|\]\]>x|> \[|```|' pwned|" pwned|<div id="main")/
     const payload = payloads[n] ?? ''
     if (inert.test(payload)) return
-    expect(dangersOf(payload, { isFragment: true })).not.toEqual([])
+    expect(findUnsafeHtml(payload, { isFragment: true })).not.toEqual([])
   })
 })

@@ -10,7 +10,12 @@ import {
   httpHeaderBytesMax,
   type PageServer,
 } from '../../../../src/server/http-server.ts'
-import { answersIn, closing, sendRaw, type RawAnswer } from '../../../support/raw-http.ts'
+import {
+  parseRawResponses,
+  buildRawRequest,
+  sendRaw,
+  type RawResponse,
+} from '../../../support/raw-http.ts'
 import { fillSampleBlog } from '../../../support/sample-blog.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 
@@ -33,13 +38,13 @@ afterAll(async () => {
   for (const server of servers.splice(0)) await server.close()
 })
 
-async function ask(target: string, more: readonly string[] = [], at = port): Promise<RawAnswer> {
-  const answers = answersIn(await sendRaw(at, closing('GET', target, more)))
+async function ask(target: string, more: readonly string[] = [], at = port): Promise<RawResponse> {
+  const answers = parseRawResponses(await sendRaw(at, buildRawRequest('GET', target, more)))
   expect(answers, target).toHaveLength(1)
   return answers[0]!
 }
 
-const valueOf = (answer: RawAnswer, name: string): string | undefined =>
+const valueOf = (answer: RawResponse, name: string): string | undefined =>
   answer.headers.find(([each]) => each === name)?.[1]
 
 describe('a path that climbs', () => {
@@ -96,8 +101,8 @@ describe('a line break, however it is written', () => {
 
   test('written plainly in a request is two lines of it, and none of an answer', async () => {
     for (const bare of ['\r\n', '\n', '\r', '\0', '\v']) {
-      const said = await sendRaw(port, closing('GET', `/tags/RIAK${bare}evil: 1`))
-      for (const { status, headers } of answersIn(said)) {
+      const said = await sendRaw(port, buildRawRequest('GET', `/tags/RIAK${bare}evil: 1`))
+      for (const { status, headers } of parseRawResponses(said)) {
         expect([301, 400]).toContain(status)
         expect(JSON.stringify(headers)).not.toContain('evil')
       }
@@ -198,7 +203,7 @@ describe('two requests that look like one', () => {
     ['a chunk of no size', ['Transfer-Encoding: chunked'], `x\r\n\r\n0\r\n\r\n${inner}`],
     ['a chunk larger than all', ['Transfer-Encoding: chunked'], `FFFFFFFFFFFFFFFFF\r\n${inner}`],
   ])('(%s) are refused, and nothing behind them is heard', async (_what, lines, body) => {
-    const answers = answersIn(await sendRaw(port, post(lines, body)))
+    const answers = parseRawResponses(await sendRaw(port, post(lines, body)))
     expect(answers.length).toBeLessThanOrEqual(1)
     for (const { status } of answers) expect(status).toBe(400)
     expect((await ask('/posts/short')).status).toBe(200)
@@ -224,20 +229,20 @@ describe('how long a head may be', () => {
   const room = httpHeaderBytesMax
 
   test.each([
-    ['address', closing('GET', `/${'x'.repeat(room)}`)],
-    ['query', closing('GET', `/?${'x'.repeat(room)}`)],
-    ['cookie', closing('GET', '/', [`Cookie: a=${'x'.repeat(room)}`])],
-    ['name of a header', closing('GET', '/', [`${'x'.repeat(room)}: 1`])],
+    ['address', buildRawRequest('GET', `/${'x'.repeat(room)}`)],
+    ['query', buildRawRequest('GET', `/?${'x'.repeat(room)}`)],
+    ['cookie', buildRawRequest('GET', '/', [`Cookie: a=${'x'.repeat(room)}`])],
+    ['name of a header', buildRawRequest('GET', '/', [`${'x'.repeat(room)}: 1`])],
     [
       'row of headers',
-      closing(
+      buildRawRequest(
         'GET',
         '/',
         Array.from({ length: room / 4 }, (_, n) => `x${n}: 1`),
       ),
     ],
   ])('an endless %s is refused by its length, and the server goes on', async (_what, bytes) => {
-    const answers = answersIn(await sendRaw(port, bytes))
+    const answers = parseRawResponses(await sendRaw(port, bytes))
     expect(answers.map(({ status }) => status)).toEqual([431])
     expect((await ask('/posts/short')).status).toBe(200)
   })

@@ -6,9 +6,9 @@ import { commonLanguages } from '../../../../src/kernel/languages.ts'
 import { listTimeZones } from '../../../../src/kernel/time-zone.ts'
 import { loadAdminLocale } from '../../../../src/http/words/locale.ts'
 import { english, loadCatalogue } from '../../../../src/http/words/messages.ts'
-import { adminRoomStates } from '../../../support/admin-room-states.ts'
-import { adminStates } from '../../../support/admin-states.ts'
-import { latinIn, latinWords } from '../../../support/latin-texts.ts'
+import { renderAdminSections } from '../../../support/admin-section-states.ts'
+import { renderAdminStates } from '../../../support/admin-states.ts'
+import { findLatinText, latinWords } from '../../../support/latin-texts.ts'
 
 /** A language that says every phrase in Greek letters, whatever is translated. */
 function greek(phrases: object): object {
@@ -38,7 +38,7 @@ const names = [
 const listed = [...commonLanguages().map(([, name]) => name), ...listTimeZones()]
 
 test('no page says anything in English, in whatever state', async () => {
-  const pages = new Map([...(await adminStates('ja')), ...(await adminRoomStates('ja'))])
+  const pages = new Map([...(await renderAdminStates('ja')), ...(await renderAdminSections('ja'))])
   const english = [...pages].filter(([, page]) => page.includes('<html lang="en"'))
   expect(english.map(([name]) => name)).toEqual([])
   const known = new Set([
@@ -48,7 +48,9 @@ test('no page says anything in English, in whatever state', async () => {
   ])
   /** Text → the page that says it. */
   const found = new Map(
-    [...pages].flatMap(([name, page]) => latinIn(page, known).map((text) => [text, name] as const)),
+    [...pages].flatMap(([name, page]) =>
+      findLatinText(page, known).map((text) => [text, name] as const),
+    ),
   )
   expect(Object.fromEntries(found)).toEqual({})
 })

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest'
 
 import { loadCatalogue } from '../../../../src/http/words/messages.ts'
-import { latinIn, latinWords } from '../../../support/latin-texts.ts'
-import { readerStates } from '../../../support/reader-states.ts'
+import { findLatinText, latinWords } from '../../../support/latin-texts.ts'
+import { renderPublicStates } from '../../../support/reader-states.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 
 /** Names, which are the same in every language. */
@@ -29,14 +29,16 @@ test('a date that begins a line begins with a capital', async () => {
 })
 
 test('no page of a Japanese blog, in whatever state, says anything in English', async () => {
-  const pages = await readerStates('ja')
+  const pages = await renderPublicStates('ja')
   const known = new Set([
     ...names,
     ...latinWords(JSON.stringify({ ...(await loadCatalogue('ja'))?.words, admin: {} })),
   ])
   /** Text → the page that says it. */
   const found = new Map(
-    [...pages].flatMap(([name, page]) => latinIn(page, known).map((text) => [text, name] as const)),
+    [...pages].flatMap(([name, page]) =>
+      findLatinText(page, known).map((text) => [text, name] as const),
+    ),
   )
   expect(Object.fromEntries(found)).toEqual({})
 })

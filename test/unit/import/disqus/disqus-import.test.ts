@@ -14,7 +14,7 @@ import { realClock } from '../../../support/real-clock.ts'
 import {
   counts,
   emptyForEach,
-  hears,
+  recordingListener,
   importFrom,
   importInto,
   writeInto,
@@ -36,7 +36,7 @@ async function runImport(
   const path = join(root, 'export.xml')
   writeFileSync(path, source)
   const { isDryRun = false, into = blog } = more
-  const options = { blog: into, clock: realClock(), listener: hears(notes), isDryRun }
+  const options = { blog: into, clock: realClock(), listener: recordingListener(notes), isDryRun }
   return counts(await importDisqus(path, await openXmlFiles(path), options))
 }
 
@@ -311,7 +311,7 @@ ${comment(1, 0, 'Comment 1')}${comment(2, 1, 'Comment *2*')}</item></channel></r
   )
   notes = []
   const source = await openWxr(wordpress, { html: 'markdown', media: undefined })
-  await importAll(source, { blog, clock: realClock(), listener: hears(notes) })
+  await importAll(source, { blog, clock: realClock(), listener: recordingListener(notes) })
   await blog.settle()
   const export_ = disqus(
     thread(1, 'http://old.example/hello/', '42 http://old.example/?p=42') +

@@ -9,7 +9,7 @@ import { realClock } from '../../../support/real-clock.ts'
 import {
   anyPostAt,
   emptyForEach,
-  hears,
+  recordingListener,
   importInto,
   postAt,
   writeInto,
@@ -113,7 +113,7 @@ test('selects images on the old site and its media host for download, but no oth
   const opened = await openImport(join(root, 'feed.xml'), { ...options, fetchMedia: 'tell' })
   const fetched: string[] = []
   const listener: ImportListener = {
-    ...hears(),
+    ...recordingListener(),
     noted: (_origin, { kind, text }) => {
       if (kind.includes('would be downloaded')) fetched.push(text)
     },

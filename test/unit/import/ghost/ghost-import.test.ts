@@ -22,7 +22,7 @@ import type { FormatOptions } from '../../../../src/import/source/resolve-files.
 import {
   emptyForEach,
   writeInto,
-  hears,
+  recordingListener,
   importFrom,
   counts,
   postAt,
@@ -41,7 +41,7 @@ async function runImport(
 ): Promise<ImportReport> {
   notes = []
   const source = await openGhost(path, { html: 'markdown', media: undefined, ...options })
-  return importFrom(source, blog, { listener: hears(notes) })
+  return importFrom(source, blog, { listener: recordingListener(notes) })
 }
 
 const noteKinds = ({ noted }: ImportReport): readonly string[] => noted.map(({ kind }) => kind)

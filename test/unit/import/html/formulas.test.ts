@@ -4,7 +4,7 @@ import {
   renderPostMarkdown,
 } from '../../../../src/http/markdown/markdown.ts'
 import { escapeFormulas } from '../../../../src/import/html/formulas.ts'
-import { shownWords } from '../../../support/shown-words.ts'
+import { extractVisibleText } from '../../../support/visible-text.ts'
 
 test.each([
   'Let $x_{i}^{*}$ and $y_{j}^{*}$ be, as $\\hat{y}_i = \\sum_j w_{ij}$.',
@@ -13,10 +13,10 @@ test.each([
   '$$\na\n= b\n- c\n+ d\n$$',
 ])('renders a formula as typed: %s', (text) => {
   const typed = text.replace(/\s+/g, ' ')
-  expect(shownWords(renderPostMarkdown(text))).toBe(typed)
-  expect(shownWords(renderCommentMarkdown(text))).toBe(typed)
+  expect(extractVisibleText(renderPostMarkdown(text))).toBe(typed)
+  expect(extractVisibleText(renderCommentMarkdown(text))).toBe(typed)
   // Older imports stored formulas already escaped.
-  expect(shownWords(renderPostMarkdown(escapeFormulas(text)))).toBe(typed)
+  expect(extractVisibleText(renderPostMarkdown(escapeFormulas(text)))).toBe(typed)
 })
 
 test('escapes formulas inside a list', () => {

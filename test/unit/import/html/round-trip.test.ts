@@ -9,11 +9,11 @@ import {
 import { sanitize } from '../../../../src/http/markdown/sanitize.ts'
 import { htmlToMarkdown } from '../../../../src/import/html/html-to-markdown.ts'
 import { block, line } from '../../../support/html-arbitraries.ts'
-import { shownWords } from '../../../support/shown-words.ts'
+import { extractVisibleText } from '../../../support/visible-text.ts'
 
-const originalText = (html: string): string => shownWords(sanitize(html, 'post'))
+const originalText = (html: string): string => extractVisibleText(sanitize(html, 'post'))
 const convertedText = (html: string): string =>
-  shownWords(renderPostMarkdown(htmlToMarkdown(html) ?? ''))
+  extractVisibleText(renderPostMarkdown(htmlToMarkdown(html) ?? ''))
 
 describe('htmlToMarkdown at element boundaries', () => {
   test.each([
@@ -66,7 +66,7 @@ describe('HTML to Markdown round trip', () => {
       fc.property(fc.array(block, { minLength: 1, maxLength: 3 }), (blocks) => {
         const html = blocks.join('\n').replace(/<img[^<>]*>/g, '')
         const markdown = htmlToMarkdown(html, 'comment') ?? ''
-        expect(shownWords(renderCommentMarkdown(markdown))).toBe(originalText(html))
+        expect(extractVisibleText(renderCommentMarkdown(markdown))).toBe(originalText(html))
       }),
       { numRuns: 300 },
     )

@@ -22,7 +22,13 @@ import type { ImportReport } from '../../../../src/import/run/import-run.ts'
 import { markdownSource } from '../../../../src/import/markdown/markdown-source.ts'
 import { openSourceFolder, type SourceFolder } from '../../../../src/import/source/source-folder.ts'
 import type { Blog, PostView } from '../../../../src/store/blog/blog.ts'
-import { emptyForEach, writeInto, importFrom, postAt, hears } from '../../../support/import-into.ts'
+import {
+  emptyForEach,
+  writeInto,
+  importFrom,
+  postAt,
+  recordingListener,
+} from '../../../support/import-into.ts'
 
 let root: string
 let blog: Blog
@@ -43,7 +49,7 @@ async function runImport(
 ): Promise<ImportReport> {
   notes = []
   const folder = tamper(await openSourceFolder(root))
-  const listener = { ...hears(notes), noted: () => undefined }
+  const listener = { ...recordingListener(notes), noted: () => undefined }
   const report = await importFrom(markdownSource(folder), blog, { listener })
   expect((await blog.posts.bySlug('zz-good')).kind).toBe('post')
   return report

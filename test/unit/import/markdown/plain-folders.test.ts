@@ -6,7 +6,13 @@ import type { Blog } from '../../../../src/store/blog/blog.ts'
 import { openImport } from '../../../../src/import/open-import.ts'
 import type { Note } from '../../../../src/import/text/notes.ts'
 import { realClock } from '../../../support/real-clock.ts'
-import { emptyForEach, hears, importInto, postAt, writeInto } from '../../../support/import-into.ts'
+import {
+  emptyForEach,
+  recordingListener,
+  importInto,
+  postAt,
+  writeInto,
+} from '../../../support/import-into.ts'
 
 let root: string
 let blog: Blog
@@ -55,7 +61,7 @@ test('suggests importing the feed when a site stores its posts in SQLite', async
   const options = { format: undefined, html: 'markdown', media: undefined } as const
   const opened = await openImport(root, options)
   const noted = (_origin: string, note: Note): number => notes.push(note.text)
-  await opened.run({ blog, clock: realClock(), listener: { ...hears(), noted } })
+  await opened.run({ blog, clock: realClock(), listener: { ...recordingListener(), noted } })
   expect(notes.join()).toContain("import the site's feed")
 })
 

@@ -23,7 +23,7 @@ import { interceptRiak } from '../../../support/intercept-riak.ts'
 import { blogOn } from '../../../support/open-blog.ts'
 import { until } from '../../../support/program.ts'
 import { realClock } from '../../../support/real-clock.ts'
-import { wholeFile } from '../../../support/whole-file.ts'
+import { readMediaBytes } from '../../../support/read-media-bytes.ts'
 
 const silent = { write: () => undefined }
 
@@ -212,7 +212,7 @@ describe('importAll', () => {
     expect(report.files).toBe(1)
     expect(notes).toEqual(['b.md: img/gone.png is missing'])
     const [file] = findMediaUrls((await post('a.md')).body)
-    expect(await wholeFile(blog.media, file?.mark ?? '')).toEqual(Buffer.from([1, 2, 3]))
+    expect(await readMediaBytes(blog.media, file?.mark ?? '')).toEqual(Buffer.from([1, 2, 3]))
   })
 
   test('reports each unreadable file with a reason and imports the rest', async () => {

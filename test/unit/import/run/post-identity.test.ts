@@ -5,7 +5,13 @@ import { idFromPath } from '../../../../src/import/markdown/markdown-post.ts'
 import { openImport } from '../../../../src/import/open-import.ts'
 import type { ImportOptions } from '../../../../src/import/run/import-run.ts'
 import type { Blog } from '../../../../src/store/blog/blog.ts'
-import { counts, emptyForEach, hears, importInto, writeInto } from '../../../support/import-into.ts'
+import {
+  counts,
+  emptyForEach,
+  recordingListener,
+  importInto,
+  writeInto,
+} from '../../../support/import-into.ts'
 import { realClock } from '../../../support/real-clock.ts'
 
 let root: string
@@ -30,7 +36,12 @@ async function importFile(
   writeInto(join(root, folder), { [name]: text })
   const options = { format: undefined, html: 'markdown', media: undefined } as const
   const opened = await openImport(join(root, folder), options)
-  const report = await opened.run({ blog, clock: realClock(), listener: hears(), ...more })
+  const report = await opened.run({
+    blog,
+    clock: realClock(),
+    listener: recordingListener(),
+    ...more,
+  })
   await blog.settle()
   return counts(report)
 }

@@ -10,7 +10,7 @@ import { OperationError } from '../../../../src/kernel/errors.ts'
 import type { Blog, ImportUndoCounts } from '../../../../src/store/blog/blog.ts'
 import { emptyForEach, importInto, postAt, writeInto } from '../../../support/import-into.ts'
 import { realClock } from '../../../support/real-clock.ts'
-import { brought, exported, newBlog } from '../../../support/round-trip.ts'
+import { runTestRestore, runTestExport, newBlog } from '../../../support/round-trip.ts'
 
 let root: string
 let blog: Blog
@@ -169,8 +169,8 @@ describe('undoing the restore of a Ringpost export', () => {
     const moderated = await comment(blog, shared, 'judged')
     await blog.changeSettings({ title: 'Mine' }, 'ed')
     await blog.subscribers.importOne({ email: 'own@example.org', state: 'each', createdMs: 1 })
-    await exported(blog, older)
-    await brought(copy, older)
+    await runTestExport(blog, older)
+    await runTestRestore(copy, older)
     await copy.posts.save(shared, { body: 'Theirs.' }, change)
     await copy.comments.moderate(moderated, 'spam', 'ed')
     await comment(copy, shared, 'new')
@@ -178,7 +178,7 @@ describe('undoing the restore of a Ringpost export', () => {
     await comment(copy, fresh, 'with its post')
     await copy.changeSettings({ title: 'Theirs', tagline: 'Theirs, too' }, 'ed')
     await copy.subscribers.importOne({ email: 'new@example.org', state: 'each', createdMs: 1 })
-    await exported(copy, newer)
+    await runTestExport(copy, newer)
     await copy.stop()
     const state = async () => ({
       posts: await listed(),
@@ -193,7 +193,7 @@ describe('undoing the restore of a Ringpost export', () => {
   test('reverts everything, and only the newer export reapplies the changes', async () => {
     const { older, newer, fresh, state } = await createEditedClone()
     const before = await state()
-    await brought(blog, newer)
+    await runTestRestore(blog, newer)
     const after = await state()
     expect(after).toMatchObject({ body: 'Theirs.', comments: ['new'], subscribers: 2 })
     await undo(true)
@@ -202,9 +202,9 @@ describe('undoing the restore of a Ringpost export', () => {
       expect(await undo()).toEqual({ shared: 'restored', fresh: 'deleted' })
       const comments = { deleted: 1, restored: 1, kept: 0 }
       expect(rest).toEqual({ comments, settings: 3, subscribers: 1 })
-      await brought(blog, older)
+      await runTestRestore(blog, older)
       expect([await state(), await blog.importLog.list()]).toEqual([before, []])
-      await brought(blog, newer)
+      await runTestRestore(blog, newer)
       expect([await state(), await thread(fresh)]).toEqual([after, ['with its post']])
     }
     expect(await blog.jobs.verify()).toEqual([])
@@ -213,7 +213,7 @@ describe('undoing the restore of a Ringpost export', () => {
   test('keeps concurrent and later edits', async () => {
     const { newer, shared, fresh, state } = await createEditedClone()
     await blog.posts.save(shared, { title: 'beside' }, change)
-    await brought(blog, newer)
+    await runTestRestore(blog, newer)
     await blog.posts.save(fresh, { body: 'Mine now.' }, change)
     await blog.changeSettings({ title: 'Since' }, 'ed')
     for await (const { reader, email } of blog.subscribers.list('each')) {
@@ -228,7 +228,7 @@ describe('undoing the restore of a Ringpost export', () => {
   test("deletes a post whose slug collided, and keeps the slug's owner", async () => {
     const { newer } = await createEditedClone()
     const id = await write(blog, 'fresh')
-    await brought(blog, newer)
+    await runTestRestore(blog, newer)
     expect(await undo()).toMatchObject({ fresh: 'deleted' })
     expect((await postAt(blog, 'fresh')).id).toBe(id)
   })
@@ -246,7 +246,7 @@ describe('undoing the restore of a Ringpost export', () => {
         isDryRun: true,
       })
       expect([await state(), await blog.importLog.list()]).toEqual([before, []])
-      expect(dry.of).toEqual((await brought(blog, newer)).report.of)
+      expect(dry.of).toEqual((await runTestRestore(blog, newer)).report.of)
       await undo()
     }
     await archive.close()

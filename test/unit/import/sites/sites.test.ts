@@ -14,7 +14,7 @@ import {
   writeInto,
   importFrom,
   anyPostAt,
-  hears,
+  recordingListener,
 } from '../../../support/import-into.ts'
 
 /** A minimal valid PNG. */
@@ -38,7 +38,7 @@ async function runImport(
   write(files)
   notes = []
   const listener: ImportListener = {
-    ...hears(),
+    ...recordingListener(),
     failed: (origin, reason) => notes.push(`failed: ${origin}: ${reason}`),
     noted: (origin, { kind, text }) => notes.push(`${kind}: ${origin}: ${text}`),
   }

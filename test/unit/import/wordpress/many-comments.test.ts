@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { openWxr, readWxr, type WxrItem } from '../../../../src/import/wordpress/wxr-source.ts'
-import { hears, importFrom } from '../../../support/import-into.ts'
+import { recordingListener, importFrom } from '../../../support/import-into.ts'
 import { wordpressExport } from '../../../support/large-blog.ts'
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
 import { freshFolder } from '../../../support/program.ts'
@@ -54,7 +54,7 @@ test('reports comment progress before the post is finished', async () => {
   const events: (number | 'done')[] = []
   await importFrom(await openWxr(file, { html: 'markdown', media: undefined }), blog, {
     listener: {
-      ...hears(),
+      ...recordingListener(),
       commented: (count) => events.push(count),
       done: () => events.push('done'),
     },

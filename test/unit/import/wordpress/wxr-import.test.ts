@@ -13,7 +13,13 @@ import { corpusPath } from '../../../support/corpus.ts'
 import { craftedZip } from '../../../support/crafted-zip.ts'
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
 import type { FormatOptions } from '../../../../src/import/source/resolve-files.ts'
-import { emptyForEach, hears, importFrom, counts, postAt } from '../../../support/import-into.ts'
+import {
+  emptyForEach,
+  recordingListener,
+  importFrom,
+  counts,
+  postAt,
+} from '../../../support/import-into.ts'
 import { openWxr } from '../../../../src/import/wordpress/wxr-source.ts'
 
 const preview = corpusPath('theme-preview.xml')
@@ -33,7 +39,7 @@ async function runImport(
 ): Promise<ImportReport> {
   notes = []
   const source = await openWxr(path, { html: 'markdown', media: undefined, ...options })
-  return importFrom(source, into, { listener: hears(notes), isDryRun })
+  return importFrom(source, into, { listener: recordingListener(notes), isDryRun })
 }
 
 const importXml = (

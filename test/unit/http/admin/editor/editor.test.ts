@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 
 import { OperationError } from '../../../../../src/kernel/errors.ts'
 import type { PostView } from '../../../../../src/store/blog/blog.ts'
-import { htmlFaults } from '../../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../../support/validate-html.ts'
 import { sentForm } from '../../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 
@@ -131,7 +131,7 @@ describe('a text without scripts', () => {
     const html = await answer.text()
     expect(html).toContain('Must not be empty.')
     expect(html).toContain('A &lt;long&gt; text &amp; more')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     expect(sentForm(html, 'id="writing"').get('body')).toBe('A <long> text & more')
   })
 
@@ -175,7 +175,7 @@ describe('words for something that is there no more are given back to whoever ty
     const html = await answer.text()
     expect([404, 410]).toContain(answer.status)
     expect(html).toContain('My text\n\nAll of\nits words.</textarea>')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
   })
 
   test('a right to a post that somebody else signs by now', async () => {
@@ -219,7 +219,7 @@ describe('what was typed and not saved', () => {
     for (const body of ['One.', 'Two.', 'Three.']) await typeIn(path, body)
     const address = path.split('?')[0]!
     const html = await show(address)
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     expect(bodyOf(html)).toBe('Three.')
     expect(html.match(/class="notice unsaved-texts"/g)).toHaveLength(1)
     const back = sentForm(html, 'id="writing"', { button: ['take', 'saved'] })
@@ -227,7 +227,7 @@ describe('what was typed and not saved', () => {
     expect(bodyOf(await show(answer.headers.get('location')!))).toBe('As published.')
     expect(bodyOf(await show(address))).toBe('As published.')
     const history = await show(`${address}/history`)
-    expect(await htmlFaults(history)).toEqual([])
+    expect(await findHtmlErrors(history)).toEqual([])
     expect(history).toContain('<ins>Three</ins>')
     const older = /draft=([0-9a-f]{64})/.exec(history)![1]!
     expect(bodyOf(await show(`${address}?draft=${older}`))).toBe('Three.')
@@ -256,7 +256,7 @@ describe('what was typed and not saved', () => {
     const path = await begin()
     await typeIn(path, 'Never saved.')
     const next = await show(await begin())
-    expect(await htmlFaults(next)).toEqual([])
+    expect(await findHtmlErrors(next)).toEqual([])
     expect(next).toContain(`href="${path.split('?')[0]!}" dir="auto">Never saved.</a>`)
     const html = await show(path.split('?')[0]!)
     const [, version = ''] = /name="drop" value="([0-9a-f]{64})"/.exec(html) ?? []

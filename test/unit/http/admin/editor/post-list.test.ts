@@ -4,7 +4,7 @@ import { unescapeHtml } from '../../../../../src/kernel/text.ts'
 import { limits } from '../../../../../src/kernel/limits.ts'
 import type { Search } from '../../../../../src/search/search.ts'
 import type { PostInput } from '../../../../../src/store/blog/blog.ts'
-import { htmlFaults } from '../../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../../support/validate-html.ts'
 import { searchThreads } from '../../../../../src/simulator/world/search-threads.ts'
 import { searchOn } from '../../../../support/open-search.ts'
 import { until } from '../../../../support/program.ts'
@@ -123,7 +123,7 @@ test('ticked posts are published, and undo makes them drafts without a date agai
     two,
   ])
   expect(done).toContain('2 posts published.')
-  expect(await htmlFaults(done)).toEqual([])
+  expect(await findHtmlErrors(done)).toEqual([])
   expect((await app.get('/posts/two')).status).toBe(200)
   expect(await stored(other)).toMatchObject({ status: 'draft' })
   await app.blog.posts.save(one, { body: 'Since.' }, { ifMatch: '*', mode: 'change', by: 'ed' })

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { previewLink, previewLinkDays } from '../../../../../src/http/pages/preview-link.ts'
 import { OperationError } from '../../../../../src/kernel/errors.ts'
 import type { PostView } from '../../../../../src/store/blog/blog.ts'
-import { htmlFaults } from '../../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 
 const dayMs = 86_400_000
@@ -46,7 +46,7 @@ describe('the preview of what is in the form', () => {
     expect(html).toContain('Previewing does not save them')
     expect(html).toContain('<h1 class="title p-name" dir="auto">New</h1>')
     expect(answer.headers.get('cache-control')).toBe('private, no-store')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
   })
 
   test('tells a script in a problem what is wrong, and gives it no page', async () => {
@@ -74,7 +74,7 @@ describe('a link to a text that is not published', () => {
     expect(html).toContain('<meta name="robots" content="noindex">')
     expect(answer.headers.get('cache-control')).toBe('private, no-store')
     expect(answer.headers.get('referrer-policy')).toBe('no-referrer')
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
   })
 
   test('ends by itself', async () => {

@@ -3,14 +3,14 @@ import { expect, test } from 'vitest'
 import { blogOn } from '../../../../support/open-blog.ts'
 import { partitionedBlogs } from '../../../../support/partitioned-blogs.ts'
 import { sentForm } from '../../../../support/sent-form.ts'
-import { serverOf, writerAt } from '../../../../support/writers.ts'
+import { createBlogServer, writerAt } from '../../../../support/writers.ts'
 
 /** Ana opens her post on side A. Side B has the accounts, but no replica of the post. */
 async function setUp(role: 'author' | 'editor') {
   const sides = await partitionedBlogs(0)
   const a = await blogOn(sides.a.store)
-  const ana = await writerAt(serverOf(a), a, 'ana', role)
-  const ben = await writerAt(serverOf(a), a, 'ben', 'author')
+  const ana = await writerAt(createBlogServer(a), a, 'ana', role)
+  const ben = await writerAt(createBlogServer(a), a, 'ben', 'author')
   await sides.heal()
   const b = await blogOn(sides.b.store, { isSingleNode: false })
   await b.settings()
@@ -19,7 +19,14 @@ async function setUp(role: 'author' | 'editor') {
   const path = `/admin/posts/${post.id}`
   const form = sentForm(await (await ana.get(path)).text(), 'id="writing"')
   form.set('body', 'Typed in a partition')
-  return { sides, id: post.id, path, form, ana: ana.at(serverOf(b)), ben: ben.at(serverOf(b)) }
+  return {
+    sides,
+    id: post.id,
+    path,
+    form,
+    ana: ana.at(createBlogServer(b)),
+    ben: ben.at(createBlogServer(b)),
+  }
 }
 
 test.each(['author', 'editor'] as const)(

@@ -2,11 +2,16 @@ import { beforeEach, describe, expect, test } from 'vitest'
 
 import type { Blog, PostInput, PostView } from '../../../../../src/store/blog/blog.ts'
 import type { Fetched } from '../../../../../src/riak/riak-kv.ts'
-import { htmlFaults } from '../../../../support/html-faults.ts'
+import { findHtmlErrors } from '../../../../support/validate-html.ts'
 import { interceptRiak } from '../../../../support/intercept-riak.ts'
 import { blogOn, memoryRiak } from '../../../../support/open-blog.ts'
 import { sentForm } from '../../../../support/sent-form.ts'
-import { openText, plainText, serverOf, writerAt } from '../../../../support/writers.ts'
+import {
+  openEditorSession,
+  plainText,
+  createBlogServer,
+  writerAt,
+} from '../../../../support/writers.ts'
 import type { Writer } from '../../../../support/writers.ts'
 
 let blog: Blog
@@ -15,7 +20,7 @@ let ben: Writer
 let author: Writer
 beforeEach(async () => {
   blog = await blogOn(memoryRiak())
-  const server = serverOf(blog)
+  const server = createBlogServer(blog)
   ana = await writerAt(server, blog, 'ana')
   ben = await writerAt(server, blog, 'ben')
   author = await writerAt(server, blog, 'cleo', 'author')
@@ -42,7 +47,7 @@ async function page(writer: Writer, at: string): Promise<string> {
   const answer = await writer.get(at)
   expect(answer.status).toBe(200)
   const html = await answer.text()
-  expect(await htmlFaults(html)).toEqual([])
+  expect(await findHtmlErrors(html)).toEqual([])
   return html
 }
 
@@ -91,7 +96,7 @@ describe('open conflicts', () => {
     })
     expect(answer.status).toBe(200)
     const html = await answer.text()
-    expect(await htmlFaults(html)).toEqual([])
+    expect(await findHtmlErrors(html)).toEqual([])
     expect(html).toContain('The sky is &lt;everything&gt;.')
     expect((await blog.posts.read(post.id))?.body).toContain('dark grey')
   })
@@ -125,7 +130,7 @@ describe('open conflicts', () => {
     expect(plainText(await page(ana, '/admin'))).not.toContain('Conflicts')
     const post = await apart(await created(), ...skies)
     await blog.settle()
-    const server = serverOf(blog)
+    const server = createBlogServer(blog)
     expect(plainText(await page(ana.at(server), '/admin'))).toContain('Conflicts 1')
     expect(plainText(await page(author.at(server), '/admin'))).not.toContain('Conflicts')
     const list = await ana.get('/admin/conflicts')
@@ -165,7 +170,7 @@ describe('the history', () => {
 
   test('and the save itself tell whoever asked for an address that was taken', async () => {
     await created({ slug: 'sky', status: 'published' })
-    const second = await openText(ana, (await created({ title: 'Clouds' })).id)
+    const second = await openEditorSession(ana, (await created({ title: 'Clouds' })).id)
     second.type('slug', () => 'Sky')
     expect(await second.press('keep')).toContain(
       'Another post already uses the slug “sky”, so yours was changed to “sky-2”.',
@@ -233,14 +238,16 @@ test('who saved on one server and looks at another that is late finds what was s
   const old = new Map<string, Fetched>()
   const late = interceptRiak(riak, { lateGet: ({ type }) => old.get(type) })
   const [here, there] = [await blogOn(riak), await blogOn(late)]
-  const dora = await writerAt(serverOf(here), here, 'dora')
+  const dora = await writerAt(createBlogServer(here), here, 'dora')
   const { post } = await here.posts.create({ title: 'Spoilt' }, { by: 'dora' })
   const on = { ifMatch: [post.revision], mode: 'change', by: 'dora' } as const
   const { revision } = (await here.posts.save(post.id, { title: 'Worse' }, on))!.post
   const at = { type: 'posts', bucket: 'blog', key: post.id }
   old.set(at.type, (await riak.get(at))!)
   await dora.post(path(post, 'history'), { was: revision, restore: post.revision })
-  const html = plainText(await (await dora.at(serverOf(there)).get(path(post, 'history'))).text())
+  const html = plainText(
+    await (await dora.at(createBlogServer(there)).get(path(post, 'history'))).text(),
+  )
   expect(html).toContain('History of “Spoilt”')
   expect(html).toContain('Your changes are saved and still syncing')
 })

@@ -7,7 +7,13 @@ import { beforeEach, describe, expect, test } from 'vitest'
 
 import type { Blog, PostView } from '../../../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../../../support/open-blog.ts'
-import { bringAll, openText, plainText, serverOf, writerAt } from '../../../../support/writers.ts'
+import {
+  replicateAll,
+  openEditorSession,
+  plainText,
+  createBlogServer,
+  writerAt,
+} from '../../../../support/writers.ts'
 import type { Server, Writer } from '../../../../support/writers.ts'
 
 let blogs: readonly [Blog, Blog]
@@ -18,7 +24,7 @@ let ben: Writer
 beforeEach(async () => {
   const riak = memoryRiak()
   blogs = [await blogOn(riak), await blogOn(riak)]
-  servers = [serverOf(blogs[0]), serverOf(blogs[1])]
+  servers = [createBlogServer(blogs[0]), createBlogServer(blogs[1])]
   ana = await writerAt(servers[0], blogs[0], 'ana')
   ben = await writerAt(servers[1], blogs[1], 'ben')
 })
@@ -40,7 +46,7 @@ test('TryGhost/Ghost#4769: six people write in one text, and no save takes away 
     ),
   )
   const writers = [ana, ben, ...others]
-  const texts = await Promise.all(writers.map((writer) => openText(writer, post.id)))
+  const texts = await Promise.all(writers.map((writer) => openEditorSession(writer, post.id)))
   let said = ''
   for (const [at, text] of texts.entries()) {
     text.type('body', (body) =>
@@ -58,7 +64,10 @@ test('TryGhost/Ghost#4769: six people write in one text, and no save takes away 
 describe('TryGhost/Ghost#8328 and #8898: a save on an old text', () => {
   test('is merged, and says so', async () => {
     const post = await published()
-    const [hers, his] = await Promise.all([openText(ana, post.id), openText(ben, post.id)])
+    const [hers, his] = await Promise.all([
+      openEditorSession(ana, post.id),
+      openEditorSession(ben, post.id),
+    ])
     hers.type('body', (body) => body.replace('One.', 'First.'))
     his.type('title', () => 'All together')
     await hers.press('keep')
@@ -88,7 +97,10 @@ describe('TryGhost/Ghost#8328 and #8898: a save on an old text', () => {
 
 test('TryGhost/Ghost#30514: whoever meets a conflict has nothing to copy away first', async () => {
   const post = await published()
-  const [hers, his] = await Promise.all([openText(ana, post.id), openText(ben, post.id)])
+  const [hers, his] = await Promise.all([
+    openEditorSession(ana, post.id),
+    openEditorSession(ben, post.id),
+  ])
   hers.type('body', (body) => body.replace('One.', 'Her long and careful beginning.'))
   his.type('body', (body) => body.replace('One.', 'His.'))
   await hers.press('keep')
@@ -100,9 +112,9 @@ test('TryGhost/Ghost#30514: whoever meets a conflict has nothing to copy away fi
 
 test('WordPress/gutenberg#16854: nobody takes a text over, so nobody’s words come too late', async () => {
   const post = await published()
-  const first = await openText(ana, post.id)
+  const first = await openEditorSession(ana, post.id)
   first.type('body', (body) => `${body}\n\nWritten before he came.`)
-  const second = await openText(ben, post.id)
+  const second = await openEditorSession(ben, post.id)
   second.type('body', (body) => body.replace('One.', 'Written while she wrote.'))
   await second.press('keep')
   await first.press('keep')
@@ -113,9 +125,9 @@ test('WordPress/gutenberg#16854: nobody takes a text over, so nobody’s words c
 
 test('linuxfoundation/lfevents#962: an editor left open for days puts nothing old over what is new', async () => {
   const post = await published()
-  const forgotten = await openText(ana, post.id)
+  const forgotten = await openEditorSession(ana, post.id)
   for (const each of paragraphs.slice(0, 3)) {
-    const text = await openText(ben, post.id)
+    const text = await openEditorSession(ben, post.id)
     text.type('body', (body) => body.replace(each, `${each} Corrected.`))
     await text.press('keep')
   }
@@ -133,7 +145,10 @@ test('decaporg/decap-cms#1500: two who publish at the same moment both find thei
     { title: 'Entry', body: paragraphs.join('\n\n') },
     { by: 'ana' },
   )
-  const [hers, his] = await Promise.all([openText(ana, post.id), openText(ben, post.id)])
+  const [hers, his] = await Promise.all([
+    openEditorSession(ana, post.id),
+    openEditorSession(ben, post.id),
+  ])
   hers.type('body', (body) => body.replace('Two.', 'Two, by her.'))
   his.type('body', (body) => body.replace('Five.', 'Five, by him.'))
   await Promise.all([hers.press('publish'), his.press('publish')])
@@ -165,23 +180,23 @@ test('TryGhost/Ghost#10691: a program need not guess what to send with a change'
 describe('two halves of a cluster that cannot see each other', () => {
   test('take both sides’ writing, and neither finds less than all of it afterwards', async () => {
     const apart = [await blogOn(memoryRiak()), await blogOn(memoryRiak())] as const
-    const dora = await writerAt(serverOf(apart[0]), apart[0], 'dora')
-    const emil = await writerAt(serverOf(apart[1]), apart[1], 'emil')
+    const dora = await writerAt(createBlogServer(apart[0]), apart[0], 'dora')
+    const emil = await writerAt(createBlogServer(apart[1]), apart[1], 'emil')
     const input = { title: 'Together', body: paragraphs.join('\n\n'), status: 'published' } as const
     const { post } = await apart[0].posts.create(input, { by: 'dora' })
-    await bringAll(apart[0], apart[1])
+    await replicateAll(apart[0], apart[1])
 
-    const hers = await openText(dora, post.id)
+    const hers = await openEditorSession(dora, post.id)
     hers.type('body', (body) => body.replace('One.', 'One, she says.').replace('Six.', 'Seven.'))
     await hers.press('keep')
-    const his = await openText(emil, post.id)
+    const his = await openEditorSession(emil, post.id)
     his.type('body', (body) => body.replace('Three.', 'Three, he says.').replace('Six.', 'Eight.'))
     await his.press('keep')
-    const gone = await openText(emil, post.id)
+    const gone = await openEditorSession(emil, post.id)
     await gone.press('delete')
 
-    await bringAll(apart[0], apart[1])
-    await bringAll(apart[1], apart[0])
+    await replicateAll(apart[0], apart[1])
+    await replicateAll(apart[1], apart[0])
     const [one, two] = await Promise.all(apart.map((blog) => blog.posts.read(post.id)))
     expect(one?.revision).toBe(two?.revision)
     expect(one?.body).toBe('One, she says.\n\nTwo.\n\nThree, he says.\n\nFour.\n\nFive.\n\nEight.')

@@ -11,7 +11,7 @@ const stackMember = /(?<="stack":")/
  * Returns the comparable part of two responses. Errors lose their whitespace and are truncated at Riak's stack trace or
  * JSON parser state. The `stack` field is omitted.
  */
-export function comparedWords(
+export function normaliseResponses(
   theirs: unknown,
   ours: unknown,
 ): { readonly theirs: unknown; readonly ours: unknown } {
@@ -24,13 +24,13 @@ export function comparedWords(
     const end = Math.min(...ends)
     return { theirs: their!.slice(0, end), ours: our!.slice(0, end) }
   }
-  const isObject = (each: unknown): each is Readonly<Record<string, unknown>> =>
-    typeof each === 'object' && each !== null && !Array.isArray(each)
+  const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+    typeof value === 'object' && value !== null && !Array.isArray(value)
   if (!isObject(theirs) || !isObject(ours)) return { theirs, ours }
   const names = [...new Set([...Object.keys(theirs), ...Object.keys(ours)])]
   const pairs = names
     .filter((name) => name !== 'stack')
-    .map((name) => [name, comparedWords(theirs[name], ours[name])] as const)
+    .map((name) => [name, normaliseResponses(theirs[name], ours[name])] as const)
   return {
     theirs: Object.fromEntries(pairs.map(([name, pair]) => [name, pair.theirs])),
     ours: Object.fromEntries(pairs.map(([name, pair]) => [name, pair.ours])),

@@ -34,7 +34,7 @@ export interface AkismetCall {
   readonly userAgent: string
 }
 
-export interface AkismetStandIn {
+export interface MockAkismet {
   /** For AKISMET_URL. */
   readonly url: string
   readonly port: number
@@ -42,8 +42,8 @@ export interface AkismetStandIn {
   readonly calls: readonly AkismetCall[]
   behave(as: Behaviour): void
   /** Sets a fixed response for all calls. Pass undefined to restore the default behaviour. */
-  say(
-    words:
+  respondWith(
+    response:
       | { readonly body: string; readonly headers?: Readonly<Record<string, string>> }
       | undefined,
   ): void
@@ -62,15 +62,15 @@ export const spamMail = 'akismet-guaranteed-spam@example.com'
 export const discardWord = 'discard-me-test'
 
 /** @param port - 0 picks a free port. Pass the previous port to simulate a restart. */
-export async function startAkismet(port = 0): Promise<AkismetStandIn> {
+export async function startAkismet(port = 0): Promise<MockAkismet> {
   const calls: AkismetCall[] = []
   const sockets = new Set<Socket>()
   const held = new Set<() => void>()
   let behaviour: Behaviour = 'well'
-  let script: Parameters<AkismetStandIn['say']>[0]
+  let fixedResponse: Parameters<MockAkismet['respondWith']>[0]
 
   const answer = (call: AkismetCall, response: ServerResponse): void => {
-    const { body, headers } = script ?? wordsFor(call)
+    const { body, headers } = fixedResponse ?? buildResponse(call)
     response.writeHead(200, { 'content-type': 'text/plain; charset=utf-8', ...headers }).end(body)
   }
 
@@ -81,7 +81,7 @@ export async function startAkismet(port = 0): Promise<AkismetStandIn> {
       const call = { name, fields, userAgent: request.headers['user-agent'] ?? '' }
       calls.push(call)
       if (behaviour === 'well') answer(call, response)
-      else misbehave(behaviour, { call, response, answer, held })
+      else injectFault(behaviour, { call, response, answer, held })
     })
   })
   server.on('connection', (socket) => {
@@ -97,8 +97,8 @@ export async function startAkismet(port = 0): Promise<AkismetStandIn> {
     behave(as) {
       behaviour = as
     },
-    say(words) {
-      script = words
+    respondWith(response) {
+      fixedResponse = response
     },
     release() {
       for (const go of held) go()
@@ -114,7 +114,7 @@ export async function startAkismet(port = 0): Promise<AkismetStandIn> {
   }
 }
 
-function wordsFor({ name, fields }: AkismetCall): {
+function buildResponse({ name, fields }: AkismetCall): {
   readonly body: string
   readonly headers: Readonly<Record<string, string>>
 } {
@@ -142,14 +142,14 @@ function wordsFor({ name, fields }: AkismetCall): {
   }
 }
 
-interface Misbehaving {
+interface FaultContext {
   readonly call: AkismetCall
   readonly response: ServerResponse
   readonly answer: (call: AkismetCall, response: ServerResponse) => void
   readonly held: Set<() => void>
 }
 
-function misbehave(how: Exclude<Behaviour, 'well'>, at: Misbehaving): void {
+function injectFault(how: Exclude<Behaviour, 'well'>, at: FaultContext): void {
   const { call, response, answer, held } = at
   switch (how) {
     case 'hangs':

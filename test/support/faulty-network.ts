@@ -8,7 +8,7 @@
 import { createServer, type AddressInfo, type Socket } from 'node:net'
 import type { Connection, Network } from '../../src/kernel/ports.ts'
 
-export interface UnrulyNetwork extends Network {
+export interface FaultyNetwork extends Network {
   /** Stops all data on existing and new connections until `thaw`. */
   freeze(): void
   /** Delivers buffered data in order, so delayed requests are still executed. */
@@ -22,25 +22,25 @@ export interface UnrulyNetwork extends Network {
 
 /** One direction of a connection. It delivers chunks in order, subject to the current faults. */
 class Lane {
-  readonly #world: World
+  readonly #faults: FaultState
   readonly #deliver: (piece: Uint8Array) => void
-  readonly #held: { readonly piece: Uint8Array; readonly dueMs: number }[] = []
+  readonly #queue: { readonly piece: Uint8Array; readonly dueMs: number }[] = []
   #timer: ReturnType<typeof setTimeout> | undefined
 
-  constructor(world: World, deliver: (piece: Uint8Array) => void) {
-    this.#world = world
+  constructor(faults: FaultState, deliver: (piece: Uint8Array) => void) {
+    this.#faults = faults
     this.#deliver = deliver
   }
 
   /** @returns false if the chunk was queued. */
   push(piece: Uint8Array): boolean {
-    const { isFrozen, delayMs } = this.#world
-    if (this.#held.length === 0 && !isFrozen && delayMs === 0) {
+    const { isFrozen, delayMs } = this.#faults
+    if (this.#queue.length === 0 && !isFrozen && delayMs === 0) {
       this.#deliver(piece)
       return true
     }
-    const last = this.#held.at(-1)?.dueMs ?? 0
-    this.#held.push({ piece, dueMs: Math.max(last, performance.now() + delayMs) })
+    const last = this.#queue.at(-1)?.dueMs ?? 0
+    this.#queue.push({ piece, dueMs: Math.max(last, performance.now() + delayMs) })
     this.flow()
     return false
   }
@@ -48,25 +48,25 @@ class Lane {
   flow(): void {
     clearTimeout(this.#timer)
     this.#timer = undefined
-    for (let next = this.#held[0]; next !== undefined; next = this.#held[0]) {
-      if (this.#world.isFrozen) return
+    for (let next = this.#queue[0]; next !== undefined; next = this.#queue[0]) {
+      if (this.#faults.isFrozen) return
       const waitMs = next.dueMs - performance.now()
       if (waitMs > 0) {
         this.#timer = setTimeout(() => this.flow(), waitMs)
         return
       }
-      this.#held.shift()
+      this.#queue.shift()
       this.#deliver(next.piece)
     }
   }
 
   close(): void {
     clearTimeout(this.#timer)
-    this.#held.length = 0
+    this.#queue.length = 0
   }
 }
 
-interface World {
+interface FaultState {
   isFrozen: boolean
   delayMs: number
 }
@@ -76,11 +76,11 @@ interface Line {
   readonly lanes: readonly Lane[]
 }
 
-function connectionOf(socket: Socket, world: World): { connection: Connection; line: Line } {
+function wrapSocket(socket: Socket, faults: FaultState): { connection: Connection; line: Line } {
   let receive: (piece: Uint8Array) => void = () => undefined
   let closed = (): void => undefined
-  const inward = new Lane(world, (piece) => receive(piece))
-  const outward = new Lane(world, (piece) => {
+  const inward = new Lane(faults, (piece) => receive(piece))
+  const outward = new Lane(faults, (piece) => {
     if (!socket.destroyed) socket.write(piece)
   })
   socket.setNoDelay(true)
@@ -92,8 +92,8 @@ function connectionOf(socket: Socket, world: World): { connection: Connection; l
   })
   const connection: Connection = {
     remote: `${socket.remoteAddress ?? 'unknown'}:${socket.remotePort ?? 0}`,
-    onData: (taken) => {
-      receive = taken
+    onData: (handler) => {
+      receive = handler
       socket.on('data', (piece) => {
         inward.push(piece)
       })
@@ -124,8 +124,8 @@ function connectionOf(socket: Socket, world: World): { connection: Connection; l
   return { connection, line: { socket, lanes: [inward, outward] } }
 }
 
-export function unrulyNetwork(): UnrulyNetwork {
-  const world: World = { isFrozen: false, delayMs: 0 }
+export function faultyNetwork(): FaultyNetwork {
+  const faults: FaultState = { isFrozen: false, delayMs: 0 }
   const lines = new Set<Line>()
   const flow = (): void => {
     for (const { lanes } of lines) for (const lane of lanes) lane.flow()
@@ -134,7 +134,7 @@ export function unrulyNetwork(): UnrulyNetwork {
     listen: ({ host, port }, accept) =>
       new Promise((resolve, reject) => {
         const server = createServer((socket) => {
-          const { connection, line } = connectionOf(socket, world)
+          const { connection, line } = wrapSocket(socket, faults)
           lines.add(line)
           socket.on('close', () => lines.delete(line))
           accept(connection)
@@ -151,14 +151,14 @@ export function unrulyNetwork(): UnrulyNetwork {
         })
       }),
     freeze: () => {
-      world.isFrozen = true
+      faults.isFrozen = true
     },
     thaw: () => {
-      world.isFrozen = false
+      faults.isFrozen = false
       flow()
     },
     delay: (ms) => {
-      world.delayMs = ms
+      faults.delayMs = ms
     },
     resetAll: () => {
       for (const { socket } of lines) socket.resetAndDestroy()

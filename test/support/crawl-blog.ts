@@ -10,9 +10,9 @@ import { realClock } from './real-clock.ts'
 
 const origin = 'https://blog.example'
 /** Long enough to index 1,000 posts in the test thread on a busy machine. */
-const wholeMsMax = 200_000
+const indexTimeoutMs = 200_000
 
-const entrances = [
+const startPaths = [
   '/',
   '/about',
   '/archive',
@@ -33,7 +33,7 @@ const entrances = [
  * @param options.paths - unlinked paths to include, such as redirects and deleted posts.
  * @returns the status, location and body of each path, sorted by path.
  */
-export async function everyPage(
+export async function crawlBlog(
   blog: Blog,
   options: {
     readonly clock?: Clock
@@ -45,26 +45,26 @@ export async function everyPage(
   const log = recordingLog()
   const search = searchOn(blog, { log })
   search.start()
-  await until('the search index is complete', wholeMsMax, () => search.state().isWhole)
+  await until('the search index is complete', indexTimeoutMs, () => search.state().isWhole)
   const config = { publicUrl: origin, trustProxy: 0, secret: 'a secret of tests' }
   const app = createApp({ blog, clock, log, config, search })
   const questions = (options.questions ?? []).map((q) => `/search?q=${encodeURIComponent(q)}`)
-  const found = new Map<string, string>()
-  const waiting = [...entrances, ...questions, ...(options.paths ?? [])]
+  const pages = new Map<string, string>()
+  const queue = [...startPaths, ...questions, ...(options.paths ?? [])]
   try {
-    for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
-      if (found.has(path)) continue
-      const answer = await app.request(path)
-      const body = await answer.text()
+    for (let path = queue.pop(); path !== undefined; path = queue.pop()) {
+      if (pages.has(path)) continue
+      const response = await app.request(path)
+      const body = await response.text()
       // The comment form contains its render time.
       const page = body.replace(/name="stamp" value="[^"]*"/g, '')
-      found.set(path, `${answer.status} ${answer.headers.get('location') ?? ''}\n${page}`)
-      waiting.push(...linksOf(body).filter((link) => !found.has(link)))
+      pages.set(path, `${response.status} ${response.headers.get('location') ?? ''}\n${page}`)
+      queue.push(...extractLinks(body).filter((link) => !pages.has(link)))
     }
   } finally {
     await search.stop()
   }
-  return new Map([...found].sort(([a], [b]) => (a < b ? -1 : 1)))
+  return new Map([...pages].sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 
 /** Removes Micropub and IndieAuth discovery links, which require authentication. */
@@ -73,14 +73,14 @@ export function withoutEndpoints(body: string): string {
 }
 
 /** Returns the paths and queries of internal links, excluding forms and admin pages. */
-export function linksOf(page: string): readonly string[] {
+export function extractLinks(page: string): readonly string[] {
   const body = withoutEndpoints(page)
   const quoted = [...body.matchAll(/(?:href|src|content)="([^"\s]+)"/g)].map(([, link]) => link!)
   const listed = [...body.matchAll(/<(?:loc|link)>([^<\s]+)</g)].map(([, link]) => link!)
   return [...quoted, ...listed].flatMap((link) => {
     const plain = link.replaceAll('&amp;', '&').replace(/#.*$/s, '')
     const path = plain.startsWith(origin) ? plain.slice(origin.length) || '/' : plain
-    const isOurs = path.startsWith('/') && !path.startsWith('//') && !path.startsWith('/admin')
-    return isOurs ? [path] : []
+    const isInternal = path.startsWith('/') && !path.startsWith('//') && !path.startsWith('/admin')
+    return isInternal ? [path] : []
   })
 }

@@ -14,7 +14,7 @@ const bytes = '1G'
 const shutDown =
   'open(my $f, "<", $ARGV[0]) or die $!; my $how = pack("L", 2); ioctl($f, 0x8004587d, $how) or die $!'
 
-export class CutDisk {
+export class PowerLossDisk {
   readonly folder: string
   readonly #image: string
 
@@ -52,10 +52,10 @@ export class CutDisk {
  * @param folder - used for a trial mount. @returns why this machine cannot simulate a power failure, or undefined if it
  *   can.
  */
-export function whyNoCutDisk(folder: string): string | undefined {
+export function powerLossSkipReason(folder: string): string | undefined {
   if (process.getuid?.() !== 0) return 'mounting a file system requires root'
   try {
-    const disk = new CutDisk(folder)
+    const disk = new PowerLossDisk(folder)
     disk.cutPower()
     disk.close()
     return undefined

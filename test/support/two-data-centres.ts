@@ -23,7 +23,7 @@ export interface TwoCentres {
    * @param shouldSend - return false to drop an object, which a later full sync delivers.
    * @returns the number of objects that changed.
    */
-  replicate(mayGo?: (type: string, key: string) => boolean): Promise<number>
+  replicate(shouldSend?: (type: string, key: string) => boolean): Promise<number>
 }
 
 export async function openTwoCentres(): Promise<TwoCentres> {
@@ -32,29 +32,30 @@ export async function openTwoCentres(): Promise<TwoCentres> {
   const south = await openPbCluster(1, 'south@127.0.0.1')
   onTestFinished(south.close)
   return {
-    norths: clientOf(north),
-    souths: clientOf(south),
-    async replicate(mayGo = () => true) {
-      const [ofNorth, ofSouth] = [await objectsOf(north), await objectsOf(south)]
+    norths: firstClient(north),
+    souths: firstClient(south),
+    async replicate(shouldSend = () => true) {
+      const [northObjects, southObjects] = [await readObjects(north), await readObjects(south)]
       return (
-        (await push(ofNorth, south, ofSouth, mayGo)) + (await push(ofSouth, north, ofNorth, mayGo))
+        (await push(northObjects, south, southObjects, shouldSend)) +
+        (await push(southObjects, north, northObjects, shouldSend))
       )
     },
   }
 }
 
-function clientOf({ clients: [client] }: Cluster): RiakKv {
+function firstClient({ clients: [client] }: Cluster): RiakKv {
   if (client === undefined) throw new Error('expected one client')
   return client
 }
 
-interface Held {
+interface StoredObject {
   readonly at: Bkey
   readonly object: RiakObject
 }
 
-async function objectsOf({ node, disk }: Cluster): Promise<ReadonlyMap<string, Held>> {
-  const found = new Map<string, Held>()
+async function readObjects({ node, disk }: Cluster): Promise<ReadonlyMap<string, StoredObject>> {
+  const found = new Map<string, StoredObject>()
   for (let partition = 0; partition < node.ring().size; partition++) {
     for await (const [diskKey, bytes] of disk.scan(partitionRange('o', partition))) {
       const reader = new KeyReader(diskKey)
@@ -67,16 +68,16 @@ async function objectsOf({ node, disk }: Cluster): Promise<ReadonlyMap<string, H
 }
 
 async function push(
-  from: ReadonlyMap<string, Held>,
+  from: ReadonlyMap<string, StoredObject>,
   to: Cluster,
-  there: ReadonlyMap<string, Held>,
-  mayGo: (type: string, key: string) => boolean,
+  targetObjects: ReadonlyMap<string, StoredObject>,
+  shouldSend: (type: string, key: string) => boolean,
 ): Promise<number> {
   let pushed = 0
   for (const [name, { at, object }] of from) {
-    const held = there.get(name)?.object
-    if (held !== undefined && equalObjects(held, object)) continue
-    if (!mayGo(Buffer.from(at.type).toString(), Buffer.from(at.key).toString())) continue
+    const existing = targetObjects.get(name)?.object
+    if (existing !== undefined && equalObjects(existing, object)) continue
+    if (!shouldSend(Buffer.from(at.type).toString(), Buffer.from(at.key).toString())) continue
     await to.node.restore(at, object)
     pushed++
   }

@@ -9,19 +9,19 @@ export interface Operation extends OperationDocument {
   readonly path: string
 }
 
-export interface ApiJudge {
+export interface ApiValidator {
   readonly operations: ReadonlyMap<string, Operation>
   /** @returns the validation errors for a response. */
-  judge(operationId: string, answer: Response, body: unknown): readonly string[]
+  validateResponse(operationId: string, response: Response, body: unknown): readonly string[]
   /** @returns the validation errors for a request body. */
-  judgeSent(operationId: string, body: unknown): readonly string[]
+  validateRequest(operationId: string, body: unknown): readonly string[]
 }
 
-export function judgeOf(document: ApiDocument): ApiJudge {
+export function createApiValidator(document: ApiDocument): ApiValidator {
   // Requests may have extra fields, so that a client can send back what it read.
   const schemas = {
     sent: document.components.schemas,
-    answered: exact(document.components.schemas),
+    answered: forbidExtraFields(document.components.schemas),
   }
   const operations = new Map<string, Operation>()
   for (const [path, methods] of Object.entries(document.paths)) {
@@ -32,49 +32,51 @@ export function judgeOf(document: ApiDocument): ApiJudge {
     }
   }
 
-  const judges: Record<string, z.ZodType> = {}
-  const faultsOf = (
+  const validators: Record<string, z.ZodType> = {}
+  const findErrors = (
     from: 'sent' | 'answered',
     schema: object,
     value: unknown,
   ): readonly string[] => {
     const { $ref = '' } = schema as { readonly $ref?: string }
-    const whole = { $ref, $defs: schemas[from] }
-    const json = JSON.stringify(whole).replaceAll('#/components/schemas/', '#/$defs/')
-    const known = (judges[from + $ref] ??= z.fromJSONSchema(JSON.parse(json) as JsonSchema))
-    const { error } = known.safeParse(value)
+    const rootSchema = { $ref, $defs: schemas[from] }
+    const json = JSON.stringify(rootSchema).replaceAll('#/components/schemas/', '#/$defs/')
+    const validator = (validators[from + $ref] ??= z.fromJSONSchema(JSON.parse(json) as JsonSchema))
+    const { error } = validator.safeParse(value)
     return error === undefined ? [] : [`${$ref}: ${error.message}`]
   }
 
   return {
     operations,
-    judge(operationId, answer, body) {
-      const described = operations.get(operationId)?.responses[String(answer.status)]
-      if (described === undefined) return [`${operationId} describes no ${answer.status}`]
-      const faults = Object.keys(described.headers ?? {})
-        .filter((name) => !answer.headers.has(name))
-        .map((name) => `${operationId} ${answer.status} lacks ${name}`)
+    validateResponse(operationId, response, body) {
+      const described = operations.get(operationId)?.responses[String(response.status)]
+      if (described === undefined) return [`${operationId} describes no ${response.status}`]
+      const errors = Object.keys(described.headers ?? {})
+        .filter((name) => !response.headers.has(name))
+        .map((name) => `${operationId} ${response.status} lacks ${name}`)
       const [content] = Object.entries(described.content ?? {})
       if (content === undefined)
-        return body === '' ? faults : [...faults, 'undocumented response body']
+        return body === '' ? errors : [...errors, 'undocumented response body']
       const [type, { schema }] = content
-      const isType = answer.headers.get('content-type') === type
-      return [...faults, ...(isType ? [] : [`no ${type}`]), ...faultsOf('answered', schema, body)]
+      const isType = response.headers.get('content-type') === type
+      return [...errors, ...(isType ? [] : [`no ${type}`]), ...findErrors('answered', schema, body)]
     },
-    judgeSent(operationId, body) {
+    validateRequest(operationId, body) {
       const content = operations.get(operationId)?.requestBody?.content['application/json']
       return content === undefined
         ? ['the operation does not accept JSON']
-        : faultsOf('sent', content.schema, body)
+        : findErrors('sent', content.schema, body)
     },
   }
 }
 
 /** Clients must tolerate new fields, but tests must detect undocumented ones. */
-function exact(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(exact)
+function forbidExtraFields(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(forbidExtraFields)
   if (typeof value !== 'object' || value === null) return value
-  const copy = Object.fromEntries(Object.entries(value).map(([key, each]) => [key, exact(each)]))
+  const copy = Object.fromEntries(
+    Object.entries(value).map(([key, each]) => [key, forbidExtraFields(each)]),
+  )
   const isObject = copy['type'] === 'object' && 'properties' in copy
   return isObject ? { ...copy, additionalProperties: false } : copy
 }

@@ -8,17 +8,17 @@ import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { fakeClock, type FakeClock } from './fake-clock.ts'
 import { memoryNetwork } from './memory-network.ts'
 
-export interface PeerWorld {
+export interface PeerFixture {
   readonly clock: FakeClock
   /** Opens a peer that closes when the test ends. @param port - 0 picks a free port. */
   open(self: string, port?: number): Promise<Peers>
   /** Advances the clock in 10 ms steps until the condition holds. */
-  until(holds: () => boolean): Promise<void>
+  until(condition: () => boolean): Promise<void>
 }
 
-const quiet: Log = { write: () => undefined }
+const silentLog: Log = { write: () => undefined }
 
-export function peerWorld(): PeerWorld {
+export function createPeerFixture(): PeerFixture {
   const clock = fakeClock()
   const network = memoryNetwork()
   let seed = 0
@@ -26,17 +26,24 @@ export function peerWorld(): PeerWorld {
     clock,
     open: async (self, port = 0) => {
       const random = seededRandom(++seed)
-      const options = { self, cookie: Buffer.from('secret'), network, clock, random, log: quiet }
+      const options = {
+        self,
+        cookie: Buffer.from('secret'),
+        network,
+        clock,
+        random,
+        log: silentLog,
+      }
       const at = { host: '127.0.0.1', port, timers: laboratoryTimers }
       const peers = await openPeers({ ...options, ...at })
       onTestFinished(() => peers.close())
       return peers
     },
-    until: (holds) =>
+    until: (condition) =>
       vi.waitFor(
         () => {
           clock.advance(10)
-          if (!holds()) throw new Error('not yet')
+          if (!condition()) throw new Error('not yet')
         },
         { interval: 1, timeout: 15_000 },
       ),

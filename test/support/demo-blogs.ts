@@ -3,10 +3,10 @@
 import sharp from 'sharp'
 
 import type { ThemeSettings } from '../../buckets/sites/theme.ts'
-import { fillPictureBlog } from './picture-blog.ts'
+import { fillScreenshotBlog } from './screenshot-blog.ts'
 import type { TestApp } from './test-app.ts'
 
-interface Told {
+interface DemoBlog {
   readonly title: string
   readonly tagline: string
   readonly about: string
@@ -28,7 +28,7 @@ const longer = `
 
 Next week we try it again, with less wind and better shoes.`
 
-export const fiveBlogs: Readonly<Record<string, Told>> = {
+export const demoBlogs: Readonly<Record<string, DemoBlog>> = {
   magazine: {
     title: 'The Long Table',
     tagline: 'Food, and the people who grow it',
@@ -133,12 +133,12 @@ I had meant to write to you about the roof.${longer}`,
 }
 
 /** Draws a landscape to give the pages realistic images. */
-function drawnHills([sky, sun, ...hills]: Told['colours'], turn: number): Promise<Buffer> {
+function drawHills([sky, sun, ...hills]: DemoBlog['colours'], variant: number): Promise<Buffer> {
   const [width, height] = [1600, 900]
   const shapes = hills.map((colour, at) => {
     const points = Array.from({ length: 41 }, (_, step) => {
       const wave =
-        Math.sin(step / (5 - at) + turn * 2 + at) + Math.sin(step / 2.3 + turn + at * 2) / 4
+        Math.sin(step / (5 - at) + variant * 2 + at) + Math.sin(step / 2.3 + variant + at * 2) / 4
       return `${step * 40},${Math.round(430 + at * 140 - wave * 70)}`
     })
     return `<polygon fill="${colour}" points="0,${height} ${points.join(' ')} ${width},${height}"/>`
@@ -146,34 +146,34 @@ function drawnHills([sky, sun, ...hills]: Told['colours'], turn: number): Promis
   const svg =
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}">` +
     `<rect width="100%" height="100%" fill="${sky}"/>` +
-    `<circle cx="${350 + turn * 420}" cy="${300 + turn * 30}" r="120" fill="${sun}"/>${shapes.join('')}</svg>`
+    `<circle cx="${350 + variant * 420}" cy="${300 + variant * 30}" r="120" fill="${sun}"/>${shapes.join('')}</svg>`
   return sharp(Buffer.from(svg)).jpeg({ quality: 85 }).toBuffer()
 }
 
 /** @param name - a key of `demoBlogs`. Any other name selects the blog in the README screenshots. */
-export async function fillOneOfFive({ blog, clock }: TestApp, name: string): Promise<void> {
-  const told = fiveBlogs[name]
-  if (told === undefined) return fillPictureBlog(blog, clock)
-  const { title, tagline, about, look } = told
+export async function fillDemoBlog({ blog, clock }: TestApp, name: string): Promise<void> {
+  const demo = demoBlogs[name]
+  if (demo === undefined) return fillScreenshotBlog(blog, clock)
+  const { title, tagline, about, look } = demo
   blog.site_settings = { ...blog.site_settings, title, tagline, about, look, stuff: [] }
-  for (const [at, [heading, tag, body]] of told.posts.entries()) {
-    const bytes = await drawnHills(told.colours, at)
+  for (const [at, [heading, tag, body]] of demo.posts.entries()) {
+    const bytes = await drawHills(demo.colours, at)
     const about = { bytes, name: 'hills.jpg', contentType: 'image/jpeg', by: 'vilem' }
     const { file } = await blog.media.put(about)
-    const picture = `![Hills under a low sun](/media/${file.hash}/hills.jpg)`
+    const image = `![Hills under a low sun](/media/${file.hash}/hills.jpg)`
     const [first = '', ...rest] = body.split('\n\n')
     const input = {
       title: heading,
       tags: [tag],
       status: 'published' as const,
-      body: [first, picture, ...rest].join('\n\n'),
+      body: [first, image, ...rest].join('\n\n'),
       publishedAt: `2026-11-${22 - at * 6}T08:00:00Z`,
     }
     const { post } = await blog.posts.create(input, { by: 'vilem' })
     if (at > 0) continue
     const written = { author: 'Radia', body: 'I would have *stayed at home*. Thank you for going.' }
-    const first_ = await blog.comments.add(post.id, written, { verdict: 'approved' })
-    const reply = { author: 'Tony', body: 'So would I!', parent: first_?.comment.id ?? null }
+    const parentComment = await blog.comments.add(post.id, written, { verdict: 'approved' })
+    const reply = { author: 'Tony', body: 'So would I!', parent: parentComment?.comment.id ?? null }
     await blog.comments.add(post.id, reply, { verdict: 'approved' })
   }
 }

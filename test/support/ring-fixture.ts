@@ -7,7 +7,7 @@ import { openRingManager, type RingManager } from '../../src/embedded/ring/ring-
 import { isReady, ringMembers, getMemberStatus } from '../../src/embedded/ring/ring-state.ts'
 import { seededRandom } from '../../src/simulator/world/seeded-random.ts'
 import { MemoryDisk } from '../../src/runtime/memory-disk.ts'
-import { peerWorld, type PeerWorld } from './peer-world.ts'
+import { createPeerFixture, type PeerFixture } from './peer-fixture.ts'
 import { devs } from './ring-states.ts'
 
 export interface RingNode {
@@ -17,8 +17,8 @@ export interface RingNode {
   readonly ring: RingManager
 }
 
-export class RingWorld {
-  readonly peers: PeerWorld = peerWorld()
+export class RingFixture {
+  readonly peers: PeerFixture = createPeerFixture()
   readonly nodes = new Map<string, RingNode>()
   /** Nodes that were notified of their removal from the cluster. */
   readonly removed: string[] = []
@@ -88,24 +88,26 @@ export class RingWorld {
       () =>
         nodes.every(({ ring }) => {
           const state = ring.state()
-          const isAlike = ringMembers(state).join() === names.join()
+          const hasSameMembers = ringMembers(state).join() === names.join()
           const isQuiet =
             state.transfers.length === 0 && ring.ring().owners.join() === state.owners.join()
           return (
-            isAlike && isQuiet && names.every((name) => getMemberStatus(state, name) === 'valid')
+            hasSameMembers &&
+            isQuiet &&
+            names.every((name) => getMemberStatus(state, name) === 'valid')
           )
         }) && nodes.some(({ ring }) => isReady(ring.state())),
     )
   }
 
   /** Advances the clock until the promise settles. */
-  async soon<T>(answer: Promise<T>): Promise<T> {
-    let isHere = false
-    const here = (): void => {
-      isHere = true
+  async soon<T>(promise: Promise<T>): Promise<T> {
+    let isSettled = false
+    const onSettled = (): void => {
+      isSettled = true
     }
-    answer.then(here, here)
-    await this.peers.until(() => isHere)
-    return answer
+    promise.then(onSettled, onSettled)
+    await this.peers.until(() => isSettled)
+    return promise
   }
 }

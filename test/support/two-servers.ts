@@ -7,7 +7,7 @@ import { barrier, interceptRiak, type Hooks } from './intercept-riak.ts'
 import { blogOn } from './open-blog.ts'
 
 /** Two connections to one cluster. */
-export interface StoryCluster {
+export interface ClusterConnections {
   readonly first: RiakKv
   readonly second: RiakKv
   /** See `blogOn`. Default: true. */
@@ -15,7 +15,7 @@ export interface StoryCluster {
   close(): Promise<void>
 }
 
-export interface Stage {
+export interface TwoServers {
   readonly site: string
   readonly isSingleNode: boolean
   readonly riak: RiakKv
@@ -29,28 +29,35 @@ export interface Stage {
 let sites = 0
 
 /** @param sitePrefix - the prefix of the generated site names. @returns a getter for the current test's fixture. */
-export function stageForEach(open: () => Promise<StoryCluster>, siteNames: string): () => Stage {
-  let cluster: StoryCluster
-  let stage: Stage
+export function useTwoServers(
+  open: () => Promise<ClusterConnections>,
+  sitePrefix: string,
+): () => TwoServers {
+  let cluster: ClusterConnections
+  let fixture: TwoServers
   beforeEach(async () => {
     cluster = await open()
     const hooks: Hooks = {}
     const hooksOfTwo: Hooks = {}
-    const how = { site: `${siteNames}${++sites}`, isSingleNode: cluster.isSingleNode ?? true }
-    const one = await blogOn(interceptRiak(cluster.first, hooks), how)
-    const two = await blogOn(interceptRiak(cluster.second, hooksOfTwo), how)
-    stage = { ...how, riak: cluster.first, one, two, hooks, hooksOfTwo }
+    const options = { site: `${sitePrefix}${++sites}`, isSingleNode: cluster.isSingleNode ?? true }
+    const one = await blogOn(interceptRiak(cluster.first, hooks), options)
+    const two = await blogOn(interceptRiak(cluster.second, hooksOfTwo), options)
+    fixture = { ...options, riak: cluster.first, one, two, hooks, hooksOfTwo }
   })
   afterEach(async () => {
-    await stage.one.stop()
-    await stage.two.stop()
+    await fixture.one.stop()
+    await fixture.two.stop()
     await cluster.close()
   })
-  return () => stage
+  return () => fixture
 }
 
 /** Makes two puts concurrent: each server's put of this type (and key) waits for the other's. */
-export function bothAtOnce({ hooks, hooksOfTwo }: Stage, type: string, key?: string): void {
+export function synchronisePuts(
+  { hooks, hooksOfTwo }: TwoServers,
+  type: string,
+  key?: string,
+): void {
   const meet = barrier(2)
   const hold = async (at: { readonly type: string; readonly key: string }): Promise<void> => {
     if (at.type === type && (key === undefined || at.key === key)) await meet()

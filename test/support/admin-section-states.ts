@@ -19,21 +19,21 @@ import { testPassword } from './watched-blog.ts'
 
 type Fields = Readonly<Record<string, string>>
 
-interface Room {
+interface AdminClient {
   readonly app: TestApp
   readonly headers: Record<string, string>
   /** Request headers without a session cookie. */
-  readonly strangers: Record<string, string>
-  readonly look: (path: string) => Promise<string>
+  readonly anonymousHeaders: Record<string, string>
+  readonly visit: (path: string) => Promise<string>
   readonly send: (path: string, fields: Fields | URLSearchParams) => Promise<string>
   readonly upload: (path: string, files: readonly (readonly [string, string])[]) => Promise<string>
 }
 
 /** @param language - the `Accept-Language` header. @returns each page's HTML, keyed by a description of its state. */
-export async function adminRoomStates(language: string): Promise<ReadonlyMap<string, string>> {
+export async function renderAdminSections(language: string): Promise<ReadonlyMap<string, string>> {
   const pages = new Map<string, string>()
   let last: ImportState | undefined
-  let report = wholeReport
+  let report = healthyReport
   const app = openTestApp({
     cluster: () => Promise.resolve(report),
     imports: { last: () => last, begin: () => Promise.resolve() },
@@ -42,20 +42,20 @@ export async function adminRoomStates(language: string): Promise<ReadonlyMap<str
   for (const name of ['ann', 'bob']) app.blog.addAccount(name, name === 'ann' ? 'admin' : 'author')
   const strangers = { 'accept-language': language, 'sec-fetch-site': 'same-origin' }
   const headers = { ...strangers, ...(await app.blog.signIn('ann')) }
-  const keep = async (name: string, answer: Response): Promise<string> => {
-    const next = answer.headers.get('location')?.split('#')[0]
-    const text = await (next === undefined ? answer : await app.get(next, headers)).text()
+  const recordPage = async (name: string, response: Response): Promise<string> => {
+    const next = response.headers.get('location')?.split('#')[0]
+    const text = await (next === undefined ? response : await app.get(next, headers)).text()
     pages.set(name, text)
     return text
   }
-  const room: Room = {
+  const client: AdminClient = {
     app,
     headers,
-    strangers,
-    look: async (path) => keep(path, await app.get(path, headers)),
+    anonymousHeaders: strangers,
+    visit: async (path) => recordPage(path, await app.get(path, headers)),
     send: async (path, fields) => {
       const sent = new URLSearchParams(fields)
-      return keep(
+      return recordPage(
         `${pages.size}: ${path} ${String(sent).slice(0, 99)}`,
         await app.form(path, sent, headers),
       )
@@ -64,18 +64,18 @@ export async function adminRoomStates(language: string): Promise<ReadonlyMap<str
       const body = new FormData()
       for (const [name, text] of files) body.append('file', new File([text], name))
       const request = new Request(`https://blog.example${path}`, { method: 'POST', headers, body })
-      return keep(`${path} ${JSON.stringify(files)}`, await app.fetch(request))
+      return recordPage(`${path} ${JSON.stringify(files)}`, await app.fetch(request))
     },
   }
-  await readComments(room)
-  await readPeople(room)
-  await readTokens(room)
-  await readErasing(room)
-  await readSettings(room)
-  await readFiles(room)
-  await readKinds(room)
-  await readRelations(room)
-  await room.look('/admin/cluster')
+  await readComments(client)
+  await readPeople(client)
+  await readTokens(client)
+  await readErasing(client)
+  await readSettings(client)
+  await readMedia(client)
+  await readContentTypes(client)
+  await readRelations(client)
+  await client.visit('/admin/cluster')
   report = brokenReport
   pages.set('a broken cluster', await (await app.get('/admin/cluster', headers)).text())
   for (const state of importStates) {
@@ -83,12 +83,12 @@ export async function adminRoomStates(language: string): Promise<ReadonlyMap<str
     const page = await (await app.get('/admin/import', headers)).text()
     pages.set(`import: ${JSON.stringify(state)}`, page)
   }
-  await room.upload('/admin/import', [['', '']])
+  await client.upload('/admin/import', [['', '']])
   await readLibrary(pages, strangers)
   return pages
 }
 
-async function readComments({ app, look, send }: Room): Promise<void> {
+async function readComments({ app, visit: look, send }: AdminClient): Promise<void> {
   const path = '/admin/comments'
   const { comments, posts } = app.blog
   const input = { title: 'Τίτλος', status: 'published' } as const
@@ -137,14 +137,19 @@ async function readComments({ app, look, send }: Room): Promise<void> {
   }
 }
 
-async function readPeople({ app, look, send, strangers }: Room): Promise<void> {
+async function readPeople({
+  app,
+  visit: look,
+  send,
+  anonymousHeaders: strangers,
+}: AdminClient): Promise<void> {
   const path = '/admin/people'
   const invite = { do: 'invite', role: 'author' }
   for (const name of ['', 'Ζωή', 'bob']) await send(path, { ...invite, name, account: '' })
   await send(path, { ...invite, name: 'cleo', role: 'ω' })
   const page = await send(path, { ...invite, name: 'Ζωή', account: 'zoe' })
-  for (const deed of ['link', 'role', 'end', 'ω', 'close']) {
-    await send(path, { do: deed, name: 'bob', role: deed === 'role' ? 'editor' : '' })
+  for (const action of ['link', 'role', 'end', 'ω', 'close']) {
+    await send(path, { do: action, name: 'bob', role: action === 'role' ? 'editor' : '' })
   }
   await send(path, { do: 'end', name: 'ann' })
   await send(path, { do: 'end', name: 'ω' })
@@ -158,7 +163,7 @@ async function readPeople({ app, look, send, strangers }: Room): Promise<void> {
   await look(path)
 }
 
-async function readTokens({ look, send }: Room): Promise<void> {
+async function readTokens({ visit: look, send }: AdminClient): Promise<void> {
   const path = '/admin/tokens'
   const secret = 'a'.repeat(43)
   const typed = { do: 'create', name: 'Ωμέγα', scope: 'read', days: '30', secret }
@@ -171,7 +176,7 @@ async function readTokens({ look, send }: Room): Promise<void> {
   await send(path, { do: 'end', id: 'ω' })
 }
 
-async function readErasing({ look, send }: Room): Promise<void> {
+async function readErasing({ visit: look, send }: AdminClient): Promise<void> {
   const path = '/admin/erasing'
   for (const who of ['ω', 'ann', 'n@a.example']) await send(path, { do: 'find', who })
   const target = { kind: 'person', id: 'n@a.example' }
@@ -182,7 +187,7 @@ async function readErasing({ look, send }: Room): Promise<void> {
   await look(path)
 }
 
-async function readSettings({ look, send, upload }: Room): Promise<void> {
+async function readSettings({ visit: look, send, upload }: AdminClient): Promise<void> {
   const settings = await look('/admin/settings')
   const form = sentForm(settings, 'action="/admin/settings"')
   form.set('tagline', 'ω')
@@ -197,7 +202,7 @@ async function readSettings({ look, send, upload }: Room): Promise<void> {
   await upload('/admin/appearance/theme', [['ω', '{"ringpost": "theme"}']])
 }
 
-async function readFiles({ look, upload }: Room): Promise<void> {
+async function readMedia({ visit: look, upload }: AdminClient): Promise<void> {
   const path = '/admin/media'
   const gif = 'GIF89a\u0001\u0000\u0001\u0000\u0000\u0000\u0000;'
   await upload(path, [])
@@ -211,7 +216,7 @@ async function readFiles({ look, upload }: Room): Promise<void> {
   await look(`${path}?find=ω`)
 }
 
-async function readKinds({ look, send }: Room): Promise<void> {
+async function readContentTypes({ visit: look, send }: AdminClient): Promise<void> {
   const path = '/admin/kinds'
   for (const kind of ['recipe', 'event', 'review', 'job']) await send(path, { do: 'begin', kind })
   await send(path, { do: 'make', title: 'Βιβλίο' })
@@ -227,7 +232,7 @@ async function readKinds({ look, send }: Room): Promise<void> {
   await send(sites, { do: 'remove', name: 'garden' })
 }
 
-async function readRelations({ app, look }: Room): Promise<void> {
+async function readRelations({ app, visit: look }: AdminClient): Promise<void> {
   const write = async (title: string, slug: string, relations = {}): Promise<string> => {
     const input = { title, slug, status: 'published', ...relations } as const
     return (await app.blog.posts.create(input, { by: 'ann' })).post.id
@@ -252,7 +257,7 @@ const node: ReportedNode = {
   writes: undefined,
   numbers: { gets: 1, puts: 2, readRepairs: 3 },
 }
-const wholeReport: ClusterReport = {
+const healthyReport: ClusterReport = {
   isEmbedded: true,
   nodes: [node],
   owners: ['α', 'α', undefined],
@@ -260,7 +265,7 @@ const wholeReport: ClusterReport = {
   admin: 'ω',
 }
 const brokenReport: ClusterReport = {
-  ...wholeReport,
+  ...healthyReport,
   isEmbedded: false,
   nodes: [
     { ...node, numbers: undefined, isStranger: true },
@@ -300,8 +305,8 @@ async function readLibrary(pages: Map<string, string>, strangers: Fields): Promi
   }
   const send = async (path: string, fields: Fields): Promise<string> => {
     const body = new URLSearchParams(fields)
-    const answer = await garden.app.request(path, { method: 'POST', headers, body })
-    const next = answer.headers.get('location')
+    const response = await garden.app.request(path, { method: 'POST', headers, body })
+    const next = response.headers.get('location')
     await look(next ?? path, `${path} ${String(body)}`)
     return next ?? ''
   }
@@ -318,6 +323,6 @@ async function readLibrary(pages: Map<string, string>, strangers: Fields): Promi
   await look(path, 'library with a post that is shown')
   const own = `${path}/${/taken=(\w+)/.exec(taken)?.[1] ?? ''}`
   await look(own)
-  for (const deed of ['keep', 'remove', 'show']) await send(own, { do: deed, title: 'ω' })
+  for (const action of ['keep', 'remove', 'show']) await send(own, { do: action, title: 'ω' })
   await server.close()
 }

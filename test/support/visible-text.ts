@@ -5,7 +5,7 @@ import { DomHandler, Parser } from 'htmlparser2'
 type Node = DomHandler['root']['children'][number]
 
 /** These elements add no whitespace around their content. */
-const inLine = new Set([
+const inlineElements = new Set([
   ...[
     'a',
     'abbr',
@@ -27,21 +27,21 @@ const inLine = new Set([
 ])
 
 /** @returns the text as a single line. */
-export function shownWords(html: string): string {
+export function extractVisibleText(html: string): string {
   const handler = new DomHandler()
   new Parser(handler, { decodeEntities: true }).end(html)
-  const words = textOf(handler.root.children)
+  const text = collectText(handler.root.children)
   // The zero-width space between adjacent code spans is invisible.
-  return words.replaceAll('\u200b', '').replace(/\s+/g, ' ').trim()
+  return text.replaceAll('\u200b', '').replace(/\s+/g, ' ').trim()
 }
 
-function textOf(nodes: readonly Node[]): string {
+function collectText(nodes: readonly Node[]): string {
   return nodes
     .map((node) => {
       if (node.nodeType === 3) return 'data' in node ? node.data : ''
       if (!('attribs' in node)) return ''
-      const inner = textOf(node.children)
-      return inLine.has(node.name) ? inner : ` ${inner} `
+      const inner = collectText(node.children)
+      return inlineElements.has(node.name) ? inner : ` ${inner} `
     })
     .join('')
 }

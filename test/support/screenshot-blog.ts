@@ -77,7 +77,7 @@ Here is what happened in the meantime, second by second.`,
   })),
 ]
 
-interface Told {
+interface SampleComment {
   readonly author: string
   readonly body: string
   readonly status?: CommentStatus & ('approved' | 'pending' | 'spam')
@@ -85,7 +85,7 @@ interface Told {
   readonly email?: string
 }
 
-const talk: readonly Told[] = [
+const approvedComments: readonly SampleComment[] = [
   {
     author: 'Radia',
     url: 'https://example.org/',
@@ -98,7 +98,7 @@ const talk: readonly Told[] = [
   },
 ]
 
-const waiting: readonly Told[] = [
+const pendingComments: readonly SampleComment[] = [
   {
     author: 'Barbara',
     email: 'barbara@example.org',
@@ -118,7 +118,7 @@ const waiting: readonly Told[] = [
 ]
 
 /** Draws a history that forks and merges. */
-function drawnSiblings(): Promise<Buffer> {
+function drawSiblings(): Promise<Buffer> {
   const strands = (colour: string, side: number): string[] =>
     Array.from({ length: 22 }, (_, at) => {
       const [flat, apart] = [330 + side * (2 + at * 3), 330 + side * (70 + at * 9)]
@@ -134,7 +134,7 @@ function drawnSiblings(): Promise<Buffer> {
 }
 
 /** Advances the clock between comments to give them realistic times. */
-export async function fillPictureBlog(blog: WatchedBlog, clock: VirtualClock): Promise<void> {
+export async function fillScreenshotBlog(blog: WatchedBlog, clock: VirtualClock): Promise<void> {
   blog.site_settings = {
     ...blog.site_settings,
     title: 'Ring of Keys',
@@ -152,7 +152,7 @@ export async function fillPictureBlog(blog: WatchedBlog, clock: VirtualClock): P
   }
   blog.spam_report = { killed: 387 }
   const drawing = { name: 'siblings.png', contentType: 'image/png', by: 'vilem' }
-  const { file } = await blog.media.put({ ...drawing, bytes: await drawnSiblings() })
+  const { file } = await blog.media.put({ ...drawing, bytes: await drawSiblings() })
   const ids: string[] = []
   for (const post of posts) {
     const body = post.body.replace('PICTURE', mediaPath(file))
@@ -160,17 +160,17 @@ export async function fillPictureBlog(blog: WatchedBlog, clock: VirtualClock): P
     ids.push((await blog.posts.create(input, { by: 'vilem' })).post.id)
   }
   const [first = '', second = ''] = ids
-  const add = async (postId: string, told: Told, parent?: string): Promise<string> => {
+  const add = async (postId: string, comment: SampleComment, parent?: string): Promise<string> => {
     clock.advance(hourMs)
-    const { status = 'approved', ...words } = told
-    const input = { ...words, parent: parent ?? null }
+    const { status = 'approved', ...fields } = comment
+    const input = { ...fields, parent: parent ?? null }
     return (await blog.comments.add(postId, input, { verdict: status }))?.comment.id ?? ''
   }
-  const [question, answer, other] = talk
-  if (question === undefined || answer === undefined || other === undefined) return
-  await add(first, answer, await add(first, question))
+  const [question, reply, other] = approvedComments
+  if (question === undefined || reply === undefined || other === undefined) return
+  await add(first, reply, await add(first, question))
   await add(first, other)
-  for (const told of waiting)
-    await add(told.author === 'Frances' ? second : first, { ...told, status: 'pending' })
+  for (const comment of pendingComments)
+    await add(comment.author === 'Frances' ? second : first, { ...comment, status: 'pending' })
   await add(second, { author: 'Best pills', body: 'Cheap!', status: 'spam' })
 }

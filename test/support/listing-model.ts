@@ -17,13 +17,13 @@ import {
 import type { Directory, Entry, Listing, Segment } from '../../buckets/listing-schema.ts'
 
 export type Row = number
-type Program = Generator<undefined, void>
+type Process = Generator<undefined, void>
 
 /** The directory's key is `''`, and a segment's key is `@<from>`. */
 const directoryKey = ''
-const keyOf = (from: string): string => `@${from}`
+const segmentKey = (from: string): string => `@${from}`
 
-export class ListingWorld {
+export class ListingModel {
   /** The siblings of each key with their dots, as in Riak. */
   readonly objects: Map<string, { dot: number; value: Listing<Row> }[]> = new Map()
   /** The newest acknowledged entry of each register. */
@@ -47,7 +47,7 @@ export class ListingWorld {
   }
 
   segment(from: string): Segment<Row> {
-    return (this.read(keyOf(from)).value ?? emptySegment(from)) as Segment<Row>
+    return (this.read(segmentKey(from)).value ?? emptySegment(from)) as Segment<Row>
   }
 
   segments(): ReadonlyMap<string, Segment<Row>> {
@@ -55,17 +55,17 @@ export class ListingWorld {
   }
 
   /** Writes an entry, then checks that it is still in the segment that readers would use. */
-  *write(entry: Entry<Row>): Program {
-    for (let place: string | undefined | null = null; ;) {
+  *write(entry: Entry<Row>): Process {
+    for (let segmentStart: string | undefined | null = null; ;) {
       const directory = this.directory()
       yield
       const ref = segmentFor(directory, entry.sort)
-      if (place === ref?.from) return
-      place = ref?.from
-      if (place === undefined) {
+      if (segmentStart === ref?.from) return
+      segmentStart = ref?.from
+      if (segmentStart === undefined) {
         yield* this.#change(directoryKey, emptyDirectory(), (value) => putEntries(value, [entry]))
       } else {
-        yield* this.#change(keyOf(place), emptySegment(place), (value) =>
+        yield* this.#change(segmentKey(segmentStart), emptySegment(segmentStart), (value) =>
           putEntries(value, [entry]),
         )
       }
@@ -77,25 +77,25 @@ export class ListingWorld {
   }
 
   /** Splits oversized segments and relocates misplaced entries, following `planRelocation`. */
-  *cut(from?: string): Program {
+  *cut(from?: string): Process {
     const toCheck: (string | undefined)[] = [from]
     for (let rounds = 0; toCheck.length > 0 && rounds < 100; rounds++) {
-      const place = toCheck.shift()
+      const segmentStart = toCheck.shift()
       const directory = this.directory()
       yield
-      const value = place === undefined ? directory : this.segment(place)
+      const value = segmentStart === undefined ? directory : this.segment(segmentStart)
       yield
       const plan = planRelocation(directory, value, this.#bytesMax)
       if (plan === undefined) continue
       for (const move of plan.moves) {
-        yield* this.#change(keyOf(move.from), emptySegment(move.from), (stored) => ({
+        yield* this.#change(segmentKey(move.from), emptySegment(move.from), (stored) => ({
           ...stored,
           entries: mergeEntries(stored.entries, move.entries),
         }))
       }
       yield* this.#change(directoryKey, emptyDirectory(), (fresh) => applyRelocation(fresh, plan))
-      if (place !== undefined) {
-        yield* this.#change(keyOf(place), emptySegment(place), (fresh) =>
+      if (segmentStart !== undefined) {
+        yield* this.#change(segmentKey(segmentStart), emptySegment(segmentStart), (fresh) =>
           applyRelocation(fresh, plan),
         )
       }
@@ -107,12 +107,12 @@ export class ListingWorld {
     key: string,
     empty: Listing<Row>,
     change: (value: Listing<Row>) => Listing<Row>,
-  ): Program {
+  ): Process {
     const { value, context } = this.read(key)
     yield
     const next = change(value ?? empty)
-    const kept = (this.objects.get(key) ?? []).filter((sibling) => !context.has(sibling.dot))
-    this.objects.set(key, [...kept, { dot: ++this.#dots, value: next }])
+    const concurrent = (this.objects.get(key) ?? []).filter((sibling) => !context.has(sibling.dot))
+    this.objects.set(key, [...concurrent, { dot: ++this.#dots, value: next }])
     yield
   }
 
@@ -125,19 +125,19 @@ export class ListingWorld {
 
 /** Runs the processes in the order given by `picks`, then runs each to completion. */
 export function interleave(
-  programs: readonly Program[],
+  processes: readonly Process[],
   picks: readonly (readonly [who: number, steps: number])[],
   afterEach: () => void = () => undefined,
 ): void {
-  let running = [...programs]
-  const step = (program: Program): void => {
-    if (program.next().done === true) running = running.filter((other) => other !== program)
+  let running = [...processes]
+  const step = (task: Process): void => {
+    if (task.next().done === true) running = running.filter((other) => other !== task)
     afterEach()
   }
   for (const [who, steps] of picks) {
-    const program = running[who % running.length]
-    for (let n = 0; n < steps && program !== undefined && running.includes(program); n++) {
-      step(program)
+    const task = running[who % running.length]
+    for (let n = 0; n < steps && task !== undefined && running.includes(task); n++) {
+      step(task)
     }
   }
   while (running.length > 0) step(running[0]!)

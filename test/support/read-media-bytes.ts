@@ -2,13 +2,13 @@
 
 import type { Media } from '../../src/store/blog/blog.ts'
 
-export async function wholeFile(
+export async function readMediaBytes(
   media: Pick<Media, 'open'>,
   hash: string,
 ): Promise<Uint8Array | undefined> {
   const file = await media.open(hash)
   if (file === undefined) return undefined
-  const pieces: Uint8Array[] = []
-  for await (const piece of file.bytes()) pieces.push(piece)
-  return Buffer.concat(pieces)
+  const chunks: Uint8Array[] = []
+  for await (const chunk of file.bytes()) chunks.push(chunk)
+  return Buffer.concat(chunks)
 }

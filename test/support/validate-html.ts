@@ -23,9 +23,9 @@ loader.getConfigFor = () => config
 const validator = new HtmlValidate(loader)
 
 /** Returns each error as `rule: message (selector)`. */
-export async function htmlFaults(html: string): Promise<string[]> {
+export async function findHtmlErrors(html: string): Promise<string[]> {
   const report = await validator.validateString(html)
   return report.results.flatMap(({ messages }) =>
-    messages.map((each) => `${each.ruleId}: ${each.message} (${each.selector ?? ''})`),
+    messages.map((error) => `${error.ruleId}: ${error.message} (${error.selector ?? ''})`),
   )
 }
