@@ -360,7 +360,7 @@ function emptyListMessage({ status, find, cursor }: QueueView, isSettled: boolea
   const { moderation: messages, lists } = useAdminMessages()
   if (find !== '') {
     return fill(cursor === undefined ? messages.notFound : messages.notFoundFromHere, {
-      label: find,
+      words: find,
     })
   }
   if (cursor !== undefined) return lists.noOlder
