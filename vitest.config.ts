@@ -32,7 +32,7 @@ const projects = [
   }),
   project('simulator', [`test/simulator/${testFiles}`], 600_000, { isolate: true }),
   project('containers', [`test/containers/${testFiles}`], 600_000, { isolate: true }),
-  project('e2e', [`test/{stories,scenario}/${testFiles}`], 1_200_000),
+  project('e2e', [`test/{e2e,scenario}/${testFiles}`], 1_200_000),
   project('browser', [`test/browser/${testFiles}`], 300_000, {
     globalSetup: ['test/browser/set-up.ts'],
   }),

@@ -1,4 +1,4 @@
-/** Pages under `/admin` in the language of the browser: longer words and the other direction, on every width. */
+/** Admin pages in the browser's language, checked for overflow with long labels and right-to-left layout. */
 
 import { expect, test } from 'vitest'
 
@@ -6,7 +6,7 @@ import { axeViolations, hasBrowser, keepPicture, openBrowser, overflow } from '.
 import { closeBrowser, openDesk } from './desk.ts'
 
 test.skipIf(!hasBrowser)(
-  'somebody with a German browser writes in German, and nothing runs off the side',
+  'the admin UI is in German for a German browser and does not overflow horizontally',
   { timeout: 240_000 },
   async () => {
     const [browser, desk] = await Promise.all([openBrowser(), openDesk()])
@@ -24,10 +24,10 @@ test.skipIf(!hasBrowser)(
       await keepPicture(page, name)
       expect(await page.getAttribute('html', 'lang')).toBe('de')
       await page.setViewportSize({ width: 320, height: 900 })
-      expect(await overflow(page), `${at} runs off the side`).toBeLessThanOrEqual(0)
+      expect(await overflow(page), `${at} overflows`).toBeLessThanOrEqual(0)
       expect(await axeViolations(page), at).toEqual([])
       await page.evaluate(`document.documentElement.dir = 'rtl'`)
-      expect(await overflow(page), `${at} runs off the other side`).toBeLessThanOrEqual(0)
+      expect(await overflow(page), `${at} overflows in right-to-left layout`).toBeLessThanOrEqual(0)
       await page.setViewportSize({ width: 1280, height: 900 })
       await keepPicture(page, `${name}-rtl`)
     }

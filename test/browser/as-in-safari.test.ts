@@ -1,4 +1,4 @@
-/** What Safari does otherwise than Chromium, here taken from Chromium: writing is the same without it. */
+/** Editor fallbacks for features that Safari lacks, tested by emulating Safari's behaviour in Chromium. */
 
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -10,7 +10,7 @@ import { openDesk, type Desk } from './desk.ts'
 
 const lines = Array.from({ length: 60 }, (_, number) => `Paragraph ${number}.`)
 
-describe.skipIf(!hasBrowser)('as in Safari', { timeout: 60_000 }, () => {
+describe.skipIf(!hasBrowser)('editor with Safari limitations', { timeout: 60_000 }, () => {
   let browser: Browser
   let desk: Desk
   let page: Page
@@ -28,7 +28,7 @@ describe.skipIf(!hasBrowser)('as in Safari', { timeout: 60_000 }, () => {
     await desk.stop()
   })
 
-  test('who has scrolled the preview reads on there while typing, though it sends no events', async () => {
+  test('keeps the preview scroll position while typing, without relying on scroll events', async () => {
     const root = "document.querySelector('iframe').contentDocument.scrollingElement"
     await page.evaluate(`${root}.scrollTop = 700`)
     await page.locator('#body').press('Control+Home')
@@ -37,7 +37,7 @@ describe.skipIf(!hasBrowser)('as in Safari', { timeout: 60_000 }, () => {
     expect(await page.evaluate(`${root}.scrollTop`)).toBe(700)
   })
 
-  test('a picture comes where it was dropped, though the browser finds no place in a field', async () => {
+  test('inserts an image at the drop position without caretPositionFromPoint', async () => {
     await page.evaluate(`{
       delete Document.prototype.caretPositionFromPoint
       const body = document.querySelector('#body')
@@ -50,7 +50,7 @@ describe.skipIf(!hasBrowser)('as in Safari', { timeout: 60_000 }, () => {
       body.dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer, clientX, clientY }))
     }`)
     const text = page.locator('#body')
-    const written = await until('the picture is there', 30_000, async () => {
+    const written = await until('the image is inserted', 30_000, async () => {
       const value = await text.inputValue()
       return value.includes('/media/') && value
     })

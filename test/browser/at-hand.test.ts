@@ -1,4 +1,4 @@
-/** What somebody needs next is where they look for it. */
+/** Usability details of the admin UI: sticky controls, history navigation and resizing. */
 
 import type { Browser } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -15,7 +15,7 @@ const picture = {
   ),
 }
 
-describe.skipIf(!hasBrowser)('at hand', { timeout: 120_000 }, () => {
+describe.skipIf(!hasBrowser)('admin UI usability', { timeout: 120_000 }, () => {
   let browser: Browser
   let desk: Desk
 
@@ -31,7 +31,7 @@ describe.skipIf(!hasBrowser)('at hand', { timeout: 120_000 }, () => {
     await desk.stop()
   })
 
-  test('the buttons for several comments stay in sight of the one that was ticked', async () => {
+  test('keeps the bulk action buttons visible after a comment is selected', async () => {
     const { id } = await desk.post({ title: 'Asked', body: 'x', status: 'published' })
     for (let number = 1; number <= 12; number++) {
       const comment = { author: `Reader ${number}`, body: 'Did it rain?' }
@@ -55,7 +55,7 @@ describe.skipIf(!hasBrowser)('at hand', { timeout: 120_000 }, () => {
     await context.close()
   })
 
-  test('the way back to a page that showed a link once asks nobody to send a form again', async () => {
+  test('navigating back to a one-time link page does not resubmit the form', async () => {
     const context = await desk.sitDown(browser, 'eva')
     const page = await context.newPage()
     await page.goto(`${desk.url}/admin/people`)
@@ -69,7 +69,7 @@ describe.skipIf(!hasBrowser)('at hand', { timeout: 120_000 }, () => {
     await context.close()
   })
 
-  test('the preview comes back with the room for it, and a picture to the end of the text', async () => {
+  test('restores the preview when the window widens, and appends a chosen image to the body', async () => {
     const context = await desk.sitDown(browser, 'ann')
     const { id } = await desk.post({ title: 'Harbour', body: 'The boat came back.\n' })
     const page = await context.newPage()

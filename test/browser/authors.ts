@@ -1,4 +1,4 @@
-/** Authors at work: each in a browser of their own, at a server of their own. */
+/** Helpers for tests in which each author has a separate browser context and server process. */
 
 import { join } from 'node:path'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
@@ -15,7 +15,11 @@ export interface Author {
   readonly context: BrowserContext
 }
 
-/** @param at.riak - the nodes that this server talks to. */
+/**
+ * Starts a server, creates an editor account and signs in.
+ *
+ * @param options.riak - the server's `RIAK_NODES`.
+ */
 export async function sitDown(
   browser: Browser,
   name: string,
@@ -39,19 +43,18 @@ export async function sitDown(
   return { name, server, context }
 }
 
-/** Their windows do not hear of each other, so that each saves a text of its own. */
+/** Blocks live collaboration requests, so that each author saves an independent edit. */
 export async function keepApart(...authors: readonly Author[]): Promise<void> {
   for (const { context } of authors) await context.route('**/together', (route) => route.abort())
 }
 
-/** @param page - below the text's own, such as `/history`. */
+/** @param page - a subpath of the editor URL, such as `/history`. */
 export async function open({ context, server }: Author, id: string, page = ''): Promise<Page> {
   const opened = await context.newPage()
   await opened.goto(`${server.url}/admin/posts/${id}${page}`)
   return opened
 }
 
-/** As somebody who types: over words of the text. */
 export async function write(page: Page, words: string, instead: string): Promise<void> {
   const text = page.locator('#body')
   await text.fill((await text.inputValue()).replace(words, instead))
@@ -62,7 +65,7 @@ export async function save(page: Page): Promise<void> {
   await page.locator('#kept', { hasText: /^Saved$/ }).waitFor()
 }
 
-/** What programs are told of a text. */
+/** A post as the API returns it. */
 export interface Stored {
   readonly body: string
   readonly status: string
@@ -91,7 +94,7 @@ export async function read({ server }: Author, id: string, headers: Headers): Pr
   return (await (await fetch(`${server.url}/api/posts/${id}`, { headers })).json()) as Stored
 }
 
-/** Nothing for axe to object to, nothing off the side; a picture where they are wanted. */
+/** Checks for axe violations and horizontal overflow, and saves a screenshot if enabled. */
 export async function judged(page: Page, name: string): Promise<void> {
   expect(await axeViolations(page)).toEqual([])
   expect(await overflow(page)).toBe(0)

@@ -23,7 +23,7 @@ export interface ServedSample {
   readonly close: () => void
 }
 
-/** The sample blog on a port of its own. */
+/** Serves the sample blog on a free port. */
 export async function serveSample(): Promise<ServedSample> {
   const opened: { search?: Search } = {}
   const app = openTestApp({
@@ -35,8 +35,8 @@ export async function serveSample(): Promise<ServedSample> {
   const server = serve({ fetch: app.fetch, port: 0, hostname: '127.0.0.1' })
   await new Promise<void>((resolve) => server.once('listening', resolve))
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-  // Before that a page may say that nothing was found, and is kept: the clock of the sample stands still.
-  await until('the search has read the sample', 20_000, () => opened.search?.state().isWhole)
+  // An earlier search could cache an empty result page, which would never expire because the test clock is frozen.
+  await until('the sample blog is indexed', 20_000, () => opened.search?.state().isWhole)
   const close = (): void => {
     server.close()
     void opened.search?.stop()
@@ -47,7 +47,7 @@ export async function serveSample(): Promise<ServedSample> {
 /** Origin of the large blog that `set-up.ts` imports and serves. */
 export const importedBlogUrl = (): string => inject('importedBlogUrl')
 
-/** Every kind of public page of the sample, one of each. */
+/** One path for each type of public page in the sample blog. */
 export const samplePaths: readonly string[] = [
   '/',
   '/?page=2',
@@ -68,7 +68,7 @@ export const samplePaths: readonly string[] = [
   '/posts/nothing',
 ]
 
-/** The same of the imported blog: a short post, a post of ordinary length, one of 2,000 lines. */
+/** Representative paths of the imported blog, including a post of 2,000 lines. */
 export const realPaths: readonly string[] = [
   '/',
   '/?page=20',
@@ -80,5 +80,5 @@ export const realPaths: readonly string[] = [
   '/archive/2017/05',
 ]
 
-/** A post of the imported blog of ordinary length: 7 kB of Markdown with headings and code. */
+/** A typical post of the imported blog: 7 kB of Markdown with headings and code. */
 export const ordinaryPost = '/posts/npm-1-0-link'

@@ -1,6 +1,5 @@
 /**
- * The network between two nodes breaks, with an author on either side: both write on in one text, neither
- * is refused, and when it is whole again both find all of it.
+ * Two authors edit one post on opposite sides of a network partition. Both saves succeed and are merged after it heals.
  */
 
 import type { Browser } from 'playwright-core'
@@ -24,9 +23,9 @@ import { hasBrowser, openBrowser } from './chromium.ts'
 
 const body = 'The sky is blue.\n\nGrass is green.\n\nSnow is white.\n'
 
-// `lab.test.ts` holds the same in the gate, with the Lab's own nodes.
+// The default run covers this scenario in `lab.test.ts`.
 describe.runIf(hasBrowser && isFullRun)(
-  'on both sides of a broken network',
+  'editing during a network partition',
   { timeout: 600_000 },
   () => {
     let folder: ReturnType<typeof freshFolder>
@@ -50,7 +49,9 @@ describe.runIf(hasBrowser && isFullRun)(
       nodes = run(['riak', 'start', ...args], lab)
       ;[browser] = await Promise.all([
         openBrowser(),
-        until('two nodes are one cluster', 120_000, () => /form one cluster/.test(nodes.output())),
+        until('the two nodes form a cluster', 120_000, () =>
+          /form one cluster/.test(nodes.output()),
+        ),
       ])
       ana = await sitDown(browser, 'ana', { folder: folder.path, riak: `127.0.0.1:${base + 17}` })
       ben = await sitDown(browser, 'ben', { folder: folder.path, riak: `127.0.0.1:${base + 27}` })
@@ -65,10 +66,10 @@ describe.runIf(hasBrowser && isFullRun)(
       folder.remove()
     })
 
-    test('two authors write on in one text, and both find all of it when the network is whole', async () => {
+    test('accepts edits on both sides and merges them after the partition heals', async () => {
       const id = await publish(ana, 'Both sides', body, headers)
       const [hers, his] = await Promise.all([open(ana, id), open(ben, id)])
-      // Ben's server sees the token now: all three of its copies may lie on the other side of the cut.
+      // Make Ben's server cache the token, because all three of its replicas may end up on the other side.
       await read(ben, id, headers)
       await riak('partition', '1', '--', '2')
 
@@ -79,7 +80,7 @@ describe.runIf(hasBrowser && isFullRun)(
       await save(hers)
       await save(his)
       await judged(his, 'broken-network-apart')
-      // Neither has heard of the other, and neither was refused.
+      // Both saves succeeded, and each side has only its own edit.
       expect((await read(ana, id, headers)).body).toBe(
         'The sky is red tonight.\n\nGrass is hers.\n\nSnow is white.\n',
       )
@@ -88,7 +89,7 @@ describe.runIf(hasBrowser && isFullRun)(
       )
 
       await riak('heal')
-      const [one, two] = await until('both sides show one text', 300_000, async () => {
+      const [one, two] = await until('both sides return the same revision', 300_000, async () => {
         const both = await Promise.all([read(ana, id, headers), read(ben, id, headers)])
         return both[0].revision === both[1].revision && both[0].conflicts.length > 0 && both
       })
@@ -102,8 +103,8 @@ describe.runIf(hasBrowser && isFullRun)(
         expect.arrayContaining(['hers', 'his']),
       )
       await judged(page, 'broken-network-healed')
-      // Nobody has saved it since: whoever sweeps finds it for the list.
-      await until('it is listed among the conflicts', 300_000, async () => {
+      // There has been no save since the merge, so the sweeper must index the conflict.
+      await until('the post appears in the conflict list', 300_000, async () => {
         await page.goto(`${ana.server.url}/admin/conflicts`)
         return (await page.locator(`main a[href="/admin/posts/${id}/conflicts"]`).count()) > 0
       })

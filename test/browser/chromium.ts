@@ -1,8 +1,8 @@
 /**
- * The machine's Chromium, and how the judges look at a page with it.
+ * Launches the system's Chromium and provides page checks.
  *
- * CHROMIUM names the program; by default it is Debian's, best the one without windows, which needs half the time.
- * SCREENSHOTS names a folder for pictures of all that is seen.
+ * `CHROMIUM` sets the executable. The default is Debian's, preferably the headless shell, which is twice as fast.
+ * `SCREENSHOTS` sets a folder for screenshots.
  */
 
 import { existsSync, mkdirSync } from 'node:fs'
@@ -14,7 +14,7 @@ const executablePath =
   process.env['CHROMIUM'] ?? installed.find((each) => existsSync(each)) ?? installed[0]!
 const pictures = process.env['SCREENSHOTS']
 
-/** Without it the judges that need one skip. */
+/** Tests that need Chromium are skipped when this is false. */
 export const hasBrowser: boolean = existsSync(executablePath)
 if (!hasBrowser) console.log(`skipped: no browser at ${executablePath} (set CHROMIUM)`)
 
@@ -26,7 +26,7 @@ const quiet = [
   '--disable-sync',
 ]
 
-/** @param without - arguments that playwright adds by itself. */
+/** @param ignoredDefaults - default Playwright arguments to omit. */
 export function openBrowser(
   extra: readonly string[] = [],
   without: readonly string[] = [],
@@ -35,15 +35,15 @@ export function openBrowser(
   return chromium.launch({ executablePath, args, ignoreDefaultArgs: [...without] })
 }
 
-/** What went wrong on a page without the page saying so. */
+/** Problems that are not visible on the page. */
 export interface Complaints {
-  /** Errors on the console: broken scripts, what the content policy stopped, failed requests. */
+  /** Console errors: script errors, CSP violations and failed requests. */
   readonly errors: string[]
-  /** Addresses that were asked for and are not this blog's. */
+  /** Requested third-party URLs. */
   readonly foreign: string[]
 }
 
-/** Gathers complaints from now on. @param base - the blog's own origin. */
+/** Starts collecting console errors and third-party requests. @param base - the blog's origin. */
 export function listen(page: Page, base: string): Complaints {
   const complaints: Complaints = { errors: [], foreign: [] }
   page.on('console', (message) => {
@@ -62,7 +62,7 @@ export interface View extends BrowserContextOptions {
   readonly colorScheme?: 'light' | 'dark'
 }
 
-/** A visitor of its own (cookies, storage) that ends with `look`. */
+/** Runs `action` in a new browser context, then closes the context. */
 export async function asVisitor<T>(
   browser: Browser,
   { width, ...options }: View,
@@ -76,11 +76,11 @@ export async function asVisitor<T>(
   }
 }
 
-/** How many pixels run off the side: more than 0 makes a page scroll both ways. */
+/** Returns the horizontal overflow in pixels. */
 export const overflow = (page: Page): Promise<number> =>
   page.evaluate('document.documentElement.scrollWidth - document.documentElement.clientWidth')
 
-/** The same with letters of twice the size (WCAG 1.4.4 and 1.4.10, both at once). */
+/** Returns the horizontal overflow at 200% font size (WCAG 1.4.4 and 1.4.10 combined). */
 export async function overflowEnlarged(page: Page): Promise<number> {
   await page.evaluate("document.documentElement.style.fontSize = '200%'")
   const pixels = await overflow(page)
@@ -88,7 +88,7 @@ export async function overflowEnlarged(page: Page): Promise<number> {
   return pixels
 }
 
-/** Kept where SCREENSHOTS says; nothing otherwise. @param name - of the picture, a path will do. */
+/** Saves a screenshot if `SCREENSHOTS` is set. @param name - is converted to a valid file name. */
 export async function keepPicture(page: Page, name: string): Promise<void> {
   if (pictures === undefined) return
   mkdirSync(pictures, { recursive: true })
@@ -103,7 +103,7 @@ interface AxeReport {
   }[]
 }
 
-/** What axe-core objects to on a page, each with the first place. */
+/** Returns the axe-core violations, each with its first affected element. */
 export async function axeViolations(page: Page): Promise<readonly (string | undefined)[][]> {
   if (!(await page.evaluate<boolean>('"axe" in window'))) await page.evaluate(axe.source)
   const { violations } = await page.evaluate<AxeReport>(

@@ -1,4 +1,4 @@
-/** The one script of a post's page: what it adds to a form that works without it. */
+/** Progressive enhancement of the comment form. */
 
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { serveSample, type ServedSample } from './blogs.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 
-describe.skipIf(!hasBrowser)('with the script', { timeout: 60_000 }, () => {
+describe.skipIf(!hasBrowser)('comment form script', { timeout: 60_000 }, () => {
   let browser: Browser
   let sample: ServedSample
 
@@ -26,7 +26,7 @@ describe.skipIf(!hasBrowser)('with the script', { timeout: 60_000 }, () => {
 
   const stampOf = (page: Page): Promise<string> => page.inputValue('[name=stamp]')
 
-  test('no stamp is asked for before the form is touched, and one when it is', async () => {
+  test('requests the anti-spam timestamp only when the form gets focus', async () => {
     const page = await open('/posts/short')
     expect(await stampOf(page)).toBe('')
     const asked = page.waitForResponse(/\/comments\/stamp\?/)
@@ -37,7 +37,7 @@ describe.skipIf(!hasBrowser)('with the script', { timeout: 60_000 }, () => {
     )
   })
 
-  test('a double click sends once, and a button that was pressed is part of what is sent', async () => {
+  test('submits once on a double click and includes the clicked button', async () => {
     const page = await open('/posts/note-1')
     let posts = 0
     page.on('request', (request) => {
@@ -53,7 +53,7 @@ describe.skipIf(!hasBrowser)('with the script', { timeout: 60_000 }, () => {
     expect(posts).toBe(2)
   })
 
-  test('a draft outlives a reload and ends when it is sent', async () => {
+  test('restores a draft after a reload and clears it after submission', async () => {
     const page = await open('/posts/note-2')
     await page.fill('#author', 'Ada')
     await page.fill('#body', 'A long thought')
@@ -71,7 +71,7 @@ describe.skipIf(!hasBrowser)('with the script', { timeout: 60_000 }, () => {
     expect(await page.inputValue('#body')).toBe('')
   })
 
-  test('a name is remembered only where its owner ticks the box', async () => {
+  test('remembers the name only when the checkbox is selected', async () => {
     const page = await open('/posts/note-3')
     const send = async (words: string, isTicked: boolean): Promise<void> => {
       await page.fill('#author', 'Ada')
@@ -90,7 +90,7 @@ describe.skipIf(!hasBrowser)('with the script', { timeout: 60_000 }, () => {
     expect(await page.inputValue('#author')).toBe('Ada')
   })
 
-  test('a reply is written below what it answers, and taken back to everybody', async () => {
+  test('moves the form below the parent comment for a reply, and back on cancel', async () => {
     const page = await open('/posts/everything')
     const first = page.locator('#comments article').first()
     const reply = first.getByRole('link', { name: 'Reply to Ada' })
@@ -102,7 +102,7 @@ describe.skipIf(!hasBrowser)('with the script', { timeout: 60_000 }, () => {
     expect(await page.inputValue('[name=parent]')).toBe('')
     expect(await page.locator('#comments #respond').count()).toBe(0)
     expect(await page.locator('#respond h2').textContent()).toBe('Leave a comment')
-    // The link leads there from elsewhere, too.
+    // Opening the reply link directly also focuses the form.
     const answering = await open(path!)
     await answering.locator('textarea:focus').waitFor()
   })

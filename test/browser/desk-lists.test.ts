@@ -1,4 +1,4 @@
-/** The list of posts and the page of the themes, as people use them: by keyboard, on a phone, without scripts. */
+/** The admin post list and the appearance page, by keyboard, at phone width and without JavaScript. */
 
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { axeViolations, hasBrowser, listen, openBrowser, overflow } from './chromium.ts'
 import { closeBrowser, openDesk, password, type Desk } from './desk.ts'
 
-describe.skipIf(!hasBrowser)('the desk', { timeout: 120_000 }, () => {
+describe.skipIf(!hasBrowser)('admin post list and appearance page', { timeout: 120_000 }, () => {
   let browser: Browser
   let desk: Desk
 
@@ -26,7 +26,7 @@ describe.skipIf(!hasBrowser)('the desk', { timeout: 120_000 }, () => {
     [1280, true],
     [320, false],
   ])(
-    'ticked posts are tagged and unpublished, and that is undone (%i px, scripts: %s)',
+    'tags and unpublishes selected posts, then undoes the last action (%i px, JavaScript: %s)',
     async (width, javaScriptEnabled) => {
       const { id, title } = await desk.post({ title: `Boats ${width}`, status: 'published' })
       const context = await desk.sitDown(browser, 'dora', { width, javaScriptEnabled })
@@ -49,7 +49,7 @@ describe.skipIf(!hasBrowser)('the desk', { timeout: 120_000 }, () => {
     },
   )
 
-  test('a theme is chosen by its picture, seen on a post in the dark, and its menu ordered by arrows', async () => {
+  test('selects a theme by thumbnail, previews a post in dark mode and reorders the menu', async () => {
     await desk.post({ title: 'The newest', status: 'published' })
     const context = await desk.sitDown(browser, 'dora')
     const page = await context.newPage()

@@ -1,6 +1,6 @@
 /**
- * A blog to write on, in a browser: the real store over a Riak in memory, which a test may slow down or take away.
- * Its server can be stopped and started again at the same address.
+ * An in-process blog server for admin UI tests. It uses the real store on an in-memory Riak with fault injection, and
+ * can restart on the same port.
  */
 
 import type { AddressInfo } from 'node:net'
@@ -21,29 +21,28 @@ export interface Desk {
   readonly blog: Blog
   readonly url: string
   readonly store: RiakKv
-  /** What happens to the store's requests. */
+  /** Hooks that intercept the store's Riak requests. */
   readonly riak: Hooks
-  /** Every server's clock goes on by so much. */
   later(ms: number): void
   start(): Promise<void>
-  /** As a process that ends: open connections break. */
+  /** Stops the server and drops open connections, as a process exit would. */
   stop(): Promise<void>
-  /** A browser of its own, signed in. */
+  /** Creates a browser context that is signed in as `name`. */
   sitDown(
     browser: Browser,
     name: string,
     how?: BrowserContextOptions & { readonly width?: number },
   ): Promise<BrowserContext>
   post(input: PostInput, by?: string): Promise<PostView>
-  /** Somebody saves a change of a text they have just read. */
+  /** Saves an edit based on the revision of `post`. */
   change(post: PostView, input: PostInput, by: string): Promise<void>
   now(id: string): Promise<PostView>
 }
 
 /**
- * With the accounts ann (editor), ben (editor) and cho (author).
+ * Starts a server with the accounts ann (editor), ben (editor) and cho (author).
  *
- * @param options.beside - another server, whose store this one uses.
+ * @param options.beside - another server whose store this one shares.
  */
 export async function openDesk({
   beside,
@@ -97,7 +96,7 @@ export async function openDesk({
     async sitDown(browser, name, { width = 1280, ...how } = {}) {
       const context = await browser.newContext({ viewport: { width, height: 900 }, ...how })
       const account = await blog.authors.read(name)
-      if (account === undefined) throw new Error(`nobody is called ${name}`)
+      if (account === undefined) throw new Error(`account not found: ${name}`)
       const { token } = await blog.sessions.start(account, { agent: 'a browser of tests' })
       await context.addCookies([{ name: 'ringpost_session', value: token, url }])
       return context
@@ -108,13 +107,13 @@ export async function openDesk({
     },
     async now(id) {
       const post = await blog.posts.read(id)
-      if (post === undefined) throw new Error(`nothing was saved as ${id}`)
+      if (post === undefined) throw new Error(`post not found: ${id}`)
       return post
     },
   }
 }
 
-/** A browser context that is closed while a page of it still loads may never say that it is closed. */
+/** Waits for pages to load first, because closing a context with a loading page can hang. */
 export async function closeBrowser(context: BrowserContext): Promise<void> {
   await Promise.all(context.pages().map((page) => page.waitForLoadState()))
   await context.close()
@@ -127,24 +126,24 @@ export async function signIn(page: Page, url: string, name: string): Promise<voi
   await Promise.all([page.waitForURL(`${url}/admin`), page.keyboard.press('Enter')])
 }
 
-/** Until the line above the text says so. */
+/** Waits until the editor's save status equals `expected`. */
 export async function told(page: Page, words: string): Promise<void> {
   await until(
-    `the page says "${words}"`,
+    `the save status is "${words}`,
     30_000,
     async () => (await page.locator('#kept').textContent()) === words,
   )
 }
 
-/** Until the trouble above the text has these words; '' when there is none. */
+/** Waits until the editor's error banner contains `expected`. Pass '' to wait for it to clear. */
 export async function troubled(page: Page, words: string): Promise<void> {
-  await until(`the page says "${words}"`, 30_000, async () => {
+  await until(`the error banner shows "${words}`, 30_000, async () => {
     const said = (await page.locator('#trouble').textContent()) ?? ''
     return words === '' ? said === '' : said.includes(words)
   })
 }
 
-/** Puts the caret behind some words of the text. */
+/** Moves the caret to just after the first occurrence of `search` in the body field. */
 export async function caretBehind(page: Page, words: string): Promise<void> {
   await page.evaluate(`{
     const body = document.querySelector('#body')

@@ -4,7 +4,7 @@ import { hasBrowser, openBrowser, overflow } from './chromium.ts'
 import { openDesk } from './desk.ts'
 
 test.skipIf(!hasBrowser)(
-  'a paragraph runs as its words do, also where it begins with code',
+  'a paragraph takes its direction from its text, even if it starts with inline code',
   { timeout: 120_000 },
   async () => {
     const [browser, desk] = await Promise.all([openBrowser(), openDesk()])
@@ -26,11 +26,11 @@ test.skipIf(!hasBrowser)(
 )
 
 test.skipIf(!hasBrowser)(
-  'a page from right to left is as wide as the window, its code and English sentences run as they should',
+  'a right-to-left page does not overflow, and keeps code and English text left-to-right',
   { timeout: 120_000 },
   async () => {
     const [browser, desk] = await Promise.all([openBrowser(), openDesk()])
-    // Around its texts this blog speaks English.
+    // There is no Yiddish translation, so the UI falls back to English.
     await desk.blog.changeSettings({ language: 'yi' }, 'ann')
     const body = 'مثال:\n\n```js\na // تعليق\n```'
     const { id } = await desk.post({ title: 'رسالة', body, status: 'published' })
@@ -38,7 +38,7 @@ test.skipIf(!hasBrowser)(
     await page.goto(`${desk.url}/posts/${id}`)
     expect(await page.getAttribute('html', 'dir')).toBe('rtl')
     expect(await overflow(page)).toBe(0)
-    /** Where a letter is on the screen, from the left. */
+    /** Returns the x coordinate of a character. */
     const leftOf = (selector: string, letter: string): Promise<number> =>
       page.evaluate(`{
         const texts = document.createTreeWalker(document.querySelector('${selector}'), NodeFilter.SHOW_TEXT)
@@ -49,7 +49,7 @@ test.skipIf(!hasBrowser)(
         range.getBoundingClientRect().left
       }`)
     expect(await leftOf('pre', 'a')).toBeLessThan(await leftOf('pre', 'ت'))
-    // "Never shown."
+    // The hint is an English sentence that starts with "N".
     expect(await leftOf('#email-hint', 'N')).toBeLessThan(await leftOf('#email-hint', '.'))
     await browser.close()
     await desk.stop()
@@ -57,7 +57,7 @@ test.skipIf(!hasBrowser)(
 )
 
 test.skipIf(!hasBrowser)(
-  'Latin names keep their signs in their order on an Arabic page: as a tag, in a list, in a sentence',
+  'an Arabic page keeps the character order of "C++" in tags, lists and headings',
   { timeout: 120_000 },
   async () => {
     const [browser, desk] = await Promise.all([openBrowser(), openDesk()])
@@ -66,7 +66,7 @@ test.skipIf(!hasBrowser)(
     await desk.post({ title: 'رسالة', tags: ['C++', 'سفر'], status: 'published' })
     const page = await browser.newPage()
     await page.goto(`${desk.url}/tags/c%2B%2B/subscribe`)
-    /** The places in which the C must stand left of its plus signs. */
+    /** Elements in which the C must be to the left of the plus signs. */
     const places = ['.cloud', '.stuff', 'main h1']
     const inOrder = (): Promise<boolean[]> =>
       page.evaluate(`${JSON.stringify(places)}.map((place) => {
@@ -87,7 +87,7 @@ test.skipIf(!hasBrowser)(
 )
 
 test.skipIf(!hasBrowser)(
-  'letters stand as their script wants: joined in Hindi, upright in Chinese, words whole in Korean',
+  'typography follows the language: no letter spacing in Hindi, no synthetic italics in Chinese, no breaks within Korean words',
   { timeout: 120_000 },
   async () => {
     const [browser, desk] = await Promise.all([openBrowser(), openDesk()])

@@ -1,4 +1,4 @@
-/** Writing and reading in Firefox: what depends on the browser, with its own keys and clipboard. */
+/** Browser-dependent behaviour in Firefox, including keyboard shortcuts and the clipboard. */
 
 import type { Browser, Page } from 'puppeteer-core'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
@@ -11,7 +11,7 @@ import { hasFirefox, openFirefox, openWindow } from './firefox.ts'
 const lines = ['First paragraph.', 'Second paragraph.', 'Third paragraph.'] as const
 const text = lines.join('\n\n')
 
-describe.skipIf(!hasFirefox)('in Firefox', { timeout: 120_000 }, () => {
+describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
   let browser: Browser
   let desk: Desk
   let page: Page
@@ -25,7 +25,7 @@ describe.skipIf(!hasFirefox)('in Firefox', { timeout: 120_000 }, () => {
     await desk.stop()
   })
   afterEach(() => {
-    expect(errors.splice(0), 'on the console').toEqual([])
+    expect(errors.splice(0), 'console errors').toEqual([])
   })
 
   const open = async (path: string, name?: string): Promise<void> => {
@@ -54,7 +54,7 @@ describe.skipIf(!hasFirefox)('in Firefox', { timeout: 120_000 }, () => {
       body.setSelectionRange(at, at)
     }`)
 
-  test('a text is written by keys, seen beside, kept by itself, found again and published', async () => {
+  test('previews, autosaves, restores and publishes a post typed with keyboard shortcuts', async () => {
     await open('/admin/posts/new', 'ann')
     await page.waitForSelector('.tools')
     await page.type('#title', 'By fox')
@@ -78,14 +78,16 @@ describe.skipIf(!hasFirefox)('in Firefox', { timeout: 120_000 }, () => {
     expect(await page.$eval('.prose strong', (word) => word.textContent)).toBe('bold')
   })
 
-  test('what is pasted becomes Markdown, undo takes it back, and a picture comes where it is dropped', async () => {
+  test('converts pasted HTML to Markdown, undoes the paste and inserts a dropped image', async () => {
     const { id } = await desk.post({ title: 'Pasted', body: text })
     await open(`/admin/posts/${id}`, 'ann')
     await caretBehind(lines[0])
     const copied = "{ 'text/plain': ' We left', 'text/html': ' We <b>left</b>' }"
     await page.evaluate(`navigator.clipboard.write([new ClipboardItem(${copied})])`)
     await control('v')
-    await until('it is Markdown', 30_000, async () => (await body()).includes('We **left**'))
+    await until('the paste is converted to Markdown', 30_000, async () =>
+      (await body()).includes('We **left**'),
+    )
     await control('z')
     await control('z')
     expect(await body()).toBe(text)
@@ -105,7 +107,7 @@ describe.skipIf(!hasFirefox)('in Firefox', { timeout: 120_000 }, () => {
     expect(await body()).toMatch(/Second paragraph\.\n+!\[A dot\]\(\/media\/\S+\.png\)\n+Third/)
   })
 
-  test('two write at once: what the other one saves comes in, and the caret stays in its words', async () => {
+  test("merges another author's save into the editor and preserves the caret position", async () => {
     const post = await desk.post({ title: 'Both', body: text })
     await open(`/admin/posts/${post.id}`, 'ann')
     await caretBehind('Third')
@@ -119,7 +121,7 @@ describe.skipIf(!hasFirefox)('in Firefox', { timeout: 120_000 }, () => {
     expect([await body(), (await desk.now(post.id)).body]).toEqual([both, both])
   })
 
-  test('a reader comments, and a moderator lets it through', async () => {
+  test("publishes a reader's comment after a moderator approves it", async () => {
     await desk.post({ title: 'Asked', body: text, status: 'published' })
     await open('/posts/asked')
     await page.type('#author', 'Ada')
@@ -129,7 +131,7 @@ describe.skipIf(!hasFirefox)('in Firefox', { timeout: 120_000 }, () => {
     const reader = page
     await open('/admin/comments', 'ben')
     await page.click('button[aria-label="Approve: comment by Ada"]')
-    await until('readers see it', 30_000, async () => {
+    await until('the comment is public', 30_000, async () => {
       await reader.goto(`${desk.url}/posts/asked`)
       return reader.$eval('#comments', (all) => all.textContent.includes('Seen from Firefox'))
     })

@@ -1,7 +1,7 @@
 /**
- * The machine's Firefox, driven by puppeteer: playwright knows only one of its own making.
+ * Launches the system's Firefox with Puppeteer, because Playwright supports only its own patched build.
  *
- * FIREFOX names the program; by default it is Debian's.
+ * `FIREFOX` sets the executable. The default is Debian's.
  */
 
 import { existsSync } from 'node:fs'
@@ -11,11 +11,11 @@ import type { Desk } from './desk.ts'
 
 const executablePath = process.env['FIREFOX'] ?? '/usr/bin/firefox-esr'
 
-/** Without it the stories in Firefox are skipped. */
+/** The Firefox tests are skipped when this is false. */
 export const hasFirefox: boolean = existsSync(executablePath)
 if (!hasFirefox) console.log(`skipped: no Firefox at ${executablePath} (set FIREFOX)`)
 
-/** Asks nobody but this machine: all else goes to a proxy that there is not. */
+/** Blocks external requests by sending them to a proxy that does not exist. */
 const alone = {
   'network.proxy.type': 1,
   'network.proxy.http': '127.0.0.1',
@@ -29,12 +29,12 @@ export function openFirefox(): Promise<Browser> {
   return puppeteer.launch({
     browser: 'firefox',
     executablePath,
-    // A page may fill the clipboard, which is this browser's own.
+    // Let pages write to the clipboard, which is private to this browser instance.
     extraPrefsFirefox: { ...alone, 'dom.events.testing.asyncClipboard': true },
   })
 }
 
-/** A window of its own. @param name - who is signed in there; undefined: a reader. */
+/** Opens a page in a new browser context. @param name - the account to sign in as; omit it for an anonymous reader. */
 export async function openWindow(browser: Browser, desk: Desk, name?: string): Promise<Page> {
   const context = await browser.createBrowserContext()
   const account = name === undefined ? undefined : await desk.blog.authors.read(name)

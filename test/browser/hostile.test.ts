@@ -1,6 +1,6 @@
 /**
- * The hostile blog in a real browser, with its own parser, with the content policy (the second wall)
- * switched off: nothing runs, nothing is loaded from elsewhere, no page is left.
+ * Loads pages with XSS payloads in a real browser with CSP disabled, to test escaping and sanitising alone. No payload
+ * may run, load an external resource or navigate away.
  */
 
 import type { AddressInfo } from 'node:net'
@@ -13,9 +13,9 @@ import { payloads } from '../support/payloads.ts'
 import { openTestApp } from '../support/test-app.ts'
 import { asVisitor, hasBrowser, openBrowser } from './chromium.ts'
 
-/** What a payload calls, and what would be made of one that breaks out. */
+/** Counts calls to the functions that the payloads invoke. */
 const trap = 'window.ran = 0; window.pwned = () => { window.ran += 1 }; window.alert = window.pwned'
-/** Moves over and into everything: what waits for a touch gets one. */
+/** Fires interaction events on every element and returns the number of payloads that ran. */
 const touch = `
   for (const element of document.querySelectorAll('body *')) {
     for (const kind of ['mouseover', 'mouseenter', 'pointerdown', 'focus', 'toggle', 'animationstart']) {
@@ -29,7 +29,7 @@ const strangers = `
     .map((element) => element.outerHTML.slice(0, 100))
 `
 
-describe.skipIf(!hasBrowser)('hostile words in a browser without a content policy', () => {
+describe.skipIf(!hasBrowser)('XSS payloads with CSP disabled', () => {
   let browser: Browser
   let base: string
   let close: () => void
@@ -48,7 +48,7 @@ describe.skipIf(!hasBrowser)('hostile words in a browser without a content polic
     close()
   })
 
-  /** @param before - is called with the place of each path before it is visited. */
+  /** @param before - is called with the index of each path before it is loaded. */
   async function visitAll(
     paths: readonly string[],
     before: (at: number) => void = () => undefined,
@@ -56,7 +56,7 @@ describe.skipIf(!hasBrowser)('hostile words in a browser without a content polic
     await asVisitor(browser, { width: 1280, bypassCSP: true }, async (page) => {
       const foreign: string[] = []
       page.on('request', (request) => {
-        // Pictures may come from anywhere (img-src https:); nothing else may.
+        // Only images may load from other origins (`img-src https:`).
         const isOurs = request.url().startsWith(base) || request.url().startsWith('data:image/')
         if (!isOurs && request.resourceType() !== 'image') foreign.push(request.url())
       })
@@ -74,11 +74,11 @@ describe.skipIf(!hasBrowser)('hostile words in a browser without a content polic
     })
   }
 
-  test('nothing runs on any post', async () => {
+  test('do not run on post pages', async () => {
     await visitAll(payloads.map((_, n) => `/posts/${hostileSlug(n)}`))
   })
 
-  test('nothing runs in listings, nor in what a query brings back', async () => {
+  test('do not run in listings or reflected query parameters', async () => {
     const coded = payloads.map(encodeURIComponent)
     await visitAll([
       '/',
@@ -90,14 +90,14 @@ describe.skipIf(!hasBrowser)('hostile words in a browser without a content polic
     ])
   })
 
-  test('nothing runs from the settings of the site', async () => {
+  test('do not run from site settings', async () => {
     await visitAll(
       payloads.map(() => '/about'),
       (n) => setHostileSettings(app.blog, n),
     )
   })
 
-  test('the trap closes: a page that did run a payload would be seen', async () => {
+  test('are detected on a page that does not escape them', async () => {
     await asVisitor(browser, { width: 1280, bypassCSP: true }, async (page) => {
       await page.addInitScript(trap)
       await page.goto(base)

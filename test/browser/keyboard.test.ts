@@ -1,7 +1,4 @@
-/**
- * The walk by keyboard alone: Tab, Enter, Space and letters, for readers and for moderators. Every place where
- * the focus stops can be seen.
- */
+/** Keyboard-only navigation for readers and moderators. Every tab stop must have a visible focus indicator. */
 
 import type { Browser, Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -14,9 +11,9 @@ const stopsMax = 150
 
 interface Stop {
   readonly isThere: boolean
-  /** What has the focus, as far as a reader could tell it from others. */
+  /** The tag name and text of the focused element. */
   readonly name: string
-  /** It has an outline that is drawn, within what can be scrolled to. */
+  /** Whether the element has an outline and is inside the scrollable area. */
   readonly isSeen: boolean
 }
 
@@ -32,14 +29,14 @@ const lookAt = (selector: string): string => `(() => {
   }
 })()`
 
-/** Presses Tab until the focus is where it is wanted. @returns the places that it came by. */
+/** Presses Tab until `selector` has the focus. @returns the names of the tab stops on the way. */
 async function tabTo(page: Page, selector: string, key = 'Tab'): Promise<readonly string[]> {
   const passed: string[] = []
   while (passed.length < stopsMax) {
     await page.keyboard.press(key)
     const stop = await page.evaluate<Stop>(lookAt(selector))
     const isPage = stop.name.startsWith('BODY')
-    if (!isPage) expect(stop.isSeen, `the focus cannot be seen on ${stop.name}`).toBe(true)
+    if (!isPage) expect(stop.isSeen, `no visible focus indicator on ${stop.name}`).toBe(true)
     passed.push(stop.name)
     if (stop.isThere) return passed
   }
@@ -49,26 +46,26 @@ async function tabTo(page: Page, selector: string, key = 'Tab'): Promise<readonl
 const labelOf = async (stop: Locator): Promise<string> =>
   (await stop.getAttribute('aria-label')) ?? (await stop.textContent()) ?? ''
 
-/** For pages without scripts, whose focus is looked at from outside; stays where it is wanted already. */
+/** Presses Tab until the focused element matches, unless it already does. Works with JavaScript disabled. */
 async function tabUntil(page: Page, isIt: (stop: Locator) => Promise<boolean>): Promise<void> {
   const stop = page.locator(':focus')
   for (let stops = 0; stops < stopsMax; stops++) {
     if ((await stop.count()) > 0 && (await isIt(stop))) return
     await page.keyboard.press('Tab')
   }
-  throw new Error(`not reached by ${stopsMax} times Tab`)
+  throw new Error(`target not reached after ${stopsMax} tab stops`)
 }
 
 const isWithin = (page: Page, selector: string): Promise<boolean> =>
   page.evaluate(`document.activeElement.closest(${JSON.stringify(selector)}) !== null`)
 
-/** A key that leads to another page, whole. */
+/** Presses a key and waits for the resulting page load. */
 async function press(page: Page, key: 'Enter' | 'Space', leadsTo: RegExp): Promise<void> {
   await Promise.all([page.waitForEvent('load'), page.keyboard.press(key)])
   expect(page.url()).toMatch(leadsTo)
 }
 
-describe.skipIf(!hasBrowser)('by keyboard alone', { timeout: 120_000 }, () => {
+describe.skipIf(!hasBrowser)('keyboard navigation', { timeout: 120_000 }, () => {
   let browser: Browser
   let sample: ServedSample
 
@@ -87,7 +84,7 @@ describe.skipIf(!hasBrowser)('by keyboard alone', { timeout: 120_000 }, () => {
       await walk(page)
     })
 
-  test('the skip link is the first stop, and the text begins after it', () =>
+  test('the skip link is the first tab stop and leads to the main content', () =>
     onPage('/', async (page) => {
       expect(await tabTo(page, '.skip')).toHaveLength(1)
       await page.keyboard.press('Enter')
@@ -96,7 +93,7 @@ describe.skipIf(!hasBrowser)('by keyboard alone', { timeout: 120_000 }, () => {
       expect(next).toBe('A Everything at once & more')
     }))
 
-  test('a reader searches, follows what was found and comes to the end of the page', () =>
+  test('a reader can search, open a result and reach the footer', () =>
     onPage('/', async (page) => {
       await tabTo(page, '.masthead a[href="/search"]')
       await press(page, 'Enter', /\/search$/)
@@ -108,7 +105,7 @@ describe.skipIf(!hasBrowser)('by keyboard alone', { timeout: 120_000 }, () => {
       await tabTo(page, '.foot a:last-of-type')
     }))
 
-  test.each([true, false])('a reader answers a comment (with the script: %s)', (hasScript) =>
+  test.each([true, false])('a reader can reply to a comment (JavaScript: %s)', (hasScript) =>
     asVisitor(browser, { width: 1280, javaScriptEnabled: hasScript }, async (page) => {
       await page.goto(`${sample.url}/posts/everything`)
       const name = hasScript ? 'Radia' : 'Frances'
@@ -126,9 +123,9 @@ describe.skipIf(!hasBrowser)('by keyboard alone', { timeout: 120_000 }, () => {
     }),
   )
 
-  test('a moderator signs in, decides about several at once, takes it back and signs out', () =>
+  test('a moderator can sign in, approve in bulk, undo and sign out', () =>
     onPage('/admin/comments', async (page) => {
-      // Browsers give the focus with the first drawing, which may come after the load.
+      // Autofocus happens at first paint, which may come after the load event.
       await page.locator('[name=name]:focus').waitFor()
       await page.keyboard.type('mona')
       await tabTo(page, '[name=password]')

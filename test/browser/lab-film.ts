@@ -1,4 +1,7 @@
-/** The moving picture of the README, `.github/together.webp`: two people type in the Lab, through a cut and its healing. */
+/**
+ * Records the README animation `.github/together.webp`: two people type in the Lab before and during a network
+ * partition, which then heals.
+ */
 
 import type { Browser, Page } from 'playwright-core'
 import sharp from 'sharp'
@@ -11,12 +14,12 @@ const viewport = { width: 800, height: 440 }
 const keyMs = 110
 const pauseMs = 1_300
 
-/** A frame for each step, so that a slow machine makes the same film. */
+/** Captures one frame per step, so that the result does not depend on the machine's speed. */
 async function play(page: Page, frame: (ms: number) => Promise<void>): Promise<void> {
   const textIn = (id: string): Promise<string> => page.locator(`#${id}`).inputValue()
   const isOne = (): Promise<unknown> =>
     until(
-      'both show one text',
+      'both editors show the same text',
       120_000,
       async () => (await textIn('ana')) === (await textIn('ben')),
     )

@@ -1,7 +1,4 @@
-/**
- * The Lab as somebody uses it who never saw such a store: three nodes, a cut, a text saved on both sides,
- * and one text again when the network is whole.
- */
+/** The Lab page on three nodes: edits on both sides of a partition, and their merge after it heals. */
 
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -13,12 +10,12 @@ import { openBrowser, overflow, overflowEnlarged } from './chromium.ts'
 
 const patient = { timeout: 120_000 }
 
-/** What the table of copies says of their values, each kind once. */
+/** Returns the distinct entries in the last column of the replica table. */
 const valuesOf = async (page: Page): Promise<readonly string[]> => [
   ...new Set(await page.locator('#replicas td:last-child').allTextContents()),
 ]
 
-describe.skipIf(!hasBrowser)('the Lab', { timeout: 600_000 }, () => {
+describe.skipIf(!hasBrowser)('Lab page', { timeout: 600_000 }, () => {
   const folder = freshFolder('lab-page')
   const runs: Run[] = []
   let browser: Browser
@@ -47,12 +44,12 @@ describe.skipIf(!hasBrowser)('the Lab', { timeout: 600_000 }, () => {
       expect(complaints).toEqual({ errors: [], foreign: [] })
     })
 
-  test('one text with one value is there when it opens, cut in two it takes both edits, healed it has both', async () => {
+  test('starts without siblings, accepts edits on both sides of a partition and merges them', async () => {
     await atTheLab(1280, async (page) => {
       const [ana, ben] = [page.locator('#ana'), page.locator('#ben')]
       await expect.poll(() => ben.inputValue(), patient).toContain('Ben writes here.')
       expect(await page.locator('#log').textContent()).not.toContain('siblings')
-      // As docs/merge.md says.
+      // These steps follow docs/merge.md.
       const type = async (area: typeof ana, above: string, line: string): Promise<void> => {
         await area.fill((await area.inputValue()).replace(above, `${above}\n${line}`))
         await page.locator('form', { has: area }).getByRole('button').click()
@@ -77,7 +74,7 @@ describe.skipIf(!hasBrowser)('the Lab', { timeout: 600_000 }, () => {
     })
   })
 
-  test('both change the same line on two sides of a cut: both texts are shown, and one click decides', async () => {
+  test('shows both versions of a conflicting line and resolves the conflict with one click', async () => {
     await atTheLab(1280, async (page) => {
       const [ana, ben] = [page.locator('#ana'), page.locator('#ben')]
       await expect.poll(() => ben.inputValue(), patient).toContain('A text that both')
@@ -113,7 +110,7 @@ describe.skipIf(!hasBrowser)('the Lab', { timeout: 600_000 }, () => {
     })
   })
 
-  test('two type in one text through a cut, and have all of it when the network is whole', async () => {
+  test('merges live edits typed during a partition', async () => {
     await asVisitor(browser, { width: 1280 }, async (page) => {
       await page.goto(`${laboratory.url}/together`)
       const [ana, ben] = [page.locator('#ana'), page.locator('#ben')]
@@ -137,7 +134,7 @@ describe.skipIf(!hasBrowser)('the Lab', { timeout: 600_000 }, () => {
     })
   })
 
-  test('nobody is shut out: no finding of axe, nothing runs off a narrow page', async () => {
+  test('has no axe violations or overflow at phone width', async () => {
     await atTheLab(320, async (page) => {
       expect(await axeViolations(page)).toEqual([])
       expect(await overflow(page)).toBe(0)

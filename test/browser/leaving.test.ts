@@ -1,4 +1,4 @@
-/** Whoever leaves while writing finds the text again: in the list, where a new one is begun, and in the editor. */
+/** Unsaved changes survive leaving the editor. They appear in the post list, on the new post page and in the editor. */
 
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
@@ -7,7 +7,7 @@ import { until } from '../support/program.ts'
 import { hasBrowser, keepPicture, openBrowser } from './chromium.ts'
 import { caretBehind, closeBrowser, openDesk, told, type Desk } from './desk.ts'
 
-describe.skipIf(!hasBrowser)('leaving while writing', { timeout: 120_000 }, () => {
+describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
   let browser: Browser
   let desk: Desk
   let cho: BrowserContext
@@ -48,14 +48,14 @@ describe.skipIf(!hasBrowser)('leaving while writing', { timeout: 120_000 }, () =
   const typedOf = async (id: string): Promise<readonly string[]> =>
     ((await desk.blog.drafts.read(id, 'cho'))?.versions ?? []).map(({ fields }) => fields.body)
   const isKept = (id: string, body: string): Promise<unknown> =>
-    until(`"${body.slice(-40)}" is kept`, 30_000, async () => {
+    until(`"${body.slice(-40)}" is autosaved`, 30_000, async () => {
       const kept = await typedOf(id)
       return kept.length === 1 && kept[0]!.trimEnd() === body
     })
   const listed = (words: string): Promise<void> =>
     page.locator('#unsaved li', { hasText: words }).waitFor()
 
-  test('who types without any pause is kept every few seconds', async () => {
+  test('runs every few seconds during continuous typing', async () => {
     const id = await begin('No pause')
     const began = Date.now()
     let typed = ''
@@ -69,7 +69,7 @@ describe.skipIf(!hasBrowser)('leaving while writing', { timeout: 120_000 }, () =
   })
 
   test.each(['a link', 'a closed tab', 'a reload', 'signing out'])(
-    'the last letters before %s are kept, are listed, and are offered where a new text is begun',
+    'stores the last keystrokes before %s and offers them in the post list and on the new post page',
     async (how) => {
       const id = await begin(`Left by ${how}`)
       await page.keyboard.type('Half a sent')
@@ -82,7 +82,7 @@ describe.skipIf(!hasBrowser)('leaving while writing', { timeout: 120_000 }, () =
       if (how === 'a closed tab') await page.close({ runBeforeUnload: true })
       await isKept(id, 'Half a sent')
       await closeBrowser(cho)
-      // Another machine: nothing of this is in a browser alone.
+      // A new context proves that the autosave is on the server, not only in browser storage.
       cho = await desk.sitDown(browser, 'cho')
       page = await cho.newPage()
       await page.goto(`${desk.url}/admin/posts`)
@@ -94,7 +94,7 @@ describe.skipIf(!hasBrowser)('leaving while writing', { timeout: 120_000 }, () =
     },
   )
 
-  test('a page loaded anew goes on with the very last letter', async () => {
+  test('restores the last keystroke after a reload', async () => {
     const id = await begin('Anew')
     await page.keyboard.type('One two')
     await told(page, 'Autosaved')
@@ -102,7 +102,7 @@ describe.skipIf(!hasBrowser)('leaving while writing', { timeout: 120_000 }, () =
     await page.reload()
     const body = page.locator('#body')
     await until(
-      'it is there',
+      'the body is restored',
       30_000,
       async () => (await body.inputValue()).trim() === 'One two three',
     )
@@ -111,7 +111,7 @@ describe.skipIf(!hasBrowser)('leaving while writing', { timeout: 120_000 }, () =
     await isKept(id, 'One two three four')
   })
 
-  test('a long text in a script of many bytes is kept as well when its page is left', async () => {
+  test('stores a long multibyte body when the page is left', async () => {
     const id = await begin('長い')
     const long = '書いている文章は決して失われません。'.repeat(900)
     await page.locator('#body').fill(long)
@@ -120,7 +120,7 @@ describe.skipIf(!hasBrowser)('leaving while writing', { timeout: 120_000 }, () =
     await isKept(id, `${long}終`)
   })
 
-  test('a browser that stops the script while its page is left, as Firefox does, sends the text all the same', async () => {
+  test('sends the body even if the script is interrupted during unload, as in Firefox', async () => {
     const id = await begin('Stopped')
     await page.keyboard.type('To the end')
     await page.evaluate(`{
@@ -136,7 +136,7 @@ describe.skipIf(!hasBrowser)('leaving while writing', { timeout: 120_000 }, () =
     await isKept(id, 'To the end')
   })
 
-  test('a text longer than a browser sends for a page that is gone comes in with the next page', async () => {
+  test('uploads a body that exceeds the keepalive limit on the next page load', async () => {
     const id = await begin('Longest')
     const long = 'A very long text. '.repeat(8_000)
     await page.locator('#body').fill(long)
@@ -148,7 +148,7 @@ describe.skipIf(!hasBrowser)('leaving while writing', { timeout: 120_000 }, () =
     await isKept(id, `${long}End`)
   })
 
-  test('a new text that no server ever had is listed when the network is back', async () => {
+  test('lists a post written offline once the connection returns', async () => {
     const id = await begin('In a tunnel')
     await cho.setOffline(true)
     await page.keyboard.type('Dark here')
@@ -164,7 +164,7 @@ describe.skipIf(!hasBrowser)('leaving while writing', { timeout: 120_000 }, () =
     await isKept(id, 'Dark here')
   })
 
-  test('three visits that ended without a save leave one text, the way back, and the older ones in the history', async () => {
+  test('restores the latest of three unsaved sessions, and keeps all three in the history after a discard', async () => {
     const published = 'As published.\n'
     const post = await desk.post({ title: 'Visited', body: published, status: 'published' }, 'cho')
     for (const words of [' One.', ' Two.', ' Three.']) {
@@ -172,7 +172,7 @@ describe.skipIf(!hasBrowser)('leaving while writing', { timeout: 120_000 }, () =
       await caretBehind(page, (await page.locator('#body').inputValue()).trimEnd())
       await page.keyboard.type(words)
       await page.goto('about:blank')
-      await until(`${words} is kept`, 30_000, async () =>
+      await until(`${words} is autosaved`, 30_000, async () =>
         ((await typedOf(post.id))[0] ?? '').includes(words),
       )
     }
@@ -181,7 +181,7 @@ describe.skipIf(!hasBrowser)('leaving while writing', { timeout: 120_000 }, () =
     expect(await page.locator('.unsaved-texts').count()).toBe(1)
     expect(await page.locator('.unsaved-texts').textContent()).toContain('not published yet')
     await page.locator('.unsaved-texts summary').click()
-    // Only the text is: neither its status nor the seconds of its date.
+    // Only the body differs. The status and the seconds of the date must not appear as changes.
     expect(await page.locator('.unsaved-texts dt').count()).toBe(0)
     await keepPicture(page, 'unsaved-shown')
     await page.getByRole('button', { name: 'Discard changes' }).click()
@@ -199,7 +199,7 @@ describe.skipIf(!hasBrowser)('leaving while writing', { timeout: 120_000 }, () =
     expect((await desk.now(post.id)).body).toBe(published)
   })
 
-  test('"What is different" tells of everything that is', async () => {
+  test('lists every changed field in the diff', async () => {
     const post = await desk.post(
       {
         title: 'Same title',
@@ -226,21 +226,21 @@ describe.skipIf(!hasBrowser)('leaving while writing', { timeout: 120_000 }, () =
     expect(await different.locator('ins').allTextContents()).toContain('three')
   })
 
-  test('a text that was saved by the last click before its page was left is offered no more', async () => {
+  test('is cleared when the post is published just before leaving the page', async () => {
     const id = await begin('Saved and gone')
     await page.keyboard.type('All of it')
     await page.locator('#do-publish').click()
     await page.goto('about:blank')
-    await until('it is published', 30_000, async () => {
+    await until('the post is published', 30_000, async () => {
       return (await desk.blog.posts.read(id))?.status === 'published'
     })
     await page.goto(`${desk.url}/admin/posts`)
-    await until('nothing is unsaved', 30_000, async () => (await typedOf(id)).length === 0)
+    await until('the autosave is cleared', 30_000, async () => (await typedOf(id)).length === 0)
     await edit(id)
     expect(await page.locator('.unsaved-texts').count()).toBe(0)
   })
 
-  test('a text thrown away before it was ever saved comes back by one click', async () => {
+  test('can be restored with Undo after it is discarded', async () => {
     await begin('Thrown')
     await page.keyboard.type('Dear me')
     await told(page, 'Autosaved')

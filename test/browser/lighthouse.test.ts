@@ -1,9 +1,9 @@
 /**
- * Lighthouse's judgements of the front page and of a post of ordinary length, over the imported blog.
+ * Lighthouse audits of the imported blog's home page and a typical post.
  *
- * What an author's words cause is named and not counted: a link called "here" is the author's to mend.
- * So are times, the most of `performance`: a page of twenty bare paragraphs has 99 on two cores. What a
- * page can do for them (bytes, requests, nothing that moves) is held by `weight.test.ts`.
+ * Failures caused by post content, such as a link labelled "here", are logged but not counted. Neither is the
+ * performance score, which depends on the machine: twenty plain paragraphs score 99 on two cores. `page-weight.test.ts`
+ * checks page size, requests and layout shifts instead.
  */
 
 import type { Browser } from 'playwright-core'
@@ -16,28 +16,28 @@ import { isFullRun } from '../support/rounds.ts'
 import { ordinaryPost, importedBlogUrl } from './blogs.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 
-/** Audits that judge the words of a post. */
+/** Audits that depend on post content. */
 const authorsAudits = new Set([
   'link-text',
   'image-alt',
   'link-name',
   'identical-links-same-purpose',
 ])
-/** Recordings that fail are made again, so often. */
+/** The maximum number of attempts when Lighthouse fails to record a trace. */
 const runsMax = 3
 const categories = ['performance', 'accessibility', 'best-practices', 'seo'] as const
 
 interface Verdict {
-  /** 0 to 100 by category, without what an author's words cause. */
+  /** The score of each category from 0 to 100, excluding content audits. */
   readonly scores: Readonly<Record<string, number>>
-  /** Audits that cost points, in words. */
+  /** The titles of the audits that lost points. */
   readonly lost: readonly string[]
   readonly lcpMs: number
   readonly cls: number
   readonly tbtMs: number
 }
 
-/** The weighted mean of a category's audits, as Lighthouse does it, less those of an author's words. */
+/** Computes a category's weighted mean as Lighthouse does, excluding failed content audits. */
 function scoreOf(report: Result, category: string, lost: string[]): number {
   let sum = 0
   let weights = 0
@@ -46,22 +46,22 @@ function scoreOf(report: Result, category: string, lost: string[]): number {
     if (weight === 0 || audit?.score == null) continue
     if (audit.score < 1) {
       const isAuthors = authorsAudits.has(id)
-      lost.push(`${category}: ${audit.title}${isAuthors ? " (the author's words)" : ''}`)
+      lost.push(`${category}: ${audit.title}${isAuthors ? ' (post content)' : ''}`)
       if (isAuthors) continue
     }
     sum += audit.score * weight
     weights += weight
   }
-  // Performance counts from 99.5 on as whole, as Lighthouse shows it.
+  // Round as the Lighthouse report does, so 99.5 counts as 100.
   return weights === 0 ? 100 : Math.round((sum / weights) * 100)
 }
 
-/** @returns undefined where its own recording failed (`NO_NAVSTART` and the like): "please run again". */
+/** @returns undefined after a retryable recording error such as `NO_NAVSTART`. */
 async function judge(url: string, port: number): Promise<Verdict | undefined> {
   const found = await lighthouse(url, { port, output: 'json', logLevel: 'error' })
   const report = found?.lhr
   if (report === undefined || report.runtimeError !== undefined) {
-    console.log(`Lighthouse could not judge ${url}: ${report?.runtimeError?.message}`)
+    console.log(`Lighthouse could not audit ${url}: ${report?.runtimeError?.message}`)
     return undefined
   }
   const lost: string[] = []
@@ -91,7 +91,7 @@ describe.skipIf(!hasBrowser)('Lighthouse', () => {
   afterAll(() => browser.close())
 
   test.for(isFullRun ? ['/', ordinaryPost] : [ordinaryPost])(
-    'finds nothing wrong with %s of the imported blog',
+    'reports no failed audits for %s of the imported blog',
     async (path) => {
       const real = importedBlogUrl()
       await fetch(real + path)
@@ -100,7 +100,7 @@ describe.skipIf(!hasBrowser)('Lighthouse', () => {
         verdict = await judge(real + path, port)
       }
       if (verdict === undefined)
-        throw new Error(`Lighthouse could not judge ${path}, ${runsMax} times`)
+        throw new Error(`Lighthouse could not audit ${path} in ${runsMax} attempts`)
       const { scores, lost, lcpMs, cls, tbtMs } = verdict
       const { performance, ...others } = scores
       console.log(
@@ -108,7 +108,7 @@ describe.skipIf(!hasBrowser)('Lighthouse', () => {
         lost.length === 0 ? '' : `\n  ${lost.join('\n  ')}`,
       )
       const isOurs = (each: string): boolean =>
-        !each.endsWith("(the author's words)") && !each.startsWith('performance: ')
+        !each.endsWith('(post content)') && !each.startsWith('performance: ')
       expect({ others, lost: lost.filter(isOurs) }).toEqual({ others: perfect, lost: [] })
       expect(cls).toBe(0)
     },

@@ -1,4 +1,4 @@
-/** Words that are wider than a phone: names, titles and tags break, and no page runs off the side. */
+/** Names, titles and tags that are wider than a phone screen must wrap instead of overflowing. */
 
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -41,12 +41,10 @@ describe.skipIf(!hasBrowser)('long words', { timeout: 240_000 }, () => {
     await page.goto(desk.url + path)
     await keepPicture(page, `long ${path}`)
     expect.soft(await overflow(page), path).toBeLessThanOrEqual(0)
-    expect
-      .soft(await overflowEnlarged(page), `${path}, letters twice the size`)
-      .toBeLessThanOrEqual(0)
+    expect.soft(await overflowEnlarged(page), `${path} at 200% font size`).toBeLessThanOrEqual(0)
   }
 
-  test.each([1280, 320])('break on every page for readers, %d px wide', async (width) => {
+  test.each([1280, 320])('wrap on every public page at %d px', async (width) => {
     const reader = await browser.newContext({ viewport: { width, height: 900 } })
     const page = await reader.newPage()
     const slug = (await desk.now(id)).slug
@@ -63,7 +61,7 @@ describe.skipIf(!hasBrowser)('long words', { timeout: 240_000 }, () => {
     await reader.close()
   })
 
-  test.each([1280, 320])('break on every page behind the login, %d px wide', async (width) => {
+  test.each([1280, 320])('wrap on every admin page at %d px', async (width) => {
     const admin = await desk.sitDown(browser, 'dan', { width })
     const page = await admin.newPage()
     await page.goto(`${desk.url}/admin`)

@@ -1,4 +1,4 @@
-/** Every theme in Chromium: what the usual one promises, they promise, too. */
+/** Accessibility, size and layout checks for every theme. */
 
 import { gzipSync } from 'node:zlib'
 import type { Browser, Page } from 'playwright-core'
@@ -26,7 +26,7 @@ const watchShifts = `
   }).observe({ type: 'layout-shift', buffered: true })
 `
 
-/** The most letters that a line of the post's first paragraph has. */
+/** Evaluates to the number of characters in the longest line of the first paragraph. */
 const longestLine = `{
   const text = document.querySelector('.prose p').firstChild
   const lines = new Map()
@@ -40,7 +40,7 @@ const longestLine = `{
   Math.max(...[...lines.values()].map((line) => line.trim().length))
 }`
 
-describe.skipIf(!hasBrowser)('a theme', () => {
+describe.skipIf(!hasBrowser)('theme', () => {
   let browser: Browser
   let sample: ServedSample
 
@@ -65,50 +65,52 @@ describe.skipIf(!hasBrowser)('a theme', () => {
       expect(await overflow(page), view).toBeLessThanOrEqual(0)
       expect(await axeViolations(page), view).toEqual([])
     }
-    expect(await overflowEnlarged(page), `${name}, letters twice the size`).toBeLessThanOrEqual(0)
+    expect(await overflowEnlarged(page), `${name} at 200% font size`).toBeLessThanOrEqual(0)
     const aloud = await page.locator('body').ariaSnapshot()
-    expect(aloud, `${name}: no sign of the theme is read out`).not.toMatch(
+    expect(aloud, `${name}: decorative characters are hidden from screen readers`).not.toMatch(
       /heading "(?:#+ |[^"\n]* #")|link "~\//,
     )
   }
 
-  test.each(presetNames)('%s can be read by everybody, is light, and does not move', (preset) =>
-    asVisitor(browser, { width: 1280 }, async (page) => {
-      const complaints = listen(page, sample.url)
-      const fonts = new Set<string>()
-      page.on('request', (request) => {
-        const [, family] = /\/assets\/([a-z-]+?)-latin/.exec(request.url()) ?? []
-        if (family !== undefined) fonts.add(family)
-      })
-      await page.addInitScript(watchShifts)
-      const usual = homeNames[presetNames.indexOf(preset) % homeNames.length] ?? 'full'
-      for (const home of isFullRun ? homeNames : [usual]) {
-        await sample.blog.changeSettings({ look: { preset, home, accent: '#ffcc00' } }, 'ann')
-        for (const path of home === 'full' ? ['/', '/posts/everything', '/archive'] : ['/']) {
-          const answer = await page.goto(sample.url + path, { waitUntil: 'load' })
-          const html = (await answer?.text()) ?? ''
-          const name = `${preset}, ${home}, ${path}`
-          expect(await findHtmlErrors(html), name).toEqual([])
-          expect(gzipSync(html).byteLength, name).toBeLessThan(path === '/' ? 30_000 : 14_000)
-          expect(await page.evaluate('window.shifted'), name).toBe(0)
-          await judge(page, name)
+  test.each(presetNames)(
+    '%s is accessible, within the size budget and free of layout shifts',
+    (preset) =>
+      asVisitor(browser, { width: 1280 }, async (page) => {
+        const complaints = listen(page, sample.url)
+        const fonts = new Set<string>()
+        page.on('request', (request) => {
+          const [, family] = /\/assets\/([a-z-]+?)-latin/.exec(request.url()) ?? []
+          if (family !== undefined) fonts.add(family)
+        })
+        await page.addInitScript(watchShifts)
+        const usual = homeNames[presetNames.indexOf(preset) % homeNames.length] ?? 'full'
+        for (const home of isFullRun ? homeNames : [usual]) {
+          await sample.blog.changeSettings({ look: { preset, home, accent: '#ffcc00' } }, 'ann')
+          for (const path of home === 'full' ? ['/', '/posts/everything', '/archive'] : ['/']) {
+            const answer = await page.goto(sample.url + path, { waitUntil: 'load' })
+            const html = (await answer?.text()) ?? ''
+            const name = `${preset}, ${home}, ${path}`
+            expect(await findHtmlErrors(html), name).toEqual([])
+            expect(gzipSync(html).byteLength, name).toBeLessThan(path === '/' ? 30_000 : 14_000)
+            expect(await page.evaluate('window.shifted'), name).toBe(0)
+            await judge(page, name)
+          }
         }
-      }
-      const contact = { name: 'Contact', url: '/pages/contact' }
-      await sample.blog.changeSettings({ tagline: '', menu: [contact] }, 'ann')
-      await page.goto(sample.url)
-      await page.getByText('Menu', { exact: true }).click()
-      const places = ['.site-title', '.masthead ul']
-      const boxes = () => Promise.all(places.map((each) => page.locator(each).boundingBox()))
-      const [name, menu] = await boxes()
-      expect(menu!.y - name!.y - name!.height, 'room below the name').toBeGreaterThan(10)
-      expect(fonts.size).toBe(preset === 'quiet' ? 0 : 2)
-      expect(complaints.errors.filter((each) => !each.includes('404'))).toEqual([])
-      expect(complaints.foreign).toEqual([])
-    }),
+        const contact = { name: 'Contact', url: '/pages/contact' }
+        await sample.blog.changeSettings({ tagline: '', menu: [contact] }, 'ann')
+        await page.goto(sample.url)
+        await page.getByText('Menu', { exact: true }).click()
+        const places = ['.site-title', '.masthead ul']
+        const boxes = () => Promise.all(places.map((each) => page.locator(each).boundingBox()))
+        const [name, menu] = await boxes()
+        expect(menu!.y - name!.y - name!.height, 'space below the site title').toBeGreaterThan(10)
+        expect(fonts.size).toBe(preset === 'quiet' ? 0 : 2)
+        expect(complaints.errors.filter((each) => !each.includes('404'))).toEqual([])
+        expect(complaints.foreign).toEqual([])
+      }),
   )
 
-  test('has lines of at most 75 letters, the contents in sight, and a column that own rules can widen', async () => {
+  test('limits lines to 75 characters, keeps the table of contents visible and lets custom CSS widen the column', async () => {
     const words =
       'The ferry leaves at six, whether or not there is anybody on board who wants to cross. '
     const body = ['One', 'Two', 'Three'].map((name) => `## ${name}\n\n${words.repeat(20)}\n\n`)
@@ -128,7 +130,7 @@ describe.skipIf(!hasBrowser)('a theme', () => {
     })
   })
 
-  test('folds a long menu on a phone, and opens it without a script', async () => {
+  test('collapses a long menu on a phone and expands it without JavaScript', async () => {
     const menu = ['Projects', 'Photographs', 'Contact'].map((name) => ({ name, url: `/${name}` }))
     await asVisitor(browser, { width: 320, javaScriptEnabled: false }, async (page) => {
       const entries = page.locator('.masthead nav').getByRole('link')
@@ -146,7 +148,7 @@ describe.skipIf(!hasBrowser)('a theme', () => {
     await sample.blog.changeSettings({ menu: [] }, 'ann')
   })
 
-  test('keeps the place of a cover that does not come', async () => {
+  test('reserves space for a cover image that fails to load', async () => {
     const post = { title: 'Lost', body: '![A boat](/lost.png)', status: 'published' } as const
     await sample.blog.posts.create(post, { by: 'ann' })
     await sample.blog.changeSettings({ look: { home: 'excerpts' } }, 'ann')
@@ -156,7 +158,7 @@ describe.skipIf(!hasBrowser)('a theme', () => {
     })
   })
 
-  test('stands where it stood when a page outgrows the window, scrollbar and all', async () => {
+  test('does not shift the content when a scrollbar appears', async () => {
     await sample.blog.changeSettings({ look: { preset: 'letter' } }, 'ann')
     const withScrollbars = await openBrowser([], ['--hide-scrollbars'])
     const page = await withScrollbars.newPage()

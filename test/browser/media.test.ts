@@ -1,4 +1,4 @@
-/** Files into the library and out again: dropped, chosen by keyboard, without a script; and what they can do there. */
+/** Media uploads by drag and drop, by keyboard and without JavaScript, and the safety of uploaded files. */
 
 import type { AddressInfo } from 'node:net'
 import { serve } from '@hono/node-server'
@@ -22,7 +22,7 @@ const file = (name: string, bytes: Uint8Array, mimeType = 'image/png') => ({
   buffer: Buffer.from(bytes),
 })
 
-describe.skipIf(!hasBrowser)('the library of media', { timeout: 120_000 }, () => {
+describe.skipIf(!hasBrowser)('media library', { timeout: 120_000 }, () => {
   let browser: Browser
   let app: TestApp
   let server: ReturnType<typeof serve>
@@ -67,7 +67,7 @@ describe.skipIf(!hasBrowser)('the library of media', { timeout: 120_000 }, () =>
   const stateOf = (page: Page, name: string, state: string): Promise<void> =>
     page.locator('.uploads li', { hasText: name }).getByText(state).waitFor()
 
-  test('a file that a web server before the blog refuses is said to be refused there', () =>
+  test('explains a 413 response from a reverse proxy', () =>
     signedIn(async (page) => {
       const answer = { status: 413, contentType: 'text/html', body: '<h1>Too Large</h1>' }
       await page.route('**/admin/media', (route) =>
@@ -81,7 +81,7 @@ describe.skipIf(!hasBrowser)('the library of media', { timeout: 120_000 }, () =>
       )
     }))
 
-  test('files dropped anywhere on the page are sent, shown and copied', () =>
+  test('uploads files dropped anywhere on the page, lists them and copies their Markdown', () =>
     signedIn(async (page) => {
       const dropped = await page.evaluateHandle<DataTransferLike>(`(() => {
         const dropped = new DataTransfer()
@@ -100,11 +100,11 @@ describe.skipIf(!hasBrowser)('the library of media', { timeout: 120_000 }, () =>
       await keepPicture(page, 'media')
     }))
 
-  test('by keyboard: the choice is one stop, and what is chosen is sent', () =>
+  test('uploads a file chosen by keyboard with a single tab stop', () =>
     signedIn(async (page) => {
-      // First of all: the browser must know that somebody listens before it is asked for a dialog.
+      // The listener must be registered before the file dialog opens.
       const opened = page.waitForEvent('filechooser')
-      // Where the skip link leads.
+      // Start from the target of the skip link.
       await page.locator('#main').focus()
       await page.keyboard.press('Tab')
       await page.keyboard.press('Enter')
@@ -114,7 +114,7 @@ describe.skipIf(!hasBrowser)('the library of media', { timeout: 120_000 }, () =>
       await page.locator('.files .name', { hasText: 'by key.svg' }).waitFor()
     }))
 
-  test('the session over meanwhile: nothing is lost, one button sends it again', () =>
+  test('offers to retry an upload that failed because the session expired', () =>
     signedIn(async (page) => {
       await page.context().clearCookies()
       await page.setInputFiles('#file', [file('late.png', Buffer.concat([png, png]))])
@@ -124,7 +124,7 @@ describe.skipIf(!hasBrowser)('the library of media', { timeout: 120_000 }, () =>
       await stateOf(page, 'late.png', 'uploaded')
     }))
 
-  test('without a script: the form, on a narrow page', () =>
+  test('uploads without JavaScript at phone width', () =>
     signedIn(
       async (page) => {
         await page.setInputFiles('#file', [file('plain.png', Buffer.concat([png, svg]))])
@@ -136,7 +136,7 @@ describe.skipIf(!hasBrowser)('the library of media', { timeout: 120_000 }, () =>
       { width: 320, javaScriptEnabled: false },
     ))
 
-  test('pictures of a pasted text are copied into the blog, as other sites may remove theirs', () =>
+  test('copies external images in pasted HTML to the library', () =>
     signedIn(async (page) => {
       await page.goto(`${url}/admin/posts/new`)
       const html =
@@ -158,7 +158,7 @@ describe.skipIf(!hasBrowser)('the library of media', { timeout: 120_000 }, () =>
       expect(await left.count()).toBe(0)
     }))
 
-  test('a film that comes into a text is played there', () =>
+  test('embeds an uploaded video with a player', () =>
     signedIn(async (page) => {
       await page.goto(`${url}/admin/posts/new`)
       await page.setInputFiles('input[type=file][multiple]', [
@@ -171,7 +171,7 @@ describe.skipIf(!hasBrowser)('the library of media', { timeout: 120_000 }, () =>
       expect(await page.locator('.files input').first().inputValue()).toBe(written)
     }))
 
-  test('no file that was taken runs anything, opened by itself', () =>
+  test('does not run scripts in an uploaded file that is opened directly', () =>
     signedIn(async (page) => {
       for (const [what, bytes] of Object.entries(hostileFiles)) {
         const sent = await page.request.post(`${url}/admin/media`, {
@@ -180,7 +180,7 @@ describe.skipIf(!hasBrowser)('the library of media', { timeout: 120_000 }, () =>
         })
         if (!sent.ok()) continue
         const { url: path } = (await sent.json()) as { url: string }
-        // A browser without a viewer for PDFs saves them.
+        // A browser without a PDF viewer downloads the file instead.
         await page.goto(url + path).catch((error: unknown) => {
           if (!String(error).includes('Download is starting')) throw error
         })
@@ -189,5 +189,5 @@ describe.skipIf(!hasBrowser)('the library of media', { timeout: 120_000 }, () =>
     }))
 })
 
-/** The browser's own, of which nothing is known here. */
+/** An opaque handle to the browser's `DataTransfer`. */
 type DataTransferLike = object

@@ -15,7 +15,7 @@ import {
 } from './chromium.ts'
 import type { Complaints, View } from './chromium.ts'
 
-/** Both widths and both palettes; each with each in `npm run test:all`. */
+/** Covers both widths and both colour schemes. `npm run test:all` checks all four combinations. */
 const views = [
   { width: 1280, colorScheme: 'light' },
   { width: 320, colorScheme: 'dark' },
@@ -53,8 +53,8 @@ const onPage = <T>(
     return look(page, complaints)
   })
 
-describe.skipIf(!hasBrowser)('pages in a browser', () => {
-  test.each(samplePaths)('%s has nothing that axe objects to, and runs off no side', (path) =>
+describe.skipIf(!hasBrowser)('public pages', () => {
+  test.each(samplePaths)('%s has no axe violations or horizontal overflow', (path) =>
     onPage({ width: 1280 }, path, async (page, complaints) => {
       for (const { width, colorScheme } of views) {
         const view = `${width} px, ${colorScheme}`
@@ -65,13 +65,13 @@ describe.skipIf(!hasBrowser)('pages in a browser', () => {
         expect(await axeViolations(page), view).toEqual([])
       }
       await page.setViewportSize({ width: 320, height: 900 })
-      expect(await overflowEnlarged(page), 'with letters of twice the size').toBeLessThanOrEqual(0)
+      expect(await overflowEnlarged(page), 'at 200% font size').toBeLessThanOrEqual(0)
       expect(complaints.errors.filter((each) => !each.includes('404'))).toEqual([])
       expect(complaints.foreign).toEqual([])
     }),
   )
 
-  test('a column of text holds 60 to 75 characters a line', () =>
+  test('the text column fits about 60 to 75 characters per line', () =>
     onPage({ width: 1280, colorScheme: 'light' }, '/posts/everything', async (page) => {
       const characters = await page.evaluate(`(() => {
         const p = document.querySelector('.prose p')
@@ -86,7 +86,7 @@ describe.skipIf(!hasBrowser)('pages in a browser', () => {
       expect(characters).toBeLessThan(80)
     }))
 
-  test('the skip link comes first and is seen when it has the focus', () =>
+  test('the skip link is the first tab stop and is visible when focused', () =>
     onPage({ width: 1280, colorScheme: 'light' }, '/', async (page) => {
       await page.keyboard.press('Tab')
       const box = await page.locator('a.skip').boundingBox()
@@ -95,7 +95,7 @@ describe.skipIf(!hasBrowser)('pages in a browser', () => {
       expect(await page.evaluate('document.activeElement.id')).toBe('main')
     }))
 
-  test('a comment can be written, previewed and sent without a script', async () => {
+  test('a comment can be previewed and submitted without JavaScript', async () => {
     const context = await browser.newContext({ javaScriptEnabled: false })
     const page = await context.newPage()
     await page.goto(`${sample.url}/posts/short`)

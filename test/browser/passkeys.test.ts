@@ -1,4 +1,4 @@
-/** The script of passkeys, with Chromium's virtual authenticator. Browsers have passkeys on `localhost` without TLS. */
+/** Tests the passkey script with Chromium's virtual authenticator. WebAuthn works on `localhost` without TLS. */
 
 import { once } from 'node:events'
 
@@ -10,38 +10,41 @@ import { openTestApp } from '../support/test-app.ts'
 import { testPassword } from '../support/watched-blog.ts'
 import { asVisitor, hasBrowser, openBrowser } from './chromium.ts'
 
-test.skipIf(!hasBrowser)('a passkey that was added signs in without name or password', async () => {
-  const port = await freePort()
-  const url = `http://localhost:${port}`
-  const app = openTestApp({ publicUrl: url })
-  app.blog.addAccount('ana', 'author')
-  const server = serve({ fetch: app.fetch, port, hostname: '127.0.0.1' })
-  await once(server, 'listening')
-  const browser = await openBrowser()
-  onTestFinished(async () => {
-    await browser.close()
-    server.close()
-  })
-
-  await asVisitor(browser, { width: 390 }, async (page) => {
-    const devtools = await page.context().newCDPSession(page)
-    await devtools.send('WebAuthn.enable')
-    const verifies = { hasResidentKey: true, hasUserVerification: true, isUserVerified: true }
-    await devtools.send('WebAuthn.addVirtualAuthenticator', {
-      options: { protocol: 'ctap2', transport: 'internal', ...verifies },
+test.skipIf(!hasBrowser)(
+  'a registered passkey signs the user in without a username or password',
+  async () => {
+    const port = await freePort()
+    const url = `http://localhost:${port}`
+    const app = openTestApp({ publicUrl: url })
+    app.blog.addAccount('ana', 'author')
+    const server = serve({ fetch: app.fetch, port, hostname: '127.0.0.1' })
+    await once(server, 'listening')
+    const browser = await openBrowser()
+    onTestFinished(async () => {
+      await browser.close()
+      server.close()
     })
-    await page.goto(`${url}/admin/account`)
-    await page.fill('#name', 'ana')
-    await page.fill('#password', testPassword)
-    await page.keyboard.press('Enter')
-    await page.fill('#confirm', testPassword)
-    await page.keyboard.press('Enter')
-    await page.waitForURL(`${url}/admin/account?done=added`)
 
-    await page.context().clearCookies()
-    await page.goto(`${url}/admin/posts`)
-    await page.getByRole('button', { name: 'Sign in with a passkey' }).press('Enter')
-    await page.waitForURL(`${url}/admin/posts`)
-    expect(await page.innerText('.who a')).toBe('Ana')
-  })
-})
+    await asVisitor(browser, { width: 390 }, async (page) => {
+      const devtools = await page.context().newCDPSession(page)
+      await devtools.send('WebAuthn.enable')
+      const verifies = { hasResidentKey: true, hasUserVerification: true, isUserVerified: true }
+      await devtools.send('WebAuthn.addVirtualAuthenticator', {
+        options: { protocol: 'ctap2', transport: 'internal', ...verifies },
+      })
+      await page.goto(`${url}/admin/account`)
+      await page.fill('#name', 'ana')
+      await page.fill('#password', testPassword)
+      await page.keyboard.press('Enter')
+      await page.fill('#confirm', testPassword)
+      await page.keyboard.press('Enter')
+      await page.waitForURL(`${url}/admin/account?done=added`)
+
+      await page.context().clearCookies()
+      await page.goto(`${url}/admin/posts`)
+      await page.getByRole('button', { name: 'Sign in with a passkey' }).press('Enter')
+      await page.waitForURL(`${url}/admin/posts`)
+      expect(await page.innerText('.who a')).toBe('Ana')
+    })
+  },
+)

@@ -1,4 +1,4 @@
-/** Photos in Chromium: as they are served they look as they were taken, and take the place that the page kept for them. */
+/** Served photos must render like the originals and have the dimensions that the page reserves for them. */
 
 import type { AddressInfo } from 'node:net'
 import { serve } from '@hono/node-server'
@@ -14,7 +14,7 @@ import { asVisitor, hasBrowser, keepPicture, openBrowser } from './chromium.ts'
 
 const size = { width: 40, height: 24 }
 
-/** Four fields of colour, so that every turn looks different. */
+/** Returns a script that draws four coloured quadrants, so that every orientation looks different. */
 const drawn = (type: string): string => `(() => {
   const canvas = document.createElement('canvas')
   Object.assign(canvas, ${JSON.stringify(size)})
@@ -26,7 +26,7 @@ const drawn = (type: string): string => `(() => {
   return canvas.toDataURL('${type}', 0.95).split(',')[1]
 })()`
 
-/** Its sides, and its pixels, as a browser shows them. */
+/** Returns a script that decodes an image and reports its dimensions and pixels. */
 const seen = (address: string): string => `(async () => {
   const picture = new Image()
   picture.crossOrigin = 'anonymous'
@@ -45,7 +45,7 @@ interface Seen {
   readonly pixels: string
 }
 
-describe.skipIf(!hasBrowser)('a photo', { timeout: 120_000 }, () => {
+describe.skipIf(!hasBrowser)('photos', { timeout: 120_000 }, () => {
   let browser: Browser
   let page: Page
   let app: TestApp
@@ -70,10 +70,10 @@ describe.skipIf(!hasBrowser)('a photo', { timeout: 120_000 }, () => {
     await app.close()
   })
 
-  test('of 12 megapixels, twice in a post, costs a phone less than 300 kB', async () => {
+  test('a post with two 12-megapixel photos transfers less than 300 kB to a phone', async () => {
     const hashes = await Promise.all(
       [140, 90].map(async (mean) => {
-        // As much grain as a photo has.
+        // Add noise so that the image compresses like a photo.
         const noise = { type: 'gaussian', mean, sigma: 12 } as const
         const create = { width: 500, height: 375, channels: 3, background: 'grey', noise } as const
         const small = await sharp({ create }).png().toBuffer()
@@ -106,19 +106,22 @@ describe.skipIf(!hasBrowser)('a photo', { timeout: 120_000 }, () => {
     ['image/jpeg', jpegWithMetadata],
     ['image/png', pngWithMetadata],
     ['image/webp', (webp: Buffer, turn: number) => webpWithMetadata(webp, turn, size)],
-  ] as const)('of the type %s, turned or not', async (contentType, withWords) => {
-    const plain = Buffer.from(await page.evaluate<string>(drawn(contentType)), 'base64')
-    for (const turn of turns) {
-      const bytes = withWords(plain, turn)
-      expect(bytes.toString('latin1')).toContain(secret)
-      const { file } = await app.blog.media.put({ bytes, name: 'photo', contentType, by: 'ann' })
-      const taken = await page.evaluate<Seen>(
-        seen(`data:${contentType};base64,${bytes.toString('base64')}`),
-      )
-      const served = await page.evaluate<Seen>(seen(`${url}/media/${file.hash}/photo`))
-      expect([turn, served]).toEqual([turn, taken])
-      const { width, height } = taken
-      expect([turn, readImageSize(bytes)]).toEqual([turn, { width, height }])
-    }
-  })
+  ] as const)(
+    '%s renders like the original for each EXIF orientation',
+    async (contentType, withWords) => {
+      const plain = Buffer.from(await page.evaluate<string>(drawn(contentType)), 'base64')
+      for (const turn of turns) {
+        const bytes = withWords(plain, turn)
+        expect(bytes.toString('latin1')).toContain(secret)
+        const { file } = await app.blog.media.put({ bytes, name: 'photo', contentType, by: 'ann' })
+        const taken = await page.evaluate<Seen>(
+          seen(`data:${contentType};base64,${bytes.toString('base64')}`),
+        )
+        const served = await page.evaluate<Seen>(seen(`${url}/media/${file.hash}/photo`))
+        expect([turn, served]).toEqual([turn, taken])
+        const { width, height } = taken
+        expect([turn, readImageSize(bytes)]).toEqual([turn, { width, height }])
+      }
+    },
+  )
 })

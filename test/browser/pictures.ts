@@ -1,9 +1,9 @@
 /**
- * The pictures of the README and of `docs/`, made anew: `npm run pictures`.
+ * `npm run pictures` regenerates the screenshots for the README and `docs/` in `.github/`: `home.png`, `home-dark.png`,
+ * `post.png`, `moderation.png`, `editor.png` and `themes.webp` (five blogs, one per theme).
  *
- * `home.png` and `home-dark.png`, `post.png` (dark, with its comments), `moderation.png`, `editor.png`, and `themes.webp`:
- * five blogs, a theme each. All into `.github/`. `npm run pictures themes` makes the last one alone,
- * and `npm run pictures together` the moving picture of the Lab, which needs a build.
+ * `npm run pictures themes` generates only `themes.webp`. `npm run pictures together` generates only the Lab animation,
+ * which needs a build.
  */
 
 import type { AddressInfo } from 'node:net'
@@ -74,7 +74,7 @@ const tile = { width: 480, height: 380 }
 const gap = 20
 const phoneWidth = Math.floor((tile.width - 2 * gap) / 3)
 
-/** A home page as wide as `width`, made as small as `shown`. */
+/** Captures a home page at viewport width `width` and scales it down to `shown` pixels. */
 async function shoot(
   browser: Browser,
   url: string,
@@ -84,7 +84,7 @@ async function shoot(
   const viewport = { width, height: Math.round((width * tile.height) / shown) }
   const bytes = await asVisitor(browser, { width, viewport, colorScheme }, async (page) => {
     await page.goto(url)
-    // Its fonts are here only when it is opened again.
+    // Web fonts are used only from the second load on.
     await page.reload()
     await page.evaluate(picturesInSight)
     return page.screenshot({ timeout: 120_000 })
@@ -92,7 +92,7 @@ async function shoot(
   return sharp(bytes).resize(shown, tile.height).toBuffer()
 }
 
-/** Five wide home pages, and in the sixth place three phones at night. */
+/** Composes a grid of five desktop home pages and a sixth tile with three phones in dark mode. */
 async function takeThemes(browser: Browser, blogs: ReadonlyMap<string, TestApp>): Promise<void> {
   const parts: { readonly input: Buffer; readonly left: number; readonly top: number }[] = []
   const onPhones = ['magazine', 'poster', 'letter']
@@ -119,9 +119,9 @@ async function takeThemes(browser: Browser, blogs: ReadonlyMap<string, TestApp>)
 }
 
 if (!hasBrowser) process.exit(1)
-// Before the blogs: their clocks do not keep a program alive.
+// Launch the browser first, because the blogs' test clocks do not keep the process alive.
 const browser = await openBrowser()
-// All are filled first: once a smaller copy was made, sharp reads no more drawings.
+// Populate all blogs first, because sharp stops loading SVG once the image scaler has run.
 const five = new Map<string, TestApp>()
 for (const name of ['quiet', 'magazine', 'workshop', 'poster', 'letter']) {
   const each = openTestApp({ publicUrl: 'http://127.0.0.1', pictures })

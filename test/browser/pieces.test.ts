@@ -1,4 +1,4 @@
-/** On a slow line a page comes in pieces; a reader has begun, and what is being read stays where it is. */
+/** Content that is already visible must not move while a page streams in over a slow connection. */
 
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -9,9 +9,9 @@ import { presetNames } from '../../buckets/sites/theme.ts'
 import { serveSample, type ServedSample } from './blogs.ts'
 import { asVisitor, hasBrowser, openBrowser } from './chromium.ts'
 
-/** Each tag of a page, and each word between two, comes by itself. */
+/** Splits HTML at every boundary between a tag and text. */
 const everywhere = /(?<=>)(?=[^<])|(?<=[^>])(?=<)/
-/** Each line or block comes whole: centred words move while their own line grows. */
+/** Splits HTML only after blocks, because centred text always moves while its line grows. */
 const afterBlocks = /(?<=<\/(?:h[1-6]|p|header|nav|footer|section)>)/
 
 interface SlowLine {
@@ -19,7 +19,10 @@ interface SlowLine {
   readonly close: () => void
 }
 
-/** The same blog, its pages cut in pieces. @param pieceMs - longer than a frame: each is laid out before the next. */
+/**
+ * Starts a proxy that sends pages in chunks. @param delayMs - must exceed one frame, so that each chunk is laid out
+ * separately.
+ */
 async function slowly(blog: string, cuts: RegExp, pieceMs: number): Promise<SlowLine> {
   const server = createServer((request, response) => {
     const send = async (): Promise<void> => {
@@ -47,8 +50,8 @@ async function slowly(blog: string, cuts: RegExp, pieceMs: number): Promise<Slow
 }
 
 /**
- * What moved without a reader's doing, as Chromium reports it: `LI node 17 328 → 17 340`. A word that gets
- * longer while it comes, and then has no place in its line, is left out.
+ * Records layout shifts in the form `LI node 17 328 → 17 340`. Text nodes are ignored, because a partly received word
+ * may wrap as it grows.
  */
 const watchMoves = `
   window.moved = []
@@ -60,7 +63,7 @@ const watchMoves = `
   }).observe({ type: 'layout-shift', buffered: true })
 `
 
-describe.skipIf(!hasBrowser)('a page that comes in pieces', () => {
+describe.skipIf(!hasBrowser)('incremental rendering', () => {
   let browser: Browser
   let sample: ServedSample
   let line: SlowLine
@@ -86,7 +89,7 @@ describe.skipIf(!hasBrowser)('a page that comes in pieces', () => {
     })
 
   test.each(['/?page=2', '/posts/short', '/tags', '/archive/2016', '/search?q=consistency'])(
-    '%s: nothing on it moves, wide or narrow, wherever it is cut',
+    '%s has no layout shifts at either width, wherever the HTML is split',
     async (path) => {
       const moves = [1280, 320].map((width) => movesAt(line.url + path, width))
       expect(await Promise.all(moves)).toEqual([[], []])
@@ -94,7 +97,7 @@ describe.skipIf(!hasBrowser)('a page that comes in pieces', () => {
   )
 
   test.each(presetNames)(
-    '%s: pictures of excerpts and the sidebar push nothing aside',
+    'excerpt images and the sidebar cause no layout shifts in the %s theme',
     async (preset) => {
       await sample.blog.changeSettings({ look: { preset, home: 'excerpts' } }, 'ann')
       for (const path of ['/', '/?page=2', '/tags']) {

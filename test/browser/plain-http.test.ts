@@ -1,9 +1,9 @@
 /**
- * A blog in a home network: plain http, an address that is not loopback. Browsers send no `Sec-Fetch-Site` there and
- * keep `Secure` cookies, the clipboard and locks to themselves. The walk of a new owner, a second author and a
- * commenter; then forms that other pages send in the owner's name.
+ * A blog on a LAN, served over plain HTTP from a host name other than localhost. In this insecure context, browsers
+ * omit `Sec-Fetch-Site` and disable `Secure` cookies, the Clipboard API and Web Locks. The tests cover setup,
+ * invitations, comments and CSRF protection.
  *
- * The names lead to this machine by a rule of the browser: nothing leaves it.
+ * A browser resolver rule maps the host names to 127.0.0.1, so no request leaves this machine.
  */
 
 import { createServer, type Server } from 'node:http'
@@ -19,7 +19,7 @@ import { hasBrowser, openBrowser } from './chromium.ts'
 const password = 'seven quiet herons at dawn'
 const names = ['blog.test', 'pictures.test', 'elsewhere.test']
 
-/** Serves a picture, and pages that send a form elsewhere as soon as they are opened. */
+/** Serves an image, and pages that automatically submit a cross-origin form. */
 async function startNeighbour(): Promise<{ server: Server; port: number }> {
   const server = createServer((request, response) => {
     const { pathname, searchParams } = new URL(request.url ?? '/', 'http://neighbour')
@@ -46,7 +46,7 @@ async function startNeighbour(): Promise<{ server: Server; port: number }> {
   return { server, port: (server.address() as AddressInfo).port }
 }
 
-/** What a frame is refused the browser may tell on its console alone. */
+/** Returns the status of the next POST. For a frame, the browser may report it only on the console. */
 async function statusOfPost(page: Page): Promise<number> {
   const told = /responded with a status of (\d+)/
   const response = page.waitForResponse((each) => each.request().method() === 'POST')
@@ -57,7 +57,7 @@ async function statusOfPost(page: Page): Promise<number> {
   ])
 }
 
-describe.skipIf(!hasBrowser)('over plain http, at a name of the home network', () => {
+describe.skipIf(!hasBrowser)('plain HTTP on a LAN host name', () => {
   const folder = freshFolder('plain-http')
   let browser: Browser
   let server: RunningServer
@@ -82,14 +82,14 @@ describe.skipIf(!hasBrowser)('over plain http, at a name of the home network', (
     folder.remove()
   })
 
-  /** A printed or shown link, opened at the address that people type here. */
+  /** Rewrites a generated link to use the LAN host name. */
   const here = (link: string): string => {
     const { pathname, search } = new URL(link)
     return `${blog}${pathname}${search}`
   }
   const send = (of: Page): Promise<void> => of.locator('main button.strong').first().click()
 
-  test('a new owner sets the blog up, changes its settings and publishes a text with pictures', async () => {
+  test('the owner can complete setup, change settings and publish a post with images', async () => {
     await page.goto(here(/^Set up {2}(\S+)$/m.exec(server.stdout())?.[1] ?? ''))
     await page.fill('[name=title]', 'Harbour Notes')
     await page.fill('[name=name]', 'runa')
@@ -118,13 +118,13 @@ describe.skipIf(!hasBrowser)('over plain http, at a name of the home network', (
     await page.getByText('Published').first().waitFor()
 
     await page.goto(`${blog}/posts/the-pier-at-low-tide`)
-    await until('both pictures are seen', 10_000, async () => {
+    await until('both images are loaded', 10_000, async () => {
       const widths = await page.evaluate('[...document.images].map((each) => each.naturalWidth)')
       return JSON.stringify(widths) === '[2,2]'
     })
   }, 120_000)
 
-  test('a second author comes in by a link, and is told where it leads', async () => {
+  test('an invitation link warns about the host mismatch and lets a second author join', async () => {
     await page.goto(`${blog}/admin/people`)
     await page.fill('#name', 'odd')
     await send(page)
@@ -132,7 +132,7 @@ describe.skipIf(!hasBrowser)('over plain http, at a name of the home network', (
     await page.getByRole('button', { name: 'Copy' }).click()
     await page.getByRole('button', { name: 'Copied' }).waitFor()
     const link = await page.locator('#link').inputValue()
-    // The page of a secret has forms of its own.
+    // Forms must also work on the page that displays the one-time link.
     await page.getByText('Manage odd').first().click()
     await page.getByRole('button', { name: /^Sign out everywhere/ }).click()
     await page.getByText('signed out everywhere').waitFor()
@@ -151,7 +151,7 @@ describe.skipIf(!hasBrowser)('over plain http, at a name of the home network', (
     await second.close()
   }, 120_000)
 
-  test('a reader comments, and the owner lets it through', async () => {
+  test('a reader can comment and the owner can approve the comment', async () => {
     const reader = await browser.newContext()
     const theirs = await reader.newPage()
     await theirs.goto(`${blog}/posts/the-pier-at-low-tide`)
@@ -168,13 +168,13 @@ describe.skipIf(!hasBrowser)('over plain http, at a name of the home network', (
     await reader.close()
   }, 120_000)
 
-  describe('is refused what other pages send in its name:', () => {
+  describe('rejects a forged form submission from', () => {
     const comment = { author: 'Nobody', body: 'Forged words', slug: 'the-pier-at-low-tide' }
     test.each([
       ['another site', 'elsewhere.test', ''],
-      ['another site that hides itself', 'elsewhere.test', '&policy=no-referrer'],
-      ['another port of this machine', 'blog.test', ''],
-      ['another port that hides itself', 'blog.test', '&policy=no-referrer'],
+      ['another site with no-referrer', 'elsewhere.test', '&policy=no-referrer'],
+      ['another port on the same host', 'blog.test', ''],
+      ['another port with no-referrer', 'blog.test', '&policy=no-referrer'],
       ['a sandboxed frame', 'blog.test', '&sandboxed'],
     ])(
       '%s',

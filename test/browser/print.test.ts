@@ -1,4 +1,4 @@
-/** Pages on paper: only what can be read there, dark on white, whatever the theme and the screen. */
+/** Print styles: only the content, dark on white, for every theme and colour scheme. */
 
 import { mkdirSync } from 'node:fs'
 import type { Browser, Page } from 'playwright-core'
@@ -11,7 +11,7 @@ import { asVisitor, hasBrowser, openBrowser } from './chromium.ts'
 
 const folder = process.env['SCREENSHOTS']
 
-/** What stands on the paper and is of no use there; colours of letters and of what is behind them; what is cut off. */
+/** Finds interactive elements, light text, dark backgrounds and clipped content. */
 const onPaper = `(() => {
   const isShown = (element) => element.checkVisibility() && element.getClientRects().length > 0
   const all = (selector) => [...document.querySelectorAll(selector)].filter(isShown)
@@ -36,7 +36,7 @@ async function keepPaper(page: Page, name: string): Promise<void> {
   await page.pdf({ path: `${folder}/${name}.pdf`, format: 'A4', printBackground: true })
 }
 
-describe.skipIf(!hasBrowser)('printed', () => {
+describe.skipIf(!hasBrowser)('print stylesheet', () => {
   let browser: Browser
   let sample: ServedSample
 
@@ -56,23 +56,25 @@ describe.skipIf(!hasBrowser)('printed', () => {
     sample.close()
   })
 
-  test.each(presetNames)('%s is ink on paper, without what only a screen can do', (preset) =>
-    asVisitor(browser, { width: 720 }, async (page) => {
-      await sample.blog.changeSettings({ look: { preset, accent: '#ffcc00' } }, 'ann')
-      for (const colorScheme of ['dark', 'light'] as const) {
-        await page.emulateMedia({ media: 'print', colorScheme })
-        for (const path of ['/', '/posts/everything', '/posts/lake']) {
-          await page.goto(sample.url + path)
-          const name = `${preset}-${colorScheme}-${path.split('/').at(-1) || 'home'}`
-          await keepPaper(page, name)
-          expect(await page.evaluate(onPaper), name).toEqual({
-            useless: [],
-            pale: [],
-            dark: [],
-            wide: [],
-          })
+  test.each(presetNames)(
+    'prints the %s theme dark on white without interactive elements',
+    (preset) =>
+      asVisitor(browser, { width: 720 }, async (page) => {
+        await sample.blog.changeSettings({ look: { preset, accent: '#ffcc00' } }, 'ann')
+        for (const colorScheme of ['dark', 'light'] as const) {
+          await page.emulateMedia({ media: 'print', colorScheme })
+          for (const path of ['/', '/posts/everything', '/posts/lake']) {
+            await page.goto(sample.url + path)
+            const name = `${preset}-${colorScheme}-${path.split('/').at(-1) || 'home'}`
+            await keepPaper(page, name)
+            expect(await page.evaluate(onPaper), name).toEqual({
+              useless: [],
+              pale: [],
+              dark: [],
+              wide: [],
+            })
+          }
         }
-      }
-    }),
+      }),
   )
 })

@@ -1,4 +1,4 @@
-/** Around a post with photos: the gallery, the larger view, "Share", and the cards below it. */
+/** The gallery, lightbox, share link and related post cards on a post page. */
 
 import type { AddressInfo } from 'node:net'
 import { serve } from '@hono/node-server'
@@ -16,7 +16,7 @@ describe.skipIf(!hasBrowser)('a post with photos', { timeout: 120_000 }, () => {
   let server: ReturnType<typeof serve>
   let address = ''
 
-  /** Large enough in bytes to get smaller copies. */
+  /** Uploads an image whose file is large enough to get resized variants, and returns its Markdown. */
   async function photo(width: number, height: number): Promise<string> {
     const create = { width, height, channels: 3, background: 'teal' } as const
     const bytes = await sharp({ create }).png({ compressionLevel: 0, palette: true }).toBuffer()
@@ -47,7 +47,7 @@ describe.skipIf(!hasBrowser)('a post with photos', { timeout: 120_000 }, () => {
     await app.close()
   })
 
-  test('has a gallery with even rows, photos that open, its address to copy, and a card of a related one', () =>
+  test('has gallery rows of equal height, a lightbox, a share link and a related post card', () =>
     asVisitor(
       browser,
       { width: 1280, permissions: ['clipboard-read', 'clipboard-write'] },
@@ -67,7 +67,7 @@ describe.skipIf(!hasBrowser)('a post with photos', { timeout: 120_000 }, () => {
       },
     ))
 
-  test('stays in the middle, and within the window, with own rules that were written for a sidebar', async () => {
+  test('stays centred without overflow when custom CSS assumes a sidebar', async () => {
     const css = '.columns { grid-template-columns: 1000px 10rem } main { max-width: 1000px }'
     await app.blog.changeSettings({ look: { css } }, 'ann')
     await asVisitor(browser, { width: 1280 }, async (page) => {

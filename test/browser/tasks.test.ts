@@ -12,16 +12,16 @@ import { openDesk, told, type Desk } from './desk.ts'
 import { walkWithoutScript } from './without-script.ts'
 
 const expectedClicks = new Map([
-  ['Publish a post with a picture', 3],
+  ['Publish a post with an image', 3],
   ['Correct a published post', 3],
   ['Schedule a post', 3],
   ['Restore an earlier version', 3],
   ['Change the accent colour', 3],
-  ['Put a page into the menu', 2],
+  ['Add a page to the menu', 2],
   ['Invite a second author', 3],
   ['Approve a comment', 2],
-  ['Answer a comment', 3],
-  ['Bring the posts of a WordPress blog', 3],
+  ['Reply to a comment', 3],
+  ['Import a WordPress blog', 3],
 ])
 
 const picture = {
@@ -36,9 +36,9 @@ const picture = {
 interface Hand {
   readonly page: Page
   readonly desk: Desk
-  /** Clicks, or taps. */
+  /** Clicks or taps the target. */
   press(target: Locator | string): Promise<void>
-  /** The same, on what asks for a file. */
+  /** Clicks or taps the target and selects `file` in the file dialog. */
   choose(target: Locator, file: typeof picture): Promise<void>
 }
 
@@ -47,7 +47,7 @@ const button = (page: Page, name: string): Locator =>
 const link = (page: Page, name: string): Locator => page.getByRole('link', { name, exact: true })
 
 const tasks: Readonly<Record<string, (hand: Hand) => Promise<void>>> = {
-  async 'Publish a post with a picture'({ page, press, choose }) {
+  async 'Publish a post with an image'({ page, press, choose }) {
     await press('New post')
     await page.waitForURL(/posts\/[0-9A-Z]{26}/)
     await page.locator('.tools').waitFor()
@@ -96,7 +96,7 @@ const tasks: Readonly<Record<string, (hand: Hand) => Promise<void>>> = {
     await press(button(page, 'Save'))
     await page.getByText('Appearance saved.').waitFor()
   },
-  async 'Put a page into the menu'({ page, desk, press }) {
+  async 'Add a page to the menu'({ page, desk, press }) {
     await desk.post({ title: 'Now', kind: 'page', body: 'x', status: 'published' })
     await page.goto(`${desk.url}/pages/now`)
     await press('Edit')
@@ -118,7 +118,7 @@ const tasks: Readonly<Record<string, (hand: Hand) => Promise<void>>> = {
     await press(page.getByRole('button', { name: /^Approve: comment by Sanna/ }).first())
     await page.getByText('Undo').waitFor()
   },
-  async 'Answer a comment'({ page, desk, press }) {
+  async 'Reply to a comment'({ page, desk, press }) {
     await commentOn(desk, 'Asked', 'approved')
     await press(page.locator('.numbers div', { hasText: 'Comments' }).getByRole('link'))
     await press(page.getByRole('link', { name: 'Reply' }).first())
@@ -127,7 +127,7 @@ const tasks: Readonly<Record<string, (hand: Hand) => Promise<void>>> = {
     await press(button(page, 'Post comment'))
     await page.locator('.comment', { hasText: 'Yes, it did.' }).waitFor()
   },
-  async 'Bring the posts of a WordPress blog'({ page, press, choose }) {
+  async 'Import a WordPress blog'({ page, press, choose }) {
     await press(page.locator('main').getByRole('link', { name: 'Import' }))
     const file = { ...picture, name: 'wordpress.xml', mimeType: 'text/xml' }
     await choose(page.locator('#file'), file)
@@ -204,6 +204,6 @@ describe.skipIf(!hasBrowser)('a new blogger', () => {
     },
   )
 
-  test('writes, moderates and changes the look without JavaScript', () =>
+  test('can write, moderate and change the appearance without JavaScript', () =>
     walkWithoutScript(browser, desk, { name: 'eva', picture }))
 })

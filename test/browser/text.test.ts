@@ -1,4 +1,4 @@
-/** The blog in a text browser: what a reader with w3m, a braille line or a bad connection gets. */
+/** Pages in w3m, which approximates what users of text browsers and braille displays get. */
 
 import { spawn, spawnSync } from 'node:child_process'
 import { text as wholeText } from 'node:stream/consumers'
@@ -7,9 +7,9 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { importedBlogUrl, serveSample, type ServedSample } from './blogs.ts'
 
 const hasW3m = spawnSync('w3m', ['-version']).status === 0
-if (!hasW3m) console.log('skipped: no w3m on this machine (.ci/install brings it)')
+if (!hasW3m) console.log('skipped: w3m is not installed (run .ci/install)')
 
-/** What w3m shows of a page, 80 columns wide. */
+/** Returns the page as w3m renders it at 80 columns. */
 async function dump(url: string): Promise<string> {
   const child = spawn('w3m', ['-dump', '-cols', '80', '-O', 'UTF-8', url], {
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -55,20 +55,20 @@ describe.skipIf(!hasW3m)('pages in a text browser', () => {
     expect(shown).not.toContain('held text')
   })
 
-  test('the front page shows posts by their titles and how to go on', async () => {
+  test('the home page shows post titles and pagination', async () => {
     const shown = await dump(sample.url)
     expect(shown).toContain('Everything at once & more')
     expect(shown).toContain('A short note')
     expect(shown).toMatch(/Older/i)
   })
 
-  test('a missing page says so and leads on', async () => {
+  test('the 404 page shows an explanation and navigation links', async () => {
     const shown = await dump(`${sample.url}/posts/nothing`)
     expect(shown).toMatch(/nothing here|not found|no longer|no such/i)
     expect(shown).toContain('Archive')
   })
 
-  test('a long post of the imported blog is readable to its end', async () => {
+  test('a long post of the imported blog renders completely', async () => {
     const real = importedBlogUrl()
     const shown = await dump(`${real}/posts/v8.0.0`)
     expect(shown).toContain('Node.js 8')

@@ -1,8 +1,8 @@
 /**
- * Five browsers type, paste, delete, undo and save at random, over two servers and five nodes, while a program edits too,
- * nodes die and the network is cut. Every letter is another one, so it can be told what was lost or doubled.
+ * Five browsers randomly type, paste, delete, undo and save through two servers and five nodes, during API edits, node
+ * crashes and a network partition. Every typed character is unique, so losses and duplicates can be detected.
  *
- * SEED repeats the choices of a run. RIAK_NODES names a cluster to use instead; nothing is cut or killed there.
+ * `SEED` reproduces a run's choices. `RIAK_NODES` selects an existing cluster, which is not partitioned or killed.
  */
 
 import type { Browser, Page } from 'playwright-core'
@@ -22,7 +22,7 @@ const first = 'The sky is blue.\n\nGrass is green.\n\nSnow is white.\n'
 const bodyOf = (page: Page): Promise<string> => page.locator('#body').inputValue()
 const sorted = (letters: Iterable<string>): string => [...letters].sort().join('')
 
-/** Somebody with an alphabet of their own, who deletes nothing of others. */
+/** A simulated user who types from a private character range and deletes only those characters. */
 class Typist {
   letters = new Set<string>()
   readonly #from: number
@@ -50,7 +50,7 @@ class Typist {
 }
 
 describe.skipIf(!hasBrowser)(
-  'five browsers on a cluster in trouble',
+  'collaboration between five browsers under cluster faults',
   { timeout: 1_800_000 },
   () => {
     const folder = freshFolder('together-story')
@@ -103,7 +103,7 @@ describe.skipIf(!hasBrowser)(
       } else await page.keyboard.press('Control+s')
     }
 
-    test(`all end with one text that has each letter once (SEED=${seed})`, async () => {
+    test(`converges on a body that contains each character exactly once (SEED=${seed})`, async () => {
       const [ana, ben] = authors
       const id = await publish(ana, `Together ${seed}`, first, headers)
       const contexts = await Promise.all(
@@ -153,8 +153,8 @@ describe.skipIf(!hasBrowser)(
       ])
       const expected = sorted([...typed, ...first.split(''), '\n', '\n'])
       let texts: string[] = []
-      await until('all show one text', 120_000, async () => {
-        // Who was alone for long, with everything saved, has gone on alone.
+      await until('all editors show the same body', 120_000, async () => {
+        // An editor leaves the session after a long time alone with no unsaved changes, so rejoin.
         for (const page of pages)
           await page.evaluate("document.querySelector('#others button')?.click()")
         texts = await Promise.all(pages.map(bodyOf))
@@ -163,7 +163,7 @@ describe.skipIf(!hasBrowser)(
       for (const text of texts) expect(sorted(text)).toBe(expected)
       expect(new Set(texts).size).toBe(1)
 
-      await until('a save publishes what all see', 120_000, async () => {
+      await until('the saved body matches the editors', 120_000, async () => {
         for (const page of pages.slice(0, 1)) await save(page)
         return (await read(ben, id, headers)).body === texts[0]
       })

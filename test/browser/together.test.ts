@@ -1,4 +1,4 @@
-/** Writing one text together, in two browsers at two servers. */
+/** Live collaboration between two browsers that are connected to different servers. */
 
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
@@ -38,7 +38,7 @@ const select = (page: Page, words: string): Promise<unknown> =>
     body.setSelectionRange(at, at + ${words.length})
   }`)
 
-describe.skipIf(!hasBrowser)('writing together', { timeout: 120_000 }, () => {
+describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
   let browser: Browser
   let desks: readonly [Desk, Desk]
   let post: PostView
@@ -76,7 +76,7 @@ describe.skipIf(!hasBrowser)('writing together', { timeout: 120_000 }, () => {
     return pages
   }
 
-  test('each sees the words and the caret of the other, undoes their own, and one save names both', async () => {
+  test('syncs edits and carets, undoes only local changes and credits both authors on save', async () => {
     const [hers, his] = await meet()
     await Promise.all([typeBehind(hers, 'sky is', ' so'), typeBehind(his, 'Snow is', ' not')])
     const both = text.replace('sky is', 'sky is so').replace('Snow is', 'Snow is not')
@@ -105,7 +105,7 @@ describe.skipIf(!hasBrowser)('writing together', { timeout: 120_000 }, () => {
     expect(await hers.locator('.history h2').first().textContent()).toContain('Ben and Ann')
   })
 
-  test('words typed alone are shared by a click only, and once, also after the page is loaded again', async () => {
+  test('shares private changes only on request and does not duplicate them after a reload', async () => {
     post = await desks[0].post({ title: 'Private', body: text })
     const hers = await edit('ann')
     await typeBehind(hers, 'blue', ' and secret')
@@ -125,7 +125,7 @@ describe.skipIf(!hasBrowser)('writing together', { timeout: 120_000 }, () => {
     for (const page of [hers, his]) await shows(page, both.replace('green', 'green!'))
   })
 
-  test('what was typed without a network, in a tab that was closed, comes in once', async () => {
+  test('merges offline edits from a closed tab exactly once', async () => {
     const [hers, his] = await meet()
     const context = hers.context()
     const url = hers.url()
@@ -144,7 +144,7 @@ describe.skipIf(!hasBrowser)('writing together', { timeout: 120_000 }, () => {
     await shows(back, await his.locator('#body').inputValue())
   })
 
-  test('the words of others wait while an input method composes one', async () => {
+  test('defers remote edits during IME composition', async () => {
     const [hers, his] = await meet()
     const compose = await inputMethodIn(hers)
     await caretBehind(hers, 'white')
@@ -160,7 +160,7 @@ describe.skipIf(!hasBrowser)('writing together', { timeout: 120_000 }, () => {
     await shows(hers, text.replace('The', 'The wide'))
   })
 
-  test('they wait, too, while the menu is open that corrects the spelling', async () => {
+  test('defers remote edits while the context menu is open', async () => {
     const [hers, his] = await meet()
     await hers.locator('#body').dispatchEvent('contextmenu')
     await typeBehind(his, 'The', ' wide')
@@ -170,7 +170,7 @@ describe.skipIf(!hasBrowser)('writing together', { timeout: 120_000 }, () => {
     await shows(hers, text.replace('The', 'The wide'))
   })
 
-  test('on Android, whose keyboards compose every word, they come when the writer pauses', async () => {
+  test('applies remote edits during a typing pause on Android, where every word is composed', async () => {
     const [hers, his] = await meet(text, { userAgent: 'Mozilla/5.0 (Linux; Android 10; K)' })
     await typeBehind(hers, 'white', ' ')
     await inputMethodIn(hers).then((compose) => compose('now'))
@@ -178,7 +178,7 @@ describe.skipIf(!hasBrowser)('writing together', { timeout: 120_000 }, () => {
     await shows(hers, text.replace('The', 'The wide').replace('white', 'white now'))
   })
 
-  test('words that both delete and both bring back, or both make a list of, are there once', async () => {
+  test('does not duplicate text that both authors delete and restore, or both format', async () => {
     const pages = await meet()
     const apart = async (act: (page: Page, isHers: boolean) => Promise<void>): Promise<void> => {
       for (const page of pages) await page.context().setOffline(true)
@@ -205,7 +205,7 @@ describe.skipIf(!hasBrowser)('writing together', { timeout: 120_000 }, () => {
     for (const page of pages) await shows(page, marked)
   })
 
-  test('tags that both have changed are merged; of two titles one is shown, and the other is kept', async () => {
+  test('merges concurrent tag changes and records a conflict for concurrent title changes', async () => {
     const [hers, his] = await meet()
     await Promise.all([hers.fill('#tags', 'sky'), his.fill('#tags', 'snow')])
     await his.keyboard.press('Control+s')
@@ -218,7 +218,7 @@ describe.skipIf(!hasBrowser)('writing together', { timeout: 120_000 }, () => {
     expect((await desks[0].now(post.id)).conflicts).toMatchObject([{ field: 'title' }])
   })
 
-  test('the lines in sight stay where they are when another writes above them', async () => {
+  test('keeps the visible lines in place when another author types above them', async () => {
     const long = Array.from({ length: 200 }, (_, at) => `Line ${at}.\n`).join('')
     const [hers, his] = await meet(long)
     await hers.evaluate('body.scrollTop = 2000')
@@ -229,7 +229,7 @@ describe.skipIf(!hasBrowser)('writing together', { timeout: 120_000 }, () => {
     expect(Math.abs((await toEnd()) - before)).toBeLessThan(2)
   })
 
-  test('a caret in a line from right to left is drawn where its letters are', async () => {
+  test('draws a remote caret at the correct position in right-to-left text', async () => {
     const [hers, his] = await meet(`${text}مرحبا بالعالم\n`)
     await caretBehind(his, 'مرحبا')
     const left = async () => (await hers.locator('.carets [data-name=Ben]').boundingBox())?.x
@@ -237,7 +237,7 @@ describe.skipIf(!hasBrowser)('writing together', { timeout: 120_000 }, () => {
     await expect.poll(left, patient).toBeGreaterThan((field?.x ?? 0) + (field?.width ?? 0) / 2)
   })
 
-  test('who is alone, and types nothing, gets the edit of a program, and has no unsaved text of it', async () => {
+  test('shows an API edit in an idle editor without creating an autosave', async () => {
     post = await desks[0].post({ title: 'Alone', body: text })
     const hers = await edit('ann')
     const changed = { body: text.replace('green', 'tall'), title: 'By a program' }

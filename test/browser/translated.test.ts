@@ -1,5 +1,6 @@
 /**
- * Browsers translate pages under `/admin` for whoever asks: each text goes into two `font` elements, with other words, also where a script writes it later. What is saved must stay as it was typed.
+ * Browser translation replaces each text node with two nested `font` elements, including nodes that scripts add later.
+ * This must not affect the saved content.
  */
 
 import type { Browser, BrowserContext } from 'playwright-core'
@@ -9,7 +10,7 @@ import { until } from '../support/program.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 import { closeBrowser, openDesk, type Desk } from './desk.ts'
 
-/** As Chrome does it; its language turns every text into capitals. */
+/** Imitates Chrome's translator, using upper case as the target language. */
 const translator = `addEventListener('DOMContentLoaded', () => {
   const isLeft = 'script, style, textarea, font, [translate=no]'
   const one = (text) => {
@@ -31,51 +32,47 @@ const translator = `addEventListener('DOMContentLoaded', () => {
     .observe(document.body, { childList: true, subtree: true })
 })`
 
-describe.skipIf(!hasBrowser)(
-  'an editor that the browser has translated',
-  { timeout: 60_000 },
-  () => {
-    let browser: Browser
-    let desk: Desk
-    let ann: BrowserContext
+describe.skipIf(!hasBrowser)('editor under browser translation', { timeout: 60_000 }, () => {
+  let browser: Browser
+  let desk: Desk
+  let ann: BrowserContext
 
-    beforeAll(async () => {
-      ;[browser, desk] = await Promise.all([openBrowser(), openDesk()])
-      ann = await desk.sitDown(browser, 'ann')
-      await ann.addInitScript(translator)
-    })
-    afterAll(async () => {
-      await closeBrowser(ann)
-      await browser.close()
-      await desk.stop()
-    })
+  beforeAll(async () => {
+    ;[browser, desk] = await Promise.all([openBrowser(), openDesk()])
+    ann = await desk.sitDown(browser, 'ann')
+    await ann.addInitScript(translator)
+  })
+  afterAll(async () => {
+    await closeBrowser(ann)
+    await browser.close()
+    await desk.stop()
+  })
 
-    test('saves what was typed, and says so once', async () => {
-      const post = await desk.post({ title: 'Bread', body: 'Flour.', tags: ['oven'] })
-      const page = await ann.newPage()
-      const errors: Error[] = []
-      page.on('pageerror', (error) => errors.push(error))
-      await page.goto(`${desk.url}/admin/posts/${post.id}`)
-      const kept = page.locator('#kept')
-      await page.locator('#body').press('Control+End')
-      await page.keyboard.type(' Water.')
-      await kept.getByText('AUTOSAVED').waitFor()
-      await page.evaluate(`{
+  test('saves the untranslated input and does not repeat the status message', async () => {
+    const post = await desk.post({ title: 'Bread', body: 'Flour.', tags: ['oven'] })
+    const page = await ann.newPage()
+    const errors: Error[] = []
+    page.on('pageerror', (error) => errors.push(error))
+    await page.goto(`${desk.url}/admin/posts/${post.id}`)
+    const kept = page.locator('#kept')
+    await page.locator('#body').press('Control+End')
+    await page.keyboard.type(' Water.')
+    await kept.getByText('AUTOSAVED').waitFor()
+    await page.evaluate(`{
       window.said = []
       new MutationObserver(() => said.push(kept.textContent)).observe(kept, { childList: true, subtree: true })
     }`)
-      await page.keyboard.type(' Salt.')
-      expect(await page.evaluate('said')).toEqual([])
-      await page.keyboard.press('Control+s')
-      await until('it is saved', 10_000, async () =>
-        (await desk.now(post.id)).body.includes('Salt'),
-      )
-      expect(await desk.now(post.id)).toMatchObject({
-        title: 'Bread',
-        body: 'Flour. Water. Salt.',
-        tags: ['oven'],
-      })
-      expect(errors).toEqual([])
+    await page.keyboard.type(' Salt.')
+    expect(await page.evaluate('said')).toEqual([])
+    await page.keyboard.press('Control+s')
+    await until('the post is saved', 10_000, async () =>
+      (await desk.now(post.id)).body.includes('Salt'),
+    )
+    expect(await desk.now(post.id)).toMatchObject({
+      title: 'Bread',
+      body: 'Flour. Water. Salt.',
+      tags: ['oven'],
     })
-  },
-)
+    expect(errors).toEqual([])
+  })
+})

@@ -1,6 +1,6 @@
 /**
- * Two authors in two browsers, each at a server of their own, on one store that goes away and comes back:
- * whatever either of them wrote is found by both.
+ * Two authors edit one post through separate servers that share a Riak node. No edit may be lost, even during an
+ * outage.
  */
 
 import { join } from 'node:path'
@@ -50,7 +50,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
   const published = (title: string): Promise<string> => publish(ana, title, body, headers)
   const now = (author: Author, id: string): Promise<Stored> => read(author, id, headers)
 
-  /** Every text that was ever saved. */
+  /** Returns the concatenated bodies of all revisions. */
   async function everSaved({ server }: Author, id: string): Promise<string> {
     const at = `${server.url}/api/posts/${id}/revisions`
     const listed = (await (await fetch(`${at}?limit=100`, { headers })).json()) as {
@@ -63,7 +63,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     return (await Promise.all(texts)).join('\n')
   }
 
-  test('who change different lines both find all of it, and are told of each other', async () => {
+  test('edits to different lines are merged, with a notice that names the other author', async () => {
     const id = await published('Apart')
     const [hers, his] = await Promise.all([open(ana, id), open(ben, id)])
     await write(hers, 'The sky is blue.', 'The sky is red.')
@@ -77,7 +77,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     for (const author of [ana, ben]) expect((await now(author, id)).body).toBe(both)
   })
 
-  test('who change the same words settle it side by side, and readers of both servers never see a mark', async () => {
+  test('conflicting edits are resolved side by side, and readers never see conflict markers', async () => {
     const id = await published('Clash')
     const [hers, his] = await Promise.all([open(ana, id), open(ben, id)])
     await write(hers, 'Grass is green.', 'Grass is mostly yellow here.')
@@ -89,7 +89,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     const shownBy = async ({ server }: Author): Promise<string> =>
       (await fetch(`${server.url}/posts/clash`)).text()
     for (const author of [ana, ben]) {
-      const shown = await until('readers see the later text', 60_000, async () => {
+      const shown = await until('readers see the later edit', 60_000, async () => {
         const html = await shownBy(author)
         return html.includes('Grass is what cows eat.') && html
       })
@@ -103,7 +103,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     expect(await his.locator('.side ins').allTextContents()).toEqual(
       expect.arrayContaining([expect.stringContaining('mostly yellow')]),
     )
-    // By keyboard: to the answers, down to "both", to the button.
+    // Select the option that keeps both versions and submit it by keyboard.
     await his.locator('.answers input').first().focus()
     for (let steps = 0; steps < 3; steps++) await his.keyboard.press('ArrowDown')
     await Promise.all([his.waitForURL(/settled=1/), his.keyboard.press('Enter')])
@@ -113,13 +113,17 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     expect(settled).toContain('Grass is mostly yellow here.\n\nGrass is what cows eat.')
   })
 
-  test('one deletes what the other writes in: the writing lives, and both are told', async () => {
+  test('an edit concurrent with a deletion survives as a draft with a conflict', async () => {
     const id = await published('Deleted')
     const [hers, his] = await Promise.all([open(ana, id), open(ben, id)])
     await write(his, 'Snow is white.', 'Snow is melting.')
     await hers.locator('.more summary').click()
     await hers.locator('#do-delete').click()
-    await until('it is deleted', 60_000, async () => (await now(ana, id)).status === 'deleted')
+    await until(
+      'the post is deleted',
+      60_000,
+      async () => (await now(ana, id)).status === 'deleted',
+    )
     await save(his)
     expect(await now(ana, id)).toMatchObject({ status: 'draft' })
     const page = await open(ana, id, '/conflicts')
@@ -129,7 +133,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     await judged(page, 'two-authors-deleted')
   })
 
-  test('while the store is away both write on; when it is back, both texts are in it', async () => {
+  test('edits made during a Riak outage are saved and merged after recovery', async () => {
     const id = await published('Away')
     const [hers, his] = await Promise.all([open(ana, id), open(ben, id)])
     await node.kill('SIGINT')
@@ -140,7 +144,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     for (const page of [hers, his]) await page.locator('#trouble', { hasText: /./ }).waitFor()
     await judged(his, 'two-authors-away')
     await startNode()
-    await until('both find both', 120_000, async () => {
+    await until('both servers return both edits', 120_000, async () => {
       const texts = await Promise.all([now(ana, id), now(ben, id)])
       return texts.every(
         (each) => each.body === 'The sky is dark.\n\nGrass is green.\n\nSnow is falling.\n',
@@ -148,7 +152,7 @@ describe.skipIf(!hasBrowser)('two authors on two servers', { timeout: 600_000 },
     })
   })
 
-  test('the history names every save, and brings an old text back without taking one away', async () => {
+  test('the history lists every save, and restoring a revision removes none', async () => {
     const id = await published('History')
     const [hers, his] = await Promise.all([open(ana, id), open(ben, id)])
     await write(hers, 'The sky is blue.', 'The sky is endless.')

@@ -1,4 +1,4 @@
-/** Every page and feed, held against the texts that define it. No browser is needed. */
+/** Validates pages and feeds against their specifications. These tests do not need a browser. */
 
 import { Parser } from 'htmlparser2'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -18,27 +18,27 @@ afterAll(() => {
 
 const publicOrigin = 'http://127.0.0.1'
 
-/** The first sitemap of a blog may take longer than one request waits: then crawlers are told to ask again. */
+/** Retries on 503, which the server returns while it builds the first sitemap. */
 function answered(url: string): Promise<string> {
-  return until(`${url} is answered`, 60_000, async () => {
+  return until(`${url} is available`, 60_000, async () => {
     const answer = await fetch(url)
     return answer.status !== 503 && answer.text()
   })
 }
 
-/** Runs the same judgement over both blogs. */
+/** Defines the same test for the sample blog and the imported blog. */
 function overBoth(
   judge: (get: (path: string) => Promise<string>, origin: string, isReal: boolean) => Promise<void>,
 ): void {
-  test('of the sample blog', () =>
+  test('in the sample blog', () =>
     judge((path) => answered(sample.url + path), publicOrigin, false))
-  test('of the imported blog', async () => {
+  test('in the imported blog', async () => {
     const real = importedBlogUrl()
     await judge((path) => answered(real + path), real, true)
   })
 }
 
-describe('HTML has no error', () => {
+describe('HTML is valid', () => {
   test.each(samplePaths)('on %s of the sample blog', async (path) => {
     expect(await findHtmlErrors(await (await fetch(sample.url + path)).text())).toEqual([])
   })
@@ -48,7 +48,7 @@ describe('HTML has no error', () => {
     expect(await findHtmlErrors(await (await fetch(real + path)).text())).toEqual([])
   })
 
-  test('on a preview, and on a form that is shown again with its errors', async () => {
+  test('on a comment preview and on a form with validation errors', async () => {
     const sent: Record<string, string>[] = [
       { author: 'Ada', body: 'A *word*', preview: '1' },
       { author: '' },
@@ -85,18 +85,18 @@ describe('JSON feeds are valid', () => {
   })
 })
 
-describe('the sitemap is valid and names every post once', () => {
+describe('the sitemap is valid and has no duplicate URLs', () => {
   overBoth(async (get, origin, isReal) => {
     const index = judgeSitemap(await get('/sitemap.xml'), 'sitemapindex', origin)
-    expect(index.complaints).toEqual([])
-    const addresses: string[] = []
-    for (const address of index.addresses) {
+    expect(index.errors).toEqual([])
+    const urls: string[] = []
+    for (const address of index.urls) {
       const year = judgeSitemap(await get(address.slice(origin.length)), 'urlset', origin)
-      expect(year.complaints, address).toEqual([])
-      addresses.push(...year.addresses)
+      expect(year.errors, address).toEqual([])
+      urls.push(...year.urls)
     }
-    expect(new Set(addresses).size).toBe(addresses.length)
-    if (isReal) expect(addresses.length).toBeGreaterThan(1_000)
+    expect(new Set(urls).size).toBe(urls.length)
+    if (isReal) expect(urls.length).toBeGreaterThan(1_000)
     expect(await get('/robots.txt')).toContain(`Sitemap: ${origin}/sitemap.xml`)
   })
 })
@@ -131,7 +131,7 @@ function readHead(html: string): Head {
   return { metas, links, jsonLd }
 }
 
-describe('a post tells other programs what it is', () => {
+describe('a post has Open Graph, feed discovery and JSON-LD metadata', () => {
   overBoth(async (get, origin, isReal) => {
     const path = isReal ? '/posts/v8.0.0' : '/posts/everything'
     const { metas, links, jsonLd } = readHead(await get(path))
@@ -153,7 +153,7 @@ describe('a post tells other programs what it is', () => {
       expect(isThere, type).toBe(true)
     }
 
-    // What Google's page on article data asks for: headline, dates, author's name and address, image.
+    // Check the properties that Google recommends for Article structured data.
     const found = jsonLd.map((text) => JSON.parse(text) as Record<string, unknown>)
     const flat = found.flatMap((each) =>
       Array.isArray(each['@graph']) ? (each['@graph'] as Record<string, unknown>[]) : [each],
@@ -163,7 +163,7 @@ describe('a post tells other programs what it is', () => {
     expect(String(posting?.['headline']).length).toBeGreaterThan(0)
     expect(Date.parse(String(posting?.['datePublished']))).not.toBeNaN()
     expect(Date.parse(String(posting?.['dateModified']))).not.toBeNaN()
-    // A byline of several names is a list.
+    // `author` is an array when a post has several authors.
     for (const author of [posting?.['author']].flat() as (Record<string, unknown> | undefined)[]) {
       expect(author?.['name']).toMatch(/\S/)
       expect(author?.['@type']).toMatch(/^(?:Person|Organization)$/)
@@ -171,8 +171,8 @@ describe('a post tells other programs what it is', () => {
   })
 })
 
-describe('a judge that is never displeased is no judge', () => {
-  test('of Atom: a relative link, a missing id and an id twice are named', async () => {
+describe('validator self-tests', () => {
+  test('the Atom validator reports relative links, missing ids and duplicate ids', async () => {
     const good = await (await fetch(`${sample.url}/feed.atom`)).text()
     const self = `${publicOrigin}/feed.atom`
     const ids = [...good.matchAll(/<entry>\s*<id>([^<]+)<\/id>/g)].map((match) => match[1] ?? '')
@@ -186,7 +186,7 @@ describe('a judge that is never displeased is no judge', () => {
     expect(judgeAtom(good, `${self}x`)).toHaveLength(1)
   })
 
-  test('of HTML: a missing alt and a heading that jumps are named', async () => {
+  test('the HTML validator reports a missing alt attribute and a skipped heading level', async () => {
     const html = await (await fetch(sample.url)).text()
     expect(await findHtmlErrors(html.replace('</main>', '<img src="a.png"></main>'))).toHaveLength(
       1,

@@ -1,9 +1,9 @@
 /**
- * The walk-through: the real program from its first minute on, with an author, a moderator, readers and
- * spammers, each in a browser of their own, and Akismet as a stand-in.
+ * A walkthrough of a new installation of the built server with a mock Akismet. The author, readers and spammers use
+ * separate browser contexts.
  *
- *     set-up link ─▶ import, posts ─▶ read, search ─▶ comment (script, no script) ─▶ preview, edit
- *       ─▶ queue: approve, spam, not spam, many at once, undo ─▶ what Akismet was told ─▶ sign out
+ *     setup link ─▶ import, posts ─▶ read, search ─▶ comment (with and without JavaScript) ─▶ preview, edit
+ *       ─▶ queue: approve, spam, not spam, bulk actions, undo ─▶ Akismet reports ─▶ sign out
  */
 
 import { join } from 'node:path'
@@ -38,24 +38,23 @@ const password = 'seven quiet herons at dawn'
 const slug = 'eventual-consistency'
 const patienceMs = 60_000
 
-/** One run of the program with all who come to it. */
 interface Stage {
   readonly server: RunningServer
   readonly akismet: MockAkismet
   readonly width: number
 }
 
-/** Everything that is true of every page that anybody comes by on the way. */
+/** Checks the current page for overflow, axe violations and invalid HTML. */
 async function look(page: Page, width: number, name: string): Promise<void> {
   await keepPicture(page, `walk-${name}-${width}`)
-  expect(await overflow(page), `${name} runs off the side`).toBeLessThanOrEqual(0)
+  expect(await overflow(page), `${name} overflows`).toBeLessThanOrEqual(0)
   await page.setViewportSize({ width: 320, height: 900 })
-  expect(await overflow(page), `${name} runs off the side at 320 px`).toBeLessThanOrEqual(0)
+  expect(await overflow(page), `${name} overflows at 320 px`).toBeLessThanOrEqual(0)
   await page.setViewportSize({ width, height: 900 })
   const enlarged = await overflowEnlarged(page)
-  expect(enlarged, `${name} runs off the side with large letters`).toBeLessThanOrEqual(0)
+  expect(enlarged, `${name} overflows at 200% font size`).toBeLessThanOrEqual(0)
   expect(await axeViolations(page), name).toEqual([])
-  // What the server sent: a browser hides the faults that it mends.
+  // Validate the raw response, because the browser repairs invalid markup.
   const html = await (await page.request.get(page.url())).text()
   expect(await findHtmlErrors(html), name).toEqual([])
 }
@@ -70,7 +69,7 @@ async function setUp(page: Page, { server, width }: Stage): Promise<void> {
   await page.fill('[name=password]', password)
   await page.fill('[name=again]', 'something else')
   await page.click('button.strong')
-  // What was typed is still there, and the mistake is named beside its field.
+  // The form keeps its values after a validation error.
   expect(await page.inputValue('[name=name]')).toBe('vilem')
   expect(await page.inputValue('[name=title]')).toBe('Ring of Keys')
   await page.fill('[name=password]', password)
@@ -82,7 +81,7 @@ async function setUp(page: Page, { server, width }: Stage): Promise<void> {
   await page.getByRole('heading', { name: 'This setup link is not valid' }).waitFor()
 }
 
-/** A file of another program, taken by the page and imported by a process of its own. */
+/** Uploads a Markdown file, which a child process imports, then downloads an export. */
 async function bringIn(page: Page, { server, width }: Stage): Promise<void> {
   await page.goto(`${server.url}/admin/import`)
   const text = '---\ntitle: An older post\ndate: 2019-05-04\n---\nFrom another *blog*.\n'
@@ -90,7 +89,7 @@ async function bringIn(page: Page, { server, width }: Stage): Promise<void> {
   await page.setInputFiles('#file', file)
   await page.getByRole('button', { name: 'Import', exact: true }).click()
   await page.locator('[data-state=done]').waitFor({ timeout: patienceMs })
-  // Who comes back later finds the same.
+  // The import result persists across reloads.
   await page.reload()
   await page.getByText('older.md has been imported. 1 new post.').waitFor()
   await look(page, width, '02-imported')
@@ -124,8 +123,8 @@ async function readAndSearch(page: Page, { server, width }: Stage): Promise<void
   await page.getByRole('link', { name: 'Eventual consistency', exact: true }).first().click()
   await page.getByRole('heading', { level: 1, name: 'Eventual consistency' }).waitFor()
   await look(page, width, '04-post')
-  // The search reads new posts in the background.
-  await until('the post is found by a mistyped word', patienceMs, async () => {
+  // New posts are indexed in the background.
+  await until('a misspelled query finds the post', patienceMs, async () => {
     await page.goto(`${server.url}/search`)
     await page.fill('input[name=q]', 'convrege')
     await page.keyboard.press('Enter')
@@ -137,7 +136,7 @@ async function readAndSearch(page: Page, { server, width }: Stage): Promise<void
   await page.waitForURL(`${server.url}/posts/${slug}`)
 }
 
-/** As somebody types who thinks while doing so: longer than the time trap is wide. */
+/** Types slowly enough to pass the anti-spam minimum time check. */
 async function type(page: Page, text: string): Promise<void> {
   await page.fill('#body', '')
   await page.locator('#body').pressSequentially(text, { delay: 4_000 / text.length })
@@ -174,7 +173,7 @@ async function commentWithoutScript(
   comment: { readonly author: string; readonly body: string },
 ): Promise<void> {
   const { server, width } = stage
-  // Everybody has an address: from one, five comments are taken and then one each 20 s.
+  // Give each commenter a different IP address. The rate limit allows five comments, then one every 20 s.
   const extraHTTPHeaders = { 'x-forwarded-for': addressOf(comment.author) }
   await asVisitor(browser, { width, javaScriptEnabled: false, extraHTTPHeaders }, async (page) => {
     await page.goto(`${server.url}/posts/${slug}`)
@@ -185,14 +184,14 @@ async function commentWithoutScript(
     expect(await page.locator('.preview').textContent()).toContain(comment.body)
     await page.locator('.respond button[type=submit]:not([name])').first().click()
     const notice = page.locator('#comment-notice')
-    // Spammers are told nothing else than everybody.
+    // Spammers get the same notice as everyone else.
     expect(await notice.textContent()).toContain('held for moderation')
     expect(await notice.textContent()).toContain(comment.body)
     await keepPicture(page, `walk-08-held-${width}`)
   })
 }
 
-/** What anybody who comes by now reads below the post. */
+/** Returns the comments section as an anonymous reader sees it. */
 async function commentsNow(server: RunningServer): Promise<string> {
   const html = await (await fetch(`${server.url}/posts/${slug}`)).text()
   return /<section id="comments"[\s\S]*?<\/section>/.exec(html)?.[0] ?? ''
@@ -233,7 +232,7 @@ async function moderate(page: Page, browser: Browser, stage: Stage): Promise<voi
   await look(page, width, '12-spam')
   await decide(page, 'Not spam', spamAuthor)
   expect(await commentsNow(server)).toContain('Cheap pills')
-  await until('Akismet hears that it was no spam', patienceMs, () => {
+  await until('Akismet receives the ham report', patienceMs, () => {
     return akismet
       .callsOf('submit-ham')
       .some((call) => call.fields['comment_author'] === spamAuthor)
@@ -242,7 +241,7 @@ async function moderate(page: Page, browser: Browser, stage: Stage): Promise<voi
   await page.goto(queueOf(server, 'approved'))
   await decide(page, 'Spam', 'Grace')
   expect(await commentsNow(server)).not.toContain('without any script')
-  await until('Akismet hears that it was spam', patienceMs, () => {
+  await until('Akismet receives the spam report', patienceMs, () => {
     return akismet.callsOf('submit-spam').some((call) => call.fields['comment_author'] === 'Grace')
   })
   await manyAtOnce(page, browser, stage)
@@ -292,7 +291,7 @@ async function otherPages(page: Page, { server, width }: Stage): Promise<void> {
   await look(page, width, '15-login')
 }
 
-describe.skipIf(!hasBrowser)('from the first minute of a blog to its moderation', () => {
+describe.skipIf(!hasBrowser)('walkthrough of a new blog', () => {
   let browser: Browser
   let folder: ReturnType<typeof freshFolder>
   let akismet: MockAkismet
@@ -322,7 +321,7 @@ describe.skipIf(!hasBrowser)('from the first minute of a blog to its moderation'
   })
 
   test.each(isFullRun ? [1280, 320] : [1280])(
-    'everything works at %d px, as its people would do it',
+    'completes setup, import, search, commenting and moderation at %d px',
     async (width) => {
       const stage: Stage = { server, akismet, width }
       const viewport = { width, height: 900 }

@@ -1,4 +1,4 @@
-/** What pages weigh on the wire, and that they ask nobody else for anything. */
+/** Page size budgets, third-party requests and layout shifts. */
 
 import { get } from 'node:http'
 import { brotliDecompressSync, gunzipSync, gzipSync } from 'node:zlib'
@@ -21,11 +21,11 @@ afterAll(() => {
 
 interface Weighed {
   readonly text: string
-  /** Bytes of the body as they are sent to one who takes gzip. */
+  /** The size of the gzip-encoded response body. */
   readonly gzipBytes: number
 }
 
-/** `fetch` undoes the compression without telling its size: what came is packed again the same way. */
+/** `fetch` decompresses the body, so it is compressed again if there is no `Content-Length`. */
 async function weigh(url: string): Promise<Weighed> {
   const answer = await fetch(url, { headers: { 'accept-encoding': 'gzip' } })
   expect(answer.headers.get('content-encoding'), url).toBe('gzip')
@@ -34,7 +34,7 @@ async function weigh(url: string): Promise<Weighed> {
   return { text, gzipBytes: Number.isNaN(length) ? gzipSync(text).byteLength : length }
 }
 
-/** As {@link weigh}; the stylesheet stands in the page, and no other is asked for. */
+/** Like {@link measureResponse}, but also checks that the stylesheet is inline. */
 async function weighPage(origin: string, path: string): Promise<number> {
   const { text, gzipBytes } = await weigh(origin + path)
   expect(text).toContain('<style>')
@@ -43,13 +43,13 @@ async function weighPage(origin: string, path: string): Promise<number> {
   return gzipBytes
 }
 
-/** What was weighed, for the reader of the run. */
+/** Measured sizes, which are logged after the run. */
 const weights = new Map<string, number>()
 afterAll(() => {
   for (const [page, bytes] of weights) console.log(`${page}: ${bytes} B gzipped`)
 })
 
-describe('weights, gzipped', () => {
+describe('gzipped size', () => {
   test('the stylesheet is under 10 kB', async () => {
     const { text } = await weigh(sample.url)
     const style = /<style>(.*?)<\/style>/s.exec(text)?.[1] ?? ''
@@ -66,23 +66,23 @@ describe('weights, gzipped', () => {
     }
   })
 
-  test('every kind of page but the front page is under 14 kB, its stylesheet in it', async () => {
+  test('every page except the home page is under 14 kB including CSS', async () => {
     for (const path of samplePaths.filter((each) => !each.startsWith('/?') && each !== '/')) {
       expect(await weighPage(sample.url, path), path).toBeLessThan(14_000)
     }
   })
 
-  test('the front page, its stylesheet in it, is under 30 kB', async () => {
+  test('the home page is under 30 kB including CSS', async () => {
     expect(await weighPage(sample.url, '/')).toBeLessThan(30_000)
   })
 
-  test('so it is with the words of the imported blog', async () => {
+  test('pages of the imported blog meet the same budgets', async () => {
     const real = importedBlogUrl()
     expect(await weighPage(real, '/')).toBeLessThan(30_000)
     expect(await weighPage(real, ordinaryPost)).toBeLessThan(14_000)
   })
 
-  test('what is sent as gzip and as brotli is the same page', async () => {
+  test('gzip and Brotli responses decompress to the same page', async () => {
     const sent = async (coding: string): Promise<Buffer | undefined> =>
       new Promise((resolve, reject) => {
         get(sample.url, { headers: { 'accept-encoding': coding } }, (answer) => {
@@ -94,23 +94,23 @@ describe('weights, gzipped', () => {
           })
         }).on('error', reject)
       })
-    // The better packing is made in the background, once a page was asked for.
+    // Stronger compression runs in the background after the first request.
     const packed = (coding: string): Promise<Buffer> =>
-      until(`the page comes as ${coding}`, 20_000, () => sent(coding))
+      until(`the page is served with ${coding} encoding`, 20_000, () => sent(coding))
     const plain = await packed('identity')
     expect(gunzipSync(await packed('gzip')).equals(plain)).toBe(true)
     expect(brotliDecompressSync(await packed('br')).equals(plain)).toBe(true)
   })
 })
 
-describe.skipIf(!hasBrowser)('in a browser', () => {
+describe.skipIf(!hasBrowser)('page loading', () => {
   let browser: Browser
   beforeAll(async () => {
     browser = await openBrowser()
   })
   afterAll(() => browser.close())
 
-  /** Layout shifts without a reader's doing, summed up as Chromium reports them. */
+  /** Sums the layout shifts that user input did not cause. */
   const watchShifts = `
     window.shifted = 0
     new PerformanceObserver((list) => {
@@ -123,7 +123,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
       const { foreign } = listen(page, origin)
       await page.addInitScript(watchShifts)
       await page.goto(origin + path, { waitUntil: 'load' })
-      // To the end and back: what is loaded late must not push what is being read.
+      // Scroll to the bottom to trigger lazy loading, which must not shift the content.
       await page.evaluate('window.scrollTo(0, document.body.scrollHeight)')
       await page.waitForFunction(
         'Array.from(document.images).every((image) => image.complete || !image.src.startsWith(location.origin))',
@@ -137,14 +137,11 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     })
   }
 
-  test.each(samplePaths)(
-    '%s asks nobody else for anything, and nothing on it moves',
-    async (path) => {
-      for (const width of isFullRun ? [1280, 320] : [320]) await visit(sample.url, path, width)
-    },
-  )
+  test.each(samplePaths)('%s has no third-party requests or layout shifts', async (path) => {
+    for (const width of isFullRun ? [1280, 320] : [320]) await visit(sample.url, path, width)
+  })
 
-  test('the copy buttons move nothing, wherever code stands in a text', async () => {
+  test('copy buttons do not change the layout of top-level or nested code blocks', async () => {
     const code = '```\ncode\n```'
     const within = (mark: string): string => code.replace(/^/gm, mark)
     const places = [
@@ -169,8 +166,11 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     expect(await tops(true)).toEqual(await tops(false))
   })
 
-  test.for(realPaths)('%s of the imported blog neither', async (path) => {
-    const real = importedBlogUrl()
-    for (const width of isFullRun ? [1280, 320] : [1280]) await visit(real, path, width)
-  })
+  test.for(realPaths)(
+    '%s of the imported blog has no third-party requests or layout shifts',
+    async (path) => {
+      const real = importedBlogUrl()
+      for (const width of isFullRun ? [1280, 320] : [1280]) await visit(real, path, width)
+    },
+  )
 })

@@ -1,4 +1,4 @@
-/** Writing, moderating and changing the look, in a browser without JavaScript. */
+/** Steps for writing, moderating and changing the appearance with JavaScript disabled. */
 
 import type { Browser, Locator, Page } from 'playwright-core'
 import { expect } from 'vitest'
@@ -9,7 +9,7 @@ import { signIn, type Desk } from './desk.ts'
 const button = (page: Page, name: string | RegExp): Locator =>
   page.getByRole('button', { name, exact: typeof name === 'string' })
 
-/** Buttons that can be seen, and need a script to do anything. */
+/** Finds visible buttons that do nothing without JavaScript. */
 const deadButtons = `
   [...document.querySelectorAll('button')]
     .filter((button) => button.checkVisibility() && (button.type === 'button' || !button.form))
@@ -44,7 +44,7 @@ async function write(page: Page, { url }: Desk, picture: Picture): Promise<void>
   await page.locator('.prose img').waitFor()
 }
 
-/** Enter in a field must press no button, "Show in menu" least of all. */
+/** Also checks that pressing Enter in a field does not activate a button such as "Show in menu". */
 async function makePage(page: Page, { url }: Desk): Promise<void> {
   await open(page, `${url}/admin/posts/new`)
   await page.fill('#title', 'Imprint')
@@ -106,7 +106,9 @@ async function moderate(page: Page, { url }: Desk): Promise<void> {
   await page.locator('.comment', { hasText: 'Did it rain?' }).waitFor()
 }
 
-/** Nothing ticks "My own colour" by itself: the colour is offered after it. */
+/**
+ * Without JavaScript, the colour input cannot select its checkbox, so it stays hidden until the checkbox is selected.
+ */
 async function changeLook(page: Page, { url }: Desk): Promise<void> {
   await open(page, `${url}/admin/appearance`)
   const isOwn = page.getByLabel('Custom colour')
@@ -120,7 +122,7 @@ async function changeLook(page: Page, { url }: Desk): Promise<void> {
   await page.getByText('Appearance saved.').waitFor()
 }
 
-/** @param name - of an administrator. */
+/** @param name - an administrator's username. */
 export async function walkWithoutScript(
   browser: Browser,
   desk: Desk,

@@ -1,4 +1,4 @@
-/** No step loses text: whatever ends or goes away while somebody writes, the words are there, and save themselves. */
+/** The editor must keep unsaved changes through session, network, server and browser failures. */
 
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
@@ -11,7 +11,7 @@ import { caretBehind, closeBrowser, openDesk, signIn, told, troubled, type Desk 
 
 const text = 'One line.\n\nAnother line.\n'
 
-describe.skipIf(!hasBrowser)('no step loses text', { timeout: 120_000 }, () => {
+describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, () => {
   let browser: Browser
   let desk: Desk
   let ann: BrowserContext
@@ -40,12 +40,12 @@ describe.skipIf(!hasBrowser)('no step loses text', { timeout: 120_000 }, () => {
 
   const written = text.replace('Another', 'Another good')
   const isSaved = (): Promise<unknown> =>
-    until('the text is stored', 60_000, async () => (await desk.now(post.id)).body === written)
+    until('the body is saved', 60_000, async () => (await desk.now(post.id)).body === written)
   const away = (): never => {
     throw new OperationError('BLOG_UNAVAILABLE', 'no node can be reached')
   }
 
-  test('the session ended: sign in in another tab, and the text saves itself', async () => {
+  test('retries the save after the user signs in again in another tab', async () => {
     await desk.blog.sessions.revokeAll('ann', 'ann')
     await page.keyboard.type(' good')
     await page.keyboard.press('Control+s')
@@ -61,7 +61,7 @@ describe.skipIf(!hasBrowser)('no step loses text', { timeout: 120_000 }, () => {
     await troubled(page, '')
   })
 
-  test('a slow line: words that were typed before the script has come are kept, too', async () => {
+  test('autosaves text typed before the editor script has loaded', async () => {
     let come: () => void = () => undefined
     const isThere = new Promise<void>((resolve) => (come = resolve))
     await ann.route(/assets\/editor/, async (route) => {
@@ -75,7 +75,7 @@ describe.skipIf(!hasBrowser)('no step loses text', { timeout: 120_000 }, () => {
     expect((await desk.blog.drafts.read(post.id, 'ann'))?.versions[0]?.fields.body).toBe(written)
   })
 
-  test('somebody else signed in meanwhile: nothing is saved under that name unasked', async () => {
+  test('asks for confirmation before saving as a different user', async () => {
     await ann.clearCookies()
     await signIn(await ann.newPage(), desk.url, 'ben')
     await page.bringToFront()
@@ -87,7 +87,7 @@ describe.skipIf(!hasBrowser)('no step loses text', { timeout: 120_000 }, () => {
     await isSaved()
   })
 
-  test('the store is away: it is said, tried again, and saved by itself', async () => {
+  test('shows an error while Riak is unavailable and retries the save', async () => {
     desk.riak.beforePut = away
     await page.keyboard.type(' good')
     await page.keyboard.press('Control+s')
@@ -97,7 +97,7 @@ describe.skipIf(!hasBrowser)('no step loses text', { timeout: 120_000 }, () => {
     await troubled(page, '')
   })
 
-  test('the server is started anew: what was pressed before is done after', async () => {
+  test('completes a pending save after a server restart', async () => {
     await desk.stop()
     await page.keyboard.type(' good')
     await page.keyboard.press('Control+s')
@@ -107,7 +107,7 @@ describe.skipIf(!hasBrowser)('no step loses text', { timeout: 120_000 }, () => {
     await told(page, 'Saved')
   })
 
-  test('the answer to a save got lost: it is sent again, and is one save', async () => {
+  test('retries a save whose response was lost without creating a duplicate revision', async () => {
     let isLost = false
     await page.route(`${desk.url}/admin/posts/${post.id}`, async (route) => {
       if (isLost || route.request().method() !== 'POST') return route.continue()
@@ -128,7 +128,7 @@ describe.skipIf(!hasBrowser)('no step loses text', { timeout: 120_000 }, () => {
     expect(history?.revisions.filter(({ by }) => by === 'ann')).toHaveLength(3)
   })
 
-  test('the save is refused: the reason stands beside its field, and the text stays', async () => {
+  test('shows a validation error next to its field and keeps the body', async () => {
     await page.keyboard.type(' good')
     await page.locator('#title').fill('')
     await page.locator('#do-draft').click()
@@ -144,7 +144,7 @@ describe.skipIf(!hasBrowser)('no step loses text', { timeout: 120_000 }, () => {
   })
 
   test.each(['closed', 'crashed'])(
-    'the tab %s while there was no network: the text is there again, and the way back beside it',
+    'restores changes from a tab that %s while offline and offers to discard them',
     async (how) => {
       await ann.setOffline(true)
       await page.keyboard.type(' good')
@@ -154,7 +154,7 @@ describe.skipIf(!hasBrowser)('no step loses text', { timeout: 120_000 }, () => {
       await ann.setOffline(false)
       const next = await ann.newPage()
       await next.goto(`${desk.url}/admin/posts/${post.id}`)
-      await until('it is there', 30_000, async () => {
+      await until('the body is restored', 30_000, async () => {
         return (await next.locator('#body').inputValue()) === written
       })
       const unsaved = next.locator('.unsaved-texts')
@@ -169,7 +169,7 @@ describe.skipIf(!hasBrowser)('no step loses text', { timeout: 120_000 }, () => {
     },
   )
 
-  test('two tabs of one author do not fight: each keeps its text, and both are saved', async () => {
+  test('keeps separate autosaves for two tabs of one author and merges their saves', async () => {
     const other = await ann.newPage()
     await other.goto(page.url())
     await caretBehind(other, 'One')

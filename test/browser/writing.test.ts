@@ -1,4 +1,4 @@
-/** Writing in a browser: what is typed is seen, kept, saved, and put together with what others write. */
+/** The post editor: preview, autosave, saving and merging concurrent edits. */
 
 import { setTimeout } from 'node:timers/promises'
 
@@ -21,7 +21,7 @@ const pixelPng =
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg=='
 const text = `${lines.join('\n\n')}\n`
 
-/** Names of what lies on the words of the page's heading. */
+/** Evaluates to the labels of links and buttons that overlap the page heading. */
 const onHeading = `(() => {
   const words = document.createRange()
   words.selectNodeContents(document.querySelector('h1'))
@@ -30,7 +30,7 @@ const onHeading = `(() => {
   return [...document.querySelectorAll('main :is(a, button)')].filter((each) => isOn(each.getBoundingClientRect())).map((each) => each.textContent)
 })()`
 
-describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
+describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
   let browser: Browser
   let desk: Desk
   let ann: BrowserContext
@@ -53,7 +53,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     return page
   }
   const body = (page: Page): Promise<string> => page.locator('#body').inputValue()
-  test('the preview is what readers will see, goes along with the typing and runs nothing', async () => {
+  test('shows a live, sanitised preview that matches the public page', async () => {
     ann = await desk.sitDown(browser, 'ann')
     const post = await desk.post({ title: 'Seen', body: text, status: 'published' })
     const page = await edit(ann, post.id)
@@ -78,12 +78,12 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     await reader.setViewportSize({ width: await frame.evaluate<number>('innerWidth'), height: 900 })
     await reader.goto(`${desk.url}/posts/seen`)
     expect(await reader.evaluate(styleOf('.prose p'))).toEqual(shown)
-    // The picture that there is not is the only one.
+    // The only expected error is the missing image.
     expect(complaints.errors.filter((each) => !/Failed to load resource/.test(each))).toEqual([])
     expect(complaints.foreign.filter((url) => !url.startsWith('about:'))).toEqual([])
   })
 
-  test('what is typed is kept for its writer by itself, and no reader sees it before it is saved', async () => {
+  test('autosaves privately and leaves the published post unchanged until it is saved', async () => {
     ann = await desk.sitDown(browser, 'ann')
     const post = await desk.post({ title: 'Kept', body: text, status: 'published' })
     const page = await edit(ann, post.id)
@@ -100,10 +100,10 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     expect(await desk.blog.drafts.read(post.id, 'ann')).toBeUndefined()
   })
 
-  test('Enter that confirms a word of an input method is no Enter', async () => {
+  test('ignores an Enter key that confirms an IME composition', async () => {
     ann = await desk.sitDown(browser, 'ann')
     const page = await edit(ann, (await desk.post({ title: '京都', body: '- 寺' })).id)
-    // As browsers send it: Safari after the composition, the others within it.
+    // Safari sends the event after the composition ends; other browsers send it before.
     for (const how of ['keyCode: 229', 'isComposing: true']) {
       for (const field of ['title', 'body']) {
         await caretBehind(page, '寺')
@@ -117,7 +117,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     }
   })
 
-  test('what somebody else saves comes into the text while it is written; the caret stays in its words', async () => {
+  test("merges another author's save while typing and preserves the caret position", async () => {
     ann = await desk.sitDown(browser, 'ann')
     const post = await desk.post({ title: 'Both', body: text })
     const page = await edit(ann, post.id)
@@ -137,7 +137,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     expect((await desk.now(post.id)).body).toBe(await body(page))
   })
 
-  test('30 minutes in the editor, and another save meanwhile: this one is taken all the same (Ghost 9841)', async () => {
+  test('accepts a save after 30 minutes despite a concurrent edit (Ghost 9841)', async () => {
     ann = await desk.sitDown(browser, 'ann')
     const post = await desk.post({ title: 'Long', body: text })
     const page = await edit(ann, post.id)
@@ -154,7 +154,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     })
   })
 
-  test('two saves of one author that overlap on a slow server do not collide (Ghost 8969)', async () => {
+  test("does not report a conflict for one author's overlapping saves on a slow server (Ghost 8969)", async () => {
     ann = await desk.sitDown(browser, 'ann')
     const page = await ann.newPage()
     await page.goto(`${desk.url}/admin/posts/new`)
@@ -172,13 +172,17 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     await page.keyboard.press('Control+s')
     desk.riak.beforePut = undefined
     release()
-    await until('all is saved', 30_000, async () => (await desk.now(id)).body === 'One two three')
+    await until(
+      'the complete body is saved',
+      30_000,
+      async () => (await desk.now(id)).body === 'One two three',
+    )
     await told(page, 'Saved')
     await troubled(page, '')
     expect(await body(page)).toBe('One two three')
   })
 
-  test('a button that is pressed twice leaves nothing unsaved', async () => {
+  test('leaves no unsaved changes after a double click on Publish', async () => {
     ann = await desk.sitDown(browser, 'ann')
     const page = await ann.newPage()
     await page.goto(`${desk.url}/admin/posts/new`)
@@ -188,11 +192,11 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
       if (/posts\/[0-9A-Z]{26}$/.test(response.url())) answers += 1
     })
     await page.getByRole('button', { name: 'Publish' }).first().dblclick()
-    await until('both are answered', 30_000, () => Promise.resolve(answers === 2))
+    await until('both responses arrive', 30_000, () => Promise.resolve(answers === 2))
     await told(page, 'Saved')
   })
 
-  test('Ctrl+Enter publishes from any field, and so does the button behind the last one', async () => {
+  test('publishes with Ctrl+Enter from a field and with the button at the end of the form', async () => {
     ann = await desk.sitDown(browser, 'ann')
     const page = await ann.newPage()
     const { id } = await desk.post({ title: 'By keys', body: text })
@@ -202,12 +206,16 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     expect((await desk.now(id)).status).toBe('published')
     await page.locator('#summary').fill('Short.')
     await page.locator('#do-last').click()
-    await until('it is saved', 30_000, async () => (await desk.now(id)).summary === 'Short.')
+    await until(
+      'the summary is saved',
+      30_000,
+      async () => (await desk.now(id)).summary === 'Short.',
+    )
     await page.getByRole('button', { name: 'Hide preview' }).click()
     await page.getByRole('button', { name: 'Preview', exact: true }).waitFor()
   })
 
-  test('an older unsaved text is offered beside the newer one, never put over it (Gutenberg 79777)', async () => {
+  test('offers an outdated autosave instead of overwriting the newer revision (Gutenberg 79777)', async () => {
     ann = await desk.sitDown(browser, 'ann')
     const post = await desk.post({ title: 'Newer', body: text })
     const old = { title: 'Newer', body: text.replace('Second', 'Old second') }
@@ -222,20 +230,26 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     await offer.locator('summary').click()
     expect(await offer.locator('ins, del').allTextContents()).toContain('Old second')
     await Promise.all([page.waitForURL(/draft=/), offer.locator('button[name=take]').click()])
-    // Both are put together at once; nothing is saved by it.
-    await until('both are in the text', 30_000, async () => (await body(page)).includes('Newest'))
+    // The versions are merged in the editor without being saved.
+    await until('the body contains both edits', 30_000, async () =>
+      (await body(page)).includes('Newest'),
+    )
     expect(await body(page)).toBe(newer.replace('Second', 'Old second'))
     expect((await desk.now(post.id)).body).toBe(newer)
   })
 
-  test('going back in the browser shows the text as it is, not an old one to be saved over it (forem 21143, 4488)', async () => {
+  test('shows the current revision after back navigation (forem 21143, 4488)', async () => {
     ann = await desk.sitDown(browser, 'ann')
     const post = await desk.post({ title: 'Back', body: text })
     const page = await edit(ann, post.id)
     await page.goto(`${desk.url}/admin/posts`)
     await desk.change(post, { body: 'All new.\n' }, 'ben')
     await page.goBack()
-    await until('the new text is there', 30_000, async () => (await body(page)) === 'All new.\n')
+    await until(
+      'the current body is shown',
+      30_000,
+      async () => (await body(page)) === 'All new.\n',
+    )
     await caretBehind(page, 'new')
     await page.keyboard.type('er')
     await page.keyboard.press('Control+s')
@@ -243,7 +257,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     expect((await desk.now(post.id)).body).toBe('All newer.\n')
   })
 
-  test('pictures come into the text where they were pasted, dropped or chosen, with room for words', async () => {
+  test('inserts pasted, dropped and chosen images at the caret and prompts for alt text', async () => {
     ann = await desk.sitDown(browser, 'ann')
     const post = await desk.post({ title: 'Pictures', body: text })
     const page = await edit(ann, post.id)
@@ -258,7 +272,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
       page.getByRole('button', { name: 'Image', exact: true }).click(),
     ])
     await chooser.setFiles(pixel)
-    await until('it is in the text', 30_000, async () => (await body(page)).includes('/media/'))
+    await until('the image is inserted', 30_000, async () => (await body(page)).includes('/media/'))
     await page.keyboard.type('One [pixel]')
     await page.keyboard.press('Backspace')
     await page.getByRole('button', { name: 'Save draft' }).click()
@@ -281,7 +295,11 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
       }`)
     await caretBehind(page, 'Third paragraph.\n')
     await paste('image/png', pixelPng, "new ClipboardEvent('paste', how)")
-    await until('both are', 30_000, async () => (await body(page)).split('/media/').length === 3)
+    await until(
+      'both images are inserted',
+      30_000,
+      async () => (await body(page)).split('/media/').length === 3,
+    )
     await page.keyboard.press('Enter')
     await paste('image/png', btoa('<script>alert(1)</script>'), "new DragEvent('drop', how)")
     const refused = page.locator('.uploads li')
@@ -289,7 +307,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     await refused.getByRole('button', { name: 'Skip this file' }).click()
     expect(await refused.count()).toBe(0)
     await page.frameLocator('iframe').locator('img[alt="One pixel"][width="1"]').waitFor()
-    // On a slow line: a button that is pressed meanwhile saves them, too.
+    // A save during a slow upload includes the image.
     await page.route('**/admin/media', async (route) => {
       await setTimeout(1_000)
       await route.continue()
@@ -301,9 +319,15 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     await paste('image/png', pixelPng, "new ClipboardEvent('paste', how)")
     const questions = page.locator('.asked input')
     await questions.nth(1).waitFor({ state: 'attached' })
-    expect(await page.locator('.asked:visible').count(), 'one at a time').toBe(1)
+    expect(
+      await page.locator('.asked:visible').count(),
+      'only one alt text prompt is visible',
+    ).toBe(1)
     await questions.first().press('Enter')
-    expect(await page.locator('.asked input:focus').count(), 'on to the next').toBe(1)
+    expect(
+      await page.locator('.asked input:focus').count(),
+      'the focus moves to the next prompt',
+    ).toBe(1)
     await caretBehind(page, 'Second paragraph.\n')
     await paste('image/png', pixelPng, "new ClipboardEvent('paste', how)")
     await page.keyboard.type('Who writes on', { delay: 150 })
@@ -311,7 +335,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     expect(await body(page)).toContain('Who writes on goes on.')
   })
 
-  test('an item that Enter began and nobody wrote is not published; one that is gone on with is', async () => {
+  test('drops an empty trailing list item on save but keeps one with content', async () => {
     ann = await desk.sitDown(browser, 'ann')
     const { id } = await desk.post({ title: 'Packed', body: '' })
     const page = await edit(ann, id)
@@ -329,18 +353,18 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     expect((await desk.now(id)).body).toBe('- rope\n- **sail**')
     await page.locator('#body').press('Control+End')
     await keys.press('Enter')
-    // By keyboard alone.
+    // Leaving the field with Tab also removes the empty item.
     await keys.press('Tab')
     expect(await body(page)).toBe('- rope\n- **sail**')
     await page.locator('#body').press('Control+End')
     await keys.type(', tar')
     await keys.press('Enter')
     await keys.press('Control+s')
-    await until('it is saved', 30_000, async () => (await desk.now(id)).body.includes('tar'))
+    await until('the body is saved', 30_000, async () => (await desk.now(id)).body.includes('tar'))
     expect((await desk.now(id)).body).toBe('- rope\n- **sail**, tar')
   })
 
-  test('a closed tab takes no relation with it', async () => {
+  test('keeps relations in the autosave sent by a closing tab', async () => {
     ann = await desk.sitDown(browser, 'ann')
     const relations = [{ type: 'cites', to: 'https://tides.example/a' }]
     const { id } = await desk.post({ title: 'Tides', body: text, status: 'published', relations })
@@ -348,13 +372,15 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     await page.locator('#body').press('Control+End')
     await page.keyboard.type('One word.')
     await page.close({ runBeforeUnload: true })
-    // The tab closes, and sends its text, after `close` has returned.
-    await until('the blog has the word', 30_000, async () => {
+    // The tab closes and sends its autosave after `close` has returned.
+    await until('the autosave is stored', 30_000, async () => {
       const unsaved = await desk.blog.drafts.read(id, 'ann')
       return page.isClosed() && unsaved?.versions[0]?.fields.body.includes('One word.')
     })
     const again = await edit(ann, id)
-    await until('the word is there', 30_000, async () => (await body(again)).includes('One word.'))
+    await until('the autosave is restored', 30_000, async () =>
+      (await body(again)).includes('One word.'),
+    )
     expect(await again.locator('#relations').inputValue()).toBe('cites: https://tides.example/a')
     await again.getByRole('button', { name: 'Update' }).first().click()
     await told(again, 'Saved')
@@ -362,7 +388,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     expect([now.relations, now.body.includes('One word.')]).toEqual([relations, true])
   })
 
-  test('lists, tables, links and a page that was copied need no Markdown in the head; undo takes each back', async () => {
+  test('generates Markdown for lists, tables, links and pasted HTML, with undo', async () => {
     ann = await desk.sitDown(browser, 'ann')
     const page = await edit(ann, (await desk.post({ title: 'No signs', body: '' })).id)
     const keys = page.keyboard
@@ -380,7 +406,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     for (const each of ['rope', 'Enter', 'sail', 'Enter']) {
       await (each === 'Enter' ? keys.press(each) : keys.type(each))
     }
-    // The item that was begun gives way.
+    // The table replaces the empty list item.
     await press('Table')
     for (const each of ['Day', 'Wind', 'Monday', '4']) {
       await keys.type(each)
@@ -397,13 +423,15 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     const linked = `${begun.trimEnd()}\n\n[the tide](https://tides.example/a)\n\n`
     expect(await body(page)).toBe(linked)
     await paste({ 'text/plain': 'Way\nWe left', 'text/html': '<h2>Way</h2><p>We <b>left</b></p>' })
-    await until('it is Markdown', 30_000, async () => (await body(page)).includes('## Way'))
+    await until('the paste is converted to Markdown', 30_000, async () =>
+      (await body(page)).includes('## Way'),
+    )
     await keys.type('.')
     expect(await body(page)).toBe(`${linked.trimEnd()}\n\n## Way\n\nWe **left**.\n`)
     await keys.press('Control+z')
     await keys.press('Control+z')
     expect(await body(page)).toContain('Way\nWe left')
-    // As Word and LibreOffice copy it, with files that the page cannot read. The heading is the title.
+    // Word and LibreOffice paste `file:` image URLs that the page cannot read. The heading becomes the title.
     await page.locator('#title').fill('')
     await page.locator('#body').focus()
     await keys.press('Control+a')
@@ -414,7 +442,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
       'text/html': `<h1>At sea</h1><p>Harbour</p><p><img ${file} alt="The pier"></p><ul><li>Boats <img src="data:image/png;base64,${pixelPng}"></li></ul><p>Home</p><p><img ${file}></p>`,
       'text/rtf': `{\\rtf1 ${`{\\*\\shppict{\\pict\\picw1\\pngblip\\bliptag7{\\*\\blipuid 5b7e}\n${digits}}}{\\nonshppict{\\pict\\wmetafile8 01}}`.repeat(2)}}`,
     })
-    await until('all pictures are there', 30_000, async () =>
+    await until('all images are inserted', 30_000, async () =>
       /^Harbour\n\n!\[The pier\]\(\/media\/.*\)\n\n- Boats !\[\]\(\/media\/.*\)\n\nHome\n\n!\[\]\(\/media\/.*\)\n/.test(
         await body(page),
       ),
@@ -422,7 +450,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     expect(await page.locator('#title').inputValue()).toBe('At sea')
   })
 
-  test('who has the post open is named to the others before a word is typed, and may write as they do', async () => {
+  test('shows who else has the post open before anyone types', async () => {
     ann = await desk.sitDown(browser, 'ann')
     const post = await desk.post({ title: 'Open', body: text })
     const hers = await edit(ann, post.id)
@@ -431,15 +459,15 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     const ben = await desk.sitDown(browser, 'ben')
     const his = await edit(ben, post.id)
     await his.locator('#others', { hasText: 'Ann is also editing this post.' }).waitFor()
-    // She comes back to her window.
-    await until('he is named', 30_000, async () => {
+    // Simulate Ann returning to her window.
+    await until('Ben is listed as an editor', 30_000, async () => {
       await hers.evaluate("dispatchEvent(new Event('focus'))")
       return (await others.textContent())?.includes('Ben is also editing')
     })
     await closeBrowser(ben)
   })
 
-  test('a video alone on its line asks nobody before a click, then its site alone', async () => {
+  test('embeds a video URL that makes no request until clicked, and then contacts only its provider', async () => {
     ann = await desk.sitDown(browser, 'ann')
     const video = 'https://youtu.be/jNQXAC9IVRw'
     await desk.post({ title: 'A film', body: `See:\n${video}\n`, status: 'published' })
@@ -461,7 +489,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     expect(complaints.errors).toEqual([])
   })
 
-  test('a date is typed in the time zone of the blog, wherever its author sits', async () => {
+  test("interprets the publish date in the blog's time zone, not the browser's", async () => {
     await desk.blog.changeSettings({ timeZone: 'Asia/Tokyo' }, 'ann')
     ann = await desk.sitDown(browser, 'ann', { timezoneId: 'America/New_York', locale: 'en-GB' })
     const post = await desk.post({ title: 'Tomorrow', body: text })
@@ -478,7 +506,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     await desk.blog.changeSettings({ timeZone: 'UTC' }, 'ann')
   })
 
-  test('what few posts have is folded away, until one has it or it is wrong', async () => {
+  test('collapses advanced fields unless they have a value or an error', async () => {
     ann = await desk.sitDown(browser, 'ann')
     const page = await edit(ann, (await desk.post({ title: 'One part', body: '' })).id)
     const [relations, fold] = [
@@ -498,7 +526,7 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     expect(await relations.isVisible()).toBe(true)
   })
 
-  test('by keyboard alone: from the list to a published text', async () => {
+  test('creates and publishes a post by keyboard alone', async () => {
     ann = await desk.sitDown(browser, 'ann')
     const page = await ann.newPage()
     await page.goto(`${desk.url}/admin/posts`)
@@ -528,12 +556,12 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
     await told(page, 'Saved')
     const id = /[0-9A-Z]{26}/.exec(page.url())![0]
     expect(await desk.now(id)).toMatchObject({ status: 'published', tags: ['keys'] })
-    // The button is another now; the focus is in its place.
+    // The focus moves to the button that replaced Publish.
     expect(await page.evaluate('document.activeElement.id')).toBe('do-keep')
   })
 
   test.each([1280, 320])(
-    'nothing is in the way of anybody, at a width of %i (axe)',
+    'has no axe violations, overflow or overlapping controls at %i px',
     async (width) => {
       ann = await desk.sitDown(browser, 'ann', { width })
       const post = await desk.post({ title: 'For all', body: text, tags: ['one'] })
@@ -551,13 +579,13 @@ describe.skipIf(!hasBrowser)('writing', { timeout: 120_000 }, () => {
       }
       await page.goto(`${desk.url}/admin/posts`)
       await page.evaluate("document.documentElement.style.fontSize = '200%'")
-      expect(await page.evaluate(onHeading), 'with letters of twice the size').toEqual([])
-      // A window of 1280 by 800, enlarged to 400 %.
+      expect(await page.evaluate(onHeading), 'at 200% font size').toEqual([])
+      // This equals a 1280 by 800 window at 400% zoom.
       await page.setViewportSize({ width: 320, height: 200 })
       await page.goto(`${desk.url}/admin/posts/${post.id}`)
       await page.evaluate("document.querySelector('#body').scrollIntoView()")
       const bar = await page.locator('.writing-bar').boundingBox()
-      expect(bar!.y + bar!.height, 'the buttons make room for the text').toBeLessThan(0)
+      expect(bar!.y + bar!.height, 'the toolbar scrolls out of view').toBeLessThan(0)
     },
   )
 })

@@ -1,4 +1,4 @@
-/** A checkout is built, and run while it is built again. Its sources here are one line, so that it takes a second. */
+/** Tests `build.js` on a checkout whose source is a single line, so that each build is fast. */
 
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
@@ -11,7 +11,7 @@ import { freshFolder } from '../support/program.ts'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
 
-describe('a checkout', () => {
+describe('build.js', () => {
   const { path, remove } = freshFolder('build')
   const place = join(path, 'ringpost')
   const main = join(place, 'dist/src/main.js')
@@ -36,7 +36,7 @@ describe('a checkout', () => {
   })
   afterAll(remove)
 
-  test('the first `npx ringpost` runs what is built, and builds nothing', () => {
+  test('`npx ringpost` runs the existing build without rebuilding', () => {
     says('first')
     built()
     const before = statSync(main)
@@ -45,7 +45,7 @@ describe('a checkout', () => {
     expect(statSync(main).ino).toBe(before.ino)
   })
 
-  test('while it is built again nothing is missing, and then the new one is there', async () => {
+  test('a rebuild replaces the output without ever removing the entry point', async () => {
     says('third')
     const gone = join(place, 'dist/src/gone.js')
     writeFileSync(gone, '')
@@ -63,7 +63,7 @@ describe('a checkout', () => {
     expect(readdirSync(place).filter((name) => name.startsWith('.dist'))).toEqual([])
   })
 
-  test('the same sources give the same files', () => {
+  test('the same sources produce the same file names', () => {
     writeFileSync(join(place, 'src/part.ts'), `process.stdout.write('part\\n')\n`)
     writeFileSync(join(place, 'src/main.ts'), `await import('./part.js')\n`)
     const names = () => readdirSync(join(place, 'dist/program')).toSorted()
@@ -76,7 +76,7 @@ describe('a checkout', () => {
     built()
   })
 
-  test('a build that fails leaves the one that runs', () => {
+  test('a failed build leaves the previous output in place', () => {
     writeFileSync(join(place, 'src/main.ts'), 'const wrong: number = "text"\n')
     const { status } = spawnSync(process.execPath, ['build.js'], { cwd: place })
     expect(status).not.toBe(0)

@@ -1,4 +1,4 @@
-/** Many letters over connections that stay open, to a mail server on this machine. */
+/** The pooled bulk mailer against a local SMTP server. */
 
 import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
@@ -16,7 +16,7 @@ const replies: Readonly<Record<string, readonly [number, string, string]>> = {
   grey: [450, '4.2.0 Greylisted', 'LetterDeferred'],
 }
 
-test('letters share a connection, and only a mailbox that does not exist is refused for good', async () => {
+test('the bulk mailer reuses its connection and treats only an unknown mailbox as a bad address', async () => {
   let connections = 0
   const server = new SMTPServer({
     disabledCommands: ['STARTTLS', 'AUTH'],

@@ -1,4 +1,4 @@
-/** What authors see, over real Protocol Buffers: an embedded node, two connections, two programs. */
+/** Runs the authoring suite over Protocol Buffers against an embedded node. */
 
 import { openPbCluster } from '../support/pb-cluster.ts'
 import { deskStories } from './desk-stories.ts'

@@ -1,4 +1,7 @@
-/** What authors see of a blog with two programs, over any backend: saves that met, drafts, the desk. */
+/**
+ * Backend-independent tests of merge reports, conflicts, autosaves and the admin post list, with two servers on one
+ * store.
+ */
 
 import { setImmediate as afterTurn } from 'node:timers/promises'
 
@@ -14,7 +17,7 @@ import { removeIndex } from '../support/remove-index.ts'
 import { useTwoServers, type TwoServers, type ClusterConnections } from '../support/two-servers.ts'
 
 export function deskStories(name: string, open: () => Promise<ClusterConnections>): void {
-  describe(`authors (${name})`, () => {
+  describe(`authoring (${name})`, () => {
     const on = useTwoServers(open, 'desk')
 
     newsStories(on)
@@ -42,7 +45,7 @@ async function save(
 }
 
 function newsStories(on: () => TwoServers): void {
-  test('a save on an old text says who saved what since, newest first; one on the newest says nothing', async () => {
+  test('a stale save reports the intervening edits, newest first; a current save reports none', async () => {
     const { one, two } = on()
     const first = await made(one, { title: 'A', body: lines('1', '2', '3', '4', '5') })
     const bob = await save(two, first, { body: lines('1!', '2', '3', '4', '5') }, 'bob')
@@ -62,7 +65,7 @@ function newsStories(on: () => TwoServers): void {
     expect(next.cameIn).toEqual([])
   })
 
-  test('a save sent twice tells the same news twice, and never its own', async () => {
+  test('a retried save reports the same intervening edits and excludes itself', async () => {
     const { one, two } = on()
     const first = await made(one, { title: 'A', body: lines('1', '2', '3') })
     await save(two, first, { title: 'B' }, 'bob')
@@ -74,7 +77,7 @@ function newsStories(on: () => TwoServers): void {
     expect(again.cameIn).toEqual(once.cameIn)
   })
 
-  test('a revision is read with who saved it, when, and upon what', async () => {
+  test('a revision includes its author, time and parents', async () => {
     const { one, two } = on()
     const first = await made(one, { title: 'A' })
     const { post } = await save(one, first, { title: 'B' }, 'bob')
@@ -92,7 +95,7 @@ function newsStories(on: () => TwoServers): void {
 }
 
 function conflictStories(on: () => TwoServers): void {
-  test('a conflict in the body shows the base and both texts, and where the shown one stands', async () => {
+  test('a body conflict includes the base, both versions and the position of the visible one', async () => {
     const { one, two } = on()
     const first = await made(one, { title: 'A', body: lines('1', 'two', '3', '4') })
     await save(one, first, { body: lines('1', 'Ann wrote this', '3', '4') }, 'ann')
@@ -120,7 +123,7 @@ function conflictStories(on: () => TwoServers): void {
     expect(await one.posts.conflicts(post.id)).toEqual([])
   })
 
-  test('a conflict of titles, and a deletion beside an edit, are told by what each side says', async () => {
+  test('title conflicts and delete-versus-edit conflicts include the value of each side', async () => {
     const { one, two } = on()
     const first = await made(one, { title: 'A', body: 'text' })
     await save(one, first, { title: 'Of Ann' }, 'ann')
@@ -141,14 +144,14 @@ function conflictStories(on: () => TwoServers): void {
     })
   })
 
-  test('a post that is not there has no conflicts to tell', async () => {
+  test('conflicts() returns undefined for an unknown post', async () => {
     expect(await on().one.posts.conflicts('01HZ0000000000000000000000')).toBeUndefined()
   })
 }
 
 const text = (title: string, body = ''): PostInput => ({ title, body })
 
-/** 64 digits that nobody else draws. */
+/** Builds a distinct 64-digit autosave id. */
 const drawn = (digit: string): string => digit.repeat(64)
 
 function draftStories(on: () => TwoServers): void {
@@ -156,7 +159,7 @@ function draftStories(on: () => TwoServers): void {
   const bodies = async (blog: Blog, author = 'ann'): Promise<readonly string[] | undefined> =>
     (await blog.drafts.read(post, author))?.versions.map(({ fields }) => fields.body)
 
-  test('what is typed is there at every server, before there is a post, and no reader sees it', async () => {
+  test('an autosave of a new post is readable on every server and is not public', async () => {
     const { one, two } = on()
     expect(await one.drafts.read(post, 'ann')).toBeUndefined()
     const first = await one.drafts.save(post, 'ann', {
@@ -175,19 +178,19 @@ function draftStories(on: () => TwoServers): void {
     expect((await one.listings.page({ kind: 'all' }, { limit: 5 })).entries).toEqual([])
   })
 
-  test('an autosave that arrives late, or twice, never comes before a newer one', async () => {
+  test('a late or duplicate autosave does not replace a newer one', async () => {
     const { one, two } = on()
     const save = (blog: Blog, id: string, body: string, replaces: readonly string[]) =>
       blog.drafts.save(post, 'ann', { id, fields: { body }, basedOn: [], replaces })
     await save(one, drawn('a'), 'one', [])
-    // No answer came for `b`: the window names it all the same.
+    // The client lists `b` as replaced even though it got no response for it.
     await save(two, drawn('c'), 'one two three', [drawn('a'), drawn('b')])
     await save(one, drawn('b'), 'one two', [drawn('a')])
     await save(one, drawn('a'), 'one', [])
     expect(await bodies(two)).toEqual(['one two three'])
   })
 
-  test('one author in two windows: both texts stay, the newer first, until one replaces them', async () => {
+  test('autosaves from two windows are both kept until one replaces them', async () => {
     const { one, two } = on()
     await one.drafts.save(post, 'ann', { fields: { body: 'desk' }, basedOn: [], replaces: [] })
     const both = await two.drafts.save(post, 'ann', {
@@ -204,7 +207,7 @@ function draftStories(on: () => TwoServers): void {
     expect(await bodies(two)).toEqual(['desk and train'])
   })
 
-  test('settled is what was named; what was typed meanwhile stays, and nothing comes back', async () => {
+  test('settle() permanently removes only the given autosaves', async () => {
     const { one, two } = on()
     const save = (id: string, body: string, replaces: readonly string[]) =>
       one.drafts.save(post, 'ann', { id, fields: { body }, basedOn: [], replaces })
@@ -221,7 +224,7 @@ function draftStories(on: () => TwoServers): void {
     expect(await bodies(two)).toEqual(['a new day'])
   })
 
-  test("an author's texts are listed, last typed first; others learn who writes, not what", async () => {
+  test('autosaves are listed newest first, and other authors see only who is editing', async () => {
     const { one, two } = on()
     const other = '01HZ0000000000000000000001'
     const save = async (id: string, author: string, title: string): Promise<void> => {
@@ -241,7 +244,7 @@ function draftStories(on: () => TwoServers): void {
     expect(await two.drafts.others(other, 'ann')).toEqual([])
   })
 
-  test('what could not be a post yet can be kept; what could not be stored is named', async () => {
+  test('an autosave accepts invalid post fields but rejects malformed ids and oversized bodies', async () => {
     const { one } = on()
     const odd = { title: '', slug: 'half ty/', summary: 'x'.repeat(5_000), tags: [''] }
     const kept = await one.drafts.save(post, 'ann', { fields: odd, basedOn: [], replaces: [] })
@@ -255,7 +258,7 @@ function draftStories(on: () => TwoServers): void {
   })
 }
 
-/** Two saves of one millisecond have no order. */
+/** Waits for the clock to advance, because saves within one millisecond have no defined order. */
 async function tick(): Promise<void> {
   const now = Date.now()
   while (Date.now() <= now) await afterTurn()
@@ -268,7 +271,7 @@ function shelfStories(on: () => TwoServers): void {
     )
   const shelves = ['draft', 'scheduled', 'published', 'deleted', 'conflict'] as const
 
-  test('each shelf has its posts, last saved first; the schedule begins with the next to come out', async () => {
+  test('each status filter lists posts by last save, and scheduled posts by publish date', async () => {
     const { one, two } = on()
     const day = (days: number): string => new Date(Date.now() + days * 86_400_000).toISOString()
     const inputs: readonly PostInput[] = [
@@ -290,7 +293,7 @@ function shelfStories(on: () => TwoServers): void {
     expect(await listed(one, { shelf: 'published', kind: 'page' })).toEqual(['newer'])
   })
 
-  test('a save brings a post to the front, and to another shelf, at every server', async () => {
+  test("a save updates the post's position and status filter on every server", async () => {
     const { one, two } = on()
     const old = await made(one, { title: 'old' })
     await tick()
@@ -307,7 +310,7 @@ function shelfStories(on: () => TwoServers): void {
     expect(await listed(two, { shelf: 'published' })).toEqual(['old'])
   })
 
-  test("a writer's own posts are those that were begun by, or are signed with, that name", async () => {
+  test('the author filter matches the creator or the byline', async () => {
     const { one, two } = on()
     await made(one, { title: 'begun', author: 'Ann M.' }, 'ann')
     await tick()
@@ -318,7 +321,7 @@ function shelfStories(on: () => TwoServers): void {
     expect(await two.adminPosts.count('draft', 'cleo')).toEqual({ count: 0, isMore: false })
   })
 
-  test('words are found in title, tags and text, whatever their case and accents', async () => {
+  test('search matches title, tags and body, ignoring case and accents', async () => {
     const { one, two } = on()
     await made(one, { title: 'Café', body: 'About the ring', tags: ['riak'] })
     await made(one, { title: 'Tea', body: 'About the keys' })
@@ -326,7 +329,7 @@ function shelfStories(on: () => TwoServers): void {
     expect(await listed(two, { find: 'cafe keys' })).toEqual([])
   })
 
-  test('an open conflict has a shelf of its own until somebody settles it', async () => {
+  test('the conflict filter lists a post until its conflict is resolved', async () => {
     const { one, two } = on()
     const first = await made(one, { title: 'A' })
     await save(one, first, { title: 'Of Ann' }, 'ann')
@@ -338,7 +341,7 @@ function shelfStories(on: () => TwoServers): void {
     expect(await listed(one, { shelf: 'conflict' })).toEqual([])
   })
 
-  test('a walk in pages meets every post once, though some are saved meanwhile', async () => {
+  test('pagination returns every post once despite concurrent saves', async () => {
     const { one, two } = on()
     const posts: PostView[] = []
     for (let n = 0; n < 12; n++) {
@@ -363,7 +366,7 @@ function shelfStories(on: () => TwoServers): void {
     ).rejects.toMatchObject({ code: 'BLOG_BAD_REQUEST' })
   })
 
-  test('posts of an older program are named by verify, and found after a rebuild', async () => {
+  test('verify reports a post without an admin list index entry, and rebuild adds it', async () => {
     const { one, two, riak, site } = on()
     const old = await made(one, { title: 'old' })
     await one.settle()

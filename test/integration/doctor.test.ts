@@ -1,4 +1,4 @@
-/** What `ringpost doctor` and a starting server say of a store: on each that is well, and each that is not. */
+/** The findings of `ringpost doctor` and the startup checks for healthy and misconfigured stores. */
 import { describe, expect, onTestFinished, test } from 'vitest'
 
 import { probeNodes } from '../../src/commands/checks/probe-nodes.ts'
@@ -48,7 +48,7 @@ async function examined(
   return findings
 }
 
-/** What a node that hangs still answers. */
+/** Requests that a hung node still responds to. */
 const heard: ReadonlySet<string> = new Set(['RpbPingReq', 'RpbGetServerInfoReq'])
 
 const wrongOnes = (findings: readonly NamedFinding[]): readonly NamedFinding[] =>
@@ -65,7 +65,7 @@ const post = (title: string) => ({
 })
 
 describe('doctor', () => {
-  test('on a healthy store every check says so, and nothing is left behind', async () => {
+  test('passes every check on a healthy store and deletes its probe objects', async () => {
     const store = await open([await openClusterNode()])
     await store.blog.posts.create(post('One'), { by: 'ana' })
     const ana = { name: 'ana', role: 'admin' as const, password: 'a few good words' }
@@ -98,7 +98,7 @@ describe('doctor', () => {
     }
   })
 
-  test('an address at which nothing listens is named, and the rest is looked at nevertheless', async () => {
+  test('reports an unreachable node and continues with the other checks', async () => {
     const gone = `127.0.0.1:${await freePort()}`
     const findings = await examined(await open([await openClusterNode(), gone]))
     expect(of(findings, 'nodes')).toMatchObject([
@@ -114,7 +114,7 @@ describe('doctor', () => {
     expect(of(findings, 'bucket-types')).toMatchObject([{ state: 'ok' }])
   })
 
-  test('with no node at all it says so of each, and ends', async () => {
+  test('reports each node and stops when none is reachable', async () => {
     const [a, b] = [await freePort(), await freePort()]
     const findings = await examined(await open([`127.0.0.1:${a}`, `127.0.0.1:${b}`]))
     expect(findings.map(({ check, state }) => [check, state])).toEqual([
@@ -123,7 +123,7 @@ describe('doctor', () => {
     ])
   })
 
-  test('a node that answers pings and nothing else is looked at for half a minute at most', async () => {
+  test('finishes within 30 s when a node responds only to pings', async () => {
     const like = await openRiakLike((request) => !heard.has(request.name))
     const store = await open([like.address])
     const { value: findings, ms } = await timed(() => examined(store))
@@ -138,7 +138,7 @@ describe('doctor', () => {
     }
   })
 
-  test('a node that leaves one connection unanswered, as a busy one may, is not called silent', async () => {
+  test('does not report a node as unreachable after one dropped connection', async () => {
     const node = await stub()
     let opened = 0
     node.onConnection((socket) => {
@@ -152,7 +152,7 @@ describe('doctor', () => {
     expect(asked).toMatchObject({ kind: 'answers', node: 'stub@127.0.0.1' })
   })
 
-  test('a missing type is told once, with the command; other checks do not repeat it', async () => {
+  test('reports a missing bucket type once, with the command to create it', async () => {
     const findings = await examined(await open([await openClusterNode({ without: ['slugs'] })]))
     expect(wrongOnes(findings)).toMatchObject([
       {
@@ -163,7 +163,7 @@ describe('doctor', () => {
     ])
   })
 
-  test('a cluster with none of the types is one finding', async () => {
+  test('reports a single finding when all bucket types are missing', async () => {
     const like = await openRiakLike(() => false)
     like.addPersona((request) => {
       const named = (request.message as { readonly type?: Uint8Array }).type
@@ -176,7 +176,7 @@ describe('doctor', () => {
     ])
   })
 
-  test('other properties are told one by one; dvv_enabled, which nobody shows, by what it does', async () => {
+  test('reports each wrong bucket type property and detects dvv_enabled by probing', async () => {
     const props = {
       posts: { dvv_enabled: false },
       comments: { allow_mult: false },
@@ -198,7 +198,7 @@ describe('doctor', () => {
     expect(of(findings, 'dotted-versions')).toHaveLength(1)
   })
 
-  test('a property that the blog’s own bucket has of its own is found', async () => {
+  test("detects a property overridden on the blog's bucket", async () => {
     const store = await open([await openClusterNode()])
     await store.riak.setBucketProps({ type: 'posts', bucket: 'blog' }, { allow_mult: false })
     expect(of(await examined(store), 'bucket-types')).toMatchObject([
@@ -210,7 +210,7 @@ describe('doctor', () => {
     ])
   })
 
-  test('a backend without indexes (bitcask) is wrong once; what needs them says why it is silent', async () => {
+  test('reports a backend without secondary indexes once and skips dependent checks', async () => {
     const like = await openRiakLike(bitcask, { hasModule: true })
     const findings = await examined(await open([like.address]))
     expect(wrongOnes(findings)).toMatchObject([
@@ -223,7 +223,7 @@ describe('doctor', () => {
     expect(of(findings, 'listings')).toMatchObject([{ state: 'note' }])
   })
 
-  test('security that is on: what it means, and the command that ends it', async () => {
+  test('reports enabled security, with the command to disable it', async () => {
     const like = await openRiakLike(securityOn)
     expect(await examined(await open([like.address]))).toMatchObject([
       {
@@ -234,7 +234,7 @@ describe('doctor', () => {
     ])
   })
 
-  test('a cluster without the module (3.x) is a note; one node of two without it is wrong', async () => {
+  test('reports a missing Erlang module as a note, or as an error if only some nodes lack it', async () => {
     const lacks = await openRiakLike(openRiak)
     expect(of(await examined(await open([lacks.address])), 'jobs')).toMatchObject([
       { state: 'note', advice: expect.stringContaining('cluster/install-module.sh') as string },
@@ -250,7 +250,7 @@ describe('doctor', () => {
     ])
   })
 
-  test('a node whose clock is ten minutes ahead is named; two alike mean ours', async () => {
+  test("reports a node's clock skew, or the local clock if all nodes agree", async () => {
     const ahead = await openClusterNode({ name: 'late@10.0.0.3', aheadMs: 600_000 })
     const right = await openClusterNode({ name: 'riak@10.0.0.1' })
     expect(of(await examined(await open([right, ahead])), 'clocks')).toMatchObject([
@@ -269,7 +269,7 @@ describe('doctor', () => {
     ])
   })
 
-  test('two nodes that were never joined are two clusters, also under one name', async () => {
+  test('detects nodes of different clusters, even with the same name', async () => {
     const one = await openClusterNode({ name: 'riak@10.0.0.1' })
     const two = await openClusterNode({ name: 'riak@10.0.0.2' })
     const namesake = await openClusterNode({ name: 'riak@10.0.0.1' })
@@ -281,7 +281,7 @@ describe('doctor', () => {
     expect((await told(one, again))[0]).toContain('are one node, riak@10.0.0.1')
   })
 
-  test('a listing that misses a post is named, and healed by what is advised', async () => {
+  test('reports a post missing from a listing, which the suggested rebuild fixes', async () => {
     const store = await open([await openClusterNode()])
     const { blog, riak } = store
     await blog.posts.create(post('One'), { by: 'ana' })
@@ -308,7 +308,7 @@ describe('doctor', () => {
     expect(wrongOnes(await examined(store))).toEqual([])
   })
 
-  test('50 equal siblings of a post, an address and a listing are named, and made one by a rebuild', async () => {
+  test('reports 50 identical siblings of a post, slug or listing, which a rebuild resolves', async () => {
     const store = await open([await openClusterNode()])
     const { blog, riak } = store
     const { post: made } = await blog.posts.create(post('Crowded'), { by: 'ana' })
@@ -333,7 +333,7 @@ describe('doctor', () => {
     expect(wrongOnes(await examined(store))).toEqual([])
   })
 
-  test('a damaged post and one of a newer program are named; quarantine is counted', async () => {
+  test('reports corrupt values, newer schema versions and quarantined values', async () => {
     const store = await open([await openClusterNode()])
     const { riak, blog } = store
     const json = (text: string) => ({
@@ -360,8 +360,8 @@ describe('doctor', () => {
   })
 })
 
-describe('a server on a cluster', () => {
-  test('tells what needs a hand once its nodes answer, once more after they were away, and nothing twice', async () => {
+describe('startup checks', () => {
+  test('run when nodes become reachable and after an outage, without repeating findings', async () => {
     const store = await open([await openClusterNode({ without: ['slugs'] })])
     let up = 0
     let looks = 0
@@ -384,15 +384,19 @@ describe('a server on a cluster', () => {
       'the store does not answer yet (its node is away): pages say so until it does',
     ])
     up = 1
-    await until('the types are told', 60_000, () => told.some((text) => text.includes('slugs')))
+    await until('the missing bucket type is reported', 60_000, () =>
+      told.some((text) => text.includes('slugs')),
+    )
     const count = told.length
     up = 0
     await store.riak.setBucketProps({ type: 'posts', bucket: 'blog' }, { allow_mult: false })
     const before = looks
-    await until('it has looked while they were away', 60_000, () => looks > before + 1)
+    await until('health is polled during the outage', 60_000, () => looks > before + 1)
     expect(told).toHaveLength(count)
     up = 1
-    await until('the new fault is told', 60_000, () => told.some((text) => /allow_mult/.test(text)))
+    await until('the new problem is reported', 60_000, () =>
+      told.some((text) => /allow_mult/.test(text)),
+    )
     expect(told.filter((text) => text.includes('type slugs'))).toHaveLength(1)
     expect(told.length).toBe(count + 1)
     expect(
@@ -401,8 +405,8 @@ describe('a server on a cluster', () => {
   })
 })
 
-describe('what the cluster’s page shows', () => {
-  test('who answers and who does not, the owner of every partition, and what closed numbers are', async () => {
+describe('cluster report', () => {
+  test('includes node reachability and partition owners, and omits statistics without HTTP access', async () => {
     const gone = `127.0.0.1:${await freePort()}`
     const store = await open([await openClusterNode(), gone])
     const at = { type: 'posts', bucket: 'blog', key: 'one' }
@@ -412,7 +416,7 @@ describe('what the cluster’s page shows', () => {
     const clock = { ...store.clock, monotonicMs: () => store.clock.monotonicMs() + laterMs }
     const look = createClusterReporter({ ...store, clock })
     const looking = look()
-    // A long look is no reason to look again at once.
+    // A slow report must still be cached once it completes.
     laterMs = 2 * clusterReportMs
     const report = await looking
     const [node, silent] = report.nodes
@@ -425,7 +429,7 @@ describe('what the cluster’s page shows', () => {
     expect(await look()).toBe(report)
   })
 
-  test('what is wrong with the server itself, as the doctor says it', async () => {
+  test('includes doctor findings about the server itself', async () => {
     const store = await open([await openClusterNode()])
     const full = { state: 'wrong', what: 'the disk has 0 MB left', advice: 'make room' } as const
     const report = await createClusterReporter(store, undefined, () => Promise.resolve([full]))()
@@ -433,7 +437,7 @@ describe('what the cluster’s page shows', () => {
     expect(report.findings[0]).toEqual({ isWrong: true, what, advice })
   })
 
-  test('the numbers of a node whose HTTP is open', async () => {
+  test('includes the statistics of a node whose HTTP port is reachable', async () => {
     const node = await openHttpNode()
     onTestFinished(() => node.close())
     const store = await open([`127.0.0.1:${node.pbPort}`])

@@ -1,4 +1,4 @@
-/** What the embedded node has on its disk of something that was erased: nothing, once tombstones are removed. */
+/** Erased data must be gone from the embedded node's disk once its tombstones are reaped. */
 
 import { expect, test } from 'vitest'
 
@@ -6,7 +6,7 @@ import { by, fillErasable, word } from '../support/erasable-blog.ts'
 import type { MemoryDisk } from '../../src/runtime/memory-disk.ts'
 import { openPbCluster } from '../support/pb-cluster.ts'
 
-/** Keys and values, with index entries, of every replica. */
+/** Returns the disk entries of all replicas, including index entries, that contain `text`. */
 async function entriesWith(disk: MemoryDisk, text: string): Promise<readonly string[]> {
   const found: string[] = []
   const all = { gte: Buffer.alloc(0), lt: Buffer.alloc(64, 0xff) }
@@ -17,7 +17,7 @@ async function entriesWith(disk: MemoryDisk, text: string): Promise<readonly str
   return found
 }
 
-test('no byte of an erased post, its comments and its author is left on the disk', async () => {
+test('erasure leaves no trace of a post, its comments or its author on disk', async () => {
   const { clients, disk, close } = await openPbCluster(1)
   try {
     const [riak] = clients

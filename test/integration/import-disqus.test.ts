@@ -1,4 +1,4 @@
-/** `ringpost import` of comments from Disqus, as a program: told by itself what it is, then on the page. */
+/** Runs `ringpost import` on a Disqus export, with format detection, and checks the served page. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
@@ -15,10 +15,10 @@ const source = `<?xml version="1.0" encoding="utf-8"?>
 ${comment(3, 1, 'The first words')}${comment(4, 1, 'An answer', '<parent dsq:id="3"/>')}${comment(5, 2, 'Lost')}
 </disqus>`
 
-describe('an import of comments', () => {
+describe('Disqus import', () => {
   const { path, env, remember } = stage('disqus')
 
-  test('reaches posts that came before it, and says which page is not here', async () => {
+  test('adds comments to existing posts and reports threads without a matching post', async () => {
     const posts = join(path(), 'posts')
     mkdirSync(posts)
     writeFileSync(join(posts, 'hello.md'), '---\ntitle: Hello\ndate: 2012-01-02\n---\nText\n')
@@ -36,7 +36,7 @@ describe('an import of comments', () => {
     expect(page.indexOf('An answer')).toBeGreaterThan(page.indexOf('The first words'))
   }, 120_000)
 
-  test('of something else under its name ends with 2 and says so', async () => {
+  test('exits with 2 if the file is not a Disqus export', async () => {
     const file = join(path(), 'page.xml')
     writeFileSync(file, '<html><body>Please sign in</body></html>')
     const named = await runToEnd(['import', file, '--format', 'disqus'], env())

@@ -1,4 +1,4 @@
-/** `ringpost import` of Ghost's exports, as a program: alone and as a zip with the site's files; then the pages are asked. */
+/** Runs `ringpost import` on Ghost exports, as JSON and as a zip with images, and checks the served pages. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
@@ -12,7 +12,7 @@ const picture = Buffer.from(
 )
 const source = '__GHOST_URL__/content/images/2023/05/map.png'
 
-/** Ghost 4 keeps Mobiledoc; 5 and 6 Lexical. */
+/** Ghost 4 stores Mobiledoc; versions 5 and 6 store Lexical. */
 function textOf(version: number, words: string): Record<string, string | null> {
   if (version === 4) {
     const sections = [
@@ -62,10 +62,10 @@ function exportOf(version: number): string {
   return JSON.stringify({ db: [{ meta: { exported_on: 1, version: `${version}.2.0` }, data }] })
 }
 
-describe.each([4, 5, 6])('an export of Ghost %i', (version) => {
+describe.each([4, 5, 6])('Ghost %i import', (version) => {
   const { path, env, remember } = stage('ghost')
 
-  test('alone, then in a zip with its pictures: the pages show it, members’ posts are drafts', async () => {
+  test('imports JSON, then a zip with images, and makes members-only posts drafts', async () => {
     const json = join(path(), 'old.ghost.2024-05-01.json')
     writeFileSync(json, exportOf(version))
     const alone = await runToEnd(['import', json], env())

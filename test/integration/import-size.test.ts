@@ -1,6 +1,6 @@
 /**
- * An import of thousands of posts into an embedded store on disk: what each costs, and what the program holds,
- * do not grow with their number.
+ * Imports thousands of posts into an on-disk embedded store. Requests per post and heap usage must not grow with the
+ * number of posts.
  */
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -21,10 +21,10 @@ import { blogOn } from '../support/open-blog.ts'
 import { openWxr } from '../../src/import/wordpress/wxr-source.ts'
 
 const posts = 2_400
-/** Looked at so often; before the first look caches fill. */
+/** Posts between samples. Caches fill up before the first sample. */
 const every = 600
 
-/** Bytes in use when everything else was collected. */
+/** Returns the heap usage in bytes after garbage collection. */
 function heapInUse(): number {
   setFlagsFromString('--expose-gc')
   ;(runInNewContext('gc') as () => void)()
@@ -91,14 +91,14 @@ describe(`an import of ${posts} posts with three comments each`, () => {
     rmSync(folder, { recursive: true })
   })
 
-  test('costs at most 13 requests each, the last as the first', () => {
+  test('needs fewer than 13 Riak requests per post throughout', () => {
     const costs = looks.map(
       ({ requests }, at) => (requests - (looks[at - 1]?.requests ?? 0)) / every,
     )
     expect(Math.max(...costs), costs.join(' ')).toBeLessThan(13)
   })
 
-  test('holds after all of them what it held after half, but for some hundred bytes each', () => {
+  test('grows the heap by less than 12 MiB during the second half', () => {
     const [half, all] = [looks[1]!, looks[3]!]
     expect(all.heapMB - half.heapMB).toBeLessThan(12)
   })

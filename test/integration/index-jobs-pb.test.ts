@@ -1,6 +1,6 @@
 /**
- * The index jobs over real Protocol Buffers, in each language: a cluster that has the Erlang module (the embedded node
- * knows its functions by name), one that only runs JavaScript, one that runs neither. All must come to the same.
+ * Index jobs over Protocol Buffers must give the same results with the Erlang module (built into the embedded node),
+ * with JavaScript only, and with neither.
  */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -25,10 +25,15 @@ const inJavascript = 'javascript'
 const byReading = 'objects are read one by one'
 
 describe.each([
-  { what: 'the module', hasModule: true, runsJavascript: false, said: [] },
-  { what: 'JavaScript alone', hasModule: false, runsJavascript: true, said: [inJavascript] },
-  { what: 'neither', hasModule: false, runsJavascript: false, said: [inJavascript, byReading] },
-])('a cluster that runs $what', ({ hasModule, runsJavascript, said }) => {
+  { what: 'the Erlang module', hasModule: true, runsJavascript: false, fallbacks: [] },
+  { what: 'only JavaScript', hasModule: false, runsJavascript: true, fallbacks: [inJavascript] },
+  {
+    what: 'neither',
+    hasModule: false,
+    runsJavascript: false,
+    fallbacks: [inJavascript, byReading],
+  },
+])('index jobs on a cluster that supports $what', ({ hasModule, runsJavascript, fallbacks }) => {
   const log = recordingLog()
   let riak: RiakKv
   let blog: Blog
@@ -65,21 +70,21 @@ describe.each([
     for (const close of closers) await close()
   })
 
-  test('verify finds nothing, in a request a page, and says once which language it was', async () => {
+  test('verify finds no differences with one job per page and logs each fallback once', async () => {
     const before = riak.counts()
     expect(await blog.jobs.verify()).toEqual([])
     const after = riak.counts()
-    // Posts, comments, addresses; what was refused first besides.
-    expect(after['mapReduce']! - before['mapReduce']!).toBeLessThanOrEqual(3 + said.length)
+    // One job each for posts, comments and slugs, plus the rejected attempts.
+    expect(after['mapReduce']! - before['mapReduce']!).toBeLessThanOrEqual(3 + fallbacks.length)
     const refused = 'the cluster does not support index jobs in this language'
-    expect(log.lines.map(({ event }) => event)).toEqual(said.map(() => refused))
-    expect(log.lines.map(({ fields }) => fields['next'])).toEqual(said)
+    expect(log.lines.map(({ event }) => event)).toEqual(fallbacks.map(() => refused))
+    expect(log.lines.map(({ fields }) => fields['next'])).toEqual(fallbacks)
     const reads = after['get']! - before['get']!
-    if (said.includes(byReading)) expect(reads).toBeGreaterThan(2 * postCount)
+    if (fallbacks.includes(byReading)) expect(reads).toBeGreaterThan(2 * postCount)
     else expect(reads).toBeLessThan(postCount)
   })
 
-  test('what is damaged is named, and a rebuild heals it', async () => {
+  test('verify reports deleted index objects, and rebuild restores them', async () => {
     const at = (type: string, key: string) => ({ type, bucket: 'blog', key })
     const gone = [at('indexes', 'tag/even'), at('slugs', 'post-7'), at('indexes', 'all')]
     for (const each of gone) {
@@ -95,7 +100,7 @@ describe.each([
   })
 })
 
-/** Posts in any script, one deleted, one saved twice, each third with a comment. */
+/** Creates posts with non-ASCII text. Every third has a comment, one is edited and one is deleted. */
 async function fillBlog(blog: Blog): Promise<void> {
   const ids: string[] = []
   for (let n = 0; n < postCount; n++) {

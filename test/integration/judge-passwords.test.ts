@@ -1,4 +1,4 @@
-/** The real thread, its dictionaries, and what is left of them in the server. */
+/** The password strength check in a real worker thread with its dictionaries. */
 
 import { expect, test } from 'vitest'
 
@@ -7,7 +7,7 @@ import { workerThreads } from '../../src/runtime/worker-threads.ts'
 import { recordingLog } from '../support/open-blog.ts'
 import { realClock } from '../support/real-clock.ts'
 
-test('passwords are judged in a thread, one after the other, and nothing is said of it in the log', async () => {
+test('checks concurrent passwords in a worker thread without logging anything', async () => {
   const log = recordingLog()
   const judge = createPasswordChecker({ threads: workerThreads(), clock: realClock(), log })
   const said = await Promise.all([
@@ -19,7 +19,7 @@ test('passwords are judged in a thread, one after the other, and nothing is said
   expect(log.lines).toEqual([])
 }, 120_000)
 
-test('where no thread can be had, a password that is long enough is taken, and the log says so', async () => {
+test('falls back to a length check and logs it when the worker thread fails', async () => {
   const log = recordingLog()
   const threads = {
     start: () => ({

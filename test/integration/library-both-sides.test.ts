@@ -1,6 +1,6 @@
 /**
- * Three sites in two data centres. While the link between them is cut, both sides edit a post, show it on other sites and
- * withdraw it; afterwards every page and feed of both says the same, and nothing that was withdrawn is shown.
+ * Three sites in two data centres. During a partition, both sides edit, syndicate and withdraw posts. Afterwards, all
+ * pages and feeds must match and show no withdrawn post.
  */
 
 import { expect, onTestFinished, test } from 'vitest'
@@ -21,7 +21,7 @@ async function openBoth() {
   const sides = [await open(norths, 1), await open(souths, 2)] as const
   const each = sides.flatMap((side) => names.map((name) => side.site(name).blog))
   const settle = () => Promise.all(each.map((blog) => blog.settle()))
-  /** As each server does every minute, until nothing has to go over any more. */
+  /** Alternates replication and the periodic sweep until nothing is left to replicate. */
   const heal = async (): Promise<void> => {
     await settle()
     while ((await replicate()) > 0) {
@@ -42,7 +42,7 @@ const change = (side: SeveralSites, id: string, input: PostInput, site = 'blog')
 
 const withdrawn = (): PostInput => ({ status: 'deleted', withdrawn: new Date().toISOString() })
 
-/** All that readers see, without what tells the two servers apart. */
+/** Returns all public pages without their server-specific form tickets. */
 async function shown(side: SeveralSites): Promise<Record<string, string>> {
   const all: Record<string, string> = {}
   for (const name of names) {
@@ -56,7 +56,7 @@ async function shown(side: SeveralSites): Promise<Record<string, string>> {
   return all
 }
 
-test('both sides edit, show and withdraw posts of other sites, and agree when they meet again', async () => {
+test('syndicated posts converge after edits and withdrawals on both sides of a partition', async () => {
   const { north, south, heal } = await openBoth()
   const { post: roses } = await publish(north, 'Roses')
   const { post: herbs } = await publish(north, 'Herbs')
@@ -66,14 +66,14 @@ test('both sides edit, show and withdraw posts of other sites, and agree when th
   await addFromLibrary(north, 'garden', { site: 'blog', post: tulips.id })
   await heal()
 
-  // Edited on both sides; a title of its own on one.
+  // Both sides edit the post, and one overrides its title on another site.
   await change(north, roses.id, { title: 'Old roses' })
   await change(south, roses.id, { body: 'Red ones.' })
   await change(south, inGarden, { title: 'Our roses' }, 'garden')
-  // Withdrawn on one side, edited on the other.
+  // One side withdraws a post while the other edits it.
   await change(north, tulips.id, withdrawn())
   await change(south, tulips.id, { title: 'Tulips, corrected' })
-  // Taken on both sides; withdrawn again on one of them.
+  // Both sides syndicate a post, and one removes it again.
   for (const side of [north, south]) {
     await addFromLibrary(side, 'garden', { site: 'blog', post: herbs.id })
   }

@@ -1,4 +1,4 @@
-/** The bench fills its large stores without a node: they must hold what an import through a node leaves. */
+/** Benchmarks write their large stores directly to disk. The result must match an import through a node. */
 
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -20,7 +20,7 @@ import { blogOn } from '../support/open-blog.ts'
 const count = 1_000
 const system = systemMachine('error')
 const nowMs = system.clock.nowMs()
-// All that is stored with a time has the same.
+// Freeze the clock so that stored timestamps are equal.
 const machine = { ...system, clock: { ...system.clock, nowMs: () => nowMs } }
 const { clock, random, log } = machine
 const folders: string[] = []
@@ -71,20 +71,20 @@ async function made(): Promise<string> {
   return folder
 }
 
-/** The entries of a listing or a part of it. */
+/** Parses the entries of a listing or listing segment. */
 function entriesOf(key: string, text: string): readonly string[] {
   const { entries } = JSON.parse(text) as { entries: readonly { clock: number }[] }
   const listing = key.replace(/\/S-.*$/, '')
-  // No import is there to be taken back.
+  // A generated store has no import undo log.
   if (listing === 'import/log') return []
-  // How often the posts of a tag were counted is not the same in each import.
+  // The clock of a tag count varies between imports.
   const isCount = listing.startsWith('catalog/')
   return entries.map((entry) => {
     return `${listing} ${JSON.stringify(isCount ? { ...entry, clock: 0 } : entry)}`
   })
 }
 
-/** Values by key, without the clocks of Riak; entries of listings whatever segment they are in. */
+/** Counts the stored values, ignoring vector clocks and how listings are split into segments. */
 async function contentsOf(folder: string): Promise<ReadonlyMap<string, number>> {
   const disk = await openLevelDisk({ folder: join(folder, 'riak/dev1/leveldb') })
   const found = new Map<string, number>()
@@ -101,7 +101,7 @@ async function contentsOf(folder: string): Promise<ReadonlyMap<string, number>> 
     reader.part()
     const name = Buffer.from(reader.rest()).toString()
     const { values } = decodeObject(bytes)
-    // A put that was sent again may have left a second, equal value.
+    // A retried put may have left an identical sibling.
     const texts = new Set(values.map((each) => Buffer.from(each.value).toString()))
     for (const text of texts) {
       if (type !== 'indexes') add(`${key[2]} ${type} ${name} ${text}`)
@@ -120,7 +120,7 @@ afterAll(() => {
   for (const folder of folders) rmSync(folder, { recursive: true })
 })
 
-test('a store that was made holds what an import of the same posts leaves, and nothing else', async () => {
+test('a generated benchmark store has the same contents as an import of the same posts', async () => {
   const [first, second] = await Promise.all(stores.map(contentsOf))
   const missing = [...first!].filter(([text, times]) => second!.get(text) !== times)
   const added = [...second!].filter(([text, times]) => first!.get(text) !== times)

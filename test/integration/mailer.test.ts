@@ -1,4 +1,4 @@
-/** Mail as a mail server receives it. */
+/** The mailer against a local SMTP server. */
 
 import { once } from 'node:events'
 import type { AddressInfo, Socket } from 'node:net'
@@ -48,7 +48,7 @@ const mailerAs = (signIn: string) =>
 
 const letter = { id: 'comments.01A', blog: 'Bäckerei', subject: 'Neu', text: 'Grüße\n' }
 
-test('a letter has a name by which it is recognised, and only text that mail may have', async () => {
+test('sends a deterministic Message-ID and encodes non-ASCII text', async () => {
   await mailerAs('me%40blog.example:a%3Ab%40c').send(letter, 'ann@a.example')
   const [{ to, mail } = { to: [], mail: '' }] = received
   expect(to).toEqual(['ann@a.example'])
@@ -56,7 +56,7 @@ test('a letter has a name by which it is recognised, and only text that mail may
   expect(mail).toContain('Gr=C3=BC=C3=9Fe')
 })
 
-test('a reader is written to by name, and can end such mail by a button', async () => {
+test('sets the To and one-click List-Unsubscribe headers', async () => {
   const leave = `https://blog.example/mail?key=${'longer-than-one-line.'.repeat(5)}`
   const mailer = mailerAs('me%40blog.example:a%3Ab%40c')
   await mailer.send({ ...letter, leave }, 'ann@a.example')
@@ -65,7 +65,7 @@ test('a reader is written to by name, and can end such mail by a button', async 
   expect(received[0]?.mail).toContain('List-Unsubscribe-Post: List-Unsubscribe=One-Click')
 })
 
-test('a refused address is told from a mail server that is away, and not named', async () => {
+test('distinguishes a rejected recipient from a server failure and redacts the address', async () => {
   const refused = mailerAs('me%40blog.example:a%3Ab%40c').send(letter, 'gone@a.example')
   await expect(refused).rejects.toThrow(EmailRejected)
   await expect(refused).rejects.toThrow(/550 no … here/)
@@ -73,7 +73,7 @@ test('a refused address is told from a mail server that is away, and not named',
   await expect(away).rejects.not.toThrow(EmailRejected)
 })
 
-test('a title with line breaks adds no header', async () => {
+test('prevents header injection through the blog title', async () => {
   const title = 'Blog\r\nX-Own: yes\r\n\r\nText'
   await mailerAs('me%40blog.example:a%3Ab%40c').send(
     { ...letter, blog: title, subject: `1 comment waits for you: ${title}` },
@@ -82,19 +82,19 @@ test('a title with line breaks adds no header', async () => {
   expect(received[0]?.mail).not.toMatch(/^X-Own/m)
 })
 
-test('a wrong password is what the mail server says it is', async () => {
+test("verify() reports the server's authentication error", async () => {
   await expect(mailerAs('me%40blog.example:wrong').verify()).rejects.toThrow('wrong password')
 })
 
-test('no password goes to a server elsewhere that does not encrypt', async () => {
-  // This machine, by an address that does not say so.
+test('does not send a password to a remote server without TLS', async () => {
+  // 0.0.0.0 reaches this machine but does not count as loopback.
   const url = `smtp://me%40blog.example:a%3Ab%40c@0.0.0.0:${port}`
   await expect(openMailer({ url, from: 'me@blog.example' }).verify()).rejects.toThrow(
     /STARTTLS|TLS/,
   )
 })
 
-describe('a mail server without a password', () => {
+describe('mailer without authentication', () => {
   let own: SMTPServer | undefined
   const start = async (options: SMTPServerOptions): Promise<Mailer> => {
     own = new SMTPServer({ authOptional: true, disabledCommands: ['STARTTLS'], ...options })
@@ -110,7 +110,7 @@ describe('a mail server without a password', () => {
     await new Promise<void>((resolve) => (own ? own.close(() => resolve()) : resolve()))
   })
 
-  test('gets mail also where its certificate is its own', async () => {
+  test('uses STARTTLS even with a self-signed certificate', async () => {
     let isEncrypted = false
     const mailer = await start({
       disabledCommands: [],
@@ -123,7 +123,7 @@ describe('a mail server without a password', () => {
     expect(isEncrypted).toBe(true)
   })
 
-  test('may take its time to check the text', { timeout: 60_000 }, async () => {
+  test('waits 25 s for the server to accept a message', { timeout: 60_000 }, async () => {
     let letters = 0
     const mailer = await start({
       onData(stream, _session, done) {
@@ -135,7 +135,7 @@ describe('a mail server without a password', () => {
     expect(letters).toBe(1)
   })
 
-  test('is not waited for when this program stops', async () => {
+  test('defers the email when sending is aborted', async () => {
     const stop = new AbortController()
     const mailer = await start({
       onData(stream) {
@@ -146,18 +146,10 @@ describe('a mail server without a password', () => {
   })
 
   test.each([
+    ['450 after RCPT', { onRcptTo: (_to, _session, done) => done(reply(450)) }, EmailDeferred],
+    ['550 after RCPT', { onRcptTo: (_to, _session, done) => done(reply(550)) }, EmailRejected],
     [
-      '450 to the recipient',
-      { onRcptTo: (_to, _session, done) => done(reply(450)) },
-      EmailDeferred,
-    ],
-    [
-      '550 to the recipient',
-      { onRcptTo: (_to, _session, done) => done(reply(550)) },
-      EmailRejected,
-    ],
-    [
-      '451 to the text',
+      '451 after DATA',
       {
         onData: (stream, _session, done) =>
           void stream.resume().once('end', () => done(reply(451))),
@@ -165,7 +157,7 @@ describe('a mail server without a password', () => {
       EmailDeferred,
     ],
     [
-      '554 to the text',
+      '554 after DATA',
       {
         onData: (stream, _session, done) =>
           void stream.resume().once('end', () => done(reply(554))),
@@ -173,14 +165,14 @@ describe('a mail server without a password', () => {
       EmailRejected,
     ],
   ] satisfies [string, SMTPServerOptions, typeof EmailRejected][])(
-    'says %s, and others get their mail',
+    'treats %s as a failure of that email only',
     async (_reply, options, expected) => {
       const mailer = await start(options)
       await expect(mailer.send(letter, 'ann@a.example')).rejects.toThrow(expected)
     },
   )
 
-  test('hangs up after the text: it may have the letter, which is sent again later', async () => {
+  test('defers the email when the connection drops after DATA', async () => {
     const sockets: Socket[] = []
     const mailer = await start({
       onData(stream) {
@@ -191,7 +183,7 @@ describe('a mail server without a password', () => {
     await expect(mailer.send(letter, 'ann@a.example')).rejects.toThrow(EmailDeferred)
   })
 
-  test('hangs up before the text, or takes nothing from this blog: all letters wait', async () => {
+  test('treats a rejected sender or an early disconnect as a server failure', async () => {
     const refusing = await start({ onMailFrom: (_from, _session, done) => done(reply(550)) })
     expect(await failureOf(refusing)).not.toBeInstanceOf(EmailRejected)
     own?.server.on('connection', (socket: Socket) => socket.destroy())

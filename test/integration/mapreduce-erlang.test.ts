@@ -1,4 +1,4 @@
-/** The Erlang module against the golden table: compiled, and called as a Riak node calls it. */
+/** Compiles the Erlang module and checks it against the golden table, calling it as Riak does. */
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { ringpostModule, type MapName } from '../../mapreduce/ringpost-mapreduce.ts'
@@ -11,7 +11,7 @@ describe.skipIf(whyNoErlang !== undefined)(
   `golden table: Erlang${whyNoErlang === undefined ? '' : ` (skipped: ${whyNoErlang})`}`,
   () => {
     let erlang: ErlangJobs
-    /** By case and function. */
+    /** Results keyed by case and map function. */
     const given = new Map<string, JsonValue>()
 
     beforeAll(() => {
@@ -45,7 +45,7 @@ describe.skipIf(whyNoErlang !== undefined)(
       expect(answers).toEqual(reduceCases.map(({ rows }) => rows))
     })
 
-    test('generated and damaged values give what they give in TypeScript, without an exception', () => {
+    test('matches the TypeScript implementation on generated and corrupt values without throwing', () => {
       const questions = [...fc.sample(validObject, 100), ...fc.sample(damagedObject, 200)].flatMap(
         (object) => mapNames.map((map) => ({ function: map, object })),
       )
@@ -62,7 +62,7 @@ describe.skipIf(whyNoErlang !== undefined)(
       }
     })
 
-    test('an object that was not found is named by its key data and the phase’s argument, as far as they go', () => {
+    test('identifies a missing object from the available key data and phase argument', () => {
       const object = { type: 'posts', bucket: 'blog', key: 'k', values: undefined }
       const told: readonly { keyData?: JsonValue; arg?: JsonValue }[] = [
         { keyData: 'k', arg: ['posts', 'blog'] },

@@ -1,4 +1,4 @@
-/** Moderators and administrators over real Protocol Buffers: an embedded node, two connections, two programs. */
+/** Runs the administration suite over Protocol Buffers against an embedded node. */
 
 import { openPbCluster } from '../support/pb-cluster.ts'
 import { moderatorStories } from './moderator-stories.ts'

@@ -1,6 +1,6 @@
 /**
- * What moderators and administrators do on one blog with two programs, over any backend: accounts and
- * sessions of the one at the other, site settings, decisions on their way to Akismet, spam counted.
+ * Backend-independent tests of accounts, sessions, settings, Akismet reports and the spam counter, with two servers on
+ * one store.
  */
 
 import { describe, expect, test } from 'vitest'
@@ -18,16 +18,15 @@ import { uncheckedRecord } from '../support/spam-checks.ts'
 
 const password = 'a few good words'
 const otherPassword = 'other good words'
-/** A session is remembered for 5 s, and a busy cluster takes its time. */
+/** Allows for the 5 s session cache and a busy cluster. */
 const heardMs = 60_000
 
-/** @param siteNames - what the sites' names begin with. */
 export function moderatorStories(
   name: string,
   open: () => Promise<ClusterConnections>,
   siteNames = 'moderators',
 ): void {
-  describe(`moderators and administrators (${name})`, () => {
+  describe(`administration (${name})`, () => {
     const on = useTwoServers(open, siteNames)
 
     accountStories(on)
@@ -39,7 +38,7 @@ export function moderatorStories(
 }
 
 function accountStories(on: () => TwoServers): void {
-  test('an account made through one signs in through the other, with the role it was given', async () => {
+  test('an account created on one server can sign in on the other with its role', async () => {
     const { one, two } = on()
     const made = await one.authors.add({ name: 'Ana', role: 'editor', password }, 'operator')
     expect(await two.authors.verify('ana', password)).toEqual(made)
@@ -49,7 +48,7 @@ function accountStories(on: () => TwoServers): void {
     expect(await one.authors.read('ana')).toMatchObject({ role: 'author' })
   })
 
-  test('one name made through both at the same moment is one account, at both the same; the other is set aside', async () => {
+  test('concurrent accounts with the same name converge on one, and the other is set aside', async () => {
     const { one, two } = on()
     synchronisePuts(on(), 'authors')
     await Promise.allSettled([
@@ -67,7 +66,7 @@ function accountStories(on: () => TwoServers): void {
 }
 
 function sessionStories(on: () => TwoServers): void {
-  test('a session begun at one is known at the other; ended at the other it is over at both', async () => {
+  test('a session is valid on both servers, and revoking it applies to both', async () => {
     const { one, two } = on()
     const ana = await one.authors.add({ name: 'ana', role: 'editor', password }, 'operator')
     const kept = await one.sessions.start(ana, { agent: 'w3m' })
@@ -79,19 +78,19 @@ function sessionStories(on: () => TwoServers): void {
     ])
     expect(await two.sessions.revoke('ana', ended.id)).toBe(true)
     expect(await two.sessions.authenticate(ended.token)).toBeUndefined()
-    await until('the first has heard of it', heardMs, async () => {
+    await until('the first server rejects the session', heardMs, async () => {
       return (await one.sessions.authenticate(ended.token)) === undefined
     })
     expect((await one.sessions.authenticate(kept.token))?.id).toBe(kept.id)
   })
 
-  test('another password, set at one, ends every session at the other', async () => {
+  test('a password change revokes sessions on the other server', async () => {
     const { one, two } = on()
     const ana = await one.authors.add({ name: 'ana', role: 'editor', password }, 'operator')
     const { token } = await two.sessions.start(ana, { agent: 'w3m' })
     expect(await two.sessions.authenticate(token)).toBeDefined()
     await one.authors.setPassword('ana', otherPassword, 'operator')
-    await until('the second has heard of it', heardMs, async () => {
+    await until('the second server rejects the session', heardMs, async () => {
       return (await two.sessions.authenticate(token)) === undefined
     })
     expect(await two.authors.verify('ana', password)).toBeUndefined()
@@ -100,7 +99,7 @@ function sessionStories(on: () => TwoServers): void {
 }
 
 function settingStories(on: () => TwoServers): void {
-  test('two settings changed at the same moment through two programs are both kept', async () => {
+  test('concurrent changes to different settings are both kept', async () => {
     const { one, two } = on()
     synchronisePuts(on(), 'sites')
     await Promise.all([
@@ -108,7 +107,7 @@ function settingStories(on: () => TwoServers): void {
       two.changeSettings({ tagline: 'Ünder way' }, 'bob'),
     ])
     for (const blog of [one, two]) {
-      await until('it shows both', heardMs, async () => {
+      await until('both settings are visible', heardMs, async () => {
         const { title, tagline } = await blog.settings()
         return title === 'Ring of Keys' && tagline === 'Ünder way'
       })
@@ -128,7 +127,7 @@ async function addChecked(
 }
 
 function reportStories(on: () => TwoServers): void {
-  test('a decision made at one is due at the other, is taken by one of them, and once accepted is due nowhere', async () => {
+  test('an Akismet report can be claimed by only one server and is removed once accepted', async () => {
     const { one, two } = on()
     const { post } = await one.posts.create({ title: 'Talk', status: 'published' }, { by: 'ann' })
     const id = await addChecked(one, post.id, 'buy pills')
@@ -144,7 +143,7 @@ function reportStories(on: () => TwoServers): void {
     expect(await one.reports.waiting()).toMatchObject({ due: [], count: 0 })
   })
 
-  test('who sent a comment is forgotten after its time, and of nobody before it', async () => {
+  test("a commenter's IP address is deleted only after the retention period", async () => {
     const { one, two } = on()
     const { post } = await one.posts.create({ title: 'Talk', status: 'published' }, { by: 'ann' })
     const old = await addChecked(one, post.id, 'old', Date.now() - visitorRetentionMs - 1_000)
@@ -163,7 +162,7 @@ function reportStories(on: () => TwoServers): void {
 }
 
 function counterStories(on: () => TwoServers): void {
-  test('spam put away through two programs is counted once each, taken back is not counted; both say the same', async () => {
+  test('the spam counter counts each comment once across servers and excludes reversed decisions', async () => {
     const { one, two } = on()
     const { post } = await one.posts.create({ title: 'Talk', status: 'published' }, { by: 'ann' })
     const blogs = [one, two]
@@ -178,7 +177,11 @@ function counterStories(on: () => TwoServers): void {
     one.comments.discard()
     for (const blog of blogs) await blog.settle()
     for (const blog of blogs) {
-      await until('it says 16', heardMs, async () => (await blog.spamReport())?.killed === 16)
+      await until(
+        'the spam count is 16',
+        heardMs,
+        async () => (await blog.spamReport())?.killed === 16,
+      )
     }
   })
 }

@@ -1,4 +1,4 @@
-/** Whole pages over the real store, past the page cache: what each costs in Riak requests. */
+/** Counts the Riak requests needed to render each page when the page cache is bypassed. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { createApp } from '../../src/http/app.tsx'
@@ -11,9 +11,9 @@ import { rounds } from '../support/rounds.ts'
 const small = 10
 const large = rounds(2_000, 10_000)
 
-describe(`requests a whole page costs (${small} and ${large} posts)`, () => {
+describe(`Riak requests per page (${small} and ${large} posts)`, () => {
   const opened: (Filled & { readonly app: ReturnType<typeof createApp> })[] = []
-  /** Once the blogs are filled nothing ages, so that a slow machine does not read more than a fast one. */
+  /** The clock stops after setup, so that caches do not expire more often on a slow machine. */
   let stoppedMs: number | undefined
   beforeAll(async () => {
     for (const posts of [small, large]) {
@@ -37,40 +37,43 @@ describe(`requests a whole page costs (${small} and ${large} posts)`, () => {
     }
   })
 
-  // Five posts in full and their comment counts, listing, tags, settings: 13, and what stands beside every
-  // page (the newest posts, the spam report) is read by the first, as are the pinned posts. The rest follows suit.
+  // Five posts, their comment counts, the listing, tags and settings take 13 requests. The first page also loads the
+  // recent posts, the spam report and the pinned posts.
   test.each([
     ['/', 16, 0],
     ['/?page=2', 13, 0],
-    // Its tags are listings of several segments in the large blog: a page of each for related posts. Two of the requests
-    // ask who mentions it, by its address and by its id.
+    // In the large blog, tag listings have several segments, and related posts need a page of each. Two requests look
+    // up backlinks, by slug and by id.
     ['/posts/post-7', 10, 3],
     ['/tags/all', 4, 0],
     ['/tags/t3', 4, 0],
     ['/archive/2001/01', 4, 0],
-    // The posts of the small blog are of one year, and are named.
+    // The small blog spans only one year, so its archive also lists the posts.
     ['/archive', 4, -1],
     ['/tags', 4, 0],
-    // Twenty posts, of which the small blog has ten.
+    // The feed holds twenty posts, but the small blog has only ten.
     ['/feed.atom', 22, 10],
-  ])('%s: at most %i, no query, no list, the same for both', async (path, atMost, more) => {
-    const costs: number[] = []
-    for (const { riak, app } of opened) {
-      const before = riak.counts()
-      costs.push(
-        await requests(riak, async () => {
-          // A cookie of ours goes past the page cache.
-          const page = await app.request(path, { headers: { cookie: 'ringpost_test=1' } })
-          expect(page.status).toBe(200)
-          await page.text()
-        }),
-      )
-      expect(riak.counts()['queryIndex']).toBe(before['queryIndex'])
-      expect(riak.counts()['listKeys']).toBe(before['listKeys'])
-    }
-    const [ofSmall, ofLarge] = costs as [number, number]
-    expect(ofLarge, costs.join(' and ')).toBeLessThanOrEqual(atMost)
-    expect(ofLarge - ofSmall, costs.join(' and ')).toBe(more)
-    console.log(`${path}: ${costs.join(' and ')} requests`)
-  })
+  ])(
+    '%s needs at most %i requests and no index query or key listing',
+    async (path, atMost, more) => {
+      const costs: number[] = []
+      for (const { riak, app } of opened) {
+        const before = riak.counts()
+        costs.push(
+          await requests(riak, async () => {
+            // Any Ringpost cookie bypasses the page cache.
+            const page = await app.request(path, { headers: { cookie: 'ringpost_test=1' } })
+            expect(page.status).toBe(200)
+            await page.text()
+          }),
+        )
+        expect(riak.counts()['queryIndex']).toBe(before['queryIndex'])
+        expect(riak.counts()['listKeys']).toBe(before['listKeys'])
+      }
+      const [ofSmall, ofLarge] = costs as [number, number]
+      expect(ofLarge, costs.join(' and ')).toBeLessThanOrEqual(atMost)
+      expect(ofLarge - ofSmall, costs.join(' and ')).toBe(more)
+      console.log(`${path}: ${costs.join(' and ')} requests`)
+    },
+  )
 })

@@ -1,4 +1,4 @@
-/** The moderation queue over real Protocol Buffers: an embedded node, two connections, two programs. */
+/** Runs the moderation queue suite over Protocol Buffers against an embedded node. */
 
 import { openPbCluster } from '../support/pb-cluster.ts'
 import { queueStories } from './queue-stories.ts'

@@ -1,6 +1,6 @@
 /**
- * The moderation queue on one blog with two programs, over any backend: what it shows while comments are
- * decided, edited and decided apart at once.
+ * Backend-independent tests of the moderation queue during concurrent edits and decisions, with two servers on one
+ * store.
  */
 
 import { setImmediate as afterTurn } from 'node:timers/promises'
@@ -21,7 +21,6 @@ interface QueueStage extends TwoServers {
   readonly post: PostView
 }
 
-/** @param siteNames - what the sites' names begin with. */
 export function queueStories(
   name: string,
   open: () => Promise<ClusterConnections>,
@@ -53,7 +52,7 @@ async function comment(
 ): Promise<string> {
   const made = await blog.comments.add(postId, { author, body }, { verdict, postIsKnown: true })
   const { id, createdAt } = made!.comment
-  // The next one is newer: at one moment the ids decide.
+  // Give the next comment a later timestamp, because ties are ordered by id.
   while (Date.now() <= Date.parse(createdAt)) await afterTurn()
   return id
 }
@@ -63,7 +62,7 @@ async function listed(blog: Blog, status: CommentStatus, find = ''): Promise<Que
   return [...comments]
 }
 
-/** Which lists name it, by what `blog` finds. */
+/** Returns the statuses whose queues contain the comment. */
 async function listsOf(blog: Blog, id: string): Promise<string[]> {
   const all = ['pending', 'spam', 'approved', 'deleted'] as const
   const found = await Promise.all(all.map((status) => listed(blog, status)))
@@ -71,7 +70,7 @@ async function listsOf(blog: Blog, id: string): Promise<string[]> {
 }
 
 function listStories(on: () => QueueStage): void {
-  test('each status has its own list over all posts, newest first, with its post and its decision', async () => {
+  test('lists comments by status across posts, newest first, with their post and decision', async () => {
     const { one, two, post } = on()
     const other = await one.posts.create({ title: 'Other', status: 'published' }, { by: 'ann' })
     const first = await comment(one, post.id, 'first')
@@ -92,7 +91,7 @@ function listStories(on: () => QueueStage): void {
     expect(await two.comments.queueCount('deleted')).toEqual({ count: 0, isMore: false })
   })
 
-  test('a search finds every word in author, text or title, without case and accents', async () => {
+  test('search matches all words in the author, body or post title, ignoring case and accents', async () => {
     const { one, post } = on()
     const zoe = await comment(one, post.id, 'About the ring', 'pending', 'Zoë')
     const bob = await comment(one, post.id, 'About the keys', 'pending', 'Bob')
@@ -105,7 +104,7 @@ function listStories(on: () => QueueStage): void {
     expect(await found('   ')).toEqual([zoe, bob].sort())
   })
 
-  test('a comment that nobody can read is named, and hides no other', async () => {
+  test('reports a corrupt comment and still lists the others', async () => {
     const { one, riak, site, post } = on()
     const good = await comment(one, post.id, 'good')
     const bad = await comment(one, post.id, 'bad')
@@ -120,7 +119,7 @@ function listStories(on: () => QueueStage): void {
   })
 
   test.each(['x', 'spam/8636235200000000/01HZ0000000000000000000000', 'pending/7/x'])(
-    'a cursor that no page of this list gave out is refused: %s',
+    'rejects the invalid cursor %s',
     async (cursor) => {
       const { one } = on()
       await expect(
@@ -131,7 +130,7 @@ function listStories(on: () => QueueStage): void {
 }
 
 function checkStories(on: () => QueueStage): void {
-  test('it says what the spam check found, and is found by the address it came from', async () => {
+  test('includes the spam check result and supports search by IP address', async () => {
     const { one, two, post } = on()
     const check = {
       atMs: 1_764_000_000_000,
@@ -165,7 +164,7 @@ function checkStories(on: () => QueueStage): void {
 }
 
 function decisionStories(on: () => QueueStage): void {
-  test('what one moderator decides leaves the list of the other at once, and says who decided', async () => {
+  test('shows a decision and its moderator on the other server immediately', async () => {
     const { one, two, post } = on()
     const id = await comment(one, post.id, 'hello')
     await one.comments.moderate(id, 'approved', 'ann')
@@ -176,7 +175,7 @@ function decisionStories(on: () => QueueStage): void {
     expect(await listsOf(one, id)).toEqual(['deleted'])
   })
 
-  test('two decisions at the same moment: one list names the comment, on both servers the same', async () => {
+  test('lists a comment under one status on both servers after concurrent decisions', async () => {
     const { one, two, post } = on()
     const id = await comment(one, post.id, 'hello')
     synchronisePuts(on(), 'comments')
@@ -190,7 +189,7 @@ function decisionStories(on: () => QueueStage): void {
     expect(left).toEqual([(await one.comments.read(id))!.status])
   })
 
-  test('an edit after the approval brings the comment back, with what was decided about the older text', async () => {
+  test('returns an approved comment to pending when it is edited', async () => {
     const { one, two, post } = on()
     const id = await comment(one, post.id, 'harmless')
     await one.comments.moderate(id, 'approved', 'ann')
@@ -200,7 +199,7 @@ function decisionStories(on: () => QueueStage): void {
     expect(shown).toMatchObject({ body: 'buy pills', decision: { isOfThisText: false } })
   })
 
-  test('a decision about a text that was edited meanwhile decides nothing', async () => {
+  test('ignores a decision if the comment was edited since the moderator saw it', async () => {
     const { one, two, post } = on()
     const id = await comment(one, post.id, 'harmless')
     const [seen] = await listed(one, 'pending')
@@ -217,7 +216,7 @@ function decisionStories(on: () => QueueStage): void {
     ])
   })
 
-  test('who decides on a page that is out of date decides nothing that another has decided since', async () => {
+  test('ignores a decision from a stale page if another moderator has already decided', async () => {
     const { one, two, post } = on()
     const id = await comment(one, post.id, 'hello')
     await one.comments.moderate(id, 'approved', 'ann')
@@ -226,7 +225,7 @@ function decisionStories(on: () => QueueStage): void {
       { id, outcome: 'changed' },
     ])
     expect(await listsOf(two, id)).toEqual(['approved'])
-    // The same decision once more is no contradiction: it has happened.
+    // Repeating the existing decision counts as success.
     expect(await two.comments.moderateMany([stale], 'approved', 'bob')).toEqual([
       { id, outcome: 'done' },
     ])
@@ -234,7 +233,7 @@ function decisionStories(on: () => QueueStage): void {
     expect(shown?.decision.by).toBe('ann')
   })
 
-  test('of many decisions each is told for itself; those that failed can be sent again', async () => {
+  test('reports an outcome per comment in a bulk action and allows a retry', async () => {
     const { one, hooks, post } = on()
     const ids = [
       await comment(one, post.id, 'a'),
@@ -255,7 +254,7 @@ function decisionStories(on: () => QueueStage): void {
     expect((await one.comments.ofPost(post.id, { limit: 10 })).total).toBe(3)
   })
 
-  test('a decision sent twice is stored once', async () => {
+  test('does not write again for a repeated decision', async () => {
     const { one, riak, site, post } = on()
     const id = await comment(one, post.id, 'a')
     await one.comments.moderateMany([{ id }], 'approved', 'ann')
@@ -267,7 +266,7 @@ function decisionStories(on: () => QueueStage): void {
 }
 
 function walkStories(on: () => QueueStage): void {
-  test('500 waiting, paged by 50 while every third is decided: none is met twice, none that waits is missed', async () => {
+  test('paginates 500 comments without duplicates or gaps during concurrent moderation', async () => {
     const { one, two, post } = on()
     const ids: string[] = []
     for (let n = 0; n < 500; n += 50) {
@@ -286,7 +285,7 @@ function walkStories(on: () => QueueStage): void {
       })
       met.push(...page.comments.map(({ id }) => id))
       cursor = page.next ?? undefined
-      // Some that were met, and some that are still to come.
+      // Moderate comments both before and after the cursor.
       const picks = ids.filter((id, n) => n % 3 === 0 && !decided.has(id)).slice(0, 20)
       for (const id of picks) decided.add(id)
       await one.comments.moderateMany(
@@ -303,13 +302,13 @@ function walkStories(on: () => QueueStage): void {
   }, 160_000)
 }
 
-/** As a program without a queue wrote it. */
+/** Removes the queue index entry, to simulate a comment written by an older version. */
 function forgetQueue({ riak, site }: TwoServers, postId: string, id: string): Promise<void> {
   return removeIndex(riak, { type: 'comments', bucket: site, key: `${postId}/${id}` }, 'queue_bin')
 }
 
 function healStories(on: () => QueueStage): void {
-  test('a comment that an older program wrote is named by verify, and listed after a rebuild', async () => {
+  test('verify reports a comment without a queue index entry, and rebuild adds it', async () => {
     const { one, two, site, post } = on()
     const old = await comment(one, post.id, 'old')
     const fresh = await comment(one, post.id, 'fresh')
@@ -329,7 +328,7 @@ function healStories(on: () => QueueStage): void {
     expect((await two.jobs.rebuild()).written).toBe(0)
   })
 
-  test('the sweeper lists what an older program writes beside this one', async () => {
+  test('the sweeper indexes a comment written by an older version', async () => {
     const { one, two, post } = on()
     const id = await comment(one, post.id, 'old')
     await one.settle()
@@ -338,12 +337,12 @@ function healStories(on: () => QueueStage): void {
     expect(await listsOf(two, id)).toEqual(['pending'])
   })
 
-  test('siblings whose merge waits although neither does are listed after a sweep', async () => {
+  test('the sweeper indexes siblings that merge to pending although neither is pending', async () => {
     const { one, two, riak, site, post } = on()
     const id = await comment(one, post.id, 'first text')
     const at = { type: 'comments', bucket: site, key: `${post.id}/${id}` }
     const before = (await riak.get(at))!
-    // One side edited and approved its own text; the other decided later about the first text.
+    // One side edits and approves the comment. The other later marks the original body as spam.
     await one.comments.edit(id, { body: 'second text' })
     await one.comments.moderate(id, 'approved', 'ann')
     const parsed = commentBucket.parse(before.siblings[0]!.value)

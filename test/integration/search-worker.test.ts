@@ -1,4 +1,4 @@
-/** The search in the thread that the program uses, with its file on a disk. */
+/** Search with a real worker thread and an index file on disk. */
 
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -21,7 +21,7 @@ afterAll(() => {
   rmSync(dataFolder, { recursive: true, force: true })
 })
 
-test('is filled, saved, and loaded by the next start (a thread, a file)', async () => {
+test('the search worker builds and saves its index, and loads it on the next start', async () => {
   const clock = realClock()
   const blog = await blogOn(memoryRiak())
   for (let n = 0; n < 30; n++) {
@@ -31,7 +31,7 @@ test('is filled, saved, and loaded by the next start (a thread, a file)', async 
   const machine = { clock, log: recordingLog(), threads: workerThreads() }
   const open = async (): Promise<Search> => {
     const search = startSearch(blog, { site: 'blog', dataFolder }, machine, () => 0)
-    await until('the archive is read', 60_000, () => search.state().isWhole)
+    await until('all posts are indexed', 60_000, () => search.state().isWhole)
     return search
   }
   const first = await open()

@@ -1,4 +1,4 @@
-/** Finding the endpoint of a page, on a real socket. Numbers are those of the discovery tests of webmention.rocks. */
+/** Webmention endpoint discovery over a real socket. Case numbers refer to the discovery tests on webmention.rocks. */
 
 import { createServer, type OutgoingHttpHeaders } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -11,7 +11,7 @@ import { sendWebmention } from '../../src/mail/mentions/send-webmention.ts'
 import { publicDownloads } from '../../src/runtime/public-downloads.ts'
 
 const source = 'https://blog.example/posts/boats'
-/** Stands for the address of the server. */
+/** Replaced with the test server's origin in responses. */
 const at = 'http://origin'
 let origin = ''
 let page: { readonly headers?: OutgoingHttpHeaders; readonly html?: string } = {}
@@ -55,62 +55,65 @@ const link = (href: string, rel = 'webmention'): string => `<link rel="${rel}" h
 const anchor = (href: string): string => `<a href="${href}" rel="webmention">here</a>`
 
 test.each<[string, typeof page, string?, string?]>([
-  ['1 a path in the header', { headers: { link: '</right>; rel=webmention' } }],
-  ['2 an address in the header', { headers: { link: `<${at}/right>; rel=webmention` } }],
-  ['3 a path in <link>', { html: link('/right') }],
-  ['4 an address in <link>', { html: link(`${at}/right`) }],
-  ['5 a path in <a>', { html: anchor('/right') }],
-  ['6 an address in <a>', { html: anchor(`${at}/right`) }],
-  ['7 a header in odd capitals', { headers: { LinK: '</right>; rel=webmention' } }],
-  ['8 a quoted relation', { headers: { link: '</right>; rel="webmention"' } }],
-  ['9 two relations of <link>', { html: link('/right', 'other webmention') }],
-  ['10 two relations in the header', { headers: { link: '</right>; rel="other webmention"' } }],
+  ['1 relative URL in the Link header', { headers: { link: '</right>; rel=webmention' } }],
+  ['2 absolute URL in the Link header', { headers: { link: `<${at}/right>; rel=webmention` } }],
+  ['3 relative URL in <link>', { html: link('/right') }],
+  ['4 absolute URL in <link>', { html: link(`${at}/right`) }],
+  ['5 relative URL in <a>', { html: anchor('/right') }],
+  ['6 absolute URL in <a>', { html: anchor(`${at}/right`) }],
+  ['7 mixed-case header name', { headers: { LinK: '</right>; rel=webmention' } }],
+  ['8 quoted rel value', { headers: { link: '</right>; rel="webmention"' } }],
+  ['9 multiple rel values in <link>', { html: link('/right', 'other webmention') }],
   [
-    '11 the header first',
+    '10 multiple rel values in the header',
+    { headers: { link: '</right>; rel="other webmention"' } },
+  ],
+  [
+    '11 header takes precedence',
     { headers: { link: '</right>; rel=webmention' }, html: link('/wrong') + anchor('/wrong') },
   ],
+  ['12 rel must match exactly', { html: link('/wrong', 'not-webmention') + anchor('/right') }],
+  ['13 HTML comments are ignored', { html: `<!-- ${anchor('/wrong')} -->${anchor('/right')}` }],
   [
-    '12 no relation that only ends so',
-    { html: link('/wrong', 'not-webmention') + anchor('/right') },
-  ],
-  ['13 nothing in a comment', { html: `<!-- ${anchor('/wrong')} -->${anchor('/right')}` }],
-  [
-    '14 nothing that is escaped',
+    '14 escaped HTML is ignored',
     { html: anchor('/wrong').replaceAll('<', '&lt;') + anchor('/right') },
   ],
-  ['15 the page itself', { html: link('') }, '/notes/page'],
+  ['15 empty href', { html: link('') }, '/notes/page'],
   ['16 <a> before <link>', { html: anchor('/right') + link('/wrong') }],
   ['17 <link> before <a>', { html: link('/right') + anchor('/wrong') }],
   [
-    '18 the second header',
+    '18 multiple Link headers',
     { headers: { link: ['</wrong>; rel="other"', '</right>; rel="webmention"'] } },
   ],
   [
-    '19 the second of one header',
+    '19 multiple values in one header',
     { headers: { link: '</wrong>; rel="other", </right>; rel="webmention"' } },
   ],
-  ['20 no <link> without href', { html: `<link rel="webmention">${anchor('/right')}` }],
-  ['21 with its query', { html: link('/right?a=1&amp;b=2') }, '/right?a=1&b=2'],
-  ['22 beside the page', { html: link('right') }, '/notes/right'],
-  ['23 beside the page to which a redirect led', { html: link('right') }, '/notes/right', '/short'],
-  ['behind a broken header', { headers: { link: '<<;' }, html: link('/right') }],
+  ['20 <link> without href is ignored', { html: `<link rel="webmention">${anchor('/right')}` }],
+  ['21 query string is preserved', { html: link('/right?a=1&amp;b=2') }, '/right?a=1&b=2'],
+  ['22 relative to the page path', { html: link('right') }, '/notes/right'],
+  ['23 relative to the redirect target', { html: link('right') }, '/notes/right', '/short'],
+  ['malformed Link header', { headers: { link: '<<;' }, html: link('/right') }],
   [
-    'of a page too long to read',
+    'page exceeds the size limit',
     { headers: { link: '</right>; rel=webmention' }, html: 'a'.repeat(limits.mentionBytesMax + 1) },
   ],
-  ['that has moved', { html: link('/moved') }],
-])('the endpoint: %s', async (_, served, endpoint = '/right', path = '/notes/page') => {
-  expect(await tellOf(served, path)).toBe('told')
-  const form = new URLSearchParams({ source, target: origin + path }).toString()
-  expect(posted).toEqual([`${endpoint} application/x-www-form-urlencoded ${form}`])
-})
+  ['endpoint redirects', { html: link('/moved') }],
+])(
+  'discovers the Webmention endpoint: %s',
+  async (_, served, endpoint = '/right', path = '/notes/page') => {
+    expect(await tellOf(served, path)).toBe('told')
+    const form = new URLSearchParams({ source, target: origin + path }).toString()
+    expect(posted).toEqual([`${endpoint} application/x-www-form-urlencoded ${form}`])
+  },
+)
 
-test('a page without an endpoint, and an endpoint that fails, are told apart', async () => {
+test('distinguishes a missing endpoint from a failing one', async () => {
   expect(await tellOf({ html: '<p>Nothing.</p>' })).toBe('none')
   expect(await tellOf({ html: link('/busy') })).toMatchObject({ status: 503 })
 })
 
-test('neither a page nor an endpoint at a private address is asked', async () => {
+test('does not request a page or endpoint at a private IP address', async () => {
   const guarded = publicDownloads()
   const refusal = {
     reason: '127.0.0.1 is not a public IP address',

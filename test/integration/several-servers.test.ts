@@ -1,6 +1,6 @@
 /**
- * Three servers on one store: what each does by itself (sweeps, rebuilds, healing of siblings) does no
- * harm beside the others, and a store that nobody writes to is written nothing.
+ * Background work (sweeps, rebuilds and sibling resolution) must be safe on three servers at once, and must write
+ * nothing to an idle store.
  */
 
 import { describe, expect, onTestFinished, test } from 'vitest'
@@ -41,13 +41,13 @@ async function siblingsOf(riak: RiakKv): Promise<number[]> {
   return counts
 }
 
-/** A server's share of the writing, and what it would do anyway. */
+/** Writes posts and comments while running background work on the same server. */
 async function busy(blog: Blog, at: number, isRebuilding: boolean): Promise<void> {
   const ids: string[] = []
   const write = async (): Promise<void> => {
     for (let n = 0; n < posted; n++) {
       const { post } = await blog.posts.create(
-        // Every server asks for the same addresses.
+        // All servers compete for the same slugs.
         { title: `Post ${n}`, status: 'published', tags: ['all', `t${n % 3}`] },
         by,
       )
@@ -58,7 +58,7 @@ async function busy(blog: Blog, at: number, isRebuilding: boolean): Promise<void
     }
   }
   let isWriting = true
-  // Again and again; memory answers at once, and whoever writes must have a turn.
+  // Pause between runs, because the in-memory backend would otherwise starve the writer.
   const repeat = async (work: () => Promise<unknown>): Promise<void> => {
     while (isWriting) {
       await work()
@@ -73,7 +73,7 @@ async function busy(blog: Blog, at: number, isRebuilding: boolean): Promise<void
 }
 
 describe.each(backends)('three servers on one store (%s)', (_, open) => {
-  test('write, sweep and rebuild at once: nothing is lost, siblings stay few, and then nobody writes', async () => {
+  test('concurrent writes, sweeps and rebuilds lose nothing, bound siblings and reach a fixed point', async () => {
     const { clients, close } = await open(3)
     onTestFinished(close)
     const servers = await Promise.all(clients.map((riak) => blogOn(riak)))
@@ -81,7 +81,7 @@ describe.each(backends)('three servers on one store (%s)', (_, open) => {
     for (const blog of servers) await blog.settle()
     const riak = clients[0]!
     expect(Math.max(...(await siblingsOf(riak)))).toBeLessThan(20)
-    // A pass of each, as every minute: what rivals left beside each other is one again.
+    // One periodic sweep per server resolves the remaining siblings.
     for (const blog of servers) await blog.sweeper.sweepOnce(0)
     for (const blog of servers) await blog.settle()
     await servers[0]!.jobs.rebuild()
@@ -101,7 +101,7 @@ describe.each(backends)('three servers on one store (%s)', (_, open) => {
     expect(puts()).toBe(before)
   })
 
-  test('an object in as many siblings as Riak keeps is read as one, and its next write makes it one', async () => {
+  test('an object at the sibling limit is readable, and the next write resolves it', async () => {
     const { clients, close } = await open(1)
     onTestFinished(close)
     const riak = clients[0]!
@@ -117,7 +117,7 @@ describe.each(backends)('three servers on one store (%s)', (_, open) => {
     expect(isSiblingLimit(refused)).toBe(true)
     expect((await blog.posts.read(post.id))?.title).toBe('Split')
     expect(blog.siblings()).toMatchObject({ largest: 100, refused: 0 })
-    // A put that has not read it: the same create, sent again while nobody finds the post.
+    // Cause a blind put: the create is retried while a read misses the post.
     const kept = postBucket.parse(only!.value)
     expect(kept.kind).toBe('value')
     const other = await blogOn(unseenOnce(riak, post.id))
@@ -127,7 +127,7 @@ describe.each(backends)('three servers on one store (%s)', (_, open) => {
     expect((await riak.get(at))?.siblings).toHaveLength(1)
   })
 
-  test('fifty siblings of a listing, a thread and an address are healed by a sweep or a rebuild', async () => {
+  test('a sweep and a rebuild resolve 50 siblings of a listing, thread, slug and post', async () => {
     const { clients, close } = await open(1)
     onTestFinished(close)
     const riak = clients[0]!
@@ -147,7 +147,7 @@ describe.each(backends)('three servers on one store (%s)', (_, open) => {
     for (const at of places) {
       const [only] = (await riak.get(at))!.siblings
       const { value, indexes } = only!
-      // Each a little different: what is equal needs no healing.
+      // Make the siblings differ, because identical ones need no repair.
       const text = new TextDecoder().decode(value)
       for (let n = 0; n < 49; n++) {
         const changed = new TextEncoder().encode(text.replace(/\}$/, `,"x${n}":${n}}`))
@@ -163,7 +163,7 @@ describe.each(backends)('three servers on one store (%s)', (_, open) => {
   })
 })
 
-/** The first read of this key, before a create, finds nothing. */
+/** Makes the first read of this post return not found. */
 function unseenOnce(riak: RiakKv, key: string): RiakKv {
   let isSeen = false
   return new Proxy(riak, {

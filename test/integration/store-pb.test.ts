@@ -1,4 +1,4 @@
-/** The stories over real Protocol Buffers: an embedded node, two connections, two programs. */
+/** Runs the store suite over Protocol Buffers against an embedded node. */
 
 import { openPbCluster } from '../support/pb-cluster.ts'
 import { storeStories } from './store-stories.ts'

@@ -1,6 +1,6 @@
 /**
- * The stories of one blog written by two programs, over any backend: two authors at once, texts older
- * than the history, bases that cannot be read, two posts of one address, crashes between two puts.
+ * Backend-independent tests with two servers on one store: concurrent edits, very old revisions, unavailable merge
+ * bases, slug collisions and crashes between puts.
  */
 
 import { describe, expect, test } from 'vitest'
@@ -16,18 +16,17 @@ import {
   synchronisePuts,
 } from '../support/two-servers.ts'
 
-/** Saves of each program on one old text. */
+/** The number of saves that each server bases on the same old revision. */
 const stale = rounds(25, 100)
 
 const text = (...lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('\n')
 
-/** @param siteNames - what the sites' names begin with. */
 export function storeStories(
   name: string,
   open: () => Promise<ClusterConnections>,
   siteNames = 'story',
 ): void {
-  describe(`stories of the store (${name})`, () => {
+  describe(`store with two servers (${name})`, () => {
     const on = useTwoServers(open, siteNames)
 
     mergeStories(on)
@@ -56,7 +55,7 @@ async function edit(
     mode: 'change',
     by,
   })
-  if (saved === undefined) throw new Error('the post is not there')
+  if (saved === undefined) throw new Error('post not found')
   return saved
 }
 
@@ -82,7 +81,7 @@ async function historyOf(blog: Blog, id: string): Promise<ReadonlySet<string>> {
 }
 
 function mergeStories(on: () => TwoServers): void {
-  test('two authors save at once, in different places: both edits are there, on both servers', async () => {
+  test('merges concurrent edits to different lines', async () => {
     const { one, two } = on()
     const post = await publish(one, 'Shared', text('one', 'two', 'three', 'four'))
     synchronisePuts(on(), 'posts')
@@ -101,7 +100,7 @@ function mergeStories(on: () => TwoServers): void {
     expect(saves.map((save) => save.merge)).toContain('clean')
   })
 
-  test('two authors save at once, in the same place: the later is shown, the conflict names both, and saying so settles it', async () => {
+  test('records a resolvable conflict with both versions for concurrent edits to the same line', async () => {
     const { one, two } = on()
     const post = await publish(one, 'Shared', text('one', 'two', 'three'))
     synchronisePuts(on(), 'posts')
@@ -134,7 +133,7 @@ function mergeStories(on: () => TwoServers): void {
     expect((await expectOneText(on(), post.id)).body).toBe(text('one', 'two of both', 'three'))
   })
 
-  test('criss-cross: two merges of the same two texts, made apart, become one text', async () => {
+  test('converges after a criss-cross merge', async () => {
     const { one, two } = on()
     const post = await publish(one, 'Shared', text('a', 'b', 'c', 'd'))
     const left = await edit(one, post.id, post.revision, { body: text('a1', 'b', 'c', 'd') })
@@ -152,7 +151,7 @@ function mergeStories(on: () => TwoServers): void {
     expect(shown.body).toBe(text('a1', 'b by one', 'c by two', 'd1'))
   })
 
-  test('three ways: three authors on one old text, three edits in the answer', async () => {
+  test('merges three edits based on the same revision', async () => {
     const { one, two } = on()
     const post = await publish(one, 'Shared', text('a', 'b', 'c'))
     await edit(one, post.id, post.revision, { body: text('a1', 'b', 'c') }, 'ann')
@@ -164,7 +163,7 @@ function mergeStories(on: () => TwoServers): void {
     await expectOneText(on(), post.id)
   })
 
-  test('delete against edit: the edit survives as a draft, and the conflict says so', async () => {
+  test('keeps an edit concurrent with a deletion as a draft with a status conflict', async () => {
     const { one, two } = on()
     const post = await publish(one, 'Kept', text('a', 'b'))
     synchronisePuts(on(), 'posts')
@@ -178,7 +177,7 @@ function mergeStories(on: () => TwoServers): void {
     expect(shown.conflicts.map(({ field }) => field)).toContain('status')
   })
 
-  test('tags: an add beats a removal at the same time, and every listing follows', async () => {
+  test('merges a concurrent tag addition and removal, and updates the listings', async () => {
     const { one, two } = on()
     const { post } = await one.posts.create(
       { title: 'Tagged', status: 'published', tags: ['a', 'b'] },
@@ -197,7 +196,7 @@ function mergeStories(on: () => TwoServers): void {
     expect(await one.jobs.verify()).toEqual([])
   })
 
-  test('the same PUT twice is one revision (the first answer was lost)', async () => {
+  test('creates one revision for a repeated save', async () => {
     const { one, riak, site } = on()
     const post = await publish(one, 'Once', text('a'))
     const change = { body: text('a', 'b') }
@@ -210,7 +209,7 @@ function mergeStories(on: () => TwoServers): void {
     expect(after?.context).toEqual(before?.context)
   })
 
-  test(`${stale} stale saves from each of two programs: nothing acknowledged is lost, siblings stay few`, async () => {
+  test(`loses no edit and bounds siblings with ${stale} stale saves from each server`, async () => {
     const { one, two, riak, site } = on()
     const lines = Array.from({ length: 2 * stale }, (_, n) => `Line ${n}.`)
     const post = await publish(one, 'Shared', text(...lines))
@@ -237,7 +236,7 @@ function mergeStories(on: () => TwoServers): void {
 }
 
 function historyStories(on: () => TwoServers): void {
-  test('an If-Match older than the remembered history is merged all the same', async () => {
+  test("merges a save whose If-Match is older than the post's ancestor list", async () => {
     const { one, two } = on()
     const post = await publish(one, 'Long kept', text('first', 'middle', 'last'))
     let revision = post.revision
@@ -254,7 +253,7 @@ function historyStories(on: () => TwoServers): void {
     expect(history.size).toBeGreaterThan(520)
   })
 
-  test('an If-Match that names no revision of this post is refused', async () => {
+  test('rejects an If-Match that is not a revision of the post', async () => {
     const { one, two } = on()
     const post = await publish(one, 'Mine', text('a'))
     const other = await publish(two, 'Other', text('b'))
@@ -265,7 +264,7 @@ function historyStories(on: () => TwoServers): void {
     }
   })
 
-  test('a base that cannot be read: the save is kept as a further head, nothing follows from it, and it is merged when the base is back', async () => {
+  test('keeps a save as an unindexed head while its base is unavailable, then merges it', async () => {
     const { riak, site, isSingleNode } = on()
     const hidden = { id: '' }
     const blind = interceptRiak(riak, {
@@ -276,7 +275,7 @@ function historyStories(on: () => TwoServers): void {
     const { two } = on()
     const post = await publish(two, 'Apart', text('one', 'two', 'three'))
     await edit(two, post.id, post.revision, { body: text('one!', 'two', 'three') })
-    // A program that has not seen the base itself, and cannot read it.
+    // This server has not cached the base revision and cannot read it.
     const one = await blogOn(blind, { site, isSingleNode })
     hidden.id = post.revision
     const saved = await edit(one, post.id, post.revision, {
@@ -299,7 +298,7 @@ function historyStories(on: () => TwoServers): void {
     await one.stop()
   })
 
-  test('restoring an old text is a save like any other', async () => {
+  test('creates a new revision when an old body is restored', async () => {
     const { one } = on()
     const post = await publish(one, 'Restored', text('good'))
     const worse = await edit(one, post.id, post.revision, { body: text('bad') })
@@ -310,26 +309,26 @@ function historyStories(on: () => TwoServers): void {
     expect((await historyOf(one, post.id)).size).toBe(3)
   })
 
-  test('a post that cannot be found is saved on the revision its author has seen', async () => {
+  test('saves against the If-Match revision when the post is falsely not found', async () => {
     const { two, riak, site, isSingleNode } = on()
     const post = await publish(two, 'Away', text('a', 'b'))
     await edit(two, post.id, post.revision, { body: text('a', 'b2') })
-    const away = { is: true }
-    // Primaries that came back empty answer "not found" for what exists.
+    const outage = { isActive: true }
+    // Primaries that restarted empty return "not found" for existing objects.
     const forgetful = new Proxy(riak, {
       get: (target, name) => {
         const member: unknown = Reflect.get(target, name, target)
         if (name !== 'get')
           return typeof member === 'function' ? (member.bind(target) as unknown) : member
         const get: RiakKv['get'] = async (at, options) =>
-          away.is && at.type === 'posts' ? undefined : target.get(at, options)
+          outage.isActive && at.type === 'posts' ? undefined : target.get(at, options)
         return get
       },
     })
     const one = await blogOn(forgetful, { site, isSingleNode })
     const saved = await edit(one, post.id, post.revision, { body: text('a1', 'b') })
     expect(saved.changed).toBe(true)
-    away.is = false
+    outage.isActive = false
     await one.sweeper.sweepOnce(0)
     const shown = await expectOneText({ ...on(), one }, post.id)
     expect(shown.body).toBe(text('a1', 'b2'))
@@ -338,19 +337,19 @@ function historyStories(on: () => TwoServers): void {
 }
 
 function unseenStories(on: () => TwoServers): void {
-  test('a post whose every copy is on the other side of a cut is saved all the same, and merged after it', async () => {
+  test('accepts a save when all replicas are across a partition, and merges it afterwards', async () => {
     const { two, riak, site } = on()
     const post = await publish(two, 'Elsewhere', text('a', 'b', 'c'))
     await edit(two, post.id, post.revision, { body: text('a', 'b', 'c2') })
-    const away = { is: true }
-    // On this side nobody has anything of it, nor of its history; what is written here is found here.
+    const outage = { isActive: true }
+    // This side of the partition has no replica of the post or its revisions.
     const written = new Set<string>()
     const other = new Proxy(riak, {
       get: (target, name) => {
         const member: unknown = Reflect.get(target, name, target)
         if (name === 'get') {
           const get: RiakKv['get'] = async (at, options) => {
-            const isHere = !away.is || written.has(at.key)
+            const isHere = !outage.isActive || written.has(at.key)
             return isHere ? target.get(at, options) : undefined
           }
           return get
@@ -372,7 +371,7 @@ function unseenStories(on: () => TwoServers): void {
     const saved = await one.posts.save(post.id, whole, how)
     expect(saved?.merge).toBe('pending')
     await one.posts.save(post.id, { summary: 'Partial' }, { ...how, mode: 'change' })
-    away.is = false
+    outage.isActive = false
     await one.sweeper.sweepOnce(0)
     const shown = await expectOneText({ ...on(), one }, post.id)
     expect(shown.body).toBe(text('a1', 'b', 'c2'))
@@ -382,7 +381,7 @@ function unseenStories(on: () => TwoServers): void {
 }
 
 function addressStories(on: () => TwoServers): void {
-  test('two posts claim one slug at once: both are reachable, one by a number it keeps', async () => {
+  test('gives one post a permanent numeric suffix when two claim a slug concurrently', async () => {
     const { one, two } = on()
     synchronisePuts(on(), 'slugs', 'same-title')
     const made = await Promise.all([
@@ -400,7 +399,7 @@ function addressStories(on: () => TwoServers): void {
     }
     const listed = (await one.listings.page({ kind: 'all' }, { limit: 10 })).entries
     expect(listed.map(({ slug }) => slug).sort()).toEqual(['same-title', 'same-title-2'])
-    // For good: what happens to the other changes nothing.
+    // The suffix stays even after the other post is deleted.
     const winner = posts.find(({ slug }) => slug === 'same-title')!
     const loser = posts.find(({ slug }) => slug === 'same-title-2')!
     await edit(one, winner.id, winner.revision, { status: 'deleted' })
@@ -410,7 +409,7 @@ function addressStories(on: () => TwoServers): void {
     expect(await one.jobs.verify()).toEqual([])
   })
 
-  test('a renamed post redirects from its old address, until another post lives there', async () => {
+  test("redirects a post's old slug until another post claims it", async () => {
     const { one, two } = on()
     const post = await publish(one, 'Old Name', text('a'))
     const renamed = await edit(two, post.id, post.revision, { slug: 'new-name' })
@@ -429,7 +428,7 @@ function addressStories(on: () => TwoServers): void {
     })
   })
 
-  test('an imported old path leads to the post, wherever that has moved', async () => {
+  test("redirects an imported alias to the post's current slug", async () => {
     const { one, two } = on()
     const { post } = await one.posts.create(
       { title: 'Imported', status: 'published', aliases: ['/2015/03/old.html'] },
@@ -446,7 +445,7 @@ function addressStories(on: () => TwoServers): void {
 function commentStories(on: () => TwoServers): void {
   const approved = { verdict: 'approved' } as const
 
-  test('a comment edited during its moderation is held: the decision was about another text', async () => {
+  test('keeps a comment pending when it is edited concurrently with its approval', async () => {
     const { one, two } = on()
     const post = await publish(one, 'Talk', text('a'))
     const made = await one.comments.add(
@@ -473,7 +472,7 @@ function commentStories(on: () => TwoServers): void {
     expect(await one.jobs.verify()).toEqual([])
   })
 
-  test('fifty comments on one post through two servers at once: all are in the thread, oldest first', async () => {
+  test('lists 50 concurrent comments from two servers oldest first', async () => {
     const { one, two, riak, site } = on()
     const post = await publish(one, 'Talk', text('a'))
     const made = await Promise.all(
@@ -500,7 +499,7 @@ function commentStories(on: () => TwoServers): void {
 
 function crashStories(on: () => TwoServers): void {
   test.each(['slugs', 'indexes', 'revisions'])(
-    'a program that dies before it writes %s: the post is there, and the sweeper does the rest',
+    'recovers by sweeping when a server crashes before writing %s',
     async (type) => {
       const { one, two, hooks } = on()
       hooks.beforePut = (at) => {
@@ -523,7 +522,7 @@ function crashStories(on: () => TwoServers): void {
     },
   )
 
-  test('a post taken out of a tag by a program that dies: the sweeper says absent', async () => {
+  test('removes a stale tag entry by sweeping when a server crashes before updating listings', async () => {
     const { one, two, hooks } = on()
     const { post } = await one.posts.create(
       { title: 'Moved', status: 'published', tags: ['old'] },
@@ -541,7 +540,7 @@ function crashStories(on: () => TwoServers): void {
     expect(await two.jobs.verify()).toEqual([])
   })
 
-  test('a save whose answer was lost may be sent again: one revision, not two', async () => {
+  test('creates one revision when a save is retried after a lost response', async () => {
     const { one, two, hooks } = on()
     const post = await publish(one, 'Again', text('a'))
     hooks.afterPut = (at) => {

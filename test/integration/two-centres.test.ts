@@ -1,7 +1,4 @@
-/**
- * Two data centres, each with a cluster and a server of its own. Both take writes while the link between them is cut, and
- * when it is back, both show one blog.
- */
+/** Two data centres, each with a cluster and a server, accept writes during a partition and converge after it heals. */
 
 import { expect, onTestFinished, test } from 'vitest'
 import type { Blog, PostInput } from '../../src/store/blog/blog.ts'
@@ -23,7 +20,7 @@ async function openBoth() {
     await north.settle()
     await south.settle()
   }
-  /** As each server does every minute, until nothing has to go over any more. */
+  /** Alternates replication and the periodic sweep until nothing is left to replicate. */
   const heal = async (): Promise<void> => {
     await settle()
     while ((await replicate()) > 0) {
@@ -42,7 +39,6 @@ function write(blog: Blog, title: string, tags: readonly string[] = []) {
   return blog.posts.create({ title, body: 'One.\n\nTwo.\n\nThree.', status: 'published', tags }, by)
 }
 
-/** What readers are shown. */
 async function shown(blog: Blog) {
   const { entries } = await blog.listings.page({ kind: 'all' }, { limit: 100 })
   const posts = entries.map(async ({ id, slug }) => {
@@ -61,7 +57,7 @@ async function shown(blog: Blog) {
   }
 }
 
-test('edits, comments, addresses, deletions and settings of both centres are one blog after a cut: nothing is lost, both show the same', async () => {
+test('edits, comments, slugs, deletions and settings converge after a partition between data centres', async () => {
   const { north, south, heal } = await openBoth()
   const { post: shared } = await write(north, 'Shared', ['a'])
   const { post: doomed } = await write(south, 'Doomed')
@@ -107,7 +103,7 @@ test('edits, comments, addresses, deletions and settings of both centres are one
   for (const blog of [north, south]) expect(await blog.jobs.verify()).toEqual([])
 })
 
-test('a listing that arrives before its posts and comments is not emptied, here or there', async () => {
+test('a rebuild keeps listing entries that replicate before their posts and comments', async () => {
   const { north, south, replicate, settle } = await openBoth()
   const { post } = await write(north, 'First', ['a'])
   await north.comments.add(post.id, { author: 'nina', body: 'hello' }, approved)
@@ -115,7 +111,7 @@ test('a listing that arrives before its posts and comments is not emptied, here 
   const isDerived = (type: string): boolean => type !== 'posts' && type !== 'comments'
   await replicate(isDerived)
   await south.jobs.rebuild()
-  // A draft there, and published by what has not arrived.
+  // South has an older revision of this post than its listings refer to.
   const { post: later } = await write(north, 'Later', ['a'])
   await replicate()
   await change(north, later.id, { tags: ['b'] })

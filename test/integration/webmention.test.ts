@@ -1,4 +1,4 @@
-/** Webmention with pages that a real server on this machine sends: packed, in another encoding, moved, gone. */
+/** Receiving Webmentions whose source page is served by a local HTTP server. */
 
 import { once } from 'node:events'
 import { createServer, type RequestListener, type Server } from 'node:http'
@@ -34,7 +34,7 @@ const tell = async (): Promise<string> => (await app.form('/webmention', { sourc
 const mention = async () =>
   (await app.blog.comments.queue({ status: 'pending', limit: 5, find: 'note' })).comments[0]
 
-test('a page is read as a browser reads it, and its mention goes when it is gone', async () => {
+test('verifies a redirected, gzipped, windows-1251 source and removes the mention after a 410', async () => {
   answer = ({ url }, response) => {
     if (url === '/note') return void response.writeHead(301, { location: '/notes/1' }).end()
     const headers = {

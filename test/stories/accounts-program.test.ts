@@ -1,4 +1,4 @@
-/** The first account by its link, others at the terminal, and what of all this no log ever holds. */
+/** Account creation by setup link and by CLI, and the absence of secrets from the log. */
 import { describe, expect, test } from 'vitest'
 import { FormBrowser } from '../support/form-browser.ts'
 import { type RunningServer, run, runToEnd, serve, stage, until } from '../support/program.ts'
@@ -11,12 +11,11 @@ function linkOf(server: RunningServer): string {
   return path[0]
 }
 
-describe('accounts of the real program', () => {
+describe('accounts', () => {
   const { env, remember, forget } = stage('accounts')
 
   test(
-    'the link of a fresh blog makes its first account once; a restart kills an older link; nothing secret is in ' +
-      'any log line at the level debug',
+    'the setup link works once and expires on restart, and no secret appears in the' + ' debug log',
     async () => {
       const first = remember(await serve({ ...env(), LOG_LEVEL: 'debug' }))
       const older = linkOf(first)
@@ -56,14 +55,14 @@ describe('accounts of the real program', () => {
       for (const secret of secrets.filter((each) => each !== '')) {
         expect(log).not.toContain(secret)
       }
-      // Once there is an account, no start offers a link.
+      // No setup link is printed once an account exists.
       const again = remember(await serve(env()))
       expect(again.output()).not.toContain('setup?token')
     },
     240_000,
   )
 
-  test('at the terminal: added, listed, given another role and password, closed, beside a running server', async () => {
+  test('`ringpost author` adds, lists, updates and closes an account while the server runs', async () => {
     const server = remember(await serve(env()))
     const author = (args: readonly string[], input = ''): ReturnType<typeof runToEnd> =>
       runToEnd(['author', ...args], env(), { input })
@@ -74,15 +73,15 @@ describe('accounts of the real program', () => {
     )
     expect([added.code, added.stdout]).toEqual([0, 'ana may sign in, with the role author.\n'])
     expect(added.output).not.toContain(password)
-    // The link of the fresh blog is dead with that.
+    // Creating an account invalidates the setup link.
     expect((await fetch(`${server.url}${linkOf(server)}`)).status).toBe(410)
 
     const ana = new FormBrowser(server.url)
     expect((await ana.post('/admin/login', { name: 'ana', password })).status).toBe(303)
     expect((await ana.get('/admin/settings')).status).toBe(403)
     expect((await author(['role', 'ana', '--role', 'admin'])).code).toBe(0)
-    // Measured: 5 s, what a session is remembered for.
-    await until('the session has ended', 60_000, async () => {
+    // Sessions are cached for 5 s.
+    await until('the session is revoked', 60_000, async () => {
       return (await ana.get('/admin')).status === 303
     })
     await ana.post('/admin/login', { name: 'ana', password })
@@ -101,7 +100,7 @@ describe('accounts of the real program', () => {
     expect((await ana.post('/admin/login', { name: 'ana', password })).status).toBe(401)
   }, 240_000)
 
-  test('the whole blog as a file, asked for twice at the same moment: both get all of it', async () => {
+  test('two concurrent export downloads both return a complete zip', async () => {
     const server = remember(await serve(env()))
     await runToEnd(['author', 'add', 'ana', '--role', 'admin'], env(), { input: `${password}\n` })
     const ana = new FormBrowser(server.url)
@@ -109,14 +108,14 @@ describe('accounts of the real program', () => {
     const ask = async (): Promise<readonly [number, string]> => {
       const given = await ana.post('/admin/export', {})
       const bytes = Buffer.from(await given.arrayBuffer())
-      // A zip ends with its directory.
+      // A complete zip ends with the end-of-central-directory record.
       return [given.status, bytes.subarray(-22, -18).toString('latin1')]
     }
     const whole = [200, 'PK\u0005\u0006']
     expect(await Promise.all([ask(), ask()])).toEqual([whole, whole])
   }, 240_000)
 
-  test('mistakes are told in a sentence, with an exit code', async () => {
+  test('`ringpost author` reports invalid input with a message and an exit code', async () => {
     const author = (args: readonly string[], input = ''): ReturnType<typeof runToEnd> =>
       runToEnd(['author', ...args], env(), { input })
     const told = async (
@@ -146,7 +145,7 @@ describe('accounts of the real program', () => {
     ])
   }, 240_000)
 
-  test('with RIAK_NODES there is no link, whatever the data folder says', async () => {
+  test('no setup link is printed when RIAK_NODES is set', async () => {
     const here = remember(await serve(env()))
     expect(here.output()).toContain('setup?token')
     const cluster = {

@@ -1,4 +1,4 @@
-/** A reader asks for mail about answers, with the real program and a mail server that is away for a while. */
+/** Reply notifications from the built server, including an SMTP outage. */
 
 import { describe, expect, test } from 'vitest'
 
@@ -15,10 +15,10 @@ import { sentForm } from '../support/sent-form.ts'
 
 const post = '/posts/bread'
 
-describe('mail about answers', () => {
+describe('reply notifications', () => {
   const { env, remember, forget } = stage('answer-mail')
 
-  test('is confirmed, comes after an outage and a crash, and ends when the reader says so', async () => {
+  test('require confirmation, survive an SMTP outage and a crash, and stop after unsubscribing', async () => {
     const port = await freePort()
     let mails: MailServer = await startMailServer(port)
     const start = async (): Promise<RunningServer> =>
@@ -47,7 +47,7 @@ describe('mail about answers', () => {
     const send = (path: string, form: URLSearchParams): Promise<Response> =>
       fetch(server.url + path, { method: 'POST', body: form, redirect: 'manual' })
 
-    /** Somebody comments, and a moderator approves it. @returns the id of the comment. */
+    /** Submits and approves a comment. @returns its id. */
     const comment = async (name: string, body: string, parent = ''): Promise<string> => {
       const form = sentForm(await open(server.url + post), '/comments', { tick: ['1'] })
       const typed = { author: name, email: `${name}@example.org`, body, parent }
@@ -60,7 +60,7 @@ describe('mail about answers', () => {
       return id
     }
     const mailTo = (name: string, count = 1): Promise<ReceivedMail> =>
-      until(`mail to ${name}`, 90_000, () => {
+      until(`an email to ${name} arrives`, 90_000, () => {
         const theirs = mails.received.filter(({ to }) => to.includes(`${name}@example.org`))
         return theirs[count - 1]
       })
@@ -75,10 +75,12 @@ describe('mail about answers', () => {
     const link = /^http\S+\/mail\?key=\S+$/m.exec(question.text)?.[0] ?? ''
     expect(await press(link, 'mail')).toContain('You will be emailed when someone replies')
 
-    // The answer is approved while the mail server is away, and the blog dies.
+    // The reply is approved while the SMTP server is down, and then the blog crashes.
     await mails.stop()
     const answer = await comment('ben', 'For the taste.', parent)
-    await until('the blog notices', 30_000, () => server.output().includes('waits, and is tried'))
+    await until('the delivery failure is logged', 30_000, () =>
+      server.output().includes('waits, and is tried'),
+    )
     await server.kill()
     forget(server)
     mails = await startMailServer(port)
@@ -89,13 +91,13 @@ describe('mail about answers', () => {
     expect(told.text).toContain('> For the taste.')
     expect(told.text).toContain(`/posts/${postId}/comments/${answer}`)
 
-    // The button of a mail program (RFC 8058).
+    // One-click unsubscribe (RFC 8058).
     const button = /^<(.*)>$/.exec(told.headers.get('list-unsubscribe') ?? '')?.[1] ?? ''
     const { pathname, search } = new URL(button)
     const oneClick = new URLSearchParams(told.headers.get('list-unsubscribe-post'))
     expect((await send(pathname + search, oneClick)).status).toBe(200)
     await comment('ben', 'And for the dough.', parent)
-    // Mails go out in the order of the comments: after this one there is none to Ana left.
+    // Emails are sent in comment order, so any email to Ana would arrive before this one.
     await comment('cleo', 'I see.')
     await mailTo('cleo')
     expect(mails.received.filter(({ to }) => to.includes('ana@example.org'))).toHaveLength(1)

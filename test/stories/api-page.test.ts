@@ -1,4 +1,4 @@
-/** The examples of `docs/api.md` run as they stand there, beside a server. */
+/** Runs the examples in `docs/api.md` against a server. */
 
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
@@ -15,7 +15,7 @@ const examples = (language: string): readonly string[] =>
   )
 const { env, path, remember } = stage('api-page')
 
-test('a program that has installed the package writes a post, and readers see it', async () => {
+test('the JavaScript example in docs/api.md publishes a post', async () => {
   const server = remember(await serve(env()))
   const [, riak = ''] = /^Riak +(\S+)/m.exec(server.output()) ?? []
   mkdirSync(join(path(), 'node_modules'))
@@ -29,8 +29,8 @@ test('a program that has installed the package writes a post, and readers see it
   )
 }, 60_000)
 
-test('every request by curl is accepted', async ({ skip }) => {
-  if (spawnSync('curl', ['--version']).status !== 0) skip('curl is not on this machine')
+test('every curl example in docs/api.md succeeds', async ({ skip }) => {
+  if (spawnSync('curl', ['--version']).status !== 0) skip('curl is not installed')
   const server = remember(await serve(env()))
   const admin = await createToken(server.env, 'admin')
   const headers = { authorization: `Bearer ${admin}`, 'content-type': 'application/json' }

@@ -1,6 +1,6 @@
 /**
- * The promise, on five nodes: two blog servers write throughout a broken network, each on its side, and while
- * nodes are killed in turn. Nothing is refused, nothing is lost, and in the end both show the same pages.
+ * Blog servers write to five nodes during a partition and rolling node crashes. No write may be rejected or lost, and
+ * the servers must converge.
  */
 
 import { afterEach, describe, expect, test } from 'vitest'
@@ -23,11 +23,11 @@ interface Post {
   readonly revision: string
 }
 
-/** One server, its author and its visitors. */
+/** An HTTP client for one blog server. */
 class Side {
   readonly url: string
   readonly #token: string
-  /** What was not taken, in words. */
+  /** Descriptions of the rejected requests. */
   readonly refused: string[] = []
 
   constructor(url: string, token: string) {
@@ -56,7 +56,7 @@ class Side {
     return this.#send('POST', '/api/posts', input) as Promise<Post | undefined>
   }
 
-  /** As an editor's form does: every field, upon the revision that its author saw. */
+  /** Sends all fields with the revision that the author saw, as the editor form does. */
   edit(post: Post, from: string, to: string): Promise<unknown> {
     const { id, revision, body } = post
     const whole = { summary: '', aliases: [], ...post, body: body.replace(from, to) }
@@ -92,7 +92,7 @@ async function openSide(name: string, nodes: readonly string[]): Promise<Side> {
 }
 
 describe('a blog on five nodes', () => {
-  test('a server that reaches both sides of a cut refuses no edit and no decision about a comment', async () => {
+  test('accepts all edits and moderation on a server connected to both sides of a partition', async () => {
     const laboratory = await Laboratory.start(`${own.path()}/data`, own.remember)
     lab = laboratory
     const side = await openSide('middle', await laboratory.addresses())
@@ -110,8 +110,8 @@ describe('a blog on five nodes', () => {
       }
     }
     await writeAll('middle', 'spam')
-    // From now on it reads every copy before it writes.
-    await until('the server has noticed the cut', 60_000, async () => {
+    // After detecting the partition, the server reads all replicas before each write.
+    await until('the server detects the partition', 60_000, async () => {
       const ready = (await (await fetch(`${side.url}/readyz`)).json()) as { isSettled: boolean }
       return !ready.isSettled
     })
@@ -120,7 +120,7 @@ describe('a blog on five nodes', () => {
     await laboratory.heal()
   })
 
-  test('written on both sides of a cut, and with each node killed in turn: nothing refused, nothing lost, equal pages', async () => {
+  test('rejects and loses no writes during a partition and rolling crashes, and converges', async () => {
     const laboratory = await Laboratory.start(`${own.path()}/data`, own.remember)
     lab = laboratory
     const addresses = await laboratory.addresses()
@@ -131,7 +131,7 @@ describe('a blog on five nodes', () => {
       const post = await left.post(`Before ${n}`)
       if (post !== undefined) posts.push(post)
     }
-    // Whoever writes has been let in before.
+    // Make the second server cache its token before the partition.
     await right.comment(posts[0]!, 'early')
 
     await laboratory.cut([1, 2], [3, 4, 5])
@@ -154,7 +154,7 @@ describe('a blog on five nodes', () => {
     await laboratory.settled()
 
     const paths = [...posts, ...born].map((post) => `/posts/${post?.slug ?? ''}`)
-    await until('both servers show every post with all that was written', 120_000, async () => {
+    await until('both servers show all edits and comments', 120_000, async () => {
       for (const [n, path] of paths.entries()) {
         const [one, two] = await Promise.all([left.page(path), right.page(path)])
         const wanted =

@@ -1,4 +1,4 @@
-/** `ringpost riak checkpoint`: beside a running server, and the documented way back. */
+/** `ringpost riak checkpoint` and the documented restore procedure. */
 import { existsSync, mkdirSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -11,7 +11,7 @@ import {
   type RunningServer,
 } from '../support/program.ts'
 
-describe('a checkpoint', { timeout: 150_000 }, () => {
+describe('ringpost riak checkpoint', { timeout: 150_000 }, () => {
   const { path, env, remember, forget } = stage('checkpoint')
   const data = (): string => join(path(), 'data')
 
@@ -20,7 +20,7 @@ describe('a checkpoint', { timeout: 150_000 }, () => {
   const statuses = (server: RunningServer, slugs: readonly string[]): Promise<number[]> =>
     Promise.all(slugs.map(async (slug) => (await fetch(`${server.url}/posts/${slug}`)).status))
 
-  test('taken while posts are written has all that was acknowledged before; moved into place, it is the blog of then', async () => {
+  test('captures all earlier writes while the server is busy, and can be restored', async () => {
     const server = remember(await serve(env()))
     const token = await createToken(server.env)
     const write = writer(server, token)
@@ -39,7 +39,7 @@ describe('a checkpoint', { timeout: 150_000 }, () => {
     expect(statSync(join(place, 'session-secret')).mode & 0o777).toBe(0o600)
     expect(statSync(place).mode & 0o777).toBe(0o700)
 
-    // The documented way back.
+    // Restore as documented.
     await server.kill('SIGTERM')
     forget(server)
     renameSync(data(), join(path(), 'gone'))
@@ -47,7 +47,7 @@ describe('a checkpoint', { timeout: 150_000 }, () => {
     const back = remember(await serve(env()))
     expect(new Set(await statuses(back, before))).toEqual(new Set([200]))
     expect(await statuses(back, ['after'])).toEqual([404])
-    // The token is of before: accounts and tokens came along.
+    // The old token still works, because the checkpoint includes accounts and tokens.
     await writer(back, token)('again')
     expect(await statuses(back, ['again'])).toEqual([200])
     const rebuilt = await runToEnd(['index', 'rebuild'], env())
@@ -57,7 +57,7 @@ describe('a checkpoint', { timeout: 150_000 }, () => {
     expect(verify.stdout, verify.output).toBe('no differences\n')
   })
 
-  test('without a server is taken by the command itself, at a path below the current folder', async () => {
+  test('works without a running server and removes abandoned partial checkpoints', async () => {
     const source = join(path(), 'posts')
     mkdirSync(source)
     writeFileSync(join(source, 'one.md'), '---\ntitle: One\ndate: 2019-05-01\n---\n\nText\n')
@@ -67,7 +67,7 @@ describe('a checkpoint', { timeout: 150_000 }, () => {
     expect(taken.code, taken.output).toBe(2)
     expect(taken.output).toContain('there is no folder')
     mkdirSync(join(path(), 'deep'))
-    // What a killed one left: the number is no living process's.
+    // Simulate the leftovers of a killed run. No process has this PID.
     mkdirSync(`${place}.partial-4194999`)
     expect((await runToEnd(['riak', 'checkpoint', place], env())).code).toBe(0)
     expect(readdirSync(join(path(), 'deep'))).toEqual(['copy'])
@@ -75,7 +75,7 @@ describe('a checkpoint', { timeout: 150_000 }, () => {
     expect(again.stdout).toBe('created 0, updated 0, unchanged 1, failed 0\n')
   })
 
-  test('where something stands, where no store is, or on a cluster: exit code, and what to do', async () => {
+  test('fails with advice for an existing or unwritable target, a missing store or a cluster', async () => {
     const server = remember(await serve(env()))
     const place = join(path(), 'mine')
     mkdirSync(place)

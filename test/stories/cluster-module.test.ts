@@ -1,4 +1,4 @@
-/** `cluster/install-module.sh`: its Erlang run by a real virtual machine, its judgement on what nodes say. */
+/** Tests `cluster/install-module.sh` on a real Erlang VM and against scripted node output. */
 
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -25,7 +25,7 @@ afterEach(() => {
   folder.remove()
 })
 
-describe.skipIf(whyNoErlang !== undefined)('on an Erlang node', () => {
+describe.skipIf(whyNoErlang !== undefined)('install-module.sh on an Erlang VM', () => {
   const data = (): string => join(folder.path, 'node/data')
   const config = (): string => join(folder.path, 'node/etc/advanced.config')
 
@@ -36,7 +36,7 @@ describe.skipIf(whyNoErlang !== undefined)('on an Erlang node', () => {
     }
     const fake = fileURLToPath(new URL('../support/erlang/fake_riak.erl', import.meta.url))
     execFileSync('erlc', ['-o', code, fake])
-    // Riak's names of what the expressions call: thin, so that the fake stays one file.
+    // Generate thin wrappers with Riak's module names, so that the fake can be a single file.
     for (const [name, calls] of [
       ['riak_core_ring_manager', ['get_my_ring/0']],
       ['riak_core_ring', ['all_member_status/1']],
@@ -60,7 +60,7 @@ describe.skipIf(whyNoErlang !== undefined)('on an Erlang node', () => {
   const install = (env: Readonly<Record<string, string>> = {}, ...args: readonly string[]) =>
     own.run('install-module', { RIAK_ADMIN: 'ssh riak1 riak admin', ...env }, { args })
 
-  test('it is compiled, loaded and run; the lines that keep it are told, and then it is kept', () => {
+  test('compiles, loads and runs the module, and prints the config that makes it persistent', () => {
     expect(install({}, '--check')).toMatchObject({
       code: 1,
       stderr: expect.stringContaining('nonode@nohost: has no module ringpost_mapreduce') as string,
@@ -84,7 +84,7 @@ describe.skipIf(whyNoErlang !== undefined)('on an Erlang node', () => {
     expect(checked.code).toBe(0)
   })
 
-  test('ERL_FLAGS that name its folder keep it over a restart, too', () => {
+  test('accepts a code path in ERL_FLAGS as persistent', () => {
     const folderOfIt = join(folder.path, 'kept/ringpost')
     const started = { ERL_FLAGS: `-pa ${folderOfIt}` }
     const { code, stdout, stderr } = install(started)
@@ -93,7 +93,7 @@ describe.skipIf(whyNoErlang !== undefined)('on an Erlang node', () => {
     expect(install(started, '--check').code).toBe(0)
   })
 
-  test('another version is told by --check, and replaced', () => {
+  test('reports a different version with --check and replaces it otherwise', () => {
     const folderOfIt = join(folder.path, 'modules')
     writeFileSync(config(), `[{riak_kv, [{add_paths, ["${folderOfIt}"]}]}].\n`)
     const other = join(folder.path, 'other.erl')
@@ -107,14 +107,14 @@ describe.skipIf(whyNoErlang !== undefined)('on an Erlang node', () => {
     expect(install({}, '--check').code).toBe(0)
   })
 
-  test('a source that does not compile is not installed, and the compiler is heard', () => {
+  test("fails with the compiler's error if the source does not compile", () => {
     const broken = join(folder.path, 'broken.erl')
     writeFileSync(broken, '-module(ringpost_mapreduce).\n-export([x/0]).\n')
     const { code, stderr } = install({ RINGPOST_MODULE: broken })
     expect([code, stderr]).toEqual([1, expect.stringMatching(/compile.*undefined_function/)])
   })
 
-  test('a folder that cannot be made is named', () => {
+  test('reports a folder that cannot be created', () => {
     writeFileSync(join(folder.path, 'file'), '')
     const path = join(folder.path, 'file/ringpost')
     const { code, stderr } = install({ RINGPOST_MODULE_DIR: path })
@@ -122,7 +122,7 @@ describe.skipIf(whyNoErlang !== undefined)('on an Erlang node', () => {
     expect(stderr).toContain(`{make_folder,"${path}"}`)
   })
 
-  test('a member that is down: the others get it, and the script ends with 1', () => {
+  test('installs on reachable members and exits with 1 if one is down', () => {
     const { code, stdout, stderr } = install({ MEMBERS: 'dev2@127.0.0.1' })
     expect(code).toBe(1)
     expect(stdout).toContain('nonode@nohost: installed')
@@ -130,8 +130,8 @@ describe.skipIf(whyNoErlang !== undefined)('on an Erlang node', () => {
   })
 })
 
-describe('what nodes may say', () => {
-  /** @param state - of node `n@h`, and what follows it. */
+describe('install-module.sh with scripted node output', () => {
+  /** @param state - the installation state that node `n@h` reports. */
   const installed = (state: string, more = '', job = 'job 256 rows'): ScriptRun => {
     const evaluate = [
       `case $2 in`,
@@ -145,7 +145,7 @@ describe('what nodes may say', () => {
   }
   const kept = `'mode interactive' 'kept true /etc/riak/advanced.config'`
 
-  test('kept, and found by a job: nothing is left to do', () => {
+  test('succeeds without warnings when the module is persistent and a job runs', () => {
     expect(installed('has', kept)).toEqual({
       code: 0,
       stdout:
@@ -154,7 +154,7 @@ describe('what nodes may say', () => {
     })
   })
 
-  test('embedded mode, in which add_paths loads nothing after a restart, is warned of', () => {
+  test('warns that add_paths has no effect in embedded code loading mode', () => {
     const { code, stderr } = installed('installed', `'mode embedded' 'kept true /etc/x'`)
     expect([code, stderr]).toEqual([0, expect.stringContaining('CODE_LOADING_MODE=interactive')])
   })
@@ -163,17 +163,17 @@ describe('what nodes may say', () => {
     ['{{write,"/lib/x"},{error,eacces}}', 'Riak may not write to /lib/x'],
     ['old_jobs_still_run', 'run this again when they are done'],
     ['timeout', 'n@h: timeout'],
-  ])('%s: exit 1, in words', (state, said) => {
+  ])('explains the state %s and exits with 1', (state, said) => {
     const { code, stderr } = installed(state, kept)
     expect([code, stderr]).toEqual([1, expect.stringContaining(said)])
   })
 
-  test('a job that some node cannot run: exit 1 with what it said', () => {
+  test('exits with 1 and prints the error when the test job fails', () => {
     const { code, stderr } = installed('has', kept, 'job failed: {error,x}')
     expect([code, stderr]).toEqual([1, expect.stringContaining('failed: {error,x}')])
   })
 
-  test('Riak 2.x needs no module: said so, exit 0', () => {
+  test('exits with 0 on Riak 2.x, which does not need the module', () => {
     const status = 'sys_system_version : <<"Erlang R16B02_basho10 (erts-5.10.3) [source]">>\nok\n'
     addFakeAdmin(own, { ...listed, status })
     expect(own.run('install-module', { RIAK_ADMIN: 'riak-admin' })).toMatchObject({
@@ -182,7 +182,7 @@ describe('what nodes may say', () => {
     })
   })
 
-  test('a riak-admin with no riak beside it is told from one that fails', () => {
+  test('explains when the riak command cannot be derived from RIAK_ADMIN', () => {
     addFakeAdmin(own, { ...listed, ...otp25 })
     const { code, stderr } = own.run('install-module', {
       RIAK_ADMIN: own.add('wrapped', 'exec riak-admin "$@"'),

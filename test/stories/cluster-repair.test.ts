@@ -1,4 +1,7 @@
-/** `refill-node.sh`, `send-all.sh`, `backup.sh` and `check-machines.sh` of `cluster/`, on what the nodes of a cluster may say. */
+/**
+ * Tests `refill-node.sh`, `send-all.sh`, `backup.sh` and `check-machines.sh` in `cluster/` against scripted node
+ * output.
+ */
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -23,12 +26,12 @@ afterEach(() => {
   folder.remove()
 })
 
-/** @param says - what `riak eval` prints where the expression has the word; each is noted when it is asked. */
+/** @param outputs - maps a substring of a `riak eval` expression to its output. Matches are recorded in `calls`. */
 function run(
   script: ClusterScript,
   says: Readonly<Record<string, string>>,
   ...args: readonly string[]
-): ScriptRun & { readonly asked: readonly string[] } {
+): ScriptRun & { readonly calls: readonly string[] } {
   const log = join(folder.path, 'evaluated')
   const cases = Object.entries(says).map(
     ([word, text]) => `*'${word}'*) echo '${word}' >>'${log}'; printf '%s\\n' '${text}' ;;`,
@@ -37,7 +40,7 @@ function run(
   addFakeAdmin(own, answers, ['case $2 in', ...cases, 'esac'].join('\n'))
   const env = { RIAK_ADMIN: 'riak admin', RIAK_LOOK_S: '0' }
   const ended = own.run(script, env, { args, input: 'posts {}\ncomments {}\n' })
-  return { ...ended, asked: readFileSync(log, 'utf8').split('\n').slice(0, -1) }
+  return { ...ended, calls: readFileSync(log, 'utf8').split('\n').slice(0, -1) }
 }
 
 describe('refill-node.sh', () => {
@@ -49,50 +52,50 @@ describe('refill-node.sh', () => {
     reset_node_for_coverage: 'refill back',
   }
 
-  test('says what it will do, and changes nothing without --apply', () => {
-    const { code, stdout, asked } = run('refill-node', says, node)
-    expect([code, asked]).toEqual([0, ['{repair_node, 0}']])
+  test('prints its plan and changes nothing without --apply', () => {
+    const { code, stdout, calls } = run('refill-node', says, node)
+    expect([code, calls]).toEqual([0, ['{repair_node, 0}']])
     expect(stdout).toContain(`${node} owns 13 partitions. With --apply:`)
   })
 
-  test('the node answers no index query before it is filled, and does afterwards', () => {
-    const { code, stderr, asked } = run('refill-node', says, '--apply', node)
+  test('excludes the node from coverage queries until the repair is complete', () => {
+    const { code, stderr, calls } = run('refill-node', says, '--apply', node)
     expect([code, stderr]).toEqual([0, ''])
-    expect(asked).toEqual(Object.keys(says))
+    expect(calls).toEqual(Object.keys(says))
   })
 
-  test('partitions beside each other are filled once more: the first time, their neighbour was empty, too', () => {
+  test('repairs twice when the node owns adjacent partitions', () => {
     const answer = { ...says, '{repair_node, 0}': 'refill valid 13 true 4' }
-    const { code, asked } = run('refill-node', answer, '--apply', node)
+    const { code, calls } = run('refill-node', answer, '--apply', node)
     const [can, out, copy, look, back] = Object.keys(says)
-    expect([code, asked]).toEqual([0, [can, out, copy, look, copy, look, back]])
+    expect([code, calls]).toEqual([0, [can, out, copy, look, copy, look, back]])
   })
 
   test.each([
     ['a neighbour that is down', 'refill [{down,[{0,riak2}]}]', 'is down'],
-    ['partitions that move', 'refill [ownership_change_in_progress]', 'partitions are moving'],
-  ])('%s: it is not called filled, and is as it was before', (_, refused, why) => {
+    ['an ownership change', 'refill [ownership_change_in_progress]', 'partitions are moving'],
+  ])('fails and restores coverage after %s', (_, refused, why) => {
     const answer = { ...says, 'riak_kv_vnode, repair,': refused }
-    const { code, stderr, asked } = run('refill-node', answer, '--apply', node)
+    const { code, stderr, calls } = run('refill-node', answer, '--apply', node)
     expect([code, stderr]).toEqual([1, expect.stringContaining(why)])
     expect(stderr).toContain('is not filled, and answers index queries as before')
-    expect(asked.at(-1)).toBe('reset_node_for_coverage')
+    expect(calls.at(-1)).toBe('reset_node_for_coverage')
   })
 
-  test('a node that answered no index queries before answers none after an early end', () => {
+  test('leaves a previously excluded node out of coverage after a failure', () => {
     const answer = {
       ...says,
       '{repair_node, 0}': 'refill valid 13 true 0 false',
       'riak_kv_vnode, repair,': 'refill [{down,[{0,riak2}]}]',
       tictacaae_resume_node: 'refill as before',
     }
-    const { stderr, asked } = run('refill-node', answer, '--apply', node)
+    const { stderr, calls } = run('refill-node', answer, '--apply', node)
     expect(stderr).toContain('is not filled, and answers no index queries, as before')
-    expect(asked.at(-1)).toBe('tictacaae_resume_node')
+    expect(calls.at(-1)).toBe('tictacaae_resume_node')
   })
 
   test.each(['INT', 'TERM', 'HUP', 'QUIT', 'PIPE'])(
-    'SIG%s while it copies: the node is as it was before',
+    'restores coverage on SIG%s during the repair',
     (signal) => {
       const pid = join(folder.path, 'pid')
       const log = join(folder.path, 'evaluated')
@@ -117,11 +120,11 @@ describe('refill-node.sh', () => {
     },
   )
 
-  test('partitions that begin to move end the copying: it is not called filled', () => {
+  test('fails if an ownership change starts during the repair', () => {
     const answer = { ...says, repair_status: 'refill 0 true 4711 <0.9.0>' }
-    const { code, stderr, asked } = run('refill-node', answer, '--apply', node)
+    const { code, stderr, calls } = run('refill-node', answer, '--apply', node)
     expect([code, stderr]).toEqual([1, expect.stringContaining('it is not filled')])
-    expect(asked.at(-1)).toBe('reset_node_for_coverage')
+    expect(calls.at(-1)).toBe('reset_node_for_coverage')
   })
 
   test.each([
@@ -129,11 +132,11 @@ describe('refill-node.sh', () => {
     ['refill joining 0 true', 'commit the plan'],
     ['refill valid 13 away', 'does not answer: start it'],
     ['refill valid 13 false', 'Riak 3.0.13 and later'],
-  ])('a node of which Riak says "%s" is left alone', (said, why) => {
+  ])('changes nothing when the precondition check returns "%s', (said, why) => {
     const answer = { ...says, '{repair_node, 0}': said }
-    const { code, stderr, asked } = run('refill-node', answer, '--apply', node)
+    const { code, stderr, calls } = run('refill-node', answer, '--apply', node)
     expect([code, stderr]).toEqual([1, expect.stringContaining(why)])
-    expect(asked).toHaveLength(1)
+    expect(calls).toHaveLength(1)
   })
 })
 
@@ -143,20 +146,20 @@ describe('send-all.sh', () => {
     repl_keys_range: 'sent posts 7\nsent posts 3\nsent comments 8\ndone',
   }
 
-  test('says how much of all sites it will send, and sends with --apply only', () => {
+  test('prints the object count for all sites and sends only with --apply', () => {
     const told = run('send-all', says)
-    expect([told.code, told.asked]).toEqual([0, ['object_stats']])
+    expect([told.code, told.calls]).toEqual([0, ['object_stats']])
     expect(told.stdout).toContain('17 objects of all sites')
     const sent = run('send-all', says, '--apply')
-    expect([sent.code, sent.asked]).toEqual([0, ['repl_keys_range']])
+    expect([sent.code, sent.calls]).toEqual([0, ['repl_keys_range']])
     expect(sent.stdout).toContain('18 objects are on their way')
   })
 
   test.each([
-    ['has no queue for another one', 'sent nothing\ndone', 'cluster/replication.conf'],
-    ['could not look through a type', 'sent posts {error,timeout}\ndone', 'run this again'],
-    ['did not name its sites', 'exception error: {error,timeout}', 'run this again'],
-  ])('a cluster that %s is told so', (_, said, why) => {
+    ['has no replication queue', 'sent nothing\ndone', 'cluster/replication.conf'],
+    ['times out scanning a bucket type', 'sent posts {error,timeout}\ndone', 'run this again'],
+    ['cannot list its sites', 'exception error: {error,timeout}', 'run this again'],
+  ])('fails with advice when the cluster %s', (_, said, why) => {
     const { code, stderr } = run('send-all', { object_stats: said })
     expect([code, stderr]).toEqual([1, expect.stringContaining(why)])
   })
@@ -168,35 +171,35 @@ describe('backup.sh', () => {
     'Wrong =:= []': 'node riak1@h /var/lib/riak/backup/monday',
   }
 
-  test('says where it will write, and writes with --apply only', () => {
+  test('prints the target folders and writes only with --apply', () => {
     const told = run('backup', says, 'monday')
-    expect([told.code, told.asked]).toEqual([0, ['Wrong =:= []']])
+    expect([told.code, told.calls]).toEqual([0, ['Wrong =:= []']])
     expect(told.stdout).toContain('riak1@h /var/lib/riak/backup/monday')
     const done = run('backup', says, '--apply', 'monday')
     expect([done.code, done.stderr]).toEqual([0, ''])
     expect(done.stdout).toContain('All nodes are backed up.')
   })
 
-  test('a node that cannot be backed up: nothing is written anywhere', () => {
+  test('writes nothing if any node cannot be backed up', () => {
     const wrong = 'wrong riak2@h has another backend than leveled'
-    const { code, stderr, asked } = run(
+    const { code, stderr, calls } = run(
       'backup',
       { 'Wrong =:= []': wrong, hotbackup: '' },
       '--apply',
       'monday',
     )
     expect([code, stderr]).toEqual([1, expect.stringContaining('nothing was done')])
-    expect(asked).toEqual(['Wrong =:= []'])
+    expect(calls).toEqual(['Wrong =:= []'])
   })
 
-  test('half a backup is not called one', () => {
+  test('reports a partial backup as a failure', () => {
     const answer = { ...says, hotbackup: 'wrong hotbackup answers {ok,false}' }
     const { code, stderr } = run('backup', answer, '--apply', 'monday')
     expect([code, stderr]).toEqual([1, expect.stringContaining('the backup is not whole')])
   })
 
-  test.each(['', '../monday', 'a b', '"'])('"%s" is no name of a folder', (name) => {
-    expect(run('backup', says, '--apply', name)).toMatchObject({ code: 2, asked: [] })
+  test.each(['', '../monday', 'a b', '"'])('rejects the folder name "%s', (name) => {
+    expect(run('backup', says, '--apply', name)).toMatchObject({ code: 2, calls: [] })
   })
 })
 
@@ -215,7 +218,7 @@ describe('check-machines.sh', () => {
       .map(([key, value]) => `node ${name} ${key} ${value}`)
       .join('\n')
 
-  test('machines that are as Riak needs them: exit 0, and their ports for the firewall', () => {
+  test('exits with 0 and lists the firewall ports when all machines pass', () => {
     const { code, stdout } = run('check-machines', { '/proc/swaps': machine('riak1@h') })
     expect([code, stdout]).toEqual([0, expect.stringContaining('4369, 8099, 6000-6010')])
   })
@@ -227,7 +230,7 @@ describe('check-machines.sh', () => {
     [{ cookie: 'known' }, 'distributed_cookie'],
     [{ range: 'none-none' }, 'erlang.distribution.port_range.minimum'],
     [{ failed: 'nodedown' }, 'could not be asked: nodedown'],
-  ])('%j is found, with its node and the remedy', (facts, remedy) => {
+  ])('reports %j with the node and a fix', (facts, remedy) => {
     const said = `${machine('riak1@h')}\n${machine('riak2@h', facts)}`
     const { code, stdout } = run('check-machines', { '/proc/swaps': said })
     expect(code).toBe(1)

@@ -1,4 +1,4 @@
-/** `cluster/*.sh` on the embedded node, through each form of RIAK_ADMIN. */
+/** Runs `cluster/*.sh` against the embedded node with each supported form of `RIAK_ADMIN`. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { bucketTypes, bucketTypesForRiakAdmin } from '../../buckets/bucket-types.ts'
@@ -45,9 +45,9 @@ afterAll(async () => {
 
 const through = (form: string): Record<string, string> => ({ ...data, RIAK_ADMIN: form })
 
-// Each form with a stand-in for Riak: `cluster-words.test.ts`.
+// `cluster-script-output.test.ts` covers the forms with a mock Riak.
 test.each(isFullRun ? forms : forms.slice(-3))(
-  'a new type is created and activated, and is as it must be the second time (RIAK_ADMIN="%s")',
+  'bucket-types.sh creates and activates a type idempotently (RIAK_ADMIN="%s")',
   (form) => {
     const name = `of_form_${forms.indexOf(form)}`
     const input = `${name} {"props":{"allow_mult":true,"n_val":3,"datatype":"counter"}}\n`
@@ -64,7 +64,7 @@ test.each(isFullRun ? forms : forms.slice(-3))(
   },
 )
 
-test('all types that the node was made with are as they must be', () => {
+test("bucket-types.sh accepts the embedded node's initial bucket types", () => {
   const { code, stdout, stderr } = own.run('bucket-types', through('riak admin'), { input: types })
   expect(stderr).toBe('')
   expect(code).toBe(0)
@@ -74,7 +74,7 @@ test('all types that the node was made with are as they must be', () => {
 })
 
 test.each(['ssh riak1 riak-admin'])(
-  'a difference is told with the command that mends it, which works when pasted (RIAK_ADMIN="%s")',
+  'bucket-types.sh prints a working command to fix a wrong property (RIAK_ADMIN="%s")',
   (form) => {
     const other = 'drafts {"props":{"n_val":3,"basic_quorum":true}}\n'
     const told = own.run('bucket-types', through(form), { input: other })
@@ -92,7 +92,7 @@ test.each(['ssh riak1 riak-admin'])(
   },
 )
 
-test('health.sh says healthy, wait-settled.sh settled, install-module.sh that nothing is to be done', () => {
+test('health.sh, wait-settled.sh and install-module.sh succeed on a healthy embedded node', () => {
   const health = own.run('health', through('ssh riak1 riak-admin'))
   expect(health.stdout).toMatch(/dev1@127\.0\.0\.1: Ringpost, .*eleveldb_backend.*\nhealthy\n$/)
   expect(health.code).toBe(0)
@@ -104,14 +104,14 @@ test('health.sh says healthy, wait-settled.sh settled, install-module.sh that no
   expect(installed.stdout).toContain('has the module built in')
 })
 
-describe('called wrongly', () => {
-  test('no types on standard input: exit 1, and the command that makes them', () => {
+describe('cluster script usage errors', () => {
+  test('bucket-types.sh exits with 1 and shows its usage when stdin is empty', () => {
     const { code, stderr } = own.run('bucket-types', { ...data, RIAK_ADMIN: 'riak-admin' })
     expect(code).toBe(1)
     expect(stderr).toContain('ringpost riak bucket-types | cluster/bucket-types.sh')
   })
 
-  test('properties that Riak refuses: exit 1 with its reason', () => {
+  test("bucket-types.sh exits with 1 and prints Riak's error for invalid properties", () => {
     const input = 'bad {"props":{"n_val":0}}\n'
     const { code, stderr } = own.run(
       'bucket-types',
@@ -132,18 +132,15 @@ describe('called wrongly', () => {
     'send-all',
     'wait-settled',
   ] as const
-  test.each(scripts)(
-    '%s.sh: --help explains it and ends with 0, an unknown option ends with 2',
-    (script) => {
-      const help = own.run(script, data, { args: ['--help'] })
-      expect(help.code).toBe(0)
-      expect(help.stdout).toContain(`cluster/${script}.sh`)
-      expect(help.stdout).not.toContain('set -eu')
-      expect(own.run(script, data, { args: ['--wrong'] }).code).toBe(2)
-    },
-  )
+  test.each(scripts)('%s.sh exits with 0 for --help and with 2 for an unknown option', (script) => {
+    const help = own.run(script, data, { args: ['--help'] })
+    expect(help.code).toBe(0)
+    expect(help.stdout).toContain(`cluster/${script}.sh`)
+    expect(help.stdout).not.toContain('set -eu')
+    expect(own.run(script, data, { args: ['--wrong'] }).code).toBe(2)
+  })
 
-  test('a seconds setting that is no number ends with 2', () => {
+  test('a non-numeric RIAK_TIMEOUT_S exits with 2', () => {
     const { code, stderr } = own.run('health', { ...data, RIAK_TIMEOUT_S: 'soon' })
     expect([code, stderr]).toEqual([2, expect.stringContaining('RIAK_TIMEOUT_S')])
   })

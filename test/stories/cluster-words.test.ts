@@ -1,4 +1,4 @@
-/** `cluster/*.sh` on what a real riak-admin said, also where it failed, hung, or said nothing. */
+/** Runs `cluster/*.sh` against output captured from a real riak-admin, including failures, hangs and empty output. */
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { readAdminCapture } from '../support/admin-captures.ts'
@@ -22,7 +22,7 @@ afterEach(() => {
 
 const env = { RIAK_ADMIN: 'riak-admin', RIAK_WAIT_S: '1' }
 
-describe('how riak-admin is asked', () => {
+describe('riak-admin invocation', () => {
   test.each([
     ['riak admin', 'true'],
     ['riak-admin', 'true'],
@@ -30,7 +30,7 @@ describe('how riak-admin is asked', () => {
     ['docker exec -i riak riak-admin', 'true'],
     ['ssh riak1 riak admin', 'true'],
     ['env USE_NODETOOL=yes riak admin', 'yes'],
-  ])('USE_NODETOOL reaches the node\u2019s own script (RIAK_ADMIN="%s")', (form, set) => {
+  ])('passes USE_NODETOOL to the node\'s script (RIAK_ADMIN="%s")', (form, set) => {
     const admin = addFakeAdmin(own, { 'bucket-type list': listed })
     own.run('wait-settled', { ...env, RIAK_ADMIN: form, RIAK_WAIT_S: '0' })
     expect(admin.asked()[0]).toBe(`${set} cluster status`)
@@ -39,7 +39,7 @@ describe('how riak-admin is asked', () => {
   test.each([
     ['riak-admin', ['riak-admin', 'riak']],
     ['riak admin', ['riak']],
-  ])('without RIAK_ADMIN it is %s, as this machine has it', (found, commands) => {
+  ])('defaults to %s when it is installed', (found, commands) => {
     for (const name of commands) own.add(name, `echo "called: ${name} $*"\n`)
     const { stderr } = own.run('health', {})
     expect(stderr).toContain(`RIAK_ADMIN='${found}'`)
@@ -47,7 +47,7 @@ describe('how riak-admin is asked', () => {
   })
 
   test.each(['health', 'wait-settled'] as const)(
-    '%s: a machine without riak-admin is told at once what RIAK_ADMIN is for',
+    '%s explains RIAK_ADMIN when the command is not found',
     (script) => {
       const { code, stderr } = own.run(script, { ...env, RIAK_ADMIN: 'no-riak admin' })
       expect(code).toBe(1)
@@ -55,19 +55,19 @@ describe('how riak-admin is asked', () => {
     },
   )
 
-  test('no answer at all is an error, though the exit code is 0', () => {
+  test('treats empty output as an error despite exit code 0', () => {
     addFakeAdmin(own, {})
     const { code, stderr } = own.run('bucket-types', env, { input: sib })
     expect([code, stderr]).toEqual([1, expect.stringContaining('no answer, exit code 0')])
   })
 
-  test('an answer that does not come is an error after RIAK_TIMEOUT_S', () => {
+  test('times out after RIAK_TIMEOUT_S', () => {
     own.add('riak-admin', 'echo "default (active)"\nexec sleep 60\n')
     const { code, stderr } = own.run('health', { ...env, RIAK_TIMEOUT_S: '1' })
     expect([code, stderr]).toEqual([1, expect.stringContaining('no answer within 1 s')])
   })
 
-  test('a node whose scripts drop all text (erl_call) is told how to print it', () => {
+  test('suggests USE_NODETOOL when erl_call discards the output', () => {
     addFakeAdmin(own, { 'bucket-type list': 'ok\n' })
     const { code, stderr } = own.run('bucket-types', env, { input: sib })
     expect([code, stderr]).toEqual([1, expect.stringContaining('USE_NODETOOL=true')])
@@ -76,14 +76,14 @@ describe('how riak-admin is asked', () => {
     expect([waited.code, waited.stderr]).toEqual([1, expect.stringContaining('USE_NODETOOL=true')])
   })
 
-  test('a node that is down is named as such', () => {
+  test('reports a node that is not running', () => {
     addFakeAdmin(own, { 'bucket-type list': captured('admin-down/06-down-node-ping') })
     const { code, stderr } = own.run('health', env)
     expect([code, stderr]).toEqual([1, expect.stringContaining('is not running: start it')])
   })
 })
 
-test('grants.sh lets the doctor ask which node has an object of a type', () => {
+test('grants.sh grants the get_preflist permission that the doctor needs', () => {
   const { stdout } = own.run('grants', env, { args: ['ringpost'], input: sib })
   expect(stdout).toMatch(
     /^riak-admin security grant \S*,riak_kv\.get_preflist,\S* on sib to ringpost$/m,
@@ -98,7 +98,7 @@ describe('bucket-types.sh', () => {
   }
   const create = 'bucket-type create sib {"props":{"n_val":3,"allow_mult":true}}'
 
-  test('a type that is missing is created, and activated when every member knows it', () => {
+  test('creates a missing type and activates it once it has propagated', () => {
     const { code, stdout, stderr } = types({
       'bucket-type status sib': 'sib is not an existing bucket type\n{error,undefined}\n',
       [create]: single('bt-create-sib'),
@@ -110,7 +110,7 @@ describe('bucket-types.sh', () => {
     expect([code, stdout, stderr]).toEqual([0, 'sib was created and activated\n', ''])
   })
 
-  test('a type that was created earlier, and never activated, is activated with our properties', () => {
+  test('activates an existing inactive type with the required properties', () => {
     const { code, stdout, asked } = types({
       'bucket-type status sib': single('bt-status-sib-created'),
       [create]: single('bt-create-sib-again'),
@@ -120,7 +120,7 @@ describe('bucket-types.sh', () => {
     expect(asked).toContain(`true ${create}`)
   })
 
-  test('a type that not all members hear of in time: exit 1, and where to look', () => {
+  test('exits with 1 and suggests health.sh if a type does not propagate in time', () => {
     const { code, stderr } = types({
       'bucket-type status sib': 'sib is not an existing bucket type\n{error,undefined}\n',
       [create]: single('bt-create-sib'),
@@ -130,7 +130,7 @@ describe('bucket-types.sh', () => {
     expect([code, stderr]).toEqual([1, expect.stringContaining('cluster/health.sh')])
   })
 
-  test('an error that ends with exit code 0 ends the script with 1, in Riak\u2019s words', () => {
+  test('exits with 1 when riak-admin prints an error but exits with 0', () => {
     const { code, stderr } = types({
       'bucket-type status sib': 'sib is not an existing bucket type\n{error,undefined}\n',
       [create]: single('bt-create-badprop'),
@@ -138,7 +138,7 @@ describe('bucket-types.sh', () => {
     expect([code, stderr]).toEqual([1, expect.stringContaining('n_val must be an integer')])
   })
 
-  test('quotes lost on the way are told from properties that Riak refuses', () => {
+  test('distinguishes lost shell quoting from invalid properties', () => {
     const { code, stderr } = types({
       'bucket-type status sib': 'sib is not an existing bucket type\n{error,undefined}\n',
       [create]: single('bt-create-badjson'),
@@ -148,7 +148,7 @@ describe('bucket-types.sh', () => {
 
   const synced = 'sib {"props":{"n_val":3,"allow_mult":true,"sync_on_write":"all"}}\n'
 
-  test('a type of before sync_on_write is told, with the command that sets it', () => {
+  test('prints the command to set sync_on_write on an older type', () => {
     const status = single('bt-status-sib')
     const { code, stderr } = types(
       {
@@ -164,7 +164,7 @@ describe('bucket-types.sh', () => {
     )
   })
 
-  test('Riak 2.2.3, which does not know sync_on_write, is never sent it, and told what it has instead', () => {
+  test('omits sync_on_write on Riak 2.2.3 and suggests the LevelDB setting', () => {
     const old = (name: string): string => single(name).replace(/^sync_on_write: .*\n/m, '')
     const { code, stdout, stderr, asked } = types(
       {
@@ -180,7 +180,7 @@ describe('bucket-types.sh', () => {
     expect(asked).toContain(`true ${create}`)
   })
 
-  test('differences are named and nothing is changed: neither what may be nor n_val', () => {
+  test('reports differences and changes nothing without --apply', () => {
     const input = 'sib {"props":{"n_val":3,"allow_mult":true,"dvv_enabled":false,"r":2}}\n'
     const { code, stdout, stderr, asked } = types(
       { 'bucket-type status sib': single('bt-status-sib-nval2') },
@@ -196,7 +196,7 @@ describe('bucket-types.sh', () => {
     expect(asked).toEqual(['true bucket-type list', 'true bucket-type status sib'])
   })
 
-  test('--apply changes what may be changed, and still ends with 1 for the rest', () => {
+  test('updates mutable properties with --apply and exits with 1 for the rest', () => {
     const input = 'sib {"props":{"n_val":3,"dvv_enabled":false}}\n'
     const status = single('bt-status-sib-nval2')
     const { code, stdout, stderr, asked } = types(
@@ -215,7 +215,7 @@ describe('bucket-types.sh', () => {
     expect(asked.filter((line) => line.includes('update'))).toHaveLength(1)
   })
 
-  test('a data type of another kind cannot be changed, and is not asked for', () => {
+  test('does not try to change a datatype', () => {
     const input = 'maps {"props":{"datatype":"counter"}}\n'
     const status = { 'bucket-type status maps': single('bt-status-maps') }
     const { code, stderr, asked } = types(status, input, '--apply')
@@ -246,14 +246,14 @@ describe('health.sh and wait-settled.sh', () => {
     return own.run('health', { ...env, ...more, RIAK_ADMIN: form })
   }
 
-  test('a healthy cluster of three: exit 0, and the disk that its node uses most', () => {
+  test('a healthy three-node cluster exits with 0 and shows the fullest disk', () => {
     const { code, stdout } = health({})
     expect(code, stdout).toBe(0)
     expect(stdout).toContain('members: 3\n')
     expect(stdout).toContain('leveled_backend, disk 31 % full')
   })
 
-  test('a dead node, which member-status and the ring call valid, is found and named', () => {
+  test('a dead node is reported even though its membership is valid', () => {
     const { code, stdout } = health({
       'cluster status': captured('admin-down/04-cluster-status'),
       ringready: captured('admin-down/03-ringready'),
@@ -265,25 +265,33 @@ describe('health.sh and wait-settled.sh', () => {
   })
 
   test.each([
-    ['marked as down', { 'cluster status': 'admin-down/10b-cluster-status-down' }, 'is marked as'],
     [
-      'to join, not committed',
+      'a node marked as down',
+      { 'cluster status': 'admin-down/10b-cluster-status-down' },
+      'is marked as',
+    ],
+    [
+      'an uncommitted join',
       { 'cluster status': 'admin-cluster/05-cluster-status-staged' },
       'cluster plan',
     ],
     [
-      'partitions are moving',
+      'an ownership transfer',
       { 'cluster status': 'admin-cluster/13-cluster-status-during' },
       'to own 34.4 %',
     ],
     [
-      'a cluster with locations',
+      'a transfer in a cluster with locations',
       { 'cluster status': 'admin-membership/217-cluster-status' },
       '! dev2@127.0.0.1 is to own 32.8 %',
     ],
-    ['parts of a node start', { transfers: 'admin-down/11-transfers-after' }, 'does not have 21'],
-    ['copies are waiting', { transfers: 'admin-down/15-transfers-later' }, 'handoff 43 partitions'],
-  ])('%s: found, and wait-settled.sh waits', (_, changed, said) => {
+    [
+      'a node with starting vnodes',
+      { transfers: 'admin-down/11-transfers-after' },
+      'does not have 21',
+    ],
+    ['a pending handoff', { transfers: 'admin-down/15-transfers-later' }, 'handoff 43 partitions'],
+  ])('%s is reported and is not considered settled', (_, changed, said) => {
     const answers = Object.fromEntries(
       Object.entries(changed).map(([words, name]) => [words, captured(name)]),
     )
@@ -294,7 +302,7 @@ describe('health.sh and wait-settled.sh', () => {
     expect(waited.stderr).toContain('not settled after')
   })
 
-  test('wait-settled.sh wants three quiet looks in a row, and says what it waits for', () => {
+  test('wait-settled.sh requires three consecutive idle polls and prints what it waits for', () => {
     const { transfers = '' } = healthy
     const admin = addFakeAdmin(own, {
       ...healthy,
@@ -321,14 +329,14 @@ describe('health.sh and wait-settled.sh', () => {
     [/node_get_fsm_siblings_100 : \d+/, 'node_get_fsm_siblings_100 : 50', '50 siblings'],
     [/node_get_fsm_objsize_100 : \d+/, 'node_get_fsm_objsize_100 : 3000000', '3000000 bytes'],
     ['{"/",264212084,31}', '{"/",264212084,93}', 'is 93 % full'],
-  ])('status with %s changed is found', (from, to, said) => {
+  ])('an unhealthy value in place of %s is reported', (from, to, said) => {
     const status = String(healthy['status'])
     expect(status).toMatch(from)
     const { code, stdout } = health({ status: status.replace(from, to) })
     expect([code, stdout]).toEqual([1, expect.stringContaining(said)])
   })
 
-  test('each member is asked on 3.x: clock, version, services, sync and anti-entropy of one are found', () => {
+  test('every 3.x member is checked for clock, version, service, sync and anti-entropy problems', () => {
     const lines = [
       'dev1@h version 3.2.3', 'dev1@h services [riak_kv]', 'dev1@h aae tictac', 'dev1@h clock 3',
       'dev1@h synced all', 'dev2@h synced backend',
@@ -362,7 +370,7 @@ describe('health.sh and wait-settled.sh', () => {
     ])
   })
 
-  test('an answer that is none of the known ones is a finding, never health', () => {
+  test('unrecognised output is reported as a problem', () => {
     const { code, stdout } = health({
       'cluster status': 'error\n',
       ringready: '',

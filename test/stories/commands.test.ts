@@ -1,4 +1,4 @@
-/** The real program as an operator meets it: started, asked, interrupted, killed, called wrongly. */
+/** The built CLI: startup, signals, crashes and usage errors. */
 import { spawn, spawnSync } from 'node:child_process'
 import {
   closeSync,
@@ -51,7 +51,7 @@ describe('ringpost', () => {
     return source
   }
 
-  test('serve says where it is, and the page answers; the data folder is its owner\u2019s alone', async () => {
+  test('serve prints its addresses, serves pages and restricts the data folder to its owner', async () => {
     const server = remember(await serve(env()))
     expect(server.stdout()).toContain(server.url)
     expect(server.stdout()).toContain(`127.0.0.1:${server.pbPort}`)
@@ -78,7 +78,7 @@ describe('ringpost', () => {
   })
 
   test.each(['SIGINT', 'SIGTERM'] as const)(
-    '%s ends serve cleanly: exit 0, no node is said to run, the data opens again',
+    'serve exits with 0 on %s, removes node.json and can restart',
     async (signal) => {
       const server = remember(await serve(env()))
       const secret = readFileSync(join(data(), 'session-secret'), 'utf8')
@@ -90,14 +90,16 @@ describe('ringpost', () => {
     },
   )
 
-  test('a server goes on, and ends in order, when nobody reads its output any more', async () => {
+  test('serve keeps running and exits cleanly after its output pipes close', async () => {
     const ports = await freePorts()
     const server = remember(run(['serve'], { ...env(), ...ports, LOG_LEVEL: 'info' }))
-    // The first line of the log comes before the server says where it is.
+    // The first log line precedes the startup banner.
     await once(server.child.stderr!, 'data')
     server.child.stdout!.destroy()
     server.child.stderr!.destroy()
-    const page = await until('a page', 30_000, () => fetch(`http://127.0.0.1:${ports['PORT']}`))
+    const page = await until('the server responds', 30_000, () =>
+      fetch(`http://127.0.0.1:${ports['PORT']}`),
+    )
     expect(page.status).toBe(200)
     const token = await runToEnd(['token', 'create', '--name', 'me', '--scope', 'read'], env())
     expect(token.code).toBe(0)
@@ -105,7 +107,7 @@ describe('ringpost', () => {
   })
 
   test.skipIf(!existsSync('/dev/full'))(
-    'a server goes on when the disk with its output is full',
+    'serve keeps running when its output goes to a full disk',
     async () => {
       const ports = await freePorts()
       const full = openSync('/dev/full', 'w')
@@ -116,7 +118,7 @@ describe('ringpost', () => {
       const ended = once(server, 'exit')
       closeSync(full)
       try {
-        await until('a page', 30_000, () => fetch(`http://127.0.0.1:${ports['PORT']}`))
+        await until('the server responds', 30_000, () => fetch(`http://127.0.0.1:${ports['PORT']}`))
       } finally {
         server.kill('SIGTERM')
       }
@@ -124,7 +126,7 @@ describe('ringpost', () => {
     },
   )
 
-  test('Ctrl-C ends a server that has rendered a long text (in a thread of its own)', async () => {
+  test('serve exits on SIGINT after rendering a long post in a worker thread', async () => {
     const source = join(path(), 'posts')
     mkdirSync(source)
     writeFileSync(join(source, 'long.md'), `# Long\n\n${'One *more* line.\n\n'.repeat(12_000)}`)
@@ -140,32 +142,29 @@ describe('ringpost', () => {
   test.each([
     ['npm', 'start'],
     ['npx', 'ringpost', 'serve'],
-  ])(
-    'whoever ends %s %s ends the server, as a supervisor does by the process id',
-    async (npm, ...args) => {
-      const ports = await freePorts()
-      const started = spawn(npm, args, {
-        cwd: fileURLToPath(new URL('../..', import.meta.url)),
-        env: { ...process.env, ...env(), ...ports },
-        stdio: 'ignore',
-      })
-      const health = `http://127.0.0.1:${ports['PORT']}/healthz`
-      await until('the page answers', 60_000, async () => (await fetch(health)).ok)
-      const { pid } = JSON.parse(readFileSync(join(data(), 'riak/node.json'), 'utf8')) as {
-        pid: number
-      }
-      try {
-        started.kill('SIGTERM')
-        await until('the server has ended', 20_000, () => !isAlive(pid))
-      } finally {
-        if (isAlive(pid)) process.kill(pid, 'SIGKILL')
-      }
-    },
-  )
+  ])('SIGTERM to `%s %s` also stops the server', async (npm, ...args) => {
+    const ports = await freePorts()
+    const started = spawn(npm, args, {
+      cwd: fileURLToPath(new URL('../..', import.meta.url)),
+      env: { ...process.env, ...env(), ...ports },
+      stdio: 'ignore',
+    })
+    const health = `http://127.0.0.1:${ports['PORT']}/healthz`
+    await until('the server is healthy', 60_000, async () => (await fetch(health)).ok)
+    const { pid } = JSON.parse(readFileSync(join(data(), 'riak/node.json'), 'utf8')) as {
+      pid: number
+    }
+    try {
+      started.kill('SIGTERM')
+      await until('the server exits', 20_000, () => !isAlive(pid))
+    } finally {
+      if (isAlive(pid)) process.kill(pid, 'SIGKILL')
+    }
+  })
 
-  test('a second Ctrl-C ends at once what the first one waits for', async () => {
+  test('a second SIGINT aborts a graceful shutdown', async () => {
     const server = remember(await serve(env()))
-    // A request that never ends holds the first one back.
+    // An unfinished request blocks the graceful shutdown.
     const socket = connect(Number(new URL(server.url).port), '127.0.0.1')
     await once(socket, 'connect')
     socket.on('error', () => undefined)
@@ -173,15 +172,18 @@ describe('ringpost', () => {
     socket.write(`POST /posts/any/comments HTTP/1.1\r\n${headers}\r\n\r\n`)
     await once(socket, 'data')
     server.child.kill('SIGINT')
-    await until('it says that it is stopping', 20_000, () => server.output().includes('stopping'))
-    // One that follows the first closely is taken for the same. The last may meet a process that is ending.
-    await until('it has ended', 20_000, () => !server.child.kill('SIGINT'))
+    await until('the shutdown starts', 20_000, () => server.output().includes('stopping'))
+    // Repeat the signal, because one that closely follows the first is ignored. The last may arrive while the process
+    // exits.
+    await until('the server exits', 20_000, () => !server.child.kill('SIGINT'))
     expect([130, 'SIGINT']).toContain(await server.ended)
-    await until('it has said why', 20_000, () => server.output().includes('Ended at once.'))
+    await until('the forced exit is reported', 20_000, () =>
+      server.output().includes('Ended at once.'),
+    )
     socket.destroy()
   })
 
-  test('a token made beside a running server is taken by it, and stands alone in the last line', async () => {
+  test('token create prints only the token, which a running server accepts', async () => {
     const server = remember(await serve(env()))
     const made = await runToEnd(['token', 'create', '--name', 'me', '--scope', 'write'], env())
     expect(made.code, made.output).toBe(0)
@@ -199,12 +201,12 @@ describe('ringpost', () => {
     expect([again.code, again.output.includes('See: ringpost token list')]).toEqual([1, true])
   })
 
-  test('kill -9: what was acknowledged is there after the restart, nothing is repaired by hand', async () => {
+  test('acknowledged writes survive SIGKILL without manual repair', async () => {
     const server = remember(await serve(env()))
     const token = await createToken(server.env)
     await createPost(server.url, token, { title: 'Kept' })
     await server.kill('SIGKILL')
-    // The file of the dead process is still there, and deceives nobody.
+    // The stale node.json must not be mistaken for a running node.
     expect(existsSync(join(data(), 'riak/node.json'))).toBe(true)
     expect((await runToEnd(['riak', 'status'], env())).code).toBe(1)
     const again = remember(await serve(env()))
@@ -215,7 +217,7 @@ describe('ringpost', () => {
     expect(page).toContain('Kept')
   })
 
-  test('import without a server, again, and beside one: created, then unchanged; 1 where a text failed', async () => {
+  test('import is idempotent with or without a server and exits with 1 if a file fails', async () => {
     const source = writePosts(40)
     writeFileSync(join(source, 'empty.md'), '\n')
     const first = await runToEnd(['import', source], env())
@@ -235,15 +237,15 @@ describe('ringpost', () => {
     expect(doctor.code, doctor.output).toBe(0)
   })
 
-  test('an import lets a server go first', async () => {
+  test('import lowers its CPU priority', async () => {
     const started = run(['import', writePosts(40)], env())
-    await until('it has a lower priority', 20_000, () => {
+    await until('the priority is lowered', 20_000, () => {
       return Promise.resolve(getPriority(started.child.pid) > getPriority())
     })
     expect(await started.ended, started.output()).toBe(0)
   })
 
-  test('a blog that begins is told by its folder, and what was imported says where it is', async () => {
+  test('commands print the data folder when they create a blog or import into it', async () => {
     const source = writePosts(1)
     const begins = `A new blog begins in ${data()}`
     const first = await runToEnd(['import', source], env())
@@ -262,7 +264,7 @@ describe('ringpost', () => {
     expect(taken.output).toContain(`the data folder ${join(path(), 'file')} cannot be written`)
   })
 
-  test('two commands on one data folder at the same moment both do their work', async () => {
+  test('concurrent commands on one data folder all succeed', async () => {
     const source = writePosts(60)
     const [one, two, token] = await Promise.all([
       runToEnd(['import', source], env()),
@@ -278,7 +280,7 @@ describe('ringpost', () => {
     ])
   })
 
-  test('a second serve on one data folder says who has it, and leaves the first alone', async () => {
+  test('a second serve on one data folder reports the owning process and does not disturb it', async () => {
     const first = remember(await serve(env()))
     const second = await runToEnd(['serve'], { ...(await freePorts()), ...env() })
     expect(second.code).toBe(1)
@@ -289,7 +291,7 @@ describe('ringpost', () => {
   })
 
   test.each(['PORT', 'RINGPOST_PB_PORT', 'RINGPOST_RIAK_HTTP_PORT'])(
-    'a port in use is named: %s',
+    'serve reports that %s is in use',
     async (variable) => {
       const other = createServer()
       other.listen(0, '127.0.0.1')
@@ -304,7 +306,7 @@ describe('ringpost', () => {
       expect(ended.code).toBe(1)
       expect(ended.output).toContain(`${variable} ${port} on 127.0.0.1 is in use`)
       expect(ended.output.trim().split('\n')).toHaveLength(1)
-      // Nothing was left behind that would keep the next start away.
+      // The failed start must not leave anything that blocks the next one.
       const server = remember(await serve(env()))
       expect((await fetch(server.url)).status).toBe(200)
     },
@@ -325,7 +327,7 @@ describe('ringpost', () => {
     [['riak', 'start', '--base-port', 'x'], {}, 'a number from 1 to'],
     [['frobnicate'], {}, "unknown command 'frobnicate'"],
     [['serve', '--nope'], {}, "unknown option '--nope'\n(see ringpost serve --help)"],
-  ])('%j %o is a mistake: exit 2, one clear sentence', async (args, extra, sentence) => {
+  ])('%j with %o exits with 2 and a usage error', async (args, extra, sentence) => {
     const ended = await runToEnd(args, { ...env(), ...(extra as Record<string, string>) })
     expect(ended.code, ended.output).toBe(2)
     expect(ended.output).toContain(sentence)
@@ -333,7 +335,7 @@ describe('ringpost', () => {
     expect(ended.stdout).toBe('')
   })
 
-  test('an older Node.js is told which one is needed', async () => {
+  test('reports the required version on an older Node.js', async () => {
     const older = 'Object.defineProperty(process,"versions",{value:{node:"18.19.0"}})'
     const ended = await runToEnd(['serve'], {
       ...env(),
@@ -349,7 +351,7 @@ describe('ringpost', () => {
     ])
   })
 
-  test('no Riak node answers: exit 1, and the address is named', async () => {
+  test('exits with 1 and prints the address when no Riak node is reachable', async () => {
     const port = await freePort()
     const ended = await runToEnd(['token', 'create', '--name', 'x'], {
       RIAK_NODES: `127.0.0.1:${port}`,
@@ -360,7 +362,7 @@ describe('ringpost', () => {
     expect(ended.output).not.toMatch(/^\s+at /m)
   })
 
-  test('help names the commands that exist', async () => {
+  test('help lists the commands', async () => {
     const help = await runToEnd(['--help'])
     expect(help.code).toBe(0)
     for (const name of ['serve', 'import', 'index', 'token', 'riak', 'doctor']) {
@@ -371,12 +373,12 @@ describe('ringpost', () => {
     expect((await runToEnd(['--version'])).stdout).toMatch(/^\d+\.\d+\.\d+\n$/)
   })
 
-  test('riak start runs a node alone, on which a blog is served by its address', async () => {
+  test('riak start runs a standalone node that a blog can use through RIAK_NODES', async () => {
     const base = await freeBasePort()
     const node = remember(run(['riak', 'start', '--base-port', String(base)], env()))
     await until('the node is up', 60_000, () => node.stdout().includes(`127.0.0.1:${base + 17}`))
     const riak = `http://127.0.0.1:${base + 18}`
-    await until('its HTTP is told', 60_000, () => node.stdout().includes(riak))
+    await until('the HTTP URL is printed', 60_000, () => node.stdout().includes(riak))
     expect(await (await fetch(`${riak}/ping`)).text()).toBe('OK')
     const server = remember(
       await serve({

@@ -1,4 +1,4 @@
-/** A server that begins while its store is away: what readers see, what operators are told, how it heals. */
+/** A server that starts while Riak is unreachable: stale pages, readiness and recovery. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -12,7 +12,7 @@ import {
   until,
 } from '../support/program.ts'
 
-describe('`ringpost serve` with RIAK_NODES at a closed port', () => {
+describe('`ringpost serve` with unreachable RIAK_NODES', () => {
   const own = stage('dark')
   const { path, env, remember, forget } = own
 
@@ -23,7 +23,7 @@ describe('`ringpost serve` with RIAK_NODES at a closed port', () => {
     PORT: String(await freePort()),
   })
 
-  test('after a good run: / is 200 with the posts and a notice, /readyz says 503 and why, and once the store is back both are as ever', async () => {
+  test('serves stale pages from an earlier run, fails /readyz and recovers when Riak returns', async () => {
     const store = remember(await serve(env()))
     const token = await createToken(store.env)
     const body = 'A lamp. '.repeat(200)
@@ -33,12 +33,12 @@ describe('`ringpost serve` with RIAK_NODES at a closed port', () => {
     await until('the front page shows the post', 30_000, async () =>
       (await (await fetch(first.url)).text()).includes('Read in the dark'),
     )
-    await until('the front page is kept', 120_000, () =>
+    await until('the home page is cached on disk', 120_000, () =>
       readFileSync(join(path(), 'pages-server', 'pages', 'blog.json'), 'utf8').includes(
         '"key":"/"',
       ),
     )
-    // Not even told to stop.
+    // The cache must survive without a graceful shutdown.
     await first.kill('SIGKILL')
     forget(first)
     expect(await store.kill('SIGTERM')).toBe(0)
@@ -63,7 +63,7 @@ describe('`ringpost serve` with RIAK_NODES at a closed port', () => {
     expect((await fetch(`${dark.url}/readyz`)).status).toBe(200)
   })
 
-  test('without any run before: every page is 503, the front page in plain words', async () => {
+  test('returns 503 with an explanation when no page is cached', async () => {
     const dark = await serveUnready(own, await settings(await freePort()))
     const answer = await fetch(dark.url)
     expect([answer.status, answer.headers.get('retry-after')]).toEqual([503, '5'])

@@ -1,4 +1,4 @@
-/** `ringpost doctor` and the start of `ringpost serve`, as a person meets them at the terminal. */
+/** The terminal output of `ringpost doctor` and of the startup checks of `ringpost serve`. */
 import { chmodSync, mkdirSync } from 'node:fs'
 import { createServer, type AddressInfo } from 'node:net'
 import { describe, expect, onTestFinished, test } from 'vitest'
@@ -8,7 +8,7 @@ import { freePort, runToEnd, serve, stage, until } from '../support/program.ts'
 const { env, remember } = stage('doctor')
 const secret = { SESSION_SECRET: 'thirty-two characters of a secret' }
 
-/** Accepts, and never says a word: a process that hangs, a network that drops. */
+/** Accepts connections but never responds, like a hung process. */
 async function openSilence(): Promise<string> {
   const server = createServer((socket) => onTestFinished(() => void socket.destroy()))
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening))
@@ -22,7 +22,7 @@ interface Report {
 }
 
 describe('ringpost doctor', () => {
-  test('on a fresh folder nothing is wrong; --json says it for programs, and --all looks at everything', async () => {
+  test('--json --all reports no problems for a new data folder', async () => {
     const told = await runToEnd(['doctor', '--json', '--all'], env())
     expect(told.code, told.output).toBe(0)
     const report = JSON.parse(told.stdout) as Report
@@ -32,14 +32,14 @@ describe('ringpost doctor', () => {
     )
   })
 
-  test('on a dead cluster, one node of which hangs, it names each within half a minute and exits 1', async () => {
+  test('reports each unreachable or hung node within 30 s and exits with 1', async () => {
     const [closed, silent] = [`127.0.0.1:${await freePort()}`, await openSilence()]
     const startedMs = performance.now()
     const told = await runToEnd(['doctor'], {
       ...env(),
       ...secret,
       RIAK_NODES: `${closed},${silent},nowhere.invalid:8087`,
-      // Unset: as an operator has it.
+      // Use the default log level.
       LOG_LEVEL: '',
     })
     expect(performance.now() - startedMs).toBeLessThan(30_000)
@@ -50,11 +50,11 @@ describe('ringpost doctor', () => {
     )
     expect(told.stdout).toMatch(/^wrong {2}node nowhere\.invalid:8087 .*(ENOTFOUND|EAI_AGAIN)/m)
     expect(told.output).toContain('ringpost: 3 findings need a hand')
-    // What the log would say is said once, in words.
+    // Findings must not be repeated as JSON log lines.
     expect(told.output).not.toContain('"level"')
   })
 
-  test('RIAK_ADMIN is the command that it advises', async () => {
+  test('uses RIAK_ADMIN in suggested commands', async () => {
     const node = await openClusterNode({ props: { posts: { allow_mult: false } } })
     const told = await runToEnd(['doctor'], {
       ...env(),
@@ -70,23 +70,25 @@ describe('ringpost doctor', () => {
 })
 
 describe('ringpost serve', () => {
-  test('on a cluster tells what needs a hand, and serves meanwhile', async () => {
+  test('reports cluster problems at startup and still serves pages', async () => {
     const node = await openClusterNode({ without: ['drafts'] })
     const server = remember(await serve({ ...env(), ...secret, RIAK_NODES: node }))
     expect((await fetch(server.url)).status).toBe(200)
-    await until('it is told', 60_000, () =>
+    await until('the missing bucket type is reported', 60_000, () =>
       server.output().includes('wrong  bucket type drafts does not exist, or is not active'),
     )
     expect(server.output()).toContain('cluster/bucket-types.sh')
     expect(await server.kill('SIGTERM')).toBe(0)
   })
 
-  test('with its own node tells of a data folder that others can look into', async () => {
+  test('warns when other users can read the data folder', async () => {
     const folder = env()['RINGPOST_DATA'] ?? ''
     mkdirSync(folder)
     chmodSync(folder, 0o755)
     const server = remember(await serve(env()))
-    await until('it is told', 60_000, () => server.output().includes(`chmod 700 ${folder}`))
+    await until('the warning is printed', 60_000, () =>
+      server.output().includes(`chmod 700 ${folder}`),
+    )
     expect(await server.kill('SIGTERM')).toBe(0)
   })
 })

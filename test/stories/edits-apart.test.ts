@@ -1,6 +1,6 @@
 /**
- * Two people edit the same posts, one of them while most nodes are away: what each was told is saved is in the post, whatever
- * the other goes on with.
+ * Two authors edit the same posts, one of them while most nodes are down. Later edits must not drop any acknowledged
+ * change.
  */
 
 import { afterEach, expect, test } from 'vitest'
@@ -32,15 +32,15 @@ async function openWriter(name: string, nodes: readonly string[]): Promise<Write
   }
   const { url } = own.remember(await serve(env))
   const token = await createToken(env)
-  // A server that has never seen a token cannot check it while all three of its copies are away.
-  await until(`${name} is let in`, patienceMs, async () => {
+  // Make the server cache the token, which it cannot look up while all three replicas are down.
+  await until(`${name} is authenticated`, patienceMs, async () => {
     const headers = { authorization: `Bearer ${token}` }
     return (await fetch(`${url}/api/drafts`, { headers })).ok
   })
   return { url, token }
 }
 
-/** The body of the last 503, for the message of a test that fails. */
+/** The body of the last 503 response, for failure messages. */
 let lastRefusal = ''
 
 /** @returns undefined for a 503. */
@@ -79,7 +79,7 @@ function change(writer: Writer, post: Post, from: string, to: string): Promise<P
   return send(writer, `PATCH /api/posts/${post.id}`, { 'if-match': `"${post.revision}"` }, fields)
 }
 
-/** Sends again after a 503, as the API asks, and after nothing else: nodes that wait for a processor answer late. */
+/** Retries only on 503, as the API documents. Nodes can time out on a busy machine. */
 async function taken(request: () => Promise<Post | undefined>): Promise<Post> {
   const deadline = performance.now() + patienceMs
   while (performance.now() < deadline) {
@@ -89,9 +89,9 @@ async function taken(request: () => Promise<Post | undefined>): Promise<Post> {
   throw new Error(`nothing but 503 for ${patienceMs} ms: ${lastRefusal}`)
 }
 
-/** The nodes that have an object, once its three copies are at home and equal. */
+/** Returns the nodes that store an object, once its three replicas are equal and on primaries. */
 function holdersOf(laboratory: Laboratory, type: string, key: string): Promise<readonly number[]> {
-  return until(`${type}/${key} is at home`, patienceMs, async () => {
+  return until(`${type}/${key} is on its primaries`, patienceMs, async () => {
     const copies = await laboratory.replicas(type, 'blog', key)
     const isHome = copies.every(({ isPrimary, clock }) => isPrimary && clock === copies[0]?.clock)
     const nodes = copies.map(({ node }) => Number(/\d+/.exec(node)?.[0]))
@@ -101,11 +101,11 @@ function holdersOf(laboratory: Laboratory, type: string, key: string): Promise<r
 
 interface Loss {
   readonly nodes: readonly number[]
-  /** Posts that can be read without these nodes, while their first text cannot. */
+  /** Posts that stay readable without these nodes while their base revision does not. */
   readonly baseless: readonly Post[]
 }
 
-/** The three nodes that take away the first text of most posts, but not the post itself. */
+/** Finds the three nodes whose failure leaves the most posts readable but without their base revision. */
 async function worstLoss(laboratory: Laboratory, saved: readonly Post[]): Promise<Loss> {
   const losses = new Map<string, Loss>()
   for (const post of saved) {
@@ -116,11 +116,11 @@ async function worstLoss(laboratory: Laboratory, saved: readonly Post[]): Promis
     losses.set(nodes.join(), { nodes, baseless })
   }
   const [worst] = [...losses.values()].sort((a, b) => b.baseless.length - a.baseless.length)
-  if (worst === undefined) throw new Error('all posts lie where their first texts lie')
+  if (worst === undefined) throw new Error('every post is on the same nodes as its base revision')
   return worst
 }
 
-test(`${posts} posts with a line by Anna, to which Ben adds one while three of five nodes are away, and goes on when they are back: no line is gone`, async () => {
+test(`${posts} posts keep all edits made before, during and after an outage of three of five nodes`, async () => {
   lab = await Laboratory.start(`${own.path()}/data`, own.remember)
   const laboratory = lab
   const addresses = await laboratory.addresses()
@@ -131,14 +131,14 @@ test(`${posts} posts with a line by Anna, to which Ben adds one while three of f
     await taken(() => change(anna, post, 'The first line.', 'The first line, and one by Anna.'))
   }
   const { nodes, baseless } = await worstLoss(laboratory, first)
-  // Only now that no copy is old: a server remembers the texts that it has read.
+  // Start Ben's server only after the replicas converge, so that it cannot cache a base revision.
   const ben = await openWriter('ben', addresses)
 
   for (const node of nodes) await laboratory.kill(node)
   const answers: Post[] = []
   for (const post of first) {
     const save = () => change(ben, post, 'The last line.', 'The last line, and one by Ben.')
-    // Other posts may have all their copies away.
+    // All replicas of the other posts may be down.
     const saved = await (baseless.includes(post) ? taken(save) : save())
     if (saved !== undefined) answers.push(saved)
   }
@@ -151,7 +151,7 @@ test(`${posts} posts with a line by Anna, to which Ben adds one while three of f
     await taken(() => change(ben, answer, 'The middle.', 'The middle, as Ben went on.'))
   }
   const wanted = ['one by Anna', 'one by Ben', 'as Ben went on']
-  await until('every line is in its post, on both servers', patienceMs, async () => {
+  await until('both servers return all edits', patienceMs, async () => {
     for (const { id } of answers) {
       for (const { url } of [anna, ben]) {
         const { body } = (await (await fetch(`${url}/api/posts/${id}`)).json()) as Post

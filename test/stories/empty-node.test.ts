@@ -1,6 +1,6 @@
 /**
- * A node of three dies, its disk is replaced, and it is started again under its old name: as Riak does, it comes
- * up as a cluster of its own and takes whatever it is given. Nothing may be given to it.
+ * One of three nodes restarts with an empty disk under its old name. As in Riak, it forms a single-node cluster and
+ * accepts writes, so the blog must not use it.
  */
 
 import { afterEach, describe, expect, test } from 'vitest'
@@ -18,8 +18,8 @@ afterEach(async () => {
 
 const sleep = (ms: number): Promise<void> => new Promise((over) => setTimeout(over, ms))
 
-describe('a node that comes back empty', () => {
-  test('is given nothing: no write is refused, none is lost with it, and log and doctor name it', async () => {
+describe('a node that restarts empty', () => {
+  test('is excluded without rejected or lost writes, and is reported by the log and the doctor', async () => {
     const laboratory = await Laboratory.start(`${own.path()}/data`, own.remember, { nodes: 3 })
     lab = laboratory
     const addresses = await laboratory.addresses()
@@ -35,19 +35,19 @@ describe('a node that comes back empty', () => {
     traffic.start()
     await until('several posts are acknowledged', 60_000, () => traffic.acknowledged.length >= 5)
     await laboratory.riak('wipe', '2', '--alone')
-    const phase = 'it is back, alone'
+    const phase = 'node restarted empty'
     traffic.phase(phase)
     await sleep(6_000)
     await traffic.stop()
     console.log(traffic.report())
     const doctor = await runToEnd(['doctor'], env)
 
-    // Whoever replaces it takes away what it held.
+    // Replacing the node would discard anything written to it.
     await laboratory.riak('kill', '2')
     expect(traffic.broken).toEqual([])
     expect(traffic.writesOf(phase).taken).toBeGreaterThan(10)
     expect(traffic.writesOf(phase).refused).toBe(0)
-    await until('everything acknowledged is there without it', 60_000, async () => {
+    await until('all acknowledged writes are readable without the node', 60_000, async () => {
       const missing = await findMissingWrites(server.url, traffic.acknowledged)
       if (missing.length > 0) throw new Error(missing.slice(0, 20).join('\n'))
       return true

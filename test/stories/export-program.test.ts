@@ -1,4 +1,4 @@
-/** `ringpost export` and the way back, as an operator does it: beside a server, into an empty store, killed in the middle. */
+/** `ringpost export` and restoring into an empty store, including corrupt exports and crashes. */
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -39,7 +39,7 @@ describe('ringpost export', { timeout: 150_000 }, () => {
     '/old/7',
   ]
 
-  /** What readers are shown, by path; the forms' own tickets, which every server signs itself, apart. */
+  /** Returns the public pages by path, without their server-specific form tickets. */
   async function read(url: string): Promise<Record<string, string>> {
     const shown: Record<string, string> = {}
     for (const page of pages) {
@@ -50,15 +50,15 @@ describe('ringpost export', { timeout: 150_000 }, () => {
     return shown
   }
 
-  // Every form, without processes: `unit/export/round-trip.test.ts`.
+  // `unit/export/round-trip.test.ts` covers every format in-process.
   const forms = [
     ['a folder of JSON', 'json', 'copy'],
     ['a zip of Markdown', 'markdown', 'copy.zip'],
   ] as const
   test.each(isFullRun ? forms : forms.slice(-1))(
-    'beside a server, as %s, brought into an empty store: the same pages',
+    'exports a running blog as %s that restores to identical pages',
     async (_what, format, name) => {
-      // Both are the same site to the world: links are built from its address.
+      // Both servers need the same public URL, because links are built from it.
       const address = { RINGPOST_URL: 'http://blog.example' }
       await runToEnd(['import', writePosts(40)], env())
       const server = remember(await serve({ ...env(), ...address }))
@@ -101,7 +101,7 @@ describe('ringpost export', { timeout: 150_000 }, () => {
     },
   )
 
-  test('damaged on the way: what can be read is brought, what cannot is named, exit 1', async () => {
+  test('restoring a corrupt export imports the readable posts, reports the rest and exits with 1', async () => {
     await runToEnd(['import', writePosts(12)], env())
     const copy = join(path(), 'copy')
     expect((await runToEnd(['export', copy], env())).code).toBe(0)
@@ -117,7 +117,7 @@ describe('ringpost export', { timeout: 150_000 }, () => {
     expect(mended.stdout).toBe('created 1, updated 0, unchanged 11, failed 0\n')
   })
 
-  test('a place that is taken is left as it is (exit 2); what is no export says why (exit 2)', async () => {
+  test('exits with 2 for a non-empty target, as import does for a missing source', async () => {
     await runToEnd(['import', writePosts(3)], env())
     const taken = join(path(), 'taken')
     mkdirSync(taken)
@@ -132,11 +132,11 @@ describe('ringpost export', { timeout: 150_000 }, () => {
     ])
   })
 
-  test('kill -9 in the middle: nothing stands under the name, and the next one clears away and is whole', async () => {
+  test('leaves no partial export at the target after SIGKILL, and the next run cleans up', async () => {
     await runToEnd(['import', writePosts(300)], env())
     const copy = join(path(), 'copy')
     const exporting = remember(run(['export', copy], env()))
-    await until('it has begun to write', 60_000, () =>
+    await until('the export starts writing', 60_000, () =>
       readdirSync(path()).some((name) => name.startsWith('copy.')),
     )
     await exporting.kill('SIGKILL')
@@ -148,15 +148,15 @@ describe('ringpost export', { timeout: 150_000 }, () => {
     expect(brought.stdout).toBe('created 300, updated 0, unchanged 0, failed 0\n')
   })
 
-  // Imports of Markdown and of WordPress are killed in the gate, too.
+  // The default run covers killed Markdown and WordPress imports.
   test.runIf(isFullRun)(
-    'an import that is killed and begun again leaves nothing out and nothing twice',
+    'a killed restore can be rerun without missing or duplicate posts',
     async () => {
       await runToEnd(['import', writePosts(300)], env())
       const copy = join(path(), 'copy.zip')
       expect((await runToEnd(['export', copy], env())).code).toBe(0)
       const importing = remember(run(['import', copy, '--storage-sync', 'off'], other()))
-      await until('it has begun to write', 60_000, () =>
+      await until('the import starts writing', 60_000, () =>
         existsSync(join(path(), 'other/riak/node.json')),
       )
       await importing.kill('SIGKILL')

@@ -1,6 +1,6 @@
 /**
- * All nodes are gone and come back. DESIGN: with no node at all pages come from the cache, writes are 503 with
- * `Retry-After`, the text stays in the browser; afterwards all is normal within 5 s, without a restart.
+ * While all nodes are down, pages come from the cache, writes get 503 with `Retry-After`, and forms keep their input.
+ * The server must recover within 5 s without a restart.
  */
 import { readdirSync, readlinkSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
@@ -8,13 +8,13 @@ import { openTrioBlog, publish, type TrioBlog } from '../support/trio-blog.ts'
 import { residentMb, stage, until } from '../support/program.ts'
 import { isFullRun } from '../support/rounds.ts'
 
-/** The promise; what it takes is printed. */
+/** The recovery target. The measured time is logged. */
 const normalWithinMs = 5_000
 
-/** `FAILOVER_ROUNDS=1000` goes on for longer. */
+/** Set `FAILOVER_ROUNDS=1000` for a longer run. */
 const rounds = Number(process.env['FAILOVER_ROUNDS'] ?? 100)
 const warmUp = Math.floor(rounds / 5)
-/** A leak of one connection, or of its buffers, a round would be more: of 80 rounds. */
+/** Leaking one connection or its buffers per round would exceed these limits over 80 rounds. */
 const leakedSocketsMax = 20
 const leakMbMax = 64
 
@@ -26,7 +26,7 @@ const typed = {
   parent: '',
 }
 
-describe('all nodes are gone, and come back', () => {
+describe('outage of all nodes', () => {
   const own = stage('all-gone')
 
   const form = (url: string, fields: Record<string, string>): Promise<Response> =>
@@ -38,20 +38,20 @@ describe('all nodes are gone, and come back', () => {
     })
 
   async function isNoticed({ server }: TrioBlog): Promise<void> {
-    await until('/readyz says that the store is away', 10_000, async () => {
+    await until('/readyz returns 503', 10_000, async () => {
       return (await fetch(`${server.url}/readyz`)).status === 503
     })
   }
 
-  /** Pages without a notice, a page past the cache, and a write. @returns how long that took, ms. */
+  /** Waits for a successful write, fresh pages and an uncached read. @returns the elapsed milliseconds. */
   async function isNormal(blog: TrioBlog, slug: string, title: string): Promise<number> {
     const began = performance.now()
     const { url } = blog.server
-    await until('the write is taken', 30_000, async () => {
+    await until('a write succeeds', 30_000, async () => {
       return (await blog.write(title, title)).status === 201
     })
     for (const path of ['/', `/posts/${slug}`, '/feed.atom']) {
-      await until(`${path} is no copy any more`, 30_000, async () => {
+      await until(`${path} is no longer stale`, 30_000, async () => {
         const page = await fetch(url + path)
         await page.arrayBuffer()
         return page.status === 200 && page.headers.get('ringpost-stale') === null
@@ -63,7 +63,7 @@ describe('all nodes are gone, and come back', () => {
     return performance.now() - began
   }
 
-  test('readers get copies, programs 503 with Retry-After, authors their text; then all is normal within 5 s, by the same process', async () => {
+  test('serves stale pages, returns 503 for writes, preserves form input and recovers without a restart', async () => {
     const blog = await openTrioBlog(own, { falseShare: 0 })
     const { url, child } = blog.server
     const slug = await publish(url, blog.token, 'Seen before')
@@ -86,25 +86,25 @@ describe('all nodes are gone, and come back', () => {
     await isNoticed(blog)
     expect((await fetch(`${url}/healthz`)).status).toBe(200)
 
-    // Readers of what was shown before.
+    // Cached pages are served stale.
     for (const path of kept) {
-      const copy = await until(`${path} is a marked copy`, 20_000, async () => {
+      const copy = await until(`${path} is marked as stale`, 20_000, async () => {
         const answer = await fetch(url + path)
         const text = await answer.text()
         if (answer.status !== 200) throw new Error(`${path}: ${answer.status}`)
-        return answer.headers.get('ringpost-stale') === '1' && { answer, text }
+        return answer.headers.get('ringpost-stale') === '1' && { response: answer, text }
       })
       expect(copy.text).toContain(path === '/archive' || path === '/tags' ? 'story' : 'Seen before')
       if (!path.startsWith('/feed')) expect(copy.text).toContain('a cached copy')
-      expect(copy.answer.headers.get('cache-control')).toBe('no-cache')
-      const etag = copy.answer.headers.get('etag') ?? ''
+      expect(copy.response.headers.get('cache-control')).toBe('no-cache')
+      const etag = copy.response.headers.get('etag') ?? ''
       const again = await fetch(url + path, { headers: { 'if-none-match': etag } })
       expect([path, again.status]).toEqual([path, 304])
     }
     const visitor = await fetch(`${url}/posts/${slug}`, { headers: { cookie: 'ringpost_x=1' } })
     expect([visitor.status, visitor.headers.get('ringpost-stale')]).toEqual([200, '1'])
 
-    // What was not shown before.
+    // Uncached pages return 503.
     for (const path of ['/posts/never-seen', `/posts/${unseen}/comments.atom`, '/archive/2016']) {
       for (const method of ['GET', 'HEAD']) {
         const answer = await fetch(url + path, { method })
@@ -115,14 +115,14 @@ describe('all nodes are gone, and come back', () => {
       }
     }
 
-    // Programs.
+    // API writes return 503.
     const refused = await blog.write('While away', 'the-key')
     expect(refused.status).toBe(503)
     expect(refused.headers.get('retry-after')).toMatch(/^\d+$/)
     expect(refused.headers.get('content-type')).toBe('application/problem+json')
     expect(((await refused.json()) as { code: string }).code).toBe('BLOG_UNAVAILABLE')
 
-    // An author, without JavaScript.
+    // The comment form keeps its input without JavaScript.
     for (const fields of [
       { ...typed, ticket },
       { ...typed, ticket: '' },
@@ -141,11 +141,11 @@ describe('all nodes are gone, and come back', () => {
 
     await blog.recoverAllNodes()
     const tookMs = await isNormal(blog, slug, 'After the return')
-    console.log(`normal ${Math.round(tookMs)} ms after the nodes listened again`)
-    // All of it, pages and their copies: a busy machine may take longer than the store does.
+    console.log(`recovered ${Math.round(tookMs)} ms after the nodes restarted`)
+    // This includes refreshing the cached pages, so allow extra time on a busy machine.
     expect(tookMs).toBeLessThan(3 * normalWithinMs)
 
-    // Sent again, each is one.
+    // Retries must not create duplicates.
     for (let n = 0; n < 2; n++) {
       const sent = await form(`${url}/posts/${slug}/comments`, { ...typed, ticket })
       expect(sent.status).toBe(303)
@@ -165,9 +165,9 @@ describe('all nodes are gone, and come back', () => {
     await blog.trio.close()
   })
 
-  // The client alone is held to the same in `integration/riak/rounds.test.ts`.
+  // `integration/riak/repeated-outages.test.ts` checks the client alone for the same leaks.
   test.runIf(isFullRun)(
-    `${rounds} times: the same process, no socket and no memory more than after the first ${warmUp}`,
+    `leaks no sockets or memory over ${rounds} outages, measured after the first ${warmUp}`,
     async () => {
       const blog = await openTrioBlog(own, { falseShare: 0, startMs: 0 })
       const { url, child } = blog.server
@@ -187,7 +187,7 @@ describe('all nodes are gone, and come back', () => {
         await Promise.all([copy.arrayBuffer(), refused.arrayBuffer()])
         await blog.recoverAllNodes()
         const began = performance.now()
-        await until(`round ${n}: a write is taken`, 30_000, async () => {
+        await until(`round ${n}: a write succeeds`, 30_000, async () => {
           const answer = await blog.write(`Round ${n}`, `round-${n}`)
           await answer.arrayBuffer()
           return answer.status === 201
@@ -205,7 +205,7 @@ describe('all nodes are gone, and come back', () => {
       expect(late?.sockets).toBeLessThan((early?.sockets ?? 0) + leakedSocketsMax)
       expect(late?.mb).toBeLessThan((early?.mb ?? 0) + leakMbMax)
       expect(Math.max(...returns)).toBeLessThan(normalWithinMs)
-      const listed = await until('all are listed', 60_000, async () => {
+      const listed = await until('all posts are listed', 60_000, async () => {
         const answer = await fetch(`${url}/api/posts?view=summary&limit=${rounds}`)
         const { posts } = (await answer.json()) as { posts: { title: string }[] }
         const titles = posts.map(({ title }) => title).filter((title) => title.startsWith('Round'))
@@ -218,7 +218,7 @@ describe('all nodes are gone, and come back', () => {
   )
 })
 
-/** Sockets and memory once nothing is asked: idle connections are closed, garbage is collected. */
+/** Measures sockets and memory once they are stable in the idle process. */
 async function atRest(pid: number): Promise<{ readonly sockets: number; readonly mb: number }> {
   const look = (): { sockets: number; mb: number } => {
     const folder = `/proc/${pid}/fd`
@@ -233,7 +233,7 @@ async function atRest(pid: number): Promise<{ readonly sockets: number; readonly
     return { sockets, mb: Math.round(residentMb(pid)) }
   }
   let last = look()
-  await until('the process is at rest', 30_000, async () => {
+  await until('resource usage is stable', 30_000, async () => {
     await new Promise((later) => setTimeout(later, 2_000))
     const now = look()
     const isSame = now.sockets === last.sockets && Math.abs(now.mb - last.mb) <= 2

@@ -1,4 +1,4 @@
-/** Blog servers that start while nodes are away, and two of them on the same nodes. */
+/** Blog servers that start during a node outage, and two servers that share a cluster. */
 import { describe, expect, test } from 'vitest'
 
 import { pageStaleMs } from '../../src/http/cache/page-cache.ts'
@@ -8,8 +8,8 @@ import { openTrioBlog, publish, trioServerEnv, writePost } from '../support/trio
 
 const own = stage('servers')
 
-describe('a server that starts while nodes are away', () => {
-  test('all of them: it is up and says so, every page is 503 in its dress, and when they are there it serves within 5 s', async () => {
+describe('a server that starts during an outage', () => {
+  test('returns 503 pages while all nodes are down and recovers within 5 s', async () => {
     const blog = await openTrioBlog(own, { falseShare: 0 })
     const slug = await publish(blog.server.url, blog.token, 'From before')
     await blog.server.kill('SIGTERM')
@@ -26,7 +26,7 @@ describe('a server that starts while nodes are away', () => {
     expect((await writePost(server.url, blog.token, 'Too early', 'early')).status).toBe(503)
     await blog.recoverAllNodes()
     const began = performance.now()
-    await until('the post is on its page', 30_000, async () => {
+    await until('the post is served', 30_000, async () => {
       const answer = await fetch(`${server.url}/posts/${slug}`)
       return (await answer.text()).includes('From before') && answer.status === 200
     })
@@ -40,7 +40,7 @@ describe('a server that starts while nodes are away', () => {
     await blog.trio.close()
   })
 
-  test('one of them, silent: it serves what was there and takes writes', async () => {
+  test('serves reads and writes while one node hangs', async () => {
     const blog = await openTrioBlog(own, { falseShare: 0 })
     const slug = await publish(blog.server.url, blog.token, 'From before')
     await blog.server.kill('SIGTERM')
@@ -48,21 +48,21 @@ describe('a server that starts while nodes are away', () => {
     blog.trio.nodes[0].freeze()
     const server = await serveUnready(own, blog.env)
     const began = performance.now()
-    await until('the post is on its page', 30_000, async () => {
+    await until('the post is served', 30_000, async () => {
       const answer = await fetch(`${server.url}/posts/${slug}`)
       return answer.status === 200 && (await answer.text()).includes('From before')
     })
-    await until('a write is taken', 30_000, async () => {
+    await until('a write succeeds', 30_000, async () => {
       return (await writePost(server.url, blog.token, 'Beside a silent node', 'k')).status === 201
     })
     console.log(
-      `beside a silent node: read and written ${Math.round(performance.now() - began)} ms after the start`,
+      `with a hung node: first read and write ${Math.round(performance.now() - began)} ms after startup`,
     )
     await server.kill('SIGTERM')
     await blog.trio.close()
   })
 
-  test('one that has just returned without its data: no page of a post is a 404', async () => {
+  test('never returns 404 for an existing post after a node restarts without its data', async () => {
     const blog = await openTrioBlog(own, { falseShare: 0.5, returnMs: 20_000, seed: 9 })
     const slugs: string[] = []
     for (let n = 0; n < 12; n++) {
@@ -70,7 +70,7 @@ describe('a server that starts while nodes are away', () => {
     }
     const [, , third] = blog.trio.nodes
     await third.kill()
-    await until('the first server has met the loss', 10_000, async () => {
+    await until('the first server detects the failure', 10_000, async () => {
       const ready = (await (await fetch(`${blog.server.url}/readyz`)).json()) as {
         isSettled: boolean
       }
@@ -107,16 +107,18 @@ describe('a server that starts while nodes are away', () => {
 })
 
 describe('two servers on the same nodes', () => {
-  test('a token, a form and a cookie of one are good at the other; what one takes is on the pages of the other in seconds', async () => {
+  test("accept each other's tokens, form tickets and cookies, and show each other's writes within seconds", async () => {
     const blog = await openTrioBlog(own, { falseShare: 0 })
     const { server: first, trio } = blog
     const second = own.remember(await serve(trioServerEnv(trio, own, 'second')))
     const slug = await publish(first.url, blog.token, 'By the first')
 
-    // What one takes, by its token at the other, and how late its neighbour shows it.
+    // Use one token on both servers and measure the propagation delay.
     const shows = async (url: string, path: string, words: string): Promise<boolean> =>
       (await (await fetch(url + path)).text()).includes(words)
-    await until('the second shows it', 30_000, () => shows(second.url, '/', 'By the first'))
+    await until('the second server shows the post', 30_000, () =>
+      shows(second.url, '/', 'By the first'),
+    )
     const lateMs: number[] = []
     for (let n = 0; n < 3; n++) {
       const [from, to] = n % 2 === 0 ? [first, second] : [second, first]
@@ -129,7 +131,7 @@ describe('two servers on the same nodes', () => {
     }
     console.log(`on the other server's front page after ${lateMs.join(', ')} ms`)
 
-    // A form of the first, sent to the second: its ticket stands for the post, whatever the address.
+    // Submit the first server's form to the second. The ticket identifies the post regardless of the URL.
     const page = await (await fetch(`${first.url}/posts/${slug}`)).text()
     const ticket = /name="ticket" value="([^"]*)"/.exec(page)?.[1] ?? ''
     const send = (given: string): Promise<Response> =>
@@ -143,7 +145,7 @@ describe('two servers on the same nodes', () => {
     const sent = await send(ticket)
     expect(sent.status).toBe(303)
 
-    // The cookie that the second gave, at the first: its author's comment, held.
+    // The first server accepts the second's cookie and shows the pending comment to its author.
     const cookie = (sent.headers.get('set-cookie') ?? '').split(';')[0] ?? ''
     const held = await fetch(`${first.url}/posts/${slug}`, { headers: { cookie } })
     const shown = await held.text()

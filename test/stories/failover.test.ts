@@ -1,9 +1,8 @@
 /**
- * One of three nodes goes and comes back, in every way a node can, under a real `ringpost serve` that is
- * read and written throughout. DESIGN: no edit and no comment is refused while the server reaches a node
- * that can store it, none that was acknowledged is lost, and absence is never proof.
+ * One of three nodes fails and recovers in several ways while `ringpost serve` is under load. No write may be rejected
+ * while a node can store it, no acknowledged write may be lost, and a false "not found" must never become a 404.
  *
- * The nodes are a stand-in (`support/riak-trio.ts`); real clusters are met by `npm run test:live`.
+ * The nodes are mocks (`support/riak-trio.ts`). `npm run test:live` covers real clusters.
  */
 import { describe, expect, test } from 'vitest'
 import { Traffic, findMissingWrites } from '../support/blog-traffic.ts'
@@ -12,10 +11,10 @@ import { openTrioBlog, publish } from '../support/trio-blog.ts'
 
 const sleep = (ms: number): Promise<void> => new Promise((over) => setTimeout(over, ms))
 
-describe('one of three nodes goes and comes back', () => {
+describe('failure of one of three nodes', () => {
   const own = stage('failover')
 
-  test('stopped, killed, silent and slow: every acknowledged post and comment is readable or its page says 503, none is a 404, none is lost, no write is refused', async () => {
+  test('a stopped, killed, hung or slow node causes no 404s and no rejected or lost writes', async () => {
     const { trio, server, token } = await openTrioBlog(own, { seed: 4, returnMs: 3_000 })
     const traffic = new Traffic({ url: server.url, token, readers: 4, writePauseMs: 60 })
     await traffic.prepare()
@@ -26,8 +25,8 @@ describe('one of three nodes goes and comes back', () => {
       phases.push(phase)
       traffic.phase(phase)
       await sleep(ms)
-      // A write that a silent node held up may still be under way.
-      await until(`${phase}: a write is taken`, 20_000, () =>
+      // A write delayed by a hung node may still be in flight.
+      await until(`${phase}: a write succeeds`, 20_000, () =>
         Promise.resolve(traffic.writesOf(phase).taken > 0),
       )
     }
@@ -41,9 +40,9 @@ describe('one of three nodes goes and comes back', () => {
     await two.recover()
     await during('back from a kill', 3_500)
     one.freeze()
-    await during('one silent', 5_000)
+    await during('one hung', 5_000)
     await one.recover()
-    await during('back from silence', 2_000)
+    await during('back from a hang', 2_000)
     two.slow(150)
     await during('one slow (150 ms each way)', 3_000)
     two.slow(0)
@@ -56,11 +55,11 @@ describe('one of three nodes goes and comes back', () => {
     expect(server.child.exitCode).toBe(null)
     for (const phase of phases) {
       expect(traffic.writesOf(phase).taken, phase).toBeGreaterThan(0)
-      expect(traffic.writesOf(phase).refused, `${phase}: writes refused`).toBe(0)
+      expect(traffic.writesOf(phase).refused, `${phase}: rejected writes`).toBe(0)
     }
     expect(trio.faultCounts.notFound).toBeGreaterThan(0)
     const began = performance.now()
-    await until('everything acknowledged is there, once, and listed', 120_000, async () => {
+    await until('every acknowledged write is readable and listed once', 120_000, async () => {
       const missing = await findMissingWrites(server.url, traffic.acknowledged)
       if (missing.length > 0) throw new Error(missing.slice(0, 20).join('\n'))
       return true
@@ -74,7 +73,7 @@ describe('one of three nodes goes and comes back', () => {
     await trio.close()
   })
 
-  test('one that the server does not talk to is stopped, and everything is falsely absent: from the first moment no page is empty or 404', async () => {
+  test('false not-found responses cause no empty pages or 404s when a node outside RIAK_NODES stops', async () => {
     const { trio, server, token } = await openTrioBlog(own, { seed: 2, falseShare: 1, known: 2 })
     const title = 'Here before the loss'
     const paths = [
@@ -98,10 +97,10 @@ describe('one of three nodes goes and comes back', () => {
       }
     }
     const readers = paths.map(read)
-    // What is believed of the ring is of this moment, and will be wrong in the next.
+    // Refresh the server's view of the ring just before it becomes outdated.
     expect((await fetch(`${server.url}/posts/nothing`)).status).toBe(404)
     await three.stop()
-    await until('the loss is met', 20_000, () => Promise.resolve(away > 100))
+    await until('the server detects the failure', 20_000, () => Promise.resolve(away > 100))
     over = true
     await Promise.all(readers)
     expect(wrong).toEqual([])

@@ -1,9 +1,9 @@
 /**
- * Random bytes, changed frames and wild requests on every port of a cluster of real processes, the one
- * between nodes too: no node falls, none keeps what it was sent, and what others stored stays as it is.
+ * Fuzzes every port of a multi-process cluster, including the peer port. No node may crash or leak resources, and other
+ * clients' data must stay intact.
  *
- * Every attack is drawn from one seed, which is printed: `HOSTILE_SEED=n` sends the same again.
- * `HOSTILE_SECONDS=300` attacks for five minutes instead of the gate's six seconds.
+ * The seed is printed; `HOSTILE_SEED=n` reproduces a run. `HOSTILE_SECONDS=300` extends the default six seconds to five
+ * minutes.
  */
 import { randomInt } from 'node:crypto'
 import { readFileSync, readdirSync, readlinkSync, writeFileSync } from 'node:fs'
@@ -39,15 +39,15 @@ import { rounds } from '../support/rounds.ts'
 
 const seed = Number(process.env['HOSTILE_SEED'] ?? randomInt(2 ** 31))
 const attackMs = Number(process.env['HOSTILE_SECONDS'] ?? rounds(6, 20)) * 1_000
-/** Far above what is seen (see the printed peaks), far below what a leak takes in minutes. */
+/** Well above the logged peaks, and well below what a leak would reach in minutes. */
 const residentMbMax = 1_000
 const nodes = 3
 /** The challenge: length, code, version, and a nonce with its length. */
 const challengeBytes = 4 + 1 + 1 + 4 + 32
-/** What a node may complain of when one who knows its cookie speaks nonsense. */
+/** Errors that a node may log when an authenticated peer sends invalid requests. */
 const complaints = ['request from a peer failed'] as const
 
-/** Stores and reads its own objects all the time. */
+/** A well-behaved client that continuously writes and reads its own objects. */
 class Owner {
   readonly stored = new Map<string, string>()
   readonly failures: string[] = []
@@ -87,7 +87,7 @@ class Owner {
 }
 
 const at = (key: string) => ({ type: 'kept', bucket: 'kept', key })
-/** The owner's own client opens some more when it has to wait. */
+/** The well-behaved client opens extra connections when responses are slow. */
 const socketsSpare = 20
 
 function socketsOf(pid: number): number {
@@ -101,7 +101,7 @@ function socketsOf(pid: number): number {
   return open.filter((file) => file.startsWith('socket:')).length
 }
 
-describe('a cluster among strangers', () => {
+describe('cluster under malformed input', () => {
   let folder: ReturnType<typeof freshFolder>
   let data: string
   let lab: Laboratory
@@ -132,17 +132,17 @@ describe('a cluster among strangers', () => {
 
   const peersPort = (node: number): number => files[node]?.peers?.port ?? 0
 
-  /** A stranger hears the challenge, and nothing else. */
+  /** An unauthenticated peer must receive nothing but the challenge. */
   const heardNothing = ({ answer }: SendResult): boolean => answer.length <= challengeBytes
 
-  test('a node with another cookie gets nowhere, nor does a greeting that was overheard', async () => {
+  test('rejects a node with the wrong cookie and a replayed handshake', async () => {
     const own = `${folder.path}/another-cookie`
     writeFileSync(own, 'a word of its own')
     const port = Number(new URL(lab.url).port)
     const ofTheirs = ['--base-port', String(port), '--timers', 'laboratory', '--cookie-file', own]
     const stranger = run(['riak', 'start', '--name', 'dev4', ...ofTheirs], lab.env)
     started.push(stranger)
-    await until('it is up', 60_000, () => stranger.stdout().includes('dev4@127.0.0.1 is up'))
+    await until('dev4 is up', 60_000, () => stranger.stdout().includes('dev4@127.0.0.1 is up'))
     const join = ['--node', 'dev4', 'cluster', 'join', 'dev1@127.0.0.1']
     const answer = await runToEnd(join, lab.env, { script: riakAdmin })
     expect(answer.output).toContain('not reachable')
@@ -158,11 +158,14 @@ describe('a cluster among strangers', () => {
     expect(again.isClosed).toBe(true)
     expect(heardNothing(again)).toBe(true)
     overheard.send(greeting)
-    expect(await overheard.read(1), 'it was good where it belonged').toHaveLength(1)
+    expect(
+      await overheard.read(1),
+      'the handshake is valid on its original connection',
+    ).toHaveLength(1)
     overheard.destroy()
   })
 
-  test(`random and changed frames and requests on every port for ${attackMs / 1_000} s`, async () => {
+  test(`survives ${attackMs / 1_000} s of fuzzing on every port`, async () => {
     const owner = new Owner(await connect(await lab.addresses()))
     const peaks = files.map(({ pid }) => residentPeakMb(pid))
     const openBefore = files.map(({ pid }) => socketsOf(pid))
@@ -200,11 +203,11 @@ describe('a cluster among strangers', () => {
     )
 
     expect(sent.every((count) => count > 0)).toBe(true)
-    expect(answered, 'strangers were answered').toEqual([])
+    expect(answered, 'responses to unauthenticated peers').toEqual([])
     expect((await readNodeFiles(data)).map(({ pid }) => pid)).toEqual(files.map(({ pid }) => pid))
     expect(faultsIn(files)).toEqual([])
     for (const peak of peakMb) expect(peak).toBeLessThan(residentMbMax)
-    await until('every connection was given back', 120_000, () =>
+    await until('all connections are closed', 120_000, () =>
       files.every(({ pid }, n) => socketsOf(pid) <= (openBefore[n] ?? 0) + socketsSpare),
     )
 
@@ -219,7 +222,7 @@ describe('a cluster among strangers', () => {
     }
   })
 
-  /** What the nodes call an error, and is no answer to nonsense from one who knows the cookie. */
+  /** Returns logged errors other than the expected ones. */
   function faultsIn(of: readonly NodeFile[]): readonly string[] {
     const lines = of.flatMap(({ name }) =>
       readFileSync(nodeLogPath(data, name), 'utf8').split('\n'),

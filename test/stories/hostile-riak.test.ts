@@ -1,9 +1,9 @@
 /**
- * Hostile jobs, frames and requests against the real program: it lives on, its memory stays bounded,
- * and its pages are served throughout.
+ * Sends expensive jobs and fuzzed frames and requests to the built server. It must keep serving pages with bounded
+ * memory.
  *
- * Every attack is drawn from one seed, which is printed: `HOSTILE_SEED=n` sends the same again.
- * `HOSTILE_SECONDS=300` attacks for five minutes instead of the gate's six seconds.
+ * The seed is printed; `HOSTILE_SEED=n` reproduces a run. `HOSTILE_SECONDS=300` extends the default six seconds to five
+ * minutes.
  */
 import { randomInt } from 'node:crypto'
 import { connect } from 'node:net'
@@ -34,13 +34,13 @@ import { rounds } from '../support/rounds.ts'
 
 const seed = Number(process.env['HOSTILE_SEED'] ?? randomInt(2 ** 31))
 const attackMs = Number(process.env['HOSTILE_SECONDS'] ?? rounds(6, 20)) * 1_000
-/** Far above what is seen (see the printed peak), far below what a leak or an unfolded job takes. */
+/** Well above the logged peak, and well below what a leak or a fully buffered job would use. */
 const residentMbMax = 1_400
-/** A page waits behind a job's slice and a collection of garbage, never behind a job. */
+/** A page may wait for one time slice of a job and for garbage collection, but never for a whole job. */
 const pageMsMax = 15_000
 const text = (value: string): Buffer => Buffer.from(value)
 
-/** Asks for pages all the time, and notes how long each took. */
+/** Continuously requests pages and records their latency. */
 class Reader {
   readonly times: number[] = []
   readonly failures: string[] = []
@@ -81,7 +81,7 @@ class Reader {
   }
 }
 
-describe('hostile jobs, frames and requests', () => {
+describe('server under expensive jobs and malformed input', () => {
   let folder: ReturnType<typeof freshFolder>
   let server: RunningServer
   let httpPort: number
@@ -99,7 +99,7 @@ describe('hostile jobs, frames and requests', () => {
     await makeType('fuzz', {})
     await makeType('fuzzcounters', { datatype: 'counter' })
     await fill()
-    await until('the post is on its page', 30_000, async () => {
+    await until('the post is served', 30_000, async () => {
       return (await fetch(`${server.url}/posts/a-post`)).status === 200
     })
     reader = new Reader(server.url)
@@ -128,7 +128,7 @@ describe('hostile jobs, frames and requests', () => {
     }
   }
 
-  /** Small JSON objects with an index, and one of 1 MiB, in both buckets of the attack. */
+  /** Stores small indexed JSON objects and one 1 MiB object in both target buckets. */
   async function fill(): Promise<void> {
     const socket = await pbConnect(server.pbPort)
     const put = async (type: string, key: string, value: Buffer): Promise<void> => {
@@ -146,7 +146,7 @@ describe('hostile jobs, frames and requests', () => {
     socket.destroy()
   }
 
-  /** The same process, whose pages have all been served and whose log tells of no fault of its own. */
+  /** Asserts that the server is alive, within its memory limit, and has neither failed a page nor logged an error. */
   async function expectUnharmed(): Promise<void> {
     const end = server.child.exitCode ?? server.child.signalCode
     expect(end === null ? '' : `ended by ${end}: ${server.output().slice(-4_000)}`).toBe('')
@@ -189,7 +189,7 @@ describe('hostile jobs, frames and requests', () => {
   const sameKey = (key: string, count: number): readonly string[][] =>
     Array.from({ length: count }, () => ['fuzz', key])
 
-  test('ten endless JavaScript jobs at once: each ends with an error, others go on', async () => {
+  test('aborts ten concurrent infinite JavaScript jobs without blocking other jobs', async () => {
     const endless = { inputs: [['fuzz', 'k1']], query: [javascript('function() { for (;;); }')] }
     const ended = Array.from({ length: 10 }, () => runJob({ ...endless, timeout: 6_000 }))
     const quick = await runJob({ inputs: [['fuzz', 'k1']], query: [erlang('map_object_value')] })
@@ -198,7 +198,7 @@ describe('hostile jobs, frames and requests', () => {
     await expectUnharmed()
   })
 
-  test('ten jobs over thousands of keys each at once: answered or refused, pages go on', async () => {
+  test('keeps serving pages during ten concurrent jobs over thousands of keys', async () => {
     const query = [
       erlang('map_object_value', 'map', 'filter_notfound'),
       erlang('reduce_count_inputs', 'reduce'),
@@ -210,7 +210,7 @@ describe('hostile jobs, frames and requests', () => {
     await expectUnharmed()
   })
 
-  test('a job that returns 1 GB over HTTP, as one answer: an error, not a gigabyte of memory', async () => {
+  test('fails an HTTP job with a 1 GB result instead of buffering it', async () => {
     const jobs = [
       { inputs: sameKey('big', 1_000), query: [erlang('map_object_value')] },
       {
@@ -230,7 +230,7 @@ describe('hostile jobs, frames and requests', () => {
     await expectUnharmed()
   })
 
-  test('a job that returns 1 GB to a client that does not read: held up, and given up when it leaves', async () => {
+  test('applies backpressure to a 1 GB job whose client does not read', async () => {
     const request = text(
       JSON.stringify({ inputs: sameKey('big', 1_000), query: [erlang('map_object_value')] }),
     )
@@ -247,7 +247,7 @@ describe('hostile jobs, frames and requests', () => {
     await expectUnharmed()
   })
 
-  test(`random and changed frames, requests and jobs for ${attackMs / 1_000} s`, async () => {
+  test(`survives ${attackMs / 1_000} s of fuzzed frames, requests and jobs`, async () => {
     const pagePort = Number(new URL(server.url).port)
     const attacks: readonly Attack[] = [
       { name: 'frames', parallel: 8, port: server.pbPort, what: hostileFrames },

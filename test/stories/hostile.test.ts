@@ -1,4 +1,4 @@
-/** Bad input against the real program: a clear error or a refusal, memory bounded, the next request served. */
+/** The built server must reject invalid input clearly, keep memory bounded and serve the next request. */
 import { connect, type Socket } from 'node:net'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -19,7 +19,7 @@ const opened = (port: number): Promise<Socket> =>
     socket.once('error', reject)
   })
 
-describe('bad input', () => {
+describe('invalid input', () => {
   let folder: ReturnType<typeof freshFolder>
   let server: RunningServer
   let headers: Record<string, string>
@@ -43,18 +43,18 @@ describe('bad input', () => {
   const send = (body: string, extra: Record<string, string> = {}): Promise<Response> =>
     fetch(`${server.url}/api/posts`, { method: 'POST', headers: { ...headers, ...extra }, body })
 
-  test('a body that is not JSON: 400 problem+json', async () => {
+  test('malformed JSON returns 400 with problem+json', async () => {
     const answer = await send('{"title": ')
     expect(answer.status).toBe(400)
     expect(answer.headers.get('content-type')).toContain('application/problem+json')
     await nextRequestIsServed()
   })
 
-  test('a post of 20 MB: refused with 413, not buffered', async () => {
+  test('a 20 MB post returns 413 without being buffered', async () => {
     const before = residentMb(server.child.pid!)
     const status = await send(JSON.stringify({ title: 'Big', body: 'x'.repeat(20_000_000) })).then(
       (answer) => answer.status,
-      // The server may close while we still send; that is a refusal as well.
+      // The server may also reject the request by closing the connection during the upload.
       () => 413,
     )
     expect(status).toBe(413)
@@ -63,7 +63,7 @@ describe('bad input', () => {
   })
 
   test.each(['../etc/passwd', 'a/b', '..', 'x'.repeat(500)])(
-    'the slug %s: 400 or 422, named by field',
+    'the slug %s returns a validation error for that field',
     async (slug) => {
       const answer = await send(JSON.stringify({ title: 'T', body: 'B', slug }))
       expect([400, 422]).toContain(answer.status)
@@ -77,13 +77,13 @@ describe('bad input', () => {
     '/media/..%2f..%2fx/y',
     '/posts/%00',
     '/tags/%E0%A4%A',
-  ])('the path %s: a readable 4xx page', async (path) => {
+  ])('the path %s returns a 4xx status', async (path) => {
     const answer = await fetch(server.url + path)
     expect(answer.status).toBeGreaterThanOrEqual(400)
     expect(answer.status).toBeLessThan(500)
   })
 
-  test('a comment with a script tag: the page shows it without one', async () => {
+  test('HTML in a comment is not rendered as markup', async () => {
     const answer = await fetch(`${server.url}/api/posts/${postId}/comments`, {
       method: 'POST',
       headers,
@@ -98,7 +98,7 @@ describe('bad input', () => {
     expect(page).not.toContain('<b>me</b>')
   })
 
-  test('a Protocol Buffers frame of 4 GB: answered as Riak does, nothing allocated, no more heard', async () => {
+  test("a 4 GB Protocol Buffers frame gets Riak's error response and is not buffered", async () => {
     const before = residentMb(server.child.pid!)
     const socket = await opened(server.pbPort)
     const answer = new Promise<Buffer>((resolve) => socket.once('data', resolve))
@@ -114,7 +114,7 @@ describe('bad input', () => {
     await nextRequestIsServed()
   })
 
-  test('a garbage vclock over Protocol Buffers: answered with an error, the node lives', async () => {
+  test('an invalid vclock over Protocol Buffers returns an error without crashing the node', async () => {
     const socket = await opened(server.pbPort)
     const answer = new Promise<Buffer>((resolve) => socket.once('data', resolve))
     socket.write(Buffer.from('000000140b0a0372617712026b391a037a7a7a22030a0176', 'hex'))
@@ -124,7 +124,7 @@ describe('bad input', () => {
   })
 
   test.each(['pages', 'Protocol Buffers'])(
-    '5,000 silent connections on %s: memory bounded, the next request served',
+    '5,000 idle connections to the %s port neither exhaust memory nor block requests',
     async (which) => {
       const port = which === 'pages' ? Number(new URL(server.url).port) : server.pbPort
       const before = residentMb(server.child.pid!)
@@ -140,8 +140,8 @@ describe('bad input', () => {
         }
       }
       expect(sockets.length + refused).toBe(5_000)
-      // Whether they are held or closed by a limit, others are served meanwhile.
-      await until('the next request is served beside them', 30_000, async () => {
+      // Other clients must be served whether the idle connections stay open or hit a limit.
+      await until('another request is served', 30_000, async () => {
         const answer = await fetch(`${server.url}/posts/a-post`, {
           signal: AbortSignal.timeout(10_000),
         })

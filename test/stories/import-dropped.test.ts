@@ -1,4 +1,4 @@
-/** Files that are dropped together on `/admin/import` of the real program. */
+/** Uploads several files at once to `/admin/import` on the built server. */
 import { describe, expect, test } from 'vitest'
 import { FormBrowser } from '../support/form-browser.ts'
 import { serve, stage, until } from '../support/program.ts'
@@ -10,11 +10,11 @@ const wordpress =
 
 const dot = Buffer.from('R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7', 'base64')
 
-describe('files that are dropped together', () => {
+describe('multi-file import upload', () => {
   const { env, remember } = stage('dropped')
 
-  test('an export and a text both come in, and the picture of the text is shown and is no failure', async () => {
-    // Each command warns of a mistyped variable, which is no failure of an import.
+  test('imports a WordPress export together with a Markdown file and its image', async () => {
+    // The misspelled variable makes every command print a warning, which must not count as an import failure.
     const server = remember(await serve({ ...env(), RINGPOST_CENTER: 'north' }))
     const ada = new FormBrowser(server.url)
     const [, token = ''] = /\/admin\/setup\?token=(\S+)/.exec(server.stdout()) ?? []
@@ -28,7 +28,7 @@ describe('files that are dropped together', () => {
     files.append('file', new File([wordpress], 'export.xml'))
     const send = async (path: string, form: FormData | Record<string, string>): Promise<string> => {
       expect((await ada.post(path, form)).status).toBe(303)
-      return until('the command has ended', 90_000, async () => {
+      return until('the import finishes', 90_000, async () => {
         const page = await (await ada.get('/admin/import')).text()
         return !page.includes('data-state="under way"') && page
       })
@@ -38,7 +38,7 @@ describe('files that are dropped together', () => {
     expect(report).toContain('2 new posts')
     expect(await (await fetch(`${server.url}/posts/pears`)).text()).toContain('src="/media/dot-')
 
-    // The page has values from the commands: of an undo, of missing pictures, and of encodings.
+    // The page shows the child process's results for undo, missing images and encodings.
     const [, undo = ''] = /name="undo" value="(\w+)"/.exec(report) ?? []
     expect(await send('/admin/import/next', { undo })).toContain('1 post deleted')
     const faulty = new FormData()

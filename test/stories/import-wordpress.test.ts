@@ -1,4 +1,4 @@
-/** `ringpost import` of a WordPress export, as a program: exit codes, kill -9, nothing twice. */
+/** Runs `ringpost import` on a WordPress export: exit codes, crash recovery and idempotence. */
 import { existsSync, readdirSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -22,10 +22,10 @@ function exportOf(count: number): string {
   return `<?xml version="1.0"?><rss xmlns:wp="http://wordpress.org/export/1.2/"><channel>${items.join('')}</channel></rss>`
 }
 
-describe('an import of WordPress', () => {
+describe('WordPress import', () => {
   const { path, env, remember, forget } = stage('wxr')
   const source = (): string => join(path(), 'export.xml')
-  /** Those of the embedded node, one for each time it was started. */
+  /** Lists the embedded node's LevelDB log files. Each start creates a new one. */
   const logs = (): readonly { readonly name: string; readonly size: number }[] => {
     const folder = join(path(), 'data/riak/dev1/leveldb')
     const names = existsSync(folder) ? readdirSync(folder) : []
@@ -35,9 +35,9 @@ describe('an import of WordPress', () => {
       .map((name) => ({ name, size: statSync(join(folder, name)).size }))
   }
 
-  test('killed at several moments ends complete: no post and no comment twice', async () => {
+  test('completes without duplicate posts or comments after being killed repeatedly', async () => {
     writeFileSync(source(), exportOf(posts))
-    // Killed when it has written so much: at the first posts, then ever later.
+    // Kill each run after it has written more than the previous one.
     for (const bytes of [20_000, 200_000, 500_000, 900_000]) {
       const before = logs().at(-1)?.name ?? ''
       const importing = remember(run(['import', source()], env()))
@@ -49,7 +49,7 @@ describe('an import of WordPress', () => {
     }
     const last = await runToEnd(['import', source()], env())
     expect(last.code, last.output).toBe(0)
-    expect(last.stdout, 'the killed ones had stored some').not.toContain(`created ${posts},`)
+    expect(last.stdout, 'the killed runs stored some posts').not.toContain(`created ${posts},`)
     const [, created, updated, unchanged, failed] = (
       /created (\d+), updated (\d+), unchanged (\d+), failed (\d+)\n$/.exec(last.stdout) ?? []
     ).map(Number)
@@ -69,7 +69,7 @@ describe('an import of WordPress', () => {
       }
       return found
     }
-    // At once: what the killed runs left unlisted is not left to the server.
+    // Do not wait here: the import itself must index the posts that the killed runs left unlisted.
     const listed = await titles()
     expect([listed.length, new Set(listed).size]).toEqual([posts, posts])
     const page = await (await fetch(`${server.url}/posts/post-7`)).text()
@@ -77,7 +77,7 @@ describe('an import of WordPress', () => {
     expect(times, 'a post shows its two comments, each once').toEqual([1, 1])
   }, 200_000)
 
-  test('that is cut off ends with 1 and names what failed; what is no export ends with 2', async () => {
+  test('exits with 1 for a truncated export and with 2 for a file that is not an export', async () => {
     const whole = exportOf(3)
     writeFileSync(source(), whole.slice(0, whole.indexOf('Post 2') + 100))
     const cut = await runToEnd(['import', source()], env())
@@ -90,7 +90,7 @@ describe('an import of WordPress', () => {
     expect(none.output).toContain('is not a WordPress or Blogger export')
   }, 60_000)
 
-  test('that only tries writes nothing, and says the same', async () => {
+  test('--dry-run reports the same counts and writes nothing', async () => {
     writeFileSync(source(), exportOf(3))
     const dry = await runToEnd(['import', '--dry-run', source()], env())
     expect([dry.code, dry.stdout]).toEqual([0, 'created 3, updated 0, unchanged 0, failed 0\n'])

@@ -1,6 +1,6 @@
 /**
- * `kill -9` at random moments. After the restart every acknowledged write is there, the listings agree
- * with the sources within a minute without any command, and nothing had to be repaired by hand.
+ * Sends SIGKILL at random times. After a restart, every acknowledged write must exist and the listings must become
+ * consistent within a minute without manual repair.
  */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -33,7 +33,7 @@ describe(`kill -9 (STORY_SEED=${seed})`, () => {
     })
   }
 
-  test(`an import killed ${kills} times at random moments ends complete, nothing twice`, async () => {
+  test(`an import killed ${kills} times completes without duplicates`, async () => {
     const posts = 240
     const source = join(path(), 'posts')
     mkdirSync(source)
@@ -80,7 +80,7 @@ describe(`kill -9 (STORY_SEED=${seed})`, () => {
     expect(seen.size).toBe(posts)
   })
 
-  test(`${concurrent} concurrent comments, the server killed amid them, ${kills} times: every acknowledged comment is there`, async () => {
+  test(`no acknowledged comment is lost when ${concurrent} concurrent writes are interrupted ${kills} times`, async () => {
     let server = remember(await serve(env()))
     const token = await createToken(server.env)
     const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' }
@@ -100,13 +100,17 @@ describe(`kill -9 (STORY_SEED=${seed})`, () => {
           })
           if (answer.status === 201) acknowledged.add(((await answer.json()) as CommentAnswer).id)
         } catch {
-          // The server died before it answered: the comment may or may not be there.
+          // The server died before responding, so the comment may or may not be stored.
           unanswered += 1
         }
       })
       const heard = between(0, concurrent - 1)
       await Promise.race([
-        until('enough were answered', 60_000, () => acknowledged.size >= before + heard),
+        until(
+          'enough comments are acknowledged',
+          60_000,
+          () => acknowledged.size >= before + heard,
+        ),
         Promise.all(speaking),
       ])
       await server.kill()
@@ -114,7 +118,7 @@ describe(`kill -9 (STORY_SEED=${seed})`, () => {
       await Promise.all(speaking)
       server = remember(await serve(env()))
     }
-    // The kills must have met writes in hand, and must not have prevented all of them.
+    // The kills must have interrupted some writes but not all of them.
     expect(acknowledged.size).toBeGreaterThan(kills)
     expect(unanswered).toBeGreaterThan(kills)
 

@@ -1,4 +1,4 @@
-/** A laboratory beside a blog, as somebody types it: no RINGPOST_DATA, each in the folder that it finds for itself. */
+/** A lab cluster and a blog in one working directory, each using its default data folder. */
 
 import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync, realpathSync } from 'node:fs'
@@ -30,14 +30,14 @@ async function startLab(
   const { nodes, args = [] } = options
   const base = ['--nodes', String(nodes), '--base-port', String(await freeRange())]
   const lab = own.remember(run(['riak', 'start', ...base, ...args], {}, { cwd: place }))
-  await until('it says what can be typed', 160_000, () => {
+  await until('the lab prints its example commands', 160_000, () => {
     if (lab.child.exitCode !== null) throw new Error(lab.output())
     return lab.stdout().includes('riak status')
   })
   return lab
 }
 
-test('a laboratory leaves the blog alone, and the words that it prints work in any folder', async () => {
+test('a lab cluster does not affect the blog, and its printed commands work from any folder', async () => {
   const place = realpathSync(own.path())
   const data = join(place, 'data')
   const blog = own.remember(await serve({ RINGPOST_DATA: data }))
@@ -66,7 +66,7 @@ test('a laboratory leaves the blog alone, and the words that it prints work in a
 })
 
 test.each(['pause', 'kill', 'wipe'])(
-  'riak %s 1 typed where only a blog runs is refused, and the blog goes on',
+  '`riak %s 1` is rejected when the node belongs to a running blog',
   async (verb) => {
     const place = own.path()
     const blog = own.remember(await serve({ RINGPOST_DATA: join(place, 'data') }))
@@ -76,7 +76,7 @@ test.each(['pause', 'kill', 'wipe'])(
   },
 )
 
-test('a blog whose folder became a laboratory is named, and comes back to one node with all it has', async () => {
+test("a blog's data folder can become a cluster and return to one node without data loss", async () => {
   const place = own.path()
   const data = join(place, 'data')
   const blog = own.remember(await serve({ RINGPOST_DATA: data }))
@@ -86,42 +86,44 @@ test('a blog whose folder became a laboratory is named, and comes back to one no
   expect([named.code, named.output]).toEqual([1, expect.stringContaining('a blog has its store')])
 
   const lab = await startLab(place, { nodes: 3, args: ['--data', data] })
-  await until('the way back is told', 60_000, () => lab.output().includes('riak start --nodes 1'))
+  await until('the command to revert is printed', 60_000, () =>
+    lab.output().includes('riak start --nodes 1'),
+  )
   await lab.kill('SIGINT')
   const refused = await runToEnd(['serve'], { PORT: '0' }, { cwd: place })
   expect(refused.output).toMatch(/a cluster of 3 nodes.* riak start --nodes 1 --data \.\/data /)
 
   const back = await startLab(place, { nodes: 1 })
-  await until('it has everything', 60_000, () => back.output().includes('is on one node'))
+  await until('all data is on one node', 60_000, () => back.output().includes('is on one node'))
   await back.kill('SIGINT')
   const again = own.remember(await serve({ RINGPOST_DATA: data }))
   expect(await (await fetch(`${again.url}/posts/kept`)).text()).toContain('Kept')
 })
 
-/** The processes that this one has started (Linux). */
+/** Returns the PIDs of a process's children (Linux only). */
 function childrenOf({ child: { pid } }: Run): readonly number[] {
   const file = `/proc/${pid}/task/${pid}/children`
   return readFileSync(file, 'utf8').trim().split(' ').map(Number).filter(Boolean)
 }
 
-test.runIf(process.platform === 'linux').each(['have begun', 'answer', 'are joined'])(
-  'nodes end with the process that started them, though it is killed as soon as they %s',
+test.runIf(process.platform === 'linux').each(['are spawned', 'start listening', 'are joined'])(
+  'nodes exit when their parent is killed just after they %s',
   async (moment) => {
     const place = own.path()
     const args = ['--nodes', '3', '--base-port', String(await freeRange())]
     const lab = own.remember(run(['riak', 'start', ...args], {}, { cwd: place }))
-    await until(`they ${moment}`, 60_000, async () => {
-      if (moment === 'have begun') return childrenOf(lab).length === 3
-      if (moment === 'answer') return (await readNodeFiles(join(place, 'lab'))).length > 0
+    await until(`the nodes ${moment}`, 60_000, async () => {
+      if (moment === 'are spawned') return childrenOf(lab).length === 3
+      if (moment === 'start listening') return (await readNodeFiles(join(place, 'lab'))).length > 0
       return lab.output().includes('join dev1')
     })
     const nodes = childrenOf(lab)
     await lab.kill('SIGKILL')
-    await until('all have ended', 30_000, () => !nodes.some(isAlive))
+    await until('all nodes exit', 30_000, () => !nodes.some(isAlive))
   },
 )
 
-test('a node that was started again ends with the laboratory, too', async () => {
+test('a restarted node also exits when the lab is killed', async () => {
   const place = own.path()
   const lab = await startLab(place, { nodes: 2 })
   for (const verb of ['kill', 'start']) {
@@ -130,5 +132,5 @@ test('a node that was started again ends with the laboratory, too', async () => 
   const files = await readNodeFiles(join(place, 'lab'))
   expect(files.map(({ name }) => name)).toContain(parseNodeName('2'))
   await lab.kill('SIGKILL')
-  await until('both have ended', 30_000, () => !files.some(({ pid }) => isAlive(pid)))
+  await until('both nodes exit', 30_000, () => !files.some(({ pid }) => isAlive(pid)))
 })

@@ -1,6 +1,6 @@
 /**
- * A node of three leaves the cluster while a blog writes through it. As a Riak node does, it becomes a cluster of its own
- * for a second, acknowledges whatever it is given, and stops: nothing of that may be lost.
+ * One of three nodes leaves the cluster under write load. As in Riak, it acknowledges writes as a single-node cluster
+ * for a second before it stops. Those writes must not be lost.
  */
 
 import { afterEach, expect, test } from 'vitest'
@@ -16,7 +16,7 @@ afterEach(async () => {
   lab = undefined
 })
 
-test('a node that leaves takes no acknowledged write with it, and none is refused', async () => {
+test('no write is lost or rejected while a node leaves the cluster', async () => {
   const laboratory = await Laboratory.start(`${own.path()}/data`, own.remember, { nodes: 3 })
   lab = laboratory
   const env = {
@@ -39,20 +39,20 @@ test('a node that leaves takes no acknowledged write with it, and none is refuse
     await admin('plan')
     return (await admin('commit')).includes('committed')
   })
-  for (const each of traffic) each.phase('it leaves')
-  await until('it has stopped', 60_000, async () => (await laboratory.addresses()).length === 2)
-  for (const each of traffic) each.phase('it is gone')
-  await until('writes go on', 30_000, () => {
-    return traffic.every((each) => each.writesOf('it is gone').taken > 20)
+  for (const each of traffic) each.phase('node leaving')
+  await until('the node stops', 60_000, async () => (await laboratory.addresses()).length === 2)
+  for (const each of traffic) each.phase('node removed')
+  await until('writes continue', 30_000, () => {
+    return traffic.every((each) => each.writesOf('node removed').taken > 20)
   })
   for (const each of traffic) await each.stop()
   for (const each of traffic) console.log(each.report())
 
   for (const each of traffic) {
     expect(each.broken).toEqual([])
-    expect(each.writesOf('it leaves').refused + each.writesOf('it is gone').refused).toBe(0)
+    expect(each.writesOf('node leaving').refused + each.writesOf('node removed').refused).toBe(0)
   }
-  await until('everything acknowledged is there without it', 60_000, async () => {
+  await until('all acknowledged writes are readable without the node', 60_000, async () => {
     const missing = await Promise.all(
       traffic.map((each) => findMissingWrites(server.url, each.acknowledged)),
     )
@@ -61,7 +61,7 @@ test('a node that leaves takes no acknowledged write with it, and none is refuse
   })
 
   await laboratory.riak('start', '3')
-  const status = await until('it is said to be alone', 60_000, async () => {
+  const status = await until('the node is reported as standalone', 60_000, async () => {
     const { stdout } = await runToEnd(['riak', 'status'], laboratory.env)
     return stdout.includes('dev3 is alone') && stdout
   })

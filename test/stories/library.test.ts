@@ -1,8 +1,8 @@
 /**
- * Two servers of three sites on five nodes, and the network between them breaks: both sides edit a post that two other sites
- * show, and one withdraws another. Healed, all pages, feeds and graphs of both say the same.
+ * Two servers host three sites on five nodes. During a partition, both sides edit a syndicated post and one withdraws
+ * another. Afterwards, all pages, feeds and graphs must match.
  *
- * `test/integration/library-both-sides.test.ts` holds the same in the gate, without processes.
+ * The default run covers this in-process in `test/integration/syndication-partition.test.ts`.
  */
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -26,14 +26,14 @@ const paths = [
   '/api/graph?from=post:roses&depth=2',
 ]
 
-describe.runIf(isFullRun)('posts of other sites on both sides of a broken network', () => {
+describe.runIf(isFullRun)('syndicated posts during a network partition', () => {
   const { path, env, remember } = stage('library')
 
-  test('are edited, withdrawn, and the same everywhere when it is whole again', async () => {
+  test('converge after edits and a withdrawal on different sides', async () => {
     const base = await freeBasePort()
     const args = ['--nodes', '5', '--base-port', String(base), '--timers', 'laboratory']
     const nodes = remember(run(['riak', 'start', ...args], env()))
-    await until('the nodes are one cluster', 120_000, () => /form one cluster/.test(nodes.output()))
+    await until('the nodes form a cluster', 120_000, () => /form one cluster/.test(nodes.output()))
     const open = async (name: string, port: number): Promise<RunningServer> =>
       remember(
         await serve({
@@ -63,7 +63,7 @@ describe.runIf(isFullRun)('posts of other sites on both sides of a broken networ
       return `${answer.status} ${await answer.text()}`
     }
     for (const server of [north, south]) {
-      await until('all sites are shown', 30_000, async () =>
+      await until('all sites are served', 30_000, async () =>
         (await read(server, 'kitchen', '/')).startsWith('200'),
       )
     }
@@ -81,7 +81,7 @@ describe.runIf(isFullRun)('posts of other sites on both sides of a broken networ
     const write = (title: string) =>
       api(north, 'POST', '', { title, body: 'One.\n\nTwo.', tags: ['green'], status: 'published' })
     const [roses, tulips] = [await write('Roses'), await write('Tulips')]
-    // South sees the token now: all three of its copies may lie on the other side of the cut.
+    // Make the south server cache the token, because all three of its replicas may end up on the other side.
     await api(south, 'PATCH', `/${roses.id}`, { title: 'Roses' })
     for (const site of ['garden', 'kitchen']) {
       const browser = new FormBrowser(north.url, new Map(), { 'x-forwarded-host': `${site}.test` })
@@ -111,7 +111,7 @@ describe.runIf(isFullRun)('posts of other sites on both sides of a broken networ
 
     const all = (server: RunningServer): Promise<readonly string[]> =>
       Promise.all(sites.flatMap((site) => paths.map((at) => read(server, site, at))))
-    const shown = await until('both servers show the same', 300_000, async () => {
+    const shown = await until('both servers return the same pages', 300_000, async () => {
       const [one, other] = [await all(north), await all(south)]
       const isOne = one.every((page, at) => page === other[at])
       return isOne && one[4]?.includes('Two, south.') === true && one[5]?.startsWith('410') && one
@@ -125,7 +125,7 @@ describe.runIf(isFullRun)('posts of other sites on both sides of a broken networ
       expect(pages[6]).toContain('/posts/roses')
     }
     for (const name of ['blog', 'garden', 'kitchen']) {
-      await until('the listings are right', 120_000, async () => {
+      await until('index verify finds no differences', 120_000, async () => {
         return (await runToEnd(['index', 'verify', '--site', name], north.env)).code === 0
       })
     }

@@ -1,4 +1,4 @@
-/** A node that is killed while a cluster starts is named, and the others go on. */
+/** A node crash during cluster startup. */
 
 import { expect, test } from 'vitest'
 import { readNodeFiles } from '../../src/embedded/commands/node-file.ts'
@@ -6,7 +6,7 @@ import { freeBasePort, run, stage, until } from '../support/program.ts'
 
 const own = stage('lost-start')
 
-test('killed as soon as it is up, before it has joined', async () => {
+test('riak start reports a node killed before joining and forms a cluster from the others', async () => {
   const data = own.path()
   const args = ['--nodes', '3', '--base-port', String(await freeBasePort())]
   const started = own.remember(run(['riak', 'start', ...args], { RINGPOST_DATA: data }))
@@ -16,7 +16,7 @@ test('killed as soon as it is up, before it has joined', async () => {
     process.kill(lost.pid, 'SIGKILL')
     return true
   })
-  await until('the others are a cluster', 60_000, () =>
+  await until('the remaining nodes form a cluster', 60_000, () =>
     started.stdout().includes('2 nodes form one cluster'),
   )
   expect(started.output()).toMatch(/dev2 (has ended|did not start)/)

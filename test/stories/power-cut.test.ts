@@ -1,4 +1,4 @@
-/** The machine of `npm start` loses its power: every post and comment that was acknowledged is there afterwards. */
+/** Simulates a power failure under the embedded node. Every acknowledged post must survive. */
 
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -56,7 +56,7 @@ async function cutAmidWrites(disk: PowerLossDisk): Promise<readonly string[]> {
 }
 
 test.skipIf(whyNot !== undefined)(
-  'a power cut amid writes takes nothing that was acknowledged',
+  'a power failure during writes loses no acknowledged post',
   async () => {
     const disk = new PowerLossDisk(path())
     try {

@@ -1,4 +1,4 @@
-/** A blog whose disk takes no writes: what readers, authors and operators see, and how it goes on. */
+/** Behaviour and recovery when the data folder's disk is read-only or full. */
 
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
@@ -6,10 +6,10 @@ import { describe, expect, test } from 'vitest'
 import { createPost, createToken, run, runToEnd, serve, stage, until } from '../support/program.ts'
 import { canMount, readOnly } from '../support/read-only-folder.ts'
 
-describe.skipIf(!canMount())('a blog on a disk that takes no writes', () => {
+describe.skipIf(!canMount())('a blog on an unwritable disk', () => {
   const { path, env, remember, forget } = stage('read-only')
 
-  test('ends in order, begins, is read and exported, refuses writes with the reason, and takes them again without a restart', async () => {
+  test('restarts, serves and exports, rejects writes with the reason, and recovers without a restart', async () => {
     const before = remember(await serve(env()))
     const token = await createToken(before.env)
     await createPost(before.url, token, { title: 'A lighthouse', body: 'It turns.' })
@@ -43,11 +43,11 @@ describe.skipIf(!canMount())('a blog on a disk that takes no writes', () => {
     expect(saved.stdout).toContain('exported 1 post')
 
     release()
-    await until('a write is taken', 60_000, async () => (await write()).status === 201)
+    await until('a write succeeds', 60_000, async () => (await write()).status === 201)
     expect(await (await fetch(`${blog.url}/readyz`)).json()).toMatchObject({ status: 'ready' })
   })
 
-  test('reads on when the disk fills up under it, and keeps all that it acknowledged', async () => {
+  test('keeps serving all acknowledged posts when the disk fills up', async () => {
     const data = join(path(), 'data')
     spawnSync('mkdir', [data])
     expect(spawnSync('mount', ['-t', 'tmpfs', '-o', 'size=24m', 'tmpfs', data]).status).toBe(0)
@@ -77,7 +77,7 @@ describe.skipIf(!canMount())('a blog on a disk that takes no writes', () => {
       expect(stored.length).toBeGreaterThan(0)
       await readAll()
       spawnSync('mount', ['-o', 'remount,size=200m', data])
-      await until('a write is taken', 60_000, async () => (await write()) === 201)
+      await until('a write succeeds', 60_000, async () => (await write()) === 201)
       await readAll()
       await blog.kill('SIGTERM')
       forget(blog)

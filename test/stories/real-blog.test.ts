@@ -1,5 +1,5 @@
 /**
- * A thousand real posts, through the real program: imported, served, damaged, healed.
+ * Imports and serves about a thousand real posts with the built server, then corrupts and repairs their listings.
  *
  * Requires `TEST_CORPUS` and `TEST_ALL=1`. `test/live` covers the same steps with generated posts.
  */
@@ -57,7 +57,7 @@ describe.runIf(isThere && isFullRun)('the Node.js blog', () => {
     folder.remove()
   })
 
-  test('a second run, beside the server, writes nothing', async () => {
+  test('a second import writes nothing while the server runs', async () => {
     const riak = await connect([`127.0.0.1:${server.pbPort}`])
     const { context } = (await riak.get({ type: 'indexes', bucket: 'blog', key: 'all' }))!
     const again = await runToEnd(['import', source], server.env)
@@ -67,7 +67,7 @@ describe.runIf(isThere && isFullRun)('the Node.js blog', () => {
     )
   })
 
-  test('all are listed, none twice', async () => {
+  test('every post is listed exactly once', async () => {
     const ids = new Set<string>()
     let listed = 0
     let cursor: string | null = ''
@@ -85,7 +85,7 @@ describe.runIf(isThere && isFullRun)('the Node.js blog', () => {
     expect(ids.size).toBe(files.length)
   })
 
-  test('home, tag, month, a post with code, and the feed show it', async () => {
+  test('the home, tag, archive and post pages and the feed show the imported content', async () => {
     expect((await page('/')).match(/<article class="entry">/g)?.length).toBe(5)
     expect(await page('/tags/release')).toContain('Node.js')
     const month = await page('/archive/2015/03')
@@ -107,7 +107,7 @@ describe.runIf(isThere && isFullRun)('the Node.js blog', () => {
     }
   })
 
-  test('a damaged and a deleted listing: rebuild heals them, beside a server that heals what it meets, and loses none of the writes made meanwhile', async () => {
+  test('rebuild repairs a corrupt and a deleted listing without losing concurrent writes', async () => {
     const riak = await connect([`127.0.0.1:${server.pbPort}`])
     const at = (key: string) => ({ type: 'indexes', bucket: 'blog', key })
     const all = (await riak.get(at('all')))!
@@ -122,7 +122,8 @@ describe.runIf(isThere && isFullRun)('the Node.js blog', () => {
     const weekly = (await riak.get(at('tag/weekly')))!
     await riak.delete(at('tag/weekly'), { context: weekly.context })
 
-    // Verify would name both (test/live says so, without a server): this one heals what its pages meet.
+    // Do not expect verify to fail here, because the running server repairs listings on read. `test/live` checks that
+    // without a server.
     const token = await createToken(server.env)
     const rebuilding = run(['index', 'rebuild'], server.env)
     const titles: string[] = []
@@ -138,7 +139,7 @@ describe.runIf(isThere && isFullRun)('the Node.js blog', () => {
     await until('verify finds no difference', 120_000, async () => {
       return (await runToEnd(['index', 'verify'], server.env)).code === 0
     })
-    const tagged = await until('the tag lists what was written meanwhile', 60_000, async () => {
+    const tagged = await until('the tag lists the concurrent writes', 60_000, async () => {
       const answer = JSON.parse(await page(`/api/tags/weekly?limit=100`)) as {
         posts: { title: string }[]
       }

@@ -1,6 +1,6 @@
 /**
- * The examples of `docs/riak-for-tests.md` run as they stand there, in a project that has the package of `src/embedded`,
- * the packages that it names, and nothing of the blog.
+ * Runs the examples in `docs/riak-for-tests.md` in a project that has the `src/embedded` package and its dependencies,
+ * but no blog code.
  */
 
 import { execFileSync, spawnSync } from 'node:child_process'
@@ -38,7 +38,9 @@ function link(target: string, path: string): void {
   symlinkSync(target, path)
 }
 
-/** In a copy: `npm pack` writes beside the sources, which other tests read meanwhile. @returns the tarball. */
+/**
+ * Packs a copy, because `npm pack` writes next to sources that other tests are reading. @returns the tarball's path.
+ */
 function pack(): string {
   const checkout = join(folder.path, 'checkout')
   for (const name of ['src', 'package.json', 'tsconfig.json', 'LICENSE']) {
@@ -53,7 +55,7 @@ function pack(): string {
 beforeAll(() => {
   mkdirSync(installed, { recursive: true })
   execFileSync('tar', ['-xzf', pack(), '--strip-components=1', '-C', installed])
-  // As `npm init -y` and `npm install` leave it, without asking a registry.
+  // Reproduce the result of `npm init -y` and `npm install` without a registry.
   writeFileSync(join(project, 'package.json'), '{ "name": "shop", "type": "commonjs" }')
   const { bin, dependencies } = manifestOf(installed)
   for (const [name, file] of Object.entries(bin)) {
@@ -87,11 +89,11 @@ test.for([
   ['pytest', ['python3', '-m', 'pytest', '-q'], has('python3', '-c', 'import pytest')],
   ['Go', ['go', 'test', 'carts_test.go'], has('go', 'version')],
 ] as const)('the example for %s passes', ([, [program, ...args], isHere], { skip }) => {
-  if (!isHere) skip(`${program} is not on this machine`)
+  if (!isHere) skip(`${program} is not installed`)
   expectToPass(program, args)
 })
 
-test('the package has no folder of the blog, and names its packages as the blog does', () => {
+test('the package contains no blog code and uses the same dependency versions as the blog', () => {
   expect(readdirSync(join(installed, 'dist'))).toEqual(['src'])
   expect(readdirSync(join(installed, 'dist/src'))).toEqual([
     'embedded',
@@ -103,7 +105,7 @@ test('the package has no folder of the blog, and names its packages as the blog 
   expect(manifestOf(root).dependencies).toMatchObject(manifestOf(installed).dependencies)
 })
 
-test('its command tells the version of the package', () => {
+test("the package's CLI prints its version", () => {
   const printed = expectToPass(join(project, 'node_modules/.bin/ringpost'), ['--version'])
   expect(printed.trim()).toBe(manifestOf(root).version)
 })
@@ -111,7 +113,7 @@ test('its command tells the version of the package', () => {
 test.for([
   ['ringpost-riak', project],
   ['ringpost/riak', root],
-] as const)('%s keeps data in a folder, and runs JavaScript on it', ([name, cwd]) => {
+] as const)('%s persists data in a folder and runs JavaScript MapReduce on it', ([name, cwd]) => {
   const program = `
     import { startRiak } from '${name}'
     const options = { folder: process.argv[1], javascript: true }

@@ -1,4 +1,4 @@
-/** `cluster/README.md`, `docker-compose.yml` and the configuration files: what they tell to type exists. */
+/** Checks the commands and settings in `cluster/README.md`, `docker-compose.yml` and the Riak configuration files. */
 
 import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
@@ -18,20 +18,20 @@ import { freeBasePort, freshFolder, run, runToEnd, until, type Run } from '../su
 const read = (path: string): string =>
   readFileSync(fileURLToPath(new URL(`../../${path}`, import.meta.url)), 'utf8')
 const runBook = read('cluster/README.md')
-/** What stands between ```sh and ```, as typed. */
+/** The runbook's shell code blocks, without indentation. */
 const blocks = [...runBook.matchAll(/^( *)```sh\n([^]*?)^ *```$/gm)].map((block) =>
   (block[2] ?? '').replaceAll(new RegExp(`^${block[1] ?? ''}`, 'gm'), ''),
 )
 const code = [...blocks, ...[...runBook.matchAll(/`([^`\n]+)`/g)].map((found) => found[1] ?? '')]
 
-/** Every match of a pattern in what the run book tells to type, once. */
+/** Returns the distinct matches of a pattern in the runbook's code. */
 const typed = (pattern: RegExp): readonly string[] => [
   ...new Set(code.flatMap((text) => [...text.matchAll(pattern)].map((found) => found[1] ?? ''))),
 ]
 
 const scripts = readdirSync(clusterFolder).filter((name) => name.endsWith('.sh'))
 const adminCommands = typed(/\briak admin ([a-z-]+(?: [a-z][a-z_-]+)?)/g)
-/** They are about several nodes: an embedded one is alone, and prints how they are called. */
+/** These commands need several nodes. On a single embedded node, they print their usage. */
 const onlyOfSeveral = [
   'cluster force-replace',
   'cluster join',
@@ -41,16 +41,16 @@ const onlyOfSeveral = [
   'down riak',
 ]
 
-describe('the run book', () => {
+describe('cluster runbook', () => {
   test.each(blocks.map((block) => [block.split('\n')[0], block]))(
-    'the commands that begin with "%s" can be read by a shell',
+    'the block starting with "%s" is valid shell syntax',
     (_, block) => {
       const { status, stderr } = spawnSync('sh', ['-n'], { input: block, encoding: 'utf8' })
       expect([status, stderr]).toEqual([0, ''])
     },
   )
 
-  test('each script that it names is there, and each that is there is named', () => {
+  test('mentions every script in cluster/, and only scripts and options that exist', () => {
     const named = typed(/\b(?:cluster\/)?([a-z-]+\.sh)\b/g)
     expect([...named].sort()).toEqual(scripts)
     for (const option of typed(/\.sh (--[a-z-]+)/g)) {
@@ -63,7 +63,7 @@ describe('the run book', () => {
   })
 
   test.each(typed(/\bringpost ((?:index|riak|doctor|token|author|serve|import)(?: [a-z-]+)?)/g))(
-    'ringpost %s is a command of the program',
+    '`ringpost %s` exists',
     async (command) => {
       const { code: ended, output } = await runToEnd([...command.split(' '), '--help'])
       expect(ended).toBe(0)
@@ -71,7 +71,7 @@ describe('the run book', () => {
     },
   )
 
-  test('each command of riak admin is one that Riak has', () => {
+  test('uses only riak admin commands that Riak has', () => {
     const [adminUsage, clusterUsage] = [helpTexts.admin.join('\n'), helpTexts.cluster.join('\n')]
     const known = new Set(`${adminUsage} ${clusterUsage}`.split(/[\s|<>]+/))
     expect(adminCommands.length).toBeGreaterThan(10)
@@ -83,7 +83,7 @@ describe('the run book', () => {
   })
 })
 
-describe('on an embedded node', () => {
+describe('runbook commands on an embedded node', () => {
   let folder: ReturnType<typeof freshFolder>
   let own: MockCommands
   let node: Run
@@ -105,13 +105,13 @@ describe('on an embedded node', () => {
 
   const sh = (command: string): ReturnType<MockCommands['shell']> => own.shell(command, env)
 
-  test('each riak admin command runs, but for those that need several nodes', () => {
+  test('every riak admin command succeeds unless it needs several nodes', () => {
     const failed = adminCommands.filter((command) => sh(`riak admin ${command}`).code !== 0)
     expect(failed.sort()).toEqual(onlyOfSeveral)
   })
 
   test.each(typed(/^((?:npx ringpost .* \| )?cluster\/[a-z-]+\.sh(?: --check)?)$/gm))(
-    '%s ends with 0',
+    '%s exits with 0',
     (command) => {
       const { code: ended, stderr } = sh(command)
       expect([ended, stderr]).toEqual([0, ''])
@@ -138,7 +138,7 @@ describe('configuration', () => {
     )
   })
 
-  test('docker-compose.yml: nodes with indexes and a ring of 64, and a blog that names them all', () => {
+  test('docker-compose.yml uses leveled and a ring size of 64, and connects the blog to all nodes', () => {
     interface Service {
       readonly environment: Readonly<Record<string, string>>
     }

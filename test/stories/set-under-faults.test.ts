@@ -1,8 +1,8 @@
 /**
- * Jepsen's set test on five processes: clients add numbers to one value by reading, merging and writing, while
- * nodes are killed, paused and cut off. What was acknowledged must be there in the end.
+ * Jepsen's set test on five node processes. Clients add numbers to one value by read-merge-write while nodes are
+ * killed, paused and partitioned. Every acknowledged number must survive.
  *
- * With siblings and a merge nothing is lost. With last-write-wins much is: so this test can see a loss.
+ * Sibling merging loses nothing. Last-write-wins loses many writes, which shows that the test can detect a loss.
  *
  * Source: aphyr.com/posts/285 ("Call me maybe: Riak"); scenarios 50 and 51 of `scenario/README.md`.
  */
@@ -31,7 +31,7 @@ const numbers = (value: Uint8Array): readonly number[] =>
   JSON.parse(Buffer.from(value).toString()) as number[]
 const at = (type: string) => ({ type, bucket: 'jepsen', key: 'set' })
 
-/** Adds numbers until told to stop. @returns those that were acknowledged. */
+/** Adds numbers until `isOver` returns true. @returns the acknowledged numbers. */
 async function addUntil(
   riak: RiakKv,
   type: string,
@@ -52,14 +52,14 @@ async function addUntil(
       )
       acknowledged.push(n)
     } catch (error) {
-      // It may have been stored, or not: that is no acknowledgement.
+      // The outcome is unknown, so the write does not count as acknowledged.
       if (!(error instanceof StoreError)) throw error
     }
   }
   return acknowledged
 }
 
-/** One fault after another, each healed before the next; drawn from the seed. */
+/** Injects seeded random faults, healing each before the next. */
 async function breakThings(laboratory: Laboratory, isOver: () => boolean): Promise<number> {
   const random = seededRandom(seed)
   const draw = (from: number, to: number): number => from + (random.uint32() % (to - from + 1))
@@ -96,7 +96,7 @@ async function breakThings(laboratory: Laboratory, isOver: () => boolean): Promi
 }
 
 describe(`a set under faults, ${seconds} s, seed ${seed} (FAULT_SECONDS, FAULT_SEED)`, () => {
-  test('N=3, siblings merged: no acknowledged number is lost; last-write-wins loses some', async () => {
+  test('sibling merging loses no acknowledged write with N=3, while last-write-wins does', async () => {
     const laboratory = await Laboratory.start(`${path()}/data`, remember)
     lab = laboratory
     for (const [type, props] of [

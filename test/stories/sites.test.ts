@@ -1,4 +1,4 @@
-/** Several sites on one server, as an operator and their readers meet them. */
+/** Hosting several sites on one server. */
 import { request } from 'node:http'
 import { describe, expect, test } from 'vitest'
 
@@ -17,7 +17,7 @@ import {
 
 const password = 'a few good words'
 
-/** As a browser asks that found this server by the name of `host`. */
+/** Sends a GET request with the given `Host` header. */
 function ask(
   server: RunningServer,
   host: string,
@@ -36,7 +36,7 @@ function ask(
 describe('several sites on one server', () => {
   const { env, remember } = stage('sites')
 
-  test('a site is added while the server runs, has its own words and accounts, sleeps and wakes; other names get none', async () => {
+  test('a site added at run time has separate content and accounts and survives eviction; unknown hosts get 421', async () => {
     const server = remember(
       await serve({ ...env(), RINGPOST_URL: 'http://first.test', TRUST_PROXY: '1' }),
     )
@@ -48,7 +48,7 @@ describe('several sites on one server', () => {
     expect((await ask(server, 'garden.test')).status).toBe(200)
 
     await say(['site', 'add', 'garden', '--url', 'http://garden.test'])
-    await until('another name gets no site', 20_000, async () => {
+    await until('an unknown host gets 421', 20_000, async () => {
       return (await ask(server, 'other.test')).status === 421
     })
     expect((await ask(server, 'first.test')).text).toContain('<title>Ringpost')
@@ -76,7 +76,7 @@ describe('several sites on one server', () => {
     expect((await ask(server, 'garden.test', '/posts/roses')).text).toContain('The garden')
     expect((await ask(server, 'first.test', '/posts/roses')).status).toBe(404)
 
-    // Behind a proxy: one browser, whose cookies even reach both.
+    // Send the same cookies to both sites through a simulated proxy.
     const cookies = new Map<string, string>()
     const at = (host: string): FormBrowser =>
       new FormBrowser(server.url, cookies, { 'x-forwarded-host': host })
@@ -86,12 +86,12 @@ describe('several sites on one server', () => {
     expect((await at('garden.test').get('/admin')).status).toBe(200)
     expect((await at('first.test').get('/admin')).status).toBe(303)
 
-    // More sites than can be awake: the first ones are put to sleep, and wake as they were.
+    // Exceed the limit on loaded sites, so that the first ones are evicted and later reloaded.
     const riak = await connect([`127.0.0.1:${server.pbPort}`])
     const { otherSites } = await blogOn(riak)
     const names = Array.from({ length: activeSitesMax + 3 }, (_, at) => `s${at}`)
     for (const name of names) await otherSites.add({ name, url: `http://${name}.test` }, 'ada')
-    await until('the last one is shown', 20_000, async () => {
+    await until('the last site is served', 20_000, async () => {
       return (await ask(server, `${names.at(-1)}.test`)).status === 200
     })
     for (const name of names) {
@@ -105,7 +105,7 @@ describe('several sites on one server', () => {
 
     const removed = await say(['site', 'remove', 'garden'])
     expect(removed).toContain('Nothing that garden holds is deleted')
-    await until('it is shown no more', 20_000, async () => {
+    await until('the removed site gets 421', 20_000, async () => {
       return (await ask(server, 'garden.test')).status === 421
     })
     expect(await server.kill('SIGTERM')).toBe(0)

@@ -1,6 +1,6 @@
 /**
- * Comment spam with the real program and an Akismet that comes and goes: while it is away comments are
- * held, and decisions about them are sent when it is back, whatever became of the server meanwhile.
+ * Spam filtering in the built server with a mock Akismet. During an Akismet outage, comments are held and moderation
+ * reports are queued durably.
  */
 import { describe, expect, test } from 'vitest'
 import type { MockAkismet } from '../support/mock-akismet.ts'
@@ -13,7 +13,7 @@ interface Made {
   readonly status: string
 }
 
-describe('spam, with the real program', () => {
+describe('spam filtering', () => {
   const { env, remember, forget } = stage('spam')
 
   const start = async (port: number, more: Record<string, string> = {}): Promise<RunningServer> =>
@@ -60,7 +60,7 @@ describe('spam, with the real program', () => {
     return found === undefined ? undefined : Number(found)
   }
 
-  test('held while Akismet is away, decided, killed, and told when it is back', async () => {
+  test('holds comments while Akismet is down and reports decisions later, despite a server crash', async () => {
     const port = await freePort()
     let server = await start(port)
     const permalink = `${server.url}/posts/one`
@@ -70,7 +70,7 @@ describe('spam, with the real program', () => {
     const decide = (id: string, status: string) =>
       send(server, 'PATCH', `/api/comments/${id}`, { status }, token)
 
-    // Nobody listens: held, nothing is lost.
+    // Akismet is unreachable, so the comments are held for moderation.
     const good = await add('Ana', 'a good one')
     const bad = await add('Mallory', 'a bad one')
     const undecided = await add('Bob', 'who knows')
@@ -80,17 +80,17 @@ describe('spam, with the real program', () => {
     expect((await decide(good.made.id, 'approved')).code).toBe(200)
     expect((await decide(bad.made.id, 'spam')).code).toBe(200)
 
-    // kill -9 right after the second answer: the decisions are what was acknowledged.
+    // Kill the server right after it acknowledges the second decision.
     await server.kill()
     forget(server)
     server = await start(port)
-    await until('what waits is counted', 60_000, async () => {
+    await until('two reports are queued', 60_000, async () => {
       return (await metric(server, 'ringpost_spam_reports_due')) === 2
     })
 
     const akismet = await startAkismet(port)
     try {
-      await until('both decisions were told', 120_000, () => {
+      await until('Akismet receives both reports', 120_000, () => {
         return akismet.callsOf('submit-ham').length > 0 && akismet.callsOf('submit-spam').length > 0
       })
       expect(told(akismet, 'submit-ham')).toEqual(['a good one'])
@@ -100,7 +100,7 @@ describe('spam, with the real program', () => {
         user_ip: '127.0.0.1',
         permalink,
       })
-      await until('nothing is left to tell', 60_000, async () => {
+      await until('the report queue is empty', 60_000, async () => {
         return (await metric(server, 'ringpost_spam_reports_due')) === 0
       })
       await server.kill('SIGTERM')
@@ -110,7 +110,7 @@ describe('spam, with the real program', () => {
     }
   })
 
-  test('shown, put away and thrown away as it says; what a moderator thinks otherwise is sent back', async () => {
+  test('approves, flags or discards comments as Akismet says, and reports moderator corrections', async () => {
     const akismet = await startAkismet()
     try {
       let server = await start(akismet.port)
@@ -130,18 +130,22 @@ describe('spam, with the real program', () => {
       const { comments } = (await all.json()) as { comments: readonly Made[] }
       expect(comments.map(({ status }) => status)).toEqual(['approved', 'spam'])
 
-      // Akismet hangs: the decision does not wait for it, and the server is killed with it under way.
+      // The decision must not wait for a hung Akismet. Kill the server while the report is in flight.
       akismet.behave('hangs')
       const decided = { status: 'approved' }
       await send(server, 'PATCH', `/api/comments/${spam.made.id}`, decided, token)
-      await until('the report is under way', 60_000, () => akismet.callsOf('submit-ham').length > 0)
+      await until('the report is in flight', 60_000, () => akismet.callsOf('submit-ham').length > 0)
       await server.kill()
       forget(server)
       akismet.behave('well')
       server = await start(akismet.port)
-      await until('it was told again', 120_000, () => akismet.callsOf('submit-ham').length > 1)
+      await until(
+        'the report is sent again',
+        120_000,
+        () => akismet.callsOf('submit-ham').length > 1,
+      )
       expect(new Set(told(akismet, 'submit-ham'))).toEqual(new Set(['buy this']))
-      await until('nothing is left to tell', 60_000, async () => {
+      await until('the report queue is empty', 60_000, async () => {
         return (await metric(server, 'ringpost_spam_reports_due')) === 0
       })
       await server.kill('SIGTERM')
@@ -151,12 +155,12 @@ describe('spam, with the real program', () => {
     }
   })
 
-  test('with a wrong key comments are held, doctor and the terminal say why, nobody sees the key', async () => {
+  test('holds comments and reports an invalid key without printing it', async () => {
     const akismet = await startAkismet()
     const wrong = { AKISMET_KEY: 'not-the-key-at-all' }
     try {
       const server = await start(akismet.port, wrong)
-      await until('the terminal says so', 60_000, () =>
+      await until('the invalid key is reported', 60_000, () =>
         server.output().includes('Akismet does not accept the key in AKISMET_KEY'),
       )
       const path = await makePost(server, await createToken(server.env))
@@ -170,7 +174,7 @@ describe('spam, with the real program', () => {
     }
   })
 
-  test('in log-only mode everything is held, and Akismet was asked', async () => {
+  test('queries Akismet but holds every comment in log-only mode', async () => {
     const akismet = await startAkismet()
     try {
       const server = await start(akismet.port, { AKISMET_MODE: 'log' })

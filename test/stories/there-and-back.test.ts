@@ -1,9 +1,9 @@
 /**
- * Blogs from elsewhere, exported and brought into an empty store: every page has the same bytes.
+ * Imports a blog, exports it and restores it into an empty store. Every page must be byte-identical.
  *
- *     WordPress, generated ─▶ a store ─▶ export (json, markdown; folder, zip) ─▶ an empty store
- *                                 │                                                   │
- *                                 └── every page, feed, file and answer of both, compared ┘
+ *     source blog ─▶ store ─▶ export (JSON, Markdown; folder, zip) ─▶ empty store
+ *                      │                                                  │
+ *                      └─ compare every page, feed, file and search result ┘
  *
  * The real blogs require `TEST_CORPUS`.
  */
@@ -29,16 +29,16 @@ interface Source {
   readonly comments: number
   readonly pagesMin: number
   readonly questions: readonly string[]
-  /** Old addresses, which no page names. */
+  /** Legacy URLs that no page links to. */
   readonly paths: readonly string[]
-  /** Takes minutes: the others hold the same in the gate. */
+  /** Whether the source takes minutes and is therefore skipped in the default run. */
   readonly isLong?: boolean
 }
 
 const folder = exportsFolder()
 const generated = { posts: rounds(120, 300), comments: rounds(600, 1_500) }
 
-/** A file of the generator's, made when it is asked for. */
+/** Writes a generated WordPress export and returns its path. */
 function generatedFile(): string {
   const path = folder.at('generated.xml')
   writeFileSync(path, [...wordpressExport(generated)].join(''))
@@ -57,7 +57,7 @@ const sources: readonly Source[] = [
     paths: ['/?p=19', '/?p=36'],
   },
   {
-    name: 'the blog of Node.js',
+    name: 'the Node.js blog',
     path: corpusPath('nodejs-blog'),
     format: 'markdown',
     posts: 1_049,
@@ -110,7 +110,7 @@ async function imported(source: Source): Promise<Blog> {
   return blog
 }
 
-/** Where pages part: the path, and some words of each from there. */
+/** Returns the path of each differing page, with excerpts around the first difference. */
 function differences(
   pages: ReadonlyMap<string, string>,
   copied: ReadonlyMap<string, string>,
@@ -127,7 +127,7 @@ function differences(
 
 describe.each(sources)('$name', (source) => {
   test.skipIf(source.path === undefined || (source.isLong === true && !isFullRun))(
-    'exported in either form and brought into an empty store: every page has the same bytes',
+    'has byte-identical pages after export and restore in either format',
     async () => {
       const blog = await imported(source)
       const { questions, paths } = source

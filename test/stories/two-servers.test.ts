@@ -1,4 +1,4 @@
-/** Two programs on one Riak node: what each acknowledged is kept, and both show the same text. */
+/** Two servers on one Riak node must keep every acknowledged save and converge. */
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { connect } from '../support/riak-client.ts'
@@ -12,13 +12,13 @@ import {
 } from '../support/program.ts'
 import { rounds } from '../support/rounds.ts'
 
-/** Ten at a time. */
+/** Saves per server, sent in batches of ten. */
 const stale = rounds(30, 100)
 
 describe('two `ringpost serve` on one node', () => {
   const { path, env, remember } = stage('two')
 
-  test(`${stale} stale saves from each on one post: every acknowledged revision is an ancestor of the heads or among them, both show the same text, siblings never exceed 10`, async () => {
+  test(`${stale} stale saves from each server all reach the history and converge with at most 10 siblings`, async () => {
     const first = await serve(env())
     remember(first)
     const second = await serve({
@@ -57,7 +57,7 @@ describe('two `ringpost serve` on one node', () => {
       acknowledged.push(((await answer.json()) as CreatedPost).revision)
     }
     const saves = [first, second].map(async (server, side) => {
-      // Ten at a time from each side, all on the same old text.
+      // Each server gets ten concurrent saves, all based on the first revision.
       for (let n = side * stale; n < (side + 1) * stale; n += 10) {
         await Promise.all(Array.from({ length: 10 }, (_, k) => save(server.url, n + k)))
       }
@@ -70,12 +70,12 @@ describe('two `ringpost serve` on one node', () => {
 
     const read = async (url: string): Promise<CreatedPost> =>
       (await (await fetch(`${url}/api/posts/${base.id}`, { headers })).json()) as CreatedPost
-    const [one, two] = await until('both servers show one text', 60_000, async () => {
+    const [one, two] = await until('both servers return the same revision', 60_000, async () => {
       const both = await Promise.all([read(first.url), read(second.url)])
       return both[0].revision === both[1].revision && both[0].body === both[1].body && both
     })
     expect(one.body).toBe(two.body)
-    // Every line was edited once, by one side, on the same old text: all two hundred edits are there.
+    // Each line was edited exactly once, so every edit must be in the merged body.
     expect(one.body.match(/Edited\./g)?.length).toBe(2 * stale)
 
     const history = new Set<string>(one.revision.split('.'))

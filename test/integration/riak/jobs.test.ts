@@ -1,4 +1,4 @@
-/** Jobs and counters over a real socket: what is sent, and what becomes of odd answers. */
+/** MapReduce and counter requests over a real socket: their encoding and the handling of unusual responses. */
 
 import { describe, expect, test } from 'vitest'
 import { jobResultBytesMax } from '../../../src/riak/client/requests.ts'
@@ -11,7 +11,7 @@ const reduce = { reduce: { language: 'erlang', module: 'm', function: 'r' } } as
 const job: MapReduceJob = { inputs: [{ type: 'posts', bucket: 'b', key: 'k' }], query: [map] }
 const counter = { type: 'counters', bucket: 'b', key: 'k' }
 
-/** A part of a job's answer, as Riak sends it. */
+/** Sends one chunk of a MapReduce response. */
 function part(request: StubRequest, json: string, phase = 0): void {
   request.reply('RpbMapRedResp', { phase, response: Buffer.from(json) })
 }
@@ -30,7 +30,7 @@ function sentJob(node: StubRiak): unknown {
   return JSON.parse(Buffer.from(bytes).toString())
 }
 
-describe('a job as it is sent', () => {
+describe('MapReduce requests', () => {
   test.each([
     ['keys of a type', job.inputs, [['b', 'k', null, 'posts']]],
     ['keys without a type', [{ type: 'default', bucket: 'b', key: 'k' }], [['b', 'k']]],
@@ -56,22 +56,25 @@ describe('a job as it is sent', () => {
       { type: 'posts', bucket: 'b', field: 'x_int', from: '1', to: '9' },
       { bucket: ['posts', 'b'], index: 'x_int', start: '1', end: '9' },
     ],
-  ] as const)('names %s as Riak does, and its own timeout', async (_name, inputs, asSent) => {
-    const node = await stub()
-    answering(node, done)
-    const kv = await connect([node.address])
-    expect(await kv.mapReduce({ inputs, query: job.query, timeoutMs: 5_000 })).toEqual([])
-    const sent = sentJob(node) as { readonly timeout: number }
-    expect(sent).toMatchObject({ inputs: asSent, query: [map] })
-    expect(sent.timeout).toBeLessThanOrEqual(5_000)
-    expect(sent.timeout).toBeGreaterThan(4_000)
-  })
+  ] as const)(
+    "encode %s in Riak's input format and include the timeout",
+    async (_name, inputs, asSent) => {
+      const node = await stub()
+      answering(node, done)
+      const kv = await connect([node.address])
+      expect(await kv.mapReduce({ inputs, query: job.query, timeoutMs: 5_000 })).toEqual([])
+      const sent = sentJob(node) as { readonly timeout: number }
+      expect(sent).toMatchObject({ inputs: asSent, query: [map] })
+      expect(sent.timeout).toBeLessThanOrEqual(5_000)
+      expect(sent.timeout).toBeGreaterThan(4_000)
+    },
+  )
 
   test.each([
     ['no inputs', { ...job, inputs: [] }],
     ['no phases', { ...job, query: [] }],
     ['an empty key', { ...job, inputs: [{ type: 'posts', bucket: 'b', key: '' }] }],
-  ])('%s: refused before anything is sent', async (_name, wrong) => {
+  ])('with %s are rejected before they are sent', async (_name, wrong) => {
     const node = await stub()
     const kv = await connect([node.address])
     await expect(kv.mapReduce(wrong)).rejects.toMatchObject({ code: 'BLOG_BAD_REQUEST' })
@@ -79,8 +82,8 @@ describe('a job as it is sent', () => {
   })
 })
 
-describe('the answer of a job', () => {
-  test('rows of every part, of the last kept phase alone, whatever order phases come in', async () => {
+describe('MapReduce responses', () => {
+  test('yield all rows of the last kept phase, regardless of chunk order', async () => {
     const node = await stub()
     answering(node, (request) => {
       part(request, '[["a",1,2]]', 1)
@@ -97,7 +100,7 @@ describe('the answer of a job', () => {
     ])
   })
 
-  test('a last part may hold rows and say that it is the last', async () => {
+  test('may include rows in the final chunk', async () => {
     const node = await stub()
     answering(node, (request) => {
       request.reply('RpbMapRedResp', { phase: 0, response: Buffer.from('[1]'), done: true })
@@ -107,10 +110,10 @@ describe('the answer of a job', () => {
   })
 
   test.each([
-    ['pairs that Riak made an object of', '{"a":"1","a":"2"}'],
+    ['pairs that Riak encoded as an object', '{"a":"1","a":"2"}'],
     ['an error term', '{"error":"notfound"}'],
-    ['no JSON', '[1,'],
-  ])('%s: an error with a code, asked once, and the next call is answered', async (_name, json) => {
+    ['invalid JSON', '[1,'],
+  ])('with %s fail without a retry and leave the client usable', async (_name, json) => {
     const node = await stub()
     answering(node, (request) => {
       part(request, json)
@@ -122,7 +125,7 @@ describe('the answer of a job', () => {
     expect(await kv.get({ type: 'posts', bucket: 'b', key: 'k' })).toBeUndefined()
   })
 
-  test('more than may be held: the job is given up, its connection closed, and not asked again', async () => {
+  test('that exceed the size limit fail without a retry', async () => {
     const node = await stub()
     const piece = Buffer.from(JSON.stringify(['x'.repeat(8 * 1024 * 1024)]))
     answering(node, (request) => {
@@ -136,7 +139,7 @@ describe('the answer of a job', () => {
     await kv.ping()
   })
 
-  test('a job whose connection breaks half way is sent again, and its rows come once', async () => {
+  test('that are interrupted are retried without duplicate rows', async () => {
     const node = await stub()
     answering(node, (request) => {
       part(request, '[["a",1,2]]')
@@ -148,7 +151,7 @@ describe('the answer of a job', () => {
     expect(node.received('RpbMapRedReq')).toBe(2)
   })
 
-  test('JavaScript refused by closing the connection: one refusal, and the next call is answered', async () => {
+  test('that reject JavaScript and close the connection fail once and leave the client usable', async () => {
     const node = await stub()
     answering(node, (request) => {
       request.error(
@@ -164,7 +167,7 @@ describe('the answer of a job', () => {
 })
 
 describe('counters', () => {
-  test('an update whose answer is lost is indefinite, and never sent again', async () => {
+  test('an update whose response is lost fails as indefinite and is not retried', async () => {
     const node = await stub()
     const other = await stub()
     for (const each of [node, other]) {
@@ -179,21 +182,24 @@ describe('counters', () => {
 
   test.each([
     ['with only a key', { key: Buffer.from('made') }],
-    ['with nothing', {}],
-  ])('an update answered %s is indefinite, and ends nothing', async (_name, message) => {
-    const node = await stub()
-    node.on('DtUpdateReq', (request) => request.reply('DtUpdateResp', message))
-    const kv = await connect([node.address])
-    await expect(kv.updateCounter(counter, 1)).rejects.toMatchObject({
-      code: 'BLOG_REFUSED_BY_RIAK',
-      outcome: 'indefinite',
-    })
-    expect(node.received('DtUpdateReq')).toBe(1)
-    await kv.ping()
-  })
+    ['with no fields', {}],
+  ])(
+    'an update response %s fails as indefinite and leaves the client usable',
+    async (_name, message) => {
+      const node = await stub()
+      node.on('DtUpdateReq', (request) => request.reply('DtUpdateResp', message))
+      const kv = await connect([node.address])
+      await expect(kv.updateCounter(counter, 1)).rejects.toMatchObject({
+        code: 'BLOG_REFUSED_BY_RIAK',
+        outcome: 'indefinite',
+      })
+      expect(node.received('DtUpdateReq')).toBe(1)
+      await kv.ping()
+    },
+  )
 
   test.each([1, -1, 0, Number.MAX_SAFE_INTEGER, Number.MIN_SAFE_INTEGER])(
-    'an amount of %d arrives as it is',
+    'an increment of %d is sent unchanged',
     async (amount) => {
       const node = await stub()
       node.on('DtUpdateReq', (request) => {
@@ -207,16 +213,19 @@ describe('counters', () => {
     },
   )
 
-  test.each([0.5, Number.NaN, 2 ** 53])('an amount of %d is refused unsent', async (amount) => {
-    const node = await stub()
-    const kv = await connect([node.address])
-    await expect(kv.updateCounter(counter, amount)).rejects.toMatchObject({
-      code: 'BLOG_BAD_REQUEST',
-    })
-    expect(node.received('DtUpdateReq')).toBe(0)
-  })
+  test.each([0.5, Number.NaN, 2 ** 53])(
+    'an increment of %d is rejected before it is sent',
+    async (amount) => {
+      const node = await stub()
+      const kv = await connect([node.address])
+      await expect(kv.updateCounter(counter, amount)).rejects.toMatchObject({
+        code: 'BLOG_BAD_REQUEST',
+      })
+      expect(node.received('DtUpdateReq')).toBe(0)
+    },
+  )
 
-  test('a counter nobody has moved is undefined', async () => {
+  test('a counter that was never updated is undefined', async () => {
     const node = await stub()
     node.on('DtFetchReq', (request) => request.reply('DtFetchResp', { type: 1 }))
     const kv = await connect([node.address])

@@ -1,4 +1,4 @@
-/** Several nodes, some of them down, hanging or coming back. */
+/** Load balancing and failover when nodes are down, hung or restarting. */
 
 import { spawn } from 'node:child_process'
 import { createServer } from 'node:net'
@@ -17,19 +17,19 @@ async function deadPort(): Promise<number> {
   return node.port
 }
 
-describe('which node', () => {
+describe('node selection', () => {
   test('requests are spread evenly over the nodes (3 nodes, 300 reads in turn)', async () => {
     const nodes = [await stub(), await stub(), await stub()]
     const kv = await connect(nodes.map((node) => node.address))
     for (let i = 0; i < 300; i++) await kv.get(at)
-    // A pause of this machine may make one late, and asked of another.
+    // A local pause can trigger a hedged request to another node.
     for (const node of nodes) {
       expect(node.received('RpbGetReq')).toBeGreaterThan(90)
       expect(node.received('RpbGetReq')).toBeLessThan(115)
     }
   })
 
-  test('a cluster of which one node is down can be used from the start', async () => {
+  test('connects when one node is down', async () => {
     const node = await stub()
     const lines: LogLine[] = []
     const kv = await connect([`127.0.0.1:${await deadPort()}`, node.address], { lines })
@@ -39,7 +39,7 @@ describe('which node', () => {
     expect(lines.map((line) => line.event)).toContain('a Riak node is unreachable')
   })
 
-  test('where no node answers connecting fails, and the message names each', async () => {
+  test('fails to connect and lists each address when no node is reachable', async () => {
     const ports = [await deadPort(), await deadPort()]
     const attempt = connect(ports.map((port) => `127.0.0.1:${port}`))
     await expect(attempt).rejects.toMatchObject({ code: 'BLOG_UNAVAILABLE', outcome: 'definite' })
@@ -48,7 +48,7 @@ describe('which node', () => {
     }
   })
 
-  test('a node whose name cannot be resolved counts as down, with the reason; the others are used', async () => {
+  test('marks a node with an unresolvable host name as down and uses the others', async () => {
     const node = await stub()
     const kv = await connect(['no-such-node.invalid:8087', `localhost:${node.port}`])
     expect(kv.health()).toMatchObject({ up: 1, of: 2 })
@@ -59,7 +59,7 @@ describe('which node', () => {
     expect(await kv.get(at)).toBeUndefined()
   })
 
-  test('IPv6 addresses are addresses', async () => {
+  test('accepts IPv6 addresses', async () => {
     const server = createServer((socket) => {
       socket.on('error', () => undefined)
       socket.on('data', () => socket.write(Buffer.from([0, 0, 0, 1, 2])))
@@ -76,8 +76,8 @@ describe('which node', () => {
   })
 })
 
-describe('a node that goes and comes back', () => {
-  test('a killed node is no delay: reads go on elsewhere, health says one is gone, and when it is back', async () => {
+describe('node failure and recovery', () => {
+  test('reads fail over without delay, and health tracks the failure and the recovery', async () => {
     const dying = await openStubRiak()
     const other = await stub()
     const lines: LogLine[] = []
@@ -96,7 +96,7 @@ describe('a node that goes and comes back', () => {
     expect(lines.at(-1)).toMatchObject({ level: 'info', event: 'a Riak node is reachable' })
   })
 
-  test('nodes that are cut off, or about to stop, know too few vnodes: an index query is asked of another one', async () => {
+  test('an index query is retried on another node after insufficient_vnodes_available', async () => {
     const cutOff = [await stub(), await stub()]
     const other = await stub()
     for (const node of cutOff) {
@@ -110,7 +110,7 @@ describe('a node that goes and comes back', () => {
     for (let n = 0; n < 6; n++) expect((await kv.queryIndex(query)).entries).toEqual([{ key: 'k' }])
   })
 
-  test('with every node gone a write waits 1 s, then fails as definite; later ones fail at once', async () => {
+  test('with all nodes down, the first write fails as definite after 1 s and later ones fail fast', async () => {
     const node = await openStubRiak()
     const kv = await connect([node.address])
     await node.close()
@@ -125,7 +125,7 @@ describe('a node that goes and comes back', () => {
     await kv.put(at, content)
   })
 
-  test('a write that arrives while its only node restarts is stored when it is back', async () => {
+  test('a write during a restart of the only node succeeds after the restart', async () => {
     const node = await openStubRiak()
     const kv = await connect([node.address])
     await node.close()
@@ -136,7 +136,7 @@ describe('a node that goes and comes back', () => {
     expect(back.received('RpbPutReq')).toBe(1)
   })
 
-  test('a client that may start without nodes works once one is there', async () => {
+  test('a client with mayStartDown works once a node starts', async () => {
     const port = await deadPort()
     const kv = await connect([`127.0.0.1:${port}`], { mayStartDown: true })
     expect(kv.health()).toMatchObject({ up: 0, of: 1 })
@@ -146,8 +146,8 @@ describe('a node that goes and comes back', () => {
   })
 })
 
-describe('a node that hangs', () => {
-  /** As a stopped process: the kernel still accepts, nobody answers. */
+describe('hung nodes', () => {
+  /** Imitates a suspended process: the kernel accepts connections, but nothing responds. */
   async function hang(node: Awaited<ReturnType<typeof stub>>): Promise<void> {
     node.on('RpbGetReq', () => undefined)
     node.on('RpbPingReq', () => undefined)
@@ -155,7 +155,7 @@ describe('a node that hangs', () => {
     return Promise.resolve()
   }
 
-  test('reads that met it are answered by another node at once, long before it is given up', async () => {
+  test('reads are hedged to another node before the hung node is marked down', async () => {
     const nodes = [await stub(), await stub()]
     const kv = await connect(nodes.map((node) => node.address))
     await hang(nodes[0]!)
@@ -163,7 +163,7 @@ describe('a node that hangs', () => {
       Promise.all(Array.from({ length: 10 }, () => kv.get(at))),
     )
     expect(value).toHaveLength(10)
-    // 0.5 s where nothing is known yet of how long answers take; the node is given up after 2.5 s.
+    // The hedge delay is 0.5 s without latency samples. The node is marked down after 2.5 s.
     expect(ms).toBeLessThan(1_500)
     expect(kv.health().up).toBe(2)
     await expect.poll(() => kv.health().up, { timeout: 10_000 }).toBe(1)
@@ -171,7 +171,7 @@ describe('a node that hangs', () => {
     expect(later.ms).toBeLessThan(1_000)
   })
 
-  test('once it is known how long answers take, no read waits for it, nor for one that is slow now and then', async () => {
+  test('with latency samples, reads do not wait for a hung or intermittently slow node', async () => {
     const nodes = [await stub(), await stub(), await stub()]
     const kv = await connect(nodes.map((node) => node.address))
     const reads = async (count: number): Promise<number[]> => {
@@ -182,11 +182,11 @@ describe('a node that hangs', () => {
     await reads(200)
     await hang(nodes[0]!)
     const whileSilent = await reads(200)
-    // One or two of 200 reads meet it before it owes an answer; without asking twice they take 2.5 s.
+    // One or two of the 200 reads reach the node before it is overdue. Without hedging, they would take 2.5 s.
     expect(whileSilent.at(-1)).toBeLessThan(1_500)
     expect(whileSilent[Math.floor(whileSilent.length * 0.9)]).toBeLessThan(500)
     expect(nodes[0]!.received('RpbGetReq')).toBeLessThan(100)
-    // One of the other two answers each fifth read after 2 s.
+    // One of the other nodes delays every fifth response by 2 s.
     nodes[1]!.on('RpbGetReq', (request) => {
       const answer = (): void => request.reply('RpbGetResp', {})
       if (request.serial % 5 === 0) setTimeout(answer, 2_000)
@@ -196,7 +196,7 @@ describe('a node that hangs', () => {
     expect(nowAndThen.at(-1)).toBeLessThan(1_500)
   })
 
-  test('it is used again once it answers', async () => {
+  test('a node is used again once it responds', async () => {
     const node = await stub()
     const kv = await connect([node.address])
     await hang(node)
@@ -208,7 +208,7 @@ describe('a node that hangs', () => {
     expect(await kv.get(at)).toBeUndefined()
   })
 
-  test('slow nodes that answer pings are left alone, a read is asked of two at most (answers after 2 s)', async () => {
+  test('slow nodes that respond to pings stay up, and a read goes to at most two nodes', async () => {
     const nodes = [await stub(), await stub()]
     const kv = await connect(nodes.map((node) => node.address))
     for (const node of nodes) {
@@ -222,7 +222,7 @@ describe('a node that hangs', () => {
   })
 })
 
-describe('the end', () => {
+describe('process lifecycle', () => {
   const program = (nodes: readonly string[]): string => `
     import { connectRiak } from './src/riak/client/connect-riak.ts'
     import { seededRandom } from './src/simulator/world/seeded-random.ts'
@@ -237,7 +237,7 @@ describe('the end', () => {
     console.log('stopped', await open)
   `
 
-  /** Run a program in a process of its own, until it ends by itself. */
+  /** Runs `source` in a child process and waits for it to exit. */
   async function run(
     source: string,
   ): Promise<{ code: number | null; out: string; err: string; ms: number }> {
@@ -263,7 +263,7 @@ describe('the end', () => {
     return { code, out, err, ms: performance.now() - stoppedAt }
   }
 
-  test('after stop the process ends by itself, with one node down and one that hangs', async () => {
+  test('the process exits after stop() with one node down and one hung', async () => {
     const hanging = await stub()
     hanging.on('RpbGetReq', () => undefined)
     const ended = await run(program([`127.0.0.1:${await deadPort()}`, hanging.address]))
@@ -271,7 +271,7 @@ describe('the end', () => {
     expect(ended.ms).toBeLessThan(1_500)
   })
 
-  test('loading the client prints nothing, not even a warning of the runtime', async () => {
+  test('loading the client writes nothing to stderr', async () => {
     const node = await stub()
     const ended = await run(program([node.address]))
     expect(ended.err).toBe('')

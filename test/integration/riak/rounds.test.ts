@@ -1,4 +1,4 @@
-/** All nodes gone and back, two hundred times: what is left of it in the client, and how soon it works again. */
+/** Restarts all nodes 200 times to check the client for leaks and prompt recovery. */
 
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
@@ -12,7 +12,7 @@ const at = { type: 'posts', bucket: 'blog', key: 'k' }
 const content = { value: new Uint8Array(10_000), contentType: 'text/plain' }
 const nodeCount = 3
 
-/** The machine's clock, that counts the timers which still wait. */
+/** Wraps the system clock to count pending timers. */
 function countingClock(): { readonly clock: Clock; readonly pending: () => number } {
   const real = systemClock()
   let pending = 0
@@ -38,7 +38,7 @@ function countingClock(): { readonly clock: Clock; readonly pending: () => numbe
   return { clock: { ...real, after }, pending: () => pending }
 }
 
-/** Bytes in use once what nobody holds is gone. */
+/** Returns the heap usage in bytes after garbage collection. */
 function heapBytes(): number {
   setFlagsFromString('--expose-gc')
   const collect = runInNewContext('gc') as () => void
@@ -51,7 +51,7 @@ function sockets(): number {
   return process.getActiveResourcesInfo().filter((kind) => kind === 'TCPSocketWrap').length
 }
 
-test('nothing of a round is left: no timer, no socket, no memory; the first call after each succeeds', async () => {
+test('repeated outages leak no timers, sockets or memory, and the first call after each succeeds', async () => {
   const { clock, pending } = countingClock()
   let nodes: readonly StubRiak[] = []
   const open = async (ports: readonly number[]): Promise<void> => {
@@ -68,7 +68,7 @@ test('nothing of a round is left: no timer, no socket, no memory; the first call
     { clock },
   )
   const round = async (): Promise<void> => {
-    // Some are under way when the nodes die, some wait for one to come back.
+    // Some calls are in flight when the nodes stop, and others wait for a node to return.
     const ended = (call: Promise<unknown>): Promise<unknown> => call.catch(() => undefined)
     const calls = Array.from({ length: 10 }, (_, n) =>
       ended(n % 2 === 0 ? kv.get(at) : kv.put(at, content, { isRepeatable: n % 3 === 0 })),
@@ -82,7 +82,7 @@ test('nothing of a round is left: no timer, no socket, no memory; the first call
     expect(await kv.get(at)).toBeUndefined()
   }
   const rest = async (): Promise<void> => {
-    // A connection for each node; a look at the node, and one at what is late, may be due.
+    // Allow one timer per connection, plus the health check and overdue request timers.
     await expect.poll(pending, { timeout: 20_000 }).toBeLessThanOrEqual(nodeCount + 4)
   }
   for (let n = 0; n < 40; n++) await round()
@@ -91,7 +91,7 @@ test('nothing of a round is left: no timer, no socket, no memory; the first call
   for (let n = 0; n < 160; n++) await round()
   await rest()
   expect(heapBytes() - before.heap).toBeLessThan(4_000_000)
-  // Connections that were opened for the last burst stay half a minute.
+  // Connections from the last burst stay open for 30 s.
   expect(sockets() - before.sockets).toBeLessThan(2 * 10 * nodeCount)
   await kv.stop()
   expect(pending()).toBe(0)

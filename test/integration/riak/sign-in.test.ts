@@ -1,4 +1,4 @@
-/** A cluster whose security is on: TLS, the nodes' certificates, and who signs in. */
+/** TLS, certificate verification and authentication with Riak security. */
 
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -30,8 +30,8 @@ async function openNode(name = 'localhost'): Promise<SecuredRiak> {
   return openSecuredRiak(await stub(), { certificate: authority.issue(name), password: 'pw' })
 }
 
-describe('a node whose security is on', () => {
-  test('answers a user who signs in, on every connection', async () => {
+describe('client with Riak security enabled', () => {
+  test('authenticates on every connection', async () => {
     const node = await openNode()
     const riak = await connect([node.address], { login })
     const answers = await Promise.all(Array.from({ length: 20 }, () => riak.get(at)))
@@ -39,7 +39,7 @@ describe('a node whose security is on', () => {
     expect(new Set(node.signIns)).toEqual(new Set(['blog:pw']))
   })
 
-  test('is not told the password before its certificate has proved its name', async () => {
+  test('does not send the password unless the certificate is trusted and matches the host', async () => {
     const stranger = await openNode('stranger')
     await expect(connect([stranger.address], { login })).rejects.toThrow(/certificate's altnames/)
     const node = await openNode()
@@ -48,14 +48,14 @@ describe('a node whose security is on', () => {
     expect([...stranger.signIns, ...node.signIns]).toEqual([])
   })
 
-  test('refuses a wrong password in words that name the user', async () => {
+  test('includes the username in the error for a wrong password', async () => {
     const node = await openNode()
     await expect(connect([node.address], { login: { ...login, password: 'x' } })).rejects.toThrow(
       /"blog" may not sign in: Authentication failed/,
     )
   })
 
-  test('keeps no connection of a client that stops while it signs in', async () => {
+  test('closes its connection when stopped during authentication', async () => {
     const node = await openNode()
     const connecting = connect([node.address], { login, mayStartDown: true })
     await expect.poll(() => node.openConnections()).toBe(1)
@@ -64,7 +64,7 @@ describe('a node whose security is on', () => {
   })
 })
 
-test('the blog reads and writes on an embedded node whose security is on', async () => {
+test('the client authenticates to an embedded node by password or by certificate', async () => {
   const embedded = await startRiak({
     ringSize: 8,
     bucketTypes: { posts: { allow_mult: true } },
@@ -80,8 +80,8 @@ test('the blog reads and writes on an embedded node whose security is on', async
   expect(await withCertificate.get(at)).toBeDefined()
 })
 
-describe('a node whose security is off', () => {
-  test('gets nothing from a blog that has a user, unless TLS is optional', async () => {
+describe('client with credentials and Riak security disabled', () => {
+  test('connects only if TLS is optional', async () => {
     const node = await openNode()
     node.isOn = false
     await expect(connect([node.address], { login })).rejects.toThrow(/its security is off/)
@@ -89,7 +89,7 @@ describe('a node whose security is off', () => {
     expect(await riak.get(at)).toBeUndefined()
   })
 
-  test('may switch it on while the blog runs, with TLS optional: no request fails', async () => {
+  test('fails no request when security is enabled at run time and TLS is optional', async () => {
     const node = await openNode()
     node.isOn = false
     const riak = await connect([node.address], { login: { ...login, mayBePlain: true } })

@@ -1,6 +1,6 @@
 /**
- * A Riak node that starts listens, and answers pings, before it has registered its services: for up to a
- * second a get is an unknown message; so it is for a moment while it stops (seen on a real 3.2.3), or its tables are gone.
+ * A starting Riak node responds to pings for up to a second before it registers its services, and rejects a get as an
+ * unknown message. A stopping node briefly does the same, or fails because its ETS tables are gone (observed on 3.2.3).
  */
 import { describe, expect, test } from 'vitest'
 import { connect, stub, timed } from '../../support/riak-client.ts'
@@ -10,13 +10,13 @@ import { until } from '../../support/program.ts'
 const at = { type: 'posts', bucket: 'b', key: 'k' }
 const content = { value: Buffer.from('{}'), contentType: 'application/json' }
 
-/** As a node that has no services yet. */
+/** Imitates a node that has not registered its services yet. */
 function startsUp(node: StubRiak): void {
   node.on('RpbGetReq', (request) => request.error('Unknown message code: 9'))
   node.on('RpbPutReq', (request) => request.error('Unknown message code: 11'))
 }
 
-/** As a real 3.2.3 whose full disk stops it: its tables go before its connections do. */
+/** Imitates Riak 3.2.3 stopping on a full disk: it drops its ETS tables before it closes connections. */
 function stops(node: StubRiak): void {
   const text =
     'Error processing incoming message: error:badarg:[{ets,lookup,\n' +
@@ -31,7 +31,7 @@ function isStarted(node: StubRiak): void {
 }
 
 describe('a node that is starting', () => {
-  test('reads and repeatable puts go on to another node, and few are sent to it (two nodes)', async () => {
+  test('receives few requests, because reads and repeatable puts fail over', async () => {
     const [starting, other] = [await stub(), await stub()]
     const riak = await connect([starting.address, other.address])
     startsUp(starting)
@@ -43,36 +43,36 @@ describe('a node that is starting', () => {
     expect(starting.received('RpbGetReq') + starting.received('RpbPutReq')).toBeLessThan(10)
   })
 
-  test('a put that may not be repeated fails as unavailable: another try of the store is due', async () => {
+  test('fails a non-repeatable put as unavailable, so that the store can retry it', async () => {
     const starting = await stub()
     startsUp(starting)
     const riak = await connect([starting.address])
     await expect(riak.put(at, content)).rejects.toMatchObject({ code: 'BLOG_UNAVAILABLE' })
   })
 
-  test('alone, it is waited for: the read is answered as soon as it has its services', async () => {
+  test('serves a waiting read once it is ready, if it is the only node', async () => {
     const only = await stub()
     const riak = await connect([only.address])
     startsUp(only)
     const reading = timed(() => riak.get(at))
-    await until('it was asked', 5_000, () => only.received('RpbGetReq') > 0)
+    await until('the node receives the read', 5_000, () => only.received('RpbGetReq') > 0)
     isStarted(only)
     expect((await reading).value).toBeUndefined()
     expect(riak.health().up).toBe(1)
   })
 
-  test('counts as away until it has its services, and as there afterwards', async () => {
+  test('is marked down until its services are registered', async () => {
     const [starting, other] = [await stub(), await stub()]
     const riak = await connect([starting.address, other.address])
     startsUp(starting)
-    await until('it was found out', 5_000, async () => {
+    await until('the node is marked down', 5_000, async () => {
       await riak.get(at)
       return riak.health().up === 1
     })
     isStarted(starting)
-    await until('it is there again', 10_000, () => riak.health().up === 2)
+    await until('the node is marked up', 10_000, () => riak.health().up === 2)
     const before = starting.received('RpbGetReq')
-    await until('it is asked again', 10_000, async () => {
+    await until('the node receives reads again', 10_000, async () => {
       await riak.get(at)
       return starting.received('RpbGetReq') > before
     })
@@ -80,7 +80,7 @@ describe('a node that is starting', () => {
 })
 
 describe('a node that is stopping', () => {
-  test('reads and repeatable puts go on to another node, and none is refused', async () => {
+  test('causes no errors, because reads and repeatable puts fail over', async () => {
     const [stopping, other] = [await stub(), await stub()]
     const riak = await connect([stopping.address, other.address])
     stops(stopping)

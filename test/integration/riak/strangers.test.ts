@@ -1,6 +1,6 @@
 /**
- * Nodes whose rings are not one: a Riak node that lost its disk comes up under its old name as a cluster of its own,
- * takes whatever it is given, and is emptied again when it is replaced. Real sockets, nodes that say what a test says.
+ * Detection of nodes that are not in the cluster, using stub nodes on real sockets. A Riak node that lost its disk
+ * restarts under its old name as a single-node cluster. It accepts writes, which are lost when it is replaced.
  */
 import { describe, expect, test } from 'vitest'
 import { connect, stub, type LogLine } from '../../support/riak-client.ts'
@@ -12,7 +12,7 @@ const at = { type: 'posts', bucket: 'blog', key: 'k' }
 const content = { value: Buffer.from('{}'), contentType: 'application/json' }
 const all = 'd1 d2 d3'
 
-/** What a node says from now on. @param members - those who own partitions, as it believes. */
+/** Sets the name and ring that a stub node reports. @param members - the partition owners, separated by spaces. */
 function says(
   node: StubRiak,
   name: string,
@@ -50,8 +50,8 @@ function says(
 
 const puts = (node: StubRiak): number => node.received('RpbPutReq')
 
-describe('a node whose ring is not that of the others', () => {
-  test('is given nothing from the start, and is named with the reason', async () => {
+describe('foreign node detection', () => {
+  test('excludes a node with a different ring at startup and logs the reason', async () => {
     const one = says(await stub(), 'd1', all)
     const two = says(await stub(), 'd2', 'd2')
     const three = says(await stub(), 'd3', all)
@@ -78,7 +78,7 @@ describe('a node whose ring is not that of the others', () => {
     })
   })
 
-  test('a write that is sent again goes to a node that stores it: another one may leave it to a silent node', async () => {
+  test('retries a write on a replica owner, because another node might forward it to a hung one', async () => {
     const five = 'd1 d2 d3 d4 d5'
     const nodes: StubRiak[] = []
     for (const name of five.split(' ')) nodes.push(says(await stub(), name, five))
@@ -90,7 +90,7 @@ describe('a node whose ring is not that of the others', () => {
     expect(nodes.map((node) => puts(node) > 0)).toEqual([true, false, false, true, true])
   })
 
-  test('is given nothing after it died and returned empty, not even the first write; once it was joined, it is used', async () => {
+  test('sends no write to a node that restarted empty until it has rejoined', async () => {
     const one = says(await stub(), 'd1', all)
     const two = says(await stub(), 'd2', all)
     const riak = await connect([one.address, two.address], { home })
@@ -104,69 +104,73 @@ describe('a node whose ring is not that of the others', () => {
       }
     }
     const writing = [write(), write(), write()]
-    await until('both are used', 5_000, () => puts(one) > 0 && puts(two) > 0)
+    await until('both nodes receive writes', 5_000, () => puts(one) > 0 && puts(two) > 0)
     await two.close()
     const back = says(await stub(two.port), 'd2', 'd2')
-    await until('it was asked who it is', 10_000, () => riak.health().nodes?.[1]?.isStranger)
+    await until(
+      'the node is detected as foreign',
+      10_000,
+      () => riak.health().nodes?.[1]?.isStranger,
+    )
     const before = puts(one)
-    await until('writes go on', 5_000, () => puts(one) > before + 20)
+    await until('writes continue', 5_000, () => puts(one) > before + 20)
     expect(puts(back)).toBe(0)
     says(back, 'd2', all)
-    await until('it is used again', 10_000, () => puts(back) > 0)
+    await until('the node receives writes again', 10_000, () => puts(back) > 0)
     isOver = true
     await Promise.all(writing)
     expect(failed).toEqual([])
   })
 
-  test('is given nothing while it is starting either, when it cannot say yet who owns what', async () => {
+  test('sends no write to a starting node that cannot report its ring yet', async () => {
     const one = says(await stub(), 'd1', all)
     const two = says(await stub(), 'd2', all)
     const riak = await connect([one.address, two.address], { home })
     await two.close()
-    await until('its loss is known', 5_000, () => riak.health().up === 1)
+    await until('the node is marked down', 5_000, () => riak.health().up === 1)
     const back = says(await stub(two.port), 'd2', 'd2', { hasTypes: false })
     back.on('RpbGetBucketKeyPreflistReq', (request) => request.error('Unknown message code: 33'))
     back.on('RpbGetReq', (request) => request.error('Unknown message code: 9'))
-    await until('it was asked a few times', 10_000, async () => {
+    await until('the node is probed several times', 10_000, async () => {
       await riak.put(at, content)
       return back.received('RpbGetReq') > 2
     })
     back.on('RpbGetReq', undefined)
     says(back, 'd2', 'd2', { hasTypes: false })
-    await until('it was found out', 10_000, async () => {
+    await until('the node is detected as foreign', 10_000, async () => {
       await riak.put(at, content)
       return riak.health().nodes?.[1]?.isStranger
     })
     expect(puts(back)).toBe(0)
   })
 
-  test('is given nothing while the others are too busy to say who they are', async () => {
+  test('sends no write to a restarted node while the others are too busy to compare rings', async () => {
     const one = says(await stub(), 'd1', all)
     const two = says(await stub(), 'd2', all)
     const riak = await connect([one.address, two.address], { home })
     await two.close()
-    await until('its loss is known', 5_000, () => riak.health().up === 1)
+    await until('the node is marked down', 5_000, () => riak.health().up === 1)
     one.on('RpbGetServerInfoReq', () => undefined)
     const back = says(await stub(two.port), 'd2', 'd2')
-    await until('it was asked a few times', 20_000, async () => {
+    await until('the node is probed several times', 20_000, async () => {
       await riak.put(at, content)
       return back.received('RpbGetServerInfoReq') > 2
     })
     expect(puts(back)).toBe(0)
   })
 
-  test('is still given nothing where the others are lost after it was found out: what it took would be lost with it', async () => {
+  test('keeps excluding a foreign node when all other nodes are down', async () => {
     const one = says(await stub(), 'd1', all)
     const two = says(await stub(), 'd2', 'd2')
     const riak = await connect([one.address, two.address], { home })
     const asked = two.received('RpbGetServerInfoReq')
     await until(
-      'it was looked at twice more',
+      'the node is probed twice more',
       10_000,
       () => two.received('RpbGetServerInfoReq') > asked + 1,
     )
     await one.close()
-    await until('its loss is known', 5_000, () => riak.health().up === 0)
+    await until('no node is up', 5_000, () => riak.health().up === 0)
     await expect(riak.put(at, content)).rejects.toMatchObject({
       code: 'BLOG_UNAVAILABLE',
       outcome: 'definite',
@@ -174,7 +178,7 @@ describe('a node whose ring is not that of the others', () => {
     expect(puts(two)).toBe(0)
   })
 
-  test('or that has lost its bucket types, is given nothing either', async () => {
+  test('excludes a node that has lost its bucket types', async () => {
     const one = says(await stub(), 'd1', 'd1 d2', { hasTypes: false })
     const two = says(await stub(), 'd2', 'd1 d2')
     const riak = await connect([one.address, two.address], { home })
@@ -183,7 +187,7 @@ describe('a node whose ring is not that of the others', () => {
     expect(riak.health().nodes?.[0]?.reason).toContain('lost its bucket types (posts')
   })
 
-  test('and has joined, but has no bucket types yet, has nothing refused: another node is asked', async () => {
+  test('fails over from a newly joined node that has no bucket types yet', async () => {
     const one = says(await stub(), 'd1', all)
     const two = says(await stub(), 'd2', all)
     two.on('RpbPutReq', (request) => request.error('no_type'))
@@ -193,7 +197,7 @@ describe('a node whose ring is not that of the others', () => {
     expect(puts(one)).toBe(20)
   })
 
-  test('of two clusters of one size, the one that has the blog is used', async () => {
+  test("prefers the cluster that has the blog's data when two are equal in size", async () => {
     const empty = says(await stub(), 'x1', 'x1 x2')
     const ours = says(await stub(), 'd1', 'd1 d2', { hasData: true })
     const riak = await connect([empty.address, ours.address], { home })
@@ -202,7 +206,7 @@ describe('a node whose ring is not that of the others', () => {
   })
 })
 
-describe('a node that leaves, and is a cluster of its own until it stops', () => {
+describe('a leaving node that becomes a single-node cluster', () => {
   /** The keys of the puts that a node received, in order. */
   const keysOf = (node: StubRiak): readonly string[] =>
     node.requests.flatMap(({ name, message }) =>
@@ -211,7 +215,7 @@ describe('a node that leaves, and is a cluster of its own until it stops', () =>
         : [],
     )
 
-  test('acknowledges writes in vain: each is given to another node before it counts', async () => {
+  test('has the writes it acknowledges repeated on another node', async () => {
     const one = says(await stub(), 'd1', all)
     const two = says(await stub(), 'd2', all)
     const riak = await connect([one.address, two.address], { home })
@@ -237,7 +241,7 @@ describe('a node that leaves, and is a cluster of its own until it stops', () =>
     expect(riak.health().nodes?.[1]?.reason).toContain('a single-node cluster')
   })
 
-  test('finds nothing: another node is asked', async () => {
+  test('has its not-found responses checked on another node', async () => {
     const found = {
       content: [{ value: Buffer.from('{}'), indexes: [], usermeta: [], links: [] }],
       vclock: Buffer.from('clock'),
@@ -255,12 +259,12 @@ describe('a node that leaves, and is a cluster of its own until it stops', () =>
     expect(two.received('RpbGetReq')).toBeGreaterThan(0)
   })
 
-  test('gets no write when the others cannot be reached either', async () => {
+  test('cannot complete a write even when the other nodes are unreachable', async () => {
     const one = says(await stub(), 'd1', all)
     const two = says(await stub(), 'd2', all)
     const riak = await connect([one.address, two.address], { home })
     await one.close()
-    await until('its loss is known', 5_000, () => riak.health().up === 1)
+    await until('the other node is marked down', 5_000, () => riak.health().up === 1)
     await riak.put(at, content, { isRepeatable: true })
     says(two, 'd2', 'd2')
     await expect(riak.put(at, content, { isRepeatable: true })).rejects.toMatchObject({
@@ -268,7 +272,7 @@ describe('a node that leaves, and is a cluster of its own until it stops', () =>
     })
   })
 
-  test('while the last one that stays owns everything: that one is used', async () => {
+  test('is excluded in favour of the last remaining member', async () => {
     const one = says(await stub(), 'd1', 'd1 d2')
     const two = says(await stub(), 'd2', 'd1 d2')
     const riak = await connect([one.address, two.address], { home })
@@ -284,40 +288,44 @@ describe('a node that leaves, and is a cluster of its own until it stops', () =>
   })
 })
 
-describe('a node that is of the cluster', () => {
-  test('and was merely down is used as soon as it answers', async () => {
+describe('a cluster member', () => {
+  test('is used again as soon as it responds after an outage', async () => {
     const one = says(await stub(), 'd1', all)
     const two = says(await stub(), 'd2', all)
     const lines: LogLine[] = []
     const riak = await connect([one.address, two.address], { home, lines })
     await two.close()
-    await until('its loss is known', 5_000, () => riak.health().up === 1)
+    await until('the node is marked down', 5_000, () => riak.health().up === 1)
     const back = says(await stub(two.port), 'd2', all)
-    await until('it is used', 5_000, async () => {
+    await until('the node receives writes', 5_000, async () => {
       await riak.put(at, content)
       return puts(back) > 0
     })
     expect(lines.filter(({ event }) => event === 'a Riak node was excluded')).toEqual([])
   })
 
-  test('and has not heard yet that the other leaves is no reason to do without either', async () => {
+  test('is not excluded while its ring is briefly out of date', async () => {
     const one = says(await stub(), 'd1', 'd1 d2')
     const two = says(await stub(), 'd2', 'd1 d2')
     const lines: LogLine[] = []
     const riak = await connect([one.address, two.address], { home, lines })
     const asked = two.received('RpbGetBucketKeyPreflistReq')
     says(one, 'd1', 'd1')
-    await until('they were compared while they differed', 10_000, () => {
+    await until('the differing rings are compared', 10_000, () => {
       return two.received('RpbGetBucketKeyPreflistReq') > asked
     })
     says(two, 'd2', 'd1')
     const serial = two.received('RpbGetServerInfoReq')
-    await until('and again', 10_000, () => two.received('RpbGetServerInfoReq') > serial + 1)
+    await until(
+      'the nodes are probed again',
+      10_000,
+      () => two.received('RpbGetServerInfoReq') > serial + 1,
+    )
     expect(riak.health().up).toBe(2)
     expect(lines.filter(({ level }) => level === 'warn')).toEqual([])
   })
 
-  test('and alone is used whatever it says: there is nobody to compare it with', async () => {
+  test('is used without comparison when it is the only reachable node', async () => {
     const only = says(await stub(), 'd1', 'd1', { hasTypes: false })
     const gone = await stub()
     await gone.close()
@@ -326,7 +334,7 @@ describe('a node that is of the cluster', () => {
     expect(puts(only)).toBe(1)
   })
 
-  test('and too slow to say who it is does not keep the others waiting', async () => {
+  test('does not block other nodes when its identity probe hangs', async () => {
     const one = says(await stub(), 'd1', all)
     const mute = await stub()
     mute.on('RpbGetServerInfoReq', () => undefined)

@@ -1,4 +1,4 @@
-/** What a misbehaving server does to the client, one test for each known trap (src/riak/README.md). */
+/** The client against a misbehaving server, with one test for each pitfall in src/riak/README.md. */
 
 import type { Socket } from 'node:net'
 import { describe, expect, test } from 'vitest'
@@ -12,11 +12,11 @@ function hangUp(request: StubRequest): void {
   request.socket.destroy()
 }
 
-describe('a connection that breaks', () => {
+describe('broken connections', () => {
   test.each([
     ['FIN', (socket: Socket) => socket.end()],
     ['RST', (socket: Socket) => socket.resetAndDestroy()],
-  ])('a node whose health check ends in %s before the pong comes back later', async (_, close) => {
+  ])('a node recovers after its health check ends with %s before the pong', async (_, close) => {
     const node = await stub()
     const kv = await connect([node.address])
     let refused = 0
@@ -30,7 +30,7 @@ describe('a connection that breaks', () => {
     expect(await kv.get(at)).toBeUndefined()
   })
 
-  test('no call is lost, and no read fails, under a reset of every connection at each 200th of 4,000 reads (one node)', async () => {
+  test('all 4,000 reads settle and under 1% fail when connections reset every 200 reads', async () => {
     const node = await stub()
     const kv = await connect([node.address])
     node.on('RpbGetReq', (request) => {
@@ -50,12 +50,12 @@ describe('a connection that breaks', () => {
     }
     await Promise.all(Array.from({ length: 16 }, reader))
     expect(answered + failures.length).toBe(4_000)
-    // A read is sent three times at most; three resets in a row on one read are possible, not likely.
+    // A read has three attempts. Three consecutive resets are possible but unlikely.
     expect(failures.length).toBeLessThan(40)
     await expect.poll(() => kv.get(at), { timeout: 5_000 }).toBeUndefined()
   })
 
-  test('an idle connection that the server closes is no loss of a node', async () => {
+  test('a node stays up when it closes an idle connection', async () => {
     const node = await stub()
     const kv = await connect([node.address])
     await kv.get(at)
@@ -68,7 +68,7 @@ describe('a connection that breaks', () => {
 })
 
 describe('retries', () => {
-  test('a put whose answer is lost is sent once, and fails as indefinite', async () => {
+  test('a put whose response is lost is sent once and fails as indefinite', async () => {
     const node = await stub()
     node.on('RpbPutReq', hangUp)
     const kv = await connect([node.address])
@@ -80,7 +80,7 @@ describe('retries', () => {
     expect(node.received('RpbPutReq')).toBe(1)
   })
 
-  test('a put that is never answered is sent once, and ends as an indefinite timeout', async () => {
+  test('a put that times out is sent once and fails as indefinite', async () => {
     const node = await stub()
     node.on('RpbPutReq', () => undefined)
     const kv = await connect([node.address])
@@ -95,7 +95,7 @@ describe('retries', () => {
     expect(node.received('RpbPutReq')).toBe(1)
   })
 
-  test('a repeatable put goes on to another node, byte for byte', async () => {
+  test('a repeatable put is retried unchanged on another node', async () => {
     const nodes = [await stub(), await stub()]
     const bodies: string[] = []
     for (const node of nodes) {
@@ -112,7 +112,7 @@ describe('retries', () => {
     expect(withoutTimeout[0]).toBe(withoutTimeout[1])
   })
 
-  test('a deletion is never repeated', async () => {
+  test('a delete is never retried', async () => {
     const node = await stub()
     node.on('RpbDelReq', hangUp)
     const kv = await connect([node.address])
@@ -131,7 +131,7 @@ describe('retries', () => {
     expect(node.received('RpbGetReq')).toBe(3)
   })
 
-  test('what Riak answers with an error is not sent again', async () => {
+  test('a request is not retried after an error response', async () => {
     const node = await stub()
     node.on('RpbGetReq', (request) => request.error('{r_val_unsatisfied,2,1}'))
     const kv = await connect([node.address])
@@ -140,7 +140,7 @@ describe('retries', () => {
   })
 })
 
-describe('answers that make no sense', () => {
+describe('malformed responses', () => {
   const frame = (...bytes: number[]): Buffer => {
     const header = Buffer.alloc(4)
     header.writeUInt32BE(bytes.length)
@@ -148,25 +148,22 @@ describe('answers that make no sense', () => {
   }
   test.each([
     ['an unknown message code', frame(199, 1, 2)],
-    ['a frame of no length', Buffer.alloc(4)],
+    ['a zero-length frame', Buffer.alloc(4)],
     ['a body that cannot be decoded', frame(10, 0xff, 0xff, 0xff)],
-    ['the answer to another request', frame(10)],
-    ['an object without its clock', frame(10, 0x0a, 0x03, 0x0a, 0x01, 0x61)],
-  ])(
-    '%s fails the call and its connection, not the process; the next call passes',
-    async (_, bytes) => {
-      const node = await stub()
-      const kv = await connect([node.address])
-      node.on('RpbPutReq', (request) => request.socket.write(bytes))
-      const put = kv.put(at, content, { returnBody: true })
-      await expect(put).rejects.toMatchObject({ code: 'BLOG_UNAVAILABLE', outcome: 'indefinite' })
-      node.on('RpbPutReq', undefined)
-      await kv.put(at, content)
-      expect(kv.health().up).toBe(1)
-    },
-  )
+    ['a response of the wrong type', frame(10)],
+    ['an object without a vector clock', frame(10, 0x0a, 0x03, 0x0a, 0x01, 0x61)],
+  ])('%s fails only that call and its connection', async (_, bytes) => {
+    const node = await stub()
+    const kv = await connect([node.address])
+    node.on('RpbPutReq', (request) => request.socket.write(bytes))
+    const put = kv.put(at, content, { returnBody: true })
+    await expect(put).rejects.toMatchObject({ code: 'BLOG_UNAVAILABLE', outcome: 'indefinite' })
+    node.on('RpbPutReq', undefined)
+    await kv.put(at, content)
+    expect(kv.health().up).toBe(1)
+  })
 
-  test('an answer nobody asked for is never taken for the next one', async () => {
+  test('an unsolicited response is not matched to the next request', async () => {
     const node = await stub()
     const kv = await connect([node.address])
     await kv.get(at)
@@ -178,7 +175,7 @@ describe('answers that make no sense', () => {
     expect(await kv.get(at)).toBeUndefined()
   })
 
-  test('after an internal error of Riak, which closes the connection, the next write passes', async () => {
+  test('the next write succeeds after an internal Riak error closes the connection', async () => {
     const node = await stub()
     node.on('RpbPutReq', (request) => {
       request.error('Error processing incoming message: error:data_error')
@@ -190,7 +187,7 @@ describe('answers that make no sense', () => {
     await kv.put(at, content)
   })
 
-  test('a list of keys that breaks half way is read again from the beginning', async () => {
+  test('an interrupted key listing restarts from the beginning', async () => {
     const node = await stub()
     const part = (key: string): { keys: Buffer[] } => ({ keys: [Buffer.from(key)] })
     node.on('RpbListKeysReq', (request) => {
@@ -206,7 +203,7 @@ describe('answers that make no sense', () => {
     expect(await kv.listKeys({ type: 'posts', bucket: 'b' })).toEqual(['a', 'b'])
   })
 
-  test('a stream that stalls after its first part ends at the deadline', async () => {
+  test('a stream that stalls after its first chunk times out', async () => {
     const node = await stub()
     node.on('RpbListKeysReq', (request) => {
       request.reply('RpbListKeysResp', { keys: [Buffer.from('a')] })
@@ -219,7 +216,7 @@ describe('answers that make no sense', () => {
 })
 
 describe('limits', () => {
-  test('1,000 calls at once pass over 64 connections', async () => {
+  test('1,000 concurrent calls share at most 64 connections', async () => {
     const node = await stub()
     const kv = await connect([node.address])
     const calls = Array.from({ length: 1_000 }, () => kv.get(at))
@@ -227,7 +224,7 @@ describe('limits', () => {
     expect(node.openConnections()).toBeLessThanOrEqual(64)
   })
 
-  test('beyond 4,096 waiting calls the next is refused as overload, at once and definitely', async () => {
+  test('a call fails immediately as overloaded when 4,096 are queued', async () => {
     const node = await stub()
     node.on('RpbPutReq', () => undefined)
     const kv = await connect([node.address])

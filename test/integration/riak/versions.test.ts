@@ -1,7 +1,4 @@
-/**
- * What differs between the versions, backends and states of Riak, found out at run time: the facade and
- * the store before nodes that answer as each of them does.
- */
+/** The client and the store against mock nodes that imitate different Riak versions, backends and configurations. */
 
 import { describe, expect, test } from 'vitest'
 import { jobInputs, jobPhases } from '../../../mapreduce/job.ts'
@@ -63,8 +60,8 @@ async function fill(blog: Blog, count: number): Promise<readonly string[]> {
   return ids
 }
 
-describe('jobs', () => {
-  test('OpenRiak 3.2: JavaScript is refused as such, a map in words, a reduce by a crash that ends the connection', async () => {
+describe('MapReduce support', () => {
+  test('detects that OpenRiak 3.2 lacks JavaScript from a map error or a reduce crash', async () => {
     const node = await openRiakLike(openRiak)
     const kv = await connect([node.address])
     for (const job of [javascriptJob, javascriptReduce]) {
@@ -78,35 +75,40 @@ describe('jobs', () => {
     expect(kv.health().up).toBe(1)
   })
 
-  test('the texts of these refusals are those of a real 3.2.3 (captures)', () => {
-    const said = (name: string): string => {
+  test("the mock's error messages match captures from Riak 3.2.3", () => {
+    const readCapture = (name: string): string => {
       const exchange = readExchanges('pb/raw').find((one) => one.name === name)
       return exchange?.answers[0]?.body.toString('latin1') ?? ''
     }
-    expect(said('mapred js')).toContain(texts.javascriptMap)
-    expect(said('mapred reduce js then ping')).toContain(texts.javascriptReduce)
-    expect(said('get type nosuch')).toContain('no_type')
+    expect(readCapture('mapred js')).toContain(texts.javascriptMap)
+    expect(readCapture('mapred reduce js then ping')).toContain(texts.javascriptReduce)
+    expect(readCapture('get type nosuch')).toContain('no_type')
     const secured = readExchanges('security/200-pb-plain-security-on')[0]
     expect(secured?.answers[0]?.body.toString('latin1')).toContain(texts.security)
   })
 
   test.each([
-    { what: 'OpenRiak 3.2 with the module', persona: plain, behind: { hasModule: true }, said: [] },
+    {
+      what: 'OpenRiak 3.2 with the module',
+      persona: plain,
+      behind: { hasModule: true },
+      fallbacks: [],
+    },
     {
       what: 'Basho 2.2.3 (JavaScript, no module)',
       persona: basho223,
       behind: { runsJavascript: true },
-      said: ['javascript'],
+      fallbacks: ['javascript'],
     },
     {
       what: 'OpenRiak 3.2 without the module',
       persona: openRiak,
       behind: {},
-      said: ['javascript', 'objects are read one by one'],
+      fallbacks: ['javascript', 'objects are read one by one'],
     },
   ])(
-    '$what: the index jobs come to the same, and what was found out is said once',
-    async ({ persona, behind, said }) => {
+    '$what: index jobs succeed and log each fallback once',
+    async ({ persona, behind, fallbacks }) => {
       const node = await openRiakLike(persona, behind)
       const { blog, log } = await blogBefore(await connect([node.address]))
       await fill(blog, 20)
@@ -115,12 +117,12 @@ describe('jobs', () => {
       const refusals = log.lines.filter(({ event }) =>
         event.includes('does not support index jobs'),
       )
-      expect(refusals.map(({ fields }) => fields['next'])).toEqual(said)
+      expect(refusals.map(({ fields }) => fields['next'])).toEqual(fallbacks)
       await blog.stop()
     },
   )
 
-  test('a module that one of two nodes lacks is an answer of that node, named', async () => {
+  test('a missing module error identifies the node', async () => {
     const without = await openRiakLike(openRiak)
     const kv = await connect([without.address])
     const error: unknown = await kv.mapReduce(erlangJob).catch((thrown: unknown) => thrown)
@@ -130,7 +132,7 @@ describe('jobs', () => {
 })
 
 describe('a backend without indexes (bitcask)', () => {
-  test('posts are stored and read; a query says what is wrong and what would help', async () => {
+  test('stores and reads posts, and fails index queries with a suggested fix', async () => {
     const node = await openRiakLike(bitcask)
     const kv = await connect([node.address])
     const { blog } = await blogBefore(kv)
@@ -145,8 +147,8 @@ describe('a backend without indexes (bitcask)', () => {
   })
 })
 
-describe('a bucket type that is missing', () => {
-  test('every call says so, whatever words Riak has for it; the connection that crashed is replaced', async () => {
+describe('a missing bucket type', () => {
+  test('fails every operation with BLOG_NO_BUCKET_TYPE and leaves the client usable', async () => {
     const node = await openRiakLike(without('posts'))
     node.addPersona(without('counters'))
     const kv = await connect([node.address])
@@ -163,8 +165,8 @@ describe('a bucket type that is missing', () => {
   })
 })
 
-describe('security that is on', () => {
-  test('connecting fails with words, not as a node that is away; so does every call until it is off', async () => {
+describe('Riak security without credentials', () => {
+  test('connecting and requests fail with BLOG_SECURITY_ON until security is disabled', async () => {
     const node = await stub()
     const nodes = [node.address]
     const secure = (isOn: boolean): void => {
@@ -187,7 +189,7 @@ describe('security that is on', () => {
     expect(await kv.get(at)).toBeUndefined()
   })
 
-  test('a connection that wants TLS is not used again: it wants it for as long as it lives', async () => {
+  test('a connection that demanded TLS is not reused', async () => {
     const node = await stub()
     const kv = await connect([node.address])
     node.on('RpbGetReq', (request) => request.error(texts.security))
@@ -200,9 +202,9 @@ describe('security that is on', () => {
   })
 })
 
-describe('errors that are half a success', () => {
+describe('partial failures', () => {
   test.each(['{node_confirms_val_unsatisfied,3,2}', '{pw_val_unsatisfied,2,1}', 'timeout'])(
-    'a put that is stored and answered with %s is one post, whole',
+    'a put that is stored but returns %s creates exactly one post',
     async (error) => {
       const node = await openRiakLike(plain)
       const kv = await connect([node.address])
@@ -219,7 +221,7 @@ describe('errors that are half a success', () => {
     },
   )
 
-  test('the facade calls such a put uncertain, and names the node', async () => {
+  test('the client reports an unmet write quorum as indefinite and identifies the node', async () => {
     const node = await openRiakLike(failingAfterWrite('{node_confirms_val_unsatisfied,3,2}', 1))
     const kv = await connect([node.address])
     await expect(kv.put(at, content)).rejects.toMatchObject({
@@ -232,7 +234,7 @@ describe('errors that are half a success', () => {
     expect((await kv.get(at))?.siblings).toHaveLength(1)
   })
 
-  test('an answer that ends in an error is an error, and no part of it is an answer (keys, index, job)', async () => {
+  test('a key, index or MapReduce stream that ends in an error returns no partial result', async () => {
     const node = await openRiakLike(failsMidStream, { hasModule: true })
     const kv = await connect([node.address])
     const unmet = { code: 'BLOG_QUORUM_UNMET', outcome: 'definite' }
@@ -243,7 +245,7 @@ describe('errors that are half a success', () => {
     expect(await kv.get(at)).toBeUndefined()
   })
 
-  test('overload is told as such, is not asked again by the facade, and a write gets past it', async () => {
+  test('the client reports overload without retrying, and the store retries the write', async () => {
     const node = await openRiakLike(plain)
     const kv = await connect([node.address])
     node.addPersona(rejecting(['RpbGetReq', 'RpbPutReq'], 'overload', 2))
@@ -257,7 +259,7 @@ describe('errors that are half a success', () => {
     await blog.stop()
   })
 
-  test('a message that an older node does not know is refused in words, and the connection is kept', async () => {
+  test('an unknown message code fails the request but keeps the connection', async () => {
     const node = await openRiakLike(withoutMessage('RpbGetBucketKeyPreflistReq'))
     const kv = await connect([node.address])
     await expect(kv.preflist(at)).rejects.toMatchObject({ code: 'BLOG_REFUSED_BY_RIAK' })
@@ -272,7 +274,7 @@ describe('several nodes', () => {
     return [await openRiakLike(plain), await openRiakLike(plain)]
   }
 
-  test('a write that one node refuses for its vnodes goes past it (w=dw=1, the same bytes)', async () => {
+  test('writes succeed when one node reports insufficient vnodes', async () => {
     const [one, two] = await pair()
     const kv = await connect([one.address, two.address])
     one.addPersona(rejecting(['RpbPutReq'], '{insufficient_vnodes,1,need,2}'))

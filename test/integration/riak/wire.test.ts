@@ -1,4 +1,4 @@
-/** What leaves for Riak, and what is read from its answers: byte for byte where it matters. */
+/** How the client encodes Protocol Buffers requests and decodes responses. */
 
 import { describe, expect, test } from 'vitest'
 import { causalContext } from '../../../src/riak/client/requests.ts'
@@ -15,11 +15,11 @@ function last<N extends MessageName>(node: StubRiak, name: N): Messages[N] {
   return request!.message as Messages[N]
 }
 
-/** What is left of the call's time when it is sent. */
+/** Matches a timeout approximately, because the client sends the remaining time. */
 const nearly = (ms: number): unknown => expect.closeTo(ms, -3)
 
-describe('what is sent', () => {
-  test('a get always says notfound_ok, basic_quorum, deletedvclock and timeout', async () => {
+describe('request encoding', () => {
+  test('a get always sets notfound_ok, basic_quorum, deletedvclock and timeout', async () => {
     const node = await stub()
     const kv = await connect([node.address])
     await kv.get(at)
@@ -47,7 +47,7 @@ describe('what is sent', () => {
     expect(last(node, 'RpbGetReq').timeout).toEqual(nearly(700))
   })
 
-  test('a get can be one of the first owner alone, and a put one of owners alone', async () => {
+  test('firstOwnerOnly and ownersOnly disable the sloppy quorum', async () => {
     const node = await stub()
     const kv = await connect([node.address])
     await kv.get(at, { firstOwnerOnly: true })
@@ -61,7 +61,7 @@ describe('what is sent', () => {
     expect(last(node, 'RpbPutReq').sloppy_quorum).toBeUndefined()
   })
 
-  test('a put says what it was told, and nothing else', async () => {
+  test('a put sends only the given content and options', async () => {
     const node = await stub()
     const kv = await connect([node.address])
     const context = causalContext(Uint8Array.of(9, 8, 7))
@@ -99,7 +99,7 @@ describe('what is sent', () => {
     expect(pairs(content.usermeta)).toEqual(['m=ß'])
   })
 
-  test('a delete sends its context, or none', async () => {
+  test('a delete sends a vector clock only when given a context', async () => {
     const node = await stub()
     const kv = await connect([node.address])
     await kv.delete(at)
@@ -112,7 +112,7 @@ describe('what is sent', () => {
     })
   })
 
-  test('an index query sends terms as text, empty ends and continuation as they are', async () => {
+  test('an index query sends terms as strings and preserves empty bounds and the continuation', async () => {
     const node = await stub()
     node.on('RpbIndexReq', (request) => {
       request.reply('RpbIndexResp', { keys: [], results: [], done: true })
@@ -142,7 +142,7 @@ describe('what is sent', () => {
     expect(last(node, 'RpbIndexReq')).toMatchObject({ qtype: 0, key: b('12345678901234567890') })
   })
 
-  test('properties leave as numbers; what Protocol Buffers cannot carry is refused', async () => {
+  test('quorum properties are sent as numbers, and unsupported properties are rejected', async () => {
     const node = await stub()
     const kv = await connect([node.address])
     const of = { type: 'posts', bucket: 'blog' }
@@ -158,8 +158,8 @@ describe('what is sent', () => {
   })
 })
 
-describe('what is read', () => {
-  test('tags, dates, exact integers and tombstones among siblings', async () => {
+describe('response decoding', () => {
+  test('decodes vtags, timestamps, large integers and tombstone siblings', async () => {
     const node = await stub()
     node.on('RpbGetReq', (request) => {
       request.reply('RpbGetResp', {
@@ -193,7 +193,7 @@ describe('what is read', () => {
     expect(found!.siblings[1]!.value).toEqual(new Uint8Array(0))
   })
 
-  test('a context alone is a tombstone', async () => {
+  test('treats a vector clock without content as a tombstone', async () => {
     const node = await stub()
     node.on('RpbGetReq', (request) => request.reply('RpbGetResp', { vclock: b('clock') }))
     const kv = await connect([node.address])
@@ -202,7 +202,7 @@ describe('what is read', () => {
     expect(found!.siblings[0]!.isTombstone).toBe(true)
   })
 
-  test('index pages are gathered over all parts; the continuation is the last one', async () => {
+  test('collects index results from all chunks and uses the final continuation', async () => {
     const node = await stub()
     node.on('RpbIndexReq', (request) => {
       request.reply('RpbIndexResp', { results: [{ key: b('t1'), value: b('k1') }] })
@@ -219,7 +219,7 @@ describe('what is read', () => {
     expect(Buffer.from(page.continuation!).toString()).toBe('next')
   })
 
-  test('an answer in a thousand pieces is one answer (1 MiB, and one byte at a time)', async () => {
+  test('reassembles a 1 MiB response and one that arrives byte by byte', async () => {
     const node = await stub()
     const value = Buffer.alloc(1_048_576, 'x')
     node.on('RpbGetReq', (request) => {
