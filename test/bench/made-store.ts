@@ -1,6 +1,6 @@
 /**
  * Fills the store of a new embedded node many times as fast as an import, with the same result
- * (`test/integration/made-store.test.ts`).
+ * (`test/integration/generated-store.test.ts`).
  *
  *     two writers: posts, addresses, threads ─┐
  *     one writer: listings                    ─┴─▶ sorted files ─▶ LevelDB

@@ -2,43 +2,52 @@
 
 import { expect, test } from 'vitest'
 
-import { axeViolations, hasBrowser, keepPicture, openBrowser, overflow } from './chromium.ts'
-import { closeBrowser, openDesk } from './desk.ts'
+import {
+  axeViolations,
+  hasBrowser,
+  saveScreenshot,
+  openBrowser,
+  measureOverflow,
+} from './chromium.ts'
+import { closeContext, startBlogFixture } from './blog-fixture.ts'
 
 test.skipIf(!hasBrowser)(
   'the admin UI is in German for a German browser and does not overflow horizontally',
   { timeout: 240_000 },
   async () => {
-    const [browser, desk] = await Promise.all([openBrowser(), openDesk()])
-    const post = await desk.post({ title: 'Brot', body: 'Mehl.', status: 'published' })
-    await desk.change(post, { title: 'Brot backen' }, 'ben')
-    const ann = await desk.sitDown(browser, 'ann', { locale: 'de-DE' })
+    const [browser, fixture] = await Promise.all([openBrowser(), startBlogFixture()])
+    const post = await fixture.post({ title: 'Brot', body: 'Mehl.', status: 'published' })
+    await fixture.change(post, { title: 'Brot backen' }, 'ben')
+    const ann = await fixture.signedInContext(browser, 'ann', { locale: 'de-DE' })
     const page = await ann.newPage()
     const errors: Error[] = []
     page.on('pageerror', (error) => errors.push(error))
     const path = `/admin/posts/${post.id}`
-    for (const at of ['/admin', '/admin/posts', path, `${path}/history`, '/admin/account']) {
+    for (const pagePath of ['/admin', '/admin/posts', path, `${path}/history`, '/admin/account']) {
       await page.setViewportSize({ width: 1280, height: 900 })
-      await page.goto(desk.url + at)
-      const name = `de-${at.replace(/\W+/g, '-')}`
-      await keepPicture(page, name)
+      await page.goto(fixture.url + pagePath)
+      const name = `de-${pagePath.replace(/\W+/g, '-')}`
+      await saveScreenshot(page, name)
       expect(await page.getAttribute('html', 'lang')).toBe('de')
       await page.setViewportSize({ width: 320, height: 900 })
-      expect(await overflow(page), `${at} overflows`).toBeLessThanOrEqual(0)
-      expect(await axeViolations(page), at).toEqual([])
+      expect(await measureOverflow(page), `${pagePath} overflows`).toBeLessThanOrEqual(0)
+      expect(await axeViolations(page), pagePath).toEqual([])
       await page.evaluate(`document.documentElement.dir = 'rtl'`)
-      expect(await overflow(page), `${at} overflows in right-to-left layout`).toBeLessThanOrEqual(0)
+      expect(
+        await measureOverflow(page),
+        `${pagePath} overflows in right-to-left layout`,
+      ).toBeLessThanOrEqual(0)
       await page.setViewportSize({ width: 1280, height: 900 })
-      await keepPicture(page, `${name}-rtl`)
+      await saveScreenshot(page, `${name}-rtl`)
     }
-    await page.goto(desk.url + path)
+    await page.goto(fixture.url + path)
     await page.locator('#body').fill('Mehl und Wasser.')
     await page.getByRole('button', { name: 'Aktualisieren' }).first().click()
     await page.getByText('Gespeichert', { exact: true }).waitFor()
     await page.getByText('3 Wörter').waitFor()
     expect(errors).toEqual([])
-    await closeBrowser(ann)
+    await closeContext(ann)
     await browser.close()
-    await desk.stop()
+    await fixture.stop()
   },
 )

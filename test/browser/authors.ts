@@ -5,7 +5,7 @@ import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { expect } from 'vitest'
 
 import { runToEnd, serve, type RunningServer } from '../support/program.ts'
-import { axeViolations, keepPicture, overflow } from './chromium.ts'
+import { axeViolations, saveScreenshot, measureOverflow } from './chromium.ts'
 
 const password = 'three words of theirs'
 
@@ -20,14 +20,14 @@ export interface Author {
  *
  * @param options.riak - the server's `RIAK_NODES`.
  */
-export async function sitDown(
+export async function startAuthorSession(
   browser: Browser,
   name: string,
-  at: { readonly folder: string; readonly riak: string },
+  options: { readonly folder: string; readonly riak: string },
 ): Promise<Author> {
   const server = await serve({
-    RIAK_NODES: at.riak,
-    RINGPOST_DATA: join(at.folder, name),
+    RIAK_NODES: options.riak,
+    RINGPOST_DATA: join(options.folder, name),
     SESSION_SECRET: 'a secret of thirty-two characters!!',
   })
   const args = ['author', 'add', name, '--role', 'editor']
@@ -44,20 +44,28 @@ export async function sitDown(
 }
 
 /** Blocks live collaboration requests, so that each author saves an independent edit. */
-export async function keepApart(...authors: readonly Author[]): Promise<void> {
+export async function blockCollaboration(...authors: readonly Author[]): Promise<void> {
   for (const { context } of authors) await context.route('**/together', (route) => route.abort())
 }
 
 /** @param page - a subpath of the editor URL, such as `/history`. */
-export async function open({ context, server }: Author, id: string, page = ''): Promise<Page> {
+export async function openEditor(
+  { context, server }: Author,
+  id: string,
+  page = '',
+): Promise<Page> {
   const opened = await context.newPage()
   await opened.goto(`${server.url}/admin/posts/${id}${page}`)
   return opened
 }
 
-export async function write(page: Page, words: string, instead: string): Promise<void> {
+export async function replaceInBody(
+  page: Page,
+  search: string,
+  replacement: string,
+): Promise<void> {
   const text = page.locator('#body')
-  await text.fill((await text.inputValue()).replace(words, instead))
+  await text.fill((await text.inputValue()).replace(search, replacement))
 }
 
 export async function save(page: Page): Promise<void> {
@@ -66,7 +74,7 @@ export async function save(page: Page): Promise<void> {
 }
 
 /** A post as the API returns it. */
-export interface Stored {
+export interface ApiPost {
   readonly body: string
   readonly status: string
   readonly revision: string
@@ -81,22 +89,26 @@ export async function publish(
   body: string,
   headers: Headers,
 ): Promise<string> {
-  const answer = await fetch(`${server.url}/api/posts`, {
+  const response = await fetch(`${server.url}/api/posts`, {
     method: 'POST',
     headers,
     body: JSON.stringify({ title, body, status: 'published' }),
   })
-  expect(answer.status, await answer.clone().text()).toBe(201)
-  return ((await answer.json()) as { id: string }).id
+  expect(response.status, await response.clone().text()).toBe(201)
+  return ((await response.json()) as { id: string }).id
 }
 
-export async function read({ server }: Author, id: string, headers: Headers): Promise<Stored> {
-  return (await (await fetch(`${server.url}/api/posts/${id}`, { headers })).json()) as Stored
+export async function fetchPost(
+  { server }: Author,
+  id: string,
+  headers: Headers,
+): Promise<ApiPost> {
+  return (await (await fetch(`${server.url}/api/posts/${id}`, { headers })).json()) as ApiPost
 }
 
 /** Checks for axe violations and horizontal overflow, and saves a screenshot if enabled. */
-export async function judged(page: Page, name: string): Promise<void> {
+export async function auditPage(page: Page, name: string): Promise<void> {
   expect(await axeViolations(page)).toEqual([])
-  expect(await overflow(page)).toBe(0)
-  await keepPicture(page, name)
+  expect(await measureOverflow(page)).toBe(0)
+  await saveScreenshot(page, name)
 }

@@ -69,7 +69,7 @@ export const samplePaths: readonly string[] = [
 ]
 
 /** Representative paths of the imported blog, including a post of 2,000 lines. */
-export const realPaths: readonly string[] = [
+export const importedBlogPaths: readonly string[] = [
   '/',
   '/?page=20',
   '/posts/v8.0.0',
@@ -81,4 +81,4 @@ export const realPaths: readonly string[] = [
 ]
 
 /** A typical post of the imported blog: 7 kB of Markdown with headings and code. */
-export const ordinaryPost = '/posts/npm-1-0-link'
+export const typicalPostPath = '/posts/npm-1-0-link'

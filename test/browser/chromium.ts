@@ -12,13 +12,13 @@ import { chromium, type Browser, type BrowserContextOptions, type Page } from 'p
 const installed = ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium']
 const executablePath =
   process.env['CHROMIUM'] ?? installed.find((each) => existsSync(each)) ?? installed[0]!
-const pictures = process.env['SCREENSHOTS']
+const screenshotFolder = process.env['SCREENSHOTS']
 
 /** Tests that need Chromium are skipped when this is false. */
 export const hasBrowser: boolean = existsSync(executablePath)
 if (!hasBrowser) console.log(`skipped: no browser at ${executablePath} (set CHROMIUM)`)
 
-const quiet = [
+const launchArgs = [
   '--no-sandbox',
   '--disable-gpu',
   '--disable-background-networking',
@@ -29,14 +29,14 @@ const quiet = [
 /** @param ignoredDefaults - default Playwright arguments to omit. */
 export function openBrowser(
   extra: readonly string[] = [],
-  without: readonly string[] = [],
+  ignoredDefaults: readonly string[] = [],
 ): Promise<Browser> {
-  const args = [...quiet, ...extra]
-  return chromium.launch({ executablePath, args, ignoreDefaultArgs: [...without] })
+  const args = [...launchArgs, ...extra]
+  return chromium.launch({ executablePath, args, ignoreDefaultArgs: [...ignoredDefaults] })
 }
 
 /** Problems that are not visible on the page. */
-export interface Complaints {
+export interface PageProblems {
   /** Console errors: script errors, CSP violations and failed requests. */
   readonly errors: string[]
   /** Requested third-party URLs. */
@@ -44,17 +44,17 @@ export interface Complaints {
 }
 
 /** Starts collecting console errors and third-party requests. @param base - the blog's origin. */
-export function listen(page: Page, base: string): Complaints {
-  const complaints: Complaints = { errors: [], foreign: [] }
+export function collectPageProblems(page: Page, base: string): PageProblems {
+  const problems: PageProblems = { errors: [], foreign: [] }
   page.on('console', (message) => {
-    if (message.type() === 'error') complaints.errors.push(message.text())
+    if (message.type() === 'error') problems.errors.push(message.text())
   })
-  page.on('pageerror', (error) => complaints.errors.push(error.message))
+  page.on('pageerror', (error) => problems.errors.push(error.message))
   page.on('request', (request) => {
     const url = request.url()
-    if (!url.startsWith(base) && !url.startsWith('data:')) complaints.foreign.push(url)
+    if (!url.startsWith(base) && !url.startsWith('data:')) problems.foreign.push(url)
   })
-  return complaints
+  return problems
 }
 
 export interface View extends BrowserContextOptions {
@@ -63,37 +63,37 @@ export interface View extends BrowserContextOptions {
 }
 
 /** Runs `action` in a new browser context, then closes the context. */
-export async function asVisitor<T>(
+export async function withNewPage<T>(
   browser: Browser,
   { width, ...options }: View,
-  look: (page: Page) => Promise<T>,
+  action: (page: Page) => Promise<T>,
 ): Promise<T> {
   const context = await browser.newContext({ viewport: { width, height: 900 }, ...options })
   try {
-    return await look(await context.newPage())
+    return await action(await context.newPage())
   } finally {
     await context.close()
   }
 }
 
 /** Returns the horizontal overflow in pixels. */
-export const overflow = (page: Page): Promise<number> =>
+export const measureOverflow = (page: Page): Promise<number> =>
   page.evaluate('document.documentElement.scrollWidth - document.documentElement.clientWidth')
 
 /** Returns the horizontal overflow at 200% font size (WCAG 1.4.4 and 1.4.10 combined). */
-export async function overflowEnlarged(page: Page): Promise<number> {
+export async function measureZoomedOverflow(page: Page): Promise<number> {
   await page.evaluate("document.documentElement.style.fontSize = '200%'")
-  const pixels = await overflow(page)
+  const pixels = await measureOverflow(page)
   await page.evaluate("document.documentElement.style.fontSize = ''")
   return pixels
 }
 
 /** Saves a screenshot if `SCREENSHOTS` is set. @param name - is converted to a valid file name. */
-export async function keepPicture(page: Page, name: string): Promise<void> {
-  if (pictures === undefined) return
-  mkdirSync(pictures, { recursive: true })
+export async function saveScreenshot(page: Page, name: string): Promise<void> {
+  if (screenshotFolder === undefined) return
+  mkdirSync(screenshotFolder, { recursive: true })
   const file = `${name.replace(/^\//, '').replace(/[^\p{L}\p{N}-]+/gu, '_') || 'home'}.png`
-  await page.screenshot({ path: `${pictures}/${file}`, fullPage: true, timeout: 120_000 })
+  await page.screenshot({ path: `${screenshotFolder}/${file}`, fullPage: true, timeout: 120_000 })
 }
 
 interface AxeReport {

@@ -24,14 +24,14 @@ describe.skipIf(!hasBrowser)('comment form script', { timeout: 60_000 }, () => {
     return page
   }
 
-  const stampOf = (page: Page): Promise<string> => page.inputValue('[name=stamp]')
+  const readStamp = (page: Page): Promise<string> => page.inputValue('[name=stamp]')
 
   test('requests the anti-spam timestamp only when the form gets focus', async () => {
     const page = await open('/posts/short')
-    expect(await stampOf(page)).toBe('')
-    const asked = page.waitForResponse(/\/comments\/stamp\?/)
+    expect(await readStamp(page)).toBe('')
+    const stampResponse = page.waitForResponse(/\/comments\/stamp\?/)
     await page.focus('#body')
-    expect((await asked).status()).toBe(200)
+    expect((await stampResponse).status()).toBe(200)
     await page.waitForFunction(
       () => document.querySelector<HTMLInputElement>('[name=stamp]')?.value !== '',
     )
@@ -73,10 +73,10 @@ describe.skipIf(!hasBrowser)('comment form script', { timeout: 60_000 }, () => {
 
   test('remembers the name only when the checkbox is selected', async () => {
     const page = await open('/posts/note-3')
-    const send = async (words: string, isTicked: boolean): Promise<void> => {
+    const send = async (body: string, shouldRemember: boolean): Promise<void> => {
       await page.fill('#author', 'Ada')
-      await page.fill('#body', words)
-      await page.setChecked('.remember input', isTicked)
+      await page.fill('#body', body)
+      await page.setChecked('.remember input', shouldRemember)
       await page.click('#respond button:not([name])')
       await page.waitForSelector('#comment-notice')
     }
@@ -103,7 +103,7 @@ describe.skipIf(!hasBrowser)('comment form script', { timeout: 60_000 }, () => {
     expect(await page.locator('#comments #respond').count()).toBe(0)
     expect(await page.locator('#respond h2').textContent()).toBe('Leave a comment')
     // Opening the reply link directly also focuses the form.
-    const answering = await open(path!)
-    await answering.locator('textarea:focus').waitFor()
+    const replyPage = await open(path!)
+    await replyPage.locator('textarea:focus').waitFor()
   })
 })

@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 
 import { png } from '../support/files.ts'
 import { until } from '../support/program.ts'
-import { openDesk, type Desk } from './desk.ts'
+import { startBlogFixture, type BlogFixture } from './blog-fixture.ts'
 import { hasFirefox, openFirefox, openWindow } from './firefox.ts'
 
 const lines = ['First paragraph.', 'Second paragraph.', 'Third paragraph.'] as const
@@ -13,40 +13,40 @@ const text = lines.join('\n\n')
 
 describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
   let browser: Browser
-  let desk: Desk
+  let fixture: BlogFixture
   let page: Page
   const errors: string[] = []
 
   beforeAll(async () => {
-    ;[browser, desk] = await Promise.all([openFirefox(), openDesk()])
+    ;[browser, fixture] = await Promise.all([openFirefox(), startBlogFixture()])
   })
   afterAll(async () => {
     await browser.close()
-    await desk.stop()
+    await fixture.stop()
   })
   afterEach(() => {
     expect(errors.splice(0), 'console errors').toEqual([])
   })
 
   const open = async (path: string, name?: string): Promise<void> => {
-    page = await openWindow(browser, desk, name)
+    page = await openWindow(browser, fixture, name)
     page.on('pageerror', (error) => errors.push(String(error)))
     page.on('console', (message) => {
       if (message.type() === 'error') errors.push(message.text())
     })
-    await page.goto(desk.url + path)
+    await page.goto(fixture.url + path)
   }
-  const valueOf = (selector: string): Promise<string> =>
+  const readValue = (selector: string): Promise<string> =>
     page.$eval(selector, (field) => ('value' in field ? String(field.value) : ''))
-  const body = (): Promise<string> => valueOf('#body')
-  const told = (words: string): Promise<unknown> =>
+  const body = (): Promise<string> => readValue('#body')
+  const waitForSaveStatus = (words: string): Promise<unknown> =>
     page.waitForFunction(`document.querySelector('#kept').textContent === '${words}'`)
-  const control = async (key: 'b' | 's' | 'v' | 'z'): Promise<void> => {
+  const pressWithControl = async (key: 'b' | 's' | 'v' | 'z'): Promise<void> => {
     await page.keyboard.down('Control')
     await page.keyboard.press(key)
     await page.keyboard.up('Control')
   }
-  const caretBehind = (words: string): Promise<unknown> =>
+  const placeCaretAfter = (words: string): Promise<unknown> =>
     page.evaluate(`{
       const body = document.querySelector('#body')
       const at = body.value.indexOf('${words}') + ${words.length}
@@ -60,36 +60,36 @@ describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
     await page.type('#title', 'By fox')
     await page.keyboard.press('Enter')
     await page.keyboard.type('Some ')
-    await control('b')
+    await pressWithControl('b')
     await page.keyboard.type('bold')
-    await control('b')
+    await pressWithControl('b')
     await page.keyboard.type('\n\n- one\ntwo')
     const written = 'Some **bold**\n\n- one\n- two'
     expect(await body()).toBe(written)
     await page.waitForFunction(
       "document.querySelector('iframe').contentDocument.querySelector('li + li')?.textContent === 'two'",
     )
-    await told('Autosaved')
+    await waitForSaveStatus('Autosaved')
     await page.reload()
-    expect([await valueOf('#title'), await body()]).toEqual(['By fox', written])
+    expect([await readValue('#title'), await body()]).toEqual(['By fox', written])
     await page.click('#do-publish')
-    await told('Saved')
-    await page.goto(`${desk.url}/posts/by-fox`)
+    await waitForSaveStatus('Saved')
+    await page.goto(`${fixture.url}/posts/by-fox`)
     expect(await page.$eval('.prose strong', (word) => word.textContent)).toBe('bold')
   })
 
   test('converts pasted HTML to Markdown, undoes the paste and inserts a dropped image', async () => {
-    const { id } = await desk.post({ title: 'Pasted', body: text })
+    const { id } = await fixture.post({ title: 'Pasted', body: text })
     await open(`/admin/posts/${id}`, 'ann')
-    await caretBehind(lines[0])
+    await placeCaretAfter(lines[0])
     const copied = "{ 'text/plain': ' We left', 'text/html': ' We <b>left</b>' }"
     await page.evaluate(`navigator.clipboard.write([new ClipboardItem(${copied})])`)
-    await control('v')
+    await pressWithControl('v')
     await until('the paste is converted to Markdown', 30_000, async () =>
       (await body()).includes('We **left**'),
     )
-    await control('z')
-    await control('z')
+    await pressWithControl('z')
+    await pressWithControl('z')
     expect(await body()).toBe(text)
     await page.evaluate(`{
       const body = document.querySelector('#body')
@@ -108,21 +108,21 @@ describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
   })
 
   test("merges another author's save into the editor and preserves the caret position", async () => {
-    const post = await desk.post({ title: 'Both', body: text })
+    const post = await fixture.post({ title: 'Both', body: text })
     await open(`/admin/posts/${post.id}`, 'ann')
-    await caretBehind('Third')
-    await desk.change(post, { body: text.replace('First', 'Very first') }, 'ben')
+    await placeCaretAfter('Third')
+    await fixture.change(post, { body: text.replace('First', 'Very first') }, 'ben')
     await page.keyboard.type(' and')
     await page.waitForFunction("document.querySelector('#said').textContent.includes('Ben')")
     await page.keyboard.type(' last')
-    await control('s')
-    await told('Saved')
+    await pressWithControl('s')
+    await waitForSaveStatus('Saved')
     const both = text.replace('First', 'Very first').replace('Third', 'Third and last')
-    expect([await body(), (await desk.now(post.id)).body]).toEqual([both, both])
+    expect([await body(), (await fixture.readPost(post.id)).body]).toEqual([both, both])
   })
 
   test("publishes a reader's comment after a moderator approves it", async () => {
-    await desk.post({ title: 'Asked', body: text, status: 'published' })
+    await fixture.post({ title: 'Asked', body: text, status: 'published' })
     await open('/posts/asked')
     await page.type('#author', 'Ada')
     await page.type('#body', 'Seen from Firefox')
@@ -132,7 +132,7 @@ describe.skipIf(!hasFirefox)('Firefox', { timeout: 120_000 }, () => {
     await open('/admin/comments', 'ben')
     await page.click('button[aria-label="Approve: comment by Ada"]')
     await until('the comment is public', 30_000, async () => {
-      await reader.goto(`${desk.url}/posts/asked`)
+      await reader.goto(`${fixture.url}/posts/asked`)
       return reader.$eval('#comments', (all) => all.textContent.includes('Seen from Firefox'))
     })
   })

@@ -7,7 +7,7 @@
 import { existsSync } from 'node:fs'
 import puppeteer, { type Browser, type Page } from 'puppeteer-core'
 
-import type { Desk } from './desk.ts'
+import type { BlogFixture } from './blog-fixture.ts'
 
 const executablePath = process.env['FIREFOX'] ?? '/usr/bin/firefox-esr'
 
@@ -16,7 +16,7 @@ export const hasFirefox: boolean = existsSync(executablePath)
 if (!hasFirefox) console.log(`skipped: no Firefox at ${executablePath} (set FIREFOX)`)
 
 /** Blocks external requests by sending them to a proxy that does not exist. */
-const alone = {
+const offlinePrefs = {
   'network.proxy.type': 1,
   'network.proxy.http': '127.0.0.1',
   'network.proxy.http_port': 9,
@@ -30,16 +30,20 @@ export function openFirefox(): Promise<Browser> {
     browser: 'firefox',
     executablePath,
     // Let pages write to the clipboard, which is private to this browser instance.
-    extraPrefsFirefox: { ...alone, 'dom.events.testing.asyncClipboard': true },
+    extraPrefsFirefox: { ...offlinePrefs, 'dom.events.testing.asyncClipboard': true },
   })
 }
 
 /** Opens a page in a new browser context. @param name - the account to sign in as; omit it for an anonymous reader. */
-export async function openWindow(browser: Browser, desk: Desk, name?: string): Promise<Page> {
+export async function openWindow(
+  browser: Browser,
+  fixture: BlogFixture,
+  name?: string,
+): Promise<Page> {
   const context = await browser.createBrowserContext()
-  const account = name === undefined ? undefined : await desk.blog.authors.read(name)
+  const account = name === undefined ? undefined : await fixture.blog.authors.read(name)
   if (account !== undefined) {
-    const { token } = await desk.blog.sessions.start(account, { agent: 'a browser of tests' })
+    const { token } = await fixture.blog.sessions.start(account, { agent: 'a browser of tests' })
     await context.setCookie({ name: 'ringpost_session', value: token, domain: '127.0.0.1' })
   }
   const page = await context.newPage()

@@ -5,11 +5,11 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { testPassword } from '../support/watched-blog.ts'
 import { serveSample, type ServedSample } from './blogs.ts'
-import { asVisitor, hasBrowser, openBrowser } from './chromium.ts'
+import { withNewPage, hasBrowser, openBrowser } from './chromium.ts'
 
 const stopsMax = 150
 
-interface Stop {
+interface TabStop {
   readonly isThere: boolean
   /** The tag name and text of the focused element. */
   readonly name: string
@@ -17,7 +17,7 @@ interface Stop {
   readonly isSeen: boolean
 }
 
-const lookAt = (selector: string): string => `(() => {
+const focusStateScript = (selector: string): string => `(() => {
   const element = document.activeElement
   const style = getComputedStyle(element)
   const box = element.getBoundingClientRect()
@@ -34,7 +34,7 @@ async function tabTo(page: Page, selector: string, key = 'Tab'): Promise<readonl
   const passed: string[] = []
   while (passed.length < stopsMax) {
     await page.keyboard.press(key)
-    const stop = await page.evaluate<Stop>(lookAt(selector))
+    const stop = await page.evaluate<TabStop>(focusStateScript(selector))
     const isPage = stop.name.startsWith('BODY')
     if (!isPage) expect(stop.isSeen, `no visible focus indicator on ${stop.name}`).toBe(true)
     passed.push(stop.name)
@@ -43,14 +43,14 @@ async function tabTo(page: Page, selector: string, key = 'Tab'): Promise<readonl
   throw new Error(`${selector} is not reached by ${key}: ${passed.join(' | ')}`)
 }
 
-const labelOf = async (stop: Locator): Promise<string> =>
+const readLabel = async (stop: Locator): Promise<string> =>
   (await stop.getAttribute('aria-label')) ?? (await stop.textContent()) ?? ''
 
 /** Presses Tab until the focused element matches, unless it already does. Works with JavaScript disabled. */
-async function tabUntil(page: Page, isIt: (stop: Locator) => Promise<boolean>): Promise<void> {
+async function tabUntil(page: Page, isTarget: (stop: Locator) => Promise<boolean>): Promise<void> {
   const stop = page.locator(':focus')
   for (let stops = 0; stops < stopsMax; stops++) {
-    if ((await stop.count()) > 0 && (await isIt(stop))) return
+    if ((await stop.count()) > 0 && (await isTarget(stop))) return
     await page.keyboard.press('Tab')
   }
   throw new Error(`target not reached after ${stopsMax} tab stops`)
@@ -60,9 +60,9 @@ const isWithin = (page: Page, selector: string): Promise<boolean> =>
   page.evaluate(`document.activeElement.closest(${JSON.stringify(selector)}) !== null`)
 
 /** Presses a key and waits for the resulting page load. */
-async function press(page: Page, key: 'Enter' | 'Space', leadsTo: RegExp): Promise<void> {
+async function press(page: Page, key: 'Enter' | 'Space', expectedUrl: RegExp): Promise<void> {
   await Promise.all([page.waitForEvent('load'), page.keyboard.press(key)])
-  expect(page.url()).toMatch(leadsTo)
+  expect(page.url()).toMatch(expectedUrl)
 }
 
 describe.skipIf(!hasBrowser)('keyboard navigation', { timeout: 120_000 }, () => {
@@ -78,10 +78,10 @@ describe.skipIf(!hasBrowser)('keyboard navigation', { timeout: 120_000 }, () => 
     sample.close()
   })
 
-  const onPage = (path: string, walk: (page: Page) => Promise<void>): Promise<void> =>
-    asVisitor(browser, { width: 1280 }, async (page) => {
+  const onPage = (path: string, action: (page: Page) => Promise<void>): Promise<void> =>
+    withNewPage(browser, { width: 1280 }, async (page) => {
       await page.goto(sample.url + path)
-      await walk(page)
+      await action(page)
     })
 
   test('the skip link is the first tab stop and leads to the main content', () =>
@@ -106,17 +106,17 @@ describe.skipIf(!hasBrowser)('keyboard navigation', { timeout: 120_000 }, () => 
     }))
 
   test.each([true, false])('a reader can reply to a comment (JavaScript: %s)', (hasScript) =>
-    asVisitor(browser, { width: 1280, javaScriptEnabled: hasScript }, async (page) => {
+    withNewPage(browser, { width: 1280, javaScriptEnabled: hasScript }, async (page) => {
       await page.goto(`${sample.url}/posts/everything`)
       const name = hasScript ? 'Radia' : 'Frances'
-      await tabUntil(page, async (stop) => (await labelOf(stop)).includes('Reply to Ada'))
+      await tabUntil(page, async (stop) => (await readLabel(stop)).includes('Reply to Ada'))
       await page.keyboard.press('Enter')
       await page.getByRole('heading', { name: 'Reply to Ada' }).waitFor()
       await tabUntil(page, async (stop) => (await stop.getAttribute('id')) === 'author')
       await page.keyboard.type(name)
       await tabUntil(page, async (stop) => (await stop.getAttribute('id')) === 'body')
       await page.keyboard.type('Typed, not clicked.')
-      await tabUntil(page, async (stop) => (await labelOf(stop)) === 'Post comment')
+      await tabUntil(page, async (stop) => (await readLabel(stop)) === 'Post comment')
       await page.keyboard.press('Space')
       await page.locator('#comment-notice').waitFor()
       expect(await page.locator('#comment-notice').textContent()).toContain('Typed, not clicked.')

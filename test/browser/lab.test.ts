@@ -5,13 +5,19 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { Laboratory } from '../support/laboratory.ts'
 import { freshFolder, type Run } from '../support/program.ts'
-import { asVisitor, axeViolations, hasBrowser, keepPicture, listen } from './chromium.ts'
-import { openBrowser, overflow, overflowEnlarged } from './chromium.ts'
+import {
+  withNewPage,
+  axeViolations,
+  hasBrowser,
+  saveScreenshot,
+  collectPageProblems,
+} from './chromium.ts'
+import { openBrowser, measureOverflow, measureZoomedOverflow } from './chromium.ts'
 
-const patient = { timeout: 120_000 }
+const pollOptions = { timeout: 120_000 }
 
 /** Returns the distinct entries in the last column of the replica table. */
-const valuesOf = async (page: Page): Promise<readonly string[]> => [
+const readReplicaValues = async (page: Page): Promise<readonly string[]> => [
   ...new Set(await page.locator('#replicas td:last-child').allTextContents()),
 ]
 
@@ -35,19 +41,19 @@ describe.skipIf(!hasBrowser)('Lab page', { timeout: 600_000 }, () => {
     folder.remove()
   })
 
-  const atTheLab = (width: number, look: (page: Page) => Promise<void>): Promise<void> =>
-    asVisitor(browser, { width, colorScheme: width < 400 ? 'dark' : 'light' }, async (page) => {
-      const complaints = listen(page, laboratory.url)
+  const withLabPage = (width: number, action: (page: Page) => Promise<void>): Promise<void> =>
+    withNewPage(browser, { width, colorScheme: width < 400 ? 'dark' : 'light' }, async (page) => {
+      const problems = collectPageProblems(page, laboratory.url)
       await page.goto(laboratory.url)
-      await expect.poll(() => valuesOf(page), patient).toEqual(['one'])
-      await look(page)
-      expect(complaints).toEqual({ errors: [], foreign: [] })
+      await expect.poll(() => readReplicaValues(page), pollOptions).toEqual(['one'])
+      await action(page)
+      expect(problems).toEqual({ errors: [], foreign: [] })
     })
 
   test('starts without siblings, accepts edits on both sides of a partition and merges them', async () => {
-    await atTheLab(1280, async (page) => {
+    await withLabPage(1280, async (page) => {
       const [ana, ben] = [page.locator('#ana'), page.locator('#ben')]
-      await expect.poll(() => ben.inputValue(), patient).toContain('Ben writes here.')
+      await expect.poll(() => ben.inputValue(), pollOptions).toContain('Ben writes here.')
       expect(await page.locator('#log').textContent()).not.toContain('siblings')
       // These steps follow docs/merge.md.
       const type = async (area: typeof ana, above: string, line: string): Promise<void> => {
@@ -56,31 +62,31 @@ describe.skipIf(!hasBrowser)('Lab page', { timeout: 600_000 }, () => {
       }
       await page.getByRole('button', { name: 'Partition the network' }).click()
       await expect
-        .poll(() => page.locator('#nodes').textContent(), patient)
+        .poll(() => page.locator('#nodes').textContent(), pollOptions)
         .toContain('partitioned from')
       await type(ana, 'Ana writes here.', 'Ana was on this side.')
       await type(ben, 'Ben writes here.', 'Ben was on the other.')
       const log = page.locator('#log')
-      await expect.poll(() => log.textContent(), patient).toMatch(/Ana through dev1: saved/)
-      await expect.poll(() => log.textContent(), patient).toMatch(/Ben through dev3: saved/)
-      await keepPicture(page, 'lab-cut')
+      await expect.poll(() => log.textContent(), pollOptions).toMatch(/Ana through dev1: saved/)
+      await expect.poll(() => log.textContent(), pollOptions).toMatch(/Ben through dev3: saved/)
+      await saveScreenshot(page, 'lab-cut')
 
       await page.getByRole('button', { name: 'Heal the network' }).click()
       for (const area of [ana, ben]) {
-        await expect.poll(() => area.inputValue(), patient).toMatch(/Ana was on[^]*Ben was on/)
+        await expect.poll(() => area.inputValue(), pollOptions).toMatch(/Ana was on[^]*Ben was on/)
       }
-      await expect.poll(() => valuesOf(page), patient).toEqual(['one'])
-      await keepPicture(page, 'lab-healed')
+      await expect.poll(() => readReplicaValues(page), pollOptions).toEqual(['one'])
+      await saveScreenshot(page, 'lab-healed')
     })
   })
 
   test('shows both versions of a conflicting line and resolves the conflict with one click', async () => {
-    await atTheLab(1280, async (page) => {
+    await withLabPage(1280, async (page) => {
       const [ana, ben] = [page.locator('#ana'), page.locator('#ben')]
-      await expect.poll(() => ben.inputValue(), patient).toContain('A text that both')
+      await expect.poll(() => ben.inputValue(), pollOptions).toContain('A text that both')
       await page.getByRole('button', { name: 'Partition the network' }).click()
       await expect
-        .poll(() => page.locator('#nodes').textContent(), patient)
+        .poll(() => page.locator('#nodes').textContent(), pollOptions)
         .toContain('partitioned from')
       const log = page.locator('#log')
       for (const [area, who] of [
@@ -91,36 +97,41 @@ describe.skipIf(!hasBrowser)('Lab page', { timeout: 600_000 }, () => {
         await area.fill(text.replace(/^A text that both.*$/m, `${who} wrote the first line.`))
         await page.locator('form', { has: area }).getByRole('button').click()
         await expect
-          .poll(() => log.textContent(), patient)
+          .poll(() => log.textContent(), pollOptions)
           .toMatch(new RegExp(`${who} through dev\\d: saved`))
       }
       await page.getByRole('button', { name: 'Heal the network' }).click()
-      const clash = page.locator('.clash')
-      await expect.poll(() => clash.count(), patient).toBe(1)
-      const texts = await clash.locator('blockquote').allTextContents()
+      const conflict = page.locator('.clash')
+      await expect.poll(() => conflict.count(), pollOptions).toBe(1)
+      const texts = await conflict.locator('blockquote').allTextContents()
       expect(texts.toSorted()).toEqual(['Ana wrote the first line.', 'Ben wrote the first line.'])
       expect(await axeViolations(page)).toEqual([])
-      await keepPicture(page, 'lab-clash')
-      await clash.getByRole('button', { name: 'Keep both' }).click()
+      await saveScreenshot(page, 'lab-clash')
+      await conflict.getByRole('button', { name: 'Keep both' }).click()
       for (const area of [ana, ben]) {
-        await expect.poll(() => area.inputValue(), patient).toContain('Ana wrote the first line.')
-        await expect.poll(() => area.inputValue(), patient).toContain('Ben wrote the first line.')
+        await expect
+          .poll(() => area.inputValue(), pollOptions)
+          .toContain('Ana wrote the first line.')
+        await expect
+          .poll(() => area.inputValue(), pollOptions)
+          .toContain('Ben wrote the first line.')
       }
-      await expect.poll(() => clash.count(), patient).toBe(0)
+      await expect.poll(() => conflict.count(), pollOptions).toBe(0)
     })
   })
 
   test('merges live edits typed during a partition', async () => {
-    await asVisitor(browser, { width: 1280 }, async (page) => {
+    await withNewPage(browser, { width: 1280 }, async (page) => {
       await page.goto(`${laboratory.url}/together`)
       const [ana, ben] = [page.locator('#ana'), page.locator('#ben')]
-      for (const area of [ana, ben]) await expect.poll(() => area.isEditable(), patient).toBe(true)
+      for (const area of [ana, ben])
+        await expect.poll(() => area.isEditable(), pollOptions).toBe(true)
       const type = async (area: typeof ana, words: string): Promise<void> => {
         await area.press('Control+End')
         await page.keyboard.insertText(words)
       }
       await type(ana, 'Tea. ')
-      await expect.poll(() => ben.inputValue(), patient).toContain('Tea. ')
+      await expect.poll(() => ben.inputValue(), pollOptions).toContain('Tea. ')
       await page.getByRole('button', { name: 'Partition the network' }).click()
       await page.getByText('The network is partitioned').waitFor()
       await type(ana, 'Bread. ')
@@ -128,18 +139,18 @@ describe.skipIf(!hasBrowser)('Lab page', { timeout: 600_000 }, () => {
       await page.getByRole('button', { name: 'Heal the network' }).click()
       const all = /\nTea\. (Bread\. Apples|Apples\. Bread)\. $/
       for (const area of [ana, ben])
-        await expect.poll(() => area.inputValue(), patient).toMatch(all)
+        await expect.poll(() => area.inputValue(), pollOptions).toMatch(all)
       expect(await ana.inputValue()).toBe(await ben.inputValue())
       expect(await axeViolations(page)).toEqual([])
     })
   })
 
   test('has no axe violations or overflow at phone width', async () => {
-    await atTheLab(320, async (page) => {
+    await withLabPage(320, async (page) => {
       expect(await axeViolations(page)).toEqual([])
-      expect(await overflow(page)).toBe(0)
-      expect(await overflowEnlarged(page)).toBe(0)
-      await keepPicture(page, 'lab-narrow')
+      expect(await measureOverflow(page)).toBe(0)
+      expect(await measureZoomedOverflow(page)).toBe(0)
+      await saveScreenshot(page, 'lab-narrow')
     })
   })
 })

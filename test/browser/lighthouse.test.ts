@@ -13,11 +13,11 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { freePort } from '../support/program.ts'
 import { isFullRun } from '../support/rounds.ts'
-import { ordinaryPost, importedBlogUrl } from './blogs.ts'
+import { typicalPostPath, importedBlogUrl } from './blogs.ts'
 import { hasBrowser, openBrowser } from './chromium.ts'
 
 /** Audits that depend on post content. */
-const authorsAudits = new Set([
+const contentAudits = new Set([
   'link-text',
   'image-alt',
   'link-name',
@@ -27,7 +27,7 @@ const authorsAudits = new Set([
 const runsMax = 3
 const categories = ['performance', 'accessibility', 'best-practices', 'seo'] as const
 
-interface Verdict {
+interface AuditResult {
   /** The score of each category from 0 to 100, excluding content audits. */
   readonly scores: Readonly<Record<string, number>>
   /** The titles of the audits that lost points. */
@@ -38,16 +38,16 @@ interface Verdict {
 }
 
 /** Computes a category's weighted mean as Lighthouse does, excluding failed content audits. */
-function scoreOf(report: Result, category: string, lost: string[]): number {
+function computeScore(report: Result, category: string, lost: string[]): number {
   let sum = 0
   let weights = 0
   for (const { id, weight } of report.categories[category]?.auditRefs ?? []) {
     const audit = report.audits[id]
     if (weight === 0 || audit?.score == null) continue
     if (audit.score < 1) {
-      const isAuthors = authorsAudits.has(id)
-      lost.push(`${category}: ${audit.title}${isAuthors ? ' (post content)' : ''}`)
-      if (isAuthors) continue
+      const isContentAudit = contentAudits.has(id)
+      lost.push(`${category}: ${audit.title}${isContentAudit ? ' (post content)' : ''}`)
+      if (isContentAudit) continue
     }
     sum += audit.score * weight
     weights += weight
@@ -57,7 +57,7 @@ function scoreOf(report: Result, category: string, lost: string[]): number {
 }
 
 /** @returns undefined after a retryable recording error such as `NO_NAVSTART`. */
-async function judge(url: string, port: number): Promise<Verdict | undefined> {
+async function runAudit(url: string, port: number): Promise<AuditResult | undefined> {
   const found = await lighthouse(url, { port, output: 'json', logLevel: 'error' })
   const report = found?.lhr
   if (report === undefined || report.runtimeError !== undefined) {
@@ -66,7 +66,7 @@ async function judge(url: string, port: number): Promise<Verdict | undefined> {
   }
   const lost: string[] = []
   const scores = Object.fromEntries(
-    categories.map((category) => [category, scoreOf(report, category, lost)]),
+    categories.map((category) => [category, computeScore(report, category, lost)]),
   )
   const value = (id: string): number => report.audits[id]?.numericValue ?? Number.NaN
   return {
@@ -90,26 +90,26 @@ describe.skipIf(!hasBrowser)('Lighthouse', () => {
   })
   afterAll(() => browser.close())
 
-  test.for(isFullRun ? ['/', ordinaryPost] : [ordinaryPost])(
+  test.for(isFullRun ? ['/', typicalPostPath] : [typicalPostPath])(
     'reports no failed audits for %s of the imported blog',
     async (path) => {
-      const real = importedBlogUrl()
-      await fetch(real + path)
-      let verdict: Verdict | undefined
-      for (let run = 1; run <= runsMax && verdict === undefined; run++) {
-        verdict = await judge(real + path, port)
+      const baseUrl = importedBlogUrl()
+      await fetch(baseUrl + path)
+      let result: AuditResult | undefined
+      for (let run = 1; run <= runsMax && result === undefined; run++) {
+        result = await runAudit(baseUrl + path, port)
       }
-      if (verdict === undefined)
+      if (result === undefined)
         throw new Error(`Lighthouse could not audit ${path} in ${runsMax} attempts`)
-      const { scores, lost, lcpMs, cls, tbtMs } = verdict
+      const { scores, lost, lcpMs, cls, tbtMs } = result
       const { performance, ...others } = scores
       console.log(
         `${path}: performance ${performance}, LCP ${Math.round(lcpMs)} ms, TBT ${Math.round(tbtMs)} ms`,
         lost.length === 0 ? '' : `\n  ${lost.join('\n  ')}`,
       )
-      const isOurs = (each: string): boolean =>
+      const isCounted = (each: string): boolean =>
         !each.endsWith('(post content)') && !each.startsWith('performance: ')
-      expect({ others, lost: lost.filter(isOurs) }).toEqual({ others: perfect, lost: [] })
+      expect({ others, lost: lost.filter(isCounted) }).toEqual({ others: perfect, lost: [] })
       expect(cls).toBe(0)
     },
   )

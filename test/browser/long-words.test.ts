@@ -3,8 +3,14 @@
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
-import { hasBrowser, keepPicture, openBrowser, overflow, overflowEnlarged } from './chromium.ts'
-import { openDesk, password, type Desk } from './desk.ts'
+import {
+  hasBrowser,
+  saveScreenshot,
+  openBrowser,
+  measureOverflow,
+  measureZoomedOverflow,
+} from './chromium.ts'
+import { startBlogFixture, password, type BlogFixture } from './blog-fixture.ts'
 
 const word = 'Donaudampfschifffahrtselektrizitätenhauptbetriebswerkbauunterbeamtengesellschaft'
 const tag = 'rindfleischetikettierungsüberwachungsaufgaben'
@@ -12,12 +18,12 @@ const name = 'Wolfeschlegelsteinhausenbergerdorff'
 
 describe.skipIf(!hasBrowser)('long words', { timeout: 240_000 }, () => {
   let browser: Browser
-  let desk: Desk
+  let fixture: BlogFixture
   let id: string
 
   beforeAll(async () => {
-    ;[browser, desk] = await Promise.all([openBrowser(), openDesk()])
-    const { blog } = desk
+    ;[browser, fixture] = await Promise.all([openBrowser(), startBlogFixture()])
+    const { blog } = fixture
     await blog.authors.add({ name: 'dan', role: 'admin', password, displayName: name }, 'tests')
     await blog.changeSettings(
       { title: name, stuff: [{ name: word, url: 'https://example.org/' }] },
@@ -25,7 +31,13 @@ describe.skipIf(!hasBrowser)('long words', { timeout: 240_000 }, () => {
     )
     const tags = [tag, 'tea']
     for (const title of [`${word} 1`, word, `${word} 2`]) {
-      const post = await desk.post({ title, body: word, tags, author: name, status: 'published' })
+      const post = await fixture.post({
+        title,
+        body: word,
+        tags,
+        author: name,
+        status: 'published',
+      })
       if (title === word) id = post.id
     }
     await blog.comments.add(id, { author: name, body: word }, { verdict: 'approved' })
@@ -34,20 +46,22 @@ describe.skipIf(!hasBrowser)('long words', { timeout: 240_000 }, () => {
   })
   afterAll(async () => {
     await browser.close()
-    await desk.stop()
+    await fixture.stop()
   })
 
-  async function judge(page: Page, path: string): Promise<void> {
-    await page.goto(desk.url + path)
-    await keepPicture(page, `long ${path}`)
-    expect.soft(await overflow(page), path).toBeLessThanOrEqual(0)
-    expect.soft(await overflowEnlarged(page), `${path} at 200% font size`).toBeLessThanOrEqual(0)
+  async function expectNoOverflow(page: Page, path: string): Promise<void> {
+    await page.goto(fixture.url + path)
+    await saveScreenshot(page, `long ${path}`)
+    expect.soft(await measureOverflow(page), path).toBeLessThanOrEqual(0)
+    expect
+      .soft(await measureZoomedOverflow(page), `${path} at 200% font size`)
+      .toBeLessThanOrEqual(0)
   }
 
   test.each([1280, 320])('wrap on every public page at %d px', async (width) => {
     const reader = await browser.newContext({ viewport: { width, height: 900 } })
     const page = await reader.newPage()
-    const slug = (await desk.now(id)).slug
+    const slug = (await fixture.readPost(id)).slug
     for (const path of [
       '/',
       `/posts/${slug}`,
@@ -56,21 +70,21 @@ describe.skipIf(!hasBrowser)('long words', { timeout: 240_000 }, () => {
       '/archive',
       '/search?q=tea',
     ]) {
-      await judge(page, path)
+      await expectNoOverflow(page, path)
     }
     await reader.close()
   })
 
   test.each([1280, 320])('wrap on every admin page at %d px', async (width) => {
-    const admin = await desk.sitDown(browser, 'dan', { width })
+    const admin = await fixture.signedInContext(browser, 'dan', { width })
     const page = await admin.newPage()
-    await page.goto(`${desk.url}/admin`)
+    await page.goto(`${fixture.url}/admin`)
     const menu = await page.evaluate<string[]>(
       "[...document.querySelectorAll('.top nav a, .doors a')].map(({ pathname }) => pathname)",
     )
     const post = `/admin/posts/${id}`
     for (const path of ['/admin', ...menu, post, `${post}/history`, `${post}/around`]) {
-      await judge(page, path)
+      await expectNoOverflow(page, path)
     }
     await admin.close()
   })

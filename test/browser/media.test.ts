@@ -8,12 +8,12 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { hostileFiles, png, svg } from '../support/files.ts'
 import { openTestApp, type TestApp } from '../support/test-app.ts'
 import {
-  asVisitor,
+  withNewPage,
   axeViolations,
   hasBrowser,
-  keepPicture,
+  saveScreenshot,
   openBrowser,
-  overflow,
+  measureOverflow,
 } from './chromium.ts'
 
 const file = (name: string, bytes: Uint8Array, mimeType = 'image/png') => ({
@@ -34,9 +34,9 @@ describe.skipIf(!hasBrowser)('media library', { timeout: 120_000 }, () => {
     app = openTestApp({
       publicUrl: 'http://127.0.0.1',
       downloads: {
-        get: (address) =>
+        get: (sourceUrl) =>
           Promise.resolve(
-            address.includes('closed')
+            sourceUrl.includes('closed')
               ? { reason: 'its server answers 403', isUnreachable: false }
               : png,
           ),
@@ -54,27 +54,27 @@ describe.skipIf(!hasBrowser)('media library', { timeout: 120_000 }, () => {
     await app.close()
   })
 
-  const signedIn = (
-    look: (page: Page) => Promise<void>,
+  const withMediaPage = (
+    action: (page: Page) => Promise<void>,
     options: { readonly width?: number; readonly javaScriptEnabled?: boolean } = {},
   ): Promise<void> =>
-    asVisitor(browser, { width: 1200, ...options }, async (page) => {
+    withNewPage(browser, { width: 1200, ...options }, async (page) => {
       await page.context().addCookies([{ name: 'ringpost_session', value: cookie, url }])
       await page.goto(`${url}/admin/media`)
-      await look(page)
+      await action(page)
     })
 
-  const stateOf = (page: Page, name: string, state: string): Promise<void> =>
+  const waitForUploadState = (page: Page, name: string, state: string): Promise<void> =>
     page.locator('.uploads li', { hasText: name }).getByText(state).waitFor()
 
   test('explains a 413 response from a reverse proxy', () =>
-    signedIn(async (page) => {
-      const answer = { status: 413, contentType: 'text/html', body: '<h1>Too Large</h1>' }
+    withMediaPage(async (page) => {
+      const response = { status: 413, contentType: 'text/html', body: '<h1>Too Large</h1>' }
       await page.route('**/admin/media', (route) =>
-        route.request().method() === 'POST' ? route.fulfill(answer) : route.continue(),
+        route.request().method() === 'POST' ? route.fulfill(response) : route.continue(),
       )
       await page.locator('input[type=file]').setInputFiles(file('long.png', png))
-      await stateOf(
+      await waitForUploadState(
         page,
         'long.png',
         'The file exceeds the upload limit of the proxy server in front of this blog.',
@@ -82,7 +82,7 @@ describe.skipIf(!hasBrowser)('media library', { timeout: 120_000 }, () => {
     }))
 
   test('uploads files dropped anywhere on the page, lists them and copies their Markdown', () =>
-    signedIn(async (page) => {
+    withMediaPage(async (page) => {
       const dropped = await page.evaluateHandle<DataTransferLike>(`(() => {
         const dropped = new DataTransfer()
         const file = (bytes, name) => dropped.items.add(new File([new Uint8Array(bytes)], name))
@@ -91,17 +91,17 @@ describe.skipIf(!hasBrowser)('media library', { timeout: 120_000 }, () => {
         return dropped
       })()`)
       await page.dispatchEvent('main', 'drop', { dataTransfer: dropped })
-      await stateOf(page, 'dropped.png', 'uploaded')
-      await stateOf(page, 'words.png', 'Unsupported file type.')
+      await waitForUploadState(page, 'dropped.png', 'uploaded')
+      await waitForUploadState(page, 'words.png', 'Unsupported file type.')
       await page.locator('.files .name', { hasText: 'dropped.png' }).waitFor()
       await page.getByRole('button', { name: 'Copy' }).first().click()
       await page.getByRole('button', { name: 'Copied' }).waitFor()
       expect(await axeViolations(page)).toEqual([])
-      await keepPicture(page, 'media')
+      await saveScreenshot(page, 'media')
     }))
 
   test('uploads a file chosen by keyboard with a single tab stop', () =>
-    signedIn(async (page) => {
+    withMediaPage(async (page) => {
       // The listener must be registered before the file dialog opens.
       const opened = page.waitForEvent('filechooser')
       // Start from the target of the skip link.
@@ -110,34 +110,34 @@ describe.skipIf(!hasBrowser)('media library', { timeout: 120_000 }, () => {
       await page.keyboard.press('Enter')
       const chooser = await opened
       await chooser.setFiles([file('by key.svg', svg, 'image/svg+xml')])
-      await stateOf(page, 'by key.svg', 'uploaded')
+      await waitForUploadState(page, 'by key.svg', 'uploaded')
       await page.locator('.files .name', { hasText: 'by key.svg' }).waitFor()
     }))
 
   test('offers to retry an upload that failed because the session expired', () =>
-    signedIn(async (page) => {
+    withMediaPage(async (page) => {
       await page.context().clearCookies()
       await page.setInputFiles('#file', [file('late.png', Buffer.concat([png, png]))])
-      await stateOf(page, 'late.png', 'You are no longer signed in')
+      await waitForUploadState(page, 'late.png', 'You are no longer signed in')
       await page.context().addCookies([{ name: 'ringpost_session', value: cookie, url }])
       await page.getByRole('button', { name: 'Try again' }).click()
-      await stateOf(page, 'late.png', 'uploaded')
+      await waitForUploadState(page, 'late.png', 'uploaded')
     }))
 
   test('uploads without JavaScript at phone width', () =>
-    signedIn(
+    withMediaPage(
       async (page) => {
         await page.setInputFiles('#file', [file('plain.png', Buffer.concat([png, svg]))])
         await page.getByRole('button', { name: 'Upload' }).press('Enter')
         await page.getByText('File uploaded:').waitFor()
-        expect(await overflow(page)).toBe(0)
-        await keepPicture(page, 'media-plain')
+        expect(await measureOverflow(page)).toBe(0)
+        await saveScreenshot(page, 'media-plain')
       },
       { width: 320, javaScriptEnabled: false },
     ))
 
   test('copies external images in pasted HTML to the library', () =>
-    signedIn(async (page) => {
+    withMediaPage(async (page) => {
       await page.goto(`${url}/admin/posts/new`)
       const html =
         '<p>Our boat <img alt="a" src="https://docs.example/boat?key=1&amp;s=2"></p>' +
@@ -149,17 +149,19 @@ describe.skipIf(!hasBrowser)('media library', { timeout: 120_000 }, () => {
         const how = { bubbles: true, cancelable: true, clipboardData }
         document.querySelector('#body').dispatchEvent(new ClipboardEvent('paste', how))
       }`)
-      const left = page.locator('.uploads li', { hasText: 'It still loads from closed.example' })
-      await left.getByText('its server answers 403').waitFor()
+      const failedUpload = page.locator('.uploads li', {
+        hasText: 'It still loads from closed.example',
+      })
+      await failedUpload.getByText('its server answers 403').waitFor()
       expect(await page.locator('#body').inputValue()).toMatch(
         /^Our boat !\[a\]\(\/media\/[^)]+\)\n\nThe \*\*pier\*\* !\[b\]\(https:\/\/closed.example\/pier.png\)$/,
       )
-      await left.getByRole('button', { name: 'Keep external image' }).click()
-      expect(await left.count()).toBe(0)
+      await failedUpload.getByRole('button', { name: 'Keep external image' }).click()
+      expect(await failedUpload.count()).toBe(0)
     }))
 
   test('embeds an uploaded video with a player', () =>
-    signedIn(async (page) => {
+    withMediaPage(async (page) => {
       await page.goto(`${url}/admin/posts/new`)
       await page.setInputFiles('input[type=file][multiple]', [
         file('pier.mp4', hostileFiles['a film that is HTML']!, 'video/mp4'),
@@ -172,7 +174,7 @@ describe.skipIf(!hasBrowser)('media library', { timeout: 120_000 }, () => {
     }))
 
   test('does not run scripts in an uploaded file that is opened directly', () =>
-    signedIn(async (page) => {
+    withMediaPage(async (page) => {
       for (const [what, bytes] of Object.entries(hostileFiles)) {
         const sent = await page.request.post(`${url}/admin/media`, {
           headers: { accept: 'application/json', 'sec-fetch-site': 'same-origin' },

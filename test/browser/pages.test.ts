@@ -4,16 +4,16 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { isFullRun } from '../support/rounds.ts'
 import { samplePaths, serveSample, type ServedSample } from './blogs.ts'
 import {
-  asVisitor,
+  withNewPage,
   axeViolations,
   hasBrowser,
-  keepPicture,
-  listen,
+  saveScreenshot,
+  collectPageProblems,
   openBrowser,
-  overflow,
-  overflowEnlarged,
+  measureOverflow,
+  measureZoomedOverflow,
 } from './chromium.ts'
-import type { Complaints, View } from './chromium.ts'
+import type { PageProblems, View } from './chromium.ts'
 
 /** Covers both widths and both colour schemes. `npm run test:all` checks all four combinations. */
 const views = [
@@ -45,29 +45,29 @@ afterAll(async () => {
 const onPage = <T>(
   view: View,
   path: string,
-  look: (page: Page, complaints: Complaints) => Promise<T>,
+  action: (page: Page, problems: PageProblems) => Promise<T>,
 ): Promise<T> =>
-  asVisitor(browser, view, async (page) => {
-    const complaints = listen(page, sample.url)
+  withNewPage(browser, view, async (page) => {
+    const problems = collectPageProblems(page, sample.url)
     await page.goto(sample.url + path)
-    return look(page, complaints)
+    return action(page, problems)
   })
 
 describe.skipIf(!hasBrowser)('public pages', () => {
   test.each(samplePaths)('%s has no axe violations or horizontal overflow', (path) =>
-    onPage({ width: 1280 }, path, async (page, complaints) => {
+    onPage({ width: 1280 }, path, async (page, problems) => {
       for (const { width, colorScheme } of views) {
         const view = `${width} px, ${colorScheme}`
         await page.setViewportSize({ width, height: 900 })
         await page.emulateMedia({ colorScheme })
-        await keepPicture(page, `${path}-${width}-${colorScheme}`)
-        expect(await overflow(page), view).toBeLessThanOrEqual(0)
+        await saveScreenshot(page, `${path}-${width}-${colorScheme}`)
+        expect(await measureOverflow(page), view).toBeLessThanOrEqual(0)
         expect(await axeViolations(page), view).toEqual([])
       }
       await page.setViewportSize({ width: 320, height: 900 })
-      expect(await overflowEnlarged(page), 'at 200% font size').toBeLessThanOrEqual(0)
-      expect(complaints.errors.filter((each) => !each.includes('404'))).toEqual([])
-      expect(complaints.foreign).toEqual([])
+      expect(await measureZoomedOverflow(page), 'at 200% font size').toBeLessThanOrEqual(0)
+      expect(problems.errors.filter((each) => !each.includes('404'))).toEqual([])
+      expect(problems.foreign).toEqual([])
     }),
   )
 

@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { freePort } from '../support/program.ts'
 import { openTestApp } from '../support/test-app.ts'
 import { testPassword } from '../support/watched-blog.ts'
-import { asVisitor, hasBrowser, openBrowser } from './chromium.ts'
+import { withNewPage, hasBrowser, openBrowser } from './chromium.ts'
 
 test.skipIf(!hasBrowser)(
   'a registered passkey signs the user in without a username or password',
@@ -25,7 +25,7 @@ test.skipIf(!hasBrowser)(
       server.close()
     })
 
-    await asVisitor(browser, { width: 390 }, async (page) => {
+    await withNewPage(browser, { width: 390 }, async (page) => {
       const devtools = await page.context().newCDPSession(page)
       await devtools.send('WebAuthn.enable')
       const verifies = { hasResidentKey: true, hasUserVerification: true, isUserVerified: true }

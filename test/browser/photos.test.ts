@@ -10,12 +10,12 @@ import { readImageSize } from '../../src/http/markdown/image-sizes.ts'
 import { sharpImageScaler } from '../../src/runtime/sharp-images.ts'
 import { jpegWithMetadata, pngWithMetadata, secret, webpWithMetadata } from '../support/photos.ts'
 import { openTestApp, type TestApp } from '../support/test-app.ts'
-import { asVisitor, hasBrowser, keepPicture, openBrowser } from './chromium.ts'
+import { withNewPage, hasBrowser, saveScreenshot, openBrowser } from './chromium.ts'
 
 const size = { width: 40, height: 24 }
 
 /** Returns a script that draws four coloured quadrants, so that every orientation looks different. */
-const drawn = (type: string): string => `(() => {
+const drawImageScript = (type: string): string => `(() => {
   const canvas = document.createElement('canvas')
   Object.assign(canvas, ${JSON.stringify(size)})
   const brush = canvas.getContext('2d')
@@ -27,10 +27,10 @@ const drawn = (type: string): string => `(() => {
 })()`
 
 /** Returns a script that decodes an image and reports its dimensions and pixels. */
-const seen = (address: string): string => `(async () => {
+const decodeImageScript = (imageUrl: string): string => `(async () => {
   const picture = new Image()
   picture.crossOrigin = 'anonymous'
-  picture.src = ${JSON.stringify(address)}
+  picture.src = ${JSON.stringify(imageUrl)}
   await picture.decode()
   const { naturalWidth: width, naturalHeight: height } = picture
   const canvas = Object.assign(document.createElement('canvas'), { width, height })
@@ -39,7 +39,7 @@ const seen = (address: string): string => `(async () => {
   return { width, height, pixels: [...brush.getImageData(0, 0, width, height).data].join() }
 })()`
 
-interface Seen {
+interface DecodedImage {
   readonly width: number
   readonly height: number
   readonly pixels: string
@@ -78,49 +78,57 @@ describe.skipIf(!hasBrowser)('photos', { timeout: 120_000 }, () => {
         const create = { width: 500, height: 375, channels: 3, background: 'grey', noise } as const
         const small = await sharp({ create }).png().toBuffer()
         const bytes = await sharp(small).resize(4_000, 3_000).jpeg({ quality: 92 }).toBuffer()
-        const about = { name: 'a.jpg', contentType: 'image/jpeg', by: 'ann' }
-        return (await app.blog.media.put({ ...about, bytes })).file.hash
+        const metadata = { name: 'a.jpg', contentType: 'image/jpeg', by: 'ann' }
+        return (await app.blog.media.put({ ...metadata, bytes })).file.hash
       }),
     )
     const body = hashes.map((hash) => `![Grain](/media/${hash}/a.jpg)`).join('\n\nWords.\n\n')
     await app.blog.posts.create({ title: 'Phone', body, status: 'published' }, { by: 'ann' })
     const phone = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 3, isMobile: true }
-    await asVisitor(browser, { width: 390, ...phone }, async (own) => {
+    await withNewPage(browser, { width: 390, ...phone }, async (phonePage) => {
       const sizes: number[] = []
-      own.on('response', (answer) => void answer.body().then((bytes) => sizes.push(bytes.length)))
-      await own.goto(`${url}/posts/phone`)
-      await own.locator('img').last().scrollIntoViewIfNeeded()
-      const shown = await own.evaluate<readonly string[]>(
+      phonePage.on(
+        'response',
+        (response) => void response.body().then((bytes) => sizes.push(bytes.length)),
+      )
+      await phonePage.goto(`${url}/posts/phone`)
+      await phonePage.locator('img').last().scrollIntoViewIfNeeded()
+      const shown = await phonePage.evaluate<readonly string[]>(
         'Promise.all([...document.images].map((each) => each.decode().then(() => each.currentSrc)))',
       )
       expect(shown).toEqual(hashes.map((hash) => `${url}/media/${hash}/1200/a.jpg`))
       const total = sizes.reduce((sum, size) => sum + size, 0)
       expect(total).toBeGreaterThan(50_000)
       expect(total).toBeLessThan(300_000)
-      await keepPicture(own, 'phone')
+      await saveScreenshot(phonePage, 'phone')
     })
   })
 
-  const turns = [1, 3, 6, 8]
+  const orientations = [1, 3, 6, 8]
   test.each([
     ['image/jpeg', jpegWithMetadata],
     ['image/png', pngWithMetadata],
-    ['image/webp', (webp: Buffer, turn: number) => webpWithMetadata(webp, turn, size)],
+    [
+      'image/webp',
+      (webp: Buffer, orientation: number) => webpWithMetadata(webp, orientation, size),
+    ],
   ] as const)(
     '%s renders like the original for each EXIF orientation',
-    async (contentType, withWords) => {
-      const plain = Buffer.from(await page.evaluate<string>(drawn(contentType)), 'base64')
-      for (const turn of turns) {
-        const bytes = withWords(plain, turn)
+    async (contentType, addMetadata) => {
+      const plain = Buffer.from(await page.evaluate<string>(drawImageScript(contentType)), 'base64')
+      for (const orientation of orientations) {
+        const bytes = addMetadata(plain, orientation)
         expect(bytes.toString('latin1')).toContain(secret)
         const { file } = await app.blog.media.put({ bytes, name: 'photo', contentType, by: 'ann' })
-        const taken = await page.evaluate<Seen>(
-          seen(`data:${contentType};base64,${bytes.toString('base64')}`),
+        const original = await page.evaluate<DecodedImage>(
+          decodeImageScript(`data:${contentType};base64,${bytes.toString('base64')}`),
         )
-        const served = await page.evaluate<Seen>(seen(`${url}/media/${file.hash}/photo`))
-        expect([turn, served]).toEqual([turn, taken])
-        const { width, height } = taken
-        expect([turn, readImageSize(bytes)]).toEqual([turn, { width, height }])
+        const served = await page.evaluate<DecodedImage>(
+          decodeImageScript(`${url}/media/${file.hash}/photo`),
+        )
+        expect([orientation, served]).toEqual([orientation, original])
+        const { width, height } = original
+        expect([orientation, readImageSize(bytes)]).toEqual([orientation, { width, height }])
       }
     },
   )

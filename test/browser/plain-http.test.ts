@@ -20,7 +20,7 @@ const password = 'seven quiet herons at dawn'
 const names = ['blog.test', 'pictures.test', 'elsewhere.test']
 
 /** Serves an image, and pages that automatically submit a cross-origin form. */
-async function startNeighbour(): Promise<{ server: Server; port: number }> {
+async function startThirdPartyServer(): Promise<{ server: Server; port: number }> {
   const server = createServer((request, response) => {
     const { pathname, searchParams } = new URL(request.url ?? '/', 'http://neighbour')
     if (pathname === '/red.png') {
@@ -48,12 +48,12 @@ async function startNeighbour(): Promise<{ server: Server; port: number }> {
 
 /** Returns the status of the next POST. For a frame, the browser may report it only on the console. */
 async function statusOfPost(page: Page): Promise<number> {
-  const told = /responded with a status of (\d+)/
+  const statusPattern = /responded with a status of (\d+)/
   const response = page.waitForResponse((each) => each.request().method() === 'POST')
-  const line = page.waitForEvent('console', (each) => told.test(each.text()))
+  const line = page.waitForEvent('console', (each) => statusPattern.test(each.text()))
   return Promise.race([
     response.then((each) => each.status()),
-    line.then((each) => Number(told.exec(each.text())?.[1])),
+    line.then((each) => Number(statusPattern.exec(each.text())?.[1])),
   ])
 }
 
@@ -61,7 +61,7 @@ describe.skipIf(!hasBrowser)('plain HTTP on a LAN host name', () => {
   const folder = freshFolder('plain-http')
   let browser: Browser
   let server: RunningServer
-  let neighbour: Awaited<ReturnType<typeof startNeighbour>>
+  let thirdParty: Awaited<ReturnType<typeof startThirdPartyServer>>
   let owner: BrowserContext
   let page: Page
   let blog = ''
@@ -69,7 +69,7 @@ describe.skipIf(!hasBrowser)('plain HTTP on a LAN host name', () => {
   beforeAll(async () => {
     const rules = names.map((name) => `MAP ${name} 127.0.0.1`).join(', ')
     browser = await openBrowser([`--host-resolver-rules=${rules}`])
-    neighbour = await startNeighbour()
+    thirdParty = await startThirdPartyServer()
     server = await serve({ RINGPOST_DATA: join(folder.path, 'data') })
     blog = `http://blog.test:${new URL(server.url).port}`
     owner = await browser.newContext()
@@ -77,30 +77,31 @@ describe.skipIf(!hasBrowser)('plain HTTP on a LAN host name', () => {
   }, 120_000)
   afterAll(async () => {
     await browser.close()
-    neighbour.server.close()
+    thirdParty.server.close()
     await server.kill('SIGTERM')
     folder.remove()
   })
 
   /** Rewrites a generated link to use the LAN host name. */
-  const here = (link: string): string => {
+  const toLanUrl = (link: string): string => {
     const { pathname, search } = new URL(link)
     return `${blog}${pathname}${search}`
   }
-  const send = (of: Page): Promise<void> => of.locator('main button.strong').first().click()
+  const submit = (formPage: Page): Promise<void> =>
+    formPage.locator('main button.strong').first().click()
 
   test('the owner can complete setup, change settings and publish a post with images', async () => {
-    await page.goto(here(/^Set up {2}(\S+)$/m.exec(server.stdout())?.[1] ?? ''))
+    await page.goto(toLanUrl(/^Set up {2}(\S+)$/m.exec(server.stdout())?.[1] ?? ''))
     await page.fill('[name=title]', 'Harbour Notes')
     await page.fill('[name=name]', 'runa')
     await page.fill('[name=password]', password)
     await page.fill('[name=again]', password)
-    await send(page)
+    await submit(page)
     await page.getByRole('button', { name: 'Sign out' }).waitFor()
 
     await page.goto(`${blog}/admin/settings`)
     await page.fill('[name=tagline]', 'Boats and weather')
-    await send(page)
+    await submit(page)
     await page.getByRole('status').first().waitFor()
 
     await page.goto(`${blog}/admin/media`)
@@ -109,11 +110,11 @@ describe.skipIf(!hasBrowser)('plain HTTP on a LAN host name', () => {
       mimeType: 'image/png',
       buffer: Buffer.from(png),
     })
-    const own = await page.locator('input.copied').first().inputValue()
+    const markdown = await page.locator('input.copied').first().inputValue()
     await page.goto(`${blog}/admin/posts/new`)
     await page.fill('#title', 'The pier at low tide')
-    const far = `http://pictures.test:${neighbour.port}/red.png`
-    await page.fill('#body', `Ropes.\n\n${own}\n\nAnd a buoy.\n\n![a buoy](${far})\n`)
+    const externalUrl = `http://pictures.test:${thirdParty.port}/red.png`
+    await page.fill('#body', `Ropes.\n\n${markdown}\n\nAnd a buoy.\n\n![a buoy](${externalUrl})\n`)
     await page.locator('#do-publish').click()
     await page.getByText('Published').first().waitFor()
 
@@ -127,7 +128,7 @@ describe.skipIf(!hasBrowser)('plain HTTP on a LAN host name', () => {
   test('an invitation link warns about the host mismatch and lets a second author join', async () => {
     await page.goto(`${blog}/admin/people`)
     await page.fill('#name', 'odd')
-    await send(page)
+    await submit(page)
     await page.getByText(`you are using ${blog}`).waitFor()
     await page.getByRole('button', { name: 'Copy' }).click()
     await page.getByRole('button', { name: 'Copied' }).waitFor()
@@ -138,33 +139,33 @@ describe.skipIf(!hasBrowser)('plain HTTP on a LAN host name', () => {
     await page.getByText('signed out everywhere').waitFor()
 
     const second = await browser.newContext()
-    const theirs = await second.newPage()
-    await theirs.goto(here(link))
-    await theirs.getByRole('heading', { name: 'This link is no longer valid' }).waitFor()
+    const otherPage = await second.newPage()
+    await otherPage.goto(toLanUrl(link))
+    await otherPage.getByRole('heading', { name: 'This link is no longer valid' }).waitFor()
     await page.getByText('Manage odd').first().click()
     await page.getByRole('button', { name: /^New invitation link/ }).click()
-    await theirs.goto(here(await page.locator('#link').inputValue()))
-    await theirs.fill('[name=password]', password)
-    await theirs.fill('[name=again]', password)
-    await send(theirs)
-    await theirs.getByRole('button', { name: 'Sign out' }).waitFor()
+    await otherPage.goto(toLanUrl(await page.locator('#link').inputValue()))
+    await otherPage.fill('[name=password]', password)
+    await otherPage.fill('[name=again]', password)
+    await submit(otherPage)
+    await otherPage.getByRole('button', { name: 'Sign out' }).waitFor()
     await second.close()
   }, 120_000)
 
   test('a reader can comment and the owner can approve the comment', async () => {
     const reader = await browser.newContext()
-    const theirs = await reader.newPage()
-    await theirs.goto(`${blog}/posts/the-pier-at-low-tide`)
-    await theirs.fill('#author', 'Sanna')
-    await theirs.fill('#body', 'The buoy has been green since May.')
-    await theirs.locator('.respond button[type=submit]:not([name])').first().click()
-    await theirs.locator('#comment-notice', { hasText: 'held for moderation' }).waitFor()
+    const otherPage = await reader.newPage()
+    await otherPage.goto(`${blog}/posts/the-pier-at-low-tide`)
+    await otherPage.fill('#author', 'Sanna')
+    await otherPage.fill('#body', 'The buoy has been green since May.')
+    await otherPage.locator('.respond button[type=submit]:not([name])').first().click()
+    await otherPage.locator('#comment-notice', { hasText: 'held for moderation' }).waitFor()
 
     await page.goto(`${blog}/admin/comments`)
     await page.getByRole('button', { name: 'Approve: comment by Sanna' }).click()
     await page.getByRole('status').first().waitFor()
-    await theirs.goto(`${blog}/posts/the-pier-at-low-tide`)
-    await theirs.locator('.comment', { hasText: 'green since May' }).waitFor()
+    await otherPage.goto(`${blog}/posts/the-pier-at-low-tide`)
+    await otherPage.locator('.comment', { hasText: 'green since May' }).waitFor()
     await reader.close()
   }, 120_000)
 
@@ -178,16 +179,16 @@ describe.skipIf(!hasBrowser)('plain HTTP on a LAN host name', () => {
       ['a sandboxed frame', 'blog.test', '&sandboxed'],
     ])(
       '%s',
-      async (_from, host, how) => {
+      async (_from, host, extraQuery) => {
         for (const [path, fields] of [
           ['/admin/settings', { tagline: 'Forged words' }],
           ['/posts/the-pier-at-low-tide/comments', comment],
         ] as const) {
           const forger = await owner.newPage()
-          const answered = statusOfPost(forger)
+          const status = statusOfPost(forger)
           const query = `to=${encodeURIComponent(blog + path)}&fields=${encodeURIComponent(new URLSearchParams(fields).toString())}`
-          await forger.goto(`http://${host}:${neighbour.port}/?${query}${how}`)
-          expect([path, await answered]).toEqual([path, 403])
+          await forger.goto(`http://${host}:${thirdParty.port}/?${query}${extraQuery}`)
+          expect([path, await status]).toEqual([path, 403])
           await forger.close()
         }
         await page.goto(`${blog}/admin/settings`)

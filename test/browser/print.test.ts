@@ -7,12 +7,12 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 import { presetNames } from '../../buckets/sites/theme.ts'
 import { serveSample, type ServedSample } from './blogs.ts'
-import { asVisitor, hasBrowser, openBrowser } from './chromium.ts'
+import { withNewPage, hasBrowser, openBrowser } from './chromium.ts'
 
 const folder = process.env['SCREENSHOTS']
 
 /** Finds interactive elements, light text, dark backgrounds and clipped content. */
-const onPaper = `(() => {
+const printProblemsScript = `(() => {
   const isShown = (element) => element.checkVisibility() && element.getClientRects().length > 0
   const all = (selector) => [...document.querySelectorAll(selector)].filter(isShown)
   const light = (colour) => {
@@ -30,7 +30,7 @@ const onPaper = `(() => {
   }
 })()`
 
-async function keepPaper(page: Page, name: string): Promise<void> {
+async function savePdf(page: Page, name: string): Promise<void> {
   if (folder === undefined) return
   mkdirSync(folder, { recursive: true })
   await page.pdf({ path: `${folder}/${name}.pdf`, format: 'A4', printBackground: true })
@@ -45,10 +45,10 @@ describe.skipIf(!hasBrowser)('print stylesheet', () => {
     browser = await openBrowser()
     const create = { width: 1_600, height: 1_000, channels: 3, background: '#3a6ea5' } as const
     const bytes = await sharp({ create }).jpeg().toBuffer()
-    const about = { name: 'lake.jpg', contentType: 'image/jpeg', by: 'ann' }
-    const { file } = await sample.blog.media.put({ ...about, bytes })
-    const address = `https://example.org/${'a-long-way/'.repeat(12)}`
-    const body = `![The lake](/media/${file.shortName!})\n\nSee [the map](${address}).`
+    const metadata = { name: 'lake.jpg', contentType: 'image/jpeg', by: 'ann' }
+    const { file } = await sample.blog.media.put({ ...metadata, bytes })
+    const longUrl = `https://example.org/${'a-long-way/'.repeat(12)}`
+    const body = `![The lake](/media/${file.shortName!})\n\nSee [the map](${longUrl}).`
     await sample.blog.posts.create({ title: 'Lake', body, status: 'published' }, { by: 'ann' })
   })
   afterAll(async () => {
@@ -59,15 +59,15 @@ describe.skipIf(!hasBrowser)('print stylesheet', () => {
   test.each(presetNames)(
     'prints the %s theme dark on white without interactive elements',
     (preset) =>
-      asVisitor(browser, { width: 720 }, async (page) => {
+      withNewPage(browser, { width: 720 }, async (page) => {
         await sample.blog.changeSettings({ look: { preset, accent: '#ffcc00' } }, 'ann')
         for (const colorScheme of ['dark', 'light'] as const) {
           await page.emulateMedia({ media: 'print', colorScheme })
           for (const path of ['/', '/posts/everything', '/posts/lake']) {
             await page.goto(sample.url + path)
             const name = `${preset}-${colorScheme}-${path.split('/').at(-1) || 'home'}`
-            await keepPaper(page, name)
-            expect(await page.evaluate(onPaper), name).toEqual({
+            await savePdf(page, name)
+            expect(await page.evaluate(printProblemsScript), name).toEqual({
               useless: [],
               pale: [],
               dark: [],

@@ -6,10 +6,16 @@
 import type { Browser, Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
-import { hasBrowser, keepPicture, listen, openBrowser, overflow } from './chromium.ts'
+import {
+  hasBrowser,
+  saveScreenshot,
+  collectPageProblems,
+  openBrowser,
+  measureOverflow,
+} from './chromium.ts'
 import { rounds } from '../support/rounds.ts'
-import { openDesk, told, type Desk } from './desk.ts'
-import { walkWithoutScript } from './without-script.ts'
+import { startBlogFixture, waitForSaveStatus, type BlogFixture } from './blog-fixture.ts'
+import { runTasksWithoutScript } from './without-script.ts'
 
 const expectedClicks = new Map([
   ['Publish a post with an image', 3],
@@ -33,9 +39,9 @@ const picture = {
   ),
 }
 
-interface Hand {
+interface TaskContext {
   readonly page: Page
-  readonly desk: Desk
+  readonly fixture: BlogFixture
   /** Clicks or taps the target. */
   press(target: Locator | string): Promise<void>
   /** Clicks or taps the target and selects `file` in the file dialog. */
@@ -46,7 +52,7 @@ const button = (page: Page, name: string): Locator =>
   page.getByRole('button', { name, exact: true })
 const link = (page: Page, name: string): Locator => page.getByRole('link', { name, exact: true })
 
-const tasks: Readonly<Record<string, (hand: Hand) => Promise<void>>> = {
+const tasks: Readonly<Record<string, (context: TaskContext) => Promise<void>>> = {
   async 'Publish a post with an image'({ page, press, choose }) {
     await press('New post')
     await page.waitForURL(/posts\/[0-9A-Z]{26}/)
@@ -59,30 +65,30 @@ const tasks: Readonly<Record<string, (hand: Hand) => Promise<void>>> = {
     await press(button(page, 'Publish').first())
     await link(page, 'View post').waitFor()
   },
-  async 'Correct a published post'({ page, desk, press }) {
-    const { slug } = await desk.post({ title: 'Wether', body: '    code', status: 'published' })
-    await page.goto(`${desk.url}/posts/${slug}`)
+  async 'Correct a published post'({ page, fixture, press }) {
+    const { slug } = await fixture.post({ title: 'Wether', body: '    code', status: 'published' })
+    await page.goto(`${fixture.url}/posts/${slug}`)
     await press('Edit')
     await press(page.locator('#title'))
     await page.keyboard.press('Control+a')
     await page.keyboard.type('Weather')
     await press(button(page, 'Update').first())
-    await told(page, 'Saved')
+    await waitForSaveStatus(page, 'Saved')
   },
   async 'Schedule a post'({ page, press }) {
     await press('New post')
     await page.locator('.tools').waitFor()
     await page.keyboard.type('Tomorrow')
-    const at = page.getByLabel('Publish date')
-    await press(at)
-    await at.fill(`${new Date(Date.now() + 86_400_000).toISOString().slice(0, 10)}T09:30`)
+    const dateField = page.getByLabel('Publish date')
+    await press(dateField)
+    await dateField.fill(`${new Date(Date.now() + 86_400_000).toISOString().slice(0, 10)}T09:30`)
     await press(button(page, 'Schedule').first())
     await page.locator('.shelf.scheduled').waitFor()
   },
-  async 'Restore an earlier version'({ page, desk, press }) {
-    const post = await desk.post({ title: 'Twice', body: 'First words.' })
-    await desk.change(post, { body: 'Worse words.' }, 'ann')
-    await page.goto(`${desk.url}/admin/posts/${post.id}`)
+  async 'Restore an earlier version'({ page, fixture, press }) {
+    const post = await fixture.post({ title: 'Twice', body: 'First words.' })
+    await fixture.change(post, { body: 'Worse words.' }, 'ann')
+    await page.goto(`${fixture.url}/admin/posts/${post.id}`)
     await press('History')
     await press(page.getByRole('link', { name: /^Restore/ }).last())
     await press(button(page, 'Restore this revision'))
@@ -96,13 +102,13 @@ const tasks: Readonly<Record<string, (hand: Hand) => Promise<void>>> = {
     await press(button(page, 'Save'))
     await page.getByText('Appearance saved.').waitFor()
   },
-  async 'Add a page to the menu'({ page, desk, press }) {
-    await desk.post({ title: 'Now', kind: 'page', body: 'x', status: 'published' })
-    await page.goto(`${desk.url}/pages/now`)
+  async 'Add a page to the menu'({ page, fixture, press }) {
+    await fixture.post({ title: 'Now', kind: 'page', body: 'x', status: 'published' })
+    await page.goto(`${fixture.url}/pages/now`)
     await press('Edit')
     await press(page.getByRole('switch', { name: 'Show in menu' }))
     await page.locator('[aria-checked=true]').waitFor()
-    await page.goto(desk.url)
+    await page.goto(fixture.url)
     await page.getByRole('navigation', { name: 'Site' }).getByText('Now').waitFor()
   },
   async 'Invite a second author'({ page, press }) {
@@ -112,14 +118,14 @@ const tasks: Readonly<Record<string, (hand: Hand) => Promise<void>>> = {
     await press(button(page, 'Invite'))
     await page.locator('.copied').waitFor()
   },
-  async 'Approve a comment'({ page, desk, press }) {
-    await commentOn(desk, 'Held')
+  async 'Approve a comment'({ page, fixture, press }) {
+    await commentOn(fixture, 'Held')
     await press(page.locator('nav').getByRole('link', { name: /^Comments/ }))
     await press(page.getByRole('button', { name: /^Approve: comment by Sanna/ }).first())
     await page.getByText('Undo').waitFor()
   },
-  async 'Reply to a comment'({ page, desk, press }) {
-    await commentOn(desk, 'Asked', 'approved')
+  async 'Reply to a comment'({ page, fixture, press }) {
+    await commentOn(fixture, 'Asked', 'approved')
     await press(page.locator('.numbers div', { hasText: 'Comments' }).getByRole('link'))
     await press(page.getByRole('link', { name: 'Reply' }).first())
     await page.locator('#body:focus').waitFor()
@@ -136,67 +142,67 @@ const tasks: Readonly<Record<string, (hand: Hand) => Promise<void>>> = {
   },
 }
 
-async function commentOn(desk: Desk, title: string, verdict = 'pending'): Promise<void> {
-  const { id } = await desk.post({ title, body: 'x', status: 'published' })
+async function commentOn(fixture: BlogFixture, title: string, verdict = 'pending'): Promise<void> {
+  const { id } = await fixture.post({ title, body: 'x', status: 'published' })
   const comment = { author: 'Sanna', body: 'Did it rain?' }
-  await desk.blog.comments.add(id, comment, {
+  await fixture.blog.comments.add(id, comment, {
     verdict: verdict === 'pending' ? verdict : 'approved',
   })
 }
 
 describe.skipIf(!hasBrowser)('a new blogger', () => {
   let browser: Browser
-  let desk: Desk
-  let brought: string | undefined
+  let fixture: BlogFixture
+  let importedFile: string | undefined
 
   beforeAll(async () => {
     const imports = {
       last: () =>
-        brought === undefined
+        importedFile === undefined
           ? undefined
-          : { file: brought, state: 'done' as const, lines: ['1 new post.'] },
+          : { file: importedFile, state: 'done' as const, lines: ['1 new post.'] },
       begin: ({ name }: { readonly name: string }) => {
-        brought = name
+        importedFile = name
         return Promise.resolve()
       },
     }
-    ;[browser, desk] = await Promise.all([openBrowser(), openDesk({ imports })])
+    ;[browser, fixture] = await Promise.all([openBrowser(), startBlogFixture({ imports })])
     const eva = { name: 'eva', role: 'admin', password: 'a good long password', displayName: 'Eva' }
-    await desk.blog.authors.add({ ...eva, role: 'admin' }, 'tests')
+    await fixture.blog.authors.add({ ...eva, role: 'admin' }, 'tests')
   })
   afterAll(async () => {
     await browser.close()
-    await desk.stop()
+    await fixture.stop()
   })
 
-  const hands: readonly (readonly [string, object])[] = [
+  const inputModes: readonly (readonly [string, object])[] = [
     ['touch', { width: 390, hasTouch: true, isMobile: true }],
     ['mouse', { width: 1280 }],
   ]
-  test.each(hands.slice(0, rounds(1, 2)))(
+  test.each(inputModes.slice(0, rounds(1, 2)))(
     'completes ten common tasks by %s in the expected number of clicks',
-    async (how, view) => {
-      const context = await desk.sitDown(browser, 'eva', view)
+    async (inputMode, view) => {
+      const context = await fixture.signedInContext(browser, 'eva', view)
       const counted = new Map<string, number>()
       for (const [name, task] of Object.entries(tasks)) {
         const page = await context.newPage()
         page.setDefaultTimeout(60_000)
-        const { errors } = listen(page, desk.url)
+        const { errors } = collectPageProblems(page, fixture.url)
         let clicks = 0
         const press = async (target: Locator | string): Promise<void> => {
           clicks += 1
-          const place = typeof target === 'string' ? link(page, target).first() : target
-          await (how === 'touch' ? place.tap() : place.click())
+          const locator = typeof target === 'string' ? link(page, target).first() : target
+          await (inputMode === 'touch' ? locator.tap() : locator.click())
         }
         const choose = async (target: Locator, file: typeof picture): Promise<void> => {
           const [chooser] = await Promise.all([page.waitForEvent('filechooser'), press(target)])
           await chooser.setFiles(file)
         }
-        await page.goto(`${desk.url}/admin`)
-        await task({ page, desk, press, choose })
-        expect(await overflow(page), name).toBe(0)
+        await page.goto(`${fixture.url}/admin`)
+        await task({ page, fixture, press, choose })
+        expect(await measureOverflow(page), name).toBe(0)
         expect(errors, name).toEqual([])
-        await keepPicture(page, `task-${name}-${how}`)
+        await saveScreenshot(page, `task-${name}-${inputMode}`)
         counted.set(name, clicks)
         await page.close()
       }
@@ -205,5 +211,5 @@ describe.skipIf(!hasBrowser)('a new blogger', () => {
   )
 
   test('can write, moderate and change the appearance without JavaScript', () =>
-    walkWithoutScript(browser, desk, { name: 'eva', picture }))
+    runTasksWithoutScript(browser, fixture, { name: 'eva', picture }))
 })

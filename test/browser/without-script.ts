@@ -3,8 +3,8 @@
 import type { Browser, Locator, Page } from 'playwright-core'
 import { expect } from 'vitest'
 
-import { asVisitor } from './chromium.ts'
-import { signIn, type Desk } from './desk.ts'
+import { withNewPage } from './chromium.ts'
+import { signIn, type BlogFixture } from './blog-fixture.ts'
 
 const button = (page: Page, name: string | RegExp): Locator =>
   page.getByRole('button', { name, exact: typeof name === 'string' })
@@ -20,13 +20,13 @@ async function open(page: Page, url: string): Promise<void> {
   expect(await page.evaluate(deadButtons), url).toEqual([])
 }
 
-interface Picture {
+interface ImageFile {
   readonly name: string
   readonly mimeType: string
   readonly buffer: Buffer
 }
 
-async function write(page: Page, { url }: Desk, picture: Picture): Promise<void> {
+async function write(page: Page, { url }: BlogFixture, picture: ImageFile): Promise<void> {
   await open(page, `${url}/admin/media`)
   await page.setInputFiles('#file', picture)
   await button(page, 'Upload').click()
@@ -45,7 +45,7 @@ async function write(page: Page, { url }: Desk, picture: Picture): Promise<void>
 }
 
 /** Also checks that pressing Enter in a field does not activate a button such as "Show in menu". */
-async function makePage(page: Page, { url }: Desk): Promise<void> {
+async function createPage(page: Page, { url }: BlogFixture): Promise<void> {
   await open(page, `${url}/admin/posts/new`)
   await page.fill('#title', 'Imprint')
   await page.getByLabel('Page').check()
@@ -58,18 +58,18 @@ async function makePage(page: Page, { url }: Desk): Promise<void> {
   await page.locator('[aria-checked=true]').waitFor()
 }
 
-async function decideAndGoBack(page: Page, desk: Desk): Promise<void> {
-  const post = await desk.post({ title: 'Weather', body: 'It rained.', status: 'published' })
-  await open(page, `${desk.url}/admin/posts/${post.id}`)
+async function resolveConflictAndRestore(page: Page, fixture: BlogFixture): Promise<void> {
+  const post = await fixture.post({ title: 'Weather', body: 'It rained.', status: 'published' })
+  await open(page, `${fixture.url}/admin/posts/${post.id}`)
   await page.fill('#body', 'It hailed.')
-  await desk.change(post, { body: 'It snowed.' }, 'ben')
+  await fixture.change(post, { body: 'It snowed.' }, 'ben')
   await button(page, 'Update').first().click()
   await page.getByRole('link', { name: 'review the conflict' }).click()
   await page.getByLabel('Write a new version').check()
   await page.getByLabel('Your version').fill('It stormed.')
   await button(page, 'Save my choice').click()
   await page.getByText('1 conflict resolved.').waitFor()
-  expect((await desk.now(post.id)).body).toBe('It stormed.')
+  expect((await fixture.readPost(post.id)).body).toBe('It stormed.')
 
   await page.getByRole('link', { name: 'History' }).click()
   await page
@@ -78,10 +78,10 @@ async function decideAndGoBack(page: Page, desk: Desk): Promise<void> {
     .click()
   await button(page, 'Restore this revision').click()
   await page.getByText('Revision restored.').waitFor()
-  expect((await desk.now(post.id)).body).toBe('It rained.')
+  expect((await fixture.readPost(post.id)).body).toBe('It rained.')
 }
 
-async function comment(page: Page, { url }: Desk): Promise<void> {
+async function comment(page: Page, { url }: BlogFixture): Promise<void> {
   await open(page, `${url}/posts/without-a-script`)
   for (const words of ['Where was that?', 'Did it?']) {
     await page.fill('#author', 'Frances')
@@ -97,7 +97,7 @@ async function comment(page: Page, { url }: Desk): Promise<void> {
   await page.locator('#comment-notice', { hasText: 'Did it rain?' }).waitFor()
 }
 
-async function moderate(page: Page, { url }: Desk): Promise<void> {
+async function moderate(page: Page, { url }: BlogFixture): Promise<void> {
   await open(page, `${url}/admin/comments`)
   await page.locator('[name=every-above]').check()
   await button(page, 'Approve: selected comments').first().click()
@@ -109,12 +109,12 @@ async function moderate(page: Page, { url }: Desk): Promise<void> {
 /**
  * Without JavaScript, the colour input cannot select its checkbox, so it stays hidden until the checkbox is selected.
  */
-async function changeLook(page: Page, { url }: Desk): Promise<void> {
+async function changeAppearance(page: Page, { url }: BlogFixture): Promise<void> {
   await open(page, `${url}/admin/appearance`)
-  const isOwn = page.getByLabel('Custom colour')
-  await isOwn.uncheck()
+  const customColour = page.getByLabel('Custom colour')
+  await customColour.uncheck()
   expect(await page.locator('#accent').isVisible()).toBe(false)
-  await isOwn.check()
+  await customColour.check()
   await page.fill('#accent', '#0a6b4f')
   await button(page, 'Preview').click()
   await page.frameLocator('[name=look]').locator('.masthead').waitFor()
@@ -123,22 +123,22 @@ async function changeLook(page: Page, { url }: Desk): Promise<void> {
 }
 
 /** @param name - an administrator's username. */
-export async function walkWithoutScript(
+export async function runTasksWithoutScript(
   browser: Browser,
-  desk: Desk,
-  { name, picture }: { readonly name: string; readonly picture: Picture },
+  fixture: BlogFixture,
+  { name, picture }: { readonly name: string; readonly picture: ImageFile },
 ): Promise<void> {
   const view = { width: 1280, javaScriptEnabled: false }
-  await asVisitor(browser, view, async (page) => {
-    await signIn(page, desk.url, name)
-    await write(page, desk, picture)
-    await makePage(page, desk)
-    await decideAndGoBack(page, desk)
-    await asVisitor(browser, view, (reader) => comment(reader, desk))
-    await moderate(page, desk)
-    await changeLook(page, desk)
+  await withNewPage(browser, view, async (page) => {
+    await signIn(page, fixture.url, name)
+    await write(page, fixture, picture)
+    await createPage(page, fixture)
+    await resolveConflictAndRestore(page, fixture)
+    await withNewPage(browser, view, (reader) => comment(reader, fixture))
+    await moderate(page, fixture)
+    await changeAppearance(page, fixture)
     const others = ['posts', 'settings', 'import', 'people', 'tokens', 'erasing', 'account']
-    for (const path of others) await open(page, `${desk.url}/admin/${path}`)
+    for (const path of others) await open(page, `${fixture.url}/admin/${path}`)
     await button(page, 'Sign out').click()
     await page.getByText('You are signed out.').waitFor()
   })

@@ -13,43 +13,43 @@ const root = fileURLToPath(new URL('../../', import.meta.url))
 
 describe('build.js', () => {
   const { path, remove } = freshFolder('build')
-  const place = join(path, 'ringpost')
-  const main = join(place, 'dist/src/main.js')
-  const says = (word: string): void => {
-    writeFileSync(join(place, 'src/main.ts'), `process.stdout.write('${word}\\n')\n`)
+  const checkout = join(path, 'ringpost')
+  const main = join(checkout, 'dist/src/main.js')
+  const writeMain = (word: string): void => {
+    writeFileSync(join(checkout, 'src/main.ts'), `process.stdout.write('${word}\\n')\n`)
   }
-  const built = (): void => {
-    const { status, stderr } = spawnSync(process.execPath, ['build.js'], { cwd: place })
+  const build = (): void => {
+    const { status, stderr } = spawnSync(process.execPath, ['build.js'], { cwd: checkout })
     expect(status, String(stderr)).toBe(0)
   }
   const npx = () => {
     const env = { PATH: process.env['PATH'] ?? '', npm_config_cache: join(path, 'cache') }
-    return spawnSync('npx', ['ringpost'], { cwd: place, encoding: 'utf8', env })
+    return spawnSync('npx', ['ringpost'], { cwd: checkout, encoding: 'utf8', env })
   }
 
   beforeAll(() => {
-    mkdirSync(join(place, 'src'), { recursive: true })
+    mkdirSync(join(checkout, 'src'), { recursive: true })
     for (const part of ['package.json', 'tsconfig.json', 'build.js', 'bin']) {
-      cpSync(join(root, part), join(place, part), { recursive: true })
+      cpSync(join(root, part), join(checkout, part), { recursive: true })
     }
-    symlinkSync(join(root, 'node_modules'), join(place, 'node_modules'))
+    symlinkSync(join(root, 'node_modules'), join(checkout, 'node_modules'))
   })
   afterAll(remove)
 
   test('`npx ringpost` runs the existing build without rebuilding', () => {
-    says('first')
-    built()
+    writeMain('first')
+    build()
     const before = statSync(main)
-    says('second')
+    writeMain('second')
     expect(npx().stdout).toBe('first\n')
     expect(statSync(main).ino).toBe(before.ino)
   })
 
   test('a rebuild replaces the output without ever removing the entry point', async () => {
-    says('third')
-    const gone = join(place, 'dist/src/gone.js')
-    writeFileSync(gone, '')
-    const building = spawn(process.execPath, ['build.js'], { cwd: place, stdio: 'inherit' })
+    writeMain('third')
+    const staleFile = join(checkout, 'dist/src/gone.js')
+    writeFileSync(staleFile, '')
+    const building = spawn(process.execPath, ['build.js'], { cwd: checkout, stdio: 'inherit' })
     const ended = once(building, 'exit')
     let missing = 0
     while (building.exitCode === null) {
@@ -58,27 +58,27 @@ describe('build.js', () => {
     }
     expect(await ended).toEqual([0, null])
     expect(missing).toBe(0)
-    expect(existsSync(gone)).toBe(false)
+    expect(existsSync(staleFile)).toBe(false)
     expect(npx().stdout).toBe('third\n')
-    expect(readdirSync(place).filter((name) => name.startsWith('.dist'))).toEqual([])
+    expect(readdirSync(checkout).filter((name) => name.startsWith('.dist'))).toEqual([])
   })
 
   test('the same sources produce the same file names', () => {
-    writeFileSync(join(place, 'src/part.ts'), `process.stdout.write('part\\n')\n`)
-    writeFileSync(join(place, 'src/main.ts'), `await import('./part.js')\n`)
-    const names = () => readdirSync(join(place, 'dist/program')).toSorted()
-    built()
+    writeFileSync(join(checkout, 'src/part.ts'), `process.stdout.write('part\\n')\n`)
+    writeFileSync(join(checkout, 'src/main.ts'), `await import('./part.js')\n`)
+    const names = () => readdirSync(join(checkout, 'dist/program')).toSorted()
+    build()
     const first = names()
     expect(first.some((name) => name.startsWith('part-'))).toBe(true)
-    built()
+    build()
     expect(names()).toEqual(first)
-    says('third')
-    built()
+    writeMain('third')
+    build()
   })
 
   test('a failed build leaves the previous output in place', () => {
-    writeFileSync(join(place, 'src/main.ts'), 'const wrong: number = "text"\n')
-    const { status } = spawnSync(process.execPath, ['build.js'], { cwd: place })
+    writeFileSync(join(checkout, 'src/main.ts'), 'const wrong: number = "text"\n')
+    const { status } = spawnSync(process.execPath, ['build.js'], { cwd: checkout })
     expect(status).not.toBe(0)
     expect(npx().stdout).toBe('third\n')
   })

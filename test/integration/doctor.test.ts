@@ -39,7 +39,7 @@ async function open(addresses: readonly string[]): Promise<Opened> {
   }
 }
 
-async function examined(
+async function runChecks(
   store: StoreToExamine,
   depth: Depth = 'usual',
 ): Promise<readonly NamedFinding[]> {
@@ -49,12 +49,14 @@ async function examined(
 }
 
 /** Requests that a hung node still responds to. */
-const heard: ReadonlySet<string> = new Set(['RpbPingReq', 'RpbGetServerInfoReq'])
+const respondsWhenHung: ReadonlySet<string> = new Set(['RpbPingReq', 'RpbGetServerInfoReq'])
 
-const wrongOnes = (findings: readonly NamedFinding[]): readonly NamedFinding[] =>
+const filterErrors = (findings: readonly NamedFinding[]): readonly NamedFinding[] =>
   findings.filter(({ state }) => state === 'wrong')
-const of = (findings: readonly NamedFinding[], check: CheckName): readonly NamedFinding[] =>
-  findings.filter((finding) => finding.check === check)
+const filterByCheck = (
+  findings: readonly NamedFinding[],
+  check: CheckName,
+): readonly NamedFinding[] => findings.filter((finding) => finding.check === check)
 
 const post = (title: string) => ({
   title,
@@ -71,8 +73,8 @@ describe('doctor', () => {
     const ana = { name: 'ana', role: 'admin' as const, password: 'a few good words' }
     await store.blog.authors.add(ana, 'operator')
     await store.blog.settle()
-    const findings = await examined(store)
-    expect(wrongOnes(findings)).toEqual([])
+    const findings = await runChecks(store)
+    expect(filterErrors(findings)).toEqual([])
     const checks: readonly CheckName[] = [
       'nodes',
       'versions',
@@ -87,8 +89,11 @@ describe('doctor', () => {
       'siblings',
       'listings',
     ]
-    for (const check of checks) expect(of(findings, check)[0], check).toMatchObject({ state: 'ok' })
-    expect(of(findings, 'listings')[0]?.what).toBe('listings: 1 post, all verified, no differences')
+    for (const check of checks)
+      expect(filterByCheck(findings, check)[0], check).toMatchObject({ state: 'ok' })
+    expect(filterByCheck(findings, 'listings')[0]?.what).toBe(
+      'listings: 1 post, all verified, no differences',
+    )
     for (const type of ['default', 'posts', 'comments', 'indexes']) {
       const left = await store.riak.listKeys({ type, bucket: '~doctor' })
       for (const key of left) {
@@ -99,24 +104,24 @@ describe('doctor', () => {
   })
 
   test('reports an unreachable node and continues with the other checks', async () => {
-    const gone = `127.0.0.1:${await freePort()}`
-    const findings = await examined(await open([await openClusterNode(), gone]))
-    expect(of(findings, 'nodes')).toMatchObject([
+    const deadAddress = `127.0.0.1:${await freePort()}`
+    const findings = await runChecks(await open([await openClusterNode(), deadAddress]))
+    expect(filterByCheck(findings, 'nodes')).toMatchObject([
       { state: 'ok' },
       {
         state: 'wrong',
         what: expect.stringContaining(
-          `node ${gone} does not answer: connect ECONNREFUSED`,
+          `node ${deadAddress} does not answer: connect ECONNREFUSED`,
         ) as string,
         advice: expect.stringContaining('riak start') as string,
       },
     ])
-    expect(of(findings, 'bucket-types')).toMatchObject([{ state: 'ok' }])
+    expect(filterByCheck(findings, 'bucket-types')).toMatchObject([{ state: 'ok' }])
   })
 
   test('reports each node and stops when none is reachable', async () => {
     const [a, b] = [await freePort(), await freePort()]
-    const findings = await examined(await open([`127.0.0.1:${a}`, `127.0.0.1:${b}`]))
+    const findings = await runChecks(await open([`127.0.0.1:${a}`, `127.0.0.1:${b}`]))
     expect(findings.map(({ check, state }) => [check, state])).toEqual([
       ['nodes', 'wrong'],
       ['nodes', 'wrong'],
@@ -124,17 +129,17 @@ describe('doctor', () => {
   })
 
   test('finishes within 30 s when a node responds only to pings', async () => {
-    const like = await openRiakLike((request) => !heard.has(request.name))
-    const store = await open([like.address])
-    const { value: findings, ms } = await timed(() => examined(store))
+    const mockNode = await openRiakLike((request) => !respondsWhenHung.has(request.name))
+    const store = await open([mockNode.address])
+    const { value: findings, ms } = await timed(() => runChecks(store))
     expect(ms).toBeLessThan(30_000)
-    expect(of(findings, 'nodes')).toMatchObject([{ state: 'ok' }])
-    expect(of(findings, 'cluster')).toMatchObject([
+    expect(filterByCheck(findings, 'nodes')).toMatchObject([{ state: 'ok' }])
+    expect(filterByCheck(findings, 'cluster')).toMatchObject([
       { state: 'note', what: expect.stringContaining('no node said in time') as string },
     ])
-    expect(of(findings, 'bucket-types')).toMatchObject([{ state: 'wrong' }])
+    expect(filterByCheck(findings, 'bucket-types')).toMatchObject([{ state: 'wrong' }])
     for (const check of ['clocks', 'jobs', 'listings'] as const) {
-      for (const { state } of of(findings, check)) expect(state, check).not.toBe('ok')
+      for (const { state } of filterByCheck(findings, check)) expect(state, check).not.toBe('ok')
     }
   })
 
@@ -144,17 +149,17 @@ describe('doctor', () => {
     node.onConnection((socket) => {
       if (++opened === 1) socket.destroy()
     })
-    const [asked] = await probeNodes([node.address], {
+    const [probe] = await probeNodes([node.address], {
       clock: systemClock(),
       random: seededRandom(9),
     })
-    if (asked?.kind === 'answers') await asked.riak.stop()
-    expect(asked).toMatchObject({ kind: 'answers', node: 'stub@127.0.0.1' })
+    if (probe?.kind === 'answers') await probe.riak.stop()
+    expect(probe).toMatchObject({ kind: 'answers', node: 'stub@127.0.0.1' })
   })
 
   test('reports a missing bucket type once, with the command to create it', async () => {
-    const findings = await examined(await open([await openClusterNode({ without: ['slugs'] })]))
-    expect(wrongOnes(findings)).toMatchObject([
+    const findings = await runChecks(await open([await openClusterNode({ without: ['slugs'] })]))
+    expect(filterErrors(findings)).toMatchObject([
       {
         check: 'bucket-types',
         what: 'bucket type slugs does not exist, or is not active',
@@ -164,14 +169,14 @@ describe('doctor', () => {
   })
 
   test('reports a single finding when all bucket types are missing', async () => {
-    const like = await openRiakLike(() => false)
-    like.addPersona((request) => {
+    const mockNode = await openRiakLike(() => false)
+    mockNode.addPersona((request) => {
       const named = (request.message as { readonly type?: Uint8Array }).type
       if (named === undefined || Buffer.from(named).toString() === 'default') return false
       request.error('no_type')
       return true
     })
-    expect(wrongOnes(await examined(await open([like.address])))).toMatchObject([
+    expect(filterErrors(await runChecks(await open([mockNode.address])))).toMatchObject([
       { check: 'bucket-types', what: 'none of the bucket types exists or is active' },
     ])
   })
@@ -182,26 +187,26 @@ describe('doctor', () => {
       comments: { allow_mult: false },
       threads: { n_val: 2 },
     }
-    const findings = await examined(await open([await openClusterNode({ props })]))
-    const told = wrongOnes(findings).map(({ what, advice }) => `${what} > ${advice ?? ''}`)
-    expect(told).toContain(
+    const findings = await runChecks(await open([await openClusterNode({ props })]))
+    const reported = filterErrors(findings).map(({ what, advice }) => `${what} > ${advice ?? ''}`)
+    expect(reported).toContain(
       `bucket type comments: allow_mult is false, must be true > riak admin bucket-type update comments '{"props":{"allow_mult":true}}'`,
     )
-    expect(told).toContainEqual(
+    expect(reported).toContainEqual(
       expect.stringMatching(/threads: n_val is 2, must be 3 > n_val cannot be changed/),
     )
-    expect(told).toContainEqual(
+    expect(reported).toContainEqual(
       expect.stringMatching(
         /posts: dvv_enabled is off.*update posts '\{"props":\{"dvv_enabled":true/,
       ),
     )
-    expect(of(findings, 'dotted-versions')).toHaveLength(1)
+    expect(filterByCheck(findings, 'dotted-versions')).toHaveLength(1)
   })
 
   test("detects a property overridden on the blog's bucket", async () => {
     const store = await open([await openClusterNode()])
     await store.riak.setBucketProps({ type: 'posts', bucket: 'blog' }, { allow_mult: false })
-    expect(of(await examined(store), 'bucket-types')).toMatchObject([
+    expect(filterByCheck(await runChecks(store), 'bucket-types')).toMatchObject([
       {
         state: 'wrong',
         what: expect.stringContaining('bucket blog of type posts') as string,
@@ -211,21 +216,21 @@ describe('doctor', () => {
   })
 
   test('reports a backend without secondary indexes once and skips dependent checks', async () => {
-    const like = await openRiakLike(bitcask, { hasModule: true })
-    const findings = await examined(await open([like.address]))
-    expect(wrongOnes(findings)).toMatchObject([
+    const mockNode = await openRiakLike(bitcask, { hasModule: true })
+    const findings = await runChecks(await open([mockNode.address]))
+    expect(filterErrors(findings)).toMatchObject([
       {
         check: 'secondary-indexes',
         what: expect.stringContaining('no secondary indexes') as string,
         advice: expect.stringContaining('storage_backend = leveled') as string,
       },
     ])
-    expect(of(findings, 'listings')).toMatchObject([{ state: 'note' }])
+    expect(filterByCheck(findings, 'listings')).toMatchObject([{ state: 'note' }])
   })
 
   test('reports enabled security, with the command to disable it', async () => {
-    const like = await openRiakLike(securityOn)
-    expect(await examined(await open([like.address]))).toMatchObject([
+    const mockNode = await openRiakLike(securityOn)
+    expect(await runChecks(await open([mockNode.address]))).toMatchObject([
       {
         check: 'security',
         state: 'wrong',
@@ -236,11 +241,13 @@ describe('doctor', () => {
 
   test('reports a missing Erlang module as a note, or as an error if only some nodes lack it', async () => {
     const lacks = await openRiakLike(openRiak)
-    expect(of(await examined(await open([lacks.address])), 'jobs')).toMatchObject([
+    expect(filterByCheck(await runChecks(await open([lacks.address])), 'jobs')).toMatchObject([
       { state: 'note', advice: expect.stringContaining('cluster/install-module.sh') as string },
     ])
     const has = await openClusterNode({ name: 'riak@10.0.0.2' })
-    expect(of(await examined(await open([has, lacks.address]), 'quick'), 'jobs')).toMatchObject([
+    expect(
+      filterByCheck(await runChecks(await open([has, lacks.address]), 'quick'), 'jobs'),
+    ).toMatchObject([
       {
         state: 'wrong',
         what: expect.stringMatching(
@@ -253,7 +260,7 @@ describe('doctor', () => {
   test("reports a node's clock skew, or the local clock if all nodes agree", async () => {
     const ahead = await openClusterNode({ name: 'late@10.0.0.3', aheadMs: 600_000 })
     const right = await openClusterNode({ name: 'riak@10.0.0.1' })
-    expect(of(await examined(await open([right, ahead])), 'clocks')).toMatchObject([
+    expect(filterByCheck(await runChecks(await open([right, ahead])), 'clocks')).toMatchObject([
       {
         state: 'wrong',
         what: `the clock of late@10.0.0.3 (${ahead}) is 10 min ahead of this machine’s`,
@@ -261,7 +268,7 @@ describe('doctor', () => {
       },
     ])
     const other = await openClusterNode({ name: 'also@10.0.0.4', aheadMs: 600_100 })
-    expect(of(await examined(await open([ahead, other])), 'clocks')).toMatchObject([
+    expect(filterByCheck(await runChecks(await open([ahead, other])), 'clocks')).toMatchObject([
       {
         state: 'wrong',
         what: 'this machine’s own clock is 10 min behind those of all nodes, which agree',
@@ -273,12 +280,12 @@ describe('doctor', () => {
     const one = await openClusterNode({ name: 'riak@10.0.0.1' })
     const two = await openClusterNode({ name: 'riak@10.0.0.2' })
     const namesake = await openClusterNode({ name: 'riak@10.0.0.1' })
-    const told = async (...addresses: string[]): Promise<readonly string[]> =>
-      of(await examined(await open(addresses)), 'cluster').map(({ what }) => what)
-    expect((await told(one, two))[0]).toContain('are of different clusters')
-    expect((await told(one, namesake))[0]).toContain('two nodes of the same name')
+    const reported = async (...addresses: string[]): Promise<readonly string[]> =>
+      filterByCheck(await runChecks(await open(addresses)), 'cluster').map(({ what }) => what)
+    expect((await reported(one, two))[0]).toContain('are of different clusters')
+    expect((await reported(one, namesake))[0]).toContain('two nodes of the same name')
     const again = one.replace('127.0.0.1', 'localhost')
-    expect((await told(one, again))[0]).toContain('are one node, riak@10.0.0.1')
+    expect((await reported(one, again))[0]).toContain('are one node, riak@10.0.0.1')
   })
 
   test('reports a post missing from a listing, which the suggested rebuild fixes', async () => {
@@ -296,7 +303,7 @@ describe('doctor', () => {
       { value: before!.siblings[0]!.value, contentType: 'application/json' },
       { context: now!.context },
     )
-    const [finding] = wrongOnes(await examined(store))
+    const [finding] = filterErrors(await runChecks(store))
     expect(finding).toMatchObject({
       check: 'listings',
       what: expect.stringContaining(
@@ -305,7 +312,7 @@ describe('doctor', () => {
       advice: expect.stringContaining('ringpost index rebuild') as string,
     })
     await blog.jobs.rebuild()
-    expect(wrongOnes(await examined(store))).toEqual([])
+    expect(filterErrors(await runChecks(store))).toEqual([])
   })
 
   test('reports 50 identical siblings of a post, slug or listing, which a rebuild resolves', async () => {
@@ -324,13 +331,14 @@ describe('doctor', () => {
       const { value, contentType, indexes } = found!.siblings[0]!
       for (let more = 1; more < 50; more++) await riak.put(at, { value, contentType, indexes })
     }
-    const told = wrongOnes(await examined(store))
-    expect(told.map(({ what }) => what).sort()).toEqual(
+    const reported = filterErrors(await runChecks(store))
+    expect(reported.map(({ what }) => what).sort()).toEqual(
       crowded.map(([type, key]) => `${type}/blog/${key} has 50 siblings`).sort(),
     )
-    for (const { advice } of told) expect(advice).toContain('ringpost index rebuild merges them')
+    for (const { advice } of reported)
+      expect(advice).toContain('ringpost index rebuild merges them')
     await blog.jobs.rebuild()
-    expect(wrongOnes(await examined(store))).toEqual([])
+    expect(filterErrors(await runChecks(store))).toEqual([])
   })
 
   test('reports corrupt values, newer schema versions and quarantined values', async () => {
@@ -344,8 +352,8 @@ describe('doctor', () => {
     await riak.put({ type: 'drafts', bucket: 'blog', key: 'a/b' }, json('{"schema":9}'))
     await riak.put({ type: 'posts', bucket: 'blog', key }, json('not JSON'))
     await riak.put({ type: 'quarantine', bucket: 'blog', key: 'q' }, json('{}\n'))
-    const findings = await examined(store)
-    expect(of(findings, 'values')).toMatchObject(
+    const findings = await runChecks(store)
+    expect(filterByCheck(findings, 'values')).toMatchObject(
       expect.arrayContaining([
         expect.objectContaining({
           what: expect.stringContaining(`posts/blog/${key} cannot be read`) as string,
@@ -353,7 +361,7 @@ describe('doctor', () => {
         expect.objectContaining({ advice: expect.stringContaining('run that version') as string }),
       ]),
     )
-    expect(of(findings, 'quarantine')).toMatchObject([
+    expect(filterByCheck(findings, 'quarantine')).toMatchObject([
       { state: 'note', what: 'quarantine keeps 1 value that could not be read' },
     ])
     await blog.settle()
@@ -364,9 +372,9 @@ describe('startup checks', () => {
   test('run when nodes become reachable and after an outage, without repeating findings', async () => {
     const store = await open([await openClusterNode({ without: ['slugs'] })])
     let up = 0
-    let looks = 0
+    let healthPolls = 0
     const health = (): RiakHealth => {
-      looks++
+      healthPolls++
       return { up, of: 1, changedAtMs: 0 }
     }
     const riak = new Proxy(store.riak, {
@@ -376,29 +384,29 @@ describe('startup checks', () => {
         return typeof member === 'function' ? (member.bind(target) as unknown) : member
       },
     })
-    const told: string[] = []
+    const reported: string[] = []
     const log = recordingLog()
-    const tell = (text: string) => told.push(text)
-    onTestFinished(startChecks({ ...store, riak }, log, tell))
-    expect(told).toEqual([
+    const report = (text: string) => reported.push(text)
+    onTestFinished(startChecks({ ...store, riak }, log, report))
+    expect(reported).toEqual([
       'the store does not answer yet (its node is away): pages say so until it does',
     ])
     up = 1
     await until('the missing bucket type is reported', 60_000, () =>
-      told.some((text) => text.includes('slugs')),
+      reported.some((text) => text.includes('slugs')),
     )
-    const count = told.length
+    const count = reported.length
     up = 0
     await store.riak.setBucketProps({ type: 'posts', bucket: 'blog' }, { allow_mult: false })
-    const before = looks
-    await until('health is polled during the outage', 60_000, () => looks > before + 1)
-    expect(told).toHaveLength(count)
+    const before = healthPolls
+    await until('health is polled during the outage', 60_000, () => healthPolls > before + 1)
+    expect(reported).toHaveLength(count)
     up = 1
     await until('the new problem is reported', 60_000, () =>
-      told.some((text) => /allow_mult/.test(text)),
+      reported.some((text) => /allow_mult/.test(text)),
     )
-    expect(told.filter((text) => text.includes('type slugs'))).toHaveLength(1)
-    expect(told.length).toBe(count + 1)
+    expect(reported.filter((text) => text.includes('type slugs'))).toHaveLength(1)
+    expect(reported.length).toBe(count + 1)
     expect(
       log.lines.filter(({ event }) => event === 'cluster check finding').length,
     ).toBeGreaterThan(0)
@@ -407,26 +415,26 @@ describe('startup checks', () => {
 
 describe('cluster report', () => {
   test('includes node reachability and partition owners, and omits statistics without HTTP access', async () => {
-    const gone = `127.0.0.1:${await freePort()}`
-    const store = await open([await openClusterNode(), gone])
+    const deadAddress = `127.0.0.1:${await freePort()}`
+    const store = await open([await openClusterNode(), deadAddress])
     const at = { type: 'posts', bucket: 'blog', key: 'one' }
     await store.riak.put(at, { value: Buffer.from('{}'), contentType: 'application/json' })
     for (let n = 0; n < 20; n++) await store.riak.get(at)
     let laterMs = 0
     const clock = { ...store.clock, monotonicMs: () => store.clock.monotonicMs() + laterMs }
-    const look = createClusterReporter({ ...store, clock })
-    const looking = look()
+    const getReport = createClusterReporter({ ...store, clock })
+    const pendingReport = getReport()
     // A slow report must still be cached once it completes.
     laterMs = 2 * clusterReportMs
-    const report = await looking
-    const [node, silent] = report.nodes
+    const report = await pendingReport
+    const [node, unreachable] = report.nodes
     expect(node).toMatchObject({ name: expect.stringContaining('@') as string, numbers: undefined })
     expect(node?.reads?.median).toBeGreaterThan(0)
-    expect(silent).toMatchObject({ address: gone, name: undefined })
+    expect(unreachable).toMatchObject({ address: deadAddress, name: undefined })
     expect(new Set(report.owners)).toEqual(new Set([node?.name]))
     expect(report.owners).toHaveLength(64)
     expect(report.findings[0]).toMatchObject({ isWrong: true })
-    expect(await look()).toBe(report)
+    expect(await getReport()).toBe(report)
   })
 
   test('includes doctor findings about the server itself', async () => {

@@ -5,8 +5,8 @@ import { gzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
 import { runToEnd, serve, stage } from '../support/program.ts'
 
-const comment = (id: number, thread: number, words: string, parent = ''): string =>
-  `<post dsq:id="${id}"><id/><message><![CDATA[<p>${words}</p>]]></message><createdAt>2012-02-03T04:05:0${id}Z</createdAt>
+const comment = (id: number, thread: number, body: string, parent = ''): string =>
+  `<post dsq:id="${id}"><id/><message><![CDATA[<p>${body}</p>]]></message><createdAt>2012-02-03T04:05:0${id}Z</createdAt>
 <isDeleted>false</isDeleted><isSpam>false</isSpam><author><name>Ann Bee</name></author><thread dsq:id="${thread}"/>${parent}</post>`
 const source = `<?xml version="1.0" encoding="utf-8"?>
 <disqus xmlns="http://disqus.com" xmlns:dsq="http://disqus.com/disqus-internals">
@@ -25,9 +25,12 @@ describe('Disqus import', () => {
     const file = join(path(), 'old-all.xml.gz')
     writeFileSync(file, gzipSync(source))
     expect((await runToEnd(['import', posts], env())).code).toBe(0)
-    for (const last of ['created 2, updated 0, unchanged 0', 'created 0, updated 0, unchanged 2']) {
+    for (const summary of [
+      'created 2, updated 0, unchanged 0',
+      'created 0, updated 0, unchanged 2',
+    ]) {
       const { code, stdout, output } = await runToEnd(['import', file], env())
-      expect([code, stdout], output).toEqual([1, `${last}, failed 1\n`])
+      expect([code, stdout], output).toEqual([1, `${summary}, failed 1\n`])
       expect(output).toContain('"Elsewhere" (http://old.example/elsewhere/): 1 comment skipped')
     }
     const server = remember(await serve(env()))
@@ -39,8 +42,8 @@ describe('Disqus import', () => {
   test('exits with 2 if the file is not a Disqus export', async () => {
     const file = join(path(), 'page.xml')
     writeFileSync(file, '<html><body>Please sign in</body></html>')
-    const named = await runToEnd(['import', file, '--format', 'disqus'], env())
-    expect(named.code).toBe(2)
-    expect(named.output).toContain('is not a Disqus export')
+    const result = await runToEnd(['import', file, '--format', 'disqus'], env())
+    expect(result.code).toBe(2)
+    expect(result.output).toContain('is not a Disqus export')
   }, 60_000)
 })

@@ -6,17 +6,17 @@ import { describe, expect, test } from 'vitest'
 import { ZipFile } from 'yazl'
 import { runToEnd, serve, stage } from '../support/program.ts'
 
-const picture = Buffer.from(
+const imageBytes = Buffer.from(
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
   'base64',
 )
 const source = '__GHOST_URL__/content/images/2023/05/map.png'
 
 /** Ghost 4 stores Mobiledoc; versions 5 and 6 store Lexical. */
-function textOf(version: number, words: string): Record<string, string | null> {
+function buildContent(version: number, text: string): Record<string, string | null> {
   if (version === 4) {
     const sections = [
-      [1, 'p', [[0, [], 0, words]]],
+      [1, 'p', [[0, [], 0, text]]],
       [10, 0],
     ]
     const cards = [['image', { src: source, alt: 'A map' }]]
@@ -25,13 +25,13 @@ function textOf(version: number, words: string): Record<string, string | null> {
     }
   }
   const children = [
-    { type: 'paragraph', children: [{ type: 'extended-text', text: words, format: 0 }] },
+    { type: 'paragraph', children: [{ type: 'extended-text', text, format: 0 }] },
     { type: 'image', src: source, alt: 'A map' },
   ]
   return { mobiledoc: null, lexical: JSON.stringify({ root: { type: 'root', children } }) }
 }
 
-function exportOf(version: number): string {
+function buildExport(version: number): string {
   const post = (n: number, more: object): object => ({
     id: `00000000000000000000000${n}`,
     uuid: `00000000-0000-4000-8000-00000000000${n}`,
@@ -41,7 +41,7 @@ function exportOf(version: number): string {
     visibility: 'public',
     type: 'post',
     published_at: `2023-05-0${n}T10:00:00.000Z`,
-    ...textOf(version, `Words of ${n}.`),
+    ...buildContent(version, `Words of ${n}.`),
     ...more,
   })
   const posts = [
@@ -67,31 +67,33 @@ describe.each([4, 5, 6])('Ghost %i import', (version) => {
 
   test('imports JSON, then a zip with images, and makes members-only posts drafts', async () => {
     const json = join(path(), 'old.ghost.2024-05-01.json')
-    writeFileSync(json, exportOf(version))
-    const alone = await runToEnd(['import', json], env())
-    expect(alone.stdout, alone.output).toBe('created 5, updated 0, unchanged 0, failed 0\n')
-    expect(alone.output).toContain('members-only posts, imported as drafts: 2')
+    writeFileSync(json, buildExport(version))
+    const jsonImport = await runToEnd(['import', json], env())
+    expect(jsonImport.stdout, jsonImport.output).toBe(
+      'created 5, updated 0, unchanged 0, failed 0\n',
+    )
+    expect(jsonImport.output).toContain('members-only posts, imported as drafts: 2')
 
     const zip = new ZipFile()
-    zip.addBuffer(Buffer.from(exportOf(version)), 'old.ghost.2024-05-01.json')
-    zip.addBuffer(picture, 'content/images/2023/05/map.png')
+    zip.addBuffer(Buffer.from(buildExport(version)), 'old.ghost.2024-05-01.json')
+    zip.addBuffer(imageBytes, 'content/images/2023/05/map.png')
     zip.end()
     writeFileSync(join(path(), 'old.zip'), await buffer(zip.outputStream))
-    const whole = await runToEnd(['import', join(path(), 'old.zip')], env())
-    expect(whole.stdout, whole.output).toBe('created 0, updated 5, unchanged 0, failed 0\n')
+    const zipImport = await runToEnd(['import', join(path(), 'old.zip')], env())
+    expect(zipImport.stdout, zipImport.output).toBe('created 0, updated 5, unchanged 0, failed 0\n')
 
     const { url } = remember(await serve(env()))
-    const ask = (at: string): Promise<Response> => fetch(url + at, { redirect: 'manual' })
-    const page = await (await ask('/posts/post-1')).text()
+    const get = (urlPath: string): Promise<Response> => fetch(url + urlPath, { redirect: 'manual' })
+    const page = await (await get('/posts/post-1')).text()
     expect(page).toContain('Words of 1.')
     expect(page).toContain('Ann')
     const [image = ''] = /\/media\/map-[0-9a-v]{12}\.png/.exec(page) ?? []
-    expect(Buffer.from(await (await ask(image)).arrayBuffer())).toEqual(picture)
-    expect((await ask('/post-1/')).headers.get('location')).toBe('/posts/post-1')
-    expect((await ask('/tag/news/')).headers.get('location')).toBe('/tags/news')
-    expect((await ask('/pages/imprint')).status).toBe(200)
+    expect(Buffer.from(await (await get(image)).arrayBuffer())).toEqual(imageBytes)
+    expect((await get('/post-1/')).headers.get('location')).toBe('/posts/post-1')
+    expect((await get('/tag/news/')).headers.get('location')).toBe('/tags/news')
+    expect((await get('/pages/imprint')).status).toBe(200)
     for (const hidden of ['/posts/post-2', '/posts/post-3', '/posts/post-5']) {
-      expect((await ask(hidden)).status, hidden).toBe(404)
+      expect((await get(hidden)).status, hidden).toBe(404)
     }
   }, 200_000)
 })

@@ -22,7 +22,7 @@ import { openWxr } from '../../src/import/wordpress/wxr-source.ts'
 
 const posts = 2_400
 /** Posts between samples. Caches fill up before the first sample. */
-const every = 600
+const sampleInterval = 600
 
 /** Returns the heap usage in bytes after garbage collection. */
 function heapInUse(): number {
@@ -36,7 +36,7 @@ describe(`an import of ${posts} posts with three comments each`, () => {
   const machine = systemMachine('error')
   const { clock, random, log } = machine
   let node: RunningNode | undefined
-  const looks: { readonly requests: number; readonly heapMB: number }[] = []
+  const samples: { readonly requests: number; readonly heapMB: number }[] = []
 
   beforeAll(async () => {
     const file = join(folder, 'export.xml')
@@ -65,26 +65,29 @@ describe(`an import of ${posts} posts with three comments each`, () => {
     const blog = await blogOn(
       interceptRiak(riak, { beforeGet: count, beforePut: count, timeoutMs: 60_000 }),
     )
-    let brought = 0
-    const nothing = (): undefined => undefined
+    let importedCount = 0
+    const noop = (): undefined => undefined
     const report = await importAll(await openWxr(file, { html: 'markdown', media: undefined }), {
       blog,
       clock,
       listener: {
-        read: nothing,
-        found: nothing,
-        failed: nothing,
-        noted: nothing,
+        read: noop,
+        found: noop,
+        failed: noop,
+        noted: noop,
         done: () => {
-          brought += 1
-          if (brought % every === 0) looks.push({ requests, heapMB: heapInUse() / 1_048_576 })
+          importedCount += 1
+          if (importedCount % sampleInterval === 0)
+            samples.push({ requests, heapMB: heapInUse() / 1_048_576 })
         },
       },
     })
     expect(report).toMatchObject({ created: posts, failed: 0, commentsCreated: 3 * posts })
     await blog.stop()
     await riak.stop()
-    console.log(looks.map((look) => `${look.requests} requests, ${look.heapMB.toFixed(1)} MiB`))
+    console.log(
+      samples.map((sample) => `${sample.requests} requests, ${sample.heapMB.toFixed(1)} MiB`),
+    )
   }, 600_000)
   afterAll(async () => {
     await node?.stop()
@@ -92,14 +95,14 @@ describe(`an import of ${posts} posts with three comments each`, () => {
   })
 
   test('needs fewer than 13 Riak requests per post throughout', () => {
-    const costs = looks.map(
-      ({ requests }, at) => (requests - (looks[at - 1]?.requests ?? 0)) / every,
+    const costs = samples.map(
+      ({ requests }, index) => (requests - (samples[index - 1]?.requests ?? 0)) / sampleInterval,
     )
     expect(Math.max(...costs), costs.join(' ')).toBeLessThan(13)
   })
 
   test('grows the heap by less than 12 MiB during the second half', () => {
-    const [half, all] = [looks[1]!, looks[3]!]
+    const [half, all] = [samples[1]!, samples[3]!]
     expect(all.heapMB - half.heapMB).toBeLessThan(12)
   })
 })

@@ -76,8 +76,8 @@ describe.each([
     const after = riak.counts()
     // One job each for posts, comments and slugs, plus the rejected attempts.
     expect(after['mapReduce']! - before['mapReduce']!).toBeLessThanOrEqual(3 + fallbacks.length)
-    const refused = 'the cluster does not support index jobs in this language'
-    expect(log.lines.map(({ event }) => event)).toEqual(fallbacks.map(() => refused))
+    const fallbackEvent = 'the cluster does not support index jobs in this language'
+    expect(log.lines.map(({ event }) => event)).toEqual(fallbacks.map(() => fallbackEvent))
     expect(log.lines.map(({ fields }) => fields['next'])).toEqual(fallbacks)
     const reads = after['get']! - before['get']!
     if (fallbacks.includes(byReading)) expect(reads).toBeGreaterThan(2 * postCount)
@@ -86,13 +86,13 @@ describe.each([
 
   test('verify reports deleted index objects, and rebuild restores them', async () => {
     const at = (type: string, key: string) => ({ type, bucket: 'blog', key })
-    const gone = [at('indexes', 'tag/even'), at('slugs', 'post-7'), at('indexes', 'all')]
-    for (const each of gone) {
+    const deleted = [at('indexes', 'tag/even'), at('slugs', 'post-7'), at('indexes', 'all')]
+    for (const each of deleted) {
       await riak.delete(each, { context: (await riak.get(each))!.context })
     }
     const differences = await blog.jobs.verify()
     const objects = new Set(differences.map(({ object }) => object))
-    for (const { type, key } of gone) expect(objects).toContain(`${type}/blog/${key}`)
+    for (const { type, key } of deleted) expect(objects).toContain(`${type}/blog/${key}`)
     const { posts } = await blog.jobs.rebuild()
     expect(posts).toBe(postCount)
     expect(await blog.jobs.verify()).toEqual([])

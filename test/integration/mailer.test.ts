@@ -43,13 +43,13 @@ afterEach(async () => {
   })
 })
 
-const mailerAs = (signIn: string) =>
-  openMailer({ url: `smtp://${signIn}@127.0.0.1:${port}`, from: 'me@blog.example' })
+const mailerAs = (credentials: string) =>
+  openMailer({ url: `smtp://${credentials}@127.0.0.1:${port}`, from: 'me@blog.example' })
 
-const letter = { id: 'comments.01A', blog: 'Bäckerei', subject: 'Neu', text: 'Grüße\n' }
+const email = { id: 'comments.01A', blog: 'Bäckerei', subject: 'Neu', text: 'Grüße\n' }
 
 test('sends a deterministic Message-ID and encodes non-ASCII text', async () => {
-  await mailerAs('me%40blog.example:a%3Ab%40c').send(letter, 'ann@a.example')
+  await mailerAs('me%40blog.example:a%3Ab%40c').send(email, 'ann@a.example')
   const [{ to, mail } = { to: [], mail: '' }] = received
   expect(to).toEqual(['ann@a.example'])
   expect(mail).toContain('Message-ID: <comments.01A@blog.example>')
@@ -59,24 +59,24 @@ test('sends a deterministic Message-ID and encodes non-ASCII text', async () => 
 test('sets the To and one-click List-Unsubscribe headers', async () => {
   const leave = `https://blog.example/mail?key=${'longer-than-one-line.'.repeat(5)}`
   const mailer = mailerAs('me%40blog.example:a%3Ab%40c')
-  await mailer.send({ ...letter, leave }, 'ann@a.example')
+  await mailer.send({ ...email, leave }, 'ann@a.example')
   expect(received[0]?.mail).toContain('To: ann@a.example')
   expect(received[0]?.mail).toContain(`List-Unsubscribe: <${leave}>`)
   expect(received[0]?.mail).toContain('List-Unsubscribe-Post: List-Unsubscribe=One-Click')
 })
 
 test('distinguishes a rejected recipient from a server failure and redacts the address', async () => {
-  const refused = mailerAs('me%40blog.example:a%3Ab%40c').send(letter, 'gone@a.example')
-  await expect(refused).rejects.toThrow(EmailRejected)
-  await expect(refused).rejects.toThrow(/550 no … here/)
-  const away = mailerAs('me%40blog.example:wrong').send(letter, 'ann@a.example')
-  await expect(away).rejects.not.toThrow(EmailRejected)
+  const rejected = mailerAs('me%40blog.example:a%3Ab%40c').send(email, 'gone@a.example')
+  await expect(rejected).rejects.toThrow(EmailRejected)
+  await expect(rejected).rejects.toThrow(/550 no … here/)
+  const authFailure = mailerAs('me%40blog.example:wrong').send(email, 'ann@a.example')
+  await expect(authFailure).rejects.not.toThrow(EmailRejected)
 })
 
 test('prevents header injection through the blog title', async () => {
   const title = 'Blog\r\nX-Own: yes\r\n\r\nText'
   await mailerAs('me%40blog.example:a%3Ab%40c').send(
-    { ...letter, blog: title, subject: `1 comment waits for you: ${title}` },
+    { ...email, blog: title, subject: `1 comment waits for you: ${title}` },
     'ann@a.example',
   )
   expect(received[0]?.mail).not.toMatch(/^X-Own/m)
@@ -95,11 +95,11 @@ test('does not send a password to a remote server without TLS', async () => {
 })
 
 describe('mailer without authentication', () => {
-  let own: SMTPServer | undefined
+  let smtpServer: SMTPServer | undefined
   const start = async (options: SMTPServerOptions): Promise<Mailer> => {
-    own = new SMTPServer({ authOptional: true, disabledCommands: ['STARTTLS'], ...options })
-    own.on('error', () => undefined)
-    const listening = own.listen(0, '127.0.0.1')
+    smtpServer = new SMTPServer({ authOptional: true, disabledCommands: ['STARTTLS'], ...options })
+    smtpServer.on('error', () => undefined)
+    const listening = smtpServer.listen(0, '127.0.0.1')
     await once(listening, 'listening')
     const url = `smtp://127.0.0.1:${(listening.address() as AddressInfo).port}`
     return openMailer({ url, from: 'me@blog.example' })
@@ -107,7 +107,9 @@ describe('mailer without authentication', () => {
   const reply = (responseCode: number) => Object.assign(new Error('a reason'), { responseCode })
 
   afterEach(async () => {
-    await new Promise<void>((resolve) => (own ? own.close(() => resolve()) : resolve()))
+    await new Promise<void>((resolve) =>
+      smtpServer ? smtpServer.close(() => resolve()) : resolve(),
+    )
   })
 
   test('uses STARTTLS even with a self-signed certificate', async () => {
@@ -119,20 +121,20 @@ describe('mailer without authentication', () => {
         stream.resume().once('end', () => done())
       },
     })
-    await mailer.send(letter, 'ann@a.example')
+    await mailer.send(email, 'ann@a.example')
     expect(isEncrypted).toBe(true)
   })
 
   test('waits 25 s for the server to accept a message', { timeout: 60_000 }, async () => {
-    let letters = 0
+    let messageCount = 0
     const mailer = await start({
       onData(stream, _session, done) {
-        letters += 1
+        messageCount += 1
         stream.resume().once('end', () => setTimeout(done, 25_000))
       },
     })
-    await mailer.send(letter, 'ann@a.example')
-    expect(letters).toBe(1)
+    await mailer.send(email, 'ann@a.example')
+    expect(messageCount).toBe(1)
   })
 
   test('defers the email when sending is aborted', async () => {
@@ -142,7 +144,7 @@ describe('mailer without authentication', () => {
         stream.resume().once('end', () => stop.abort())
       },
     })
-    await expect(mailer.send(letter, 'ann@a.example', stop.signal)).rejects.toThrow(EmailDeferred)
+    await expect(mailer.send(email, 'ann@a.example', stop.signal)).rejects.toThrow(EmailDeferred)
   })
 
   test.each([
@@ -168,7 +170,7 @@ describe('mailer without authentication', () => {
     'treats %s as a failure of that email only',
     async (_reply, options, expected) => {
       const mailer = await start(options)
-      await expect(mailer.send(letter, 'ann@a.example')).rejects.toThrow(expected)
+      await expect(mailer.send(email, 'ann@a.example')).rejects.toThrow(expected)
     },
   )
 
@@ -179,21 +181,21 @@ describe('mailer without authentication', () => {
         stream.resume().once('end', () => sockets.forEach((socket) => socket.destroy()))
       },
     })
-    own?.server.on('connection', (socket: Socket) => sockets.push(socket))
-    await expect(mailer.send(letter, 'ann@a.example')).rejects.toThrow(EmailDeferred)
+    smtpServer?.server.on('connection', (socket: Socket) => sockets.push(socket))
+    await expect(mailer.send(email, 'ann@a.example')).rejects.toThrow(EmailDeferred)
   })
 
   test('treats a rejected sender or an early disconnect as a server failure', async () => {
-    const refusing = await start({ onMailFrom: (_from, _session, done) => done(reply(550)) })
-    expect(await failureOf(refusing)).not.toBeInstanceOf(EmailRejected)
-    own?.server.on('connection', (socket: Socket) => socket.destroy())
-    expect(await failureOf(refusing)).not.toBeInstanceOf(EmailDeferred)
+    const mailer = await start({ onMailFrom: (_from, _session, done) => done(reply(550)) })
+    expect(await captureSendError(mailer)).not.toBeInstanceOf(EmailRejected)
+    smtpServer?.server.on('connection', (socket: Socket) => socket.destroy())
+    expect(await captureSendError(mailer)).not.toBeInstanceOf(EmailDeferred)
   })
 })
 
-async function failureOf(mailer: Mailer): Promise<unknown> {
+async function captureSendError(mailer: Mailer): Promise<unknown> {
   const failure: unknown = await mailer
-    .send(letter, 'ann@a.example')
+    .send(email, 'ann@a.example')
     .catch((error: unknown) => error)
   expect(failure).toBeInstanceOf(Error)
   return failure

@@ -12,16 +12,16 @@ describe.skipIf(whyNoErlang !== undefined)(
   () => {
     let erlang: ErlangJobs
     /** Results keyed by case and map function. */
-    const given = new Map<string, JsonValue>()
+    const resultsByCase = new Map<string, JsonValue>()
 
     beforeAll(() => {
       erlang = compileErlang()
-      const asked = mapCases.flatMap(({ name, object }) =>
+      const cases = mapCases.flatMap(({ name, object }) =>
         mapNames.map((map) => ({ name, question: { function: map, object } })),
       )
-      const answers = erlang.ask(asked.map(({ question }) => question))
-      for (const [at, { name, question }] of asked.entries()) {
-        given.set(keyOf(name, question.function), answers[at]!)
+      const results = erlang.ask(cases.map(({ question }) => question))
+      for (const [index, { name, question }] of cases.entries()) {
+        resultsByCase.set(resultKey(name, question.function), results[index]!)
       }
     })
     afterAll(() => {
@@ -30,32 +30,32 @@ describe.skipIf(whyNoErlang !== undefined)(
 
     test.each(mapCases)('$name', ({ name, rows }) => {
       for (const map of mapNames) {
-        const answer = given.get(keyOf(name, map))
+        const result = resultsByCase.get(resultKey(name, map))
         expect(
-          Array.isArray(answer) ? sortedRows(answer as readonly JsonValue[]) : answer,
+          Array.isArray(result) ? sortedRows(result as readonly JsonValue[]) : result,
           map,
         ).toEqual(rows[map])
       }
     })
 
     test('reduce gives the same rows in the same order', () => {
-      const answers = erlang.ask(
+      const results = erlang.ask(
         reduceCases.map(({ values }) => ({ function: 'reduce_rows' as const, values })),
       )
-      expect(answers).toEqual(reduceCases.map(({ rows }) => rows))
+      expect(results).toEqual(reduceCases.map(({ rows }) => rows))
     })
 
     test('matches the TypeScript implementation on generated and corrupt values without throwing', () => {
-      const questions = [...fc.sample(validObject, 100), ...fc.sample(damagedObject, 200)].flatMap(
+      const calls = [...fc.sample(validObject, 100), ...fc.sample(damagedObject, 200)].flatMap(
         (object) => mapNames.map((map) => ({ function: map, object })),
       )
-      const answers = erlang.ask(questions)
-      for (const [at, { function: map, object }] of questions.entries()) {
-        const answer = answers[at]!
+      const results = erlang.ask(calls)
+      for (const [index, { function: map, object }] of calls.entries()) {
+        const result = results[index]!
         const rows = sortedRows(ringpostModule.map[map](object))
         expect(
           JSON.stringify(
-            Array.isArray(answer) ? sortedRows(answer as readonly JsonValue[]) : answer,
+            Array.isArray(result) ? sortedRows(result as readonly JsonValue[]) : result,
           ),
           `${map} of ${Buffer.from(object.values![0]!.value).toString('base64')}`,
         ).toBe(JSON.stringify(rows))
@@ -64,7 +64,7 @@ describe.skipIf(whyNoErlang !== undefined)(
 
     test('identifies a missing object from the available key data and phase argument', () => {
       const object = { type: 'posts', bucket: 'blog', key: 'k', values: undefined }
-      const told: readonly { keyData?: JsonValue; arg?: JsonValue }[] = [
+      const inputs: readonly { keyData?: JsonValue; arg?: JsonValue }[] = [
         { keyData: 'k', arg: ['posts', 'blog'] },
         { keyData: 'k' },
         { arg: ['posts', 'blog'] },
@@ -72,7 +72,7 @@ describe.skipIf(whyNoErlang !== undefined)(
         {},
       ]
       expect(
-        erlang.ask(told.map((each) => ({ function: 'map_posts', object, told: each }))),
+        erlang.ask(inputs.map((each) => ({ function: 'map_posts', object, told: each }))),
       ).toEqual([
         [['unresolved', 'posts', 'blog', 'k']],
         [['unresolved', '', '', 'k']],
@@ -84,6 +84,6 @@ describe.skipIf(whyNoErlang !== undefined)(
   },
 )
 
-function keyOf(name: string, map: MapName): string {
+function resultKey(name: string, map: MapName): string {
   return `${map} ${name}`
 }

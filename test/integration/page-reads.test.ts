@@ -55,7 +55,7 @@ describe(`Riak requests per page (${small} and ${large} posts)`, () => {
     ['/feed.atom', 22, 10],
   ])(
     '%s needs at most %i requests and no index query or key listing',
-    async (path, atMost, more) => {
+    async (path, atMost, extraForLarge) => {
       const costs: number[] = []
       for (const { riak, app } of opened) {
         const before = riak.counts()
@@ -70,9 +70,9 @@ describe(`Riak requests per page (${small} and ${large} posts)`, () => {
         expect(riak.counts()['queryIndex']).toBe(before['queryIndex'])
         expect(riak.counts()['listKeys']).toBe(before['listKeys'])
       }
-      const [ofSmall, ofLarge] = costs as [number, number]
-      expect(ofLarge, costs.join(' and ')).toBeLessThanOrEqual(atMost)
-      expect(ofLarge - ofSmall, costs.join(' and ')).toBe(more)
+      const [smallCost, largeCost] = costs as [number, number]
+      expect(largeCost, costs.join(' and ')).toBeLessThanOrEqual(atMost)
+      expect(largeCost - smallCost, costs.join(' and ')).toBe(extraForLarge)
       console.log(`${path}: ${costs.join(' and ')} requests`)
     },
   )

@@ -12,7 +12,7 @@ import { publicDownloads } from '../../src/runtime/public-downloads.ts'
 
 const source = 'https://blog.example/posts/boats'
 /** Replaced with the test server's origin in responses. */
-const at = 'http://origin'
+const originPlaceholder = 'http://origin'
 let origin = ''
 let page: { readonly headers?: OutgoingHttpHeaders; readonly html?: string } = {}
 let posted: string[] = []
@@ -28,7 +28,7 @@ const server = createServer((request, response) => {
     })
   } else {
     const { headers = {}, html = '' } = JSON.parse(
-      JSON.stringify(page).replaceAll(at, origin),
+      JSON.stringify(page).replaceAll(originPlaceholder, origin),
     ) as typeof page
     response.writeHead(200, { 'content-type': 'text/html', ...headers }).end(html)
   }
@@ -41,7 +41,7 @@ afterAll(() => new Promise((resolve) => server.close(resolve)))
 
 const loopback = publicDownloads({ isAllowed: (address) => address === '127.0.0.1' })
 
-function tellOf(
+function sendMentionTo(
   served: typeof page,
   path = '/notes/page',
   web = loopback,
@@ -56,11 +56,14 @@ const anchor = (href: string): string => `<a href="${href}" rel="webmention">her
 
 test.each<[string, typeof page, string?, string?]>([
   ['1 relative URL in the Link header', { headers: { link: '</right>; rel=webmention' } }],
-  ['2 absolute URL in the Link header', { headers: { link: `<${at}/right>; rel=webmention` } }],
+  [
+    '2 absolute URL in the Link header',
+    { headers: { link: `<${originPlaceholder}/right>; rel=webmention` } },
+  ],
   ['3 relative URL in <link>', { html: link('/right') }],
-  ['4 absolute URL in <link>', { html: link(`${at}/right`) }],
+  ['4 absolute URL in <link>', { html: link(`${originPlaceholder}/right`) }],
   ['5 relative URL in <a>', { html: anchor('/right') }],
-  ['6 absolute URL in <a>', { html: anchor(`${at}/right`) }],
+  ['6 absolute URL in <a>', { html: anchor(`${originPlaceholder}/right`) }],
   ['7 mixed-case header name', { headers: { LinK: '</right>; rel=webmention' } }],
   ['8 quoted rel value', { headers: { link: '</right>; rel="webmention"' } }],
   ['9 multiple rel values in <link>', { html: link('/right', 'other webmention') }],
@@ -102,26 +105,26 @@ test.each<[string, typeof page, string?, string?]>([
 ])(
   'discovers the Webmention endpoint: %s',
   async (_, served, endpoint = '/right', path = '/notes/page') => {
-    expect(await tellOf(served, path)).toBe('told')
+    expect(await sendMentionTo(served, path)).toBe('told')
     const form = new URLSearchParams({ source, target: origin + path }).toString()
     expect(posted).toEqual([`${endpoint} application/x-www-form-urlencoded ${form}`])
   },
 )
 
 test('distinguishes a missing endpoint from a failing one', async () => {
-  expect(await tellOf({ html: '<p>Nothing.</p>' })).toBe('none')
-  expect(await tellOf({ html: link('/busy') })).toMatchObject({ status: 503 })
+  expect(await sendMentionTo({ html: '<p>Nothing.</p>' })).toBe('none')
+  expect(await sendMentionTo({ html: link('/busy') })).toMatchObject({ status: 503 })
 })
 
 test('does not request a page or endpoint at a private IP address', async () => {
   const guarded = publicDownloads()
-  const refusal = {
+  const rejection = {
     reason: '127.0.0.1 is not a public IP address',
     isUnreachable: false,
   }
-  expect(await tellOf({ html: link('/right') }, '/notes/page', guarded)).toEqual(refusal)
+  expect(await sendMentionTo({ html: link('/right') }, '/notes/page', guarded)).toEqual(rejection)
   expect(
-    await tellOf({ html: link('/right') }, '/notes/page', { ...guarded, get: loopback.get }),
-  ).toEqual(refusal)
+    await sendMentionTo({ html: link('/right') }, '/notes/page', { ...guarded, get: loopback.get }),
+  ).toEqual(rejection)
   expect(posted).toEqual([])
 })

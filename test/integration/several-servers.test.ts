@@ -27,10 +27,10 @@ const backends: readonly (readonly [name: string, open: Open])[] = [
 
 const types = ['posts', 'comments', 'slugs', 'threads', 'indexes', 'revisions'] as const
 const by = { by: 'ann' }
-const posted = 8
+const postsPerServer = 8
 const approved = { verdict: 'approved' } as const
 
-async function siblingsOf(riak: RiakKv): Promise<number[]> {
+async function countSiblings(riak: RiakKv): Promise<number[]> {
   const counts: number[] = []
   for (const type of types) {
     for (const key of await riak.listKeys({ type, bucket: 'blog' })) {
@@ -42,19 +42,23 @@ async function siblingsOf(riak: RiakKv): Promise<number[]> {
 }
 
 /** Writes posts and comments while running background work on the same server. */
-async function busy(blog: Blog, at: number, isRebuilding: boolean): Promise<void> {
+async function runWorkload(blog: Blog, serverIndex: number, isRebuilding: boolean): Promise<void> {
   const ids: string[] = []
   const write = async (): Promise<void> => {
-    for (let n = 0; n < posted; n++) {
+    for (let n = 0; n < postsPerServer; n++) {
       const { post } = await blog.posts.create(
         // All servers compete for the same slugs.
         { title: `Post ${n}`, status: 'published', tags: ['all', `t${n % 3}`] },
         by,
       )
       ids.push(post.id)
-      await blog.comments.add(post.id, { author: `a${at}`, body: `c${n}` }, approved)
-      const of = ids[Math.floor(n / 2)]!
-      await blog.posts.save(of, { body: `by ${at}` }, { ...by, ifMatch: '*', mode: 'change' })
+      await blog.comments.add(post.id, { author: `a${serverIndex}`, body: `c${n}` }, approved)
+      const postId = ids[Math.floor(n / 2)]!
+      await blog.posts.save(
+        postId,
+        { body: `by ${serverIndex}` },
+        { ...by, ifMatch: '*', mode: 'change' },
+      )
     }
   }
   let isWriting = true
@@ -77,18 +81,18 @@ describe.each(backends)('three servers on one store (%s)', (_, open) => {
     const { clients, close } = await open(3)
     onTestFinished(close)
     const servers = await Promise.all(clients.map((riak) => blogOn(riak)))
-    await Promise.all(servers.map((blog, at) => busy(blog, at, at > 0)))
+    await Promise.all(servers.map((blog, at) => runWorkload(blog, at, at > 0)))
     for (const blog of servers) await blog.settle()
     const riak = clients[0]!
-    expect(Math.max(...(await siblingsOf(riak)))).toBeLessThan(20)
+    expect(Math.max(...(await countSiblings(riak)))).toBeLessThan(20)
     // One periodic sweep per server resolves the remaining siblings.
     for (const blog of servers) await blog.sweeper.sweepOnce(0)
     for (const blog of servers) await blog.settle()
     await servers[0]!.jobs.rebuild()
     expect(await servers[1]!.jobs.verify()).toEqual([])
     const page = await servers[2]!.listings.page({ kind: 'all' }, { limit: 500 })
-    expect(page.entries).toHaveLength(3 * posted)
-    expect(new Set(page.entries.map(({ slug }) => slug)).size).toBe(3 * posted)
+    expect(page.entries).toHaveLength(3 * postsPerServer)
+    expect(new Set(page.entries.map(({ slug }) => slug)).size).toBe(3 * postsPerServer)
     const counts = await servers[2]!.comments.counts(page.entries.map(({ id }) => id))
     expect([...counts.values()]).toEqual(page.entries.map(() => 1))
     const puts = (): number =>
@@ -113,14 +117,14 @@ describe.each(backends)('three servers on one store (%s)', (_, open) => {
     const [only] = siblings
     const content = { value: only!.value, contentType: 'application/json', indexes: only!.indexes }
     for (let n = 0; n < 99; n++) await riak.put(at, content)
-    const refused = await riak.put(at, content).catch((error: unknown) => error)
-    expect(isSiblingLimit(refused)).toBe(true)
+    const rejected = await riak.put(at, content).catch((error: unknown) => error)
+    expect(isSiblingLimit(rejected)).toBe(true)
     expect((await blog.posts.read(post.id))?.title).toBe('Split')
     expect(blog.siblings()).toMatchObject({ largest: 100, refused: 0 })
     // Cause a blind put: the create is retried while a read misses the post.
-    const kept = postBucket.parse(only!.value)
-    expect(kept.kind).toBe('value')
-    const other = await blogOn(unseenOnce(riak, post.id))
+    const parsed = postBucket.parse(only!.value)
+    expect(parsed.kind).toBe('value')
+    const other = await blogOn(missFirstRead(riak, post.id))
     const again = await other.posts.create({ title: 'Split', body: 'b' }, { ...by, id: post.id })
     expect(again.post.revision.split('.')).toHaveLength(2)
     expect(other.siblings()).toMatchObject({ refused: 1 })
@@ -138,13 +142,13 @@ describe.each(backends)('three servers on one store (%s)', (_, open) => {
     )
     await blog.comments.add(post.id, { author: 'a', body: 'b' }, approved)
     await blog.settle()
-    const places = [
+    const locations = [
       { type: 'indexes', key: 'tag/x' },
       { type: 'threads', key: post.id },
       { type: 'slugs', key: 'split' },
       { type: 'posts', key: post.id },
-    ].map((place) => ({ ...place, bucket: 'blog' }))
-    for (const at of places) {
+    ].map((location) => ({ ...location, bucket: 'blog' }))
+    for (const at of locations) {
       const [only] = (await riak.get(at))!.siblings
       const { value, indexes } = only!
       // Make the siblings differ, because identical ones need no repair.
@@ -157,14 +161,14 @@ describe.each(backends)('three servers on one store (%s)', (_, open) => {
     expect(await blog.comments.ofPost(post.id, { limit: 5 })).toMatchObject({ total: 1 })
     await blog.sweeper.sweepOnce(0)
     await blog.jobs.rebuild()
-    for (const at of places)
+    for (const at of locations)
       expect([at.type, (await riak.get(at))!.siblings.length]).toEqual([at.type, 1])
     expect(await blog.jobs.verify()).toEqual([])
   })
 })
 
 /** Makes the first read of this post return not found. */
-function unseenOnce(riak: RiakKv, key: string): RiakKv {
+function missFirstRead(riak: RiakKv, key: string): RiakKv {
   let isSeen = false
   return new Proxy(riak, {
     get(target, name) {

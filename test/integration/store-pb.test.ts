@@ -1,9 +1,9 @@
 /** Runs the store suite over Protocol Buffers against an embedded node. */
 
 import { openPbCluster } from '../support/pb-cluster.ts'
-import { storeStories } from './store-stories.ts'
+import { defineStoreSuite } from './store-suite.ts'
 
-storeStories('embedded node over Protocol Buffers', async () => {
+defineStoreSuite('embedded node over Protocol Buffers', async () => {
   const { clients, close } = await openPbCluster(2)
   const [first, second] = clients
   return { first: first!, second: second!, close }

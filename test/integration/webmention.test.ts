@@ -14,11 +14,11 @@ const target = 'https://blog.example/posts/short'
 
 let app: TestApp
 let server: Server
-let answer: RequestListener
+let handler: RequestListener
 let source: string
 
 beforeEach(async () => {
-  server = createServer((request, response) => answer(request, response)).listen(0, '127.0.0.1')
+  server = createServer((request, response) => handler(request, response)).listen(0, '127.0.0.1')
   await once(server, 'listening')
   source = `http://127.0.0.1:${(server.address() as AddressInfo).port}/note`
   app = openTestApp({ downloads: publicDownloads({ isAllowed: (host) => host === '127.0.0.1' }) })
@@ -30,12 +30,13 @@ afterEach(() => {
   server.close()
 })
 
-const tell = async (): Promise<string> => (await app.form('/webmention', { source, target })).text()
-const mention = async () =>
+const sendMention = async (): Promise<string> =>
+  (await app.form('/webmention', { source, target })).text()
+const findMention = async () =>
   (await app.blog.comments.queue({ status: 'pending', limit: 5, find: 'note' })).comments[0]
 
 test('verifies a redirected, gzipped, windows-1251 source and removes the mention after a 410', async () => {
-  answer = ({ url }, response) => {
+  handler = ({ url }, response) => {
     if (url === '/note') return void response.writeHead(301, { location: '/notes/1' }).end()
     const headers = {
       'content-type': 'text/html; charset=windows-1251',
@@ -49,9 +50,9 @@ test('verifies a redirected, gzipped, windows-1251 source and removes the mentio
     ])
     response.writeHead(200, headers).end(gzipSync(page))
   }
-  expect(await tell()).toContain('Thank you')
-  expect((await mention())?.body).toContain('[Хлеб]')
-  answer = (_request, response) => void response.writeHead(410).end()
-  expect(await tell()).toContain('removed')
-  expect(await mention()).toBeUndefined()
+  expect(await sendMention()).toContain('Thank you')
+  expect((await findMention())?.body).toContain('[Хлеб]')
+  handler = (_request, response) => void response.writeHead(410).end()
+  expect(await sendMention()).toContain('removed')
+  expect(await findMention()).toBeUndefined()
 })

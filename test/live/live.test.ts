@@ -5,9 +5,9 @@
 
 import { describe, inject } from 'vitest'
 import { riakKvContract } from '../contract/riak-kv.contract.ts'
-import { moderatorStories } from '../integration/moderator-stories.ts'
-import { queueStories } from '../integration/queue-stories.ts'
-import { storeStories } from '../integration/store-stories.ts'
+import { defineAdministrationSuite } from '../integration/administration-suite.ts'
+import { defineQueueSuite } from '../integration/queue-suite.ts'
+import { defineStoreSuite } from '../integration/store-suite.ts'
 import type { ClusterConnections } from '../support/two-servers.ts'
 import { goldenCases, describeGoldenTable, describeAlteredCases } from '../support/golden-rows.ts'
 import type { RiakKv } from '../../src/riak/riak-kv.ts'
@@ -51,11 +51,11 @@ describe(`on ${name}`, () => {
     },
   })
 
-  storeStories('two connections', () => twoConnections(), `${names}story`)
+  defineStoreSuite('two connections', () => twoConnections(), `${names}story`)
   // What is in no index yet is in no list: an index query asks one replica of each key.
   const openIndexed = (): Promise<ClusterConnections> => twoConnections(insistent)
-  queueStories('two connections', openIndexed, `${names}queue`)
-  moderatorStories('two connections', openIndexed, `${names}moderators`)
+  defineQueueSuite('two connections', openIndexed, `${names}queue`)
+  defineAdministrationSuite('two connections', openIndexed, `${names}moderators`)
 
   console.log(
     `live  golden table: ${[`${goldenCases} objects`, ...describeAlteredCases()].join('; ')}`,

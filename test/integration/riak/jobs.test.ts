@@ -12,15 +12,15 @@ const job: MapReduceJob = { inputs: [{ type: 'posts', bucket: 'b', key: 'k' }], 
 const counter = { type: 'counters', bucket: 'b', key: 'k' }
 
 /** Sends one chunk of a MapReduce response. */
-function part(request: StubRequest, json: string, phase = 0): void {
+function sendChunk(request: StubRequest, json: string, phase = 0): void {
   request.reply('RpbMapRedResp', { phase, response: Buffer.from(json) })
 }
 
-function answering(node: StubRiak, answer: (request: StubRequest) => void): void {
-  node.on('RpbMapRedReq', answer)
+function onMapReduce(node: StubRiak, handler: (request: StubRequest) => void): void {
+  node.on('RpbMapRedReq', handler)
 }
 
-function done(request: StubRequest): void {
+function sendDone(request: StubRequest): void {
   request.reply('RpbMapRedResp', { done: true })
 }
 
@@ -60,7 +60,7 @@ describe('MapReduce requests', () => {
     "encode %s in Riak's input format and include the timeout",
     async (_name, inputs, asSent) => {
       const node = await stub()
-      answering(node, done)
+      onMapReduce(node, sendDone)
       const kv = await connect([node.address])
       expect(await kv.mapReduce({ inputs, query: job.query, timeoutMs: 5_000 })).toEqual([])
       const sent = sentJob(node) as { readonly timeout: number }
@@ -74,10 +74,10 @@ describe('MapReduce requests', () => {
     ['no inputs', { ...job, inputs: [] }],
     ['no phases', { ...job, query: [] }],
     ['an empty key', { ...job, inputs: [{ type: 'posts', bucket: 'b', key: '' }] }],
-  ])('with %s are rejected before they are sent', async (_name, wrong) => {
+  ])('with %s are rejected before they are sent', async (_name, invalidJob) => {
     const node = await stub()
     const kv = await connect([node.address])
-    await expect(kv.mapReduce(wrong)).rejects.toMatchObject({ code: 'BLOG_BAD_REQUEST' })
+    await expect(kv.mapReduce(invalidJob)).rejects.toMatchObject({ code: 'BLOG_BAD_REQUEST' })
     expect(node.received('RpbMapRedReq')).toBe(0)
   })
 })
@@ -85,11 +85,11 @@ describe('MapReduce requests', () => {
 describe('MapReduce responses', () => {
   test('yield all rows of the last kept phase, regardless of chunk order', async () => {
     const node = await stub()
-    answering(node, (request) => {
-      part(request, '[["a",1,2]]', 1)
-      part(request, '["of the phase before"]', 0)
-      part(request, '[["b",3,4],["c",5,6]]', 1)
-      done(request)
+    onMapReduce(node, (request) => {
+      sendChunk(request, '[["a",1,2]]', 1)
+      sendChunk(request, '["of the phase before"]', 0)
+      sendChunk(request, '[["b",3,4],["c",5,6]]', 1)
+      sendDone(request)
     })
     const kv = await connect([node.address])
     const query = [{ map: { ...map.map, keep: true } }, reduce]
@@ -102,7 +102,7 @@ describe('MapReduce responses', () => {
 
   test('may include rows in the final chunk', async () => {
     const node = await stub()
-    answering(node, (request) => {
+    onMapReduce(node, (request) => {
       request.reply('RpbMapRedResp', { phase: 0, response: Buffer.from('[1]'), done: true })
     })
     const kv = await connect([node.address])
@@ -115,9 +115,9 @@ describe('MapReduce responses', () => {
     ['invalid JSON', '[1,'],
   ])('with %s fail without a retry and leave the client usable', async (_name, json) => {
     const node = await stub()
-    answering(node, (request) => {
-      part(request, json)
-      done(request)
+    onMapReduce(node, (request) => {
+      sendChunk(request, json)
+      sendDone(request)
     })
     const kv = await connect([node.address])
     await expect(kv.mapReduce(job)).rejects.toMatchObject({ code: 'BLOG_UNREADABLE_VALUE' })
@@ -128,7 +128,7 @@ describe('MapReduce responses', () => {
   test('that exceed the size limit fail without a retry', async () => {
     const node = await stub()
     const piece = Buffer.from(JSON.stringify(['x'.repeat(8 * 1024 * 1024)]))
-    answering(node, (request) => {
+    onMapReduce(node, (request) => {
       for (let sent = 0; sent <= jobResultBytesMax; sent += piece.length) {
         request.reply('RpbMapRedResp', { phase: 0, response: piece })
       }
@@ -141,10 +141,10 @@ describe('MapReduce responses', () => {
 
   test('that are interrupted are retried without duplicate rows', async () => {
     const node = await stub()
-    answering(node, (request) => {
-      part(request, '[["a",1,2]]')
+    onMapReduce(node, (request) => {
+      sendChunk(request, '[["a",1,2]]')
       if (request.serial === 1) request.socket.destroy()
-      else done(request)
+      else sendDone(request)
     })
     const kv = await connect([node.address])
     expect(await kv.mapReduce(job)).toEqual([['a', 1, 2]])
@@ -153,7 +153,7 @@ describe('MapReduce responses', () => {
 
   test('that reject JavaScript and close the connection fail once and leave the client usable', async () => {
     const node = await stub()
-    answering(node, (request) => {
+    onMapReduce(node, (request) => {
       request.error(
         'Error processing incoming message: error:function_clause:[{riak_kv_w_reduce,reduce_compat,[{jsanon,<<"x">>}]}]',
       )

@@ -89,23 +89,23 @@ describe('node failure and recovery', () => {
     expect(ms).toBeLessThan(1_500)
     await expect.poll(() => kv.health().up, { timeout: 5_000 }).toBe(1)
     expect(kv.health().changedAtMs).toBeGreaterThan(before.changedAtMs)
-    const back = await stub(dying.port)
+    const restarted = await stub(dying.port)
     await expect.poll(() => kv.health().up, { timeout: 10_000 }).toBe(2)
     for (let i = 0; i < 10; i++) await kv.get(at)
-    expect(back.received('RpbGetReq')).toBeGreaterThanOrEqual(4)
+    expect(restarted.received('RpbGetReq')).toBeGreaterThanOrEqual(4)
     expect(lines.at(-1)).toMatchObject({ level: 'info', event: 'a Riak node is reachable' })
   })
 
   test('an index query is retried on another node after insufficient_vnodes_available', async () => {
-    const cutOff = [await stub(), await stub()]
+    const partitioned = [await stub(), await stub()]
     const other = await stub()
-    for (const node of cutOff) {
+    for (const node of partitioned) {
       node.on('RpbIndexReq', (request) => request.error('{error,insufficient_vnodes_available}'))
     }
     other.on('RpbIndexReq', (request) => {
       request.reply('RpbIndexResp', { keys: [Buffer.from('k')], done: true })
     })
-    const kv = await connect([...cutOff, other].map(({ address }) => address))
+    const kv = await connect([...partitioned, other].map(({ address }) => address))
     const query = { type: 'posts', bucket: 'blog', field: 't_bin', equals: 'x' }
     for (let n = 0; n < 6; n++) expect((await kv.queryIndex(query)).entries).toEqual([{ key: 'k' }])
   })
@@ -131,9 +131,9 @@ describe('node failure and recovery', () => {
     await node.close()
     await expect.poll(() => kv.health().up, { timeout: 5_000 }).toBe(0)
     const put = kv.put(at, content)
-    const back = await stub(node.port)
+    const restarted = await stub(node.port)
     await put
-    expect(back.received('RpbPutReq')).toBe(1)
+    expect(restarted.received('RpbPutReq')).toBe(1)
   })
 
   test('a client with mayStartDown works once a node starts', async () => {
@@ -175,25 +175,25 @@ describe('hung nodes', () => {
     const nodes = [await stub(), await stub(), await stub()]
     const kv = await connect(nodes.map((node) => node.address))
     const reads = async (count: number): Promise<number[]> => {
-      const taken: number[] = []
-      for (let n = 0; n < count; n++) taken.push((await timed(() => kv.get(at))).ms)
-      return taken.toSorted((a, b) => a - b)
+      const durations: number[] = []
+      for (let n = 0; n < count; n++) durations.push((await timed(() => kv.get(at))).ms)
+      return durations.toSorted((a, b) => a - b)
     }
     await reads(200)
     await hang(nodes[0]!)
-    const whileSilent = await reads(200)
+    const whileHung = await reads(200)
     // One or two of the 200 reads reach the node before it is overdue. Without hedging, they would take 2.5 s.
-    expect(whileSilent.at(-1)).toBeLessThan(1_500)
-    expect(whileSilent[Math.floor(whileSilent.length * 0.9)]).toBeLessThan(500)
+    expect(whileHung.at(-1)).toBeLessThan(1_500)
+    expect(whileHung[Math.floor(whileHung.length * 0.9)]).toBeLessThan(500)
     expect(nodes[0]!.received('RpbGetReq')).toBeLessThan(100)
     // One of the other nodes delays every fifth response by 2 s.
     nodes[1]!.on('RpbGetReq', (request) => {
-      const answer = (): void => request.reply('RpbGetResp', {})
-      if (request.serial % 5 === 0) setTimeout(answer, 2_000)
-      else answer()
+      const respond = (): void => request.reply('RpbGetResp', {})
+      if (request.serial % 5 === 0) setTimeout(respond, 2_000)
+      else respond()
     })
-    const nowAndThen = await reads(200)
-    expect(nowAndThen.at(-1)).toBeLessThan(1_500)
+    const whileSlow = await reads(200)
+    expect(whileSlow.at(-1)).toBeLessThan(1_500)
   })
 
   test('a node is used again once it responds', async () => {
@@ -266,15 +266,15 @@ describe('process lifecycle', () => {
   test('the process exits after stop() with one node down and one hung', async () => {
     const hanging = await stub()
     hanging.on('RpbGetReq', () => undefined)
-    const ended = await run(program([`127.0.0.1:${await deadPort()}`, hanging.address]))
-    expect(ended).toMatchObject({ code: 0, out: 'stopped BLOG_UNAVAILABLE\n' })
-    expect(ended.ms).toBeLessThan(1_500)
+    const result = await run(program([`127.0.0.1:${await deadPort()}`, hanging.address]))
+    expect(result).toMatchObject({ code: 0, out: 'stopped BLOG_UNAVAILABLE\n' })
+    expect(result.ms).toBeLessThan(1_500)
   })
 
   test('loading the client writes nothing to stderr', async () => {
     const node = await stub()
-    const ended = await run(program([node.address]))
-    expect(ended.err).toBe('')
-    expect(ended.code).toBe(0)
+    const result = await run(program([node.address]))
+    expect(result.err).toBe('')
+    expect(result.code).toBe(0)
   })
 })

@@ -11,13 +11,13 @@ const at = { type: 'posts', bucket: 'b', key: 'k' }
 const content = { value: Buffer.from('{}'), contentType: 'application/json' }
 
 /** Imitates a node that has not registered its services yet. */
-function startsUp(node: StubRiak): void {
+function simulateStarting(node: StubRiak): void {
   node.on('RpbGetReq', (request) => request.error('Unknown message code: 9'))
   node.on('RpbPutReq', (request) => request.error('Unknown message code: 11'))
 }
 
 /** Imitates Riak 3.2.3 stopping on a full disk: it drops its ETS tables before it closes connections. */
-function stops(node: StubRiak): void {
+function simulateStopping(node: StubRiak): void {
   const text =
     'Error processing incoming message: error:badarg:[{ets,lookup,\n' +
     '                                                  [metadata_manager_prefixes_ets,\n'
@@ -25,7 +25,7 @@ function stops(node: StubRiak): void {
   node.on('RpbPutReq', (request) => request.error(text))
 }
 
-function isStarted(node: StubRiak): void {
+function simulateReady(node: StubRiak): void {
   node.on('RpbGetReq', undefined)
   node.on('RpbPutReq', undefined)
 }
@@ -34,7 +34,7 @@ describe('a node that is starting', () => {
   test('receives few requests, because reads and repeatable puts fail over', async () => {
     const [starting, other] = [await stub(), await stub()]
     const riak = await connect([starting.address, other.address])
-    startsUp(starting)
+    simulateStarting(starting)
     for (let n = 0; n < 40; n++) {
       expect(await riak.get(at)).toBeUndefined()
       await riak.put(at, content, { isRepeatable: true })
@@ -45,7 +45,7 @@ describe('a node that is starting', () => {
 
   test('fails a non-repeatable put as unavailable, so that the store can retry it', async () => {
     const starting = await stub()
-    startsUp(starting)
+    simulateStarting(starting)
     const riak = await connect([starting.address])
     await expect(riak.put(at, content)).rejects.toMatchObject({ code: 'BLOG_UNAVAILABLE' })
   })
@@ -53,10 +53,10 @@ describe('a node that is starting', () => {
   test('serves a waiting read once it is ready, if it is the only node', async () => {
     const only = await stub()
     const riak = await connect([only.address])
-    startsUp(only)
+    simulateStarting(only)
     const reading = timed(() => riak.get(at))
     await until('the node receives the read', 5_000, () => only.received('RpbGetReq') > 0)
-    isStarted(only)
+    simulateReady(only)
     expect((await reading).value).toBeUndefined()
     expect(riak.health().up).toBe(1)
   })
@@ -64,12 +64,12 @@ describe('a node that is starting', () => {
   test('is marked down until its services are registered', async () => {
     const [starting, other] = [await stub(), await stub()]
     const riak = await connect([starting.address, other.address])
-    startsUp(starting)
+    simulateStarting(starting)
     await until('the node is marked down', 5_000, async () => {
       await riak.get(at)
       return riak.health().up === 1
     })
-    isStarted(starting)
+    simulateReady(starting)
     await until('the node is marked up', 10_000, () => riak.health().up === 2)
     const before = starting.received('RpbGetReq')
     await until('the node receives reads again', 10_000, async () => {
@@ -83,7 +83,7 @@ describe('a node that is stopping', () => {
   test('causes no errors, because reads and repeatable puts fail over', async () => {
     const [stopping, other] = [await stub(), await stub()]
     const riak = await connect([stopping.address, other.address])
-    stops(stopping)
+    simulateStopping(stopping)
     for (let n = 0; n < 40; n++) {
       expect(await riak.get(at)).toBeUndefined()
       await riak.put(at, content, { isRepeatable: true })

@@ -38,7 +38,7 @@ const javascriptReduce = {
   query: [{ reduce: { language: 'javascript', name: 'Riak.reduceSum' } }],
 } as const
 
-async function blogBefore(
+async function openBlog(
   riak: RiakKv,
   log = recordingLog(),
 ): Promise<{ readonly blog: Blog; readonly log: ReturnType<typeof recordingLog> }> {
@@ -110,14 +110,14 @@ describe('MapReduce support', () => {
     '$what: index jobs succeed and log each fallback once',
     async ({ persona, behind, fallbacks }) => {
       const node = await openRiakLike(persona, behind)
-      const { blog, log } = await blogBefore(await connect([node.address]))
+      const { blog, log } = await openBlog(await connect([node.address]))
       await fill(blog, 20)
       expect(await blog.jobs.verify()).toEqual([])
       expect(await blog.jobs.verify()).toEqual([])
-      const refusals = log.lines.filter(({ event }) =>
+      const fallbackLogs = log.lines.filter(({ event }) =>
         event.includes('does not support index jobs'),
       )
-      expect(refusals.map(({ fields }) => fields['next'])).toEqual(fallbacks)
+      expect(fallbackLogs.map(({ fields }) => fields['next'])).toEqual(fallbacks)
       await blog.stop()
     },
   )
@@ -135,7 +135,7 @@ describe('a backend without indexes (bitcask)', () => {
   test('stores and reads posts, and fails index queries with a suggested fix', async () => {
     const node = await openRiakLike(bitcask)
     const kv = await connect([node.address])
-    const { blog } = await blogBefore(kv)
+    const { blog } = await openBlog(kv)
     const [id] = await fill(blog, 1)
     expect((await blog.posts.read(id!))?.title).toBe('Post 0')
     const query = { type: 'posts', bucket: 'blog', field: '$bucket', equals: 'blog' }
@@ -194,11 +194,11 @@ describe('Riak security without credentials', () => {
     const kv = await connect([node.address])
     node.on('RpbGetReq', (request) => request.error(texts.security))
     await expect(kv.get(at)).rejects.toMatchObject({ code: 'BLOG_SECURITY_ON' })
-    const [asked] = node.requests.filter(({ name }) => name === 'RpbGetReq')
+    const [firstRequest] = node.requests.filter(({ name }) => name === 'RpbGetReq')
     node.on('RpbGetReq', undefined)
     expect(await kv.get(at)).toBeUndefined()
     const last = node.requests.findLast(({ name }) => name === 'RpbGetReq')
-    expect(last?.socket).not.toBe(asked?.socket)
+    expect(last?.socket).not.toBe(firstRequest?.socket)
   })
 })
 
@@ -208,7 +208,7 @@ describe('partial failures', () => {
     async (error) => {
       const node = await openRiakLike(plain)
       const kv = await connect([node.address])
-      const { blog } = await blogBefore(kv)
+      const { blog } = await openBlog(kv)
       node.addPersona(failingAfterWrite(error, 1))
       const written = { title: 'Once', body: 'Text', status: 'published' } as const
       const { post: made } = await blog.posts.create(written, { by: 'ann' })
@@ -252,7 +252,7 @@ describe('partial failures', () => {
     await expect(kv.get(at)).rejects.toMatchObject({ code: 'BLOG_OVERLOADED' })
     const uncertain = { code: 'BLOG_OVERLOADED', outcome: 'indefinite' }
     await expect(kv.put(at, content)).rejects.toMatchObject(uncertain)
-    const { blog } = await blogBefore(kv)
+    const { blog } = await openBlog(kv)
     node.addPersona(rejecting(['RpbPutReq'], 'overload', 1))
     const { post } = await blog.posts.create({ title: 'A', body: 'b' }, { by: 'ann' })
     expect((await blog.posts.read(post.id))?.title).toBe('A')
@@ -278,7 +278,7 @@ describe('several nodes', () => {
     const [one, two] = await pair()
     const kv = await connect([one.address, two.address])
     one.addPersona(rejecting(['RpbPutReq'], '{insufficient_vnodes,1,need,2}'))
-    const { blog } = await blogBefore(kv)
+    const { blog } = await openBlog(kv)
     for (let n = 0; n < 6; n++) {
       const { post } = await blog.posts.create({ title: `Post ${n}`, body: 'Text' }, { by: 'ann' })
       expect(post.title).toBe(`Post ${n}`)

@@ -10,7 +10,7 @@ import type { StubRiak } from '../../support/stub-riak.ts'
 const at = { type: 'posts', bucket: 'blog', key: 'ключ/1' }
 const b = (text: string): Buffer => Buffer.from(text)
 
-function last<N extends MessageName>(node: StubRiak, name: N): Messages[N] {
+function lastRequest<N extends MessageName>(node: StubRiak, name: N): Messages[N] {
   const request = node.requests.filter((other) => other.name === name).at(-1)
   return request!.message as Messages[N]
 }
@@ -23,7 +23,7 @@ describe('request encoding', () => {
     const node = await stub()
     const kv = await connect([node.address])
     await kv.get(at)
-    expect(last(node, 'RpbGetReq')).toMatchObject({
+    expect(lastRequest(node, 'RpbGetReq')).toMatchObject({
       type: b('posts'),
       bucket: b('blog'),
       key: b('ключ/1'),
@@ -32,11 +32,11 @@ describe('request encoding', () => {
       deletedvclock: true,
       head: false,
     })
-    expect(last(node, 'RpbGetReq').timeout).toEqual(nearly(4_000))
-    expect(last(node, 'RpbGetReq').r).toBeUndefined()
+    expect(lastRequest(node, 'RpbGetReq').timeout).toEqual(nearly(4_000))
+    expect(lastRequest(node, 'RpbGetReq').r).toBeUndefined()
     const options = { r: 'quorum', pr: 1, notFoundOk: false, head: true, timeoutMs: 700 } as const
     await kv.get(at, { ...options, basicQuorum: true, deletedContext: false })
-    expect(last(node, 'RpbGetReq')).toMatchObject({
+    expect(lastRequest(node, 'RpbGetReq')).toMatchObject({
       r: 4_294_967_293,
       pr: 1,
       notfound_ok: false,
@@ -44,21 +44,21 @@ describe('request encoding', () => {
       deletedvclock: false,
       head: true,
     })
-    expect(last(node, 'RpbGetReq').timeout).toEqual(nearly(700))
+    expect(lastRequest(node, 'RpbGetReq').timeout).toEqual(nearly(700))
   })
 
   test('firstOwnerOnly and ownersOnly disable the sloppy quorum', async () => {
     const node = await stub()
     const kv = await connect([node.address])
     await kv.get(at, { firstOwnerOnly: true })
-    expect(last(node, 'RpbGetReq')).toMatchObject({ n_val: 1, sloppy_quorum: false })
+    expect(lastRequest(node, 'RpbGetReq')).toMatchObject({ n_val: 1, sloppy_quorum: false })
     await kv.get(at)
-    expect(last(node, 'RpbGetReq').n_val).toBeUndefined()
+    expect(lastRequest(node, 'RpbGetReq').n_val).toBeUndefined()
     const content = { value: b('1'), contentType: 'text/plain' }
     await kv.put(at, content, { ownersOnly: true })
-    expect(last(node, 'RpbPutReq')).toMatchObject({ sloppy_quorum: false })
+    expect(lastRequest(node, 'RpbPutReq')).toMatchObject({ sloppy_quorum: false })
     await kv.put(at, content)
-    expect(last(node, 'RpbPutReq').sloppy_quorum).toBeUndefined()
+    expect(lastRequest(node, 'RpbPutReq').sloppy_quorum).toBeUndefined()
   })
 
   test('a put sends only the given content and options', async () => {
@@ -79,7 +79,7 @@ describe('request encoding', () => {
       },
       { context, w: 'one', dw: 'all', pw: 0, returnBody: true, ifNotModified: true },
     )
-    const sent = last(node, 'RpbPutReq')
+    const sent = lastRequest(node, 'RpbPutReq')
     expect(sent).toMatchObject({
       vclock: b('\u0009\u0008\u0007'),
       w: 4_294_967_294,
@@ -103,9 +103,9 @@ describe('request encoding', () => {
     const node = await stub()
     const kv = await connect([node.address])
     await kv.delete(at)
-    expect(last(node, 'RpbDelReq').vclock).toBeUndefined()
+    expect(lastRequest(node, 'RpbDelReq').vclock).toBeUndefined()
     await kv.delete(at, { context: causalContext(Uint8Array.of(5)), rw: 2 })
-    expect(last(node, 'RpbDelReq')).toMatchObject({
+    expect(lastRequest(node, 'RpbDelReq')).toMatchObject({
       vclock: b('\u0005'),
       rw: 2,
       timeout: nearly(4_000),
@@ -127,7 +127,7 @@ describe('request encoding', () => {
       maxResults: 7,
       continuation: Uint8Array.of(1, 2),
     })
-    expect(last(node, 'RpbIndexReq')).toMatchObject({
+    expect(lastRequest(node, 'RpbIndexReq')).toMatchObject({
       index: b('t_bin'),
       qtype: 1,
       range_min: b(''),
@@ -139,7 +139,10 @@ describe('request encoding', () => {
       timeout: nearly(4_000),
     })
     await kv.queryIndex({ ...query, field: 'n_int', equals: '12345678901234567890' })
-    expect(last(node, 'RpbIndexReq')).toMatchObject({ qtype: 0, key: b('12345678901234567890') })
+    expect(lastRequest(node, 'RpbIndexReq')).toMatchObject({
+      qtype: 0,
+      key: b('12345678901234567890'),
+    })
   })
 
   test('quorum properties are sent as numbers, and unsupported properties are rejected', async () => {
@@ -147,7 +150,7 @@ describe('request encoding', () => {
     const kv = await connect([node.address])
     const of = { type: 'posts', bucket: 'blog' }
     await kv.setBucketProps(of, { allow_mult: false, r: 'all', pw: 0, notfound_ok: false })
-    const { props } = last(node, 'RpbSetBucketReq')
+    const { props } = lastRequest(node, 'RpbSetBucketReq')
     expect(props).toMatchObject({ allow_mult: false, r: 4_294_967_292, pw: 0, notfound_ok: false })
     expect(props?.n_val).toBeUndefined()
     expect(props?.has_precommit).toBeUndefined()

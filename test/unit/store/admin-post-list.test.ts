@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 
 import { interceptRiak, type Hooks } from '../../support/intercept-riak.ts'
-import { deskStories } from '../../integration/desk-stories.ts'
+import { defineAuthoringSuite } from '../../integration/authoring-suite.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 
-deskStories('memory', () => {
+defineAuthoringSuite('memory', () => {
   const riak = memoryRiak()
   return Promise.resolve({ first: riak, second: riak, close: () => Promise.resolve() })
 })

@@ -1,7 +1,7 @@
-import { queueStories } from '../../integration/queue-stories.ts'
+import { defineQueueSuite } from '../../integration/queue-suite.ts'
 import { memoryRiak } from '../../support/open-blog.ts'
 
-queueStories('memory', () => {
+defineQueueSuite('memory', () => {
   const riak = memoryRiak()
   return Promise.resolve({ first: riak, second: riak, close: () => Promise.resolve() })
 })

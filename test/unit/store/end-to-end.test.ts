@@ -1,7 +1,7 @@
-import { storeStories } from '../../integration/store-stories.ts'
+import { defineStoreSuite } from '../../integration/store-suite.ts'
 import { memoryRiak } from '../../support/open-blog.ts'
 
-storeStories('memory', () => {
+defineStoreSuite('memory', () => {
   const riak = memoryRiak()
   return Promise.resolve({ first: riak, second: riak, close: () => Promise.resolve() })
 })

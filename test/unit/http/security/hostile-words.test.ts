@@ -1,6 +1,6 @@
 /**
  * XSS: whatever is written into a field, no page, feed or answer of the API holds anything that acts.
- * The same blog is looked at by a real browser in `test/browser/hostile.test.ts`.
+ * The same blog is looked at by a real browser in `test/browser/xss.test.ts`.
  */
 
 import { describe, expect, test } from 'vitest'

@@ -1,0 +1,94 @@
+/** Usability details of the admin UI: sticky controls, history navigation and resizing. */
+
+import type { Browser } from 'playwright-core'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+
+import { hasBrowser, openBrowser } from './chromium.ts'
+import { startBlogFixture, type BlogFixture } from './blog-fixture.ts'
+
+const image = {
+  name: 'pier.png',
+  mimeType: 'image/png',
+  buffer: Buffer.from(
+    'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
+    'base64',
+  ),
+}
+
+describe.skipIf(!hasBrowser)('admin UI usability', { timeout: 120_000 }, () => {
+  let browser: Browser
+  let fixture: BlogFixture
+
+  beforeAll(async () => {
+    ;[browser, fixture] = await Promise.all([openBrowser(), startBlogFixture()])
+    await fixture.blog.authors.add(
+      { name: 'eva', role: 'admin', password: 'a good long password', displayName: 'Eva' },
+      'tests',
+    )
+  })
+  afterAll(async () => {
+    await browser.close()
+    await fixture.stop()
+  })
+
+  test('keeps the bulk action buttons visible after a comment is selected', async () => {
+    const { id } = await fixture.post({ title: 'Asked', body: 'x', status: 'published' })
+    for (let number = 1; number <= 12; number++) {
+      const comment = { author: `Reader ${number}`, body: 'Did it rain?' }
+      await fixture.blog.comments.add(id, comment, { verdict: 'pending' })
+    }
+    const context = await fixture.signedInContext(browser, 'ann', { width: 390, hasTouch: true })
+    const page = await context.newPage()
+    await page.goto(`${fixture.url}/admin/comments`)
+    const spam = page.getByRole('button', { name: 'Spam: selected comments' }).first()
+    const isInViewport = async (): Promise<boolean> => {
+      const { y } = (await spam.boundingBox()) ?? { y: -1 }
+      return y >= 0 && y < 900
+    }
+    const checkbox = page.getByRole('checkbox', { name: /Reader 3$/ })
+    await checkbox.scrollIntoViewIfNeeded()
+    expect(await isInViewport()).toBe(false)
+    await checkbox.tap()
+    expect(await isInViewport()).toBe(true)
+    await spam.tap()
+    await page.getByText('1 comment marked as spam').waitFor()
+    await context.close()
+  })
+
+  test('navigating back to a one-time link page does not resubmit the form', async () => {
+    const context = await fixture.signedInContext(browser, 'eva')
+    const page = await context.newPage()
+    await page.goto(`${fixture.url}/admin/people`)
+    await page.locator('main').getByLabel('Name').fill('Dee')
+    await page.getByRole('button', { name: 'Invite' }).click()
+    await page.getByRole('button', { name: 'Copy' }).waitFor()
+    await page.goto(`${fixture.url}/admin/posts`)
+    await page.goBack()
+    await page.getByRole('heading', { name: 'Dee' }).waitFor()
+    expect(await page.locator('.copied').count()).toBe(0)
+    await context.close()
+  })
+
+  test('restores the preview when the window widens, and appends a chosen image to the body', async () => {
+    const context = await fixture.signedInContext(browser, 'ann')
+    const { id } = await fixture.post({ title: 'Harbour', body: 'The boat came back.\n' })
+    const page = await context.newPage()
+    await page.goto(`${fixture.url}/admin/posts/${id}`)
+    const preview = page.getByText('Live preview')
+    await preview.waitFor()
+    await page.setViewportSize({ width: 700, height: 900 })
+    await preview.waitFor({ state: 'detached' })
+    await page.setViewportSize({ width: 1280, height: 900 })
+    await preview.waitFor()
+    const [chooser] = await Promise.all([
+      page.waitForEvent('filechooser'),
+      page.getByRole('button', { name: 'Image', exact: true }).click(),
+    ])
+    await chooser.setFiles(image)
+    await page.getByLabel('Alt text for pier.png').fill('A pier')
+    expect(await page.locator('#body').inputValue()).toMatch(
+      /^The boat came back\.\n\n!\[A pier\]\(\/media\/pier-\w+\.png\)\n\n$/,
+    )
+    await context.close()
+  })
+})

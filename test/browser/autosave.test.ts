@@ -1,0 +1,268 @@
+/** Unsaved changes survive leaving the editor. They appear in the post list, on the new post page and in the editor. */
+
+import type { Browser, BrowserContext, Page } from 'playwright-core'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+
+import { until } from '../support/program.ts'
+import { hasBrowser, saveScreenshot, openBrowser } from './chromium.ts'
+import {
+  placeCaretAfter,
+  closeContext,
+  startBlogFixture,
+  waitForSaveStatus,
+  type BlogFixture,
+} from './blog-fixture.ts'
+
+describe.skipIf(!hasBrowser)('autosave', { timeout: 120_000 }, () => {
+  let browser: Browser
+  let fixture: BlogFixture
+  let cho: BrowserContext
+  let page: Page
+
+  beforeAll(async () => {
+    ;[browser, fixture] = await Promise.all([openBrowser(), startBlogFixture()])
+  })
+  afterAll(async () => {
+    await browser.close()
+    await fixture.stop()
+  })
+  beforeEach(async () => {
+    cho = await fixture.signedInContext(browser, 'cho')
+    page = await cho.newPage()
+  })
+  afterEach(async () => {
+    await closeContext(cho)
+    const { drafts } = await fixture.blog.drafts.listByAuthor('cho', { limit: 20 })
+    for (const { postId, versions } of drafts) {
+      const ids = versions.map(({ id }) => id)
+      await fixture.blog.drafts.settle(postId, 'cho', ids)
+    }
+  })
+
+  const parsePostId = (targetPage: Page): string => /[0-9A-Z]{26}/.exec(targetPage.url())![0]
+  const startNewPost = async (title: string, targetPage = page): Promise<string> => {
+    await targetPage.goto(`${fixture.url}/admin/posts/new`)
+    await targetPage.locator('.pane-head').first().waitFor()
+    await targetPage.locator('#title').pressSequentially(title)
+    await targetPage.locator('#body').focus()
+    return parsePostId(targetPage)
+  }
+  const edit = async (id: string, targetPage = page): Promise<void> => {
+    await targetPage.goto(`${fixture.url}/admin/posts/${id}`)
+    await targetPage.locator('.pane-head').first().waitFor()
+  }
+  const readAutosaves = async (id: string): Promise<readonly string[]> =>
+    ((await fixture.blog.drafts.read(id, 'cho'))?.versions ?? []).map(({ fields }) => fields.body)
+  const waitForAutosave = (id: string, body: string): Promise<unknown> =>
+    until(`"${body.slice(-40)}" is autosaved`, 30_000, async () => {
+      const bodies = await readAutosaves(id)
+      return bodies.length === 1 && bodies[0]!.trimEnd() === body
+    })
+  const waitUntilListed = (words: string): Promise<void> =>
+    page.locator('#unsaved li', { hasText: words }).waitFor()
+
+  test('runs every few seconds during continuous typing', async () => {
+    const id = await startNewPost('No pause')
+    const startedAt = Date.now()
+    let typed = ''
+    while ((await readAutosaves(id)).length === 0 && Date.now() - startedAt < 20_000) {
+      await page.keyboard.type('word ')
+      typed += 'word '
+    }
+    expect(await readAutosaves(id)).toHaveLength(1)
+    expect(typed.length).toBeGreaterThan((await readAutosaves(id))[0]!.trimEnd().length - 1)
+    expect(Date.now() - startedAt).toBeLessThan(10_000)
+  })
+
+  test.each(['a link', 'a closed tab', 'a reload', 'signing out'])(
+    'stores the last keystrokes before %s and offers them in the post list and on the new post page',
+    async (trigger) => {
+      const id = await startNewPost(`Left by ${trigger}`)
+      await page.keyboard.type('Half a sent')
+      if (trigger === 'a link') await page.locator('.standing a').first().click()
+      if (trigger === 'a reload') await page.reload()
+      if (trigger === 'signing out') {
+        await page.getByRole('button', { name: 'Sign out' }).click()
+        await page.waitForURL('**/admin/login**')
+      }
+      if (trigger === 'a closed tab') await page.close({ runBeforeUnload: true })
+      await waitForAutosave(id, 'Half a sent')
+      await closeContext(cho)
+      // A new context proves that the autosave is on the server, not only in browser storage.
+      cho = await fixture.signedInContext(browser, 'cho')
+      page = await cho.newPage()
+      await page.goto(`${fixture.url}/admin/posts`)
+      await waitUntilListed(`Left by ${trigger}`)
+      await page.getByRole('link', { name: 'New post' }).click()
+      await page.locator('#unsaved a', { hasText: `Left by ${trigger}` }).click()
+      await page.waitForURL(`**/${id}`)
+      expect(await page.locator('#body').inputValue()).toMatch(/^Half a sent\n?$/)
+    },
+  )
+
+  test('restores the last keystroke after a reload', async () => {
+    const id = await startNewPost('Anew')
+    await page.keyboard.type('One two')
+    await waitForSaveStatus(page, 'Autosaved')
+    await page.keyboard.type(' three')
+    await page.reload()
+    const body = page.locator('#body')
+    await until(
+      'the body is restored',
+      30_000,
+      async () => (await body.inputValue()).trim() === 'One two three',
+    )
+    await placeCaretAfter(page, 'three')
+    await page.keyboard.type(' four')
+    await waitForAutosave(id, 'One two three four')
+  })
+
+  test('stores a long multibyte body when the page is left', async () => {
+    const id = await startNewPost('長い')
+    const long = '書いている文章は決して失われません。'.repeat(900)
+    await page.locator('#body').fill(long)
+    await page.keyboard.type('終')
+    await page.locator('.standing a').first().click()
+    await waitForAutosave(id, `${long}終`)
+  })
+
+  test('sends the body even if the script is interrupted during unload, as in Firefox', async () => {
+    const id = await startNewPost('Stopped')
+    await page.keyboard.type('To the end')
+    await page.evaluate(`{
+      const { fromEntries } = Object
+      addEventListener('beforeunload', () => {
+        Object.fromEntries = () => {
+          Object.fromEntries = fromEntries
+          throw new Error('stopped')
+        }
+      })
+    }`)
+    await page.goto('about:blank')
+    await waitForAutosave(id, 'To the end')
+  })
+
+  test('uploads a body that exceeds the keepalive limit on the next page load', async () => {
+    const id = await startNewPost('Longest')
+    const long = 'A very long text. '.repeat(8_000)
+    await page.locator('#body').fill(long)
+    await page.keyboard.type('End')
+    await page.close({ runBeforeUnload: true })
+    page = await cho.newPage()
+    await page.goto(`${fixture.url}/admin/posts`)
+    await waitUntilListed('Longest')
+    await waitForAutosave(id, `${long}End`)
+  })
+
+  test('lists a post written offline once the connection returns', async () => {
+    const id = await startNewPost('In a tunnel')
+    await cho.setOffline(true)
+    await page.keyboard.type('Dark here')
+    await waitForSaveStatus(page, 'Backed up in this browser')
+    await page.close()
+    await cho.setOffline(false)
+    expect(await readAutosaves(id)).toEqual([])
+    page = await cho.newPage()
+    await page.goto(`${fixture.url}/admin/posts/new`)
+    await page.locator('#unsaved a', { hasText: 'In a tunnel' }).waitFor()
+    await page.goto(`${fixture.url}/admin/posts`)
+    await waitUntilListed('In a tunnel')
+    await waitForAutosave(id, 'Dark here')
+  })
+
+  test('restores the latest of three unsaved sessions, and keeps all three in the history after a discard', async () => {
+    const published = 'As published.\n'
+    const post = await fixture.post(
+      { title: 'Visited', body: published, status: 'published' },
+      'cho',
+    )
+    for (const words of [' One.', ' Two.', ' Three.']) {
+      await edit(post.id)
+      await placeCaretAfter(page, (await page.locator('#body').inputValue()).trimEnd())
+      await page.keyboard.type(words)
+      await page.goto('about:blank')
+      await until(`${words} is autosaved`, 30_000, async () =>
+        ((await readAutosaves(post.id))[0] ?? '').includes(words),
+      )
+    }
+    await edit(post.id)
+    expect(await page.locator('#body').inputValue()).toBe('As published. One. Two. Three.\n')
+    expect(await page.locator('.unsaved-texts').count()).toBe(1)
+    expect(await page.locator('.unsaved-texts').textContent()).toContain('not published yet')
+    await page.locator('.unsaved-texts summary').click()
+    // Only the body differs. The status and the seconds of the date must not appear as changes.
+    expect(await page.locator('.unsaved-texts dt').count()).toBe(0)
+    await saveScreenshot(page, 'unsaved-shown')
+    await page.getByRole('button', { name: 'Discard changes' }).click()
+    await page.waitForURL(/draft=saved/)
+    expect(await page.locator('#body').inputValue()).toBe(published)
+    await edit(post.id)
+    expect(await page.locator('#body').inputValue()).toBe(published)
+    expect(await page.locator('.unsaved-texts').count()).toBe(0)
+    await page.goto(`${fixture.url}/admin/posts/${post.id}/history`)
+    const older = page.locator('#typed li')
+    expect(await older.count()).toBe(3)
+    await saveScreenshot(page, 'unsaved-history')
+    await older.first().getByRole('link', { name: 'Continue editing' }).click()
+    expect(await page.locator('#body').inputValue()).toBe('As published. One. Two. Three.\n')
+    expect((await fixture.readPost(post.id)).body).toBe(published)
+  })
+
+  test('lists every changed field in the diff', async () => {
+    const post = await fixture.post(
+      {
+        title: 'Same title',
+        body: 'Same text.\n',
+        slug: 'old-address',
+        tags: ['one', 'two'],
+        publishedAt: '2026-05-01T10:00:30.500Z',
+        status: 'published',
+      },
+      'cho',
+    )
+    await edit(post.id)
+    await page.locator('#slug').fill('new-address')
+    await page.locator('#tags').fill('two, three')
+    await page.locator('#summary').fill('Short')
+    await page.getByLabel('Publish date').fill('2026-06-02T10:00')
+    await waitForSaveStatus(page, 'Autosaved')
+    await edit(post.id)
+    const diff = page.locator('.unsaved-texts details')
+    await diff.locator('summary').click()
+    const names = await diff.locator('dt').allTextContents()
+    expect(names).toEqual(['Summary', 'URL slug', 'Date', 'Tags'])
+    expect(await diff.locator('del').allTextContents()).toContain('one')
+    expect(await diff.locator('ins').allTextContents()).toContain('three')
+  })
+
+  test('is cleared when the post is published just before leaving the page', async () => {
+    const id = await startNewPost('Saved and gone')
+    await page.keyboard.type('All of it')
+    await page.locator('#do-publish').click()
+    await page.goto('about:blank')
+    await until('the post is published', 30_000, async () => {
+      return (await fixture.blog.posts.read(id))?.status === 'published'
+    })
+    await page.goto(`${fixture.url}/admin/posts`)
+    await until(
+      'the autosave is cleared',
+      30_000,
+      async () => (await readAutosaves(id)).length === 0,
+    )
+    await edit(id)
+    expect(await page.locator('.unsaved-texts').count()).toBe(0)
+  })
+
+  test('can be restored with Undo after it is discarded', async () => {
+    await startNewPost('Thrown')
+    await page.keyboard.type('Dear me')
+    await waitForSaveStatus(page, 'Autosaved')
+    await page.reload()
+    await page.getByRole('button', { name: 'Discard autosave' }).click()
+    await page.getByText('Autosave discarded.').waitFor()
+    expect(await page.locator('#unsaved li').count()).toBe(0)
+    await page.getByRole('link', { name: 'Undo' }).click()
+    await page.locator('#body').waitFor()
+    expect((await page.locator('#body').inputValue()).trim()).toBe('Dear me')
+  })
+})

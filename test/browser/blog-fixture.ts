@@ -1,0 +1,154 @@
+/**
+ * An in-process blog server for admin UI tests. It uses the real store on an in-memory Riak with fault injection, and
+ * can restart on the same port.
+ */
+
+import type { AddressInfo } from 'node:net'
+import { serve, type ServerType } from '@hono/node-server'
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
+
+import { createApp, type BlogApp, type Imports } from '../../src/http/app.tsx'
+import type { RiakKv } from '../../src/riak/riak-kv.ts'
+import type { Blog, PostInput, PostView } from '../../src/store/blog/blog.ts'
+import { interceptRiak, type Hooks } from '../support/intercept-riak.ts'
+import { blogOn, memoryRiak, recordingLog } from '../support/open-blog.ts'
+import { until } from '../support/program.ts'
+import { realClock } from '../support/real-clock.ts'
+
+export const password = 'a good long password'
+
+export interface BlogFixture {
+  readonly blog: Blog
+  readonly url: string
+  readonly store: RiakKv
+  /** Hooks that intercept the store's Riak requests. */
+  readonly riak: Hooks
+  advanceClock(ms: number): void
+  start(): Promise<void>
+  /** Stops the server and drops open connections, as a process exit would. */
+  stop(): Promise<void>
+  /** Creates a browser context that is signed in as `name`. */
+  signedInContext(
+    browser: Browser,
+    name: string,
+    options?: BrowserContextOptions & { readonly width?: number },
+  ): Promise<BrowserContext>
+  post(input: PostInput, by?: string): Promise<PostView>
+  /** Saves an edit based on the revision of `post`. */
+  change(post: PostView, input: PostInput, by: string): Promise<void>
+  readPost(id: string): Promise<PostView>
+}
+
+/**
+ * Starts a server with the accounts ann (editor), ben (editor) and cho (author).
+ *
+ * @param options.beside - another server whose store this one shares.
+ */
+export async function startBlogFixture({
+  beside,
+  ...more
+}: { readonly imports?: Imports; readonly beside?: BlogFixture } = {}): Promise<BlogFixture> {
+  let aheadMs = 0
+  const baseClock = realClock()
+  const clock = { ...baseClock, nowMs: () => baseClock.nowMs() + aheadMs }
+  const riak: Hooks = {}
+  const store = beside?.store ?? memoryRiak(clock)
+  const blog = await blogOn(interceptRiak(store, riak), { clock })
+  for (const name of beside ? [] : ['ann', 'ben', 'cho']) {
+    const role = name === 'cho' ? 'author' : 'editor'
+    const displayName = name.replace(/^./, (first) => first.toUpperCase())
+    await blog.authors.add({ name, role, password, displayName }, 'tests')
+  }
+  let server: ServerType | undefined
+  let app: BlogApp | undefined
+  let port = 0
+  const start = async (): Promise<void> => {
+    const config = { publicUrl: 'http://127.0.0.1', trustProxy: 0, secret: 'a secret of tests' }
+    const opened = createApp({ blog, clock, log: recordingLog(), config, ...more })
+    const listening = serve({ fetch: opened.fetch, port, hostname: '127.0.0.1' })
+    await new Promise<void>((resolve) => listening.once('listening', resolve))
+    port = (listening.address() as AddressInfo).port
+    app = opened
+    server = listening
+  }
+  await start()
+  const url = `http://127.0.0.1:${port}`
+  return {
+    blog,
+    url,
+    store,
+    riak,
+    advanceClock: (ms) => {
+      aheadMs += ms
+    },
+    start,
+    async stop() {
+      const closing = server
+      if (closing === undefined) return
+      server = undefined
+      const closed = new Promise<void>((resolve) => {
+        closing.close(() => resolve())
+      })
+      if ('closeAllConnections' in closing) closing.closeAllConnections()
+      await closed
+      await app?.close()
+    },
+    async signedInContext(browser, name, { width = 1280, ...options } = {}) {
+      const context = await browser.newContext({ viewport: { width, height: 900 }, ...options })
+      const account = await blog.authors.read(name)
+      if (account === undefined) throw new Error(`account not found: ${name}`)
+      const { token } = await blog.sessions.start(account, { agent: 'a browser of tests' })
+      await context.addCookies([{ name: 'ringpost_session', value: token, url }])
+      return context
+    },
+    post: async (input, by = 'ann') => (await blog.posts.create(input, { by })).post,
+    async change({ id, revision }, input, by) {
+      await blog.posts.save(id, input, { ifMatch: revision.split('.'), mode: 'change', by })
+    },
+    async readPost(id) {
+      const post = await blog.posts.read(id)
+      if (post === undefined) throw new Error(`post not found: ${id}`)
+      return post
+    },
+  }
+}
+
+/** Waits for pages to load first, because closing a context with a loading page can hang. */
+export async function closeContext(context: BrowserContext): Promise<void> {
+  await Promise.all(context.pages().map((page) => page.waitForLoadState()))
+  await context.close()
+}
+
+export async function signIn(page: Page, url: string, name: string): Promise<void> {
+  await page.goto(`${url}/admin/login`)
+  await page.locator('#name').fill(name)
+  await page.locator('#password').fill(password)
+  await Promise.all([page.waitForURL(`${url}/admin`), page.keyboard.press('Enter')])
+}
+
+/** Waits until the editor's save status equals `expected`. */
+export async function waitForSaveStatus(page: Page, expected: string): Promise<void> {
+  await until(
+    `the save status is "${expected}`,
+    30_000,
+    async () => (await page.locator('#kept').textContent()) === expected,
+  )
+}
+
+/** Waits until the editor's error banner contains `expected`. Pass '' to wait for it to clear. */
+export async function waitForErrorBanner(page: Page, expected: string): Promise<void> {
+  await until(`the error banner shows "${expected}`, 30_000, async () => {
+    const message = (await page.locator('#trouble').textContent()) ?? ''
+    return expected === '' ? message === '' : message.includes(expected)
+  })
+}
+
+/** Moves the caret to just after the first occurrence of `search` in the body field. */
+export async function placeCaretAfter(page: Page, search: string): Promise<void> {
+  await page.evaluate(`{
+    const body = document.querySelector('#body')
+    const at = body.value.indexOf(${JSON.stringify(search)}) + ${search.length}
+    body.focus()
+    body.setSelectionRange(at, at)
+  }`)
+}

@@ -1,0 +1,265 @@
+/** Live collaboration between two browsers that are connected to different servers. */
+
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
+
+import type { PostView } from '../../src/store/blog/blog.ts'
+import { auditPage } from './authors.ts'
+import { hasBrowser, openBrowser } from './chromium.ts'
+import {
+  placeCaretAfter,
+  closeContext,
+  startBlogFixture,
+  waitForSaveStatus,
+  type BlogFixture,
+} from './blog-fixture.ts'
+
+const text = 'The sky is blue.\n\nGrass is green.\n\nSnow is white.\n'
+const pollOptions = { timeout: 30_000 }
+
+const expectBody = (page: Page, body: string): Promise<void> =>
+  expect.poll(() => page.locator('#body').inputValue(), pollOptions).toBe(body)
+const waitForCollaboration = (page: Page): Promise<void> =>
+  page.locator('#others', { hasText: 'as you type' }).waitFor()
+
+async function typeAfter(page: Page, words: string, typed: string): Promise<void> {
+  await placeCaretAfter(page, words)
+  await page.keyboard.type(typed)
+}
+
+async function createImeComposer(page: Page): Promise<(composition: string) => Promise<unknown>> {
+  const keyboard = await page.context().newCDPSession(page)
+  return (composition) =>
+    keyboard.send('Input.imeSetComposition', {
+      text: composition,
+      selectionStart: composition.length,
+      selectionEnd: composition.length,
+    })
+}
+
+const select = (page: Page, words: string): Promise<unknown> =>
+  page.evaluate(`{
+    const at = body.value.indexOf(${JSON.stringify(words)})
+    body.focus()
+    body.setSelectionRange(at, at + ${words.length})
+  }`)
+
+describe.skipIf(!hasBrowser)('live collaboration', { timeout: 120_000 }, () => {
+  let browser: Browser
+  let fixtures: readonly [BlogFixture, BlogFixture]
+  let post: PostView
+  const contexts: BrowserContext[] = []
+
+  beforeAll(async () => {
+    const [opened, first] = await Promise.all([openBrowser(), startBlogFixture()])
+    browser = opened
+    fixtures = [first, await startBlogFixture({ beside: first })]
+  })
+  afterEach(async () => {
+    for (const context of contexts.splice(0)) await closeContext(context)
+  })
+  afterAll(async () => {
+    await browser.close()
+    for (const fixture of fixtures) await fixture.stop()
+  })
+
+  async function edit(name: 'ann' | 'ben', options: BrowserContextOptions = {}): Promise<Page> {
+    const fixture = fixtures[name === 'ann' ? 0 : 1]
+    const context = await fixture.signedInContext(browser, name, { width: 1000, ...options })
+    contexts.push(context)
+    const page = await context.newPage()
+    await page.goto(`${fixture.url}/admin/posts/${post.id}`)
+    return page
+  }
+
+  async function openBothEditors(
+    body = text,
+    annOptions: BrowserContextOptions = {},
+  ): Promise<readonly [Page, Page]> {
+    post = await fixtures[0].post({ title: 'Together', body })
+    const pages = await Promise.all([edit('ann', annOptions), edit('ben')])
+    await Promise.all(pages.map(waitForCollaboration))
+    return pages
+  }
+
+  test('syncs edits and carets, undoes only local changes and credits both authors on save', async () => {
+    const [annPage, benPage] = await openBothEditors()
+    await Promise.all([typeAfter(annPage, 'sky is', ' so'), typeAfter(benPage, 'Snow is', ' not')])
+    const both = text.replace('sky is', 'sky is so').replace('Snow is', 'Snow is not')
+    for (const page of [annPage, benPage]) await expectBody(page, both)
+    await annPage.locator('.carets [data-name=Ben]').waitFor({ state: 'attached' })
+    await auditPage(annPage, 'together')
+    await annPage.keyboard.type(' very')
+    await benPage.keyboard.press('Control+z')
+    const undone = text.replace('sky is', 'sky is so very')
+    await expect
+      .poll(() => annPage.locator('#body').inputValue(), pollOptions)
+      .not.toContain('is not')
+    await benPage.keyboard.press('Control+Shift+z')
+    const redone = undone.replace('Snow is', 'Snow is not')
+    for (const page of [annPage, benPage]) await expectBody(page, redone)
+
+    const changed = { body: text.replace('green', 'tall'), title: 'By a program' }
+    await fixtures[0].change(post, changed, 'a program')
+    const all = redone.replace('green', 'tall')
+    for (const page of [annPage, benPage]) await expectBody(page, all)
+    await expect
+      .poll(() => benPage.locator('#title').inputValue(), pollOptions)
+      .toBe('By a program')
+
+    await benPage.keyboard.press('Control+s')
+    for (const page of [annPage, benPage]) await waitForSaveStatus(page, 'Saved')
+    expect(await fixtures[0].readPost(post.id)).toMatchObject({ body: all, conflicts: [] })
+    for (const page of [annPage, benPage]) await expectBody(page, all)
+    await annPage.goto(`${annPage.url()}/history`)
+    expect(await annPage.locator('.history h2').first().textContent()).toContain('Ben and Ann')
+  })
+
+  test('shares private changes only on request and does not duplicate them after a reload', async () => {
+    post = await fixtures[0].post({ title: 'Private', body: text })
+    const annPage = await edit('ann')
+    await typeAfter(annPage, 'blue', ' and secret')
+    await waitForSaveStatus(annPage, 'Autosaved')
+    const benPage = await edit('ben')
+    const share = annPage.getByRole('button', { name: 'Share my changes' })
+    await share.waitFor()
+    await typeAfter(benPage, 'white', ' and cold')
+    await waitForSaveStatus(benPage, 'Autosaved and shared with co-editors')
+    await expectBody(benPage, text.replace('white', 'white and cold'))
+    await share.click()
+    const both = text.replace('white', 'white and cold').replace('blue', 'blue and secret')
+    for (const page of [annPage, benPage]) await expectBody(page, both)
+    await annPage.reload()
+    await waitForCollaboration(annPage)
+    await typeAfter(annPage, 'green', '!')
+    for (const page of [annPage, benPage]) await expectBody(page, both.replace('green', 'green!'))
+  })
+
+  test('merges offline edits from a closed tab exactly once', async () => {
+    const [annPage, benPage] = await openBothEditors()
+    const context = annPage.context()
+    const url = annPage.url()
+    await context.setOffline(true)
+    await typeAfter(annPage, 'blue', ' from the train')
+    await annPage.close()
+    await typeAfter(benPage, 'blue', ' at home')
+    await benPage.keyboard.press('Control+s')
+    await waitForSaveStatus(benPage, 'Saved')
+    await context.setOffline(false)
+    const back = await context.newPage()
+    await back.goto(url)
+    await expect
+      .poll(() => benPage.locator('#body').inputValue(), pollOptions)
+      .toMatch(/^The sky is blue( at home from the train| from the train at home)\.\n/)
+    await expectBody(back, await benPage.locator('#body').inputValue())
+  })
+
+  test('defers remote edits during IME composition', async () => {
+    const [annPage, benPage] = await openBothEditors()
+    const compose = await createImeComposer(annPage)
+    await placeCaretAfter(annPage, 'white')
+    await compose('ゆ')
+    await typeAfter(benPage, 'The', ' wide')
+    await compose('ゆき')
+    await expectBody(benPage, text.replace('The', 'The wide').replace('white', 'whiteゆき'))
+    await expectBody(annPage, text.replace('white', 'whiteゆき'))
+    await annPage.keyboard.insertText('雪')
+    const both = text.replace('The', 'The wide').replace('white', 'white雪')
+    for (const page of [annPage, benPage]) await expectBody(page, both)
+    await annPage.keyboard.press('Control+z')
+    await expectBody(annPage, text.replace('The', 'The wide'))
+  })
+
+  test('defers remote edits while the context menu is open', async () => {
+    const [annPage, benPage] = await openBothEditors()
+    await annPage.locator('#body').dispatchEvent('contextmenu')
+    await typeAfter(benPage, 'The', ' wide')
+    await waitForSaveStatus(benPage, 'Autosaved and shared with co-editors')
+    expect(await annPage.inputValue('#body')).toBe(text)
+    await annPage.mouse.move(9, 9)
+    await expectBody(annPage, text.replace('The', 'The wide'))
+  })
+
+  test('applies remote edits during a typing pause on Android, where every word is composed', async () => {
+    const [annPage, benPage] = await openBothEditors(text, {
+      userAgent: 'Mozilla/5.0 (Linux; Android 10; K)',
+    })
+    await typeAfter(annPage, 'white', ' ')
+    await createImeComposer(annPage).then((compose) => compose('now'))
+    await typeAfter(benPage, 'The', ' wide')
+    await expectBody(annPage, text.replace('The', 'The wide').replace('white', 'white now'))
+  })
+
+  test('does not duplicate text that both authors delete and restore, or both format', async () => {
+    const pages = await openBothEditors()
+    const whileOffline = async (
+      act: (page: Page, isAnn: boolean) => Promise<void>,
+    ): Promise<void> => {
+      for (const page of pages) await page.context().setOffline(true)
+      for (const page of pages) await act(page, page === pages[0])
+      for (const page of pages) await page.context().setOffline(false)
+    }
+    await whileOffline(async (page, isAnn) => {
+      await select(page, isAnn ? 'sky is' : ' is blue')
+      await page.keyboard.press('Backspace')
+    })
+    for (const page of pages) await expectBody(page, text.replace('sky is blue', ''))
+    for (const page of pages) await page.keyboard.press('Control+z')
+    await typeAfter(pages[0], 'white', '!')
+    await typeAfter(pages[1], 'green', '?')
+    const restored = text.replace('white', 'white!').replace('green', 'green?')
+    for (const page of pages) await expectBody(page, restored)
+    await whileOffline(async (page, isAnn) => {
+      await select(page, isAnn ? 'blue.\n\nGrass' : 'sky is blue')
+      await page.keyboard.press(isAnn ? 'Control+Shift+8' : 'Control+b')
+    })
+    const marked = restored
+      .replace('The sky is blue', '- The **sky is blue**')
+      .replace('Grass', '- Grass')
+    for (const page of pages) await expectBody(page, marked)
+  })
+
+  test('merges concurrent tag changes and records a conflict for concurrent title changes', async () => {
+    const [annPage, benPage] = await openBothEditors()
+    await Promise.all([annPage.fill('#tags', 'sky'), benPage.fill('#tags', 'snow')])
+    await benPage.keyboard.press('Control+s')
+    await expect.poll(() => annPage.inputValue('#tags'), pollOptions).toBe('snow, sky')
+    await Promise.all([annPage.fill('#title', 'Hers'), benPage.fill('#title', 'His')])
+    await benPage.keyboard.press('Control+s')
+    await expect
+      .poll(async () => (await fixtures[0].readPost(post.id)).title, pollOptions)
+      .toBe('His')
+    await annPage.keyboard.press('Control+s')
+    await annPage.locator('#said', { hasText: 'review the conflict' }).waitFor()
+    expect((await fixtures[0].readPost(post.id)).conflicts).toMatchObject([{ field: 'title' }])
+  })
+
+  test('keeps the visible lines in place when another author types above them', async () => {
+    const long = Array.from({ length: 200 }, (_, at) => `Line ${at}.\n`).join('')
+    const [annPage, benPage] = await openBothEditors(long)
+    await annPage.evaluate('body.scrollTop = 2000')
+    const toEnd = () => annPage.evaluate<number>('body.scrollHeight - body.scrollTop')
+    const before = await toEnd()
+    await typeAfter(benPage, 'Line 3.', '\nand\nmore')
+    await expectBody(annPage, long.replace('Line 3.', 'Line 3.\nand\nmore'))
+    expect(Math.abs((await toEnd()) - before)).toBeLessThan(2)
+  })
+
+  test('draws a remote caret at the correct position in right-to-left text', async () => {
+    const [annPage, benPage] = await openBothEditors(`${text}مرحبا بالعالم\n`)
+    await placeCaretAfter(benPage, 'مرحبا')
+    const left = async () => (await annPage.locator('.carets [data-name=Ben]').boundingBox())?.x
+    const field = await annPage.locator('#body').boundingBox()
+    await expect.poll(left, pollOptions).toBeGreaterThan((field?.x ?? 0) + (field?.width ?? 0) / 2)
+  })
+
+  test('shows an API edit in an idle editor without creating an autosave', async () => {
+    post = await fixtures[0].post({ title: 'Alone', body: text })
+    const annPage = await edit('ann')
+    const changed = { body: text.replace('green', 'tall'), title: 'By a program' }
+    await fixtures[1].change(post, changed, 'a program')
+    await expectBody(annPage, changed.body)
+    expect(await annPage.locator('#title').inputValue()).toBe(changed.title)
+    expect((await fixtures[0].blog.drafts.read(post.id, 'ann'))?.versions ?? []).toEqual([])
+  })
+})

@@ -1,0 +1,210 @@
+/** The editor must keep unsaved changes through session, network, server and browser failures. */
+
+import type { Browser, BrowserContext, Page } from 'playwright-core'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+
+import { OperationError } from '../../src/kernel/errors.ts'
+import type { PostView } from '../../src/store/blog/blog.ts'
+import { until } from '../support/program.ts'
+import { hasBrowser, openBrowser } from './chromium.ts'
+import {
+  placeCaretAfter,
+  closeContext,
+  startBlogFixture,
+  signIn,
+  waitForSaveStatus,
+  waitForErrorBanner,
+  type BlogFixture,
+} from './blog-fixture.ts'
+
+const text = 'One line.\n\nAnother line.\n'
+
+describe.skipIf(!hasBrowser)('editor failure recovery', { timeout: 120_000 }, () => {
+  let browser: Browser
+  let fixture: BlogFixture
+  let ann: BrowserContext
+  let post: PostView
+  let page: Page
+
+  beforeAll(async () => {
+    ;[browser, fixture] = await Promise.all([openBrowser(), startBlogFixture()])
+  })
+  afterAll(async () => {
+    await browser.close()
+    await fixture.stop()
+  })
+  beforeEach(async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    post = await fixture.post({ title: 'Precious', body: text })
+    page = await ann.newPage()
+    await page.goto(`${fixture.url}/admin/posts/${post.id}`)
+    await placeCaretAfter(page, 'Another')
+  })
+  afterEach(async () => {
+    fixture.riak.beforeGet = undefined
+    fixture.riak.beforePut = undefined
+    await closeContext(ann)
+  })
+
+  const editedBody = text.replace('Another', 'Another good')
+  const waitUntilSaved = (): Promise<unknown> =>
+    until(
+      'the body is saved',
+      60_000,
+      async () => (await fixture.readPost(post.id)).body === editedBody,
+    )
+  const throwUnavailable = (): never => {
+    throw new OperationError('BLOG_UNAVAILABLE', 'no node can be reached')
+  }
+
+  test('retries the save after the user signs in again in another tab', async () => {
+    await fixture.blog.sessions.revokeAll('ann', 'ann')
+    await page.keyboard.type(' good')
+    await page.keyboard.press('Control+s')
+    await waitForErrorBanner(page, 'You are no longer signed in.')
+    const [loginPage] = await Promise.all([
+      ann.waitForEvent('page'),
+      page.getByRole('link', { name: 'Sign in (opens a new tab)' }).click(),
+    ])
+    await signIn(loginPage, fixture.url, 'ann')
+    await page.bringToFront()
+    await waitUntilSaved()
+    await waitForSaveStatus(page, 'Saved')
+    await waitForErrorBanner(page, '')
+  })
+
+  test('autosaves text typed before the editor script has loaded', async () => {
+    let releaseScript: () => void = () => undefined
+    const scriptReleased = new Promise<void>((resolve) => (releaseScript = resolve))
+    await ann.route(/assets\/editor/, async (route) => {
+      await scriptReleased
+      await route.continue()
+    })
+    await page.goto(page.url(), { waitUntil: 'commit' })
+    await page.locator('#body').fill(editedBody)
+    releaseScript()
+    await waitForSaveStatus(page, 'Autosaved')
+    expect((await fixture.blog.drafts.read(post.id, 'ann'))?.versions[0]?.fields.body).toBe(
+      editedBody,
+    )
+  })
+
+  test('asks for confirmation before saving as a different user', async () => {
+    await ann.clearCookies()
+    await signIn(await ann.newPage(), fixture.url, 'ben')
+    await page.bringToFront()
+    await page.keyboard.type(' good')
+    await page.keyboard.press('Control+s')
+    await waitForErrorBanner(
+      page,
+      'You are now signed in as ben, but you made these changes as ann.',
+    )
+    expect((await fixture.readPost(post.id)).body).toBe(text)
+    await page.getByRole('button', { name: 'Save as current user' }).click()
+    await waitUntilSaved()
+  })
+
+  test('shows an error while Riak is unavailable and retries the save', async () => {
+    fixture.riak.beforePut = throwUnavailable
+    await page.keyboard.type(' good')
+    await page.keyboard.press('Control+s')
+    await waitForErrorBanner(page, 'The database is temporarily unavailable.')
+    fixture.riak.beforePut = undefined
+    await waitUntilSaved()
+    await waitForErrorBanner(page, '')
+  })
+
+  test('completes a pending save after a server restart', async () => {
+    await fixture.stop()
+    await page.keyboard.type(' good')
+    await page.keyboard.press('Control+s')
+    await waitForErrorBanner(page, 'Connection lost.')
+    await fixture.start()
+    await waitUntilSaved()
+    await waitForSaveStatus(page, 'Saved')
+  })
+
+  test('retries a save whose response was lost without creating a duplicate revision', async () => {
+    let isLost = false
+    await page.route(`${fixture.url}/admin/posts/${post.id}`, async (route) => {
+      if (isLost || route.request().method() !== 'POST') return route.continue()
+      isLost = true
+      await route.fetch()
+      return route.abort('connectionreset')
+    })
+    await page.keyboard.type(' good')
+    await page.keyboard.press('Control+s')
+    await waitForErrorBanner(page, 'Connection lost.')
+    await page.keyboard.type(' and more')
+    await waitForSaveStatus(page, 'Autosaved')
+    await page.keyboard.press('Control+s')
+    await waitForSaveStatus(page, 'Saved')
+    const { body, conflicts } = await fixture.readPost(post.id)
+    expect([body, conflicts]).toEqual([text.replace('Another', 'Another good and more'), []])
+    const history = await fixture.blog.posts.revisions(post.id, { limit: 10 })
+    expect(history?.revisions.filter(({ by }) => by === 'ann')).toHaveLength(3)
+  })
+
+  test('shows a validation error next to its field and keeps the body', async () => {
+    await page.keyboard.type(' good')
+    await page.locator('#title').fill('')
+    await page.locator('#do-draft').click()
+    await waitForErrorBanner(page, 'Correct the errors below.')
+    expect(await page.locator('#title-error').textContent()).toContain('Must not be empty')
+    expect(await page.locator('#title').getAttribute('aria-describedby')).toContain('title-error')
+    expect(await page.evaluate('document.activeElement.id')).toBe('title')
+    await page.locator('#title').fill('Precious again')
+    await page.locator('#do-draft').click()
+    await waitForSaveStatus(page, 'Saved')
+    await waitUntilSaved()
+    expect(await page.locator('#title-error').count()).toBe(0)
+  })
+
+  test.each(['closed', 'crashed'])(
+    'restores changes from a tab that %s while offline and offers to discard them',
+    async (outcome) => {
+      await ann.setOffline(true)
+      await page.keyboard.type(' good')
+      await waitForSaveStatus(page, 'Backed up in this browser')
+      if (outcome === 'crashed') await page.goto('chrome://crash').catch(() => undefined)
+      await page.close()
+      await ann.setOffline(false)
+      const next = await ann.newPage()
+      await next.goto(`${fixture.url}/admin/posts/${post.id}`)
+      await until('the body is restored', 30_000, async () => {
+        return (await next.locator('#body').inputValue()) === editedBody
+      })
+      const unsaved = next.locator('.unsaved-texts')
+      await unsaved.locator('summary').click()
+      expect((await unsaved.locator('ins').allTextContents()).join('').trim()).toBe('good')
+      await unsaved.getByRole('button', { name: 'Discard changes' }).waitFor()
+      await next.keyboard.press('Control+s')
+      await waitUntilSaved()
+      await waitForSaveStatus(next, 'Saved')
+      await next.reload()
+      expect(await next.locator('.unsaved-texts').count()).toBe(0)
+    },
+  )
+
+  test('keeps separate autosaves for two tabs of one author and merges their saves', async () => {
+    const other = await ann.newPage()
+    await other.goto(page.url())
+    await placeCaretAfter(other, 'One')
+    await other.keyboard.type(' fine')
+    await waitForSaveStatus(other, 'Autosaved')
+    await page.bringToFront()
+    await page.keyboard.type(' good')
+    await waitForSaveStatus(page, 'Autosaved')
+    expect((await fixture.blog.drafts.read(post.id, 'ann'))?.versions).toHaveLength(2)
+    await page.keyboard.press('Control+s')
+    await waitForSaveStatus(page, 'Saved')
+    await other.bringToFront()
+    await other.keyboard.press('Control+s')
+    await waitForSaveStatus(other, 'Saved')
+    expect(await fixture.readPost(post.id)).toMatchObject({
+      body: editedBody.replace('One', 'One fine'),
+      conflicts: [],
+    })
+    expect(await fixture.blog.drafts.read(post.id, 'ann')).toBeUndefined()
+  })
+})

@@ -1,0 +1,608 @@
+/** The post editor: preview, autosave, saving and merging concurrent edits. */
+
+import { setTimeout } from 'node:timers/promises'
+
+import type { Browser, BrowserContext, Page } from 'playwright-core'
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
+
+import { until } from '../support/program.ts'
+import {
+  axeViolations,
+  hasBrowser,
+  saveScreenshot,
+  collectPageProblems,
+  openBrowser,
+  measureOverflow,
+} from './chromium.ts'
+import {
+  placeCaretAfter,
+  closeContext,
+  startBlogFixture,
+  waitForSaveStatus,
+  waitForErrorBanner,
+  type BlogFixture,
+} from './blog-fixture.ts'
+
+const lines = ['First paragraph.', 'Second paragraph.', 'Third paragraph.'] as const
+const pixelPng =
+  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg=='
+const text = `${lines.join('\n\n')}\n`
+
+/** Evaluates to the labels of links and buttons that overlap the page heading. */
+const headingOverlapScript = `(() => {
+  const words = document.createRange()
+  words.selectNodeContents(document.querySelector('h1'))
+  const box = words.getBoundingClientRect()
+  const isOn = (at) => at.left < box.right && at.right > box.left && at.top < box.bottom && at.bottom > box.top
+  return [...document.querySelectorAll('main :is(a, button)')].filter((each) => isOn(each.getBoundingClientRect())).map((each) => each.textContent)
+})()`
+
+describe.skipIf(!hasBrowser)('editor', { timeout: 120_000 }, () => {
+  let browser: Browser
+  let fixture: BlogFixture
+  let ann: BrowserContext
+
+  beforeAll(async () => {
+    ;[browser, fixture] = await Promise.all([openBrowser(), startBlogFixture()])
+  })
+  afterAll(async () => {
+    await browser.close()
+    await fixture.stop()
+  })
+  afterEach(async () => {
+    fixture.riak.beforePut = undefined
+    await closeContext(ann)
+  })
+
+  const edit = async (context: BrowserContext, id: string): Promise<Page> => {
+    const page = await context.newPage()
+    await page.goto(`${fixture.url}/admin/posts/${id}`)
+    return page
+  }
+  const body = (page: Page): Promise<string> => page.locator('#body').inputValue()
+  test('shows a live, sanitised preview that matches the public page', async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const post = await fixture.post({ title: 'Seen', body: text, status: 'published' })
+    const page = await edit(ann, post.id)
+    const problems = collectPageProblems(page, fixture.url)
+    const preview = page.frameLocator('iframe')
+    await preview.locator('.prose', { hasText: 'Third paragraph.' }).waitFor()
+    await page.locator('#body').press('Control+End')
+    await page.keyboard.type(
+      '\n## A *new* head\n\n<img src=x onerror=alert(1)>\n\n```js\nlet a = 1\n```\n',
+    )
+    await preview.locator('h2 em', { hasText: 'new' }).waitFor()
+    await preview.locator('.hljs-keyword', { hasText: 'let' }).waitFor()
+    expect(await preview.locator('[onerror]').count()).toBe(0)
+    const styleScript = (selector: string): string =>
+      `(() => { const style = getComputedStyle(document.querySelector('${selector}'))
+        return [style.fontFamily, style.color, style.fontSize, style.lineHeight] })()`
+    const frame = page.frames()[1]!
+    const shown = await frame.evaluate(styleScript('.prose p'))
+    await page.keyboard.press('Control+s')
+    await waitForSaveStatus(page, 'Saved')
+    const reader = await ann.newPage()
+    await reader.setViewportSize({ width: await frame.evaluate<number>('innerWidth'), height: 900 })
+    await reader.goto(`${fixture.url}/posts/seen`)
+    expect(await reader.evaluate(styleScript('.prose p'))).toEqual(shown)
+    // The only expected error is the missing image.
+    expect(problems.errors.filter((each) => !/Failed to load resource/.test(each))).toEqual([])
+    expect(problems.foreign.filter((url) => !url.startsWith('about:'))).toEqual([])
+  })
+
+  test('autosaves privately and leaves the published post unchanged until it is saved', async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const post = await fixture.post({ title: 'Kept', body: text, status: 'published' })
+    const page = await edit(ann, post.id)
+    await placeCaretAfter(page, 'Second')
+    await page.keyboard.type(' and best')
+    await waitForSaveStatus(page, 'Autosaved')
+    expect((await fixture.blog.drafts.read(post.id, 'ann'))?.versions[0]?.fields.body).toContain(
+      'Second and best paragraph.',
+    )
+    expect((await fixture.readPost(post.id)).body).toBe(text)
+    await page.locator('#do-keep').click()
+    await waitForSaveStatus(page, 'Saved')
+    expect((await fixture.readPost(post.id)).body).toContain('Second and best paragraph.')
+    expect(await fixture.blog.drafts.read(post.id, 'ann')).toBeUndefined()
+  })
+
+  test('ignores an Enter key that confirms an IME composition', async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const page = await edit(ann, (await fixture.post({ title: '京都', body: '- 寺' })).id)
+    // Safari sends the event after the composition ends; other browsers send it before.
+    for (const eventInit of ['keyCode: 229', 'isComposing: true']) {
+      for (const field of ['title', 'body']) {
+        await placeCaretAfter(page, '寺')
+        await page.focus(`#${field}`)
+        const isPrevented = await page.evaluate(
+          `!document.activeElement.dispatchEvent(
+            new KeyboardEvent('keydown', { key: 'Enter', ${eventInit}, bubbles: true, cancelable: true }))`,
+        )
+        expect(isPrevented, `${field}, ${eventInit}`).toBe(false)
+      }
+    }
+  })
+
+  test("merges another author's save while typing and preserves the caret position", async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const post = await fixture.post({ title: 'Both', body: text })
+    const page = await edit(ann, post.id)
+    await placeCaretAfter(page, 'Third')
+    const remoteEdit = { body: text.replace('First', 'Very first'), tags: ['together'] }
+    await fixture.change(post, remoteEdit, 'ben')
+    await page.keyboard.type(' and')
+    await page.locator('#said', { hasText: 'Ben' }).waitFor()
+    await page.frameLocator('iframe').getByText('Very first paragraph.').waitFor()
+    await page.keyboard.type(' last')
+    expect(await body(page)).toBe(
+      text.replace('First', 'Very first').replace('Third', 'Third and last'),
+    )
+    expect(await page.locator('#tags').inputValue()).toBe('together')
+    await page.keyboard.press('Control+s')
+    await waitForSaveStatus(page, 'Saved')
+    expect((await fixture.readPost(post.id)).body).toBe(await body(page))
+  })
+
+  test('accepts a save after 30 minutes despite a concurrent edit (Ghost 9841)', async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const post = await fixture.post({ title: 'Long', body: text })
+    const page = await edit(ann, post.id)
+    fixture.advanceClock(1_800_000)
+    await fixture.change(post, { summary: 'By Ben' }, 'ben')
+    await placeCaretAfter(page, 'Second')
+    await page.keyboard.type(' late')
+    await page.locator('#do-draft').click()
+    await waitForSaveStatus(page, 'Saved')
+    await waitForErrorBanner(page, '')
+    expect(await fixture.readPost(post.id)).toMatchObject({
+      body: text.replace('Second', 'Second late'),
+      summary: 'By Ben',
+    })
+  })
+
+  test("does not report a conflict for one author's overlapping saves on a slow server (Ghost 8969)", async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const page = await ann.newPage()
+    await page.goto(`${fixture.url}/admin/posts/new`)
+    const id = /[0-9A-Z]{26}/.exec(page.url())![0]
+    let release: () => void = () => undefined
+    const slow = new Promise<void>((resolve) => (release = resolve))
+    await page.locator('#title').fill('Slow')
+    await page.locator('#body').fill('One')
+    fixture.riak.beforePut = () => slow
+    await page.keyboard.press('Control+s')
+    await waitForSaveStatus(page, 'Saving…')
+    await page.keyboard.type(' two')
+    await page.keyboard.press('Control+s')
+    await page.keyboard.type(' three')
+    await page.keyboard.press('Control+s')
+    fixture.riak.beforePut = undefined
+    release()
+    await until(
+      'the complete body is saved',
+      30_000,
+      async () => (await fixture.readPost(id)).body === 'One two three',
+    )
+    await waitForSaveStatus(page, 'Saved')
+    await waitForErrorBanner(page, '')
+    expect(await body(page)).toBe('One two three')
+  })
+
+  test('leaves no unsaved changes after a double click on Publish', async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const page = await ann.newPage()
+    await page.goto(`${fixture.url}/admin/posts/new`)
+    await page.locator('#title').fill('Twice')
+    let responses = 0
+    page.on('response', (response) => {
+      if (/posts\/[0-9A-Z]{26}$/.test(response.url())) responses += 1
+    })
+    await page.getByRole('button', { name: 'Publish' }).first().dblclick()
+    await until('both responses arrive', 30_000, () => Promise.resolve(responses === 2))
+    await waitForSaveStatus(page, 'Saved')
+  })
+
+  test('publishes with Ctrl+Enter from a field and with the button at the end of the form', async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const page = await ann.newPage()
+    const { id } = await fixture.post({ title: 'By keys', body: text })
+    await page.goto(`${fixture.url}/admin/posts/${id}`)
+    await page.locator('#summary').press('Control+Enter')
+    await page.locator('#do-last', { hasText: 'Update' }).waitFor()
+    expect((await fixture.readPost(id)).status).toBe('published')
+    await page.locator('#summary').fill('Short.')
+    await page.locator('#do-last').click()
+    await until(
+      'the summary is saved',
+      30_000,
+      async () => (await fixture.readPost(id)).summary === 'Short.',
+    )
+    await page.getByRole('button', { name: 'Hide preview' }).click()
+    await page.getByRole('button', { name: 'Preview', exact: true }).waitFor()
+  })
+
+  test('offers an outdated autosave instead of overwriting the newer revision (Gutenberg 79777)', async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const post = await fixture.post({ title: 'Newer', body: text })
+    const old = { title: 'Newer', body: text.replace('Second', 'Old second') }
+    const draft = { fields: old, basedOn: [post.revision], replaces: [] }
+    await fixture.blog.drafts.save(post.id, 'ann', draft)
+    const newer = text.replace('First', 'Newest first')
+    await fixture.change(post, { body: newer }, 'ann')
+    const page = await edit(ann, post.id)
+    expect(await body(page)).toBe(newer)
+    const offer = page.locator('.unsaved-texts')
+    expect(await offer.textContent()).toContain('The post has been updated since')
+    await offer.locator('summary').click()
+    expect(await offer.locator('ins, del').allTextContents()).toContain('Old second')
+    await Promise.all([page.waitForURL(/draft=/), offer.locator('button[name=take]').click()])
+    // The versions are merged in the editor without being saved.
+    await until('the body contains both edits', 30_000, async () =>
+      (await body(page)).includes('Newest'),
+    )
+    expect(await body(page)).toBe(newer.replace('Second', 'Old second'))
+    expect((await fixture.readPost(post.id)).body).toBe(newer)
+  })
+
+  test('shows the current revision after back navigation (forem 21143, 4488)', async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const post = await fixture.post({ title: 'Back', body: text })
+    const page = await edit(ann, post.id)
+    await page.goto(`${fixture.url}/admin/posts`)
+    await fixture.change(post, { body: 'All new.\n' }, 'ben')
+    await page.goBack()
+    await until(
+      'the current body is shown',
+      30_000,
+      async () => (await body(page)) === 'All new.\n',
+    )
+    await placeCaretAfter(page, 'new')
+    await page.keyboard.type('er')
+    await page.keyboard.press('Control+s')
+    await waitForSaveStatus(page, 'Saved')
+    expect((await fixture.readPost(post.id)).body).toBe('All newer.\n')
+  })
+
+  test('inserts pasted, dropped and chosen images at the caret and prompts for alt text', async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const post = await fixture.post({ title: 'Pictures', body: text })
+    const page = await edit(ann, post.id)
+    const pixel = {
+      name: 'pixel.png',
+      mimeType: 'image/png',
+      buffer: Buffer.from(pixelPng, 'base64'),
+    }
+    await placeCaretAfter(page, 'First paragraph.')
+    const [chooser] = await Promise.all([
+      page.waitForEvent('filechooser'),
+      page.getByRole('button', { name: 'Image', exact: true }).click(),
+    ])
+    await chooser.setFiles(pixel)
+    await until('the image is inserted', 30_000, async () => (await body(page)).includes('/media/'))
+    await page.keyboard.type('One [pixel]')
+    await page.keyboard.press('Backspace')
+    await page.getByRole('button', { name: 'Save draft' }).click()
+    await waitForSaveStatus(page, 'Saved')
+    expect((await fixture.readPost(post.id)).body).toContain('![One \\[pixel](/media/')
+    await page.getByLabel('Alt text for pixel.png').fill('One pixel')
+    await page.keyboard.press('Enter')
+    await page.keyboard.type('Below.')
+    expect(await body(page)).toMatch(
+      /^First paragraph\.\n\n!\[One pixel\]\(\/media\/pixel-[0-9a-v]{12}\.png\)\n\nBelow\.\n\nSecond/,
+    )
+    const paste = (type: string, bytes: string, event: string): Promise<void> =>
+      page.evaluate(`{
+        const data = new DataTransfer()
+        const bytes = Uint8Array.from(atob('${bytes}'), (c) => c.charCodeAt(0))
+        data.items.add(new File([bytes], 'a [file].${type.split('/')[1]}', { type: '${type}' }))
+        const how = { bubbles: true, cancelable: true, clipboardData: data, dataTransfer: data }
+        const body = document.querySelector('#body')
+        body.dispatchEvent(${event})
+      }`)
+    await placeCaretAfter(page, 'Third paragraph.\n')
+    await paste('image/png', pixelPng, "new ClipboardEvent('paste', how)")
+    await until(
+      'both images are inserted',
+      30_000,
+      async () => (await body(page)).split('/media/').length === 3,
+    )
+    await page.keyboard.press('Enter')
+    await paste('image/png', btoa('<script>alert(1)</script>'), "new DragEvent('drop', how)")
+    const rejected = page.locator('.uploads li')
+    await rejected.getByText('Unsupported file type. Choose an image').waitFor()
+    await rejected.getByRole('button', { name: 'Skip this file' }).click()
+    expect(await rejected.count()).toBe(0)
+    await page.frameLocator('iframe').locator('img[alt="One pixel"][width="1"]').waitFor()
+    // A save during a slow upload includes the image.
+    await page.route('**/admin/media', async (route) => {
+      await setTimeout(1_000)
+      await route.continue()
+    })
+    await paste('image/png', pixelPng, "new ClipboardEvent('paste', how)")
+    await page.getByRole('button', { name: 'Save draft' }).click()
+    await waitForSaveStatus(page, 'Saved')
+    expect((await fixture.readPost(post.id)).body.split('/media/')).toHaveLength(4)
+    await paste('image/png', pixelPng, "new ClipboardEvent('paste', how)")
+    const altPrompts = page.locator('.asked input')
+    await altPrompts.nth(1).waitFor({ state: 'attached' })
+    expect(
+      await page.locator('.asked:visible').count(),
+      'only one alt text prompt is visible',
+    ).toBe(1)
+    await altPrompts.first().press('Enter')
+    expect(
+      await page.locator('.asked input:focus').count(),
+      'the focus moves to the next prompt',
+    ).toBe(1)
+    await placeCaretAfter(page, 'Second paragraph.\n')
+    await paste('image/png', pixelPng, "new ClipboardEvent('paste', how)")
+    await page.keyboard.type('Who writes on', { delay: 150 })
+    await page.keyboard.type(' goes on.')
+    expect(await body(page)).toContain('Who writes on goes on.')
+  })
+
+  test('drops an empty trailing list item on save but keeps one with content', async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const { id } = await fixture.post({ title: 'Packed', body: '' })
+    const page = await edit(ann, id)
+    const keys = page.keyboard
+    await page.locator('#body').focus()
+    await keys.type('- rope')
+    await keys.press('Enter')
+    await page.getByRole('button', { name: 'Bold', exact: true }).click()
+    await keys.type('sail')
+    await keys.press('End')
+    await keys.press('Enter')
+    expect(await body(page)).toBe('- rope\n- **sail**\n- ')
+    await page.getByRole('button', { name: 'Publish' }).first().click()
+    await waitForSaveStatus(page, 'Saved')
+    expect((await fixture.readPost(id)).body).toBe('- rope\n- **sail**')
+    await page.locator('#body').press('Control+End')
+    await keys.press('Enter')
+    // Leaving the field with Tab also removes the empty item.
+    await keys.press('Tab')
+    expect(await body(page)).toBe('- rope\n- **sail**')
+    await page.locator('#body').press('Control+End')
+    await keys.type(', tar')
+    await keys.press('Enter')
+    await keys.press('Control+s')
+    await until('the body is saved', 30_000, async () =>
+      (await fixture.readPost(id)).body.includes('tar'),
+    )
+    expect((await fixture.readPost(id)).body).toBe('- rope\n- **sail**, tar')
+  })
+
+  test('keeps relations in the autosave sent by a closing tab', async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const relations = [{ type: 'cites', to: 'https://tides.example/a' }]
+    const { id } = await fixture.post({
+      title: 'Tides',
+      body: text,
+      status: 'published',
+      relations,
+    })
+    const page = await edit(ann, id)
+    await page.locator('#body').press('Control+End')
+    await page.keyboard.type('One word.')
+    await page.close({ runBeforeUnload: true })
+    // The tab closes and sends its autosave after `close` has returned.
+    await until('the autosave is stored', 30_000, async () => {
+      const unsaved = await fixture.blog.drafts.read(id, 'ann')
+      return page.isClosed() && unsaved?.versions[0]?.fields.body.includes('One word.')
+    })
+    const reopened = await edit(ann, id)
+    await until('the autosave is restored', 30_000, async () =>
+      (await body(reopened)).includes('One word.'),
+    )
+    expect(await reopened.locator('#relations').inputValue()).toBe('cites: https://tides.example/a')
+    await reopened.getByRole('button', { name: 'Update' }).first().click()
+    await waitForSaveStatus(reopened, 'Saved')
+    const saved = await fixture.readPost(id)
+    expect([saved.relations, saved.body.includes('One word.')]).toEqual([relations, true])
+  })
+
+  test('generates Markdown for lists, tables, links and pasted HTML, with undo', async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const page = await edit(ann, (await fixture.post({ title: 'No signs', body: '' })).id)
+    const keys = page.keyboard
+    const press = (name: string): Promise<void> =>
+      page.getByRole('button', { name, exact: true }).click()
+    const paste = (data: Readonly<Record<string, string>>): Promise<void> =>
+      page.evaluate(`{
+        const clipboardData = new DataTransfer()
+        for (const [type, text] of Object.entries(${JSON.stringify(data)})) clipboardData.setData(type, text)
+        const how = { bubbles: true, cancelable: true, clipboardData }
+        document.querySelector('#body').dispatchEvent(new ClipboardEvent('paste', how))
+      }`)
+    await page.locator('#title').press('Tab')
+    await press('List')
+    for (const each of ['rope', 'Enter', 'sail', 'Enter']) {
+      await (each === 'Enter' ? keys.press(each) : keys.type(each))
+    }
+    // The table replaces the empty list item.
+    await press('Table')
+    for (const each of ['Day', 'Wind', 'Monday', '4']) {
+      await keys.type(each)
+      if (each !== '4') await keys.press('Tab')
+    }
+    await keys.press('Enter')
+    await keys.press('Enter')
+    const listAndTable = '- rope\n- sail\n\n| Day | Wind |\n| --- | --- |\n| Monday | 4 |\n\n\n'
+    expect(await body(page)).toBe(listAndTable)
+    await keys.type('the tide')
+    await keys.press('Shift+Home')
+    await paste({ 'text/plain': 'https://tides.example/a' })
+    await keys.press('Enter')
+    const linked = `${listAndTable.trimEnd()}\n\n[the tide](https://tides.example/a)\n\n`
+    expect(await body(page)).toBe(linked)
+    await paste({ 'text/plain': 'Way\nWe left', 'text/html': '<h2>Way</h2><p>We <b>left</b></p>' })
+    await until('the paste is converted to Markdown', 30_000, async () =>
+      (await body(page)).includes('## Way'),
+    )
+    await keys.type('.')
+    expect(await body(page)).toBe(`${linked.trimEnd()}\n\n## Way\n\nWe **left**.\n`)
+    await keys.press('Control+z')
+    await keys.press('Control+z')
+    expect(await body(page)).toContain('Way\nWe left')
+    // Word and LibreOffice paste `file:` image URLs that the page cannot read. The heading becomes the title.
+    await page.locator('#title').fill('')
+    await page.locator('#body').focus()
+    await keys.press('Control+a')
+    const digits = Buffer.from(pixelPng, 'base64').toString('hex')
+    const file = 'src="file:///C:/Temp/clip_image001.png"'
+    await paste({
+      'text/plain': 'At sea Harbour Boats Home',
+      'text/html': `<h1>At sea</h1><p>Harbour</p><p><img ${file} alt="The pier"></p><ul><li>Boats <img src="data:image/png;base64,${pixelPng}"></li></ul><p>Home</p><p><img ${file}></p>`,
+      'text/rtf': `{\\rtf1 ${`{\\*\\shppict{\\pict\\picw1\\pngblip\\bliptag7{\\*\\blipuid 5b7e}\n${digits}}}{\\nonshppict{\\pict\\wmetafile8 01}}`.repeat(2)}}`,
+    })
+    await until('all images are inserted', 30_000, async () =>
+      /^Harbour\n\n!\[The pier\]\(\/media\/.*\)\n\n- Boats !\[\]\(\/media\/.*\)\n\nHome\n\n!\[\]\(\/media\/.*\)\n/.test(
+        await body(page),
+      ),
+    )
+    expect(await page.locator('#title').inputValue()).toBe('At sea')
+  })
+
+  test('shows who else has the post open before anyone types', async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const post = await fixture.post({ title: 'Open', body: text })
+    const annPage = await edit(ann, post.id)
+    const others = annPage.locator('#others')
+    expect(await others.textContent()).toBe('')
+    const ben = await fixture.signedInContext(browser, 'ben')
+    const benPage = await edit(ben, post.id)
+    await benPage.locator('#others', { hasText: 'Ann is also editing this post.' }).waitFor()
+    // Simulate Ann returning to her window.
+    await until('Ben is listed as an editor', 30_000, async () => {
+      await annPage.evaluate("dispatchEvent(new Event('focus'))")
+      return (await others.textContent())?.includes('Ben is also editing')
+    })
+    await closeContext(ben)
+  })
+
+  test('embeds a video URL that makes no request until clicked, and then contacts only its provider', async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const video = 'https://youtu.be/jNQXAC9IVRw'
+    await fixture.post({ title: 'A film', body: `See:\n${video}\n`, status: 'published' })
+    const site = 'https://www.youtube-nocookie.com'
+    await ann.route(`${site}/**`, (route) =>
+      route.fulfill({ contentType: 'text/html', body: '<p>It plays.' }),
+    )
+    const page = await ann.newPage()
+    const problems = collectPageProblems(page, fixture.url)
+    await page.goto(`${fixture.url}/posts/a-film`)
+    const card = page.getByRole('link', { name: 'Video on YouTube' })
+    expect(await card.getAttribute('href')).toBe(video)
+    expect(await axeViolations(page)).toEqual([])
+    await saveScreenshot(page, 'card')
+    expect(problems.foreign).toEqual([])
+    await card.click()
+    await page.frameLocator('iframe').getByText('It plays.').waitFor()
+    expect(problems.foreign.map((url) => new URL(url).origin)).toEqual([site])
+    expect(problems.errors).toEqual([])
+  })
+
+  test("interprets the publish date in the blog's time zone, not the browser's", async () => {
+    await fixture.blog.changeSettings({ timeZone: 'Asia/Tokyo' }, 'ann')
+    ann = await fixture.signedInContext(browser, 'ann', {
+      timezoneId: 'America/New_York',
+      locale: 'en-GB',
+    })
+    const post = await fixture.post({ title: 'Tomorrow', body: text })
+    const page = await edit(ann, post.id)
+    const ahead = new Date(Date.now() + 86_400_000).toISOString().slice(0, 10)
+    await page.getByLabel('Publish date').fill(`${ahead}T09:30`)
+    await page.getByRole('button', { name: 'Schedule' }).first().click()
+    await waitForSaveStatus(page, 'Saved')
+    expect(await fixture.readPost(post.id)).toMatchObject({
+      status: 'published',
+      publishedAt: `${ahead}T00:30:00.000Z`,
+    })
+    expect(await page.locator('#standing').textContent()).toMatch(/^Scheduled for .* 09:30$/)
+    await fixture.blog.changeSettings({ timeZone: 'UTC' }, 'ann')
+  })
+
+  test('collapses advanced fields unless they have a value or an error', async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const page = await edit(ann, (await fixture.post({ title: 'One part', body: '' })).id)
+    const [relations, fold] = [
+      page.getByLabel('Relations'),
+      page.getByText('Relations and redirects'),
+    ]
+    expect(await relations.isVisible()).toBe(false)
+    await fold.click()
+    await relations.fill('my series, the second')
+    await fold.click()
+    await page.getByRole('button', { name: 'Save draft' }).click()
+    await relations.waitFor()
+    await relations.fill('part of: my-series (2)')
+    await page.keyboard.press('Control+s')
+    await waitForSaveStatus(page, 'Saved')
+    await page.reload()
+    expect(await relations.isVisible()).toBe(true)
+  })
+
+  test('creates and publishes a post by keyboard alone', async () => {
+    ann = await fixture.signedInContext(browser, 'ann')
+    const page = await ann.newPage()
+    await page.goto(`${fixture.url}/admin/posts`)
+    const tabTo = async (selector: string, key = 'Tab'): Promise<void> => {
+      for (let stops = 0; stops < 60; stops++) {
+        await page.keyboard.press(key)
+        if (await page.evaluate(`document.activeElement.matches('${selector}')`)) return
+      }
+      throw new Error(`${selector} is not reached by ${key}`)
+    }
+    await tabTo('a[href="/admin/posts/new"]')
+    await Promise.all([page.waitForURL(/posts\/[0-9A-Z]{26}/), page.keyboard.press('Enter')])
+    await page.locator('.pane-head').first().waitFor()
+    if (!(await page.evaluate('document.activeElement.id === "title"'))) await tabTo('#title')
+    await page.keyboard.type('No mouse')
+    await page.keyboard.press('Enter')
+    await page.keyboard.type('Some ')
+    await page.keyboard.press('Control+b')
+    await page.keyboard.type('bold')
+    await page.keyboard.press('Control+b')
+    expect(await body(page)).toBe('Some **bold**')
+    await tabTo('#tags')
+    await page.keyboard.type('keys')
+    await page.keyboard.press('Enter')
+    await tabTo('#do-publish', 'Shift+Tab')
+    await page.keyboard.press('Space')
+    await waitForSaveStatus(page, 'Saved')
+    const id = /[0-9A-Z]{26}/.exec(page.url())![0]
+    expect(await fixture.readPost(id)).toMatchObject({ status: 'published', tags: ['keys'] })
+    // The focus moves to the button that replaced Publish.
+    expect(await page.evaluate('document.activeElement.id')).toBe('do-keep')
+  })
+
+  test.each([1280, 320])(
+    'has no axe violations, overflow or overlapping controls at %i px',
+    async (width) => {
+      ann = await fixture.signedInContext(browser, 'ann', { width })
+      const post = await fixture.post({ title: 'For all', body: text, tags: ['one'] })
+      const draft = { fields: { title: 'x', body: 'y' }, basedOn: [], replaces: [] }
+      await fixture.blog.drafts.save(post.id, 'ann', draft)
+      const page = await ann.newPage()
+      for (const path of ['/admin/posts', `/admin/posts/${post.id}`, '/admin/posts/new']) {
+        await page.goto(fixture.url + path)
+        if (width > 1000 && path.includes(post.id)) {
+          await page.frameLocator('iframe').locator('.prose').waitFor()
+        }
+        expect(await axeViolations(page), path).toEqual([])
+        expect(await measureOverflow(page), path).toBe(0)
+        await saveScreenshot(page, `${width}${path.replace(post.id, 'id')}`)
+      }
+      await page.goto(`${fixture.url}/admin/posts`)
+      await page.evaluate("document.documentElement.style.fontSize = '200%'")
+      expect(await page.evaluate(headingOverlapScript), 'at 200% font size').toEqual([])
+      // This equals a 1280 by 800 window at 400% zoom.
+      await page.setViewportSize({ width: 320, height: 200 })
+      await page.goto(`${fixture.url}/admin/posts/${post.id}`)
+      await page.evaluate("document.querySelector('#body').scrollIntoView()")
+      const bar = await page.locator('.writing-bar').boundingBox()
+      expect(bar!.y + bar!.height, 'the toolbar scrolls out of view').toBeLessThan(0)
+    },
+  )
+})

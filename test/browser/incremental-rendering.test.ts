@@ -1,0 +1,113 @@
+/** Content that is already visible must not move while a page streams in over a slow connection. */
+
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import type { Browser } from 'playwright-core'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+
+import { presetNames } from '../../buckets/sites/theme.ts'
+import { serveSample, type ServedSample } from './blogs.ts'
+import { withNewPage, hasBrowser, openBrowser } from './chromium.ts'
+
+/** Splits HTML at every boundary between a tag and text. */
+const aroundTags = /(?<=>)(?=[^<])|(?<=[^>])(?=<)/
+/** Splits HTML only after blocks, because centred text always moves while its line grows. */
+const afterBlocks = /(?<=<\/(?:h[1-6]|p|header|nav|footer|section)>)/
+
+interface SlowProxy {
+  readonly url: string
+  readonly close: () => void
+}
+
+/**
+ * Starts a proxy that sends pages in chunks. @param delayMs - must exceed one frame, so that each chunk is laid out
+ * separately.
+ */
+async function startSlowProxy(
+  blog: string,
+  boundaries: RegExp,
+  delayMs: number,
+): Promise<SlowProxy> {
+  const server = createServer((request, response) => {
+    const send = async (): Promise<void> => {
+      const page = await fetch(blog + (request.url ?? '/'))
+      const type = page.headers.get('content-type') ?? ''
+      response.writeHead(page.status, { 'content-type': type })
+      if (!type.startsWith('text/html')) {
+        response.end(Buffer.from(await page.arrayBuffer()))
+        return
+      }
+      const html = await page.text()
+      const body = html.indexOf('</head>')
+      response.write(html.slice(0, body))
+      for (const chunk of html.slice(body).split(boundaries)) {
+        response.write(chunk)
+        await new Promise((next) => setTimeout(next, delayMs))
+      }
+      response.end()
+    }
+    send().catch((error: unknown) => response.destroy(error as Error))
+  })
+  await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening))
+  const { port } = server.address() as AddressInfo
+  return { url: `http://127.0.0.1:${port}`, close: () => server.close() }
+}
+
+/**
+ * Records layout shifts in the form `LI node 17 328 → 17 340`. Text nodes are ignored, because a partly received word
+ * may wrap as it grows.
+ */
+const watchShifts = `
+  window.moved = []
+  const isBox = ({ node }) => node?.nodeName !== '#text'
+  const words = ({ node, previousRect, currentRect }) =>
+    [node?.nodeName, node?.textContent?.slice(0, 30), previousRect.x, previousRect.y, '→', currentRect.x, currentRect.y].join(' ')
+  new PerformanceObserver((list) => {
+    for (const entry of list.getEntries()) if (!entry.hadRecentInput) window.moved.push(...entry.sources.filter(isBox).map(words))
+  }).observe({ type: 'layout-shift', buffered: true })
+`
+
+describe.skipIf(!hasBrowser)('incremental rendering', () => {
+  let browser: Browser
+  let sample: ServedSample
+  let tagProxy: SlowProxy
+  let blockProxy: SlowProxy
+  beforeAll(async () => {
+    sample = await serveSample()
+    tagProxy = await startSlowProxy(sample.url, aroundTags, 24)
+    blockProxy = await startSlowProxy(sample.url, afterBlocks, 80)
+    browser = await openBrowser()
+  })
+  afterAll(async () => {
+    await browser.close()
+    tagProxy.close()
+    blockProxy.close()
+    sample.close()
+  })
+
+  const recordShifts = (url: string, width: number): Promise<unknown> =>
+    withNewPage(browser, { width }, async (page) => {
+      await page.addInitScript(watchShifts)
+      await page.goto(url, { waitUntil: 'load', timeout: 0 })
+      return page.evaluate('window.moved')
+    })
+
+  test.each(['/?page=2', '/posts/short', '/tags', '/archive/2016', '/search?q=consistency'])(
+    '%s has no layout shifts at either width, wherever the HTML is split',
+    async (path) => {
+      const shifts = [1280, 320].map((width) => recordShifts(tagProxy.url + path, width))
+      expect(await Promise.all(shifts)).toEqual([[], []])
+    },
+  )
+
+  test.each(presetNames)(
+    'excerpt images and the sidebar cause no layout shifts in the %s theme',
+    async (preset) => {
+      await sample.blog.changeSettings({ look: { preset, home: 'excerpts' } }, 'ann')
+      for (const path of ['/', '/?page=2', '/tags']) {
+        const shifts = [1280, 320].map((width) => recordShifts(blockProxy.url + path, width))
+        expect(await Promise.all(shifts), path).toEqual([[], []])
+      }
+    },
+  )
+})

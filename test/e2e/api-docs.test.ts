@@ -1,0 +1,68 @@
+/** Runs the examples in `docs/api.md` against a server. */
+
+import { spawnSync } from 'node:child_process'
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { expect, test } from 'vitest'
+import { createToken, ringpost, serve, stage, until } from '../support/program.ts'
+
+const root = fileURLToPath(new URL('../..', import.meta.url))
+const page = readFileSync(join(root, 'docs/api.md'), 'utf8')
+const examples = (language: string): readonly string[] =>
+  [...page.matchAll(new RegExp(`\`\`\`${language}\\n([^]*?)\`\`\``, 'g'))].map(
+    ([, text = '']) => text,
+  )
+const { env, path, remember } = stage('api-page')
+
+test('the JavaScript example in docs/api.md publishes a post', async () => {
+  const server = remember(await serve(env()))
+  const [, riak = ''] = /^Riak +(\S+)/m.exec(server.output()) ?? []
+  mkdirSync(join(path(), 'node_modules'))
+  symlinkSync(root, join(path(), 'node_modules/ringpost'))
+  const program = join(path(), 'hello.mjs')
+  writeFileSync(program, examples('js').join('').replace('127.0.0.1:8087', riak))
+  const { status, stderr } = spawnSync('node', [program], { encoding: 'utf8' })
+  expect(status, stderr).toBe(0)
+  await until('the front page has the post', 30_000, async () =>
+    (await (await fetch(server.url)).text()).includes('From <em>code</em>.'),
+  )
+}, 60_000)
+
+test('every curl example in docs/api.md succeeds', async ({ skip }) => {
+  if (spawnSync('curl', ['--version']).status !== 0) skip('curl is not installed')
+  const server = remember(await serve(env()))
+  const admin = await createToken(server.env, 'admin')
+  const headers = { authorization: `Bearer ${admin}`, 'content-type': 'application/json' }
+  const send = async (apiPath: string, body: object) => {
+    const response = await fetch(`${server.url}${apiPath}`, {
+      method: 'POST',
+      headers,
+      body: JSON.stringify(body),
+    })
+    expect(response.ok, await response.clone().text()).toBe(true)
+    return (await response.json()) as { readonly id: string; readonly revision: string }
+  }
+  const { id, revision } = await send('/api/posts', { title: 'Boats', status: 'published' })
+  const email = 'ana@example.org'
+  await send(`/api/posts/${id}/comments`, { author: 'Ana', email, body: 'Which one?' })
+  writeFileSync(join(path(), 'boat.jpg'), readFileSync(join(root, '.github/home.png')))
+  const script = [
+    'set -e',
+    'curl() { command curl --silent --show-error --fail-with-body "$@"; }',
+    `npx() { shift; ${process.execPath} ${ringpost} "$@"; }`,
+    `admin=${admin}`,
+    ...examples('sh'),
+  ]
+  const text = script
+    .join('\n')
+    .replaceAll('http://127.0.0.1:3000', server.url)
+    .replaceAll('REVISION', revision)
+    .replaceAll('posts/ID', `posts/${id}`)
+  const { status, stdout, stderr } = spawnSync('bash', ['-c', text], {
+    cwd: path(),
+    env: { ...process.env, ...server.env },
+    encoding: 'utf8',
+  })
+  expect(status, stdout + stderr).toBe(0)
+}, 60_000)

@@ -1,0 +1,165 @@
+/** Checks the commands and settings in `cluster/README.md`, `docker-compose.yml` and the Riak configuration files. */
+
+import { spawnSync } from 'node:child_process'
+import { readdirSync, readFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { parse } from 'yaml'
+import helpTexts from '../../src/embedded/console/help-texts.json' with { type: 'json' }
+import {
+  addEmbeddedAdmin,
+  clusterFolder,
+  createMockCommands,
+  type MockCommands,
+} from '../support/cluster-scripts.ts'
+import { whyNoErlang } from '../support/erlang-jobs.ts'
+import { freeBasePort, freshFolder, run, runToEnd, until, type Run } from '../support/program.ts'
+
+const read = (path: string): string =>
+  readFileSync(fileURLToPath(new URL(`../../${path}`, import.meta.url)), 'utf8')
+const runBook = read('cluster/README.md')
+/** The runbook's shell code blocks, without indentation. */
+const blocks = [...runBook.matchAll(/^( *)```sh\n([^]*?)^ *```$/gm)].map((block) =>
+  (block[2] ?? '').replaceAll(new RegExp(`^${block[1] ?? ''}`, 'gm'), ''),
+)
+const code = [...blocks, ...[...runBook.matchAll(/`([^`\n]+)`/g)].map((found) => found[1] ?? '')]
+
+/** Returns the distinct matches of a pattern in the runbook's code. */
+const findInCode = (pattern: RegExp): readonly string[] => [
+  ...new Set(code.flatMap((text) => [...text.matchAll(pattern)].map((found) => found[1] ?? ''))),
+]
+
+const scripts = readdirSync(clusterFolder).filter((name) => name.endsWith('.sh'))
+const adminCommands = findInCode(/\briak admin ([a-z-]+(?: [a-z][a-z_-]+)?)/g)
+/** These commands need several nodes. On a single embedded node, they print their usage. */
+const multiNodeCommands = [
+  'cluster force-replace',
+  'cluster join',
+  'cluster leave',
+  'cluster location',
+  'cluster replace',
+  'down riak',
+]
+
+describe('cluster runbook', () => {
+  test.each(blocks.map((block) => [block.split('\n')[0], block]))(
+    'the block starting with "%s" is valid shell syntax',
+    (_, block) => {
+      const { status, stderr } = spawnSync('sh', ['-n'], { input: block, encoding: 'utf8' })
+      expect([status, stderr]).toEqual([0, ''])
+    },
+  )
+
+  test('mentions every script in cluster/, and only scripts and options that exist', () => {
+    const mentioned = findInCode(/\b(?:cluster\/)?([a-z-]+\.sh)\b/g)
+    expect([...mentioned].sort()).toEqual(scripts)
+    for (const option of findInCode(/\.sh (--[a-z-]+)/g)) {
+      const texts = scripts.map((name) => read(`cluster/${name}`))
+      expect(
+        texts.some((text) => text.includes(`${option}) `)),
+        option,
+      ).toBe(true)
+    }
+  })
+
+  test.each(
+    findInCode(/\bringpost ((?:index|riak|doctor|token|author|serve|import)(?: [a-z-]+)?)/g),
+  )('`ringpost %s` exists', async (command) => {
+    const { code: exitCode, output } = await runToEnd([...command.split(' '), '--help'])
+    expect(exitCode).toBe(0)
+    expect(output).toMatch(new RegExp(`^Usage: ringpost ${command}\\b`))
+  })
+
+  test('uses only riak admin commands that Riak has', () => {
+    const [adminUsage, clusterUsage] = [helpTexts.admin.join('\n'), helpTexts.cluster.join('\n')]
+    const known = new Set(`${adminUsage} ${clusterUsage}`.split(/[\s|<>]+/))
+    expect(adminCommands.length).toBeGreaterThan(10)
+    for (const command of adminCommands) {
+      const [first = '', second] = command.split(' ')
+      expect(known, command).toContain(first)
+      if (first === 'cluster') expect(clusterUsage, command).toContain(`   ${second} `)
+    }
+  })
+})
+
+describe('runbook commands on an embedded node', () => {
+  let folder: ReturnType<typeof freshFolder>
+  let commands: MockCommands
+  let node: Run
+  let env: Readonly<Record<string, string>>
+
+  beforeAll(async () => {
+    folder = freshFolder('run-book')
+    env = { RINGPOST_DATA: `${folder.path}/data`, RIAK_ADMIN: 'riak admin', RIAK_LOOK_S: '0' }
+    commands = createMockCommands(folder.path)
+    addEmbeddedAdmin(commands)
+    const base = await freeBasePort()
+    node = run(['riak', 'start', '--base-port', String(base)], env)
+    await until('the node is up', 60_000, () => node.stdout().includes(`127.0.0.1:${base + 17}`))
+  })
+  afterAll(async () => {
+    await node.kill('SIGINT')
+    folder.remove()
+  })
+
+  const sh = (command: string): ReturnType<MockCommands['shell']> => commands.shell(command, env)
+
+  test('every riak admin command succeeds unless it needs several nodes', () => {
+    const failed = adminCommands.filter((command) => sh(`riak admin ${command}`).code !== 0)
+    expect(failed.sort()).toEqual(multiNodeCommands)
+  })
+
+  test.each(findInCode(/^((?:npx ringpost .* \| )?cluster\/[a-z-]+\.sh(?: --check)?)$/gm))(
+    '%s exits with 0',
+    (command) => {
+      const { code: exitCode, stderr } = sh(command)
+      expect([exitCode, stderr]).toEqual([0, ''])
+    },
+  )
+})
+
+describe('configuration', () => {
+  test('riak.conf sets each key once', () => {
+    const lines = read('cluster/riak.conf').split('\n')
+    const set = lines.filter((line) => line !== '' && !line.startsWith('##'))
+    const keys = set.map((line) => /^([a-z_.]+) = \S+$/.exec(line)?.[1])
+    expect(keys).not.toContain(undefined)
+    expect(new Set(keys).size).toBe(keys.length)
+    expect(set).toContain('storage_backend = leveled')
+  })
+
+  test.skipIf(whyNoErlang !== undefined)('advanced.config is one Erlang term', () => {
+    const consult = `io:format("~0p", [file:consult("${clusterFolder}advanced.config")]), halt().`
+    const { stdout } = spawnSync('erl', ['-noshell', '-eval', consult], { encoding: 'utf8' })
+    expect(stdout).toBe(
+      '{ok,[[{kernel,[{prevent_overlapping_partitions,false}]},' +
+        '{riak_kv,[{add_paths,["/var/lib/riak/ringpost"]}]}]]}',
+    )
+  })
+
+  test('docker-compose.yml uses leveled and a ring size of 64, and connects the blog to all nodes', () => {
+    interface Service {
+      readonly environment: Readonly<Record<string, string>>
+    }
+    const text = read('docker-compose.yml')
+    const { services } = parse(text, { merge: true }) as {
+      readonly services: Readonly<Record<string, Service>>
+    }
+    const nodes = Object.keys(services).filter((name) => name.startsWith('riak'))
+    expect(nodes).toEqual(['riak1', 'riak2', 'riak3', 'riak4', 'riak5'])
+    for (const name of nodes) {
+      expect(services[name]?.environment).toMatchObject({
+        RIAK_STORAGE_BACKEND: 'leveled',
+        RIAK_RING_SIZE: '64',
+        CODE_LOADING_MODE: 'interactive',
+        USE_NODETOOL: 'true',
+      })
+    }
+    expect(services['blog']?.environment['RIAK_NODES']).toBe(
+      nodes.map((name) => `${name}:8087`).join(','),
+    )
+    const mentioned = [...text.matchAll(/cluster\/([a-z-]+\.sh)/g)].map((found) => found[1])
+    expect(scripts).toEqual(expect.arrayContaining(mentioned))
+    expect(nodes.some((name) => text.includes(`exec -T ${name} riak admin`))).toBe(true)
+  })
+})

@@ -1,0 +1,10 @@
+/** Runs the administration suite over Protocol Buffers against an embedded node. */
+
+import { openPbCluster } from '../support/pb-cluster.ts'
+import { defineAdministrationSuite } from './administration-suite.ts'
+
+defineAdministrationSuite('embedded node over Protocol Buffers', async () => {
+  const { clients, close } = await openPbCluster(2)
+  const [first, second] = clients
+  return { first: first!, second: second!, close }
+})

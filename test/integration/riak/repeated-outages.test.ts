@@ -1,0 +1,101 @@
+/** Restarts all nodes 200 times to check the client for leaks and prompt recovery. */
+
+import { setFlagsFromString } from 'node:v8'
+import { runInNewContext } from 'node:vm'
+import { expect, onTestFinished, test } from 'vitest'
+import type { Clock } from '../../../src/kernel/ports.ts'
+import { systemClock } from '../../../src/runtime/system-clock.ts'
+import { connect } from '../../support/riak-client.ts'
+import { openStubRiak, type StubRiak } from '../../support/stub-riak.ts'
+
+const at = { type: 'posts', bucket: 'blog', key: 'k' }
+const content = { value: new Uint8Array(10_000), contentType: 'text/plain' }
+const nodeCount = 3
+
+/** Wraps the system clock to count pending timers. */
+function countingClock(): { readonly clock: Clock; readonly pending: () => number } {
+  const real = systemClock()
+  let pending = 0
+  const after: Clock['after'] = (delayMs, task) => {
+    let waits = true
+    pending++
+    const end = (): boolean => {
+      const waited = waits
+      if (waits) pending--
+      waits = false
+      return waited
+    }
+    const timer = real.after(delayMs, () => {
+      end()
+      task()
+    })
+    return {
+      cancel: () => {
+        if (end()) timer.cancel()
+      },
+    }
+  }
+  return { clock: { ...real, after }, pending: () => pending }
+}
+
+/** Returns the heap usage in bytes after garbage collection. */
+function heapBytes(): number {
+  setFlagsFromString('--expose-gc')
+  const collect = runInNewContext('gc') as () => void
+  collect()
+  collect()
+  return process.memoryUsage().heapUsed
+}
+
+function countSockets(): number {
+  return process.getActiveResourcesInfo().filter((kind) => kind === 'TCPSocketWrap').length
+}
+
+test('repeated outages leak no timers, sockets or memory, and the first call after each succeeds', async () => {
+  const { clock, pending } = countingClock()
+  let nodes: readonly StubRiak[] = []
+  const open = async (ports: readonly number[]): Promise<void> => {
+    nodes = await Promise.all(ports.map((port) => openStubRiak(port)))
+  }
+  const close = (): Promise<unknown> => Promise.all(nodes.map((node) => node.close()))
+  await open(Array.from({ length: nodeCount }, () => 0))
+  onTestFinished(async () => {
+    await close()
+  })
+  const ports = nodes.map(({ port }) => port)
+  const kv = await connect(
+    nodes.map(({ address }) => address),
+    { clock },
+  )
+  const round = async (): Promise<void> => {
+    // Some calls are in flight when the nodes stop, and others wait for a node to return.
+    const ignoreFailure = (call: Promise<unknown>): Promise<unknown> => call.catch(() => undefined)
+    const calls = Array.from({ length: 10 }, (_, n) =>
+      ignoreFailure(n % 2 === 0 ? kv.get(at) : kv.put(at, content, { isRepeatable: n % 3 === 0 })),
+    )
+    await close()
+    await expect.poll(() => kv.health().up, { timeout: 20_000, interval: 2 }).toBe(0)
+    calls.push(ignoreFailure(kv.get(at)))
+    await open(ports)
+    await Promise.all(calls)
+    await expect.poll(() => kv.health().up, { timeout: 20_000, interval: 2 }).toBe(nodeCount)
+    expect(await kv.get(at)).toBeUndefined()
+  }
+  const waitUntilIdle = async (): Promise<void> => {
+    // Allow one timer per connection, plus the health check and overdue request timers.
+    await expect.poll(pending, { timeout: 20_000 }).toBeLessThanOrEqual(nodeCount + 4)
+  }
+  for (let n = 0; n < 40; n++) await round()
+  await waitUntilIdle()
+  const before = { heap: heapBytes(), sockets: countSockets() }
+  for (let n = 0; n < 160; n++) await round()
+  await waitUntilIdle()
+  expect(heapBytes() - before.heap).toBeLessThan(4_000_000)
+  // Connections from the last burst stay open for 30 s.
+  expect(countSockets() - before.sockets).toBeLessThan(2 * 10 * nodeCount)
+  await kv.stop()
+  expect(pending()).toBe(0)
+  await expect
+    .poll(() => nodes.reduce((sum, node) => sum + node.openConnections(), 0), { timeout: 20_000 })
+    .toBe(0)
+})
