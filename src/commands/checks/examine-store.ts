@@ -136,7 +136,7 @@ export async function examineStore(
     const isSelected = (check: Check): boolean => check.isQuick || context.isThorough
     await runChecks(nodeChecks.filter(isSelected), context, report)
     if (reachable.length === 0) return nodes
-    // In a server the ring is watched already. Without it, "not found" is not reliable.
+    // The ring monitor determines whether "not found" is reliable. A server has already started it.
     if (context.isThorough) await store.blog.ring.start()
     await runChecks(storeChecks.filter(isSelected), context, report)
     return nodes

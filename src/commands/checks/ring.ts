@@ -20,7 +20,7 @@ interface SettledFacts {
   readonly troubleAgeMs?: number | undefined
 }
 
-/** Whether "not found" is reliable: not while a node is away, nor for some minutes afterwards. */
+/** Whether "not found" is reliable: not while a node is down, nor for some minutes afterwards. */
 export function assessSettled(facts: SettledFacts): Findings {
   if (!facts.answers) return [wrong('the store is unreachable', 'see the node findings')]
   if (facts.isSettled) return [ok('the store is reachable, and "not found" is reliable')]

@@ -4,7 +4,7 @@ import { findBucketTypeFaults } from '../../../src/commands/checks/bucket-types.
 import { OperationError } from '../../../src/kernel/errors.ts'
 import type { BucketProps, RiakKv } from '../../../src/riak/riak-kv.ts'
 
-/** A cluster of which only the properties of types can be asked. */
+/** A mock cluster that serves only bucket and bucket type properties. */
 const cluster = (
   props: (type: string) => BucketProps,
   ofBucket: (type: string) => BucketProps = props,
@@ -14,17 +14,17 @@ const cluster = (
     bucketProps: async ({ type }: { type: string }) => ofBucket(type),
   }) as unknown as RiakKv
 const wanted = (type: string): BucketProps => {
-  // What Protocol Buffers has a field for.
+  // Protocol Buffers does not expose `dvv_enabled`.
   const { props } = bucketTypes.find((room) => room.type === type)!
   return Object.fromEntries(Object.entries(props).filter(([name]) => name !== 'dvv_enabled'))
 }
 
-describe('the bucket types of a cluster', () => {
-  test('all as they must be, as the protocol shows them (dvv_enabled it cannot show): nothing', async () => {
+describe('findBucketTypeFaults', () => {
+  test('reports nothing when all exposed properties are correct', async () => {
     expect(await findBucketTypeFaults(cluster(wanted), 'blog')).toEqual([])
   })
 
-  test('a type that is missing, and a property that would lose writes, are each named', async () => {
+  test('reports missing types and incorrect properties', async () => {
     const faults = await findBucketTypeFaults(
       cluster((type) => {
         if (type === 'slugs') throw new OperationError('BLOG_NO_BUCKET_TYPE', 'no_type')
@@ -47,7 +47,7 @@ describe('the bucket types of a cluster', () => {
     ])
   })
 
-  test('a bucket of the blog with a property of its own is named, though its type is right', async () => {
+  test('reports a bucket that overrides a property of its type', async () => {
     const faults = await findBucketTypeFaults(
       cluster(wanted, (type) => ({ ...wanted(type), ...(type === 'posts' ? { n_val: 1 } : {}) })),
       'blog',
@@ -57,7 +57,7 @@ describe('the bucket types of a cluster', () => {
     ])
   })
 
-  test('a cluster that does not answer is an error, not a missing type', async () => {
+  test('throws instead of reporting missing types when the cluster is unreachable', async () => {
     const away = cluster(() => {
       throw new OperationError('BLOG_UNAVAILABLE', 'away')
     })

@@ -1,4 +1,4 @@
-/** `docker-compose.yml` and `Dockerfile`: what they name exists, and the program takes what it is given. */
+/** Checks `docker-compose.yml` and `Dockerfile` against the repository and the environment schema. */
 
 import { existsSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -30,7 +30,7 @@ const { services, volumes } = parse(read('docker-compose.yml'), { merge: true })
 const blog = services['blog']!
 const riakServices = Object.keys(services).filter((name) => /^riak\d$/.test(name))
 
-/** `${NAME:-default}` as Compose fills it in. */
+/** Interpolates `${NAME:-default}` as Compose does. */
 function filledIn(text: string, given: Readonly<Record<string, string>>): string {
   return text.replaceAll(/\$\{(\w+):-([^}]*)\}/g, (_, name: string, otherwise: string) =>
     given[name] === undefined || given[name] === '' ? otherwise : given[name],
@@ -50,7 +50,7 @@ function dockerfileEnvironment(): Record<string, string> {
   return Object.fromEntries(pairs.map((pair) => pair.split('=') as [string, string]))
 }
 
-/** Every name that the program asks its environment for. */
+/** The names of all environment variables that Ringpost reads. */
 function namesRead(): ReadonlySet<string> {
   const asked = new Set<string>()
   const recording = new Proxy<Record<string, string>>(
@@ -66,14 +66,14 @@ function namesRead(): ReadonlySet<string> {
   return asked
 }
 
-test('each variable that the blog is given is one that it reads', () => {
+test('Compose sets only variables that Ringpost reads', () => {
   const known = new Set([...namesRead(), 'NODE_ENV'])
   const given = Object.keys(blogEnvironment({}))
   expect(given.length).toBeGreaterThan(8)
   expect(given.filter((name) => !known.has(name))).toEqual([])
 })
 
-test('with a secret and nothing else said the program takes what it is given', () => {
+test('the Compose defaults are valid when only SESSION_SECRET is set', () => {
   const secret = 'a secret of thirty-two characters!!'
   const read = readEnvironment(blogEnvironment({ SESSION_SECRET: secret }))
   expect(read).toMatchObject({
@@ -88,7 +88,7 @@ test('with a secret and nothing else said the program takes what it is given', (
   })
 })
 
-test('what is set outside reaches the blog: its keys, mode, mail, proxies, name and address', () => {
+test('Compose passes configuration variables from the host to the blog', () => {
   const given = {
     AKISMET_KEY: 'k',
     AKISMET_MODE: 'log',
@@ -110,7 +110,7 @@ test('what is set outside reaches the blog: its keys, mode, mail, proxies, name 
   })
 })
 
-test('services, volumes and ports that are named are there, and no volume is without use', () => {
+test('Compose references only existing services, volumes and ports, and uses every volume', () => {
   const used = new Set<string>()
   for (const [name, service] of Object.entries(services)) {
     const others = service.depends_on ?? []
@@ -123,7 +123,7 @@ test('services, volumes and ports that are named are there, and no volume is wit
       if (from.startsWith('./')) expect([from, existsSync(pathOf(from))]).toEqual([from, true])
       else used.add(from)
     }
-    // On this machine only: none of the doors has a lock that the internet should try.
+    // Ports bind to loopback only, because they must not be exposed to the internet.
     for (const port of service.ports ?? []) expect(port).toMatch(/^127\.0\.0\.1:\d+:\d+$/)
   }
   expect([...used].sort()).toEqual(Object.keys(volumes).sort())
@@ -133,7 +133,7 @@ test('services, volumes and ports that are named are there, and no volume is wit
   expect(blog.ports).toEqual([`127.0.0.1:${port}:${port}`])
 })
 
-test('each Riak node has a name with a dot, as Erlang asks, which the other nodes can resolve', () => {
+test('each Compose Riak node has a resolvable host name with a dot, as Erlang requires', () => {
   expect(riakServices).toHaveLength(5)
   for (const name of riakServices) {
     const node = services[name]!
@@ -144,7 +144,7 @@ test('each Riak node has a name with a dot, as Erlang asks, which the other node
   }
 })
 
-test('each Riak node keeps its configuration as long as its data, and begins with none', () => {
+test('each Compose Riak node has a data volume and an initially empty configuration volume', () => {
   for (const name of riakServices) {
     expect(services[name]?.volumes).toEqual(
       expect.arrayContaining([`${name}:/var/lib/riak`, `${name}-etc:/etc/riak:nocopy`]),
@@ -152,7 +152,7 @@ test('each Riak node keeps its configuration as long as its data, and begins wit
   }
 })
 
-test('the set-up waits for as many nodes as there are, and runs scripts that are there', () => {
+test('the Compose setup service waits for all nodes and runs existing scripts', () => {
   const lines = services['setup']?.command?.join('\n') ?? ''
   expect(lines).toContain(`= ${riakServices.length} ]`)
   const scripts = [...lines.matchAll(/^\.\/(\S+\.sh)/gm)].map(([, script = '']) => script)
@@ -161,7 +161,7 @@ test('the set-up waits for as many nodes as there are, and runs scripts that are
     expect([script, existsSync(pathOf(`cluster/${script}`))]).toEqual([script, true])
 })
 
-test('what the image is made of is in the project, and what it starts is there', () => {
+test('the Dockerfile copies existing paths and has a valid entry point and Node.js version', () => {
   const made = ['dist', 'node_modules']
   const copied = [...dockerfile.matchAll(/^COPY --from=build \/srv\/ringpost\/(\S+) /gm)].map(
     ([, path = '']) => path,

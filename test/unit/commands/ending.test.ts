@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { listenForShutdown } from '../../../src/terminal/shutdown.ts'
 
-/** Synchronous, so that nothing else in the process meets the spies. @returns the exit code; undefined: it stops in order. */
+/** Synchronous, so that no other code sees the spies. @returns the exit code, or undefined for a graceful shutdown. */
 function exitAfterSignals(atMs: readonly number[]): unknown {
   const ending = listenForShutdown({ tell: () => undefined })
   const receive = process.listeners('SIGINT').at(-1)
@@ -21,10 +21,10 @@ function exitAfterSignals(atMs: readonly number[]): unknown {
   }
 }
 
-test('one Ctrl-C stops `npm start` in order, although the terminal and npm both send it', () => {
+test('one Ctrl-C shuts down gracefully even though both the terminal and npm deliver it', () => {
   expect(exitAfterSignals([5_000, 5_020])).toBeUndefined()
 })
 
-test('another Ctrl-C, a second later, ends the program at once', () => {
+test('a second Ctrl-C a second later forces an immediate exit', () => {
   expect(exitAfterSignals([5_000, 5_020, 6_000, 6_020])).toBe(130)
 })

@@ -21,8 +21,8 @@ const messageOf = (from: Record<string, string>): string => {
   return ''
 }
 
-describe('the environment', () => {
-  test('nothing set: a blog on this machine with an embedded node', () => {
+describe('readEnvironment', () => {
+  test('defaults to a local blog with an embedded node', () => {
     expect(readEnvironment({})).toEqual({
       port: 3000,
       host: '127.0.0.1',
@@ -91,13 +91,13 @@ describe('the environment', () => {
     ['AKISMET_MODE', 'maybe', 'act or log'],
     ['LOG_LEVEL', 'loud', 'debug, info, warn, error'],
     ['HOST', 'http://x', 'a host name'],
-  ])('%s=%s is refused by name, value and what is expected', (name, value, expected) => {
+  ])('rejects %s=%s with the name, value and expected format', (name, value, expected) => {
     const message = messageOf({ [name]: value })
     expect(message).toContain(`${name} is "${value}": expected `)
     expect(message).toContain(expected)
   })
 
-  test('a name that is nearly that of a variable is told, and no name of another program', () => {
+  test('detects misspelled variables and ignores those of other programs', () => {
     expect(findMistypedVariables({ RIAK_NODE: 'riak1', RINGPOST_URI: 'x' })).toEqual([
       ['RIAK_NODE', 'RIAK_NODES'],
       ['RINGPOST_URI', 'RINGPOST_URL'],
@@ -106,24 +106,22 @@ describe('the environment', () => {
     expect(findMistypedVariables(Object.fromEntries(others.map((name) => [name, 'x'])))).toEqual([])
   })
 
-  test('all that is wrong is said at once', () => {
+  test('reports all invalid variables together', () => {
     expect(messageOf({ PORT: 'x', LOG_LEVEL: 'y' }).split('\n')).toHaveLength(2)
   })
 
-  test('mail comes from who signs in, unless another address is given', () => {
+  test('defaults MAIL_FROM to the SMTP username and validates SMTP_URL', () => {
     const url = 'smtps://me%40blog.example:secret@mail.example'
     expect(readEnvironment({ SMTP_URL: url }).mail).toEqual({ url, from: 'me@blog.example' })
     const from = 'blog@blog.example'
     expect(readEnvironment({ SMTP_URL: url, MAIL_FROM: from }).mail).toEqual({ url, from })
     expect(messageOf({ SMTP_URL: 'smtp://me@mail.example' })).toContain('MAIL_FROM is missing')
     for (const wrong of ['mail.example', 'smtps://me:100%@mail.example', 'https://mail.example']) {
-      expect(messageOf({ SMTP_URL: wrong })).toContain(
-        'SMTP_URL is not usable: expected an address',
-      )
+      expect(messageOf({ SMTP_URL: wrong })).toContain('SMTP_URL is invalid: expected a URL')
     }
   })
 
-  test('a certificate with the key of another one is refused before Riak is asked', () => {
+  test('rejects a certificate with a mismatched key', () => {
     const folder = freshFolder('keys')
     onTestFinished(folder.remove)
     const authority = createAuthority(seededRandom(1), Date.now())
@@ -139,7 +137,7 @@ describe('the environment', () => {
     expect(messageOf({ ...env, RIAK_TLS_KEY: file('key', mine.key) })).toBe('')
   })
 
-  test('a secret that is refused is never printed', () => {
+  test('does not print the value of an invalid secret', () => {
     const message = messageOf({ SESSION_SECRET: 'tooshort' })
     expect(message).toContain('SESSION_SECRET')
     expect(message).not.toContain('tooshort')
@@ -150,7 +148,7 @@ describe('the environment', () => {
     [{ HOST: '0.0.0.0' }, 'http://localhost:4000'],
     [{ HOST: '::1' }, 'http://[::1]:4000'],
     [{ RINGPOST_URL: 'https://blog.example' }, 'https://blog.example'],
-  ])('the public address of %o is %s', (from, url) => {
+  ])('the public URL for %o is %s', (from, url) => {
     expect(publicUrl(readEnvironment(from as Record<string, string>), 4000)).toBe(url)
   })
 })

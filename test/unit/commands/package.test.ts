@@ -1,4 +1,4 @@
-/** What `npm pack` makes of package.json, for those who install the package and have no `overrides`. */
+/** Tests how `npm pack` rewrites package.json, because `overrides` do not apply to an installed package. */
 
 import { execFileSync } from 'node:child_process'
 import { copyFileSync, existsSync, readFileSync } from 'node:fs'
@@ -21,7 +21,7 @@ const pack = (moment: 'before' | 'after'): void => {
   execFileSync(process.execPath, [join(root, 'pack.js'), moment], { cwd: folder })
 }
 
-test('the client of Riak is taken along as it is here, no script runs at an installation, and package.json is the same afterwards', () => {
+test('packing bundles the Riak client, removes the prepare script and then restores package.json', () => {
   const file = join(folder, 'package.json')
   copyFileSync(join(root, 'package.json'), file)
   const own = read(file)
@@ -29,14 +29,14 @@ test('the client of Riak is taken along as it is here, no script runs at an inst
   pack('before')
   expect(bundled()).toEqual(['basho-riak-client'])
   expect(read(file)).not.toContain('"prepare"')
-  // A run that was broken off left it so.
+  // Simulates packing again after an interrupted run.
   pack('before')
   pack('after')
   expect(read(file)).toBe(own)
   expect(bundled()).toBeUndefined()
 })
 
-test('what operators need of the project is in the package, too', () => {
+test('the package includes the cluster scripts and the Erlang module', () => {
   const { files } = JSON.parse(read(join(root, 'package.json'))) as Package
   for (const path of ['cluster', 'mapreduce/ringpost_mapreduce.erl']) {
     expect(files).toContain(path)

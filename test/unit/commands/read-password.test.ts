@@ -4,13 +4,13 @@ import { readPassword, type PasswordInput } from '../../../src/terminal/read-pas
 
 interface Read {
   readonly password: string | undefined
-  /** In words, where there is none. */
+  /** The error message, if reading failed. */
   readonly refusal: string | undefined
   readonly shown: string
   readonly modes: readonly boolean[]
 }
 
-/** @param pieces - as they arrive. */
+/** @param pieces - the input chunks. */
 async function read(pieces: readonly string[], isTTY: boolean): Promise<Read> {
   let shown = ''
   const modes: boolean[] = []
@@ -34,8 +34,8 @@ async function read(pieces: readonly string[], isTTY: boolean): Promise<Read> {
   }
 }
 
-describe('a password typed at a terminal', () => {
-  test('is asked for twice and never shown, key by key or all at once', async () => {
+describe('readPassword on a terminal', () => {
+  test('prompts twice without echo, however the input is chunked', async () => {
     for (const pieces of [
       Array.from('secret\rsecret\r'),
       ['secret\rsecret\r'],
@@ -43,42 +43,42 @@ describe('a password typed at a terminal', () => {
     ]) {
       const { password, shown, modes } = await read(pieces, true)
       expect(password).toBe('secret')
-      expect(shown).toBe('Password for ana: \nOnce more: \n')
+      expect(shown).toBe('Password for ana: \nConfirm password: \n')
       expect(modes).toEqual([true, false])
     }
   })
 
-  test('can be corrected: one key back, or the whole line', async () => {
+  test('supports Backspace and Ctrl-U', async () => {
     expect((await read(['sä\u007fecres\u007ft\rsecret\r'], true)).password).toBe('secret')
     expect((await read(['wrong\u0015secret\rsecret\r'], true)).password).toBe('secret')
   })
 
   test.each([
     ['differs the second time', 'secret\rsecert\r', 'the passwords do not match'],
-    ['is nothing', '\r\r', 'nothing was typed'],
-    ['is given up with Ctrl-C', 'sec\u0003', 'given up'],
-    ['ends with the terminal', 'sec', 'given up'],
-  ])('that %s is refused, and the terminal is as it was', async (_what, typed, refusal) => {
+    ['is empty', '\r\r', 'the password is empty'],
+    ['is cancelled with Ctrl-C', 'sec\u0003', 'cancelled'],
+    ['ends before a newline', 'sec', 'cancelled'],
+  ])('rejects input that %s and leaves raw mode', async (_what, typed, refusal) => {
     expect(await read([typed], true)).toMatchObject({ refusal, modes: [true, false] })
   })
 })
 
-describe('a password from a pipe', () => {
+describe('readPassword from a pipe', () => {
   test.each([
-    ['a line', ['a secret \n'], 'a secret '],
-    ['a line of Windows', ['secret\r\n'], 'secret'],
-    ['a line without an end', ['secret'], 'secret'],
-    ['pieces of a letter', ['sä\n'], 'sä'],
-    ['more lines', ['secret\nother\n'], 'secret'],
-  ])('is the first line of %s', async (_what, pieces, password) => {
+    ['input ending in LF', ['a secret \n'], 'a secret '],
+    ['input ending in CRLF', ['secret\r\n'], 'secret'],
+    ['input without a newline', ['secret'], 'secret'],
+    ['multi-byte input', ['sä\n'], 'sä'],
+    ['multi-line input', ['secret\nother\n'], 'secret'],
+  ])('returns the first line of %s', async (_what, pieces, password) => {
     expect(await read(pieces, false)).toMatchObject({ password, shown: '', modes: [] })
   })
 
   test.each([
-    ['nothing', ''],
+    ['empty input', ''],
     ['an empty line', '\n'],
-    ['more than any password', 'x'.repeat(5_000)],
-  ])('is refused where it is %s', async (_what, sent) => {
+    ['oversized input', 'x'.repeat(5_000)],
+  ])('rejects %s', async (_what, sent) => {
     expect((await read([sent], false)).refusal).toMatch(/standard input|at most/)
   })
 })

@@ -6,7 +6,7 @@ afterEach(() => {
   vi.restoreAllMocks()
 })
 
-/** What a terminal gets. */
+/** Captures the output written to a stream. */
 function written(stream: NodeJS.WriteStream): { text: string } {
   const all = { text: '' }
   vi.spyOn(stream, 'write').mockImplementation((chunk) => {
@@ -18,15 +18,15 @@ function written(stream: NodeJS.WriteStream): { text: string } {
 
 const attacks = [
   ['colours', '\u001b[31mred'],
-  ['another title of the window', '\u001b]0;owned\u0007'],
-  ['the same in one sign', '\u009d0;owned\u009c'],
-  ['a line written over', 'failed\rdone  '],
-  ['letters taken back', 'no\b\bok'],
-  ['a word read backwards', 'gnp.\u202eexe'],
-  ['nothing to be seen', 'a\u0000\u007f\u2028b'],
+  ['window title sequence', '\u001b]0;owned\u0007'],
+  ['8-bit window title sequence', '\u009d0;owned\u009c'],
+  ['carriage return', 'failed\rdone  '],
+  ['backspace', 'no\b\bok'],
+  ['right-to-left override', 'gnp.\u202eexe'],
+  ['invisible characters', 'a\u0000\u007f\u2028b'],
 ] as const
 
-test.each(attacks)('a stranger’s words hold no commands for the terminal: %s', (_, words) => {
+test.each(attacks)('terminal output escapes control characters: %s', (_, words) => {
   const terminal = systemTerminal()
   const [out, error] = [written(process.stdout), written(process.stderr)]
   terminal.print(words)
@@ -37,7 +37,7 @@ test.each(attacks)('a stranger’s words hold no commands for the terminal: %s',
   expect(lines).toMatch(/\\u\{[0-9a-f]+\}/)
 })
 
-test('what can be read stays as it is: lines, tabs, every script, joined emoji', () => {
+test('terminal output preserves newlines, tabs, non-Latin scripts and joined emoji', () => {
   const out = written(process.stdout)
   const text = 'a\tb\nč Привет 日本 می‌خواهم 👩‍🚀'
   systemTerminal().print(text)

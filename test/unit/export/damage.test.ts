@@ -1,4 +1,4 @@
-/** What is missing is told; what is damaged is named, and the rest is brought. */
+/** Exports report missing objects. Imports report damage and restore the rest. */
 
 import {
   appendFileSync,
@@ -62,14 +62,14 @@ afterAll(() => {
 })
 
 describe('an export', () => {
-  test('of an unchanged blog has equal bytes each time, but for the manifest', async () => {
+  test('is byte-identical for an unchanged blog, except for the manifest', async () => {
     await runTestExport(blog, place)
     await runTestExport(blog, `${place}-again`)
     const sumsOf = (at: string): string => readFileSync(join(at, 'SHA256SUMS'), 'utf8')
     expect(sumsOf(`${place}-again`)).toBe(sumsOf(place))
   })
 
-  test('in which a named object is not found is not complete, and says which', async () => {
+  test('is marked incomplete and lists a referenced object that is missing', async () => {
     riak.faults.inject({ call: 'get', type: 'revisions', times: Infinity }, { kind: 'not-found' })
     const { manifest, missing } = await runTestExport((await again()).blog, place)
     expect(manifest.complete).toBe(false)
@@ -77,7 +77,7 @@ describe('an export', () => {
     expect(manifest.gaps).toEqual(missing)
   })
 
-  test('keeps bytes that nobody can read, names them, and they come back to quarantine', async () => {
+  test('reports and preserves unreadable values, which are restored to quarantine', async () => {
     const bytes = new TextEncoder().encode('no JSON \u0000')
     await riak.put(
       { type: 'posts', bucket: 'blog', key: '01ARZ3NDEKTSV4RRFFQ69G5FAV' },
@@ -92,7 +92,7 @@ describe('an export', () => {
     expect(report.of.posts).toMatchObject({ created: 2, failed: 0 })
   })
 
-  test('without addresses has none, and takes none away where it is brought', async () => {
+  test('without addresses omits them, and importing it keeps the stored ones', async () => {
     await runTestExport(blog, place, { addresses: false })
     expect(readFileSync(join(place, 'blog.ndjson'), 'utf8')).not.toContain('r@example.org')
     const { report } = await runTestRestore(blog, place)
@@ -101,7 +101,7 @@ describe('an export', () => {
     expect(comment).toMatchObject({ email: 'r@example.org', status: 'approved' })
   })
 
-  test('takes no place where something else stands, and an older export only when told to', async () => {
+  test('never overwrites other files, and replaces an older export only with --replace', async () => {
     mkdirSync(place)
     writeFileSync(join(place, 'letter.txt'), 'mine')
     await expect(runTestExport(blog, place, { replace: true })).rejects.toThrow(
@@ -114,20 +114,20 @@ describe('an export', () => {
     expect(existsSync(`${place}.partial`)).toBe(false)
   })
 
-  test('that was killed is cleared away by the next, and what it had set aside is put back', async () => {
+  test('cleans up after an interrupted run and restores the previous export', async () => {
     await runTestExport(blog, place)
     const partial = `${place}.partial`
     mkdirSync(partial)
     writeFileSync(join(partial, 'owner.json'), '{"pid":2147483646}')
     renameSync(place, join(partial, 'old'))
-    await expect(runTestExport(blog, place)).rejects.toThrow(/is an export of/)
+    await expect(runTestExport(blog, place)).rejects.toThrow(/contains an export from/)
     expect(existsSync(join(place, 'manifest.json'))).toBe(true)
     mkdirSync(partial)
     writeFileSync(join(partial, 'letter.txt'), 'mine')
     await expect(runTestExport(blog, place, { replace: true })).rejects.toThrow(/move it elsewhere/)
   })
 
-  test('that began on a full disk does not keep the next one away', async () => {
+  test('succeeds after a full disk left an empty owner file', async () => {
     mkdirSync(`${place}.partial`)
     writeFileSync(join(`${place}.partial`, 'owner.json'), '')
     await runTestExport(blog, place)
@@ -136,8 +136,8 @@ describe('an export', () => {
   })
 })
 
-describe('an import', () => {
-  test('of what is there already writes nothing, and may be repeated', async () => {
+describe('importing an export', () => {
+  test('writes nothing the second time', async () => {
     await runTestExport(blog, place)
     const { blog: other, riak: store } = await newBlog()
     await runTestRestore(other, place)
@@ -147,7 +147,7 @@ describe('an import', () => {
     expect(store.counts()['put']).toBe(puts)
   })
 
-  test('into a blog that went on loses neither side', async () => {
+  test('merges with edits made in the target blog', async () => {
     await runTestExport(blog, place)
     const { blog: other } = await newBlog()
     await runTestRestore(other, place)
@@ -159,7 +159,7 @@ describe('an import', () => {
     expect(await other.posts.read(postId)).toMatchObject({ title: 'Theirs', body: 'ours' })
   })
 
-  test('of a Markdown file that a person changed saves what was changed', async () => {
+  test('applies manual edits to a Markdown file', async () => {
     await runTestExport(blog, place, { layout: 'markdown' })
     const day = (await blog.posts.read(postId))!.publishedAt!.slice(0, 10)
     const file = join(place, 'posts', `${day}-one`, 'index.md')
@@ -175,7 +175,7 @@ describe('an import', () => {
     })
   })
 
-  test('of a record that is does not match its hash refuses it alone', async () => {
+  test('rejects only the record whose hash does not match', async () => {
     await runTestExport(blog, place)
     const file = join(place, 'blog.ndjson')
     writeFileSync(file, readFileSync(file, 'utf8').replace('"body":"first"', '"body":"forged"'))
@@ -186,7 +186,7 @@ describe('an import', () => {
     expect(report.of.posts.created).toBe(2)
   })
 
-  test('of records that end too soon brings the whole ones and counts the rest as missing', async () => {
+  test('restores the complete records of a truncated file and counts the broken one', async () => {
     await runTestExport(blog, place)
     const file = join(place, 'blog.ndjson')
     truncateSync(file, readFileSync(file).length - 40)
@@ -205,11 +205,11 @@ describe('an import', () => {
       /format 2.*up to 1/,
     ],
     [
-      'a list of sums that is gone',
+      'a missing checksum file',
       (at: string) => rmSync(join(at, 'SHA256SUMS')),
       /SHA256SUMS is missing/,
     ],
-  ])('refuses %s in words', async (_what, spoil, words) => {
+  ])('rejects %s with an explanation', async (_what, spoil, words) => {
     await runTestExport(blog, place)
     spoil(place)
     const opening = openExportArchive(place)
@@ -217,7 +217,7 @@ describe('an import', () => {
     await expect(opening).rejects.toThrow(words)
   })
 
-  test('follows no link, and no name that leads out of the folder', async () => {
+  test('does not follow symlinks or paths outside the folder', async () => {
     await runTestExport(blog, place)
     const outside = folder.at(`outside${n}`)
     renameSync(join(place, 'blog.ndjson'), outside)
@@ -230,14 +230,14 @@ describe('an import', () => {
     expect(damage).toContain('not a valid checksum entry')
   })
 
-  test('of a zip that was cut off says so', async () => {
+  test('reports a truncated zip', async () => {
     const zip = `${place}.zip`
     await runTestExport(blog, zip)
     truncateSync(zip, readFileSync(zip).length - 30)
-    await expect(openExportArchive(zip)).rejects.toThrow(/no whole zip file/)
+    await expect(openExportArchive(zip)).rejects.toThrow(/not a complete zip file/)
   })
 
-  test('of a line without end stops at its bound', async () => {
+  test('stops at the line length limit', async () => {
     await runTestExport(blog, place)
     writeFileSync(join(place, 'blog.ndjson'), 'x'.repeat(5_000_000))
     const { report } = await runTestRestore((await newBlog()).blog, place)
@@ -246,7 +246,7 @@ describe('an import', () => {
   })
 })
 
-/** The same store, met by a program that remembers nothing of it. */
+/** Opens the same store with empty caches. */
 async function again(): Promise<{ readonly blog: Blog }> {
   const { blogOn } = await import('../../support/open-blog.ts')
   return { blog: await blogOn(riak) }

@@ -38,7 +38,7 @@ const all = async <T>(items: AsyncIterable<T>): Promise<T[]> => {
   return found
 }
 
-test('the CSV has the headers of neo4j-admin, every end of a relation is a node, and no text is a formula', async () => {
+test('the CSV export has neo4j-admin headers, no dangling relations and no formulas', async () => {
   const rows = await all(graphTables(await source()))
   const lines = (table: string): string[] =>
     rows.flatMap((row) => (row.table === table ? [row.line.trim()] : []))
@@ -64,7 +64,7 @@ test('the CSV has the headers of neo4j-admin, every end of a relation is a node,
   expect(relations).toContain(`"post:${b}","post:${a}","MENTIONS",,,,`)
 })
 
-test('Cypher and GraphML keep texts within their quotes', async () => {
+test('the Cypher and GraphML exports escape user text', async () => {
   const graphml = (await all(graphText(await source(), 'graphml'))).join('')
   expect(graphml).toContain(`<data key="title">=1+1 &lt;&amp;&quot;'\\u0027</data>`)
   expect(graphml.match(/<node /g)).toHaveLength(5)

@@ -1,4 +1,4 @@
-/** Whatever several servers have made of a post: out and in, it is the same. */
+/** Export and import preserve any revision history that concurrent servers can produce. */
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -19,7 +19,7 @@ afterAll(() => {
   folder.remove()
 })
 
-test('an export of any history, brought into an empty store and exported again, is equal byte by byte', async () => {
+test('exporting, importing and re-exporting any history gives identical bytes', async () => {
   let n = 0
   await fc.assert(
     fc.asyncProperty(histories(), async ({ servers, saved }) => {
@@ -28,7 +28,7 @@ test('an export of any history, brought into an empty store and exported again, 
         const at = { type: 'revisions', bucket: 'blog', key: `${id}/${revision.id}` }
         await riak.put(at, { value: revisions.encode(revision), contentType })
       }
-      // Siblings: no server has seen what another wrote.
+      // Store each server's value as a sibling.
       for (const value of servers) {
         const at = { type: 'posts', bucket: 'blog', key: id }
         const indexes = posts.indexes(value)
@@ -51,7 +51,7 @@ test('an export of any history, brought into an empty store and exported again, 
   )
 })
 
-test('while posts are written, what is exported is whole: every revision has its parents, every comment its post', async () => {
+test('an export during concurrent writes includes every revision’s parents and every comment’s post', async () => {
   const { blog } = await newBlog()
   const input = (n: number) => ({ title: `Post ${n}`, body: `${n}`, status: 'published' as const })
   const first = await Promise.all(
@@ -60,7 +60,7 @@ test('while posts are written, what is exported is whole: every revision has its
   let isOver = false
   const write = async (): Promise<void> => {
     for (let n = 100; !isOver && n < 500; n++) {
-      // The export reads and writes files: it wants its turn.
+      // Yield to the export's file I/O.
       await new Promise(setImmediate)
       const { post } = await blog.posts.create(input(n), { by: 'ann' })
       const old = first[n % first.length]!.post.id

@@ -11,7 +11,7 @@ afterAll(() => {
   folder.remove()
 })
 
-test('in a Markdown export every link to an uploaded file leads to it, by its short and its long address', async () => {
+test('a Markdown export resolves both short and long media URLs to exported files', async () => {
   const { blog } = await newBlog()
   const bytes = new Uint8Array([1, 2, 3])
   const about = { contentType: 'image/png', by: 'ann' }
@@ -35,7 +35,7 @@ test('in a Markdown export every link to an uploaded file leads to it, by its sh
   expect(await readMediaBytes(empty.media, digits)).toEqual(Buffer.from(bytes))
 })
 
-test('beside the texts of a Markdown export is nothing that readers of another site must not see', async () => {
+test('the posts folder of a Markdown export contains no private records', async () => {
   const { blog } = await newBlog()
   await blog.posts.create({ title: 'Boats', status: 'published' }, { by: 'ann' })
   const place = folder.at('for-hugo')
@@ -44,7 +44,7 @@ test('beside the texts of a Markdown export is nothing that readers of another s
   expect(published.filter((each) => each.isFile()).map(({ name }) => name)).toEqual(['index.md'])
 })
 
-test('a post and a file with names too long for a folder are exported all the same', async () => {
+test('a Markdown export handles post and file names that are too long for the file system', async () => {
   const { blog } = await newBlog()
   const title = '長'.repeat(120)
   const { post } = await blog.posts.create({ title, status: 'published' }, { by: 'ann' })

@@ -1,4 +1,4 @@
-/** An export brought into an empty store is the same blog; into a filled one, it merges. */
+/** Importing an export into an empty store reproduces the blog. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
@@ -21,29 +21,32 @@ afterAll(() => {
   folder.remove()
 })
 
-describe.each(['json', 'markdown'] as const)('%s', (layout) => {
-  test.each(['a folder', 'a file.zip'])('from %s: every page has the same bytes', async (name) => {
-    const place = folder.at(`${layout} ${name}`)
-    const { manifest, missing } = await runTestExport(blog, place, { layout })
-    expect(missing).toEqual([])
-    expect(manifest).toMatchObject({ complete: true, counts: { posts: 33, media: 2 } })
+describe.each(['json', 'markdown'] as const)('%s export round trip', (layout) => {
+  test.each(['a folder', 'a file.zip'])(
+    'through %s reproduces every page byte for byte',
+    async (name) => {
+      const place = folder.at(`${layout} ${name}`)
+      const { manifest, missing } = await runTestExport(blog, place, { layout })
+      expect(missing).toEqual([])
+      expect(manifest).toMatchObject({ complete: true, counts: { posts: 33, media: 2 } })
 
-    const { blog: empty } = await newBlog()
-    const { report, failed } = await runTestRestore(empty, place)
-    expect(failed).toEqual([])
-    expect(report.damage).toEqual([])
-    expect(report.of.posts).toEqual({ created: 33, updated: 0, unchanged: 0, failed: 0 })
+      const { blog: empty } = await newBlog()
+      const { report, failed } = await runTestRestore(empty, place)
+      expect(failed).toEqual([])
+      expect(report.damage).toEqual([])
+      expect(report.of.posts).toEqual({ created: 33, updated: 0, unchanged: 0, failed: 0 })
 
-    const copied = await crawlBlog(empty, asked)
-    expect([...copied.keys()]).toEqual([...pages.keys()])
-    for (const [path, page] of pages) expect(copied.get(path), path).toBe(page)
-    expect(pages.size).toBeGreaterThan(60)
-    expect(await empty.jobs.verify()).toEqual([])
-    const old = 'wp-content/uploads/dot.png'
-    expect((await empty.media.findByFormerPath(old))?.name).toBe('A dot (1).png')
-  })
+      const copied = await crawlBlog(empty, asked)
+      expect([...copied.keys()]).toEqual([...pages.keys()])
+      for (const [path, page] of pages) expect(copied.get(path), path).toBe(page)
+      expect(pages.size).toBeGreaterThan(60)
+      expect(await empty.jobs.verify()).toEqual([])
+      const old = 'wp-content/uploads/dot.png'
+      expect((await empty.media.findByFormerPath(old))?.name).toBe('A dot (1).png')
+    },
+  )
 
-  test('the list of a server’s other sites comes along with its first one', async () => {
+  test('preserves the primary site’s list of additional sites', async () => {
     const { blog: first } = await newBlog()
     const garden = { name: 'garden', url: 'https://garden.example' }
     await first.otherSites.add(garden, 'ann')
@@ -54,7 +57,7 @@ describe.each(['json', 'markdown'] as const)('%s', (layout) => {
     expect(await empty.otherSites.list()).toEqual([garden])
   })
 
-  test('a new text that was never saved is no gap, and comes along', async () => {
+  test('preserves the autosave of a post that was never saved', async () => {
     const { blog: writing } = await newBlog()
     const id = '01K00000000000000000000000'
     const fields = { title: 'Half a thought' }

@@ -13,14 +13,14 @@ const post = {
   revision: 'a'.repeat(64),
 }
 
-/** What a save of the file changes. */
+/** The fields that importing this file would change. */
 const changedIn = (text: string, of: ExportedPost = post) => {
   const read = parsePostFile(text)
   if (typeof read === 'string') throw new Error(read)
   return changedFields(read, of)
 }
 
-test('a file of an export has the fields of a kind, and a number that is changed there stays one', () => {
+test('an exported post file includes custom fields, and an edited number stays a number', () => {
   const recipe = { ...post, type: 'recipe', data: { cookTime: 20, recipeIngredient: ['a leek'] } }
   const file = formatPostFile(recipe)
   expect(file).toContain('type: recipe\ndata:\n  cookTime: 20\n')
@@ -30,13 +30,13 @@ test('a file of an export has the fields of a kind, and a number that is changed
   })
 })
 
-test('a post whose kind is taken out of its file has none afterwards', () => {
+test('removing the type from an exported post file clears the content type', () => {
   const recipe = { ...post, type: 'recipe', data: { cookTime: 20 } }
   const file = formatPostFile(recipe).replace('type: recipe\ndata:\n  cookTime: 20\n', '')
   expect(changedIn(file, recipe)).toEqual({ type: '', data: {} })
 })
 
-test('a file of an export names tags as they were written, and takes another spelling for a change', () => {
+test('an exported post file preserves tag spelling and detects a change of case', () => {
   const file = formatPostFile(post)
   expect(file).toContain('tags:\n  - CI/CD\n  - iOS\n')
   expect(changedIn(file)).toEqual({})

@@ -33,9 +33,9 @@ let mail: MailWorker
 let sent: Sent[]
 let isAway: boolean
 let isSilent: boolean
-/** How long the mail server takes for a letter. */
+/** How long the mail server takes per email. */
 let slownessMs: number
-/** What the mail server says to letters to these addresses. */
+/** The SMTP error to return for each recipient. */
 const failures = new Map<string, Error>()
 let tries: number
 let postId: string
@@ -90,7 +90,7 @@ async function comment(options: Written = {}): Promise<string> {
   return added!.comment.id
 }
 
-/** What was sent in the next minute. */
+/** Advances one poll interval and returns the emails sent. */
 async function nextMails(by: MailWorker = mail): Promise<readonly Sent[]> {
   sent = []
   clock.advance(limits.mailPollMs)
@@ -98,7 +98,7 @@ async function nextMails(by: MailWorker = mail): Promise<readonly Sent[]> {
   return sent
 }
 
-/** Presses a button of the page behind the link in a letter. */
+/** Follows the link in an email and submits a choice. */
 async function press(letter: EmailMessage | undefined, choice: ReaderChoice): Promise<void> {
   const key = new URL(letter!.leave!).searchParams.get('key')!
   const { reader, commentId } = decryptMailKey(key, secret)!
@@ -110,7 +110,7 @@ async function press(letter: EmailMessage | undefined, choice: ReaderChoice): Pr
   )
 }
 
-/** A comment of Ana, who has confirmed her address. */
+/** Adds a comment by Ana and confirms her address. */
 async function confirmed(): Promise<string> {
   const id = await comment({ email: ana, wantsAnswers: true })
   await press((await nextMails())[0], 'mail')
@@ -137,8 +137,8 @@ beforeEach(async () => {
   postId = (await blog.posts.create(bread, { by: 'ann' })).post.id
 })
 
-describe('an address that nobody has confirmed', () => {
-  test('gets one question, without a word of the comment, and no answers', async () => {
+describe('an unconfirmed commenter', () => {
+  test('gets one confirmation email without the comment text, and no notifications', async () => {
     const parent = await comment({ email: ana, wantsAnswers: true })
     const letters = await nextMails()
     expect(subjects(letters)).toEqual([question])
@@ -148,7 +148,7 @@ describe('an address that nobody has confirmed', () => {
     expect(await nextMails()).toEqual([])
   })
 
-  test('is asked once a day, however many comments are written with it', async () => {
+  test('gets at most one confirmation email a day', async () => {
     for (let count = 0; count < 5; count++) await comment({ email: ana, wantsAnswers: true })
     expect(await nextMails()).toHaveLength(1)
     await comment({ email: 'Ana@Example.org', wantsAnswers: true })
@@ -158,7 +158,7 @@ describe('an address that nobody has confirmed', () => {
     expect(await nextMails()).toHaveLength(1)
   })
 
-  test('is not even asked while its comment waits, or for spam; once it is approved, it is', async () => {
+  test('gets no email until the comment is approved', async () => {
     await comment({ email: ana, wantsAnswers: true, verdict: 'spam' })
     const id = await comment({ email: ana, wantsAnswers: true, verdict: 'pending' })
     expect(await nextMails()).toEqual([])
@@ -166,7 +166,7 @@ describe('an address that nobody has confirmed', () => {
     expect(subjects(await nextMails())).toEqual([question])
   })
 
-  test('is never asked again after a no', async () => {
+  test('gets no further confirmation emails after declining', async () => {
     await comment({ email: ana, wantsAnswers: true })
     await press((await nextMails())[0], 'none')
     clock.advance(limits.replyConfirmationIntervalMs)
@@ -175,8 +175,8 @@ describe('an address that nobody has confirmed', () => {
   })
 })
 
-describe('an answer', () => {
-  test('is sent to whoever confirmed the address, once, as plain text with a link to it', async () => {
+describe('a reply notification', () => {
+  test('is sent once to a confirmed address, with the reply and a link', async () => {
     const parent = await confirmed()
     const id = await comment({ email: ben, parent })
     const letters = await nextMails()
@@ -187,7 +187,7 @@ describe('an answer', () => {
     expect(await nextMails()).toEqual([])
   })
 
-  test('speaks the language of the blog', async () => {
+  test('uses the blog’s language', async () => {
     const parent = await confirmed()
     await blog.changeSettings({ language: 'de' }, 'ann')
     await comment({ email: ben, parent })
@@ -196,19 +196,19 @@ describe('an answer', () => {
     ])
   })
 
-  test('that waits for a moderator is sent when it is approved', async () => {
+  test('is sent only when a pending reply is first approved', async () => {
     const parent = await confirmed()
     const id = await comment({ email: ben, parent, verdict: 'pending' })
     expect(await nextMails()).toEqual([])
     await blog.comments.moderate(id, 'approved', 'ann')
     expect(subjects(await nextMails())).toEqual([answered])
-    // Restored after a mistake, it is no news.
+    // Restoring a deleted reply does not notify again.
     await blog.comments.moderate(id, 'deleted', 'ann')
     await blog.comments.moderate(id, 'approved', 'ann')
     expect(await nextMails()).toEqual([])
   })
 
-  test('is not sent for spam, for one’s own, without the wish, or for a comment that was removed', async () => {
+  test('is not sent for spam, self-replies, deleted parents or without opt-in', async () => {
     const parent = await confirmed()
     const quiet = await comment({ email: ana })
     await comment({ email: ben, parent, verdict: 'spam' })
@@ -229,7 +229,7 @@ describe('an answer', () => {
     expect(subjects(await nextMails())).toEqual([`${ana}: ben replied to your comment on “Cake”`])
   })
 
-  test('comes no more for a post that the reader has enough of, until they ask for it again', async () => {
+  test('is not sent after opting out of a post, until the reader opts in again', async () => {
     const parent = await confirmed()
     await comment({ email: ben, parent })
     await press((await nextMails())[0], 'post')
@@ -251,7 +251,7 @@ describe('an answer', () => {
     expect(await nextMails()).toEqual([])
   })
 
-  test('comes no more after “No mail at all”', async () => {
+  test('is not sent after opting out of all email', async () => {
     const parent = await confirmed()
     await comment({ email: ben, parent })
     await press((await nextMails())[0], 'none')
@@ -261,7 +261,7 @@ describe('an answer', () => {
     expect(await nextMails()).toEqual([])
   })
 
-  test('is one of ten in an hour at most; the others come later', async () => {
+  test('is delayed beyond ten emails per recipient and hour', async () => {
     const parent = await confirmed()
     const count = replyEmailsPerHour + 3
     for (let at = 0; at < count; at++) await comment({ email: ben, parent })
@@ -272,8 +272,8 @@ describe('an answer', () => {
   })
 })
 
-describe('while the mail server', () => {
-  test('is away, nothing is lost and nothing is sent twice', async () => {
+describe('reply email delivery', () => {
+  test('sends exactly once after a mail server outage', async () => {
     const parent = await confirmed()
     await comment({ email: ben, parent })
     isAway = true
@@ -284,7 +284,7 @@ describe('while the mail server', () => {
     expect(await nextMails()).toEqual([])
   })
 
-  test('is silent, the letter is given up when this server stops, and sent by the next one', async () => {
+  test('aborts a hanging send at shutdown, and the next server retries it', async () => {
     await comment({ email: ana, wantsAnswers: true })
     isSilent = true
     const sending = nextMails()
@@ -297,7 +297,7 @@ describe('while the mail server', () => {
     expect(subjects(await nextMails(mailOf(blog)))).toEqual([question])
   })
 
-  test('defers a letter (451), it comes later, and the other letter about that comment only once', async () => {
+  test('retries a deferred email (451) without repeating the comment’s other email', async () => {
     const parent = await confirmed()
     await comment({ email: ben, parent, wantsAnswers: true })
     failures.set(ben, new EmailDeferred('451 greylisted'))
@@ -310,7 +310,7 @@ describe('while the mail server', () => {
     expect(await nextMails()).toEqual([])
   })
 
-  test('defers one letter for good, it is tried ever more seldom, and given up after five days', async () => {
+  test('backs off on repeated deferrals and gives up after five days', async () => {
     await comment({ email: ana, wantsAnswers: true })
     failures.set(ana, new EmailDeferred('the connection ended'))
     for (let minute = 0; minute < 6 * 60; minute++) await nextMails()
@@ -320,7 +320,7 @@ describe('while the mail server', () => {
     expect(await nextMails()).toEqual([])
   })
 
-  test('breaks off after ten minutes, the letter is not sent again at once', async () => {
+  test('does not retry immediately after a ten-minute attempt fails', async () => {
     await comment({ email: ana, wantsAnswers: true })
     failures.set(ana, new EmailDeferred('the connection ended'))
     slownessMs = smtpReplyTimeoutMs
@@ -329,7 +329,7 @@ describe('while the mail server', () => {
     expect(tries).toBe(1)
   })
 
-  test('rejects an email because of the sender quota, it is retried', async () => {
+  test('retries an email rejected because of the sender’s quota', async () => {
     await comment({ email: ana, wantsAnswers: true })
     failures.set(ana, new EmailRejected('550 5.4.5 Quota used up'))
     await nextMails()
@@ -338,7 +338,7 @@ describe('while the mail server', () => {
     expect(await nextMails()).toHaveLength(1)
   })
 
-  test('refuses a letter (550), it is not tried again', async () => {
+  test('does not retry an email to an unknown mailbox (550)', async () => {
     const parent = await confirmed()
     await comment({ email: ben, parent, wantsAnswers: true })
     for (const each of [ana, ben]) failures.set(each, new EmailRejected('550 no such user'))
@@ -353,14 +353,14 @@ describe('while the mail server', () => {
   })
 })
 
-test('comments from before this blog sent mail are no news', async () => {
+test('comments older than the retry period trigger no email', async () => {
   const parent = await comment({ email: ana, wantsAnswers: true })
   await comment({ email: ben, parent })
   clock.advance(2 * limits.emailRetryPeriodMs)
   expect(await nextMails()).toEqual([])
 })
 
-test('one of several servers sends it', async () => {
+test('only one of several servers sends a reply notification', async () => {
   const parent = await confirmed()
   const other = mailOf(await blogOn(riak, { clock }))
   await comment({ email: ben, parent })
@@ -368,7 +368,7 @@ test('one of several servers sends it', async () => {
   expect(await nextMails()).toEqual([])
 })
 
-test('a person who is erased leaves no choice about mail', async () => {
+test('erasing a person removes their email preferences', async () => {
   await confirmed()
   const { reader } = (await blog.replyNotifications.read(await keyOfLatest()))!.comment
   expect((await blog.replyNotifications.choicesOf(reader)).wants).toBe(true)

@@ -22,7 +22,7 @@ let blog: Blog
 let mail: MailWorker
 let sent: Sent[]
 let isDown: boolean
-/** What the mail server says to letters to these addresses. */
+/** The SMTP error to return for each recipient. */
 const failures = new Map<string, Error>()
 let postId: string
 
@@ -75,22 +75,22 @@ beforeEach(async () => {
   await later(limits.mailPollMs)
 })
 
-describe('mail about new comments', () => {
-  test('goes to moderators with an address, within two minutes, with what was written', async () => {
+describe('the moderator notification', () => {
+  test('sends the comment text to moderators with an email address within two minutes', async () => {
     await comment('More salt!\nReally.')
     await later(limits.mailPollMs)
     expect(sent).toHaveLength(1)
     expect(sent[0]).toMatchObject({
       to: 'ann@blog.example',
-      subject: '1 comment waits for you: Ringpost',
+      subject: '1 comment awaiting moderation: Ringpost',
     })
     expect(sent[0]?.text).toMatch(
-      /^Mara on “Bread”:\n> More salt!\n> Really\.\n\(waits for you\)\n/,
+      /^Mara on “Bread”:\n> More salt!\n> Really\.\n\(awaiting moderation\)\n/,
     )
     expect(sent[0]?.text).not.toContain('Older')
   })
 
-  test('tells of each comment once, and of the next ones after a rest', async () => {
+  test('includes each comment once and respects the minimum interval', async () => {
     await comment('One.')
     await later(limits.mailPollMs)
     await comment('Two.')
@@ -104,7 +104,7 @@ describe('mail about new comments', () => {
     expect(sent).toHaveLength(2)
   })
 
-  test('costs two queries and one read in a minute without a new comment, however many there are', async () => {
+  test('costs two queries and one read per idle poll', async () => {
     for (let count = 0; count < 30; count++) await comment(`Word ${count}.`, 'approved')
     await later(limits.mailPollMs)
     clock.advance(moderatorEmailIntervalMs)
@@ -115,7 +115,7 @@ describe('mail about new comments', () => {
     expect(after['get']! - before['get']!).toBe(1)
   })
 
-  test('is sent again until the mail server has taken it', async () => {
+  test('is retried until the mail server accepts it', async () => {
     isDown = true
     await comment('One.')
     await later(limits.mailPollMs)
@@ -124,13 +124,13 @@ describe('mail about new comments', () => {
     expect(sent.map(({ text }) => text.includes('> One.'))).toEqual([true])
   })
 
-  test('reaches one moderator later, in the same letter, and no other twice', async () => {
+  test('is retried with the same id for a deferred moderator only', async () => {
     await blog.authors.add({ name: 'dee', role: 'admin', email: 'dee@blog.example' }, 'tests')
     await comment('One.')
     failures.set('dee@blog.example', new EmailDeferred('451 greylisted'))
     await later(limits.mailPollMs)
     await comment('Two.')
-    // Another server of the blog knows who was told.
+    // The watermarks are shared between servers.
     const other = mailOf(await blogOn(riak, { clock }))
     await later(limits.mailRetryMs, other)
     failures.clear()
@@ -140,7 +140,7 @@ describe('mail about new comments', () => {
     expect(letters('dee').map(({ id }) => id)).toEqual([letters('ann')[0]?.id])
   })
 
-  test('is not sent again to an address that the mail server refuses', async () => {
+  test('is not retried for a rejected address', async () => {
     await comment('One.')
     failures.set('ann@blog.example', new EmailRejected('550 no such user'))
     await later(limits.mailPollMs)
@@ -152,7 +152,7 @@ describe('mail about new comments', () => {
     expect(sent[0]?.text).not.toContain('One.')
   })
 
-  test('waits for nodes that may know until when moderators were told', async () => {
+  test('is not lost when an outage hides the watermark', async () => {
     await comment('One.')
     const { moderationEmailJob } = blog
     const withoutNodes = mailOf({
@@ -169,7 +169,7 @@ describe('mail about new comments', () => {
     expect(sent).toHaveLength(1)
   })
 
-  test('comes from one of several servers', async () => {
+  test('is sent by only one of several servers', async () => {
     const other = mailOf(await blogOn(riak, { clock }))
     await comment('One.')
     await later(limits.mailPollMs)
@@ -177,7 +177,7 @@ describe('mail about new comments', () => {
     expect(sent).toHaveLength(1)
   })
 
-  test('leads to comments that the spam check let through, and leaves out what somebody has seen', async () => {
+  test('links to automatically approved comments and omits moderated ones', async () => {
     const id = await comment('Fine.', 'approved')
     const seen = await comment('Seen.')
     await blog.comments.moderate(seen, 'approved', 'ann')

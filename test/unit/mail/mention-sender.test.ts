@@ -21,7 +21,7 @@ let blog: Blog
 let sent: string[]
 let failures: Map<string, FetchFailure>
 
-/** Every page takes webmentions. */
+/** Every page advertises a Webmention endpoint. */
 const downloads: PublicWeb = {
   get: () => Promise.resolve(Buffer.from('<link rel="webmention" href="/told">')),
   post(_, form) {
@@ -45,7 +45,7 @@ beforeEach(async () => {
 })
 afterEach(() => Promise.all(blogs.map((each) => each.stop())))
 
-/** A round of each server, so much later. @returns what they sent. */
+/** Advances the clock and runs one round on each server. @returns the mentions sent. */
 async function rounds(laterMs = 1_000): Promise<readonly string[]> {
   aheadMs += laterMs
   for (const each of blogs) await sender(each)!.once()
@@ -66,7 +66,7 @@ async function change(id: string, fields: PostInput): Promise<void> {
   await blog.posts.save(id, fields, { ifMatch: '*', mode: 'change', by: 'ann' })
 }
 
-test('pages are told once of a new post, of each change of its text, and of its end', async () => {
+test('sends webmentions once when a post is published, edited or deleted', async () => {
   const own = `[own](${home}/about) [path](/tags) \`https://code.example/\` ![](https://picture.example/a.png)`
   const id = await create({ body: `[one](${one}) [again](${one}) ${own}` })
   expect(await rounds()).toEqual([`/posts/boats ${one}`])
@@ -79,7 +79,7 @@ test('pages are told once of a new post, of each change of its text, and of its 
   expect(await rounds(24 * hourMs)).toEqual([])
 })
 
-test('nobody is told of drafts, unlisted and imported posts, or those from before the tick', async () => {
+test('sends no webmentions for draft, unlisted, imported or older posts, or when disabled', async () => {
   const old = await create({ publishedAt: '2020-01-01T00:00:00Z' })
   const imported = await create({}, systemActors.importer)
   await create({ status: 'draft' })
@@ -92,14 +92,14 @@ test('nobody is told of drafts, unlisted and imported posts, or those from befor
   expect(await rounds()).toEqual([])
 })
 
-test('a scheduled post tells when its time has come', async () => {
+test('sends webmentions for a scheduled post when it becomes public', async () => {
   await create({ publishedAt: `${new Date(clock.nowMs() + hourMs).toISOString().slice(0, 19)}Z` })
   expect(await rounds()).toEqual([])
   expect(await rounds(hourMs / 2)).toEqual([])
   expect(await rounds(hourMs)).toEqual([`/posts/boats ${one}`])
 })
 
-test('a site that is away is tried four times, one that refuses once', async () => {
+test('tries a webmention four times after a 503, and once after a 400', async () => {
   failures.set(one, { reason: 'its server answers 503', isUnreachable: false, status: 503 })
   failures.set(two, { reason: 'its server answers 400', isUnreachable: false, status: 400 })
   await create({ body: `[one](${one}) [two](${two})` })
@@ -110,7 +110,7 @@ test('a site that is away is tried four times, one that refuses once', async () 
   expect(await rounds(7 * hourMs)).toEqual([])
 })
 
-test('no server sends while another does, and one takes over from a server that has died', async () => {
+test('only the lease holder sends webmentions, until its lease expires', async () => {
   await create()
   expect(await blog.mentions.work.acquire()).toBe(true)
   await sender(blogs[1]!)!.once()
@@ -120,7 +120,7 @@ test('no server sends while another does, and one takes over from a server that 
   expect(sent).toHaveLength(1)
 })
 
-test('a post tells a hundred pages at most, and they are forgotten when it is erased', async () => {
+test('sends at most 100 webmentions per post and deletes their state on erasure', async () => {
   const id = await create({ body: Array.from({ length: 150 }, (_, at) => `${two}${at}`).join(' ') })
   expect(await rounds()).toHaveLength(100)
   await blog.erasures.erase({ kind: 'post', id }, 'ann')
@@ -135,7 +135,7 @@ test.each([
   'attic',
   'pi.local',
   'blog.example',
-])('a blog at %s sends none', (host) => {
+])('sends no webmentions from the private host %s', (host) => {
   expect(sender(blog, `http://${host}`)).toBeUndefined()
 })
 

@@ -73,7 +73,7 @@ describe('bad mailboxes', () => {
   })
 })
 
-describe('a pause', () => {
+describe('a newsletter delivery pause', () => {
   test('for rejected posts does not delay the next post, and they arrive once they are accepted', async () => {
     await start(20, (_to, subject) => subject !== 'Tea' && rejected)
     for (const title of ['Soup', 'Tea']) {
@@ -90,7 +90,7 @@ describe('a pause', () => {
   test.each([
     [1, rejected],
     [4, missing],
-  ])('protects a list of %i', async (count, error) => {
+  ])('drops nobody when all %i recipients are rejected', async (count, error) => {
     await start(count, () => error)
     await lab.run(12, 6 * hour)
     expect(await lab.pause()).toBe(error.message)
@@ -141,7 +141,7 @@ describe('a pause', () => {
   })
 })
 
-describe('the configured rate', () => {
+describe('MAIL_RATE', () => {
   const expectRate = ({ count, periodMs }: MailRate): void => {
     expect(recipients()).toEqual(lab.emails)
     const gaps = attempts.slice(count).map(({ atMs }, at) => atMs - attempts[at]!.atMs)
@@ -155,7 +155,7 @@ describe('the configured rate', () => {
     expectRate(rate)
   })
 
-  test('per second is kept within one round', async () => {
+  test('enforces a per-second limit within one round', async () => {
     const rate = { count: 3, periodMs: 1_000 }
     await start(10, undefined, rate)
     const ticker = setInterval(() => lab.clock.advance(200), 1)

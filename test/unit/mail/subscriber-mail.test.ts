@@ -20,12 +20,12 @@ import { createVirtualClock, type VirtualClock } from '../../support/virtual-clo
 const [ana, ben] = ['ana@example.org', 'ben@example.org']
 const [minute, hour, day] = [60_000, 3_600_000, 86_400_000]
 
-/** It begins on a Monday at noon. */
+/** Starts on a Monday at noon. */
 let clock: VirtualClock
 let riak: MemoryRiakKv
 let blog: Blog
 let taken: (EmailMessage & { readonly to: string })[]
-/** The mail server: it takes a letter unless this throws. */
+/** The mock mail server, which accepts an email unless this throws. */
 let receive: (to: string) => unknown
 
 const storeClock = () => ({ ...patientClock(), nowMs: clock.nowMs, monotonicMs: clock.monotonicMs })
@@ -51,7 +51,7 @@ function optionsFor(of: Blog): SubscriberMailOptions {
   }
 }
 
-/** `to: subject` of what a round sends after this time. */
+/** Advances the clock, runs a round and returns `to: subject` for each email. */
 async function after(ms: number, mail: MailWorker = createPostMail(optionsFor(blog))) {
   taken = []
   clock.advance(ms)
@@ -87,8 +87,8 @@ beforeEach(async () => {
   await subscribe(ana)
 })
 
-describe('which posts are mailed', () => {
-  test('a new one, once, however often it is edited, withdrawn and dated anew', async () => {
+describe('the newsletter', () => {
+  test('sends a post once, even if it is edited, republished or redated', async () => {
     const id = await publish('Bread')
     expect(await after(minute)).toEqual(['ana: Bread'])
     await save(id, { status: 'draft' })
@@ -103,7 +103,7 @@ describe('which posts are mailed', () => {
     expect(await after(minute)).toEqual([])
   })
 
-  test('none that is imported, dated back, a page, a draft or for its link alone', async () => {
+  test('skips pages and imported, backdated, draft or unlisted posts', async () => {
     clock.advance(2 * day)
     await publish('Imported', {}, 'import')
     await publish('Dated back', dated(-day))
@@ -113,7 +113,7 @@ describe('which posts are mailed', () => {
     expect(await after(minute)).toEqual([])
   })
 
-  test('none from before mail was turned on, even with a new date', async () => {
+  test('skips posts published while it was disabled, even if redated', async () => {
     await blog.newsletter.setEnabled(false, 'ada')
     const id = await publish('Old')
     expect(await after(minute)).toEqual([])
@@ -123,7 +123,7 @@ describe('which posts are mailed', () => {
     expect(await after(minute)).toEqual([])
   })
 
-  test('a scheduled one when it appears, also if it was put off', async () => {
+  test('sends a rescheduled post when it becomes public', async () => {
     const id = await publish('Later', dated(day))
     expect(await after(hour)).toEqual([])
     await save(id, dated(10 * day))
@@ -131,7 +131,7 @@ describe('which posts are mailed', () => {
     expect(await after(day)).toEqual(['ana: Later'])
   })
 
-  test('none to who subscribes after it, or has left', async () => {
+  test('skips readers who were not subscribed at publication', async () => {
     await blog.subscribers.choose(hashEmail(ana), 'left', '')
     await publish('Bread')
     expect(await after(minute)).toEqual([])
@@ -142,7 +142,7 @@ describe('which posts are mailed', () => {
   })
 
   test.each<PostInput>([{ status: 'draft' }, { unlisted: true }])(
-    '%o ends the sending',
+    'stops sending a post that is changed to %o',
     async (change) => {
       await crowd(20)
       const id = await publish('Mistake')
@@ -153,12 +153,12 @@ describe('which posts are mailed', () => {
     },
   )
 
-  test('many at once come as one list', async () => {
+  test('combines four new posts into one digest', async () => {
     for (const title of 'abcd') await publish(title)
     expect(await after(minute)).toEqual(['ana: 4 new posts on Ringpost'])
   })
 
-  test('weekly ones come on Sunday at eight, where the blog is', async () => {
+  test('sends the weekly digest on Sunday at 08:00 in the blog’s time zone', async () => {
     await blog.changeSettings({ timeZone: 'Asia/Tokyo', language: 'ar' }, 'ada')
     await blog.subscribers.choose(hashEmail(ana), 'weekly', '')
     await publish('Bread')
@@ -172,14 +172,14 @@ describe('which posts are mailed', () => {
   })
 })
 
-describe('the mail server', () => {
+describe('newsletter delivery', () => {
   beforeEach(async () => {
     await subscribe(ben)
     await publish('Bread')
   })
 
-  test('greylists one: the others get theirs, and that one later', async () => {
-    // However late the first try is.
+  test('retries a greylisted recipient without delaying the others', async () => {
+    // The retry delay does not depend on when the first attempt happens.
     await blog.newsletter.announce()
     receive = refusing(ana, new EmailDeferred('450 4.2.0 greylisted'))
     expect(await after(hour)).toEqual(['ben: Bread'])
@@ -189,7 +189,7 @@ describe('the mail server', () => {
     expect(await after(day)).toEqual([])
   })
 
-  test('defers one for five days: it is given up', async () => {
+  test('gives up on a deferred email after five days', async () => {
     receive = refusing(ana, new EmailDeferred('452 full'))
     await after(minute)
     receive = () => undefined
@@ -198,7 +198,7 @@ describe('the mail server', () => {
     expect(await after(minute)).toEqual(['ana: Soup', 'ben: Soup'])
   })
 
-  test('refuses an address: it is dropped and counted; a refused text drops nobody', async () => {
+  test('drops a subscriber for a missing mailbox, but not for a rejected message', async () => {
     receive = (to) => {
       throw to === ana ? new MailboxMissing('550 5.1.1') : new EmailRejected('554 5.7.1')
     }
@@ -209,7 +209,7 @@ describe('the mail server', () => {
     expect(await after(minute)).toEqual(['ben: Soup'])
   })
 
-  test('is away: few are tried, and all get their letter when it is back', async () => {
+  test('pauses during a mail server outage and reaches everyone afterwards', async () => {
     await crowd(30)
     const away = vi.fn(() => Promise.reject(new Error('connect ECONNREFUSED')))
     receive = away
@@ -219,7 +219,7 @@ describe('the mail server', () => {
     expect(await after(limits.mailRetryMs)).toHaveLength(32)
   })
 
-  test('takes minutes for six: the others, and the next post, do not wait', async () => {
+  test('does not let slow recipients delay other recipients or the next post', async () => {
     await crowd(6)
     let answer = (): void => undefined
     const slow = new Promise<void>((resolve) => (answer = resolve))
@@ -239,8 +239,8 @@ describe('the mail server', () => {
   })
 })
 
-describe('several servers', () => {
-  test('that look at one moment send each letter once', async () => {
+describe('newsletter delivery on several servers', () => {
+  test('sends each email once when servers poll concurrently', async () => {
     await crowd(20)
     await publish('Bread')
     const other = createPostMail(optionsFor(await blogOn(riak, { clock: storeClock() })))
@@ -250,7 +250,7 @@ describe('several servers', () => {
     expect(taken).toHaveLength(21)
   })
 
-  test('store that a letter was taken, also if its subscriber is on the other side of a cut by then', async () => {
+  test('records an accepted email even if a partition hides the subscriber', async () => {
     await publish('Bread')
     const health = riak.health()
     receive = () => {
@@ -263,7 +263,7 @@ describe('several servers', () => {
     expect(await after(hour)).toEqual([])
   })
 
-  test('wait an hour while nodes are away: the other side of a cut would send, too', async () => {
+  test('waits an hour while nodes are down, to avoid duplicates across a partition', async () => {
     await publish('Bread')
     vi.spyOn(blog.newsletter, 'isUnsettled').mockReturnValue(true)
     expect(await after(minute)).toEqual([])
@@ -271,14 +271,14 @@ describe('several servers', () => {
   })
 })
 
-describe('the question', () => {
+describe('the subscription confirmation email', () => {
   const askAfter = async (ms: number): Promise<number> => {
     clock.advance(ms)
     await blog.subscribers.requestConfirmation(ben, 'each')
     return (await after(0, createConfirmationMail(optionsFor(blog)))).length
   }
 
-  test('comes once a day and three times a month at most, and nothing else until it is answered', async () => {
+  test('is limited to one a day and three a month, and no posts are sent before confirmation', async () => {
     const counts = []
     for (const ms of [0, hour, day, day, day, 28 * day]) counts.push(await askAfter(ms))
     expect(counts).toEqual([1, 0, 1, 1, 0, 1])
@@ -293,7 +293,7 @@ describe('the question', () => {
     expect(await askAfter(limits.mailRetryMs)).toBe(1)
   })
 
-  test('that nobody answers leaves no address behind after a month', async () => {
+  test('leaves no stored address if it is ignored for a month', async () => {
     await askAfter(0)
     await blog.subscribers.requestConfirmation(ana, 'each')
     await after(31 * day, createConfirmationMail(optionsFor(blog)))
@@ -302,8 +302,8 @@ describe('the question', () => {
   })
 })
 
-describe('the list', () => {
-  test('loses a person who is erased, also while their letter is under way', async () => {
+describe('the subscriber list', () => {
+  test('drops an erased person even while an email to them is in flight', async () => {
     await publish('Bread')
     const erased: unknown[] = []
     receive = async () => erased.push(await blog.erasures.erase({ kind: 'person', id: ana }, 'ada'))
@@ -320,7 +320,7 @@ describe('the list', () => {
     return copies
   }
 
-  test('is in an export, unless that is without addresses; the copy writes to nobody', async () => {
+  test('is exported unless addresses are omitted, and is restored with sending disabled', async () => {
     await blog.subscribers.requestConfirmation(ben, 'each')
     expect(JSON.stringify(await copiesOf(blog, false))).not.toContain(ana)
     const copy = await blogOn(riak, { clock: storeClock(), site: 'copy' })
@@ -330,7 +330,7 @@ describe('the list', () => {
     expect((await copy.newsletter.read()).isOn).toBe(false)
   })
 
-  test('is not told of posts from an export', async () => {
+  test('receives no email for posts restored from an export', async () => {
     const other = await blogOn(riak, { clock: storeClock(), site: 'other' })
     await publish('Of today', {}, 'ada', other)
     for (const each of await copiesOf(other, true)) await blog.backups.restore(each)
@@ -338,7 +338,7 @@ describe('the list', () => {
   })
 })
 
-test('a letter has absolute addresses, pictures that fit and say what they show, and plain text', async () => {
+test('a newsletter email has absolute URLs, scaled images with alt text, and a plain text part', async () => {
   const body = [
     'See [boats](/posts/boats).<script>alert(1)</script>',
     '<img src="/media/a.jpg" alt="A loaf" width="4000" height="3000">',

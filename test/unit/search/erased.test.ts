@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { EngineReply } from '../../../src/search/engine.ts'
 import { createTestEngine, searchable } from '../../support/search-posts.ts'
 
-test('the words of an erased post are in no saved index, and other posts are found as before', () => {
+test('erasing a post removes its words from the search snapshot and keeps other posts searchable', () => {
   const { engine, put, find } = createTestEngine(
     searchable('heron', { text: 'A zebrafish and a heron' }),
     searchable('otter', { text: 'An otter' }),

@@ -15,23 +15,23 @@ const aboutTea = searchable('tea', {
   text: 'A cup of tea, and the ring of a bell. Crème brûlée afterwards.',
 })
 
-describe('finding', () => {
+describe('search', () => {
   test.each([
     ['a word of the text', 'copies', ['riak']],
-    ['of the title', 'afternoon', ['tea']],
+    ['a word of the title', 'afternoon', ['tea']],
     ['a tag', 'databases', ['riak']],
-    ['the beginning of a word', 'datab', ['riak']],
+    ['a prefix', 'datab', ['riak']],
     ['a word in another case', 'RIAK', ['riak']],
     ['a word without its accents', 'creme brulee', ['tea']],
     ['a word with accents that the text lacks', 'rïák', ['riak']],
     ['two letters swapped', 'recieve', ['riak']],
     ['a letter missing', 'afternon', ['tea']],
-    ['a letter too many', 'coppies', ['riak']],
-    ['the plural of what is there', 'bells', ['tea']],
-    ['all of several words', 'ring tea', ['tea']],
-    ['nothing', 'xylophone', []],
-    ['no words at all', '?!', []],
-  ])('%s', (_what, query, ids) => {
+    ['an extra letter', 'coppies', ['riak']],
+    ['a plural', 'bells', ['tea']],
+    ['several words', 'ring tea', ['tea']],
+    ['an unknown word', 'xylophone', []],
+    ['only punctuation', '?!', []],
+  ])('returns the expected posts for a query with %s', (_what, query, ids) => {
     expect(createTestEngine(aboutRiak, aboutTea).find(query).ids).toEqual(ids)
   })
 
@@ -41,11 +41,11 @@ describe('finding', () => {
     ['للكتاب', 'بالكتاب'],
     ['ספר', 'הספר'],
     ['りんご', 'リンゴ'],
-  ])('a word in either of its usual forms (%s, %s)', (query, text) => {
+  ])('matches the variant forms %s and %s', (query, text) => {
     expect(createTestEngine(searchable('book', { text })).find(query).ids).toEqual(['book'])
   })
 
-  test('the title beats the tag beats the text', () => {
+  test('ranks title matches above tag matches above body matches', () => {
     const { find } = createTestEngine(
       searchable('text', { text: 'otter otter otter otter otter otter' }),
       searchable('tag', { tags: ['otter'] }),
@@ -54,7 +54,7 @@ describe('finding', () => {
     expect(find('otter').ids).toEqual(['title', 'tag', 'text'])
   })
 
-  test('the very word beats its continuation, and that a misspelling of it', () => {
+  test('ranks an exact match above a prefix match', () => {
     const { find } = createTestEngine(
       searchable('longer', { text: 'clusters' }),
       searchable('exact', { text: 'cluster' }),
@@ -62,7 +62,7 @@ describe('finding', () => {
     expect(find('cluster').ids).toEqual(['exact', 'longer'])
   })
 
-  test('of equals the newer comes first, then the id, in whichever order they came', () => {
+  test('breaks ties by date and then id, regardless of insertion order', () => {
     const posts = [
       searchable('b', { title: 'x', text: 'same', shownFromMs: 5 }),
       searchable('old', { title: 'x', text: 'same', shownFromMs: 1 }),
@@ -72,31 +72,31 @@ describe('finding', () => {
     expect(createTestEngine(...posts.reverse()).find('same').ids).toEqual(['a', 'b', 'old'])
   })
 
-  test('a word that is known is not taken for its neighbour', () => {
+  test('does not fuzzy-match a word that several posts contain', () => {
     const posts = ['a', 'b', 'c'].map((id) => searchable(id, { text: 'node' }))
     const { find } = createTestEngine(...posts, searchable('d', { text: 'note' }))
     expect(find('node').ids).toEqual(['a', 'b', 'c'])
   })
 
-  test('what was meant is said where nothing has the word', () => {
+  test('suggests a correction for an unknown word', () => {
     const { find } = createTestEngine(aboutRiak, aboutTea)
     expect(find('Riak recieve').meant).toBe('Riak receive')
     expect(find('receive').meant).toBeUndefined()
   })
 
-  test('where no post has all words, those with some are shown, and it is said', () => {
+  test('returns flagged partial matches when no post has all words', () => {
     const { ids, isLoose } = createTestEngine(aboutRiak, aboutTea).find('copies afternoon')
     expect(new Set(ids)).toEqual(new Set(['riak', 'tea']))
     expect(isLoose).toBe(true)
   })
 
-  test('a word that half of the posts have is not insisted on', () => {
+  test('treats a word that most posts contain as optional', () => {
     const posts = Array.from({ length: 30 }, (_, n) => searchable(`p${n}`, { text: 'the rest' }))
     const { find } = createTestEngine(...posts, searchable('otter', { title: 'Otter', text: '' }))
     expect(find('the otter')).toMatchObject({ ids: ['otter'], isLoose: false })
   })
 
-  test('a word in quotes is taken exactly', () => {
+  test('matches a quoted word exactly', () => {
     const { find } = createTestEngine(
       searchable('one', { text: 'cluster' }),
       searchable('many', { text: 'clusters' }),
@@ -115,7 +115,7 @@ describe('finding', () => {
     ['node js', ['node', 'js']],
     ['v20.11', ['version']],
     ['20.11.1', ['version']],
-  ])('names with signs in them: %s', (query, ids) => {
+  ])('matches a name with punctuation: %s', (query, ids) => {
     const { find } = createTestEngine(
       searchable('cms', { title: 'x', text: 'I moved to $BIGCMS last week' }),
       searchable('cpp', { title: 'x', text: 'Templates in C++ are fun' }),
@@ -139,7 +139,7 @@ describe('finding', () => {
     ['привед', ['ru']],
     ['ราชการ', ['th']],
     ['φίλος', ['el']],
-  ])('scripts of every kind: %s', (query, ids) => {
+  ])('supports non-Latin scripts: %s', (query, ids) => {
     const { find } = createTestEngine(
       searchable('zh', { text: '全文搜索引擎' }),
       searchable('ja', { text: '新しいサーバーを買う' }),
@@ -151,13 +151,13 @@ describe('finding', () => {
     expect(find(query).ids).toEqual(ids)
   })
 
-  test('more words than count are as good as never typed', () => {
+  test('ignores query words beyond the limit', () => {
     const { find } = createTestEngine(aboutRiak)
     const many = Array.from({ length: searchWordsMax }, () => 'riak').join(' ')
     expect(find(`${many} xylophone`)).toMatchObject({ ids: ['riak'], isLoose: false })
   })
 
-  test('only so many are paged to, and all are counted', () => {
+  test('limits pagination but counts all matches', () => {
     const posts = Array.from({ length: limits.searchResultsMax + 50 }, (_, n) =>
       searchable(`p${n}`, { text: 'otter', shownFromMs: n }),
     )
@@ -169,32 +169,32 @@ describe('finding', () => {
   })
 })
 
-describe('an index that changes', () => {
-  test('a post that changed is found by what it says now, and no longer by what it said', () => {
+describe('the search index', () => {
+  test('finds an edited post only by its new text', () => {
     const { put, find } = createTestEngine(searchable('p', { text: 'before' }))
     put(searchable('p', { text: 'after' }))
     expect([find('before').ids, find('after').ids]).toEqual([[], ['p']])
   })
 
-  test('a deleted post is found no more, and counts no more', () => {
+  test('neither finds nor counts a deleted post', () => {
     const { put, find } = createTestEngine(searchable('p', { text: 'gone' }), searchable('q'))
     expect(put(searchable('p', { shownFromMs: undefined }))).toMatchObject({ posts: 1, known: 2 })
     expect(find('gone').ids).toEqual([])
   })
 
-  test('a post of the future is found when its time comes', () => {
+  test('finds a scheduled post from its publication time', () => {
     const { find } = createTestEngine(searchable('p', { text: 'otter', shownFromMs: 5_000 }))
     expect([find('otter', 4_999).ids, find('otter', 5_000).ids]).toEqual([[], ['p']])
   })
 
-  test('an older copy does not undo what is known (a replica that was away)', () => {
+  test('ignores an older version from a stale replica', () => {
     const older = searchable('p', { text: 'older' })
     const { put, find } = createTestEngine(searchable('p', { text: 'newer' }))
     put(older)
     expect([find('older').ids, find('newer').ids]).toEqual([[], ['p']])
   })
 
-  test('an index where every post was put five times answers as one where each was put once', () => {
+  test('gives the same results after repeated updates as after a fresh build', () => {
     const word = (n: number): string => ['otter', 'heron', 'badger', 'marten'][n % 4] ?? ''
     const round = (times: number) =>
       Array.from({ length: 400 }, (_, n) =>
@@ -214,7 +214,7 @@ describe('an index that changes', () => {
     expect(before.known).toBe(400)
   })
 
-  test('dead words go when it is rewritten, and it answers meanwhile', () => {
+  test('serves searches during compaction, which removes obsolete words', () => {
     const { engine, put, find } = createTestEngine()
     const texts = (round: number) =>
       Array.from({ length: 600 }, (_, n) =>
@@ -235,7 +235,7 @@ describe('an index that changes', () => {
     expect(find('"word0x5"').total).toBe(0)
   })
 
-  test('a full index takes titles and tags, and no texts', () => {
+  test('indexes only titles and tags when full', () => {
     const engine = new SearchEngine({ site: 'blog', elapsedMs: () => 0, bytesMax: 3_000_000 })
     const { put, find } = wrapEngine(engine)
     let state = put()
@@ -254,7 +254,7 @@ describe('an index that changes', () => {
   })
 })
 
-test('a text that was shown need not be sent again, until its post changes', () => {
+test('the search engine caches a post’s text for excerpts until the post changes', () => {
   const { find, ask, put } = createTestEngine(searchable('pond', { version: 1, text: 'An otter' }))
   const { sought, excerpts } = find('otter')
   expect(excerpts).toEqual([undefined])

@@ -20,8 +20,8 @@ const posts = [
   searchable('plural', { title: 'x', text: 'event loops' }),
 ]
 
-describe('words in quotes', () => {
-  test('are found where they stand side by side: in a text, a title or a tag', () => {
+describe('phrase search', () => {
+  test('matches adjacent words in a body, a title or one tag', () => {
     const { find } = createTestEngine(...posts)
     const beside = ['text', 'title', 'hyphen', 'link', 'tag']
     expect(find('"event loop"').ids.toSorted()).toEqual(beside.toSorted())
@@ -41,7 +41,7 @@ describe('words in quotes', () => {
       '"event loop',
       ['text', 'title', 'hyphen', 'link', 'tag', 'apart', 'order', 'fields', 'tags', 'plural'],
     ],
-  ])('%s', (query, ids) => {
+  ])('returns the expected posts for %s', (query, ids) => {
     expect(
       createTestEngine(...posts)
         .find(query)
@@ -57,7 +57,7 @@ describe('words in quotes', () => {
     ['"use node.js streams now"', ['dotted']],
     ['"in C++ now"', ['sign']],
     ['"in C now"', ['sign']],
-  ])('names with signs in them: %s', (query, ids) => {
+  ])('matches names with punctuation: %s', (query, ids) => {
     const { find } = createTestEngine(
       searchable('dotted', { title: 'x', text: 'We use Node.js streams now' }),
       searchable('joined', { title: 'x', text: 'We use nodejs streams today' }),
@@ -73,7 +73,7 @@ describe('words in quotes', () => {
     ['"全文"', ['side', 'other']],
     ['「搜索引擎」', ['side']],
     ['『搜索引擎』riak', ['side']],
-  ])('scripts without spaces: %s', (query, ids) => {
+  ])('supports scripts without spaces: %s', (query, ids) => {
     const { find } = createTestEngine(
       searchable('side', { title: 'x', text: '全文搜索引擎 Riak' }),
       searchable('other', { title: 'x', text: '引擎 索引 搜索 全文 riak' }),
@@ -84,7 +84,7 @@ describe('words in quotes', () => {
   test.each([
     ['צה"ל ארה"ב', ['both', 'apart']],
     ['"צה"ל וארה"ב"', ['both']],
-  ])('a sign within a Hebrew abbreviation is no quote: %s', (query, ids) => {
+  ])('ignores the quotation mark in a Hebrew abbreviation: %s', (query, ids) => {
     const { find } = createTestEngine(
       searchable('both', { title: 'x', text: 'שיחה של צה"ל וארה"ב, צבא ארה"ב' }),
       searchable('apart', { title: 'x', text: 'נשיא ארה"ב ביקר בבסיס צה"ל' }),
@@ -93,23 +93,23 @@ describe('words in quotes', () => {
     expect(find(query).ids.toSorted()).toEqual(ids.toSorted())
   })
 
-  test('are insisted on, where other words of the query are not', () => {
+  test('requires the phrase even when other words are optional', () => {
     const { find } = createTestEngine(...posts)
     const { ids, isLoose } = find('"the event loop" xylophone')
     expect([ids.toSorted(), isLoose]).toEqual([['text', 'title'], true])
   })
 
-  test('that stand nowhere side by side: the words themselves are offered, where they find something', () => {
+  test('suggests the unquoted query if only that has results', () => {
     const { find } = createTestEngine(...posts)
     expect(find('"server event"')).toMatchObject({ total: 0, meant: 'server event' })
     expect(find('"xylophone yodel"')).toMatchObject({ total: 0, meant: undefined })
   })
 
-  test('are found where they stand, in any order of posts, after changes and a rewrite', () => {
+  test('agrees with a substring search after updates and a snapshot reload', () => {
     const word = fc.constantFrom('otter', 'heron', 'marten', 'node.js', '搜索引擎', 'c++')
     const text = fc
       .array(word, { maxLength: 12 })
-      // Twice in a row may count as once.
+      // A repeated word may count as one.
       .map((words) => words.filter((each, at) => each !== words[at - 1]).join(' '))
     const asked = fc
       .uniqueArray(word, { minLength: 2, maxLength: 4 })
@@ -136,7 +136,7 @@ describe('words in quotes', () => {
     )
   })
 
-  test('are still found when the index was rewritten without what is dead', () => {
+  test('works after compaction', () => {
     const { engine, put, find } = createTestEngine()
     const round = (text: string) =>
       Array.from({ length: 700 }, (_, n) => searchable(`p${n}`, { title: `${n}`, text }))
@@ -148,7 +148,7 @@ describe('words in quotes', () => {
     expect(find('event').total).toBe(701)
   })
 
-  test('are marked where they stand side by side, and shown from there', () => {
+  test('highlights only the full phrase and takes the excerpt from there', () => {
     const { find, ask } = createTestEngine(...posts)
     const far = 'One event here. '.repeat(60)
     const text = `${far}\n\nA loop, and an event.\n\n${far}\n\nHere is the *event* loop, and a loop.`
@@ -165,7 +165,7 @@ describe('words in quotes', () => {
     ['"node.js streams"', 'Of [Node.js] [streams] in Node.js'],
     ['"nodejs streams"', 'Of [Node.js] [streams] in Node.js'],
     ['"of node js"', '[Of] [Node.js] streams in Node.js'],
-  ])('names of several parts are marked whole: %s', (query, marked) => {
+  ])('highlights a compound name in full: %s', (query, marked) => {
     const text = 'Of Node.js streams in Node.js'
     const { find, ask } = createTestEngine(searchable('p', { text: `${text}, nodejs streams` }))
     const { sought } = find(query)
@@ -177,7 +177,7 @@ describe('words in quotes', () => {
     expect(shown(excerpt?.text ?? [])).toBe(marked)
   })
 
-  test('in scripts without spaces are marked as one stretch', () => {
+  test('produces a single highlight in scripts without spaces', () => {
     const text = `${'索引 '.repeat(400)}\n\n全文搜索引擎`
     const { find, ask } = createTestEngine(searchable('p', { text }))
     const { sought } = find('"搜索引擎"')

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 
 import { readableText } from '../../../src/search/words/readable-text.ts'
 
-describe('the words of a Markdown text', () => {
+describe('readableText', () => {
   test.each([
     ['# Title\n\nA *b* **c** __d__ `e`', 'Title A b c d e'],
     [
@@ -22,7 +22,7 @@ describe('the words of a Markdown text', () => {
     ['oil<sup>[1](#note)</sup> is', 'oil is'],
     ['## Part {#own .x}\n\nText {a}\n{: .lead}', 'Part Text {a}'],
     [`key ${'Ab3/'.repeat(16)}== end`, 'key end'],
-  ])('%j', (markdown, text) => {
+  ])('converts %j to plain text', (markdown, text) => {
     expect(readableText(markdown)).toBe(text)
   })
 })

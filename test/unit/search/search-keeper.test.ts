@@ -72,7 +72,7 @@ async function server(
 }
 
 const whole = ({ search }: Server): Promise<boolean> =>
-  until('the archive is read', 10_000, () => search.state().isWhole)
+  until('the index is complete', 10_000, () => search.state().isWhole)
 
 const finds = (on: Server, query: string, titles: readonly string[]): Promise<boolean> =>
   until(`"${query}" finds ${titles.join()}`, 10_000, async () => {
@@ -96,8 +96,8 @@ async function writeSome(riak: MemoryRiakKv, count: number): Promise<string[]> {
   return ids
 }
 
-describe('a fresh index', () => {
-  test('is made of everything that is there, and then says so', async () => {
+describe('the initial search index build', () => {
+  test('indexes all posts and reports completion', async () => {
     const riak = memoryRiak()
     await writeSome(riak, 40)
     const on = await server(riak)
@@ -106,7 +106,7 @@ describe('a fresh index', () => {
     expect(await on.find('x17')).toEqual(['Post 17'])
   })
 
-  test('shows no draft, no deleted post and none of the future', async () => {
+  test('excludes draft, deleted and scheduled posts from results', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     await write(blog, 'Draft', 'otter', { status: 'draft' })
@@ -120,7 +120,7 @@ describe('a fresh index', () => {
     expect(await on.find('otter')).toEqual(['Shown'])
   })
 
-  test('asks again while the store is away, and is whole in the end', async () => {
+  test('retries through a store outage', async () => {
     const riak = memoryRiak()
     await writeSome(riak, 5)
     let failures = 2
@@ -136,7 +136,7 @@ describe('a fresh index', () => {
     )
   })
 
-  test('holds no more than its bound; texts beyond it are not taken, and the log says so once', async () => {
+  test('skips post bodies beyond the size limit and logs that once', async () => {
     const riak = memoryRiak()
     await writeSome(riak, 20)
     const on = await server(riak, { bytesMax: 1 })
@@ -147,8 +147,8 @@ describe('a fresh index', () => {
   })
 })
 
-describe('a write', () => {
-  test('is found at once on the server that took it, edited and taken back', async () => {
+describe('search after a write', () => {
+  test('reflects a local create, edit and delete immediately', async () => {
     const on = await server(memoryRiak())
     await whole(on)
     const id = await write(on.blog, 'New', 'otter')
@@ -161,7 +161,7 @@ describe('a write', () => {
     await finds(on, 'badger', [])
   })
 
-  test('elsewhere is in the excerpt at once, though the text before it was shown a moment ago', async () => {
+  test('refreshes a cached excerpt after an edit on another server', async () => {
     const riak = memoryRiak()
     const on = await server(riak)
     await whole(on)
@@ -195,7 +195,7 @@ describe('a write', () => {
     await there.stop()
   })
 
-  test('of another server, while nobody searched: the first search finds it', async () => {
+  test('finds another server’s post on the first search after an idle period', async () => {
     const riak = memoryRiak()
     const here = await server(riak)
     await whole(here)
@@ -207,7 +207,7 @@ describe('a write', () => {
     await there.stop()
   })
 
-  test('of many posts elsewhere: they are found as they come in, and until then it says what is missing', async () => {
+  test('indexes a bulk import incrementally and reports the backlog', async () => {
     const riak = memoryRiak()
     let isSlow = false
     const here = await server(riak, {
@@ -218,7 +218,7 @@ describe('a write', () => {
     await whole(here)
     isSlow = true
     await writeSome(riak, 300)
-    const behind = await until('it knows of them', 10_000, async () => {
+    const behind = await until('a backlog is reported', 10_000, async () => {
       await here.find('heron')
       const state = here.search.state()
       return state.unread > 0 && state.posts > 0 && state
@@ -230,7 +230,7 @@ describe('a write', () => {
     expect(here.search.state().unread).toBe(0)
   })
 
-  test('that took a post back elsewhere is heeded, though a search reads no post while nothing changes', async () => {
+  test('drops a cached result that another server unpublished', async () => {
     const riak = memoryRiak()
     const [id = ''] = await writeSome(riak, 3)
     let reads = 0
@@ -251,8 +251,8 @@ describe('a write', () => {
   })
 })
 
-describe('after a restart', () => {
-  test('only what changed meanwhile is read (200 posts, 2 changed)', async () => {
+describe('the search indexer on restart', () => {
+  test('reads only the posts changed since the snapshot', async () => {
     const riak = memoryRiak()
     const ids = await writeSome(riak, 200)
     const file = memoryFile()
@@ -273,7 +273,7 @@ describe('after a restart', () => {
     expect(second.search.state()).toMatchObject({ posts: 201, isWhole: true })
   })
 
-  test('it is whole at once where it was saved whole', async () => {
+  test('loads a complete snapshot without the store', async () => {
     const riak = memoryRiak()
     await writeSome(riak, 10)
     const file = memoryFile()
@@ -292,7 +292,7 @@ describe('after a restart', () => {
     expect(second.search.state().posts).toBe(10)
   })
 
-  test('an interrupted first reading goes on where it was', async () => {
+  test('resumes an interrupted initial build', async () => {
     const riak = memoryRiak()
     await writeSome(riak, 100)
     const file = memoryFile()
@@ -313,7 +313,7 @@ describe('after a restart', () => {
     expect(second.reads.length).toBeLessThanOrEqual(100 - known)
   })
 
-  test('a damaged file is said, and the index made again', async () => {
+  test('logs a corrupt snapshot and rebuilds the index', async () => {
     const riak = memoryRiak()
     await writeSome(riak, 10)
     const file = memoryFile()
@@ -327,7 +327,7 @@ describe('after a restart', () => {
     await until('it is saved', 10_000, () => file.replacements > 0)
   })
 
-  test('a disk that takes no file is said, and takes no search away', async () => {
+  test('logs a failed snapshot write and keeps serving searches', async () => {
     const riak = memoryRiak()
     await writeSome(riak, 3)
     const file = memoryFile()
@@ -335,13 +335,13 @@ describe('after a restart', () => {
     const on = await server(riak, { file })
     await whole(on)
     expect(await on.find('heron')).toHaveLength(3)
-    await until('it is said', 10_000, () =>
+    await until('the failure is logged', 10_000, () =>
       on.lines.some(({ event }) => event === 'the search index could not be saved'),
     )
   })
 })
 
-describe('posts of an old export keep their times, and are found', () => {
+describe('search finds restored posts with old timestamps', () => {
   /** A blog with a post of today, and the export of one that was written last year. */
   async function withOldExport(): Promise<{ riak: MemoryRiakKv; bring: () => Promise<unknown> }> {
     const folder = exportsFolder()
@@ -355,7 +355,7 @@ describe('posts of an old export keep their times, and are found', () => {
     return { riak, bring: async () => runTestRestore(await blogOn(riak), folder.at('old')) }
   }
 
-  test('by a server that runs during the import', async () => {
+  test('on a server that runs during the import', async () => {
     const { riak, bring } = await withOldExport()
     const on = await server(riak)
     await whole(on)
@@ -363,7 +363,7 @@ describe('posts of an old export keep their times, and are found', () => {
     await finds(on, 'walrus', ['Old'])
   })
 
-  test('by one that has saved its index before', async () => {
+  test('on a server whose snapshot predates the import', async () => {
     const { riak, bring } = await withOldExport()
     const file = memoryFile()
     const before = await server(riak, { file })
@@ -374,8 +374,8 @@ describe('posts of an old export keep their times, and are found', () => {
   })
 })
 
-describe('when the thread of the index dies', () => {
-  test('another takes its place, from the file, with what came meanwhile', async () => {
+describe('when the search thread crashes', () => {
+  test('a new thread loads the snapshot and catches up', async () => {
     const riak = memoryRiak()
     await writeSome(riak, 20)
     const file = memoryFile()
@@ -385,13 +385,13 @@ describe('when the thread of the index dies', () => {
     on.reads.length = 0
     on.threads.crash('out of memory')
     await write(on.blog, 'Meanwhile', 'marten')
-    await until('it answers again', 20_000, async () => (await on.find('marten')).length === 1)
+    await until('search has recovered', 20_000, async () => (await on.find('marten')).length === 1)
     expect(await on.find('x17')).toEqual(['Post 17'])
     expect(on.threads.count).toBe(2)
     expect(new Set(on.reads.filter((key) => key !== '')).size).toBeLessThan(20)
   })
 
-  test('questions are refused until then, as the search being away', async () => {
+  test('searches fail with BLOG_UNAVAILABLE until it restarts', async () => {
     const on = await server(memoryRiak())
     await whole(on)
     on.threads.crash('out of memory')
@@ -399,7 +399,7 @@ describe('when the thread of the index dies', () => {
   })
 })
 
-test('more news than are remembered are read again later (a burst of writes)', async () => {
+test('the search indexer rescans after a burst of writes overflows its queue', async () => {
   const riak = memoryRiak()
   const on = await server(riak, { pendingChangesMax: 2 })
   await whole(on)

@@ -25,11 +25,11 @@ function stage() {
 const askedIds = ({ posted }: FakeThread): readonly number[] =>
   posted.map((letter) => (letter as ThreadRequest).id)
 
-/** Ids of the questions that the thread gets at once. */
+/** The ids of the requests that are sent without queueing. */
 const atOnce = Array.from({ length: searchInFlightMax }, (_, at) => at + 1)
 
-describe('the thread of the search', () => {
-  test('answers go to who asked, in whichever order they come', async () => {
+describe('the search thread client', () => {
+  test('matches out-of-order replies to their requests', async () => {
     const { fake, ask } = stage()
     const [first, second] = [ask(), ask()]
     fake.emit({ id: 2, value: 'second' })
@@ -37,7 +37,7 @@ describe('the thread of the search', () => {
     expect(await Promise.all([first, second])).toEqual(['first', 'second'])
   })
 
-  test('a question that takes too long is refused, and a late answer harms nobody', async () => {
+  test('times out a slow search and ignores its late reply', async () => {
     const { clock, fake, ask } = stage()
     const asked = ask()
     clock.advance(limits.searchTimeoutMs)
@@ -49,7 +49,7 @@ describe('the thread of the search', () => {
     expect(fake.isTerminated).toBe(false)
   })
 
-  test('the thread has few questions at a time; the others follow as it answers', async () => {
+  test('limits requests in flight and sends the next after each reply', async () => {
     const { fake, ask } = stage()
     const all = Array.from({ length: searchInFlightMax + 2 }, ask)
     expect(askedIds(fake)).toEqual(atOnce)
@@ -60,7 +60,7 @@ describe('the thread of the search', () => {
     await Promise.allSettled(all)
   })
 
-  test('a question whose time was over in the line is never computed', async () => {
+  test('never sends a search that expired in the queue', async () => {
     const { clock, fake, ask } = stage()
     const all = Array.from({ length: searchInFlightMax + 2 }, ask)
     clock.advance(limits.searchTimeoutMs)
@@ -73,7 +73,7 @@ describe('the thread of the search', () => {
     expect(await next).toBe('in time')
   })
 
-  test('a question that nobody waits for any more is never computed', async () => {
+  test('never sends a cancelled search', async () => {
     const { thread, fake, ask, question } = stage()
     const before = Array.from({ length: searchInFlightMax }, ask)
     const leaving = new AbortController()
@@ -81,7 +81,7 @@ describe('the thread of the search', () => {
     const stays = ask()
     leaving.abort()
     await expect(left).rejects.toMatchObject({ code: 'BLOG_UNAVAILABLE' })
-    await expect(thread.request('find', question, leaving.signal)).rejects.toThrow('Nobody waits')
+    await expect(thread.request('find', question, leaving.signal)).rejects.toThrow('was cancelled')
     fake.emit({ id: 1, value: 'one' })
     expect(askedIds(fake)).toEqual([...atOnce, searchInFlightMax + 2])
     fake.emit({ id: searchInFlightMax + 2, value: 'last' })
@@ -90,7 +90,7 @@ describe('the thread of the search', () => {
     await Promise.allSettled(before)
   })
 
-  test('who was found something is served before who still seeks', async () => {
+  test('sends excerpt requests before queued searches', async () => {
     const { thread, fake, ask } = stage()
     const all = Array.from({ length: searchInFlightMax + 1 }, ask)
     const nothing = { words: [], phrases: [] }
@@ -101,7 +101,7 @@ describe('the thread of the search', () => {
     await Promise.allSettled([...all, excerpts])
   })
 
-  test('no more questions wait than may; one more is refused at once', async () => {
+  test('rejects a search immediately when the queue is full', async () => {
     const { fake, ask } = stage()
     const most = searchQueueMax + searchInFlightMax
     const waiting = Array.from({ length: most }, ask)
@@ -115,7 +115,7 @@ describe('the thread of the search', () => {
     await Promise.allSettled(waiting)
   })
 
-  test('where the first in the line has waited too long, one more is refused at once', async () => {
+  test('rejects a search immediately when the oldest has waited too long', async () => {
     const { clock, fake, ask } = stage()
     const waiting = Array.from({ length: searchInFlightMax + 1 }, ask)
     clock.advance(searchQueueWaitMsMax)
@@ -127,7 +127,7 @@ describe('the thread of the search', () => {
     await Promise.allSettled(waiting)
   })
 
-  test('work for the index is no question: it waits longer, and takes no room from readers', async () => {
+  test('does not apply the search timeout to index updates', async () => {
     const { clock, thread, fake } = stage()
     const asked = thread.request('put', { posts: [] })
     clock.advance(limits.searchTimeoutMs * 2)
@@ -135,19 +135,19 @@ describe('the thread of the search', () => {
     expect(await asked).toBe('done')
   })
 
-  test('one that hangs is ended, however many ask it meanwhile', async () => {
+  test('terminates a hung thread even while new searches arrive', async () => {
     const { clock, thread, fake, ask } = stage()
     for (let ms = 0; ms < searchHangTimeoutMs; ms += limits.searchTimeoutMs) {
       const asked = ask()
       clock.advance(limits.searchTimeoutMs)
       await expect(asked).rejects.toMatchObject({ code: 'BLOG_TIMEOUT' })
     }
-    expect(await thread.over).toContain('nothing was heard')
+    expect(await thread.over).toContain('no response for')
     expect(fake.isTerminated).toBe(true)
     await expect(ask()).rejects.toMatchObject({ code: 'BLOG_UNAVAILABLE' })
   })
 
-  test('its end is told to all who wait', async () => {
+  test('rejects pending requests when the thread exits', async () => {
     const { fake, thread, ask } = stage()
     const asked = ask()
     fake.break('out of memory')
@@ -155,7 +155,7 @@ describe('the thread of the search', () => {
     expect(await thread.over).toBe('out of memory')
   })
 
-  test('a fault in it is an error of ours, and no time-out', async () => {
+  test('propagates an error from the thread', async () => {
     const { fake, ask } = stage()
     const asked = ask()
     fake.emit({ id: 1, error: 'a fault' })

@@ -18,8 +18,8 @@ const saved = (): Uint8Array => {
   return bytes
 }
 
-describe('a saved index', () => {
-  test('answers as it did before it was saved, and goes on', () => {
+describe('a search snapshot', () => {
+  test('gives the same results after loading and accepts updates', () => {
     const before = createTestEngine(...posts)
     const after = createTestEngine()
     const loaded = after.ask('load', { bytes: saved() })
@@ -32,7 +32,7 @@ describe('a saved index', () => {
     expect(after.find('marten').ids).toEqual(['post-3'])
   })
 
-  test('knows what it has, so that nothing is read again', () => {
+  test('records post versions, so unchanged posts are not reread', () => {
     const { ask } = createTestEngine()
     ask('load', { bytes: saved() })
     const changes = posts.map(({ id, changedMs }) => ({ id, changedMs }))
@@ -43,16 +43,16 @@ describe('a saved index', () => {
     ])
   })
 
-  test('of no posts is one, too', () => {
+  test('can be empty', () => {
     const bytes = createTestEngine().ask('save', { markMs: 0, isWhole: true })
     expect(createTestEngine().ask('load', { bytes }).state.posts).toBe(0)
   })
 
-  test('is over shared memory: a thread hands it on without a copy', () => {
+  test('uses shared memory to avoid a copy between threads', () => {
     expect(saved().buffer).toBeInstanceOf(SharedArrayBuffer)
   })
 
-  test('with any one byte changed is not used', () => {
+  test('is rejected if any byte is corrupted', () => {
     const bytes = saved()
     for (let at = 0; at < bytes.length; at += rounds(9_973, 997)) {
       const damaged = bytes.slice()
@@ -61,7 +61,7 @@ describe('a saved index', () => {
     }
   })
 
-  test('that was cut short is not used (any length)', () => {
+  test('is rejected if truncated', () => {
     const bytes = saved()
     for (const length of [0, 7, 8, 19, 20, 21, 400, bytes.length - 1]) {
       expect(
@@ -70,18 +70,18 @@ describe('a saved index', () => {
     }
   })
 
-  test('of a newer format is left alone, and says so', () => {
+  test('is rejected if its format is newer', () => {
     const bytes = saved()
     const view = new DataView(bytes.buffer)
     view.setUint32(8, 99, true)
     expect(createTestEngine().ask('load', { bytes }).unusable).toContain('format 99')
   })
 
-  test('of another site is not used', () => {
+  test('is rejected if it belongs to another site', () => {
     const bytes = saved()
     const engine = createTestEngine()
     expect(engine.ask('load', { bytes }).unusable).toBeUndefined()
     const other = wrapEngine(new SearchEngine({ site: 'glob', elapsedMs: () => 0 }))
-    expect(other.ask('load', { bytes }).unusable).toBe('it is of the site blog')
+    expect(other.ask('load', { bytes }).unusable).toBe('it belongs to the site blog')
   })
 })

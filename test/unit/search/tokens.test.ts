@@ -5,7 +5,7 @@ import { listTerms, tokens } from '../../../src/search/words/tokens.ts'
 
 const terms = (text: string): string[] => [...tokens(text)].flatMap(listTerms)
 
-describe('folding', () => {
+describe('fold', () => {
   test.each([
     ['Été', 'ete'],
     ['STRASSE', 'strasse'],
@@ -16,22 +16,22 @@ describe('folding', () => {
     ['ΣΊΣΥΦΟΣ', 'σισυφοσ'],
     ['Ёлка', 'елка'],
     ['ﬁle', 'file'],
-  ])('case, accents and ligatures do not matter (%s)', (word, folded) => {
+  ])('normalises case, accents and ligatures in %s', (word, folded) => {
     expect(fold(word)).toBe(folded)
   })
 
-  test('marks that make another letter stay (Japanese, Hindi, Korean)', () => {
+  test('preserves marks that distinguish letters in Japanese, Hindi and Korean', () => {
     expect(fold('が')).not.toBe(fold('か'))
     expect(fold('की')).not.toBe(fold('क'))
     expect(fold('한국')).toBe('한국')
   })
 
-  test('the same letter in two encodings is the same', () => {
+  test('treats composed and decomposed characters as equal', () => {
     expect(fold('e\u0301')).toBe(fold('\u00e9'))
   })
 })
 
-describe('words of a text', () => {
+describe('the tokeniser', () => {
   test.each([
     ['The quick, brown fox!', ['the', 'quick', 'brown', 'fox']],
     ['Node.js', ['node', 'js', 'nodejs']],
@@ -50,15 +50,15 @@ describe('words of a text', () => {
     ['привет мир', ['привет', 'мир']],
     ['👍 ok', ['ok']],
     ['', []],
-  ])('%s', (text, expected) => {
+  ])('splits "%s" into terms', (text, expected) => {
     expect(terms(text)).toEqual(expected)
   })
 
-  test('a checksum is no word (64 letters)', () => {
+  test('skips a 64-character checksum', () => {
     expect(terms(`before ${'0123456789abcdef'.repeat(4)} after`)).toEqual(['before', 'after'])
   })
 
-  test('each stands where it says', () => {
+  test('reports the offsets of each token', () => {
     const text = 'Über $BIGCMS: 搜索 Node.js'
     const stood = [...tokens(text)].map(({ at, end }) => text.slice(at, end))
     expect(stood).toEqual(['Über', '$BIGCMS', '搜索', '索', 'Node.js'])

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 
 import { Vocabulary } from '../../../src/search/index/vocabulary.ts'
 
-/** The textbook's table, whole: optimal string alignment. */
+/** A reference implementation of optimal string alignment distance. */
 function distance(a: string, b: string): number {
   const rows = Array.from({ length: a.length + 1 }, (_, i) =>
     Array.from({ length: b.length + 1 }, (__, j) => (i === 0 ? j : j === 0 ? i : 0)),
@@ -25,8 +25,8 @@ const words = fc.array(
   fc.string({ unit: fc.constantFrom(...Array.from('abcz7é索')), minLength: 1, maxLength: 9 }),
 )
 
-describe('words that are nearly so', () => {
-  test('are all that differ by so many letters, and no others, whatever the words', () => {
+describe('fuzzy vocabulary lookup', () => {
+  test('returns exactly the words within the edit distance', () => {
     fc.assert(
       fc.property(words, fc.integer({ min: 1, max: 2 }), (known, max) => {
         const vocabulary = new Vocabulary()
@@ -43,12 +43,12 @@ describe('words that are nearly so', () => {
     )
   })
 
-  test('may have a digit for each typing error', () => {
+  test('allows one digit per edit', () => {
     const near = new Vocabulary(['base64', 'base128']).near('base', 2)
     expect(near.map(({ word }) => word)).toEqual(['base64'])
   })
 
-  test('are found in a vocabulary that was saved, too', () => {
+  test('works on a vocabulary restored from a word list', () => {
     const saved = new Vocabulary(['receive', 'ring'])
     expect(saved.near('recieve', 2)).toEqual([{ term: 0, word: 'receive', distance: 1 }])
   })

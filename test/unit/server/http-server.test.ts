@@ -10,7 +10,7 @@ import {
 } from '../../../src/server/http-server.ts'
 import { until } from '../../support/program.ts'
 
-describe('the page server', () => {
+describe('the HTTP server', () => {
   let server: PageServer | undefined
   afterEach(async () => {
     await server?.close()
@@ -21,7 +21,7 @@ describe('the page server', () => {
     return server
   }
 
-  test('a request that comes before the pages are ready waits for them', async () => {
+  test('holds requests until the app is attached', async () => {
     const { port, attach } = await start()
     const early = fetch(`http://127.0.0.1:${port}/x`)
     attach({ fetch: (request) => new Response(new URL(request.url).pathname) })
@@ -29,13 +29,13 @@ describe('the page server', () => {
     expect(await (await fetch(`http://127.0.0.1:${port}/y`)).text()).toBe('/y')
   })
 
-  test('a request that waits for pages which never come, as the server is stopped, is answered 503', async () => {
+  test('responds 503 to waiting requests if it stops before the app is attached', async () => {
     const { port, close } = await start()
     const socket: Socket = connect(port, '127.0.0.1')
     let answer = ''
     socket.setEncoding('utf8').on('data', (text: string) => (answer += text))
     const ended = once(socket, 'close')
-    // To be told when the request has arrived.
+    // The 100 Continue response signals that the request has arrived.
     socket.write('GET / HTTP/1.1\r\nHost: x\r\nExpect: 100-continue\r\n\r\n')
     await until('it has arrived', 10_000, () => answer.includes('100 Continue'))
     await close()
@@ -43,7 +43,7 @@ describe('the page server', () => {
     expect(answer).toMatch(/HTTP\/1.1 503 .*retry-after: \d+/is)
   })
 
-  test('a port in use is an error that names PORT, the number and the address', async () => {
+  test('reports a port in use with PORT and the address', async () => {
     const other = createServer()
     other.listen(0, '127.0.0.1')
     await once(other, 'listening')
@@ -58,14 +58,16 @@ describe('the page server', () => {
     )
   })
 
-  test('an address that is not of this machine is an error that names HOST', async () => {
+  test('reports a HOST that is not a local address', async () => {
     const refused = await startPageServer({ host: '203.0.113.7', port: 0 }).catch(
       (error: unknown) => error,
     )
-    expect((refused as CommandError).message).toContain('HOST 203.0.113.7 is no address of this')
+    expect((refused as CommandError).message).toContain(
+      'HOST 203.0.113.7 is not an address of this',
+    )
   })
 
-  test('close lets a request under way end, and refuses new ones', async () => {
+  test('finishes requests in flight on close and refuses new ones', async () => {
     const { port, attach, close } = await start()
     let finish: () => void = () => undefined
     const arrived = new Promise<void>((resolve) => {
@@ -89,7 +91,7 @@ describe('the page server', () => {
     await close()
   })
 
-  test('an answer that ends while the server closes says that its connection ends, too', async () => {
+  test('sends Connection: close on responses during shutdown', async () => {
     const { port, attach, close } = await start()
     let finish: (answer: Response) => void = () => undefined
     const arrived = new Promise<void>((resolve) => {
@@ -110,7 +112,7 @@ describe('the page server', () => {
     await closed
   })
 
-  test('close ends connections that are only kept alive', async () => {
+  test('closes idle keep-alive connections on shutdown', async () => {
     const { port, attach, close } = await start()
     attach({ fetch: () => new Response('x') })
     const socket: Socket = connect(port, '127.0.0.1')
@@ -125,12 +127,12 @@ describe('the page server', () => {
     await ended
   })
 
-  test('a crowd of requests does not hold up what one of them waits for: only so many begin in a turn', async () => {
+  test('limits how many requests start per event loop turn', async () => {
     const { port, attach } = await start()
     const perTurn: number[] = []
     let begun = 0
     const count = async (): Promise<void> => {
-      // One turn of the event loop, as an answer of the store takes it.
+      // Wait one event loop turn, as a Riak response would.
       await new Promise((done) => setImmediate(done))
       perTurn.push(begun)
       begun = 0
@@ -147,7 +149,7 @@ describe('the page server', () => {
     })
     const socket = connect(port, '127.0.0.1')
     await once(socket, 'connect')
-    // Ahead of their answers, in one piece: all of them are there in one turn.
+    // Pipeline the requests in one write, so that they arrive in the same turn.
     const crowd = 5 * httpRequestsPerTurn
     let answered = ''
     socket.setEncoding('latin1').on('data', (chunk: string) => (answered += chunk))
@@ -159,7 +161,7 @@ describe('the page server', () => {
     expect(Math.max(...perTurn)).toBeLessThanOrEqual(2 * httpRequestsPerTurn)
   })
 
-  test('heads larger than the limit are refused, the next request is served', async () => {
+  test('rejects oversized headers with 431 and serves the next request', async () => {
     const { port, attach } = await start()
     attach({ fetch: () => new Response('x') })
     const answer = await fetch(`http://127.0.0.1:${port}/`, {

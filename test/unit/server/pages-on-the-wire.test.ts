@@ -10,12 +10,12 @@ import { createVirtualClock, type VirtualClock } from '../../support/virtual-clo
 
 interface Answer {
   readonly status: number | undefined
-  /** As they came, names and order, without Date. */
+  /** The raw headers in order, without Date. */
   readonly headers: readonly string[]
   readonly body: string
 }
 
-describe('a page on the wire', () => {
+describe('page responses over HTTP', () => {
   let server: PageServer
   let app: BlogApp
   let clock: VirtualClock
@@ -65,7 +65,7 @@ describe('a page on the wire', () => {
     ['/feed.atom', 200],
     ['/tags/Riak', 301],
     ['/posts/nowhere', 404],
-  ])('%s is the same, byte for byte, rendered and from memory', async (path, status) => {
+  ])('%s is byte-identical whether rendered or cached', async (path, status) => {
     for (const headers of [{}, { 'accept-encoding': 'gzip' }]) {
       const first = await ask(path, headers)
       const again = await ask(path, headers)
@@ -76,7 +76,7 @@ describe('a page on the wire', () => {
     }
   })
 
-  test('from memory it says its length, and comes as one piece', async () => {
+  test('a cached page has Content-Length and is not chunked', async () => {
     await ask('/posts/short', {})
     const { headers, body } = await ask('/posts/short', {})
     const { length } = Buffer.from(body, 'base64')
@@ -102,7 +102,7 @@ describe('a page on the wire', () => {
     expect(head.headers.toSorted()).toEqual(whole.headers.toSorted())
   })
 
-  test("a visitor's own page has the same text, and may be kept by nobody", async () => {
+  test('a page that bypasses the cache has the same body and is marked no-store', async () => {
     const shared = await ask('/posts/short', {})
     const own = await ask('/posts/short', { cookie: 'ringpost_fresh=1' })
     const textOf = ({ body }: Answer): string => Buffer.from(body, 'base64').toString()
@@ -111,7 +111,7 @@ describe('a page on the wire', () => {
     expect(own.headers).toContain('x-content-type-options: nosniff')
   })
 
-  /** Sends requests in one piece, so that they arrive in one turn. @returns their paths, in the order of their answers. */
+  /** Pipelines requests so that they arrive in one turn. @returns their paths in response order. */
   const crowd = async (paths: readonly string[]): Promise<readonly string[]> => {
     const answered: string[] = []
     const usual = app.fetch
@@ -121,7 +121,7 @@ describe('a page on the wire', () => {
       return answer
     }
     const socket = connect(server.port, '127.0.0.1').resume()
-    // As it is kept: unpacking it in a thread would take any number of turns.
+    // Accept the cached encoding, because decompressing would take an unpredictable number of turns.
     const headers = 'Host: x\r\nAccept-Encoding: gzip\r\n\r\n'
     socket.write(paths.map((path) => `GET ${path} HTTP/1.1\r\n${headers}`).join(''))
     await until('all are answered', 10_000, () => answered.length === paths.length)
@@ -130,12 +130,12 @@ describe('a page on the wire', () => {
   }
   const uncached = Array.from({ length: 30 }, () => '/api/tags')
 
-  test('a cached page does not wait behind requests that came before it', async () => {
+  test('a cached page does not queue behind uncached requests', async () => {
     await ask('/archive', {})
     expect((await crowd([...uncached, '/archive'])).indexOf('/archive')).toBeLessThan(2)
   })
 
-  test('nor does a page that is made again for all who ask for it', async () => {
+  test('refreshing an expired page does not queue behind uncached requests', async () => {
     await ask('/archive', {})
     clock.advance(6_000)
     expect((await crowd([...uncached, '/archive'])).indexOf('/archive')).toBeLessThan(2)

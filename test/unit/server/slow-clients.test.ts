@@ -1,7 +1,4 @@
-/**
- * Peers that take their time on purpose: what each may hold, and for how long. The real bounds are seconds;
- * here they are parts of one, and what is seen is that they bind.
- */
+/** Tests the limits on deliberately slow clients, with timeouts shortened to fractions of a second. */
 
 import type { Socket } from 'node:net'
 import { afterEach, expect, test } from 'vitest'
@@ -11,7 +8,6 @@ import type { PageServer, PageServerBounds } from '../../../src/server/http-serv
 import { parseRawResponses, openRaw, type Peer } from '../../support/raw-http.ts'
 import { until } from '../../support/program.ts'
 
-/** As good as none. */
 const patience = 600_000
 const patient: PageServerBounds = {
   httpHeadersMs: patience,
@@ -31,7 +27,7 @@ afterEach(async () => {
   server = undefined
 })
 
-/** A server that reads every body whole, and answers how many bytes it had. */
+/** Starts a server that reads each body and responds with its length. */
 async function start(
   bounds: Partial<PageServerBounds>,
   answer: (request: Request) => Response | Promise<Response> = async (request) =>
@@ -53,7 +49,7 @@ const isServed = async (): Promise<void> => {
   await answer.text()
 }
 
-/** Writes one piece after the other for as long as the server listens. */
+/** Writes a chunk repeatedly until the connection closes. */
 function drip(peer: Peer, piece: string): () => void {
   const timer = setInterval(() => {
     if (!peer.isClosed) peer.socket.write(piece)
@@ -61,14 +57,14 @@ function drip(peer: Peer, piece: string): () => void {
   return () => clearInterval(timer)
 }
 
-test('a peer that says nothing is closed in the time of a head; others are served meanwhile', async () => {
+test('clients that send nothing hit the header timeout while others are served', async () => {
   await start({ httpHeadersMs: 100 })
   const silent = await Promise.all(Array.from({ length: 20 }, open))
   await isServed()
   await until('all are closed', 10_000, () => silent.every(({ isClosed }) => isClosed))
 })
 
-test('a head that comes line by line, for ever, is closed in the time of a head', async () => {
+test('endless headers hit the header timeout', async () => {
   await start({ httpHeadersMs: 200 })
   const peer = await open()
   peer.socket.write('GET / HTTP/1.1\r\nHost: x\r\n')
@@ -79,7 +75,7 @@ test('a head that comes line by line, for ever, is closed in the time of a head'
   await isServed()
 })
 
-test('a body that comes byte by byte, for ever, is closed in the time of a request', async () => {
+test('an endless body hits the request timeout', async () => {
   await start({ httpRequestMs: 300, httpHeadersMs: 300 })
   const peers = [
     ['Content-Length: 1000000', 'x'],
@@ -91,13 +87,13 @@ test('a body that comes byte by byte, for ever, is closed in the time of a reque
     const stop = drip(peer, piece)
     await until('it is closed', 10_000, () => peer.isClosed)
     stop()
-    // Not as if it had been whole.
+    // A partial body must not be treated as complete.
     expect(peer.said).not.toContain('HTTP/1.1 200')
   }
   await isServed()
 })
 
-test('only a file may take longer than other requests, and not for ever', async () => {
+test('only uploads get the longer upload timeout', async () => {
   await start({ httpRequestMs: 200 })
   const begin = async (path: string): Promise<Peer> => {
     const peer = await open()
@@ -105,16 +101,16 @@ test('only a file may take longer than other requests, and not for ever', async 
     return peer
   }
   const [file, text] = [await begin('/api/media?name=a.png'), await begin('/api/mediate')]
-  await until('the text is given up', 10_000, () => text.isClosed)
+  await until('the ordinary request times out', 10_000, () => text.isClosed)
   file.socket.write('whole')
-  await until('the file is there', 10_000, () => file.said.endsWith('10'))
+  await until('the upload completes', 10_000, () => file.said.endsWith('10'))
   await server?.close()
   await start({ httpUploadMs: 200, httpHeadersMs: 200 })
   const endless = await begin('/admin/media')
-  await until('it is given up, too', 10_000, () => endless.isClosed)
+  await until('the upload times out', 10_000, () => endless.isClosed)
 })
 
-test('a body that never comes, and one that ends too early, are closed as well', async () => {
+test('connections with a missing or truncated body are closed', async () => {
   await start({ httpRequestMs: 200, httpHeadersMs: 200 })
   const never = await open()
   never.socket.write('POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\n')
@@ -125,7 +121,7 @@ test('a body that never comes, and one that ends too early, are closed as well',
   await isServed()
 })
 
-test('a connection that is kept and not used is closed in its time', async () => {
+test('an idle connection is closed after the keep-alive timeout', async () => {
   await start({ httpKeepAliveMs: 100 })
   const peer = await open()
   peer.socket.write('GET / HTTP/1.1\r\nHost: x\r\n\r\n')
@@ -133,7 +129,7 @@ test('a connection that is kept and not used is closed in its time', async () =>
   expect(parseRawResponses(peer.said).map(({ status }) => status)).toEqual([200])
 })
 
-test('the download of the blog may begin later than other answers', async () => {
+test('an export download may take longer to start than other responses', async () => {
   let pack: () => void = () => undefined
   const packed = new Promise<void>((resolve) => (pack = resolve))
   await start({ httpSilenceMs: 200 }, () => packed.then(() => new Response('PK')))
@@ -143,25 +139,25 @@ test('the download of the blog may begin later than other answers', async () => 
     return peer
   }
   const [download, other] = [await ask('/admin/export'), await ask('/admin/posts')]
-  await until('the other one is given up', 10_000, () => other.isClosed)
+  await until('the ordinary request times out', 10_000, () => other.isClosed)
   pack()
-  await until('the blog is there', 10_000, () => download.said.endsWith('PK'))
+  await until('the export arrives', 10_000, () => download.said.endsWith('PK'))
 })
 
-test('a peer that asks and does not take the answer is closed, and holds nobody’s place', async () => {
+test('a client that does not read its response is disconnected, freeing its slot', async () => {
   // More than the buffers of two sockets hold.
   const long = 'x'.repeat(32_000_000)
   await start({ httpSilenceMs: 300, httpConnectionsMax: 1 }, () => new Response(long))
   const peer = await open()
   peer.socket.pause()
   peer.socket.write('GET / HTTP/1.1\r\nHost: x\r\n\r\n')
-  await until('the next one has its place', 10_000, async () => {
+  await until('the next client is served', 10_000, async () => {
     const answer = await fetch(`http://127.0.0.1:${server?.port}/`).catch(() => undefined)
     return (await answer?.text().catch(() => ''))?.length === 32_000_000
   })
 })
 
-test('an answer that takes long, and moves, is not cut', async () => {
+test('a slow response that keeps streaming is not interrupted', async () => {
   const pieces = 40
   const answer = (): Response => {
     let left = pieces
@@ -181,14 +177,14 @@ test('an answer that takes long, and moves, is not cut', async () => {
   expect(performance.now() - beganMs).toBeGreaterThan(500)
 })
 
-test('one connection more than there is place for is refused, until one ends', async () => {
+test('connections beyond the limit are refused until one closes', async () => {
   await start({ httpConnectionsMax: 3 })
   const there = await Promise.all([open(), open(), open()])
   const more = await open()
   await until('it is refused', 10_000, () => more.isClosed)
   expect(more.said).toBe('')
   there[0].socket.destroy()
-  await until('there is place', 10_000, () =>
+  await until('a slot is free', 10_000, () =>
     isServed().then(
       () => true,
       () => false,
@@ -196,10 +192,10 @@ test('one connection more than there is place for is refused, until one ends', a
   )
 })
 
-test('the bounds of a running blog: a head in 15 s, a request in a minute, a silent reader for a minute', () => {
+test('the default timeouts are 15 s for headers and 60 s for requests and stalled clients', () => {
   const { httpHeadersMs, httpRequestMs, httpKeepAliveMs, httpSilenceMs } = defaultHttpLimits
   expect([httpHeadersMs, httpRequestMs, httpSilenceMs]).toEqual([15_000, 60_000, 60_000])
   expect(defaultHttpLimits.httpConnectionsMax).toBe(8_192)
-  // Proxies close first: they hold on to a connection for 60 s.
+  // Proxies keep connections for 60 s and must close them first.
   expect(httpKeepAliveMs).toBeGreaterThan(60_000)
 })

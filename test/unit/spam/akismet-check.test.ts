@@ -1,4 +1,4 @@
-/** Akismet through the real package and real sockets; only time is the test's own. */
+/** Tests the real `akismet-api` package against a local mock server, with a virtual clock. */
 
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 
@@ -63,14 +63,14 @@ afterEach(async () => {
 const received = (count: number): Promise<true> =>
   until(`Akismet was asked ${count} times`, 20_000, () => akismet.calls.length >= count)
 
-/** Ask until Akismet counts as away. */
+/** Fails enough calls to open the circuit breaker. */
 async function tire(behaviour: Behaviour): Promise<void> {
   akismet.behave(behaviour)
   for (let n = 0; n < akismetFailuresMax; n++) await check.check(submission)
 }
 
-describe('Akismet, when it is well', () => {
-  test('is told everything it can use, the key in the body and nothing in the address', async () => {
+describe('the Akismet check', () => {
+  test('sends all comment fields, with the key in the request body', async () => {
     expect(await check.check(submission)).toEqual({ kind: 'ham' })
     const [call] = akismet.calls
     expect(call?.name).toBe('comment-check')
@@ -92,27 +92,27 @@ describe('Akismet, when it is well', () => {
     })
   })
 
-  test('tells spam from ham, and what may be thrown away from what a moderator should see', async () => {
+  test('distinguishes spam from discardable spam', async () => {
     expect(await check.check({ ...submission, author: spamAuthor })).toEqual({ kind: 'spam' })
     expect(await check.check({ ...submission, email: spamMail })).toEqual({ kind: 'spam' })
     const worst = { ...submission, body: `buy ${discardWord}` }
     expect(await check.check(worst)).toEqual({ kind: 'discard' })
   })
 
-  test('hears that a text is checked again because its author changed it', async () => {
+  test('sends recheck_reason for an edited comment', async () => {
     await check.check({ ...submission, isEdit: true })
     await check.check(submission)
     expect(akismet.calls.map(({ fields }) => fields['recheck_reason'])).toEqual(['edit', undefined])
   })
 
-  test('takes reports, and says so', async () => {
+  test('submits spam and ham reports', async () => {
     expect(await check.report('spam', submission)).toBe('accepted')
     expect(await check.report('ham', submission)).toBe('accepted')
     expect(akismet.calls.map(({ name }) => name)).toEqual(['submit-spam', 'submit-ham'])
     expect(akismet.calls[0]?.fields).toMatchObject({ user_ip: '203.0.113.7', api_key: rightKey })
   })
 
-  test('a key is verified; a wrong one is told once in the log, however often it is met', async () => {
+  test('verifies the key and logs an invalid one only once', async () => {
     expect(await check.verifyKey()).toEqual({ kind: 'valid' })
     const wrong = open('not-the-key')
     expect(await wrong.verifyKey()).toEqual({ kind: 'invalid' })
@@ -126,7 +126,7 @@ describe('Akismet, when it is well', () => {
     wrong.stop()
   })
 
-  test('with a wrong key it is not asked about every comment, but again after a while', async () => {
+  test('pauses calls after an invalid key and retries later', async () => {
     const wrong = open('not-the-key')
     for (let n = 0; n < 10; n++) await wrong.check(submission)
     expect(akismet.calls).toHaveLength(1)
@@ -138,7 +138,7 @@ describe('Akismet, when it is well', () => {
   })
 })
 
-describe('Akismet, when something is wrong with the account', () => {
+describe('the Akismet check with account alerts and errors', () => {
   const held = async (): Promise<string> => {
     const verdict = await check.check(submission)
     return verdict.kind === 'unknown' ? verdict.reason : `taken for ${verdict.kind}`
@@ -146,31 +146,31 @@ describe('Akismet, when something is wrong with the account', () => {
   const errors = (): readonly string[] =>
     log.lines.filter(({ level }) => level === 'error').map(({ event }) => event)
 
-  // What stands in the body looks like a verdict, and is none.
+  // These bodies look like verdicts, but signal account problems.
   test.each([
     ['a suspended key', 'false', { 'x-akismet-error': 'suspended' }, 'suspended the key'],
     [
-      'one suspended for overuse',
+      'a key suspended for overuse',
       'false',
       { 'x-akismet-error': 'suspended', 'x-akismet-alert-code': '10009' },
       'suspended for overuse',
     ],
     [
-      'an error called status, with an alert that nobody knows yet',
+      'an unknown alert code',
       'false',
       { 'x-akismet-error': 'status', 'x-akismet-alert-code': '19999' },
       'alert 19999',
     ],
     ['a wrong key', 'invalid', {}, 'does not take the key'],
+    ['an exceeded plan limit', 'invalid', { 'x-akismet-alert-code': '10508' }, 'limit of the plan'],
     [
-      'a limit passed for long',
+      'a site removed from the key',
       'invalid',
-      { 'x-akismet-alert-code': '10508' },
-      'limit of the plan',
+      { 'x-akismet-alert-code': '10403' },
+      'taken it from this site',
     ],
-    ['a site taken off', 'invalid', { 'x-akismet-alert-code': '10403' }, 'taken it from this site'],
-    ['feedback with a suspended key', 'Invalid key', {}, 'suspended the key'],
-  ])('%s: held, and told once, with what to do', async (_what, body, headers, words) => {
+    ['a report with a suspended key', 'Invalid key', {}, 'suspended the key'],
+  ])('holds comments and logs once for %s', async (_what, body, headers, words) => {
     akismet.respondWith({ body, headers })
     expect(await held()).toContain(words)
     expect(await held()).toContain(words)
@@ -187,13 +187,13 @@ describe('Akismet, when something is wrong with the account', () => {
     expect(check.refusal?.()).toBeUndefined()
   })
 
-  test('a key that is right and refused is not called wrong', async () => {
+  test('distinguishes an unpaid key from an invalid one', async () => {
     akismet.respondWith({ body: 'invalid', headers: { 'x-akismet-alert-code': '10402' } })
     const answer = await check.verifyKey()
     expect(answer.kind === 'refused' && answer.reason).toContain('not paid for')
   })
 
-  test('an error of one comment is no verdict about it, and none about the key', async () => {
+  test('holds a comment with a missing field without blaming the key', async () => {
     akismet.respondWith({ body: 'true', headers: { 'x-akismet-error': 'missing-required-field' } })
     expect(await held()).toContain('missing-required-field')
     akismet.respondWith({ body: 'Missing required field: user_ip.' })
@@ -201,7 +201,7 @@ describe('Akismet, when something is wrong with the account', () => {
     expect([check.state(), check.refusal?.()]).toEqual(['well', undefined])
   })
 
-  test('what it wants to see again later is held; spam is spam at once', async () => {
+  test('holds ham that needs a recheck, but accepts a spam verdict', async () => {
     akismet.respondWith({ body: 'false', headers: { 'x-akismet-recheck-after': '120' } })
     expect(await held()).toBe('Akismet is not sure yet')
     akismet.respondWith({ body: 'true', headers: { 'x-akismet-recheck-after': '120' } })
@@ -210,7 +210,7 @@ describe('Akismet, when something is wrong with the account', () => {
     expect(await check.check(submission)).toEqual({ kind: 'ham' })
   })
 
-  test('an alert beside a good verdict changes nothing but the log', async () => {
+  test('logs an alert once and still uses the verdict', async () => {
     akismet.respondWith({ body: 'false', headers: { 'x-akismet-alert-code': '10502' } })
     expect(await check.check(submission)).toEqual({ kind: 'ham' })
     expect(await check.check(submission)).toEqual({ kind: 'ham' })
@@ -223,12 +223,12 @@ describe('Akismet, when something is wrong with the account', () => {
     ['pt-BR', 'pt'],
     ['zh-Hans', 'zh'],
     ['gsw', undefined],
-  ])('is told a language as ISO 639-1 has it: %s', async (language, code) => {
+  ])('sends only an ISO 639-1 code for the language %s', async (language, code) => {
     await check.check({ ...submission, language })
     expect(akismet.calls[0]?.fields['blog_lang']).toBe(code)
   })
 
-  test('is told the blog’s language, and with a decision what it said itself', async () => {
+  test('sends the language with a check and the original verdict with a report', async () => {
     await check.check({ ...submission, language: 'nb' })
     await check.report('ham', { ...submission, said: 'true' })
     expect(
@@ -240,7 +240,7 @@ describe('Akismet, when something is wrong with the account', () => {
   })
 })
 
-describe('Akismet, when it misbehaves', () => {
+describe('the Akismet check during failures', () => {
   test.each<[Behaviour, string]>([
     ['resets', 'cannot be reached'],
     ['truncates', ''],
@@ -250,22 +250,19 @@ describe('Akismet, when it misbehaves', () => {
     ['portal', 'makes no sense'],
     ['floods', 'makes no sense'],
     ['empty', 'makes no sense'],
-  ])(
-    'an answer that %s is no word about the comment, and nothing is thrown',
-    async (as, reason) => {
-      akismet.behave(as)
-      const verdict = await check.check(submission)
-      expect(verdict.kind).toBe('unknown')
-      expect(verdict.kind === 'unknown' && verdict.reason).toContain(reason)
-      expect(await check.report('ham', submission)).toBe('later')
-      expect((await check.verifyKey()).kind).toBe('unknown')
-      // A redirect is not followed: it would carry a commenter's address to wherever it points.
-      expect(akismet.calls).toHaveLength(3)
-    },
-  )
+  ])('returns unknown without throwing for the failure mode "%s', async (as, reason) => {
+    akismet.behave(as)
+    const verdict = await check.check(submission)
+    expect(verdict.kind).toBe('unknown')
+    expect(verdict.kind === 'unknown' && verdict.reason).toContain(reason)
+    expect(await check.report('ham', submission)).toBe('later')
+    expect((await check.verifyKey()).kind).toBe('unknown')
+    // Following a redirect would leak the commenter's address.
+    expect(akismet.calls).toHaveLength(3)
+  })
 
   test.each<Behaviour>(['hangs', 'half'])(
-    'where it %s, the deadline ends the wait and the connection',
+    'times out and closes the connection for the failure mode "%s',
     async (as) => {
       akismet.behave(as)
       const asked = check.check(submission)
@@ -279,13 +276,13 @@ describe('Akismet, when it misbehaves', () => {
     },
   )
 
-  test('where nobody listens, the reason names no address and nothing that was sent', async () => {
+  test('reports a refused connection without leaking request data', async () => {
     await akismet.close()
     const verdict = await check.check(submission)
     expect(verdict).toEqual({ kind: 'unknown', reason: 'Akismet cannot be reached (ECONNREFUSED)' })
   })
 
-  test('while it is away no comment waits for it; after a pause one tries, and the rest follow', async () => {
+  test('fails fast while the breaker is open, then recovers after one probe', async () => {
     await tire('fails')
     expect(check.state()).toBe('away')
     const before = akismet.calls.length
@@ -304,11 +301,11 @@ describe('Akismet, when it misbehaves', () => {
     expect(await check.check(submission)).toEqual({ kind: 'ham' })
     expect(log.lines.map(({ event }) => event)).toEqual([
       'Akismet is unavailable: comments are held until it recovers',
-      'Akismet answers again',
+      'Akismet has recovered',
     ])
   })
 
-  test('its pauses grow up to a minute', async () => {
+  test('backs off exponentially up to a minute', async () => {
     await tire('fails')
     const pauses: number[] = []
     for (let n = 0; n < 8; n++) {
@@ -323,7 +320,7 @@ describe('Akismet, when it misbehaves', () => {
     expect(pauses).toEqual([2_000, 4_000, 8_000, 16_000, 32_000, 60_000, 60_000, 60_000])
   })
 
-  test('more comments at once than it is asked about are held at once; connections stay few', async () => {
+  test('holds comments beyond the concurrency limit without opening more connections', async () => {
     akismet.behave('hangs')
     const all = Array.from({ length: 50 }, () => check.check(submission))
     await received(limits.akismetCallsMax)
@@ -337,7 +334,7 @@ describe('Akismet, when it misbehaves', () => {
     await until('few connections are kept', 20_000, () => akismet.connections() <= 2)
   })
 
-  test('three hundred failures of every kind leave no connection open', async () => {
+  test('leaks no connections after 300 mixed failures', async () => {
     const said = vi.spyOn(console, 'warn')
     const kinds: Behaviour[] = ['resets', 'truncates', 'fails', 'portal', 'floods', 'redirects']
     for (let n = 0; n < 300; n++) {
@@ -348,12 +345,12 @@ describe('Akismet, when it misbehaves', () => {
     await until('the connections are closed', 20_000, () => akismet.connections() <= 2)
     check.stop()
     await until('all are closed', 20_000, () => akismet.connections() === 0)
-    // Nor does superagent talk to the terminal.
+    // Superagent must not print warnings.
     expect(said).not.toHaveBeenCalled()
     said.mockRestore()
   })
 
-  test('a server that stops does not wait for it', async () => {
+  test('aborts a running call at shutdown', async () => {
     akismet.behave('hangs')
     const asked = check.check(submission)
     await received(1)
@@ -362,7 +359,7 @@ describe('Akismet, when it misbehaves', () => {
     await until('its connection is closed', 20_000, () => akismet.connections() === 0)
   })
 
-  test('the log holds neither the key nor anything of the comment', async () => {
+  test('logs neither the key nor comment data', async () => {
     for (const as of ['fails', 'resets', 'portal', 'truncates', 'well'] as const) {
       akismet.behave(as)
       await check.check(submission)

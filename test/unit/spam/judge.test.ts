@@ -46,7 +46,7 @@ const stamped = (stamp: CommentStamp): Partial<CommentSender> => ({
 })
 const ham: Verdict = { kind: 'ham' }
 
-describe('what becomes of a comment', () => {
+describe('the spam classifier', () => {
   test.each<[Verdict['kind'], CommentStamp, string]>([
     ['ham', 'good', 'approved'],
     ['ham', 'exempt', 'approved'],
@@ -59,7 +59,7 @@ describe('what becomes of a comment', () => {
     ['discard', 'good', 'discard'],
     ['unknown', 'good', 'pending'],
     ['unknown', 'exempt', 'pending'],
-  ])('said %s, stamp %s: %s', async (kind, stamp, verdict) => {
+  ])('maps the verdict %s with the form stamp %s to %s', async (kind, stamp, verdict) => {
     const { of } = stage()
     const said: Verdict = kind === 'unknown' ? { kind, reason: 'Akismet is away' } : { kind }
     const judged = await of(said, stamped(stamp))
@@ -68,7 +68,7 @@ describe('what becomes of a comment', () => {
     expect(judged.check.reason).toBe(kind === 'unknown' ? 'Akismet is away' : '')
   })
 
-  test('a filled honeypot is spam, and nobody is asked', async () => {
+  test('marks a filled honeypot as spam without calling Akismet', async () => {
     const { of, check, heard } = stage()
     const judged = await of(ham, { traps: { honeypot: true, stamp: 'good' } })
     expect(judged).toMatchObject({ verdict: 'spam', check: { said: 'unknown' } })
@@ -77,7 +77,7 @@ describe('what becomes of a comment', () => {
     expect(heard).toEqual([])
   })
 
-  test('what is thrown away is counted; an edit is never thrown away', async () => {
+  test('counts discarded comments and never discards an edit', async () => {
     const { of, check, discarded } = stage()
     expect((await of({ kind: 'discard' })).verdict).toBe('discard')
     expect(discarded()).toBe(1)
@@ -86,7 +86,7 @@ describe('what becomes of a comment', () => {
     expect(check.asked.map(({ of: { isEdit } }) => isEdit)).toEqual([false, true])
   })
 
-  test('in log-only mode it is asked, written down and held, whatever it says', async () => {
+  test('records the verdict and holds the comment in log-only mode', async () => {
     const { of, check, discarded, heard } = stage('log')
     for (const kind of ['ham', 'spam', 'discard'] as const) {
       const judged = await of({ kind })
@@ -100,12 +100,12 @@ describe('what becomes of a comment', () => {
     expect(check.asked).toHaveLength(3)
     expect(heard).toEqual(['ham', 'spam', 'discard'])
     expect(discarded()).toBe(0)
-    // The honeypot is ours, not Akismet's.
+    // Log-only mode does not disable the honeypot.
     const trapped = await of(ham, { traps: { honeypot: true, stamp: 'good' } })
     expect(trapped).toMatchObject({ verdict: 'spam', check: { isLogOnly: false } })
   })
 
-  test('without a key everything is held, and no metric counts it', async () => {
+  test('holds comments and records no metric without a key', async () => {
     const heard: string[] = []
     const judge = createSpamClassifier({
       check: unsetCheck,
@@ -122,7 +122,7 @@ describe('what becomes of a comment', () => {
     expect(heard).toEqual([])
   })
 
-  test('a check of a program that embeds the blog need not say why it refuses', () => {
+  test('accepts a custom check without a refusal method', () => {
     const { refusal, ...check } = scriptedCheck()
     expect(refusal).toBeDefined()
     const blog = { comments: { discard: () => undefined } }
@@ -137,7 +137,7 @@ describe('what becomes of a comment', () => {
     expect(judge.refusal()).toBeUndefined()
   })
 
-  test('what a browser says of itself is cut before it is stored or sent', async () => {
+  test('truncates the user agent and referrer before storing or sending them', async () => {
     const { of, check } = stage()
     const judged = await of(ham, { userAgent: 'x'.repeat(10_000), referrer: 'y'.repeat(10_000) })
     expect(judged.check.visitor?.userAgent).toHaveLength(visitorCharsMax)

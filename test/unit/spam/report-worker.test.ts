@@ -58,7 +58,7 @@ async function decide(body: string, status: 'spam' | 'approved' = 'spam'): Promi
   return added!.comment.id
 }
 
-/** Time passes until it holds. */
+/** Advances the clock until the condition holds. */
 async function inTime<T>(what: string, holds: () => Promise<T | false> | T | false): Promise<T> {
   return until(what, 20_000, async () => {
     clock.advance(1_000)
@@ -69,11 +69,11 @@ async function inTime<T>(what: string, holds: () => Promise<T | false> | T | fal
 const waiting = async (): Promise<number> => (await blog.reports.waiting()).count
 const bodies = (): string[] => check.asked.map(({ of }) => of.body)
 
-describe('the worker that tells Akismet', () => {
-  test('tells of a decision of this server at once, with the comment as it was checked', async () => {
+describe('the Akismet report worker', () => {
+  test('reports a local decision immediately, with the original comment data', async () => {
     work()
     await decide('buy now')
-    await inTime('it was told', async () => (await waiting()) === 0)
+    await inTime('the report is sent', async () => (await waiting()) === 0)
     expect(check.asked).toMatchObject([
       {
         call: 'spam',
@@ -87,13 +87,13 @@ describe('the worker that tells Akismet', () => {
     ])
   })
 
-  test('tells of decisions that were taken while no worker ran, on any server, in their order', async () => {
+  test('reports another server’s earlier decisions in order', async () => {
     await decide('one')
     clock.advance(1)
     await decide('two', 'approved')
     const other = await blogOn(riak, { clock })
     work(other)
-    await inTime('they were told', async () => (await waiting()) === 0)
+    await inTime('the reports are sent', async () => (await waiting()) === 0)
     expect(check.asked.map(({ call, of }) => [call, of.body])).toEqual([
       ['spam', 'one'],
       ['ham', 'two'],
@@ -101,7 +101,7 @@ describe('the worker that tells Akismet', () => {
   })
 
   test.each(['away', 'refused', 'unset'] as const)(
-    'claims nothing while the check is %s, and goes on when it is well',
+    'claims nothing while the check state is %s, and resumes afterwards',
     async (state) => {
       check.is = state
       work()
@@ -113,23 +113,23 @@ describe('the worker that tells Akismet', () => {
       expect(check.asked).toEqual([])
       expect(blog.reports.counted()).toBe(1)
       check.is = 'well'
-      await inTime('it was told', async () => (await waiting()) === 0)
+      await inTime('the report is sent', async () => (await waiting()) === 0)
       expect(bodies()).toEqual(['one'])
     },
   )
 
-  test('tries again until it is accepted', async () => {
+  test('retries a report until it is accepted', async () => {
     check.answer = 'later'
     work()
     await decide('one')
     await inTime('it was tried three times', () => check.asked.length >= 3)
     expect(await waiting()).toBe(1)
     check.answer = 'accepted'
-    await inTime('it was told', async () => (await waiting()) === 0)
+    await inTime('the report is sent', async () => (await waiting()) === 0)
     expect(new Set(bodies())).toEqual(new Set(['one']))
   })
 
-  test('a store that is away loses nothing: it is told afterwards', async () => {
+  test('sends pending reports after a store outage', async () => {
     await decide('one')
     riak.setHealth(0, 1)
     work()
@@ -137,26 +137,26 @@ describe('the worker that tells Akismet', () => {
     await new Promise((turn) => setImmediate(turn))
     expect(check.asked).toEqual([])
     riak.setHealth(1, 1)
-    await inTime('it was told', async () => (await waiting()) === 0)
+    await inTime('the report is sent', async () => (await waiting()) === 0)
     expect(bodies()).toEqual(['one'])
   })
 
-  test('forty decisions and two servers: each is told, and none is left', async () => {
+  test('sends all of forty reports when two servers run', async () => {
     const second = scriptedCheck()
     work()
     work(await blogOn(riak, { clock }), second)
     for (let n = 0; n < 40; n++) await decide(`comment ${n}`)
-    await inTime('all were told', async () => (await waiting()) === 0)
+    await inTime('all reports are sent', async () => (await waiting()) === 0)
     const told = [...check.asked, ...second.asked].map(({ of }) => of.body)
     expect(new Set(told).size).toBe(40)
   })
 
-  test('forgets in time who sent a comment', async () => {
+  test('deletes commenter data after the retention period', async () => {
     await decide('one')
     work()
-    await inTime('it was told', async () => (await waiting()) === 0)
+    await inTime('the report is sent', async () => (await waiting()) === 0)
     clock.advance(visitorRetentionMs)
-    await inTime('it is forgotten', async () => {
+    await inTime('the commenter data is deleted', async () => {
       const page = await riak.queryIndex({
         type: 'comments',
         bucket: 'blog',

@@ -19,26 +19,26 @@ const sentences = (...given: Parameters<typeof judge>): string =>
     .map(({ state, what, advice }) => `${state}: ${what} > ${advice ?? ''}`)
     .join('\n')
 
-describe('the configuration', () => {
-  test('with RIAK_NODES a missing SESSION_SECRET is wrong, with how to make one', () => {
+describe('doctor configuration checks', () => {
+  test('require SESSION_SECRET only when RIAK_NODES is set', () => {
     expect(sentences({ RIAK_NODES: 'a:1' })).toMatch(/wrong: SESSION_SECRET.*openssl rand -hex 32/)
     expect(sentences({})).not.toContain('SESSION_SECRET')
     expect(sentences({ RIAK_NODES: 'a:1', SESSION_SECRET: 's'.repeat(32) })).not.toContain('SECRET')
   })
 
-  test('a data folder that others can look into is wrong; one of our own, or none yet, is not', () => {
+  test('report a data folder that other users can access', () => {
     expect(sentences({ RINGPOST_DATA: '/x/data' }, 0o40755)).toContain('chmod 700 /x/data')
     expect(sentences({}, 0o40700)).not.toContain('wrong')
     expect(sentences({})).not.toContain('data folder')
   })
 
-  test('a disk that is nearly full is wrong, with what happens then', () => {
+  test('report a nearly full disk', () => {
     expect(sentences({ RINGPOST_DATA: '/x/data' }, 0o40700, 12)).toMatch(
-      /wrong: .* 12 MB left > make room/,
+      /wrong: .* 12 MB left > free up space/,
     )
   })
 
-  test('a low limit of open files is wrong, since visitors get no answer beyond it', () => {
+  test('report a low open file limit', () => {
     const openFiles = (count: number) =>
       assessConfiguration(
         readEnvironment({}),
@@ -49,7 +49,7 @@ describe('the configuration', () => {
     expect(openFiles(65_536)).not.toContainEqual(expect.objectContaining({ state: 'wrong' }))
   })
 
-  test('a certificate for Riak is named before it ends, and after', () => {
+  test('warn before the Riak client certificate expires, and fail afterwards', () => {
     const folder = freshFolder('certificate')
     onTestFinished(folder.remove)
     const madeMs = Date.UTC(2020, 0, 1)
@@ -69,33 +69,33 @@ describe('the configuration', () => {
     expect([at(30), at(5), at(-1)]).toEqual([[], ['note'], ['wrong']])
   })
 
-  test('an address that is not set, and a check of comments that is not, are notes', () => {
+  test('note a missing RINGPOST_URL or AKISMET_KEY', () => {
     expect(sentences({})).toMatch(/note: RINGPOST_URL[\s\S]*note: AKISMET_KEY/)
     const set = { RINGPOST_URL: 'https://blog.example', TRUST_PROXY: '1', AKISMET_KEY: 'k' }
     expect(sentences(set)).toBe('ok: links begin with https://blog.example > ')
   })
 
-  test('proxies that are believed from anywhere, or not believed where there is one, are notes', () => {
-    expect(sentences({ HOST: '0.0.0.0', TRUST_PROXY: '1' })).toMatch(/may claim any address/)
+  test('note a TRUST_PROXY value that does not match the deployment', () => {
+    expect(sentences({ HOST: '0.0.0.0', TRUST_PROXY: '1' })).toMatch(/can spoof their IP address/)
     expect(sentences({ RINGPOST_URL: 'https://blog.example' })).toMatch(/TRUST_PROXY=1/)
   })
 
-  test('the runtime: old ones are wrong, one past its end is a note', () => {
+  test('fail an unsupported Node.js version and note an end-of-life one', () => {
     expect(assessRuntime('18.20.0').state).toBe('wrong')
     expect(assessRuntime('20.19.4').state).toBe('note')
     expect(assessRuntime('24.1.0').state).toBe('ok')
   })
 })
 
-describe('the spam check', () => {
-  test('a log-only mode is told, so that nobody wonders why every comment is held', () => {
+describe('doctor Akismet checks', () => {
+  test('note that log-only mode holds every comment', () => {
     expect(sentences({ AKISMET_KEY: 'k', AKISMET_MODE: 'log' })).toMatch(
       /note: AKISMET_MODE is log/,
     )
     expect(sentences({ AKISMET_KEY: 'k' })).not.toContain('AKISMET')
   })
 
-  test('a key that is not taken needs a hand; one that nobody could ask about does not', () => {
+  test('fail a rejected key, but only note a key that could not be verified', () => {
     expect(assessAkismetKey({ kind: 'valid' }).state).toBe('ok')
     expect(assessAkismetKey({ kind: 'invalid' })).toMatchObject({
       state: 'wrong',

@@ -20,8 +20,8 @@ const silent = (reason: string, code: 'BLOG_UNAVAILABLE' | 'BLOG_SECURITY_ON'): 
   error: new OperationError(code, `no Riak node answers: riak3:8087 (${reason})`),
 })
 
-describe('the addresses of RIAK_NODES', () => {
-  test('one that answers is told with its name, its version and its round trip', () => {
+describe('assessNodes', () => {
+  test('reports the name, version and latency of a reachable node', () => {
     const node = {
       address: 'riak1:8087',
       node: 'riak@10.0.0.1',
@@ -31,14 +31,14 @@ describe('the addresses of RIAK_NODES', () => {
     expect(assessNodes([{ kind: 'answers', ...node }], of)).toEqual([
       {
         state: 'ok',
-        what: 'node riak1:8087: riak@10.0.0.1, Riak 3.2.3, answers in 0.4 ms',
+        what: 'node riak1:8087: riak@10.0.0.1, Riak 3.2.3, responds in 0.4 ms',
       },
     ])
   })
 
   test.each([
-    ['connect ECONNREFUSED 10.0.0.3:8087', /nothing listens there.*riak start/],
-    ['getaddrinfo ENOTFOUND riak3', /correct RIAK_NODES, or the name service/],
+    ['connect ECONNREFUSED 10.0.0.3:8087', /nothing is listening.*riak start/],
+    ['getaddrinfo ENOTFOUND riak3', /correct RIAK_NODES or DNS/],
     ['connect EHOSTUNREACH 10.0.0.3:8087', /is it up, and is there a route/],
     ['it speaks HTTP or something else, not Protocol Buffers', /listener.protobuf.internal/],
     ['"blog" may not sign in: Authentication failed', /compare RIAK_USER with/],
@@ -51,20 +51,20 @@ describe('the addresses of RIAK_NODES', () => {
     ],
     [
       'ECONNRESET: Client network socket disconnected before secure TLS connection was established',
-      /refuses the certificate in RIAK_TLS_CERT.*ssl.cacertfile/,
+      /rejects the certificate in RIAK_TLS_CERT.*ssl.cacertfile/,
     ],
     ['ERR_SSL_TLSV1_ALERT_UNKNOWN_CA: tlsv1 alert unknown ca', /signed by an authority/],
-    ['no answer to a ping', /it hangs, or something between drops/],
-  ])('one that does not is named, with its reason and what to look at: %s', (reason, advice) => {
+    ['no answer to a ping', /the node hangs, or packets are being dropped/],
+  ])('gives specific advice for the connection error: %s', (reason, advice) => {
     const [finding] = assessNodes([silent(reason, 'BLOG_UNAVAILABLE')], of)
     expect(finding).toMatchObject({
       state: 'wrong',
-      what: `node riak3:8087 does not answer: ${reason}`,
+      what: `node riak3:8087 is unreachable: ${reason}`,
     })
     expect(finding?.advice).toMatch(advice)
   })
 
-  test('security that is on is told as such, with the command that ends it', () => {
+  test('reports that Riak security is enabled, with the command to disable it', () => {
     const why = 'Security is enabled, please STARTTLS first'
     const [finding] = assessNodes([silent(why, 'BLOG_SECURITY_ON')], of)
     expect(finding).toMatchObject({ check: 'security', state: 'wrong' })
@@ -90,17 +90,17 @@ const cluster = (
     admin: 'riak admin',
   })
 
-describe('the cluster', () => {
+describe('assessCluster', () => {
   const whole = [on('a', 'b', 'c')]
 
-  test('three nodes that know each other, and own every key while they are up, are well', () => {
+  test('accepts a healthy three-node cluster', () => {
     const facts = ['a', 'b', 'c'].map((node) => seenBy(node, ...whole))
     expect(cluster(facts)).toEqual([
       { state: 'ok', what: 'one cluster of 3: a, b and c; all are up' },
     ])
   })
 
-  test('a member that RIAK_NODES does not name is a note', () => {
+  test('notes a member that is missing from RIAK_NODES', () => {
     const [only, ...more] = cluster([seenBy('a', ...whole), seenBy('b', ...whole)])
     expect(more).toEqual([])
     expect(only).toMatchObject({
@@ -109,34 +109,34 @@ describe('the cluster', () => {
     })
   })
 
-  test('a named node that is away is not taken for one that RIAK_NODES lacks', () => {
+  test('distinguishes a listed node that is down from an unlisted member', () => {
     const facts = [seenBy('a', lacking('a', 'b', 'c'), on('a', 'd', 'e'))]
     const findings = cluster(facts, { silent: ['b:8087', 'c:8087'] })
     expect(findings.map(({ what }) => what)).toEqual([
       'RIAK_NODES names 3 of the 5 members of the cluster',
-      'b and c are away; others stand in, and hand the data over later',
+      'b and c are down; fallback nodes accept writes and hand them off later',
     ])
   })
 
-  test('a member that is away is found by the keys that lack it, though every address answers', () => {
+  test('detects from failed pr=all reads that an unlisted member is down', () => {
     const looks = [lacking('a', 'b', 'd'), on('a', 'b', 'c'), lacking('b', 'c', 'd')]
     const findings = cluster(['a', 'b', 'c'].map((node) => seenBy(node, ...looks)))
     expect(findings.at(-1)).toMatchObject({
       state: 'wrong',
-      what: 'd is away, although every address of RIAK_NODES answers; others stand in',
+      what: 'd is down, although every address in RIAK_NODES responds; fallback nodes are in use',
     })
     expect(findings.at(-1)?.advice).toContain('riak admin cluster status')
   })
 
-  test('of three nodes, where every key lacks one, it is the one that does not answer', () => {
+  test('blames the unreachable node when every pr=all read fails', () => {
     const facts = ['a', 'b'].map((node) => seenBy(node, lacking('a', 'b', 'c')))
     const findings = cluster(facts, { silent: ['c:8087'] })
     expect(findings).toMatchObject([
-      { state: 'note', what: 'c is away; others stand in, and hand the data over later' },
+      { state: 'note', what: 'c is down; fallback nodes accept writes and hand them off later' },
     ])
   })
 
-  test('a node that answers us, and that another counts as away, is starting or cut off', () => {
+  test('reports a reachable node that a peer considers down', () => {
     const findings = cluster([
       seenBy('a', on('a', 'c'), lacking('a', 'b', 'c')),
       seenBy('b', lacking('a', 'c'), lacking('a', 'b', 'c')),
@@ -144,12 +144,14 @@ describe('the cluster', () => {
     ])
     expect(findings[0]).toMatchObject({
       state: 'wrong',
-      what: expect.stringContaining('a counts b as away, though it answers here') as string,
+      what: expect.stringContaining(
+        'a considers b down, although it is reachable from here',
+      ) as string,
     })
     expect(findings[0]?.advice).toContain('4369')
   })
 
-  test('a node that came back empty is named alone, and nobody is told to plan or commit', () => {
+  test('reports a wiped node once, without suggesting cluster plan or commit', () => {
     const seen = lacking('a', 'b', 'c')
     const findings = cluster([seenBy('a', seen), seenBy('b', on('b')), seenBy('c', seen)])
     expect(findings).toMatchObject([
@@ -164,11 +166,11 @@ describe('the cluster', () => {
     expect(JSON.stringify(findings)).not.toMatch(/cluster (?:plan|commit)|no partition/)
   })
 
-  test('so is one of another cluster, and one that lost its bucket types', () => {
+  test('reports a foreign node, and a node that lost its bucket types', () => {
     const ours = [seenBy('a', on('a', 'b', 'c')), seenBy('b', on('a', 'b', 'c'))]
     expect(cluster([...ours, seenBy('x', on('x', 'y', 'z'))])[0]).toMatchObject({
       state: 'wrong',
-      what: expect.stringContaining('x (x:8087) is of another cluster (x, y and z)') as string,
+      what: expect.stringContaining('x (x:8087) belongs to another cluster (x, y and z)') as string,
       advice: expect.stringContaining('RIAK_NODES') as string,
     })
     const lost = { ...seenBy('c', on('a', 'b', 'c')), lacks: ['posts', 'slugs'] }
@@ -178,22 +180,22 @@ describe('the cluster', () => {
     })
   })
 
-  test('two nodes that were never joined are wrong; one that was joined and owns nothing yet is a note', () => {
+  test('fails unjoined nodes and notes a joined node without partitions', () => {
     const two = cluster([seenBy('a', on('a')), seenBy('x', on('x'))])
     expect(two[0]).toMatchObject({
       state: 'wrong',
-      what: expect.stringContaining('x (x:8087) and a are of different clusters') as string,
+      what: expect.stringContaining('x (x:8087) and a belong to different clusters') as string,
     })
     expect(two[0]?.advice).toContain('riak admin cluster join a')
     const joined = cluster([seenBy('a', on('a', 'b', 'c')), seenBy('d', on('a', 'b', 'c'))])
     expect(joined[0]).toMatchObject({
       state: 'note',
       what: 'd (d:8087) owns no partition',
-      advice: expect.stringContaining('One that leaves ends by itself') as string,
+      advice: expect.stringContaining('A leaving node stops automatically') as string,
     })
   })
 
-  test('two addresses under one name: one node twice is a note, two strangers are wrong', () => {
+  test('notes a node listed twice and fails two nodes with the same name', () => {
     const twice = [seenBy('a', ...whole), { ...seenBy('a', ...whole), address: 'other:8087' }]
     expect(cluster(twice, { isOne: true })[0]).toMatchObject({
       state: 'note',
@@ -205,7 +207,7 @@ describe('the cluster', () => {
     })
   })
 
-  test('a single node is a note; a cluster that shows nothing is said to', () => {
+  test('notes a single-node cluster, and a cluster without preflist support', () => {
     expect(cluster([seenBy('a', on('a'))])).toMatchObject([
       { state: 'note', what: expect.stringContaining('one node has all three replicas') as string },
     ])
@@ -214,26 +216,26 @@ describe('the cluster', () => {
     ])
   })
 
-  test('one that only was too busy to answer is not taken for an old one', () => {
+  test('does not mistake a preflist timeout for an old Riak version', () => {
     const failure = 'preflist: no answer within 4 s'
     const [finding] = cluster([{ address: 'a:8087', node: 'a', looks: undefined, failure }])
     expect(finding).toMatchObject({
       state: 'note',
-      what: `no node said in time who belongs to the cluster; a: ${failure}`,
+      what: `no node reported the cluster membership in time; a: ${failure}`,
     })
   })
 })
 
-describe('the versions', () => {
+describe('assessVersions', () => {
   const nodes = (...versions: string[]) =>
     versions.map((version, at) => ({ node: `n${at}`, version }))
 
-  test.each(['2.2.3', '3.2.3', '3.4.0', '3.2.3+build.7'])('%s is known', (version) => {
+  test.each(['2.2.3', '3.2.3', '3.4.0', '3.2.3+build.7'])('accepts Riak %s', (version) => {
     const what = `Riak ${version} on all nodes`
     expect(assessVersions(nodes(version, version))).toMatchObject([{ state: 'ok', what }])
   })
 
-  test('a mixed cluster is a note that names who runs what; an unknown or old one is told', () => {
+  test('notes mixed or unknown versions and fails unsupported ones', () => {
     expect(assessVersions(nodes('3.2.3', '3.4.0'))).toMatchObject([
       {
         state: 'note',
@@ -248,7 +250,7 @@ describe('the versions', () => {
   })
 })
 
-describe('the clocks', () => {
+describe('doctor clock checks', () => {
   const at = (node: string, offsetMs: number, errorMs = 2): ClockFacts => ({
     node,
     address: `${node}:8087`,
@@ -257,7 +259,7 @@ describe('the clocks', () => {
     tookMs: 2 * errorMs,
   })
 
-  test('a node through which writes take much longer is named; all of them being slow is no such case', () => {
+  test('report a node only if its writes are much slower than the others', () => {
     expect(assessWriteTimes([at('a', 0), at('b', 0, 300), at('c', 0, 5)])).toMatchObject([
       { what: 'a write through b (b:8087) takes 600 ms, through another node 4.0 ms' },
     ])
@@ -265,15 +267,15 @@ describe('the clocks', () => {
     expect(assessWriteTimes([at('a', 0, 1), at('b', 0, 40)])).toEqual([])
   })
 
-  test('within a second of ours they are well', () => {
+  test('accept skew below one second', () => {
     expect(assessClocks([at('a', 3), at('b', -900), at('c', 0)])).toMatchObject([{ state: 'ok' }])
   })
 
-  test('an offset that the round trip alone may explain is none', () => {
+  test('ignore skew that the round-trip time can explain', () => {
     expect(assessClocks([at('a', 1_500, 700), at('b', 0)])).toMatchObject([{ state: 'ok' }])
   })
 
-  test('one that is two seconds off is a note, ten minutes are wrong; which one and how far is said', () => {
+  test('note two seconds of skew and fail ten minutes', () => {
     const [note] = assessClocks([at('a', 0), at('b', 2_000), at('c', 5)])
     expect(note).toMatchObject({
       state: 'note',
@@ -287,7 +289,7 @@ describe('the clocks', () => {
     expect(wrong?.advice).toContain('timedatectl')
   })
 
-  test('where all are off alike it is our own that is', () => {
+  test('blame the local clock when all nodes have the same offset', () => {
     const findings = assessClocks([at('a', -600_000), at('b', -600_010), at('c', -599_990)])
     expect(findings).toMatchObject([
       {
@@ -297,7 +299,7 @@ describe('the clocks', () => {
     ])
   })
 
-  test('of a single node nobody can say which of the two is wrong', () => {
+  test('blame neither clock when there is only one node', () => {
     expect(assessClocks([at('a', 600_000)])).toMatchObject([
       { state: 'wrong', what: expect.stringContaining('one of the two is wrong') as string },
     ])

@@ -10,8 +10,8 @@ import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
 
 const none = { count: 0, isMore: false }
 
-describe('who may sign in', () => {
-  test('nobody yet: told with the command that changes it, and of the link where a server prints one', () => {
+describe('doctor administrator check', () => {
+  test('explains how to create the first account when there is none', () => {
     const onCluster = assessAdministrators([{ role: 'none' }], false)
     expect(onCluster).toMatchObject({
       state: 'note',
@@ -21,7 +21,7 @@ describe('who may sign in', () => {
     expect(assessAdministrators([], true).advice).toContain('the link that npm start prints')
   })
 
-  test('accounts without an administrator among them are told; closed ones do not count', () => {
+  test('notes a missing administrator, ignoring closed accounts', () => {
     const found = assessAdministrators([{ role: 'editor' }, { role: 'none' }], false)
     expect(found).toMatchObject({
       state: 'note',
@@ -34,7 +34,7 @@ describe('who may sign in', () => {
     })
   })
 
-  test('while nodes are away nobody is said to be missing', async () => {
+  test('does not report missing accounts while nodes are down', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     const subject = { blog, isEmbedded: false } as unknown as CheckContext
@@ -47,19 +47,19 @@ describe('who may sign in', () => {
   })
 })
 
-describe('what waits', () => {
-  test('is counted in the store: held comments, and decisions that Akismet was not told of yet', async () => {
+describe('doctor queue check', () => {
+  test('counts the pending comments in the store', async () => {
     const blog = await blogOn(memoryRiak())
     const { post } = await blog.posts.create({ title: 'Talk', status: 'published' }, { by: 'ann' })
     await blog.comments.add(post.id, { author: 'a', body: 'b' }, { verdict: 'pending' })
     const subject = { blog } as unknown as CheckContext
     expect(await checkQueues(subject)).toEqual([
-      { state: 'ok', what: '1 comment waits for a moderator' },
+      { state: 'ok', what: '1 comment is awaiting moderation' },
     ])
     await blog.stop()
   })
 
-  test('nothing, many and decisions on their way are told in numbers', () => {
+  test('formats empty and capped comment counts, and unsent Akismet reports', () => {
     expect(assessQueues({ held: none, reports: none })).toMatchObject([
       { state: 'ok', what: 'no comments are awaiting moderation' },
     ])
@@ -68,8 +68,8 @@ describe('what waits', () => {
       reports: { count: 1, isMore: false },
     })
     expect(many).toMatchObject([
-      { state: 'ok', what: 'more than 500 comments wait for a moderator' },
-      { state: 'note', what: '1 decision waits to be reported to Akismet' },
+      { state: 'ok', what: 'more than 500 comments are awaiting moderation' },
+      { state: 'note', what: '1 decision is waiting to be reported to Akismet' },
     ])
   })
 })

@@ -24,8 +24,8 @@ import { bucketTypes } from '../../../../buckets/bucket-types.ts'
 
 const admin = 'riak admin'
 
-describe('bucket types', () => {
-  test('a missing one is told with what makes it and what shows its state', () => {
+describe('doctor bucket type checks', () => {
+  test('report a missing type with the commands to create and inspect it', () => {
     const [finding] = assessBucketTypes([{ kind: 'missing', type: 'slugs' }], admin)
     expect(finding).toMatchObject({
       state: 'wrong',
@@ -35,12 +35,12 @@ describe('bucket types', () => {
     expect(finding?.advice).toContain('riak admin bucket-type status slugs')
   })
 
-  test('all missing is one sentence, not thirteen', () => {
+  test('produce a single finding when all types are missing', () => {
     const faults = bucketTypes.map(({ type }) => ({ kind: 'missing', type }) as const)
     expect(assessBucketTypes(faults, admin)).toHaveLength(1)
   })
 
-  test('another property is told with the command that changes it, unless nothing may', () => {
+  test('suggest an update command for a wrong property unless it is immutable', () => {
     const [changeable, fixed, ofBucket] = assessBucketTypes(
       [
         { kind: 'type', type: 'posts', property: 'allow_mult', shown: 'false', wanted: true },
@@ -65,7 +65,7 @@ describe('bucket types', () => {
     expect(ofBucket?.advice).toContain('/types/posts/buckets/blog/props')
   })
 
-  test('dvv_enabled that is off shows in a third sibling', () => {
+  test('detect from a third sibling that dvv_enabled is off', () => {
     expect(assessDvv([{ type: 'posts', siblings: 2 }], admin)).toMatchObject([{ state: 'ok' }])
     const [off] = assessDvv([{ type: 'posts', siblings: 3 }], admin)
     expect(off).toMatchObject({
@@ -78,28 +78,28 @@ describe('bucket types', () => {
   })
 })
 
-describe('writes that a power cut of all nodes would take', () => {
+describe('assessSyncOnWrite', () => {
   const of = (copies: string) => ['posts', 'comments'].map((type) => ({ type, copies }))
 
-  test('none where all copies are synced', () => {
+  test('passes when all replicas are synced', () => {
     expect(assessSyncOnWrite(of('all'))).toMatchObject([{ state: 'ok' }])
   })
 
-  test.each(['backend', 'one'])('sync_on_write is %s: named, with what sets it', (copies) => {
+  test.each(['backend', 'one'])('fails and suggests a fix when sync_on_write is %s', (copies) => {
     const [finding] = assessSyncOnWrite([...of('all').slice(1), ...of(copies).slice(0, 1)])
     expect(finding).toMatchObject({ state: 'wrong', what: expect.stringMatching(/^posts: /) })
     expect(finding?.advice).toContain('cluster/bucket-types.sh --apply')
   })
 
-  test('Riak 2.x, which has no sync_on_write and cannot tell, is told what it has', () => {
+  test('suggests the LevelDB setting on Riak 2.x', () => {
     const [finding] = assessSyncOnWrite('riak 2')
     expect(finding).toMatchObject({ state: 'note' })
     expect(finding?.advice).toContain('leveldb.sync_on_write = on')
   })
 })
 
-describe('accounts', () => {
-  test('one that bears a name of the program is told, with what to do; a closed one does nothing any more', () => {
+describe('doctor reserved name check', () => {
+  test('reports an open account with a reserved name and ignores a closed one', () => {
     const [found] = assessAccounts([
       { name: 'author', role: 'editor' },
       { name: 'check', role: 'none' },
@@ -112,7 +112,7 @@ describe('accounts', () => {
     expect(assessAccounts([{ name: 'check', role: 'none' }])).toMatchObject([{ state: 'ok' }])
   })
 
-  test('every reserved name is looked for, and no other account', async () => {
+  test('looks up every reserved name', async () => {
     const asked: string[] = []
     const read = (name: string): Promise<undefined> => {
       asked.push(name)
@@ -126,8 +126,8 @@ describe('accounts', () => {
   })
 })
 
-describe('secondary indexes', () => {
-  test('none at all names the backend; none in some types names those; no types say nothing', () => {
+describe('assessIndexes', () => {
+  test('reports a backend without indexes for all or some bucket types', () => {
     const all = ['posts', 'comments']
     expect(assessIndexes({ asked: 2, refused: all, isFound: undefined })[0]).toMatchObject({
       state: 'wrong',
@@ -140,32 +140,32 @@ describe('secondary indexes', () => {
     expect(assessIndexes({ asked: 0, refused: [], isFound: undefined })).toEqual([])
   })
 
-  test('an entry that was put and is not found is wrong', () => {
+  test('fails when a query misses a newly written entry', () => {
     expect(assessIndexes({ asked: 5, refused: [], isFound: true })).toMatchObject([{ state: 'ok' }])
     expect(assessIndexes({ asked: 5, refused: [], isFound: false })).toMatchObject([
       { state: 'wrong' },
     ])
   })
 
-  test('a member that answers no queries is named with what fills it', () => {
+  test('suggests refilling a member that serves no queries', () => {
     const unqueried = ['riak2@h']
     const [finding] = assessIndexes({ asked: 5, refused: [], isFound: true, unqueried })
     expect(finding).toMatchObject({
       state: 'wrong',
-      what: expect.stringContaining('riak2@h answers no'),
+      what: expect.stringContaining('riak2@h serves no'),
     })
     expect(finding?.advice).toBe('cluster/refill-node.sh --apply riak2@h')
   })
 
-  test('queries that are switched off are told as that, with the line of riak.conf', () => {
+  test('reports disabled queries with the riak.conf setting', () => {
     const setting = enablingSetting("Operation '{riak_kv,secondary_index}' is not enabled")
     const [finding] = assessIndexes({ asked: 7, refused: [], isFound: undefined, setting })
-    expect(finding).toMatchObject({ state: 'wrong', what: expect.stringContaining('switched off') })
+    expect(finding).toMatchObject({ state: 'wrong', what: expect.stringContaining('are disabled') })
     expect(finding?.advice).toContain('cluster.job.riak_kv.secondary_index = enabled')
   })
 })
 
-describe('index jobs', () => {
+describe('assessJobs', () => {
   const runs: JobResult = { kind: 'runs' }
   const missing: JobResult = { kind: 'refused', reason: 'unknown-function', message: 'no module' }
   const noJavascript: JobResult = { kind: 'refused', reason: 'no-javascript', message: 'no' }
@@ -176,28 +176,28 @@ describe('index jobs', () => {
     javascript,
   })
 
-  test('in Erlang on every node: well', () => {
+  test('passes when Erlang jobs run on every node', () => {
     expect(assessJobs([on('a', runs), on('b', runs)])).toMatchObject([
       { state: 'ok', what: 'index jobs run in Erlang on a and b (ringpost_mapreduce)' },
     ])
   })
 
-  test('one node without the module is wrong, and named', () => {
+  test('reports the node that lacks the module', () => {
     const [finding] = assessJobs([on('a', runs), on('b', missing, noJavascript)])
     expect(finding).toMatchObject({ state: 'wrong' })
-    expect(finding?.what).toMatch(/does not run on b, but on a/)
+    expect(finding?.what).toMatch(/runs on a, but not on b/)
     expect(finding?.advice).toContain('cluster/install-module.sh')
     const [crashing] = assessJobs([on('a', runs), on('b', broken, noJavascript)])
     expect(crashing?.what).toContain('phase 0: undef')
   })
 
-  test('a module that gives other rows is another version', () => {
+  test('reports a module with unexpected output as a different version', () => {
     expect(assessJobs([on('a', runs), on('b', { kind: 'differs' }, runs)])).toMatchObject([
-      { state: 'wrong', what: expect.stringContaining('on b is not the one') as string },
+      { state: 'wrong', what: expect.stringContaining('on b is a different version') as string },
     ])
   })
 
-  test('Riak 2.x runs them in JavaScript: well; where nothing runs, it is a note with the cost', () => {
+  test('accepts JavaScript jobs on Riak 2.x, and notes the cost when no jobs run', () => {
     const two = assessJobs([on('a', missing, runs), on('b', missing, runs)])
     expect(two).toMatchObject([
       { state: 'ok', what: expect.stringContaining('JavaScript') as string },
@@ -208,7 +208,7 @@ describe('index jobs', () => {
     ])
   })
 
-  test('jobs that a cluster forbids name the setting', () => {
+  test('suggests the riak.conf setting when jobs are disabled', () => {
     const forbidden: JobResult = { kind: 'refused', reason: 'not-allowed', message: 'no' }
     expect(assessJobs([on('a', forbidden, forbidden)])).toMatchObject([
       {
@@ -230,23 +230,23 @@ const seen = (more: Partial<TypeFacts>): TypeFacts => ({
   ...more,
 })
 
-describe('what is stored', () => {
+describe('assessStored', () => {
   const judge = (...facts: TypeFacts[]) => assessStored(facts, 'blog')
 
-  test('a few siblings are well, and it is said how much was looked at', () => {
+  test('accepts a few siblings and reports how many objects were checked', () => {
     const [finding] = judge(
       seen({ siblings: [{ key: 'k', count: 3 }], checked: 7, isWhole: false }),
     )
     expect(finding).toEqual({
       state: 'ok',
-      what: 'siblings: at most 3 siblings (7 objects of more than 10 looked at (--all looks at all))',
+      what: 'siblings: at most 3 siblings (7 objects of more than 10 checked; --all checks everything)',
     })
   })
 
-  test('a store that could not be looked at in time is not taken for an empty one', () => {
+  test('does not mistake a timed-out scan for an empty store', () => {
     const [unseen] = judge(seen({ checked: 0, isWhole: false }))
     expect(unseen).toMatchObject({ state: 'note' })
-    expect(unseen?.what).toContain('0 objects of more than 10 looked at')
+    expect(unseen?.what).toContain('0 objects of more than 10 checked')
     const [empty] = judge(seen({ keys: 0, checked: 0 }))
     expect(empty?.what).toBe('siblings: nothing is stored yet')
   })
@@ -256,34 +256,31 @@ describe('what is stored', () => {
     [24, 'note'],
     [25, 'wrong'],
     [50, 'wrong'],
-  ])(
-    '%d siblings of a post are told as %s, with its key and what makes them one',
-    (count, state) => {
-      const [finding] = judge(seen({ siblings: [{ key: '01ABC', count }] }))
-      expect(finding).toMatchObject({ state, what: `posts/blog/01ABC has ${count} siblings` })
-      expect(finding?.advice).toContain('ringpost index rebuild')
-      expect(finding?.advice).toContain('Writes while nodes are away leave some')
-    },
-  )
-
-  test('near the limit it is said that Riak is about to refuse', () => {
-    const [finding] = judge(seen({ siblings: [{ key: '01ABC', count: 97 }] }))
-    expect(finding?.what).toMatch(/97 siblings: Riak refuses a further one at 100/)
+  ])('rates a post with %d siblings as %s and suggests a rebuild', (count, state) => {
+    const [finding] = judge(seen({ siblings: [{ key: '01ABC', count }] }))
+    expect(finding).toMatchObject({ state, what: `posts/blog/01ABC has ${count} siblings` })
+    expect(finding?.advice).toContain('ringpost index rebuild')
+    expect(finding?.advice).toContain('Writes during an outage create siblings')
   })
 
-  test('copies that are equal by construction are a note, however many', () => {
+  test('warns when an object nears the sibling limit', () => {
+    const [finding] = judge(seen({ siblings: [{ key: '01ABC', count: 97 }] }))
+    expect(finding?.what).toMatch(/97 siblings: Riak rejects new siblings at 100/)
+  })
+
+  test('only notes siblings of an immutable object', () => {
     const [finding] = judge(seen({ type: 'revisions', siblings: [{ key: 'a/b', count: 60 }] }))
     expect(finding).toMatchObject({ state: 'note' })
   })
 
-  test('of many crowded objects the worst are named and the rest counted', () => {
+  test('lists the objects with the most siblings and counts the rest', () => {
     const siblings = Array.from({ length: 8 }, (_, at) => ({ key: `k${at}`, count: 30 + at }))
     const findings = judge(seen({ siblings }))
     expect(findings[0]?.what).toContain('k7')
     expect(findings.map(({ what }) => what)).toContain('3 more objects with more than 10 siblings')
   })
 
-  test('a value of a newer program and a damaged one are wrong, each with its own advice', () => {
+  test('gives different advice for a newer schema and a corrupt value', () => {
     const findings = judge(
       seen({
         unreadable: [
@@ -298,12 +295,12 @@ describe('what is stored', () => {
     ])
   })
 
-  test('where data centres replicate, Riak keeps deletions: nothing is said of them', () => {
+  test('ignores tombstones when data centres replicate', () => {
     const facts = [seen({ tombstones: ['gone'] })]
     expect(assessStored(facts, 'blog', true).filter(({ state }) => state !== 'ok')).toEqual([])
   })
 
-  test('tombstones and quarantine are notes that name what is there', () => {
+  test('notes tombstones and quarantined values', () => {
     const findings = judge(
       seen({ tombstones: ['gone'] }),
       seen({ type: 'quarantine', keys: 2, checked: 2 }),
@@ -311,32 +308,32 @@ describe('what is stored', () => {
     expect(findings.map(({ what }) => what)).toEqual(
       expect.arrayContaining([
         '1 tombstone: posts/blog/gone',
-        'quarantine keeps 2 values that could not be read',
+        'quarantine holds 2 values that could not be read',
       ]),
     )
     expect(findings.some(({ state }) => state === 'wrong')).toBe(false)
   })
 
-  test('what could not be looked at is not passed over', () => {
+  test('reports a bucket type that could not be scanned', () => {
     const findings = judge(seen({ failure: 'queryIndex: insufficient\n vnodes' }))
     expect(findings.at(-1)).toMatchObject({
       state: 'wrong',
-      what: 'not all of posts could be looked at: queryIndex: insufficient vnodes',
+      what: 'could not check all of posts: queryIndex: insufficient vnodes',
     })
   })
 })
 
-describe('listings', () => {
+describe('doctor listing, export and ring checks', () => {
   const facts = { posts: 40, compared: 20, differing: [], differences: undefined }
 
-  test('all verified, or only the newest: which is said', () => {
+  test('state whether all listing entries or only the newest were verified', () => {
     expect(assessListings({ ...facts, differences: [] })[0]?.what).toContain('all verified')
     expect(assessListings(facts)).toMatchObject([
       { state: 'ok', what: expect.stringContaining('the newest 20') as string },
     ])
   })
 
-  test('a stale listing is named with its post, and what heals it', () => {
+  test('report a stale listing with its post and suggest a rebuild', () => {
     const difference = {
       kind: 'missing',
       object: 'indexes/blog/tag/release',
@@ -355,7 +352,7 @@ describe('listings', () => {
     ])
   })
 
-  test('a verification that nobody did for days is a note', () => {
+  test('note an overdue listing verification', () => {
     const nowMs = 1_800_000_000_000
     const after = (hours: number) =>
       assessVerification({ nowMs, verifiedAtMs: nowMs - hours * 3_600_000, posts: 3 })[0]
@@ -369,7 +366,7 @@ describe('listings', () => {
     ])
   })
 
-  test('a blog that was not exported for a week, or never, is a note that says how', () => {
+  test('note a non-empty blog with no export in the last week', () => {
     const nowMs = 1_800_000_000_000
     const after = (days: number | undefined, posts = 3) =>
       assessExports({
@@ -387,14 +384,14 @@ describe('listings', () => {
     expect(after(undefined, 0)).toMatchObject({ state: 'ok' })
   })
 
-  test('a node that lacks what it had stored is wrong, and named', () => {
+  test('report nodes that lost data', () => {
     expect(assessIncompleteNodes([])).toMatchObject([{ state: 'ok' }])
     expect(assessIncompleteNodes(['d2@h', 'd3@h'])).toMatchObject([
       { state: 'wrong', what: expect.stringContaining('d2@h and d3@h lack') as string },
     ])
   })
 
-  test('a data centre from which nothing arrives is wrong, and so is one without a name beside others', () => {
+  test('report stalled replication and a missing RINGPOST_CENTRE', () => {
     const here = { centre: 'north' }
     const south = { name: 'south', ageMs: 40_000, isSilent: false }
     expect(assessCentres({})).toEqual([])
@@ -405,11 +402,14 @@ describe('listings', () => {
     ])
     const silent = { ...south, ageMs: 3 * 3_600_000, isSilent: true }
     expect(assessCentres({ ...here, otherCentres: [silent] })).toMatchObject([
-      { state: 'wrong', what: expect.stringContaining('south: the last was 3 h ago') as string },
+      {
+        state: 'wrong',
+        what: expect.stringContaining('south: the last update was 3 h ago') as string,
+      },
     ])
   })
 
-  test('an unsettled store is a note, one that does not answer is wrong', () => {
+  test('note a recovering store and fail an unreachable one', () => {
     const settled = { answers: true, isSettled: true, troubleAgeMs: undefined }
     expect(assessSettled(settled)).toMatchObject([{ state: 'ok' }])
     expect(assessSettled({ ...settled, isSettled: false, troubleAgeMs: 61_000 })).toMatchObject([

@@ -21,30 +21,30 @@ const check = (name: Check['name'], run: Check['run']): Check => ({ name, isQuic
 const fine = check('versions', () => Promise.resolve([ok('fine')]))
 const never = check('jobs', () => new Promise(() => undefined))
 
-describe('checks', () => {
+describe('doctor check runner', () => {
   const clock = createVirtualClock()
   const subject = { clock, isWhole: false } as unknown as CheckContext
 
-  test('one that fails, and one that never ends, are findings and hide no other', async () => {
+  test('reports a failed or hanging check and still runs the others', async () => {
     const broken = check('clocks', () =>
       Promise.reject(new OperationError('BLOG_TIMEOUT', 'no answer\n  in time')),
     )
     const findings: Finding[] = []
     const running = runChecks([broken, never, fine], subject, (finding) => findings.push(finding))
     for (const ms of [checkStaggerMs, checkTimeoutMs]) {
-      // Those that end at once have.
+      // Let the fast checks finish.
       await new Promise(setImmediate)
       clock.advance(ms)
     }
     await running
     expect(findings).toMatchObject([
       { check: 'clocks', state: 'wrong', what: 'clocks: no answer in time' },
-      { check: 'jobs', state: 'wrong', what: 'jobs: no answer within 10 s' },
+      { check: 'jobs', state: 'wrong', what: 'jobs: timed out after 10 s' },
       { check: 'versions', state: 'ok' },
     ])
   })
 
-  test('one runs at a time, and a slow one holds up the next for a moment', async () => {
+  test('runs checks sequentially, waiting only briefly for a slow one', async () => {
     const begun: string[] = []
     const noted = (name: Check['name'], run: Check['run']): Check =>
       check(name, (of) => {
@@ -66,7 +66,7 @@ describe('checks', () => {
     await running
   })
 
-  test('a missing type, an unsettled store and a backend without indexes are not told again as faults', async () => {
+  test('does not fail a check for a problem that another check reports', async () => {
     const failing = (code: 'BLOG_NO_BUCKET_TYPE' | 'BLOG_UNSETTLED' | 'BLOG_NO_INDEXES'): Check =>
       check('listings', () => Promise.reject(new OperationError(code, code)))
     const findings: Finding[] = []
@@ -79,14 +79,14 @@ describe('checks', () => {
     expect(findings.map(({ state }) => state)).toEqual(['note', 'note'])
   })
 
-  test('a finding is a line, its advice an indented one each', () => {
+  test('formats a finding as one line with indented advice', () => {
     expect(formatFinding(ok('all well'))).toBe('ok     all well')
     expect(formatFinding(wrong('not so', 'do this\nthen that'))).toBe(
       'wrong  not so\n       do this\n       then that',
     )
   })
 
-  test('names are joined as people do, and long Erlang terms are cut', () => {
+  test('formats lists of names and truncates long Erlang terms', () => {
     expect(formatNames(['a'])).toBe('a')
     expect(formatNames(['a', 'b', 'c'])).toBe('a, b and c')
     expect(formatNames(['a', 'b', 'c', 'd'], 2)).toBe('a, b and 2 more')

@@ -4,16 +4,16 @@ import { assessSites } from '../../../../src/commands/checks/blog.ts'
 
 const siteAt = (name: string, host: string) => ({ name, url: `https://${host}` })
 
-test('of two sites with one host name the one that is not shown is named, with what to do', () => {
+test('assessSites reports the hidden site when two share a host name', () => {
   const others = [siteAt('a', 'x.example'), siteAt('b', 'x.example:81'), siteAt('c', 'c.example')]
   const [finding, ...more] = assessSites(others)
   expect(finding).toMatchObject({ state: 'wrong' })
-  expect(finding?.what).toContain('"b" is not shown')
+  expect(finding?.what).toContain('"b" is not served')
   expect(finding?.advice).toContain('site add b')
   expect(more).toEqual([])
 })
 
-test('a server with one site has nothing to say of it', () => {
+test('assessSites reports no problem without a host name conflict', () => {
   expect(assessSites([])).toEqual([])
   expect(assessSites([siteAt('a', 'a.example')])).toMatchObject([{ state: 'ok' }])
 })

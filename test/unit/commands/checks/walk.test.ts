@@ -36,8 +36,8 @@ async function walked(
   return facts.find(({ type }) => type === of)
 }
 
-describe('the walk over what is stored', () => {
-  test('looks at all that changes, the one object with many siblings among it', async () => {
+describe('scanStore', () => {
+  test('checks every mutable object and finds the one with many siblings', async () => {
     const riak = await filled(900)
     const crowded = { type: 'posts', bucket: 'blog', key: keyOf(300) }
     for (let more = 1; more < 50; more++) await riak.put(crowded, content)
@@ -46,7 +46,7 @@ describe('the walk over what is stored', () => {
     expect(seen?.siblings).toEqual([{ key: keyOf(300), count: 50 }])
   })
 
-  test('looks at 500 objects of a type that never changes, the newest among them, after all that does', async () => {
+  test('samples 500 immutable objects, including the newest, after the mutable ones', async () => {
     const read: string[] = []
     const riak = await filled(900, 'revisions')
     await riak.put({ type: 'posts', bucket: 'blog', key: 'a post' }, content)
@@ -59,7 +59,7 @@ describe('the walk over what is stored', () => {
     expect(new Set(read).size).toBe(checkObjectsMax + 1)
   })
 
-  test('can read all that a blog stores', async () => {
+  test('parses every kind of value that a blog stores', async () => {
     const riak = memoryRiak()
     const blog = await blogOn(riak)
     await fillRichBlog(blog)
@@ -77,17 +77,17 @@ describe('the walk over what is stored', () => {
     ).toEqual([])
   })
 
-  test('looks at every object where all are asked for', async () => {
+  test('checks every object with --all', async () => {
     expect(await walked(await filled(900), true)).toMatchObject({ keys: 900, checked: 900 })
   })
 
-  test('counts siblings, worst first, and names tombstones and values that cannot be read', async () => {
+  test('sorts objects by sibling count and reports tombstones and unreadable values', async () => {
     const riak = await filled(3)
     const at = (key: string) => ({ type: 'posts', bucket: 'blog', key })
     for (let more = 1; more < 4; more++) await riak.put(at(keyOf(0)), content)
     for (let more = 1; more < 30; more++) await riak.put(at(keyOf(1)), content)
     const found = await riak.get(at(keyOf(2)))
-    // Deleted by one who had not seen what another put meanwhile.
+    // A delete concurrent with a put leaves a tombstone sibling.
     await riak.put(at(keyOf(2)), content)
     await riak.delete(at(keyOf(2)), { context: found!.context })
     const seen = await walked(riak)
@@ -97,11 +97,11 @@ describe('the walk over what is stored', () => {
       { key: keyOf(2), count: 2 },
     ])
     expect(seen?.tombstones).toEqual([keyOf(2)])
-    // An object with many siblings is a finding by itself: their bytes are not read.
+    // The values of an object with many siblings are not parsed.
     expect(seen?.unreadable.map(({ key }) => key)).toEqual([keyOf(0), keyOf(2)])
   })
 
-  test('ends when its time is over, and says how far it came', async () => {
+  test('stops at the time limit and reports how many objects it checked', async () => {
     const clock = createVirtualClock()
     let gets = 0
     const slow = interceptRiak(await filled(100), {
@@ -115,7 +115,7 @@ describe('the walk over what is stored', () => {
     expect(gets).toBeLessThan(60)
   })
 
-  test('looks at some of a large blog, however long its keys take to be listed', async () => {
+  test('still checks some objects when listing keys is slow', async () => {
     const clock = createVirtualClock()
     const riak = await filled(6_000)
     const slow = new Proxy<RiakKv>(riak, {
@@ -130,7 +130,7 @@ describe('the walk over what is stored', () => {
     expect(seen?.checked).toBeGreaterThan(0)
   })
 
-  test('a node that fails meanwhile is told, not thrown', async () => {
+  test('records a node failure instead of throwing', async () => {
     const failing = interceptRiak(await filled(5), {
       beforeGet: () => {
         throw new OperationError('BLOG_TIMEOUT', 'no answer')

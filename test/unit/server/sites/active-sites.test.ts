@@ -41,8 +41,8 @@ function world(answer: (name: string) => Promise<Response> = async (name) => new
   return { clock, sites, ask, open, opened, busy }
 }
 
-describe('sites that are open', () => {
-  test('one is opened on its first request, once however many ask, and closed when it was idle', async () => {
+describe('ActiveSites', () => {
+  test('opens a site once for concurrent requests and closes it when idle', async () => {
     const { clock, sites, ask, open, opened } = world()
     const garden = siteOf(1)
     expect(await Promise.all([ask(garden), ask(garden)])).toEqual(['site0001', 'site0001'])
@@ -56,7 +56,7 @@ describe('sites that are open', () => {
     expect(await ask(garden)).toBe('site0001')
   })
 
-  test('an import keeps it open', async () => {
+  test('keeps a site open during an import', async () => {
     const { clock, sites, ask, open, busy } = world()
     await ask(siteOf(1))
     busy.add('site0001')
@@ -65,7 +65,7 @@ describe('sites that are open', () => {
     expect(open.size).toBe(1)
   })
 
-  test('one that is listed no more is closed at once; another address opens it anew', async () => {
+  test('reopens a site whose URL changed and closes a removed site', async () => {
     const { sites, ask, open, opened } = world()
     await ask(siteOf(1))
     const moved = { ...siteOf(1), url: 'https://elsewhere.example' }
@@ -75,7 +75,7 @@ describe('sites that are open', () => {
     expect(open.size).toBe(0)
   })
 
-  test('of a thousand that are asked for, no more than the bound are open', async () => {
+  test('stays within its limit when a thousand sites are requested', async () => {
     const { ask, open } = world()
     for (let number = 0; number < 1_000; number++) {
       await ask(siteOf(number))
@@ -84,7 +84,7 @@ describe('sites that are open', () => {
     expect([...open].at(-1)).toBe('site0999')
   })
 
-  test('none is closed while it answers: a further one waits for a place, then is refused', async () => {
+  test('rejects a new site after a wait instead of evicting a busy one', async () => {
     const waiting: (() => void)[] = []
     const { clock, ask, open } = world(
       (name) =>

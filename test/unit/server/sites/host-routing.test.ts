@@ -15,7 +15,7 @@ const shown = (
   return typeof chosen === 'string' ? chosen : chosen.name
 }
 
-describe('which site a request is for', () => {
+describe('createHostRouter', () => {
   test.each([
     ['garden.example', 'garden'],
     ['GARDEN.example:443', 'garden'],
@@ -31,11 +31,11 @@ describe('which site a request is for', () => {
     ['other.example', 'unknown'],
     ['garden.example@other.example', 'unknown'],
     ['not a host', 'unknown'],
-  ])('%s: %s', (host, site) => {
+  ])('routes the host %s to %s', (host, site) => {
     expect(shown(host)).toBe(site)
   })
 
-  test('behind a proxy that asks by an address, the name that it was asked by', () => {
+  test('uses X-Forwarded-Host from a trusted proxy when Host is not a site', () => {
     const behind = { forwarded: 'garden.example', trustProxy: 1 }
     expect(shown('127.0.0.1:3000', behind)).toBe('garden')
     expect(shown('upstream', behind)).toBe('garden')
@@ -43,7 +43,7 @@ describe('which site a request is for', () => {
     expect(shown('127.0.0.1:3000', { ...behind, trustProxy: 0 })).toBe('first')
   })
 
-  test('a forged name brings no page of one site to readers of another', () => {
+  test('ignores a forged X-Forwarded-Host', () => {
     const forged = { forwarded: 'garden.example', trustProxy: 1 }
     expect(shown('blog.example', forged)).toBe('first')
     expect(shown('xn--caf-dma.example', forged)).toBe('cafe')
@@ -51,7 +51,7 @@ describe('which site a request is for', () => {
     expect(shown('127.0.0.1', appended)).toBe('first')
   })
 
-  test('a first site without a public address is at loopback, also behind a proxy', () => {
+  test('serves a primary site without a public URL on loopback, even behind a proxy', () => {
     const choose = createHostRouter({ firstUrl: 'http://127.0.0.1:3000', others, trustProxy: 1 })
     expect(choose('127.0.0.1:3000', undefined)).toBe('first')
     expect(choose('127.0.0.1:3000', 'garden.example')).toEqual(garden)

@@ -62,8 +62,8 @@ async function signIn(app: BlogApp): Promise<string> {
   return cookies.join('; ')
 }
 
-describe('two sites of one server', () => {
-  test('with the same slugs, names and passwords each shows its own, from the cache as well', async () => {
+describe('site isolation', () => {
+  test('sites with identical slugs serve their own content, including from the cache', async () => {
     const { first, garden, firstApp, gardenApp } = await twoSites()
     await fill(first, 'Words of the first.')
     await fill(garden, 'Words of the garden.')
@@ -76,7 +76,7 @@ describe('two sites of one server', () => {
     }
   })
 
-  test('a session, a token and a link of one are nothing on the other', async () => {
+  test('one site’s session and token are invalid on another', async () => {
     const { first, garden, firstApp, gardenApp } = await twoSites()
     const [token] = [await fill(first, 'One.'), await fill(garden, 'Other.')]
     const cookie = await signIn(firstApp)
@@ -87,7 +87,7 @@ describe('two sites of one server', () => {
     expect((await read(gardenApp, '/api/erasures', { authorization })).status).toBe(401)
   })
 
-  test('a form of one is refused by the other, also where a proxy names the host', async () => {
+  test('a form from another site is rejected, even behind a proxy', async () => {
     const { firstApp, gardenApp } = await twoSites()
     const send = async (app: BlogApp, host: string): Promise<number> => {
       const headers = { origin: 'https://garden.example', host, 'x-forwarded-host': host }
@@ -98,7 +98,7 @@ describe('two sites of one server', () => {
     expect(await send(gardenApp, 'garden.example')).toBe(401)
   })
 
-  test('a command that a page of the second names is for the second', async () => {
+  test('commands shown on an additional site include --site', async () => {
     const { first, garden, firstApp, gardenApp } = await twoSites()
     await Promise.all([fill(first, 'One.'), fill(garden, 'Other.')])
     expect((await read(gardenApp, '/admin/login')).text).toContain('password NAME --site SITE')
@@ -110,12 +110,12 @@ describe('two sites of one server', () => {
     expect(await backup(gardenApp, other)).toBe('export FILE.zip --site garden')
   })
 
-  test('each signs with a secret of its own', () => {
+  test('each site has a different signing secret', () => {
     const all = [secret, siteSecret(secret, 'garden'), siteSecret(secret, 'kitchen')]
     expect(new Set(all).size).toBe(3)
   })
 
-  test('a new site gets one first account, by a link to its own address; another link, until one was used', async () => {
+  test('a first-account invitation works only on its site and can be reissued until used', async () => {
     const { garden, gardenApp, firstApp } = await twoSites()
     const link = (await inviteFirstAdmin(gardenApp, 'ada', 'root')) ?? ''
     expect(link).toMatch(/^https:\/\/garden\.example\/admin\/join\?key=/)
@@ -130,7 +130,7 @@ describe('two sites of one server', () => {
     expect(await inviteFirstAdmin(gardenApp, 'bob', 'root')).toBeUndefined()
   })
 
-  test('only the first has the page of sites and the measurements, in which both are counted', async () => {
+  test('only the primary site serves /admin/sites and /metrics, which counts both sites', async () => {
     const { garden, firstApp, gardenApp } = await twoSites()
     await fill(garden, 'Other.')
     await read(gardenApp, '/posts/hello')

@@ -55,7 +55,7 @@ function world() {
     const answer = await sites.fetch(new Request(`http://${host}${url}`), { incoming })
     return [answer.status, await answer.text()]
   }
-  /** Until the next look at the list has ended. */
+  /** Advances the clock and waits for the site list poll to finish. */
   const look = async (ms: number = sitesPollMs): Promise<void> => {
     clock.advance(ms)
     for (let turn = 0; turn < 5; turn++) await new Promise((done) => setImmediate(done))
@@ -63,15 +63,15 @@ function world() {
   return { clock, file, store, visits, start, ask, look }
 }
 
-describe('the sites of a server', () => {
-  test('with one site every host shows it', async () => {
+describe('Sites', () => {
+  test('serves a single site on any host', async () => {
     const { start, ask } = world()
     const sites = await start()
     expect(await ask(sites, 'whatever.example')).toEqual([200, 'first'])
     await sites.close()
   })
 
-  test('a site that is added elsewhere is shown within seconds, and unknown names get no site', async () => {
+  test('serves a newly added site within seconds and responds 421 to unknown hosts', async () => {
     const { start, ask, look, store } = world()
     const sites = await start()
     store.others = [garden]
@@ -80,14 +80,14 @@ describe('the sites of a server', () => {
     expect(await ask(sites, 'blog.example')).toEqual([200, 'first'])
     expect(await ask(sites, '127.0.0.1:3000')).toEqual([200, 'first'])
     const [status, text] = await ask(sites, 'other.example')
-    expect([status, text]).toEqual([421, 'This server has no site of this name.\n'])
+    expect([status, text]).toEqual([421, 'No site is configured for this host name.\n'])
     store.others = []
     await look()
     expect(await ask(sites, 'other.example')).toEqual([200, 'first'])
     await sites.close()
   })
 
-  test('health checks and measurements need no name, and wake no site', async () => {
+  test('serves health checks and metrics on unknown hosts without opening a site', async () => {
     const { start, ask, store } = world()
     store.others = [garden]
     const sites = await start()
@@ -100,7 +100,7 @@ describe('the sites of a server', () => {
     await sites.close()
   })
 
-  test('started while the store is away, it knows the sites that it had', async () => {
+  test('uses the cached site list when started during a store outage', async () => {
     const { start, ask, store } = world()
     store.others = [garden]
     await (await start()).close()
@@ -111,7 +111,7 @@ describe('the sites of a server', () => {
     await sites.close()
   })
 
-  test('sleeping sites are looked after one by one, each once an hour; one that is open looks after itself', async () => {
+  test('maintains each inactive site once an hour and skips active ones', async () => {
     const { start, ask, look, store, visits } = world()
     store.others = ['a', 'b', 'c'].map((name) => ({ name, url: `https://${name}.example` }))
     const sites = await start()
