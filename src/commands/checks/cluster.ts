@@ -47,7 +47,7 @@ export interface ClusterFacts {
   readonly address: string
   readonly node: string
   /** Undefined if the node returned no preflists. All nodes are queried for the same keys. */
-  readonly looks: readonly KeyProbe[] | undefined
+  readonly probes: readonly KeyProbe[] | undefined
   /** Why the query failed. Absent if the Riak version has no preflists. */
   readonly failure?: string
   /** Required bucket types that the node does not have. */
@@ -101,11 +101,11 @@ async function inspectNode(
     )
     const lacks = await findMissingTypes(riak)
     const hasData = lacks.length > 0 ? false : await hasPosts(riak, site)
-    return { address, node, looks, lacks, hasData }
+    return { address, node, probes: looks, lacks, hasData }
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
     const why = hasNoPreflists(error) ? {} : { failure: toSingleLine(error.message) }
-    return { address, node, looks: undefined, ...why }
+    return { address, node, probes: undefined, ...why }
   }
 }
 
@@ -148,7 +148,7 @@ async function hasPosts(riak: RiakKv, bucket: string): Promise<boolean | undefin
 }
 
 /** The cluster members according to one node. */
-function ownersSeenBy({ looks }: ClusterFacts): readonly string[] | undefined {
+function ownersSeenBy({ probes: looks }: ClusterFacts): readonly string[] | undefined {
   return looks && [...new Set(looks.flatMap(({ owners }) => owners))].sort()
 }
 
@@ -156,7 +156,10 @@ function ownersSeenBy({ looks }: ClusterFacts): readonly string[] | undefined {
  * Infers which nodes are down from the keys that failed `pr=all`. `unseen` nodes are reachable from here, but not from
  * the queried node.
  */
-function findSuspectNodes({ node, looks = [] }: ClusterFacts, reachable: ReadonlySet<string>) {
+function findSuspectNodes(
+  { node, probes: looks = [] }: ClusterFacts,
+  reachable: ReadonlySet<string>,
+) {
   const up = new Set(looks.filter(({ isMet }) => isMet).flatMap(({ owners }) => owners))
   const unmet = looks
     .filter(({ isMet }) => !isMet)
@@ -311,7 +314,7 @@ const replicasMax = 16
  * Numbers replicas instead of partitions, which works because all nodes were queried for the same keys in the same
  * order.
  */
-function toRingReport({ node, looks = [], lacks = [], hasData }: ClusterFacts): RingReport {
+function toRingReport({ node, probes: looks = [], lacks = [], hasData }: ClusterFacts): RingReport {
   const owners = looks.flatMap(({ owners: names }, key) =>
     names.map((name, at) => [key * replicasMax + at, name] as const),
   )

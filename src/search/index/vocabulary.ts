@@ -54,7 +54,7 @@ export class Vocabulary {
   }
 
   /** Finds longer words with this prefix. */
-  beginning(start: string): readonly number[] {
+  findByPrefix(start: string): readonly number[] {
     const terms = this.#byPrefix.get(prefixKey(start)) ?? []
     return terms.filter((term) => this.word(term).startsWith(start) && this.word(term) !== start)
   }

@@ -144,7 +144,7 @@ function expandWord(
   // Many languages form plurals with an s.
   if (word.length >= 4 && /[^s]s$/.test(word)) add(vocabulary.find(word.slice(0, -1)), stemWeight)
   if (!isDense && word.length < prefixLengthMin(word)) return weights
-  const longer = vocabulary.beginning(word).toSorted((a, b) => byFrequency(index, a, b))
+  const longer = vocabulary.findByPrefix(word).toSorted((a, b) => byFrequency(index, a, b))
   for (const term of longer.slice(0, searchPrefixesMax)) {
     add(term, (prefixWeight * word.length) / vocabulary.word(term).length)
   }

@@ -5,7 +5,7 @@ import { OperationError } from '../../../src/kernel/errors.ts'
 import type { BucketProps, RiakKv } from '../../../src/riak/riak-kv.ts'
 
 /** A mock cluster that serves only bucket and bucket type properties. */
-const cluster = (
+const mockCluster = (
   props: (type: string) => BucketProps,
   ofBucket: (type: string) => BucketProps = props,
 ): RiakKv =>
@@ -13,24 +13,24 @@ const cluster = (
     typeProps: async (type: string) => props(type),
     bucketProps: async ({ type }: { type: string }) => ofBucket(type),
   }) as unknown as RiakKv
-const wanted = (type: string): BucketProps => {
+const requiredProps = (type: string): BucketProps => {
   // Protocol Buffers does not expose `dvv_enabled`.
-  const { props } = bucketTypes.find((room) => room.type === type)!
+  const { props } = bucketTypes.find((bucketType) => bucketType.type === type)!
   return Object.fromEntries(Object.entries(props).filter(([name]) => name !== 'dvv_enabled'))
 }
 
 describe('findBucketTypeFaults', () => {
   test('reports nothing when all exposed properties are correct', async () => {
-    expect(await findBucketTypeFaults(cluster(wanted), 'blog')).toEqual([])
+    expect(await findBucketTypeFaults(mockCluster(requiredProps), 'blog')).toEqual([])
   })
 
   test('reports missing types and incorrect properties', async () => {
     const faults = await findBucketTypeFaults(
-      cluster((type) => {
+      mockCluster((type) => {
         if (type === 'slugs') throw new OperationError('BLOG_NO_BUCKET_TYPE', 'no_type')
-        if (type === 'posts') return { ...wanted(type), allow_mult: false }
+        if (type === 'posts') return { ...requiredProps(type), allow_mult: false }
         if (type === 'counters') return { n_val: 3, allow_mult: true }
-        return wanted(type)
+        return requiredProps(type)
       }),
       'blog',
     )
@@ -49,7 +49,10 @@ describe('findBucketTypeFaults', () => {
 
   test('reports a bucket that overrides a property of its type', async () => {
     const faults = await findBucketTypeFaults(
-      cluster(wanted, (type) => ({ ...wanted(type), ...(type === 'posts' ? { n_val: 1 } : {}) })),
+      mockCluster(requiredProps, (type) => ({
+        ...requiredProps(type),
+        ...(type === 'posts' ? { n_val: 1 } : {}),
+      })),
       'blog',
     )
     expect(faults).toEqual([
@@ -58,9 +61,9 @@ describe('findBucketTypeFaults', () => {
   })
 
   test('throws instead of reporting missing types when the cluster is unreachable', async () => {
-    const away = cluster(() => {
+    const unreachable = mockCluster(() => {
       throw new OperationError('BLOG_UNAVAILABLE', 'away')
     })
-    await expect(findBucketTypeFaults(away, 'blog')).rejects.toThrow('away')
+    await expect(findBucketTypeFaults(unreachable, 'blog')).rejects.toThrow('away')
   })
 })

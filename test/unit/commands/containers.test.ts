@@ -22,8 +22,9 @@ interface Compose {
   readonly volumes: Readonly<Record<string, unknown>>
 }
 
-const pathOf = (path: string): string => fileURLToPath(new URL(`../../../${path}`, import.meta.url))
-const read = (path: string): string => readFileSync(pathOf(path), 'utf8')
+const projectPath = (path: string): string =>
+  fileURLToPath(new URL(`../../../${path}`, import.meta.url))
+const read = (path: string): string => readFileSync(projectPath(path), 'utf8')
 
 const dockerfile = read('Dockerfile')
 const { services, volumes } = parse(read('docker-compose.yml'), { merge: true }) as Compose
@@ -31,18 +32,18 @@ const blog = services['blog']!
 const riakServices = Object.keys(services).filter((name) => /^riak\d$/.test(name))
 
 /** Interpolates `${NAME:-default}` as Compose does. */
-function filledIn(text: string, given: Readonly<Record<string, string>>): string {
+function interpolate(text: string, variables: Readonly<Record<string, string>>): string {
   return text.replaceAll(/\$\{(\w+):-([^}]*)\}/g, (_, name: string, otherwise: string) =>
-    given[name] === undefined || given[name] === '' ? otherwise : given[name],
+    variables[name] === undefined || variables[name] === '' ? otherwise : variables[name],
   )
 }
 
-function blogEnvironment(given: Readonly<Record<string, string>>): Record<string, string> {
-  const own = Object.entries(blog.environment ?? {}).map(([name, text]) => [
+function blogEnvironment(variables: Readonly<Record<string, string>>): Record<string, string> {
+  const entries = Object.entries(blog.environment ?? {}).map(([name, text]) => [
     name,
-    filledIn(text, given),
+    interpolate(text, variables),
   ])
-  return { ...dockerfileEnvironment(), ...(Object.fromEntries(own) as Record<string, string>) }
+  return { ...dockerfileEnvironment(), ...(Object.fromEntries(entries) as Record<string, string>) }
 }
 
 function dockerfileEnvironment(): Record<string, string> {
@@ -52,25 +53,25 @@ function dockerfileEnvironment(): Record<string, string> {
 
 /** The names of all environment variables that Ringpost reads. */
 function namesRead(): ReadonlySet<string> {
-  const asked = new Set<string>()
+  const names = new Set<string>()
   const recording = new Proxy<Record<string, string>>(
     {},
     {
       get: (_, name) => {
-        asked.add(String(name))
+        names.add(String(name))
         return undefined
       },
     },
   )
   readEnvironment(recording)
-  return asked
+  return names
 }
 
 test('Compose sets only variables that Ringpost reads', () => {
   const known = new Set([...namesRead(), 'NODE_ENV'])
-  const given = Object.keys(blogEnvironment({}))
-  expect(given.length).toBeGreaterThan(8)
-  expect(given.filter((name) => !known.has(name))).toEqual([])
+  const variables = Object.keys(blogEnvironment({}))
+  expect(variables.length).toBeGreaterThan(8)
+  expect(variables.filter((name) => !known.has(name))).toEqual([])
 })
 
 test('the Compose defaults are valid when only SESSION_SECRET is set', () => {
@@ -89,7 +90,7 @@ test('the Compose defaults are valid when only SESSION_SECRET is set', () => {
 })
 
 test('Compose passes configuration variables from the host to the blog', () => {
-  const given = {
+  const variables = {
     AKISMET_KEY: 'k',
     AKISMET_MODE: 'log',
     SMTP_URL: 'smtp://mail.example',
@@ -99,7 +100,7 @@ test('Compose passes configuration variables from the host to the blog', () => {
     RINGPOST_URL: 'https://blog.example',
     LOG_LEVEL: 'debug',
   }
-  expect(readEnvironment(blogEnvironment(given))).toMatchObject({
+  expect(readEnvironment(blogEnvironment(variables))).toMatchObject({
     akismetKey: 'k',
     akismetMode: 'log',
     mail: { url: 'smtp://mail.example', from: 'me@blog.example' },
@@ -120,7 +121,7 @@ test('Compose references only existing services, volumes and ports, and uses eve
     for (const volume of service.volumes ?? []) {
       const [from = '', to] = volume.split(':')
       expect([name, to?.startsWith('/')]).toEqual([name, true])
-      if (from.startsWith('./')) expect([from, existsSync(pathOf(from))]).toEqual([from, true])
+      if (from.startsWith('./')) expect([from, existsSync(projectPath(from))]).toEqual([from, true])
       else used.add(from)
     }
     // Ports bind to loopback only, because they must not be exposed to the internet.
@@ -158,20 +159,20 @@ test('the Compose setup service waits for all nodes and runs existing scripts', 
   const scripts = [...lines.matchAll(/^\.\/(\S+\.sh)/gm)].map(([, script = '']) => script)
   expect(scripts).toEqual(expect.arrayContaining(['bucket-types.sh', 'install-module.sh']))
   for (const script of scripts)
-    expect([script, existsSync(pathOf(`cluster/${script}`))]).toEqual([script, true])
+    expect([script, existsSync(projectPath(`cluster/${script}`))]).toEqual([script, true])
 })
 
 test('the Dockerfile copies existing paths and has a valid entry point and Node.js version', () => {
-  const made = ['dist', 'node_modules']
+  const generated = ['dist', 'node_modules']
   const copied = [...dockerfile.matchAll(/^COPY --from=build \/srv\/ringpost\/(\S+) /gm)].map(
     ([, path = '']) => path,
   )
-  expect(copied).toEqual(expect.arrayContaining([...made, 'bin', 'package.json']))
-  for (const path of copied.filter((each) => !made.includes(each))) {
-    expect([path, existsSync(pathOf(path))]).toEqual([path, true])
+  expect(copied).toEqual(expect.arrayContaining([...generated, 'bin', 'package.json']))
+  for (const path of copied.filter((each) => !generated.includes(each))) {
+    expect([path, existsSync(projectPath(path))]).toEqual([path, true])
   }
   const started = /^ENTRYPOINT \["node", "\/srv\/ringpost\/(\S+)"\]$/m.exec(dockerfile)?.[1] ?? ''
-  expect(existsSync(pathOf(started))).toBe(true)
+  expect(existsSync(projectPath(started))).toBe(true)
   const engines = (JSON.parse(read('package.json')) as { engines: { node: string } }).engines.node
   const oldest = Number(/\d+/.exec(engines)?.[0])
   for (const [, major] of dockerfile.matchAll(/^FROM node:(\d+)/gm)) {

@@ -11,7 +11,7 @@ import { createAuthority } from '../../../src/embedded/testing/authority.ts'
 import { seededRandom } from '../../../src/simulator/world/seeded-random.ts'
 import { freshFolder } from '../../support/program.ts'
 
-const messageOf = (from: Record<string, string>): string => {
+const validationError = (from: Record<string, string>): string => {
   try {
     readEnvironment(from)
   } catch (error) {
@@ -92,7 +92,7 @@ describe('readEnvironment', () => {
     ['LOG_LEVEL', 'loud', 'debug, info, warn, error'],
     ['HOST', 'http://x', 'a host name'],
   ])('rejects %s=%s with the name, value and expected format', (name, value, expected) => {
-    const message = messageOf({ [name]: value })
+    const message = validationError({ [name]: value })
     expect(message).toContain(`${name} is "${value}": expected `)
     expect(message).toContain(expected)
   })
@@ -107,7 +107,7 @@ describe('readEnvironment', () => {
   })
 
   test('reports all invalid variables together', () => {
-    expect(messageOf({ PORT: 'x', LOG_LEVEL: 'y' }).split('\n')).toHaveLength(2)
+    expect(validationError({ PORT: 'x', LOG_LEVEL: 'y' }).split('\n')).toHaveLength(2)
   })
 
   test('defaults MAIL_FROM to the SMTP username and validates SMTP_URL', () => {
@@ -115,9 +115,11 @@ describe('readEnvironment', () => {
     expect(readEnvironment({ SMTP_URL: url }).mail).toEqual({ url, from: 'me@blog.example' })
     const from = 'blog@blog.example'
     expect(readEnvironment({ SMTP_URL: url, MAIL_FROM: from }).mail).toEqual({ url, from })
-    expect(messageOf({ SMTP_URL: 'smtp://me@mail.example' })).toContain('MAIL_FROM is missing')
+    expect(validationError({ SMTP_URL: 'smtp://me@mail.example' })).toContain(
+      'MAIL_FROM is missing',
+    )
     for (const wrong of ['mail.example', 'smtps://me:100%@mail.example', 'https://mail.example']) {
-      expect(messageOf({ SMTP_URL: wrong })).toContain('SMTP_URL is invalid: expected a URL')
+      expect(validationError({ SMTP_URL: wrong })).toContain('SMTP_URL is invalid: expected a URL')
     }
   })
 
@@ -132,13 +134,13 @@ describe('readEnvironment', () => {
     const mine = authority.forUser('blog')
     const env = { RIAK_USER: 'blog', RIAK_TLS_CERT: file('cert', mine.cert) }
     const other = file('other', authority.forUser('shop').key)
-    expect(messageOf({ ...env, RIAK_TLS_KEY: other })).toContain('RIAK_TLS_KEY its own key')
-    expect(messageOf({ ...env, RIAK_TLS_KEY: env.RIAK_TLS_CERT })).toContain('RIAK_TLS_KEY')
-    expect(messageOf({ ...env, RIAK_TLS_KEY: file('key', mine.key) })).toBe('')
+    expect(validationError({ ...env, RIAK_TLS_KEY: other })).toContain('RIAK_TLS_KEY its own key')
+    expect(validationError({ ...env, RIAK_TLS_KEY: env.RIAK_TLS_CERT })).toContain('RIAK_TLS_KEY')
+    expect(validationError({ ...env, RIAK_TLS_KEY: file('key', mine.key) })).toBe('')
   })
 
   test('does not print the value of an invalid secret', () => {
-    const message = messageOf({ SESSION_SECRET: 'tooshort' })
+    const message = validationError({ SESSION_SECRET: 'tooshort' })
     expect(message).toContain('SESSION_SECRET')
     expect(message).not.toContain('tooshort')
   })

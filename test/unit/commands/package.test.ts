@@ -24,7 +24,7 @@ const pack = (moment: 'before' | 'after'): void => {
 test('packing bundles the Riak client, removes the prepare script and then restores package.json', () => {
   const file = join(folder, 'package.json')
   copyFileSync(join(root, 'package.json'), file)
-  const own = read(file)
+  const original = read(file)
   const bundled = (): unknown => (JSON.parse(read(file)) as Package).bundleDependencies
   pack('before')
   expect(bundled()).toEqual(['basho-riak-client'])
@@ -32,7 +32,7 @@ test('packing bundles the Riak client, removes the prepare script and then resto
   // Simulates packing again after an interrupted run.
   pack('before')
   pack('after')
-  expect(read(file)).toBe(own)
+  expect(read(file)).toBe(original)
   expect(bundled()).toBeUndefined()
 })
 

@@ -7,7 +7,7 @@ afterEach(() => {
 })
 
 /** Captures the output written to a stream. */
-function written(stream: NodeJS.WriteStream): { text: string } {
+function captureOutput(stream: NodeJS.WriteStream): { text: string } {
   const all = { text: '' }
   vi.spyOn(stream, 'write').mockImplementation((chunk) => {
     all.text += String(chunk)
@@ -26,19 +26,19 @@ const attacks = [
   ['invisible characters', 'a\u0000\u007f\u2028b'],
 ] as const
 
-test.each(attacks)('terminal output escapes control characters: %s', (_, words) => {
+test.each(attacks)('terminal output escapes control characters: %s', (_, input) => {
   const terminal = systemTerminal()
-  const [out, error] = [written(process.stdout), written(process.stderr)]
-  terminal.print(words)
-  terminal.tell(words)
-  terminal.ask(words)
+  const [out, error] = [captureOutput(process.stdout), captureOutput(process.stderr)]
+  terminal.print(input)
+  terminal.tell(input)
+  terminal.ask(input)
   const lines = out.text + error.text
   expect(lines).not.toMatch(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028-\u202e]/)
   expect(lines).toMatch(/\\u\{[0-9a-f]+\}/)
 })
 
 test('terminal output preserves newlines, tabs, non-Latin scripts and joined emoji', () => {
-  const out = written(process.stdout)
+  const out = captureOutput(process.stdout)
   const text = 'a\tb\nč Привет 日本 می‌خواهم 👩‍🚀'
   systemTerminal().print(text)
   expect(out.text).toBe(`${text}\n`)

@@ -9,10 +9,10 @@ import type { GraphSource } from '../../../src/export/graph/graph-export.ts'
 import type { PostInput } from '../../../src/store/blog/blog.ts'
 import { blogOn, memoryRiak } from '../../support/open-blog.ts'
 
-async function source(): Promise<GraphSource & { readonly missed: string[] }> {
+async function createSource(): Promise<GraphSource & { readonly missed: string[] }> {
   const blog = await blogOn(memoryRiak())
   const write = (title: string, input: PostInput = {}) =>
-    blog.posts.create({ title, status: 'published', ...input }, { by: 'ann', id: idOf(title) })
+    blog.posts.create({ title, status: 'published', ...input }, { by: 'ann', id: toPostId(title) })
   await write('a', {
     tags: ['CI/CD'],
     relations: [
@@ -31,15 +31,16 @@ async function source(): Promise<GraphSource & { readonly missed: string[] }> {
   return { blog, nowMs: Date.now() + 1_000, url: 'https://blog.example', missing, missed }
 }
 
-const idOf = (title: string): string => `01HZ000000000000000000000${title.charAt(0).toUpperCase()}`
-const all = async <T>(items: AsyncIterable<T>): Promise<T[]> => {
+const toPostId = (title: string): string =>
+  `01HZ000000000000000000000${title.charAt(0).toUpperCase()}`
+const collect = async <T>(items: AsyncIterable<T>): Promise<T[]> => {
   const found: T[] = []
   for await (const item of items) found.push(item)
   return found
 }
 
 test('the CSV export has neo4j-admin headers, no dangling relations and no formulas', async () => {
-  const rows = await all(graphTables(await source()))
+  const rows = await collect(graphTables(await createSource()))
   const lines = (table: string): string[] =>
     rows.flatMap((row) => (row.table === table ? [row.line.trim()] : []))
   const [header, ...nodes] = lines('nodes')
@@ -47,9 +48,13 @@ test('the CSV export has neo4j-admin headers, no dangling relations and no formu
   const ids = new Set(nodes.map((line) => line.split(',')[0]))
   expect(ids).toEqual(
     new Set(
-      ['post:' + idOf('a'), 'post:' + idOf('b'), 'post:draft', 'tag:ci/cd', 'person:ann'].map(
-        (id) => `"${id}"`,
-      ),
+      [
+        'post:' + toPostId('a'),
+        'post:' + toPostId('b'),
+        'post:draft',
+        'tag:ci/cd',
+        'person:ann',
+      ].map((id) => `"${id}"`),
     ),
   )
   expect(nodes.join()).toContain(`"'=1+1 <&""'\\u0027"`)
@@ -59,13 +64,13 @@ test('the CSV export has neo4j-admin headers, no dangling relations and no formu
     const [from, to] = line.split(',')
     expect([ids.has(from), ids.has(to)]).toEqual([true, true])
   }
-  const [a, b] = [idOf('a'), idOf('b')]
+  const [a, b] = [toPostId('a'), toPostId('b')]
   expect(relations).toContain(`"post:${a}","post:${b}","PART_OF",2,,,"{""by"":""x""}"`)
   expect(relations).toContain(`"post:${b}","post:${a}","MENTIONS",,,,`)
 })
 
 test('the Cypher and GraphML exports escape user text', async () => {
-  const graphml = (await all(graphText(await source(), 'graphml'))).join('')
+  const graphml = (await collect(graphText(await createSource(), 'graphml'))).join('')
   expect(graphml).toContain(`<data key="title">=1+1 &lt;&amp;&quot;'\\u0027</data>`)
   expect(graphml.match(/<node /g)).toHaveLength(5)
   const title = `it's \\ \\u0027 \n`

@@ -36,15 +36,15 @@ test('exporting, importing and re-exporting any history gives identical bytes', 
       }
       await blog.sweeper.sweepOnce(0)
       await blog.settle()
-      const place = folder.at(`h${++n}`)
-      const first = await runTestExport(blog, place)
+      const destination = folder.at(`h${++n}`)
+      const first = await runTestExport(blog, destination)
       expect(first.missing).toEqual([])
       const { blog: other } = await newBlog()
-      const { failed } = await runTestRestore(other, place)
+      const { failed } = await runTestRestore(other, destination)
       expect(failed).toEqual([])
-      await runTestExport(other, `${place}-again`)
+      await runTestExport(other, `${destination}-again`)
       const records = (at: string): string => readFileSync(join(at, 'blog.ndjson'), 'utf8')
-      expect(records(`${place}-again`)).toBe(records(place))
+      expect(records(`${destination}-again`)).toBe(records(destination))
       expect(await other.posts.read(id)).toEqual(await blog.posts.read(id))
     }),
     { numRuns: rounds(10, 100) },
@@ -57,9 +57,9 @@ test('an export during concurrent writes includes every revision’s parents and
   const first = await Promise.all(
     Array.from({ length: 30 }, (_, n) => blog.posts.create(input(n), { by: 'ann' })),
   )
-  let isOver = false
+  let isDone = false
   const write = async (): Promise<void> => {
-    for (let n = 100; !isOver && n < 500; n++) {
+    for (let n = 100; !isDone && n < 500; n++) {
       // Yield to the export's file I/O.
       await new Promise(setImmediate)
       const { post } = await blog.posts.create(input(n), { by: 'ann' })
@@ -72,12 +72,12 @@ test('an export during concurrent writes includes every revision’s parents and
     }
   }
   const writing = write()
-  const place = folder.at('while')
-  const { missing } = await runTestExport(blog, place)
-  isOver = true
+  const destination = folder.at('while')
+  const { missing } = await runTestExport(blog, destination)
+  isDone = true
   await writing
   expect(missing).toEqual([])
-  const records = readFileSync(join(place, 'blog.ndjson'), 'utf8').trim().split('\n')
+  const records = readFileSync(join(destination, 'blog.ndjson'), 'utf8').trim().split('\n')
   const parsed = records.map(
     (line) =>
       JSON.parse(line) as {
@@ -106,5 +106,5 @@ test('an export during concurrent writes includes every revision’s parents and
       }
     }
   }
-  expect((await runTestRestore((await newBlog()).blog, place)).failed).toEqual([])
+  expect((await runTestRestore((await newBlog()).blog, destination)).failed).toEqual([])
 })

@@ -28,26 +28,29 @@ beforeAll(async () => {
     await blog.posts.create({ title, body: 'b', status: 'published' }, { by: 'ann' })
   }
   await blog.settle()
-  const place = folder.at('export')
-  await runTestExport(blog, place)
-  files = readdirSync(place).map((name) => ({ name, bytes: readFileSync(join(place, name)) }))
+  const destination = folder.at('export')
+  await runTestExport(blog, destination)
+  files = readdirSync(destination).map((name) => ({
+    name,
+    bytes: readFileSync(join(destination, name)),
+  }))
 })
 afterAll(() => {
   folder.remove()
 })
 
-function written(...args: Parameters<typeof craftedZip>): string {
+function writeZip(...args: Parameters<typeof craftedZip>): string {
   const path = folder.at(`z${++n}.zip`)
   writeFileSync(path, craftedZip(...args))
   return path
 }
 
-async function bring(...args: Parameters<typeof craftedZip>): Promise<RestoreResult> {
-  return runTestRestore((await newBlog()).blog, written(...args))
+async function importZip(...args: Parameters<typeof craftedZip>): Promise<RestoreResult> {
+  return runTestRestore((await newBlog()).blog, writeZip(...args))
 }
 
 /** The export's files, with one of them modified. */
-function but(name: string, other: Partial<CraftedFile>): readonly CraftedFile[] {
+function withModifiedFile(name: string, other: Partial<CraftedFile>): readonly CraftedFile[] {
   return files.map((file) => (file.name === name ? { ...file, ...other } : file))
 }
 
@@ -56,7 +59,7 @@ function withRecords(text: string, sumLines?: (line: string) => string): readonl
   const sha = (of: string): string => createHash('sha256').update(of).digest('hex')
   const line = `${sha(text)}  blog.ndjson\n`
   const sums = sumLines?.(line) ?? line
-  const manifest = textOf('manifest.json').replace(/"sums": "\w+"/, `"sums": "${sha(sums)}"`)
+  const manifest = readText('manifest.json').replace(/"sums": "\w+"/, `"sums": "${sha(sums)}"`)
   return [
     { name: 'blog.ndjson', bytes: text },
     { name: 'SHA256SUMS', bytes: sums },
@@ -64,15 +67,15 @@ function withRecords(text: string, sumLines?: (line: string) => string): readonl
   ]
 }
 
-function textOf(name: string): string {
+function readText(name: string): string {
   const file = files.find((each) => each.name === name)
   return Buffer.from(file?.bytes ?? '').toString()
 }
 
 describe('importing a zip', () => {
   test('supports stored, deflated and ZIP64 entries', async () => {
-    for (const how of [{}, { isPacked: true }, { isZip64: true, isPacked: true }]) {
-      const { report, failed } = await bring(files.map((file) => ({ ...file, ...how })))
+    for (const options of [{}, { isPacked: true }, { isZip64: true, isPacked: true }]) {
+      const { report, failed } = await importZip(files.map((file) => ({ ...file, ...options })))
       expect([failed, report.damage]).toEqual([[], []])
       expect(report.of.posts.created).toBe(2)
     }
@@ -82,7 +85,7 @@ describe('importing a zip', () => {
     for (const before of ['my blog/', 'my blog\\']) {
       const within = files.map((file) => ({ ...file, name: `${before}${String(file.name)}` }))
       const forks = { name: '__MACOSX/manifest.json', bytes: 'Mac' }
-      const { report } = await bring([forks, ...within])
+      const { report } = await importZip([forks, ...within])
       expect(report.damage).toEqual([])
       expect(report.of.posts.created).toBe(2)
     }
@@ -90,40 +93,42 @@ describe('importing a zip', () => {
 
   test('reports and skips paths outside the archive', async () => {
     const names = ['../../evil', '/../evil', 'C:\\..\\evil', '..\\evil', 'a/../../evil']
-    const { report } = await bring([...names.map((name) => ({ name, bytes: 'x' })), ...files])
+    const { report } = await importZip([...names.map((name) => ({ name, bytes: 'x' })), ...files])
     expect(report.damage).toHaveLength(names.length)
     expect(report.damage[0]).toBe('"../../evil": skipped because the path is outside the archive')
     expect(report.of.posts.created).toBe(2)
     const many = Array.from({ length: 50 }, (_, at) => ({ name: `../${at}`, bytes: '' }))
-    const told = (await bring([...many, ...files])).report.damage
-    expect(told.slice(zipWarningsMax)).toEqual(['40 more names of this kind'])
+    const warnings = (await importZip([...many, ...files])).report.damage
+    expect(warnings.slice(zipWarningsMax)).toEqual(['40 more names of this kind'])
   })
 
   test('rejects a symlink entry', async () => {
-    const { report } = await bring(but('blog.ndjson', { bytes: '/etc/passwd', mode: 0o120_777 }))
+    const { report } = await importZip(
+      withModifiedFile('blog.ndjson', { bytes: '/etc/passwd', mode: 0o120_777 }),
+    )
     expect(report.damage.join('\n')).toContain('blog.ndjson is not a regular file')
     expect(report.of.posts.created).toBe(0)
   })
 
   test('reads neither of two entries with the same name', async () => {
-    const twice = await bring([...files, { name: 'blog.ndjson', bytes: 'other' }])
+    const twice = await importZip([...files, { name: 'blog.ndjson', bytes: 'other' }])
     expect(twice.report.damage.join('\n')).toContain('blog.ndjson appears more than once')
     expect(twice.report.of.posts.created).toBe(0)
-    const manifests = written([...files, { name: 'manifest.json', bytes: '{}' }])
+    const manifests = writeZip([...files, { name: 'manifest.json', bytes: '{}' }])
     await expect(openExportArchive(manifests)).rejects.toThrow(
       'manifest.json appears more than once',
     )
   })
 
   test('reports encrypted entries', async () => {
-    const path = written(files.map((file) => ({ ...file, isEncrypted: true, isPacked: true })))
+    const path = writeZip(files.map((file) => ({ ...file, isEncrypted: true, isPacked: true })))
     await expect(openExportArchive(path)).rejects.toThrow('manifest.json is encrypted')
   })
 
   test('reports the file with a CRC mismatch', async () => {
-    const { report } = await bring(but('blog.ndjson', { crc: 7 }))
+    const { report } = await importZip(withModifiedFile('blog.ndjson', { crc: 7 }))
     expect(report.damage[0]).toContain('blog.ndjson is damaged: CRC mismatch')
-    const wordPress = await openZip(written([{ name: 'a.xml', bytes: '<rss/>', crc: 7 }]))
+    const wordPress = await openZip(writeZip([{ name: 'a.xml', bytes: '<rss/>', crc: 7 }]))
     const chunks = await wordPress.read('a.xml')
     await expect(collectBytes(chunks!, 100)).rejects.toThrow('CRC mismatch')
     await wordPress.close()
@@ -140,39 +145,43 @@ describe('importing a zip', () => {
   })
 
   test('rejects an entry whose size differs from the directory', async () => {
-    const long = but('blog.ndjson', { bytes: ' '.repeat(3_000_000), isPacked: true, byteLength: 9 })
-    expect((await bring(long)).report.damage[0]).toMatch(/^blog\.ndjson: it cannot be read/)
-    const short = but('blog.ndjson', { isPacked: true, byteLength: 900_000 })
-    expect((await bring(short)).report.damage[0]).toMatch(/^blog\.ndjson: it cannot be read/)
+    const long = withModifiedFile('blog.ndjson', {
+      bytes: ' '.repeat(3_000_000),
+      isPacked: true,
+      byteLength: 9,
+    })
+    expect((await importZip(long)).report.damage[0]).toMatch(/^blog\.ndjson: it cannot be read/)
+    const short = withModifiedFile('blog.ndjson', { isPacked: true, byteLength: 900_000 })
+    expect((await importZip(short)).report.damage[0]).toMatch(/^blog\.ndjson: it cannot be read/)
   })
 
   test('rejects a zip bomb before decompressing it', async () => {
     const kernel = { name: 'a', bytes: Buffer.alloc(4_000_000), crc: 0 }
     const over = Array.from({ length: 600 }, (_, at) => ({ ...kernel, name: `b${at}`, at: 0 }))
-    await expect(openZip(written([kernel, ...over]))).rejects.toThrow(/200 times its size/)
+    await expect(openZip(writeZip([kernel, ...over]))).rejects.toThrow(/200 times its size/)
     const giant = { name: 'a', bytes: 'x', isPacked: true, isZip64: true, byteLength: 2 ** 45 }
-    await expect(openZip(written([giant, ...files]))).rejects.toThrow(/200 times its size/)
+    await expect(openZip(writeZip([giant, ...files]))).rejects.toThrow(/200 times its size/)
     const small = Buffer.alloc(4_000_000)
-    const honest = await openZip(written([{ name: 'a', bytes: small, isPacked: true }, ...files]))
+    const honest = await openZip(writeZip([{ name: 'a', bytes: small, isPacked: true }, ...files]))
     expect(honest.files).toHaveLength(files.length + 1)
     await honest.close()
   })
 
   test('rejects an excessive entry count before listing entries', async () => {
-    const path = written(files, limits.exportFilesMax + 1)
+    const path = writeZip(files, limits.exportFilesMax + 1)
     await expect(openZip(path)).rejects.toThrow(`it holds ${limits.exportFilesMax + 1} files`)
-    await expect(openZip(written(files, 60_000))).rejects.toThrow(/it c|not a complete zip/)
+    await expect(openZip(writeZip(files, 60_000))).rejects.toThrow(/it c|not a complete zip/)
   })
 
   test('does not open a nested zip', async () => {
-    const { report } = await bring([...files, { name: 'inner.zip', bytes: craftedZip(files) }])
+    const { report } = await importZip([...files, { name: 'inner.zip', bytes: craftedZip(files) }])
     expect(report.damage).toEqual([])
     expect(report.of.posts.created).toBe(2)
   })
 
   test('decodes CP437 file names', async () => {
     const old = { name: Buffer.from([0x81, 0x62, 0x65, 0x72]), bytes: 'x' }
-    const path = written([old, ...files])
+    const path = writeZip([old, ...files])
     const zip = await openZip(path)
     expect(zip.files[0]?.name).toBe('über')
     await zip.close()
@@ -182,26 +191,28 @@ describe('importing a zip', () => {
 
 describe('importing malformed records and metadata', () => {
   test('reports a deeply nested record and imports those after it', async () => {
-    const records = textOf('blog.ndjson')
+    const records = readText('blog.ndjson')
     const nested = (deep: number): string =>
       `{"key":"k","type":"posts","value":${'['.repeat(deep)}${']'.repeat(deep)}}\n`
-    const { report, failed } = await bring(withRecords(nested(1_000_000) + nested(100) + records))
+    const { report, failed } = await importZip(
+      withRecords(nested(1_000_000) + nested(100) + records),
+    )
     expect(failed).toHaveLength(2)
     expect(failed[0]).toContain('nested too deeply')
     expect(report.of.posts.created).toBe(2)
   })
 
   test('reads a file once even if SHA256SUMS lists it a thousand times', async () => {
-    const records = textOf('blog.ndjson')
-    const { report } = await bring(withRecords(records, (line) => line.repeat(1_000)))
+    const records = readText('blog.ndjson')
+    const { report } = await importZip(withRecords(records, (line) => line.repeat(1_000)))
     expect(report.of.posts).toMatchObject({ created: 2, unchanged: 0 })
     expect(report.damage[0]).toBe('SHA256SUMS, line 2: duplicate entry for blog.ndjson')
     expect(report.damage.length).toBeLessThan(limits.corruptItemsListedMax + 2)
   })
 
   test('reports inflated manifest counts and imports the existing posts', async () => {
-    const manifest = textOf('manifest.json').replace('"posts": 2', '"posts": 9000')
-    const { report } = await bring(but('manifest.json', { bytes: manifest }))
+    const manifest = readText('manifest.json').replace('"posts": 2', '"posts": 9000')
+    const { report } = await importZip(withModifiedFile('manifest.json', { bytes: manifest }))
     expect(report.damage).toEqual(['posts: expected 9000, found 2'])
     expect(report.of.posts.created).toBe(2)
   })
@@ -210,8 +221,10 @@ describe('importing malformed records and metadata', () => {
     ['negative counts', '"posts": 2', '"posts": -2', /manifest is damaged \(counts\.posts/],
     ['an unknown layout', '"layout": "json"', '"layout": "sql"', /manifest is damaged/],
     ['a newer format', '"ringpostExport": 1', '"ringpostExport": 99', /format 99.*up to 1/],
-  ])('rejects a manifest with %s', async (_what, from, to, words) => {
-    const bytes = textOf('manifest.json').replace(from, to)
-    await expect(openExportArchive(written(but('manifest.json', { bytes })))).rejects.toThrow(words)
+  ])('rejects a manifest with %s', async (_what, from, to, message) => {
+    const bytes = readText('manifest.json').replace(from, to)
+    await expect(
+      openExportArchive(writeZip(withModifiedFile('manifest.json', { bytes }))),
+    ).rejects.toThrow(message)
   })
 })

@@ -8,14 +8,14 @@ import { fillRichBlog, hiddenPaths, questions } from '../../support/rich-blog.ts
 import { runTestRestore, runTestExport, exportsFolder, newBlog } from '../../support/round-trip.ts'
 
 const folder = exportsFolder()
-const asked = { questions, paths: hiddenPaths }
+const requests = { questions, paths: hiddenPaths }
 let blog: Blog
 let pages: ReadonlyMap<string, string>
 
 beforeAll(async () => {
   blog = (await newBlog()).blog
   await fillRichBlog(blog)
-  pages = await crawlBlog(blog, asked)
+  pages = await crawlBlog(blog, requests)
 })
 afterAll(() => {
   folder.remove()
@@ -25,18 +25,18 @@ describe.each(['json', 'markdown'] as const)('%s export round trip', (layout) =>
   test.each(['a folder', 'a file.zip'])(
     'through %s reproduces every page byte for byte',
     async (name) => {
-      const place = folder.at(`${layout} ${name}`)
-      const { manifest, missing } = await runTestExport(blog, place, { layout })
+      const destination = folder.at(`${layout} ${name}`)
+      const { manifest, missing } = await runTestExport(blog, destination, { layout })
       expect(missing).toEqual([])
       expect(manifest).toMatchObject({ complete: true, counts: { posts: 33, media: 2 } })
 
       const { blog: empty } = await newBlog()
-      const { report, failed } = await runTestRestore(empty, place)
+      const { report, failed } = await runTestRestore(empty, destination)
       expect(failed).toEqual([])
       expect(report.damage).toEqual([])
       expect(report.of.posts).toEqual({ created: 33, updated: 0, unchanged: 0, failed: 0 })
 
-      const copied = await crawlBlog(empty, asked)
+      const copied = await crawlBlog(empty, requests)
       expect([...copied.keys()]).toEqual([...pages.keys()])
       for (const [path, page] of pages) expect(copied.get(path), path).toBe(page)
       expect(pages.size).toBeGreaterThan(60)
@@ -50,10 +50,10 @@ describe.each(['json', 'markdown'] as const)('%s export round trip', (layout) =>
     const { blog: first } = await newBlog()
     const garden = { name: 'garden', url: 'https://garden.example' }
     await first.otherSites.add(garden, 'ann')
-    const place = folder.at(`${layout} sites`)
-    await runTestExport(first, place, { layout })
+    const destination = folder.at(`${layout} sites`)
+    await runTestExport(first, destination, { layout })
     const { blog: empty } = await newBlog()
-    expect((await runTestRestore(empty, place)).failed).toEqual([])
+    expect((await runTestRestore(empty, destination)).failed).toEqual([])
     expect(await empty.otherSites.list()).toEqual([garden])
   })
 
@@ -62,12 +62,12 @@ describe.each(['json', 'markdown'] as const)('%s export round trip', (layout) =>
     const id = '01K00000000000000000000000'
     const fields = { title: 'Half a thought' }
     await writing.drafts.save(id, 'ann', { fields, basedOn: [], replaces: [] })
-    const place = folder.at(`${layout} unsaved`)
-    const { manifest, missing } = await runTestExport(writing, place, { layout })
+    const destination = folder.at(`${layout} unsaved`)
+    const { manifest, missing } = await runTestExport(writing, destination, { layout })
     expect(missing).toEqual([])
     expect(manifest).toMatchObject({ complete: true, counts: { posts: 0, drafts: 1 } })
     const { blog: empty } = await newBlog()
-    expect((await runTestRestore(empty, place)).failed).toEqual([])
+    expect((await runTestRestore(empty, destination)).failed).toEqual([])
     expect((await empty.drafts.read(id, 'ann'))?.versions[0]?.fields.title).toBe('Half a thought')
   })
 })

@@ -26,15 +26,15 @@ let isDown: boolean
 const failures = new Map<string, Error>()
 let postId: string
 
-const mailOf = (of: Blog): MailWorker =>
+const createWorker = (target: Blog): MailWorker =>
   createCommentMail({
-    blog: of,
+    blog: target,
     mailer: {
-      send(letter, to) {
+      send(message, to) {
         const failure = failures.get(to)
         if (failure !== undefined) return Promise.reject(failure)
         if (isDown) return Promise.reject(new Error('421 try later'))
-        sent.push({ ...letter, to })
+        sent.push({ ...message, to })
         return Promise.resolve()
       },
       verify: () => Promise.resolve(),
@@ -52,7 +52,7 @@ async function comment(body: string, verdict: 'pending' | 'approved' = 'pending'
   return added!.comment.id
 }
 
-async function later(ms: number, by: MailWorker = mail): Promise<void> {
+async function pollAfter(ms: number, by: MailWorker = mail): Promise<void> {
   clock.advance(ms)
   await by.once()
 }
@@ -64,7 +64,7 @@ beforeEach(async () => {
   sent = []
   isDown = false
   failures.clear()
-  mail = mailOf(blog)
+  mail = createWorker(blog)
   const { authors } = blog
   await authors.add({ name: 'ann', role: 'admin', email: 'ann@blog.example' }, 'tests')
   await authors.add({ name: 'ben', role: 'editor' }, 'tests')
@@ -72,13 +72,13 @@ beforeEach(async () => {
   const bread = { title: 'Bread', status: 'published' } as const
   postId = (await blog.posts.create(bread, { by: 'ann' })).post.id
   await comment('Older than the first look.')
-  await later(limits.mailPollMs)
+  await pollAfter(limits.mailPollMs)
 })
 
 describe('the moderator notification', () => {
   test('sends the comment text to moderators with an email address within two minutes', async () => {
     await comment('More salt!\nReally.')
-    await later(limits.mailPollMs)
+    await pollAfter(limits.mailPollMs)
     expect(sent).toHaveLength(1)
     expect(sent[0]).toMatchObject({
       to: 'ann@blog.example',
@@ -92,21 +92,21 @@ describe('the moderator notification', () => {
 
   test('includes each comment once and respects the minimum interval', async () => {
     await comment('One.')
-    await later(limits.mailPollMs)
+    await pollAfter(limits.mailPollMs)
     await comment('Two.')
-    await later(limits.mailPollMs)
+    await pollAfter(limits.mailPollMs)
     expect(sent).toHaveLength(1)
-    await later(moderatorEmailIntervalMs)
+    await pollAfter(moderatorEmailIntervalMs)
     expect(sent).toHaveLength(2)
     expect(sent[1]?.text).toContain('> Two.')
     expect(sent[1]?.text).not.toContain('> One.')
-    await later(moderatorEmailIntervalMs)
+    await pollAfter(moderatorEmailIntervalMs)
     expect(sent).toHaveLength(2)
   })
 
   test('costs two queries and one read per idle poll', async () => {
     for (let count = 0; count < 30; count++) await comment(`Word ${count}.`, 'approved')
-    await later(limits.mailPollMs)
+    await pollAfter(limits.mailPollMs)
     clock.advance(moderatorEmailIntervalMs)
     const before = riak.counts()
     await mail.once()
@@ -118,9 +118,9 @@ describe('the moderator notification', () => {
   test('is retried until the mail server accepts it', async () => {
     isDown = true
     await comment('One.')
-    await later(limits.mailPollMs)
+    await pollAfter(limits.mailPollMs)
     isDown = false
-    await later(limits.mailRetryMs)
+    await pollAfter(limits.mailRetryMs)
     expect(sent.map(({ text }) => text.includes('> One.'))).toEqual([true])
   })
 
@@ -128,34 +128,34 @@ describe('the moderator notification', () => {
     await blog.authors.add({ name: 'dee', role: 'admin', email: 'dee@blog.example' }, 'tests')
     await comment('One.')
     failures.set('dee@blog.example', new EmailDeferred('451 greylisted'))
-    await later(limits.mailPollMs)
+    await pollAfter(limits.mailPollMs)
     await comment('Two.')
     // The watermarks are shared between servers.
-    const other = mailOf(await blogOn(riak, { clock }))
-    await later(limits.mailRetryMs, other)
+    const other = createWorker(await blogOn(riak, { clock }))
+    await pollAfter(limits.mailRetryMs, other)
     failures.clear()
-    await later(2 * limits.mailRetryMs, other)
-    const letters = (to: string) => sent.filter((letter) => letter.to === `${to}@blog.example`)
-    expect(letters('ann').map(({ text }) => /> (One|Two)/.exec(text)?.[1])).toEqual(['One', 'Two'])
-    expect(letters('dee').map(({ id }) => id)).toEqual([letters('ann')[0]?.id])
+    await pollAfter(2 * limits.mailRetryMs, other)
+    const sentTo = (to: string) => sent.filter((message) => message.to === `${to}@blog.example`)
+    expect(sentTo('ann').map(({ text }) => /> (One|Two)/.exec(text)?.[1])).toEqual(['One', 'Two'])
+    expect(sentTo('dee').map(({ id }) => id)).toEqual([sentTo('ann')[0]?.id])
   })
 
   test('is not retried for a rejected address', async () => {
     await comment('One.')
     failures.set('ann@blog.example', new EmailRejected('550 no such user'))
-    await later(limits.mailPollMs)
+    await pollAfter(limits.mailPollMs)
     failures.clear()
-    await later(moderatorEmailIntervalMs)
+    await pollAfter(moderatorEmailIntervalMs)
     expect(sent).toEqual([])
     await comment('Two.')
-    await later(moderatorEmailIntervalMs)
+    await pollAfter(moderatorEmailIntervalMs)
     expect(sent[0]?.text).not.toContain('One.')
   })
 
   test('is not lost when an outage hides the watermark', async () => {
     await comment('One.')
     const { moderationEmailJob } = blog
-    const withoutNodes = mailOf({
+    const withoutNodes = createWorker({
       ...blog,
       moderationEmailJob: {
         ...moderationEmailJob,
@@ -164,16 +164,16 @@ describe('the moderator notification', () => {
       },
       health: () => Promise.resolve({ answers: true, isSettled: false }),
     })
-    await later(limits.mailPollMs, withoutNodes)
-    await later(limits.mailPollMs)
+    await pollAfter(limits.mailPollMs, withoutNodes)
+    await pollAfter(limits.mailPollMs)
     expect(sent).toHaveLength(1)
   })
 
   test('is sent by only one of several servers', async () => {
-    const other = mailOf(await blogOn(riak, { clock }))
+    const other = createWorker(await blogOn(riak, { clock }))
     await comment('One.')
-    await later(limits.mailPollMs)
-    await later(limits.mailPollMs, other)
+    await pollAfter(limits.mailPollMs)
+    await pollAfter(limits.mailPollMs, other)
     expect(sent).toHaveLength(1)
   })
 
@@ -181,7 +181,7 @@ describe('the moderator notification', () => {
     const id = await comment('Fine.', 'approved')
     const seen = await comment('Seen.')
     await blog.comments.moderate(seen, 'approved', 'ann')
-    await later(limits.mailPollMs)
+    await pollAfter(limits.mailPollMs)
     expect(sent[0]?.subject).toBe('1 new comment: Ringpost')
     expect(sent[0]?.text).toContain(`https://blog.example/posts/${postId}/comments/${id}`)
     expect(sent[0]?.text).not.toContain('Seen.')
@@ -195,8 +195,8 @@ test.each([
   const otherCentres = [{ name: 'south', ageMs: 120_000, isSilent }]
   vi.spyOn(blog.ring, 'state').mockReturnValue({ isSettled: true, otherCentres })
   await comment('One.')
-  await later(limits.mailPollMs)
+  await pollAfter(limits.mailPollMs)
   expect(sent).toHaveLength(count)
-  await later(120_000)
+  await pollAfter(120_000)
   expect(sent).toHaveLength(1)
 })

@@ -30,8 +30,12 @@ const downloads: PublicWeb = {
   },
 }
 const machine = { clock, random: seededRandom(1), log: recordingLog(), downloads }
-const sender = (of: Blog, url = home) =>
-  openMentions(machine, { blog: of, url, rendered: createRenderedPosts({ ...machine, blog: of }) })
+const sender = (target: Blog, url = home) =>
+  openMentions(machine, {
+    blog: target,
+    url,
+    rendered: createRenderedPosts({ ...machine, blog: target }),
+  })
 
 beforeEach(async () => {
   aheadMs = 0
@@ -41,12 +45,12 @@ beforeEach(async () => {
   blogs = await Promise.all([1, 2].map(() => blogOn(riak, { clock, isSingleNode: true })))
   blog = blogs[0]!
   await blog.changeSettings({ webmentions: 'on' }, 'ann')
-  await rounds(0)
+  await runRounds(0)
 })
 afterEach(() => Promise.all(blogs.map((each) => each.stop())))
 
 /** Advances the clock and runs one round on each server. @returns the mentions sent. */
-async function rounds(laterMs = 1_000): Promise<readonly string[]> {
+async function runRounds(laterMs = 1_000): Promise<readonly string[]> {
   aheadMs += laterMs
   for (const each of blogs) await sender(each)!.once()
   return sent.splice(0).sort()
@@ -69,14 +73,14 @@ async function change(id: string, fields: PostInput): Promise<void> {
 test('sends webmentions once when a post is published, edited or deleted', async () => {
   const own = `[own](${home}/about) [path](/tags) \`https://code.example/\` ![](https://picture.example/a.png)`
   const id = await create({ body: `[one](${one}) [again](${one}) ${own}` })
-  expect(await rounds()).toEqual([`/posts/boats ${one}`])
+  expect(await runRounds()).toEqual([`/posts/boats ${one}`])
   await change(id, { tags: ['sea'] })
-  expect(await rounds()).toEqual([])
+  expect(await runRounds()).toEqual([])
   await change(id, { body: `Now ${two} instead.`, slug: 'ships' })
-  expect(await rounds()).toEqual([`/posts/boats ${one}`, `/posts/boats ${two}`])
+  expect(await runRounds()).toEqual([`/posts/boats ${one}`, `/posts/boats ${two}`])
   await change(id, { status: 'deleted' })
-  expect(await rounds()).toEqual([`/posts/boats ${two}`])
-  expect(await rounds(24 * hourMs)).toEqual([])
+  expect(await runRounds()).toEqual([`/posts/boats ${two}`])
+  expect(await runRounds(24 * hourMs)).toEqual([])
 })
 
 test('sends no webmentions for draft, unlisted, imported or older posts, or when disabled', async () => {
@@ -84,30 +88,30 @@ test('sends no webmentions for draft, unlisted, imported or older posts, or when
   const imported = await create({}, systemActors.importer)
   await create({ status: 'draft' })
   await create({ unlisted: true })
-  expect(await rounds()).toEqual([])
+  expect(await runRounds()).toEqual([])
   for (const id of [old, imported]) await change(id, { body: two })
-  expect(await rounds()).toEqual([])
+  expect(await runRounds()).toEqual([])
   await blog.changeSettings({ webmentions: 'off' }, 'ann')
   await create()
-  expect(await rounds()).toEqual([])
+  expect(await runRounds()).toEqual([])
 })
 
 test('sends webmentions for a scheduled post when it becomes public', async () => {
   await create({ publishedAt: `${new Date(clock.nowMs() + hourMs).toISOString().slice(0, 19)}Z` })
-  expect(await rounds()).toEqual([])
-  expect(await rounds(hourMs / 2)).toEqual([])
-  expect(await rounds(hourMs)).toEqual([`/posts/boats ${one}`])
+  expect(await runRounds()).toEqual([])
+  expect(await runRounds(hourMs / 2)).toEqual([])
+  expect(await runRounds(hourMs)).toEqual([`/posts/boats ${one}`])
 })
 
 test('tries a webmention four times after a 503, and once after a 400', async () => {
   failures.set(one, { reason: 'its server answers 503', isUnreachable: false, status: 503 })
   failures.set(two, { reason: 'its server answers 400', isUnreachable: false, status: 400 })
   await create({ body: `[one](${one}) [two](${two})` })
-  expect(await rounds()).toHaveLength(2)
-  expect(await rounds()).toEqual([])
+  expect(await runRounds()).toHaveLength(2)
+  expect(await runRounds()).toEqual([])
   for (let tries = 2; tries <= 4; tries++)
-    expect(await rounds(7 * hourMs)).toEqual([`/posts/boats ${one}`])
-  expect(await rounds(7 * hourMs)).toEqual([])
+    expect(await runRounds(7 * hourMs)).toEqual([`/posts/boats ${one}`])
+  expect(await runRounds(7 * hourMs)).toEqual([])
 })
 
 test('only the lease holder sends webmentions, until its lease expires', async () => {
@@ -122,7 +126,7 @@ test('only the lease holder sends webmentions, until its lease expires', async (
 
 test('sends at most 100 webmentions per post and deletes their state on erasure', async () => {
   const id = await create({ body: Array.from({ length: 150 }, (_, at) => `${two}${at}`).join(' ') })
-  expect(await rounds()).toHaveLength(100)
+  expect(await runRounds()).toHaveLength(100)
   await blog.erasures.erase({ kind: 'post', id }, 'ann')
   expect(await blog.mentions.read(id)).toBeUndefined()
 })
@@ -144,8 +148,8 @@ test('sends webmentions for a post that replicates late from another data centre
   for (const { ring } of blogs)
     vi.spyOn(ring, 'state').mockReturnValue({ isSettled: true, otherCentres })
   await create()
-  await rounds(hourMs)
+  await runRounds(hourMs)
   aheadMs -= hourMs / 2
   await create({ title: 'Late' })
-  expect(await rounds(hourMs)).toEqual([`/posts/late ${one}`])
+  expect(await runRounds(hourMs)).toEqual([`/posts/late ${one}`])
 })

@@ -24,27 +24,27 @@ const [minute, hour, day] = [60_000, 3_600_000, 86_400_000]
 let clock: VirtualClock
 let riak: MemoryRiakKv
 let blog: Blog
-let taken: (EmailMessage & { readonly to: string })[]
+let accepted: (EmailMessage & { readonly to: string })[]
 /** The mock mail server, which accepts an email unless this throws. */
 let receive: (to: string) => unknown
 
 const storeClock = () => ({ ...patientClock(), nowMs: clock.nowMs, monotonicMs: clock.monotonicMs })
 
-function optionsFor(of: Blog): SubscriberMailOptions {
-  const shared = { blog: of, clock, log: recordingLog() }
+function optionsFor(target: Blog): SubscriberMailOptions {
+  const shared = { blog: target, clock, log: recordingLog() }
   return {
     ...shared,
     random: seededRandom(7),
     letters: createSubscriberEmails({
-      blog: of,
+      blog: target,
       rendered: createRenderedPosts(shared),
       url: 'https://blog.example',
       secret: 'secret',
     }),
     openMailer: () => ({
-      async send(letter, to) {
+      async send(message, to) {
         await receive(to)
-        taken.push({ ...letter, to })
+        accepted.push({ ...message, to })
       },
       close: () => undefined,
     }),
@@ -52,11 +52,11 @@ function optionsFor(of: Blog): SubscriberMailOptions {
 }
 
 /** Advances the clock, runs a round and returns `to: subject` for each email. */
-async function after(ms: number, mail: MailWorker = createPostMail(optionsFor(blog))) {
-  taken = []
+async function pollAfter(ms: number, mail: MailWorker = createPostMail(optionsFor(blog))) {
+  accepted = []
   clock.advance(ms)
   await mail.once()
-  return taken.map(({ to, subject }) => `${to.slice(0, 3)}: ${subject}`).sort()
+  return accepted.map(({ to, subject }) => `${to.slice(0, 3)}: ${subject}`).sort()
 }
 
 async function publish(title: string, more: PostInput = {}, by = 'ada', on = blog) {
@@ -71,10 +71,10 @@ const dated = (fromNowMs: number) => ({
 })
 const subscribe = (email: string, state: Frequency = 'each') =>
   blog.subscribers.importOne({ email, state, createdMs: undefined })
-const crowd = async (count: number): Promise<void> => {
+const addSubscribers = async (count: number): Promise<void> => {
   for (let at = 0; at < count; at++) await subscribe(`r${at}@example.org`)
 }
-const refusing = (address: string, error: Error) => (to: string) => {
+const failFor = (address: string, error: Error) => (to: string) => {
   if (to === address) throw error
 }
 
@@ -90,17 +90,17 @@ beforeEach(async () => {
 describe('the newsletter', () => {
   test('sends a post once, even if it is edited, republished or redated', async () => {
     const id = await publish('Bread')
-    expect(await after(minute)).toEqual(['ana: Bread'])
+    expect(await pollAfter(minute)).toEqual(['ana: Bread'])
     await save(id, { status: 'draft' })
     await save(id, { status: 'published', body: 'Salt', ...dated(0) })
-    expect(await after(minute)).toEqual([])
+    expect(await pollAfter(minute)).toEqual([])
     await publish('Soup')
-    expect(await after(minute)).toEqual(['ana: Soup'])
+    expect(await pollAfter(minute)).toEqual(['ana: Soup'])
     clock.advance(30 * day)
     await publish('Tea')
-    expect(await after(minute)).toEqual(['ana: Tea'])
+    expect(await pollAfter(minute)).toEqual(['ana: Tea'])
     await save(id, dated(0))
-    expect(await after(minute)).toEqual([])
+    expect(await pollAfter(minute)).toEqual([])
   })
 
   test('skips pages and imported, backdated, draft or unlisted posts', async () => {
@@ -110,52 +110,52 @@ describe('the newsletter', () => {
     await publish('About', { kind: 'page' })
     await publish('Draft', { status: 'draft' })
     await publish('By link', { unlisted: true })
-    expect(await after(minute)).toEqual([])
+    expect(await pollAfter(minute)).toEqual([])
   })
 
   test('skips posts published while it was disabled, even if redated', async () => {
     await blog.newsletter.setEnabled(false, 'ada')
     const id = await publish('Old')
-    expect(await after(minute)).toEqual([])
+    expect(await pollAfter(minute)).toEqual([])
     await blog.newsletter.setEnabled(true, 'ada')
-    expect(await after(minute)).toEqual([])
+    expect(await pollAfter(minute)).toEqual([])
     await save(id, dated(0))
-    expect(await after(minute)).toEqual([])
+    expect(await pollAfter(minute)).toEqual([])
   })
 
   test('sends a rescheduled post when it becomes public', async () => {
     const id = await publish('Later', dated(day))
-    expect(await after(hour)).toEqual([])
+    expect(await pollAfter(hour)).toEqual([])
     await save(id, dated(10 * day))
-    expect(await after(9 * day)).toEqual([])
-    expect(await after(day)).toEqual(['ana: Later'])
+    expect(await pollAfter(9 * day)).toEqual([])
+    expect(await pollAfter(day)).toEqual(['ana: Later'])
   })
 
   test('skips readers who were not subscribed at publication', async () => {
     await blog.subscribers.choose(hashEmail(ana), 'left', '')
     await publish('Bread')
-    expect(await after(minute)).toEqual([])
+    expect(await pollAfter(minute)).toEqual([])
     clock.advance(minute)
     await subscribe(ben)
     await blog.subscribers.choose(hashEmail(ana), 'each', '')
-    expect(await after(minute)).toEqual([])
+    expect(await pollAfter(minute)).toEqual([])
   })
 
   test.each<PostInput>([{ status: 'draft' }, { unlisted: true }])(
     'stops sending a post that is changed to %o',
     async (change) => {
-      await crowd(20)
+      await addSubscribers(20)
       const id = await publish('Mistake')
       let withdrawal: Promise<void> | undefined
       receive = () => (withdrawal ??= save(id, change).then(() => clock.advance(2_000)))
-      expect((await after(minute)).length).toBeLessThanOrEqual(4)
-      expect(await after(minute)).toEqual([])
+      expect((await pollAfter(minute)).length).toBeLessThanOrEqual(4)
+      expect(await pollAfter(minute)).toEqual([])
     },
   )
 
   test('combines four new posts into one digest', async () => {
     for (const title of 'abcd') await publish(title)
-    expect(await after(minute)).toEqual(['ana: 4 new posts on Ringpost'])
+    expect(await pollAfter(minute)).toEqual(['ana: 4 new posts on Ringpost'])
   })
 
   test('sends the weekly digest on Sunday at 08:00 in the blog’s time zone', async () => {
@@ -163,12 +163,12 @@ describe('the newsletter', () => {
     await blog.subscribers.choose(hashEmail(ana), 'weekly', '')
     await publish('Bread')
     await publish('Soup')
-    expect(await after(minute)).toEqual([])
-    expect(await after(Date.parse('2026-11-29T07:59+09:00') - clock.nowMs())).toEqual([])
-    expect(await after(minute)).toHaveLength(1)
-    expect(taken[0]?.text).toMatch(/Bread <https:\/\/blog.example\/posts\/bread>[^]*Soup/)
-    expect(taken[0]?.html).toContain('<html lang="ar" dir="rtl">')
-    expect(await after(7 * day)).toEqual([])
+    expect(await pollAfter(minute)).toEqual([])
+    expect(await pollAfter(Date.parse('2026-11-29T07:59+09:00') - clock.nowMs())).toEqual([])
+    expect(await pollAfter(minute)).toHaveLength(1)
+    expect(accepted[0]?.text).toMatch(/Bread <https:\/\/blog.example\/posts\/bread>[^]*Soup/)
+    expect(accepted[0]?.html).toContain('<html lang="ar" dir="rtl">')
+    expect(await pollAfter(7 * day)).toEqual([])
   })
 })
 
@@ -181,73 +181,73 @@ describe('newsletter delivery', () => {
   test('retries a greylisted recipient without delaying the others', async () => {
     // The retry delay does not depend on when the first attempt happens.
     await blog.newsletter.announce()
-    receive = refusing(ana, new EmailDeferred('450 4.2.0 greylisted'))
-    expect(await after(hour)).toEqual(['ben: Bread'])
+    receive = failFor(ana, new EmailDeferred('450 4.2.0 greylisted'))
+    expect(await pollAfter(hour)).toEqual(['ben: Bread'])
     receive = () => undefined
-    expect(await after(minute)).toEqual([])
-    expect(await after(limits.mailRetryMs)).toEqual(['ana: Bread'])
-    expect(await after(day)).toEqual([])
+    expect(await pollAfter(minute)).toEqual([])
+    expect(await pollAfter(limits.mailRetryMs)).toEqual(['ana: Bread'])
+    expect(await pollAfter(day)).toEqual([])
   })
 
   test('gives up on a deferred email after five days', async () => {
-    receive = refusing(ana, new EmailDeferred('452 full'))
-    await after(minute)
+    receive = failFor(ana, new EmailDeferred('452 full'))
+    await pollAfter(minute)
     receive = () => undefined
-    expect(await after(limits.emailRetryPeriodMs + minute)).toEqual([])
+    expect(await pollAfter(limits.emailRetryPeriodMs + minute)).toEqual([])
     await publish('Soup')
-    expect(await after(minute)).toEqual(['ana: Soup', 'ben: Soup'])
+    expect(await pollAfter(minute)).toEqual(['ana: Soup', 'ben: Soup'])
   })
 
   test('drops a subscriber for a missing mailbox, but not for a rejected message', async () => {
     receive = (to) => {
       throw to === ana ? new MailboxMissing('550 5.1.1') : new EmailRejected('554 5.7.1')
     }
-    await after(minute)
+    await pollAfter(minute)
     expect(await blog.subscribers.count('dropped')).toBe(1)
     receive = () => undefined
     await publish('Soup')
-    expect(await after(minute)).toEqual(['ben: Soup'])
+    expect(await pollAfter(minute)).toEqual(['ben: Soup'])
   })
 
   test('pauses during a mail server outage and reaches everyone afterwards', async () => {
-    await crowd(30)
-    const away = vi.fn(() => Promise.reject(new Error('connect ECONNREFUSED')))
-    receive = away
-    await after(minute)
-    expect(away.mock.calls.length).toBeLessThan(16)
+    await addSubscribers(30)
+    const unavailable = vi.fn(() => Promise.reject(new Error('connect ECONNREFUSED')))
+    receive = unavailable
+    await pollAfter(minute)
+    expect(unavailable.mock.calls.length).toBeLessThan(16)
     receive = () => undefined
-    expect(await after(limits.mailRetryMs)).toHaveLength(32)
+    expect(await pollAfter(limits.mailRetryMs)).toHaveLength(32)
   })
 
   test('does not let slow recipients delay other recipients or the next post', async () => {
-    await crowd(6)
-    let answer = (): void => undefined
-    const slow = new Promise<void>((resolve) => (answer = resolve))
+    await addSubscribers(6)
+    let release = (): void => undefined
+    const slow = new Promise<void>((resolve) => (release = resolve))
     receive = (to) => (to.startsWith('r') ? slow : undefined)
-    const round = after(minute)
-    const untilTaken = (count: number) =>
+    const round = pollAfter(minute)
+    const untilAccepted = (count: number) =>
       vi.waitFor(() => {
         clock.advance(1_000)
-        expect(taken).toHaveLength(count)
+        expect(accepted).toHaveLength(count)
       }, 20_000)
-    await untilTaken(2)
+    await untilAccepted(2)
     await publish('Soup')
-    await untilTaken(4)
-    answer()
+    await untilAccepted(4)
+    release()
     expect(new Set(await round).size).toBe(16)
-    expect(taken).toHaveLength(16)
+    expect(accepted).toHaveLength(16)
   })
 })
 
 describe('newsletter delivery on several servers', () => {
   test('sends each email once when servers poll concurrently', async () => {
-    await crowd(20)
+    await addSubscribers(20)
     await publish('Bread')
     const other = createPostMail(optionsFor(await blogOn(riak, { clock: storeClock() })))
-    await Promise.all([after(minute), other.once()])
+    await Promise.all([pollAfter(minute), other.once()])
     await other.once()
-    expect(new Set(taken.map(({ id }) => id)).size).toBe(21)
-    expect(taken).toHaveLength(21)
+    expect(new Set(accepted.map(({ id }) => id)).size).toBe(21)
+    expect(accepted).toHaveLength(21)
   })
 
   test('records an accepted email even if a partition hides the subscriber', async () => {
@@ -257,17 +257,17 @@ describe('newsletter delivery on several servers', () => {
       vi.spyOn(riak, 'get').mockResolvedValue(undefined)
       vi.spyOn(riak, 'health').mockReturnValue({ ...health, up: 0 })
     }
-    expect(await after(minute)).toEqual(['ana: Bread'])
+    expect(await pollAfter(minute)).toEqual(['ana: Bread'])
     vi.restoreAllMocks()
     receive = () => undefined
-    expect(await after(hour)).toEqual([])
+    expect(await pollAfter(hour)).toEqual([])
   })
 
   test('waits an hour while nodes are down, to avoid duplicates across a partition', async () => {
     await publish('Bread')
     vi.spyOn(blog.newsletter, 'isUnsettled').mockReturnValue(true)
-    expect(await after(minute)).toEqual([])
-    expect(await after(hour)).toEqual(['ana: Bread'])
+    expect(await pollAfter(minute)).toEqual([])
+    expect(await pollAfter(hour)).toEqual(['ana: Bread'])
   })
 })
 
@@ -275,7 +275,7 @@ describe('the subscription confirmation email', () => {
   const askAfter = async (ms: number): Promise<number> => {
     clock.advance(ms)
     await blog.subscribers.requestConfirmation(ben, 'each')
-    return (await after(0, createConfirmationMail(optionsFor(blog)))).length
+    return (await pollAfter(0, createConfirmationMail(optionsFor(blog)))).length
   }
 
   test('is limited to one a day and three a month, and no posts are sent before confirmation', async () => {
@@ -283,11 +283,11 @@ describe('the subscription confirmation email', () => {
     for (const ms of [0, hour, day, day, day, 28 * day]) counts.push(await askAfter(ms))
     expect(counts).toEqual([1, 0, 1, 1, 0, 1])
     await publish('Bread')
-    expect(await after(minute)).toEqual(['ana: Bread'])
+    expect(await pollAfter(minute)).toEqual(['ana: Bread'])
   })
 
   test('is retried after a rejection that is not about the mailbox', async () => {
-    receive = refusing(ben, new EmailRejected('550 5.4.5 Quota used up'))
+    receive = failFor(ben, new EmailRejected('550 5.4.5 Quota used up'))
     expect(await askAfter(0)).toBe(0)
     receive = () => undefined
     expect(await askAfter(limits.mailRetryMs)).toBe(1)
@@ -296,7 +296,7 @@ describe('the subscription confirmation email', () => {
   test('leaves no stored address if it is ignored for a month', async () => {
     await askAfter(0)
     await blog.subscribers.requestConfirmation(ana, 'each')
-    await after(31 * day, createConfirmationMail(optionsFor(blog)))
+    await pollAfter(31 * day, createConfirmationMail(optionsFor(blog)))
     expect(await blog.subscribers.read(hashEmail(ben))).toBeUndefined()
     expect(await blog.subscribers.count('each')).toBe(1)
   })
@@ -307,14 +307,17 @@ describe('the subscriber list', () => {
     await publish('Bread')
     const erased: unknown[] = []
     receive = async () => erased.push(await blog.erasures.erase({ kind: 'person', id: ana }, 'ada'))
-    await after(minute)
+    await pollAfter(minute)
     expect(erased).toMatchObject([{ counts: { subscriptions: 1 } }])
     expect(await blog.subscribers.read(hashEmail(ana))).toBeUndefined()
   })
 
-  const copiesOf = async (of: Blog, addresses: boolean): Promise<readonly ExportRecord[]> => {
+  const exportRecords = async (
+    target: Blog,
+    addresses: boolean,
+  ): Promise<readonly ExportRecord[]> => {
     const copies = []
-    for await (const step of of.backups.walk({ addresses })) {
+    for await (const step of target.backups.walk({ addresses })) {
       if (step.kind === 'copy') copies.push(step.copy)
     }
     return copies
@@ -322,9 +325,9 @@ describe('the subscriber list', () => {
 
   test('is exported unless addresses are omitted, and is restored with sending disabled', async () => {
     await blog.subscribers.requestConfirmation(ben, 'each')
-    expect(JSON.stringify(await copiesOf(blog, false))).not.toContain(ana)
+    expect(JSON.stringify(await exportRecords(blog, false))).not.toContain(ana)
     const copy = await blogOn(riak, { clock: storeClock(), site: 'copy' })
-    for (const each of await copiesOf(blog, true)) await copy.backups.restore(each)
+    for (const each of await exportRecords(blog, true)) await copy.backups.restore(each)
     expect(await copy.subscribers.count('each')).toBe(1)
     expect(await copy.subscribers.count('unconfirmed')).toBe(0)
     expect((await copy.newsletter.read()).isOn).toBe(false)
@@ -333,8 +336,8 @@ describe('the subscriber list', () => {
   test('receives no email for posts restored from an export', async () => {
     const other = await blogOn(riak, { clock: storeClock(), site: 'other' })
     await publish('Of today', {}, 'ada', other)
-    for (const each of await copiesOf(other, true)) await blog.backups.restore(each)
-    expect(await after(minute)).toEqual([])
+    for (const each of await exportRecords(other, true)) await blog.backups.restore(each)
+    expect(await pollAfter(minute)).toEqual([])
   })
 })
 
@@ -347,8 +350,8 @@ test('a newsletter email has absolute URLs, scaled images with alt text, and a p
     '```js\nif (a) {\n  b()\n}\n```',
   ].join('\n\n')
   await publish('<b> & "Bread"', { body })
-  await after(minute)
-  const { html = '', text = '', leave = '' } = taken[0] ?? {}
+  await pollAfter(minute)
+  const { html = '', text = '', leave = '' } = accepted[0] ?? {}
   expect(html).toContain('&lt;b&gt; &amp; "Bread"</a>')
   expect(html).toContain('<img src="https://blog.example/media/a.jpg" alt="A loaf" width="600"')
   expect(html).not.toMatch(/<script|class=|srcset/)

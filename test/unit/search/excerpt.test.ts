@@ -7,22 +7,22 @@ import type { Piece } from '../../../src/search/query/excerpt.ts'
 import { PreparedQuery, PreparedText } from '../../../src/search/query/passages.ts'
 import { listTerms, tokens } from '../../../src/search/words/tokens.ts'
 
-const sought = (...words: string[]): PreparedQuery =>
+const prepareQuery = (...words: string[]): PreparedQuery =>
   new PreparedQuery({ words: words.map((word, queryWord) => [word, queryWord]), phrases: [] })
-const excerptOf = (text: string, query: PreparedQuery): readonly Piece[] =>
+const excerpt = (text: string, query: PreparedQuery): readonly Piece[] =>
   excerptOfText(new PreparedText(text), query)
-const shown = (pieces: readonly Piece[]): string =>
+const render = (pieces: readonly Piece[]): string =>
   pieces.map(({ text, isMatch }) => (isMatch ? `[${text}]` : text)).join('')
 const filler = (count: number): string => 'filler words here '.repeat(count)
 
 describe('a search excerpt', () => {
   test('highlights a match in its original case', () => {
-    expect(shown(excerptOf('The **Otter** swims', sought('otter')))).toBe('The [Otter] swims')
+    expect(render(excerpt('The **Otter** swims', prepareQuery('otter')))).toBe('The [Otter] swims')
   })
 
   test('prefers the passage with the most query words to the first match', () => {
     const text = `otter ${filler(40)} otter and heron ${filler(40)}`
-    expect(shown(excerptOf(text, sought('otter', 'heron')))).toContain('[otter] and [heron]')
+    expect(render(excerpt(text, prepareQuery('otter', 'heron')))).toContain('[otter] and [heron]')
   })
 
   test.each([
@@ -32,28 +32,30 @@ describe('a search excerpt', () => {
   ])('finds the only match among many paragraphs: %s', (_where, before, after) => {
     const paragraphs = (count: number): string => `${filler(20)}\n\n`.repeat(count)
     const text = `${paragraphs(before)}An otter, and [Node](https://x.example/y).js\n\n${paragraphs(after)}`
-    expect(shown(excerptOf(text, sought('otter', 'node')))).toContain('An [otter], and [Node.js]')
+    expect(render(excerpt(text, prepareQuery('otter', 'node')))).toContain(
+      'An [otter], and [Node.js]',
+    )
   })
 
   test('matches names with punctuation or accents', () => {
     const text = `${`${filler(20)}\n\n`.repeat(20)}Streams of **Node.js** and C++ in the Éclair`
-    const found = shown(excerptOf(text, sought('nodejs', 'c++', 'eclair')))
+    const found = render(excerpt(text, prepareQuery('nodejs', 'c++', 'eclair')))
     expect(found).toContain('[Node.js] and [C++] in the [Éclair]')
   })
 
   test('ignores matches inside URLs and longer words', () => {
     const lines = `${filler(20)} see [it](https://otter.example/otter) or ottermans\n\n`
     const text = `${lines.repeat(4)}An otter swims.\n\n${filler(200)}`
-    expect(shown(excerptOf(text, sought('otter')))).toContain('An [otter] swims')
+    expect(render(excerpt(text, prepareQuery('otter')))).toContain('An [otter] swims')
   })
 
   test('ends at a line break instead of inside a link', () => {
     const line = `- [a1b2c3](https://x.example/${'y'.repeat(90)}) **doc**: an otter (Ann)\n`
-    expect(shown(excerptOf(line.repeat(60), sought('otter')))).not.toMatch(/[[\]]a1|https|- …/)
+    expect(render(excerpt(line.repeat(60), prepareQuery('otter')))).not.toMatch(/[[\]]a1|https|- …/)
   })
 
   test('is truncated at word boundaries, with ellipses', () => {
-    const text = shown(excerptOf(`${filler(40)}otter ${filler(40)}`, sought('otter')))
+    const text = render(excerpt(`${filler(40)}otter ${filler(40)}`, prepareQuery('otter')))
     expect(text).toMatch(/^… \w/)
     expect(text).toMatch(/\w …$/)
     expect(text.length).toBeLessThan(limits.searchExcerptChars + 10)
@@ -62,25 +64,25 @@ describe('a search excerpt', () => {
   })
 
   test('falls back to the start of the text without a match', () => {
-    expect(shown(excerptOf(filler(40), sought('otter')))).toMatch(/^filler words/)
+    expect(render(excerpt(filler(40), prepareQuery('otter')))).toMatch(/^filler words/)
   })
 
   test('is empty for an empty text', () => {
-    expect(excerptOf('', sought('otter'))).toEqual([])
+    expect(excerpt('', prepareQuery('otter'))).toEqual([])
   })
 
   test('merges overlapping Chinese bigrams into one highlight', () => {
-    expect(shown(highlight('全文搜索引擎', sought('搜索', '索引')))).toBe('全文[搜索引]擎')
+    expect(render(highlight('全文搜索引擎', prepareQuery('搜索', '索引')))).toBe('全文[搜索引]擎')
   })
 
   test('includes a name’s symbols in the highlight', () => {
     expect(
-      shown(highlight('Why C++, Node.js and $BIGCMS', sought('c++', 'nodejs', '$bigcms'))),
+      render(highlight('Why C++, Node.js and $BIGCMS', prepareQuery('c++', 'nodejs', '$bigcms'))),
     ).toBe('Why [C++], [Node.js] and [$BIGCMS]')
   })
 
   test('returns HTML in a title as plain text', () => {
-    const pieces = highlight('<script>otter</script>', sought('otter'))
+    const pieces = highlight('<script>otter</script>', prepareQuery('otter'))
     expect(pieces.map(({ text }) => text).join('')).toBe('<script>otter</script>')
   })
 })
@@ -91,7 +93,7 @@ test('likelyTokens never skips a token that matches the query', () => {
     fc.property(fc.string({ unit, maxLength: 40 }), (text) => {
       for (const token of tokens(text)) {
         for (const term of listTerms(token)) {
-          expect([...sought(term).likelyTokens(text)]).toContainEqual(token)
+          expect([...prepareQuery(term).likelyTokens(text)]).toContainEqual(token)
         }
       }
     }),

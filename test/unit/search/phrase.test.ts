@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import type { Piece } from '../../../src/search/query/excerpt.ts'
 import { wrapEngine, createTestEngine, searchable } from '../../support/search-posts.ts'
 
-const shown = (pieces: readonly Piece[]): string =>
+const render = (pieces: readonly Piece[]): string =>
   pieces.map(({ text, isMatch }) => (isMatch ? `[${text}]` : text)).join('')
 
 const posts = [
@@ -111,11 +111,11 @@ describe('phrase search', () => {
       .array(word, { maxLength: 12 })
       // A repeated word may count as one.
       .map((words) => words.filter((each, at) => each !== words[at - 1]).join(' '))
-    const asked = fc
+    const phrases = fc
       .uniqueArray(word, { minLength: 2, maxLength: 4 })
       .map((words) => words.join(' '))
     fc.assert(
-      fc.property(fc.array(text, { minLength: 1, maxLength: 8 }), asked, (texts, phrase) => {
+      fc.property(fc.array(text, { minLength: 1, maxLength: 8 }), phrases, (texts, phrase) => {
         const { put, find, ask } = createTestEngine()
         for (const again of ['before', '']) {
           const version = texts.map((each, n) =>
@@ -157,8 +157,8 @@ describe('phrase search', () => {
       sought,
       texts: [{ id: 'p', version: 1, title: 'Event loop, loop', text }],
     })
-    expect(shown(excerpt?.title ?? [])).toBe('[Event] [loop], loop')
-    expect(shown(excerpt?.text ?? [])).toContain('Here is the [event] [loop], and a loop.')
+    expect(render(excerpt?.title ?? [])).toBe('[Event] [loop], loop')
+    expect(render(excerpt?.text ?? [])).toContain('Here is the [event] [loop], and a loop.')
   })
 
   test.each([
@@ -173,8 +173,8 @@ describe('phrase search', () => {
       sought,
       texts: [{ id: 'p', version: 1, title: text, text }],
     })
-    expect(shown(excerpt?.title ?? [])).toBe(marked)
-    expect(shown(excerpt?.text ?? [])).toBe(marked)
+    expect(render(excerpt?.title ?? [])).toBe(marked)
+    expect(render(excerpt?.text ?? [])).toBe(marked)
   })
 
   test('produces a single highlight in scripts without spaces', () => {
@@ -185,6 +185,6 @@ describe('phrase search', () => {
       sought,
       texts: [{ id: 'p', version: 1, title: 'x', text }],
     })
-    expect(shown(excerpt?.text ?? [])).toMatch(/全文\[搜索引擎\]$/)
+    expect(render(excerpt?.text ?? [])).toMatch(/全文\[搜索引擎\]$/)
   })
 })

@@ -60,7 +60,7 @@ describe('the tokeniser', () => {
 
   test('reports the offsets of each token', () => {
     const text = 'Über $BIGCMS: 搜索 Node.js'
-    const stood = [...tokens(text)].map(({ at, end }) => text.slice(at, end))
-    expect(stood).toEqual(['Über', '$BIGCMS', '搜索', '索', 'Node.js'])
+    const slices = [...tokens(text)].map(({ at, end }) => text.slice(at, end))
+    expect(slices).toEqual(['Über', '$BIGCMS', '搜索', '索', 'Node.js'])
   })
 })

@@ -31,10 +31,10 @@ describe('fuzzy vocabulary lookup', () => {
       fc.property(words, fc.integer({ min: 1, max: 2 }), (known, max) => {
         const vocabulary = new Vocabulary()
         for (const word of known) vocabulary.number(word)
-        for (const asked of known.slice(0, 5).map((word) => word.replaceAll('7', 'a'))) {
-          const near = vocabulary.near(asked, max)
+        for (const query of known.slice(0, 5).map((word) => word.replaceAll('7', 'a'))) {
+          const near = vocabulary.near(query, max)
           const expected = [...new Set(known)]
-            .map((word): [string, number] => [word, distance(asked, word)])
+            .map((word): [string, number] => [word, distance(query, word)])
             .filter(([, steps]) => steps > 0 && steps <= max)
           expect(new Map(near.map((each) => [each.word, each.distance]))).toEqual(new Map(expected))
           expect(near).toHaveLength(expected.length)

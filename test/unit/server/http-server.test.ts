@@ -32,15 +32,15 @@ describe('the HTTP server', () => {
   test('responds 503 to waiting requests if it stops before the app is attached', async () => {
     const { port, close } = await start()
     const socket: Socket = connect(port, '127.0.0.1')
-    let answer = ''
-    socket.setEncoding('utf8').on('data', (text: string) => (answer += text))
+    let response = ''
+    socket.setEncoding('utf8').on('data', (text: string) => (response += text))
     const ended = once(socket, 'close')
     // The 100 Continue response signals that the request has arrived.
     socket.write('GET / HTTP/1.1\r\nHost: x\r\nExpect: 100-continue\r\n\r\n')
-    await until('it has arrived', 10_000, () => answer.includes('100 Continue'))
+    await until('it has arrived', 10_000, () => response.includes('100 Continue'))
     await close()
     await ended
-    expect(answer).toMatch(/HTTP\/1.1 503 .*retry-after: \d+/is)
+    expect(response).toMatch(/HTTP\/1.1 503 .*retry-after: \d+/is)
   })
 
   test('reports a port in use with PORT and the address', async () => {
@@ -48,21 +48,21 @@ describe('the HTTP server', () => {
     other.listen(0, '127.0.0.1')
     await once(other, 'listening')
     const { port } = other.address() as { port: number }
-    const refused = await startPageServer({ host: '127.0.0.1', port }).catch(
+    const failure = await startPageServer({ host: '127.0.0.1', port }).catch(
       (error: unknown) => error,
     )
     other.close()
-    expect(refused).toBeInstanceOf(CommandError)
-    expect((refused as CommandError).message).toBe(
+    expect(failure).toBeInstanceOf(CommandError)
+    expect((failure as CommandError).message).toBe(
       `PORT ${port} on 127.0.0.1 is in use: set PORT to a free one`,
     )
   })
 
   test('reports a HOST that is not a local address', async () => {
-    const refused = await startPageServer({ host: '203.0.113.7', port: 0 }).catch(
+    const failure = await startPageServer({ host: '203.0.113.7', port: 0 }).catch(
       (error: unknown) => error,
     )
-    expect((refused as CommandError).message).toContain(
+    expect((failure as CommandError).message).toContain(
       'HOST 203.0.113.7 is not an address of this',
     )
   })
@@ -81,19 +81,19 @@ describe('the HTTP server', () => {
         },
       })
     })
-    const under = fetch(`http://127.0.0.1:${port}/`)
+    const inFlight = fetch(`http://127.0.0.1:${port}/`)
     await arrived
     const closed = close()
     await expect(fetch(`http://127.0.0.1:${port}/`)).rejects.toThrow()
     finish()
-    expect(await (await under).text()).toBe('whole')
+    expect(await (await inFlight).text()).toBe('whole')
     await closed
     await close()
   })
 
   test('sends Connection: close on responses during shutdown', async () => {
     const { port, attach, close } = await start()
-    let finish: (answer: Response) => void = () => undefined
+    let finish: (response: Response) => void = () => undefined
     const arrived = new Promise<void>((resolve) => {
       attach({
         fetch: () => {
@@ -104,11 +104,11 @@ describe('the HTTP server', () => {
         },
       })
     })
-    const under = fetch(`http://127.0.0.1:${port}/`)
+    const inFlight = fetch(`http://127.0.0.1:${port}/`)
     await arrived
     const closed = close()
     finish(new Response('whole'))
-    expect((await under).headers.get('connection')).toBe('close')
+    expect((await inFlight).headers.get('connection')).toBe('close')
     await closed
   })
 
@@ -130,17 +130,17 @@ describe('the HTTP server', () => {
   test('limits how many requests start per event loop turn', async () => {
     const { port, attach } = await start()
     const perTurn: number[] = []
-    let begun = 0
+    let started = 0
     const count = async (): Promise<void> => {
       // Wait one event loop turn, as a Riak response would.
       await new Promise((done) => setImmediate(done))
-      perTurn.push(begun)
-      begun = 0
+      perTurn.push(started)
+      started = 0
     }
     let counting: Promise<void> | undefined
     attach({
       fetch: () => {
-        begun += 1
+        started += 1
         counting ??= count().finally(() => {
           counting = undefined
         })
@@ -150,24 +150,24 @@ describe('the HTTP server', () => {
     const socket = connect(port, '127.0.0.1')
     await once(socket, 'connect')
     // Pipeline the requests in one write, so that they arrive in the same turn.
-    const crowd = 5 * httpRequestsPerTurn
-    let answered = ''
-    socket.setEncoding('latin1').on('data', (chunk: string) => (answered += chunk))
-    socket.write('GET / HTTP/1.1\r\nHost: x\r\n\r\n'.repeat(crowd))
-    await until('all are answered', 10_000, () => answered.split('HTTP/1.1 200').length > crowd)
+    const burstSize = 5 * httpRequestsPerTurn
+    let received = ''
+    socket.setEncoding('latin1').on('data', (chunk: string) => (received += chunk))
+    socket.write('GET / HTTP/1.1\r\nHost: x\r\n\r\n'.repeat(burstSize))
+    await until('all are answered', 10_000, () => received.split('HTTP/1.1 200').length > burstSize)
     socket.destroy()
     await counting
-    expect(perTurn.reduce((sum, each) => sum + each, 0)).toBe(crowd)
+    expect(perTurn.reduce((sum, each) => sum + each, 0)).toBe(burstSize)
     expect(Math.max(...perTurn)).toBeLessThanOrEqual(2 * httpRequestsPerTurn)
   })
 
   test('rejects oversized headers with 431 and serves the next request', async () => {
     const { port, attach } = await start()
     attach({ fetch: () => new Response('x') })
-    const answer = await fetch(`http://127.0.0.1:${port}/`, {
+    const response = await fetch(`http://127.0.0.1:${port}/`, {
       headers: { 'x-long': 'y'.repeat(20_000) },
     })
-    expect(answer.status).toBe(431)
+    expect(response.status).toBe(431)
     expect((await fetch(`http://127.0.0.1:${port}/`)).status).toBe(200)
   })
 })

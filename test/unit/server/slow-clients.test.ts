@@ -8,13 +8,13 @@ import type { PageServer, PageServerBounds } from '../../../src/server/http-serv
 import { parseRawResponses, openRaw, type Peer } from '../../support/raw-http.ts'
 import { until } from '../../support/program.ts'
 
-const patience = 600_000
-const patient: PageServerBounds = {
-  httpHeadersMs: patience,
-  httpRequestMs: patience,
-  httpUploadMs: patience,
-  httpKeepAliveMs: patience,
-  httpSilenceMs: patience,
+const longTimeoutMs = 600_000
+const relaxedLimits: PageServerBounds = {
+  httpHeadersMs: longTimeoutMs,
+  httpRequestMs: longTimeoutMs,
+  httpUploadMs: longTimeoutMs,
+  httpKeepAliveMs: longTimeoutMs,
+  httpSilenceMs: longTimeoutMs,
   httpCheckEveryMs: 20,
   httpConnectionsMax: 100,
 }
@@ -30,11 +30,11 @@ afterEach(async () => {
 /** Starts a server that reads each body and responds with its length. */
 async function start(
   bounds: Partial<PageServerBounds>,
-  answer: (request: Request) => Response | Promise<Response> = async (request) =>
+  reply: (request: Request) => Response | Promise<Response> = async (request) =>
     new Response(String((await request.arrayBuffer()).byteLength)),
 ): Promise<void> {
-  server = await startPageServer({ host: '127.0.0.1', port: 0 }, { ...patient, ...bounds })
-  server.attach({ fetch: answer })
+  server = await startPageServer({ host: '127.0.0.1', port: 0 }, { ...relaxedLimits, ...bounds })
+  server.attach({ fetch: reply })
 }
 
 async function open(): Promise<Peer> {
@@ -44,9 +44,9 @@ async function open(): Promise<Peer> {
 }
 
 const isServed = async (): Promise<void> => {
-  const answer = await fetch(`http://127.0.0.1:${server?.port}/`)
-  expect(answer.status).toBe(200)
-  await answer.text()
+  const reply = await fetch(`http://127.0.0.1:${server?.port}/`)
+  expect(reply.status).toBe(200)
+  await reply.text()
 }
 
 /** Writes a chunk repeatedly until the connection closes. */
@@ -133,12 +133,12 @@ test('an export download may take longer to start than other responses', async (
   let pack: () => void = () => undefined
   const packed = new Promise<void>((resolve) => (pack = resolve))
   await start({ httpSilenceMs: 200 }, () => packed.then(() => new Response('PK')))
-  const ask = async (path: string): Promise<Peer> => {
+  const send = async (path: string): Promise<Peer> => {
     const peer = await open()
     peer.socket.write(`POST ${path} HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n`)
     return peer
   }
-  const [download, other] = [await ask('/admin/export'), await ask('/admin/posts')]
+  const [download, other] = [await send('/admin/export'), await send('/admin/posts')]
   await until('the ordinary request times out', 10_000, () => other.isClosed)
   pack()
   await until('the export arrives', 10_000, () => download.said.endsWith('PK'))
@@ -152,14 +152,14 @@ test('a client that does not read its response is disconnected, freeing its slot
   peer.socket.pause()
   peer.socket.write('GET / HTTP/1.1\r\nHost: x\r\n\r\n')
   await until('the next client is served', 10_000, async () => {
-    const answer = await fetch(`http://127.0.0.1:${server?.port}/`).catch(() => undefined)
-    return (await answer?.text().catch(() => ''))?.length === 32_000_000
+    const reply = await fetch(`http://127.0.0.1:${server?.port}/`).catch(() => undefined)
+    return (await reply?.text().catch(() => ''))?.length === 32_000_000
   })
 })
 
 test('a slow response that keeps streaming is not interrupted', async () => {
   const pieces = 40
-  const answer = (): Response => {
+  const reply = (): Response => {
     let left = pieces
     const body = new ReadableStream<Uint8Array>({
       async pull(controller) {
@@ -170,7 +170,7 @@ test('a slow response that keeps streaming is not interrupted', async () => {
     })
     return new Response(body)
   }
-  await start({ httpSilenceMs: 500 }, answer)
+  await start({ httpSilenceMs: 500 }, reply)
   const beganMs = performance.now()
   const got = await fetch(`http://127.0.0.1:${server?.port}/`)
   expect((await got.text()).length).toBe(pieces * 1_000)

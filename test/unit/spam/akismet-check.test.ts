@@ -64,7 +64,7 @@ const received = (count: number): Promise<true> =>
   until(`Akismet was asked ${count} times`, 20_000, () => akismet.calls.length >= count)
 
 /** Fails enough calls to open the circuit breaker. */
-async function tire(behaviour: Behaviour): Promise<void> {
+async function tripBreaker(behaviour: Behaviour): Promise<void> {
   akismet.behave(behaviour)
   for (let n = 0; n < akismetFailuresMax; n++) await check.check(submission)
 }
@@ -170,14 +170,14 @@ describe('the Akismet check with account alerts and errors', () => {
       'taken it from this site',
     ],
     ['a report with a suspended key', 'Invalid key', {}, 'suspended the key'],
-  ])('holds comments and logs once for %s', async (_what, body, headers, words) => {
+  ])('holds comments and logs once for %s', async (_what, body, headers, expected) => {
     akismet.respondWith({ body, headers })
-    expect(await held()).toContain(words)
-    expect(await held()).toContain(words)
+    expect(await held()).toContain(expected)
+    expect(await held()).toContain(expected)
     expect(akismet.calls).toHaveLength(1)
     expect(check.state()).toBe('refused')
-    expect(check.refusal?.()).toContain(words)
-    expect(errors()).toEqual([expect.stringContaining(words)])
+    expect(check.refusal?.()).toContain(expected)
+    expect(errors()).toEqual([expect.stringContaining(expected)])
 
     clock.advance(akismetRefusedMs)
     expect(await check.report('spam', submission)).toBe('refused')
@@ -189,8 +189,8 @@ describe('the Akismet check with account alerts and errors', () => {
 
   test('distinguishes an unpaid key from an invalid one', async () => {
     akismet.respondWith({ body: 'invalid', headers: { 'x-akismet-alert-code': '10402' } })
-    const answer = await check.verifyKey()
-    expect(answer.kind === 'refused' && answer.reason).toContain('not paid for')
+    const result = await check.verifyKey()
+    expect(result.kind === 'refused' && result.reason).toContain('not paid for')
   })
 
   test('holds a comment with a missing field without blaming the key', async () => {
@@ -250,8 +250,8 @@ describe('the Akismet check during failures', () => {
     ['portal', 'makes no sense'],
     ['floods', 'makes no sense'],
     ['empty', 'makes no sense'],
-  ])('returns unknown without throwing for the failure mode "%s', async (as, reason) => {
-    akismet.behave(as)
+  ])('returns unknown without throwing for the failure mode "%s', async (behaviour, reason) => {
+    akismet.behave(behaviour)
     const verdict = await check.check(submission)
     expect(verdict.kind).toBe('unknown')
     expect(verdict.kind === 'unknown' && verdict.reason).toContain(reason)
@@ -263,12 +263,12 @@ describe('the Akismet check during failures', () => {
 
   test.each<Behaviour>(['hangs', 'half'])(
     'times out and closes the connection for the failure mode "%s',
-    async (as) => {
-      akismet.behave(as)
-      const asked = check.check(submission)
+    async (behaviour) => {
+      akismet.behave(behaviour)
+      const pending = check.check(submission)
       await received(1)
       clock.advance(akismetCheckMs)
-      expect(await asked).toEqual({
+      expect(await pending).toEqual({
         kind: 'unknown',
         reason: 'Akismet did not answer within 3 s',
       })
@@ -283,7 +283,7 @@ describe('the Akismet check during failures', () => {
   })
 
   test('fails fast while the breaker is open, then recovers after one probe', async () => {
-    await tire('fails')
+    await tripBreaker('fails')
     expect(check.state()).toBe('away')
     const before = akismet.calls.length
     expect(await check.check(submission)).toEqual({ kind: 'unknown', reason: 'Akismet is away' })
@@ -291,11 +291,11 @@ describe('the Akismet check during failures', () => {
 
     clock.advance(akismetPauseMsMin)
     akismet.behave('hangs')
-    const trying = check.check(submission)
+    const probe = check.check(submission)
     await received(before + 1)
     expect(await check.check(submission)).toEqual({ kind: 'unknown', reason: 'Akismet is away' })
     akismet.release()
-    expect(await trying).toEqual({ kind: 'ham' })
+    expect(await probe).toEqual({ kind: 'ham' })
 
     akismet.behave('well')
     expect(await check.check(submission)).toEqual({ kind: 'ham' })
@@ -306,7 +306,7 @@ describe('the Akismet check during failures', () => {
   })
 
   test('backs off exponentially up to a minute', async () => {
-    await tire('fails')
+    await tripBreaker('fails')
     const pauses: number[] = []
     for (let n = 0; n < 8; n++) {
       let waited = 0
@@ -335,7 +335,7 @@ describe('the Akismet check during failures', () => {
   })
 
   test('leaks no connections after 300 mixed failures', async () => {
-    const said = vi.spyOn(console, 'warn')
+    const warn = vi.spyOn(console, 'warn')
     const kinds: Behaviour[] = ['resets', 'truncates', 'fails', 'portal', 'floods', 'redirects']
     for (let n = 0; n < 300; n++) {
       akismet.behave(kinds[n % kinds.length] ?? 'fails')
@@ -346,22 +346,22 @@ describe('the Akismet check during failures', () => {
     check.stop()
     await until('all are closed', 20_000, () => akismet.connections() === 0)
     // Superagent must not print warnings.
-    expect(said).not.toHaveBeenCalled()
-    said.mockRestore()
+    expect(warn).not.toHaveBeenCalled()
+    warn.mockRestore()
   })
 
   test('aborts a running call at shutdown', async () => {
     akismet.behave('hangs')
-    const asked = check.check(submission)
+    const pending = check.check(submission)
     await received(1)
     check.stop()
-    expect(await asked).toEqual({ kind: 'unknown', reason: 'the server stops' })
+    expect(await pending).toEqual({ kind: 'unknown', reason: 'the server stops' })
     await until('its connection is closed', 20_000, () => akismet.connections() === 0)
   })
 
   test('logs neither the key nor comment data', async () => {
-    for (const as of ['fails', 'resets', 'portal', 'truncates', 'well'] as const) {
-      akismet.behave(as)
+    for (const behaviour of ['fails', 'resets', 'portal', 'truncates', 'well'] as const) {
+      akismet.behave(behaviour)
       await check.check(submission)
       clock.advance(akismetPauseMsMax)
     }

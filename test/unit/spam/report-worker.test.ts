@@ -21,7 +21,7 @@ let check: ScriptedCheck
 let postId: string
 let workers: ReportWorker[]
 
-function work(on: Blog = blog, by: ScriptedCheck = check): ReportWorker {
+function startWorker(on: Blog = blog, by: ScriptedCheck = check): ReportWorker {
   const worker = createReportWorker({
     reports: on.reports,
     check: by,
@@ -59,7 +59,10 @@ async function decide(body: string, status: 'spam' | 'approved' = 'spam'): Promi
 }
 
 /** Advances the clock until the condition holds. */
-async function inTime<T>(what: string, holds: () => Promise<T | false> | T | false): Promise<T> {
+async function advanceUntil<T>(
+  what: string,
+  holds: () => Promise<T | false> | T | false,
+): Promise<T> {
   return until(what, 20_000, async () => {
     clock.advance(1_000)
     return holds()
@@ -71,9 +74,9 @@ const bodies = (): string[] => check.asked.map(({ of }) => of.body)
 
 describe('the Akismet report worker', () => {
   test('reports a local decision immediately, with the original comment data', async () => {
-    work()
+    startWorker()
     await decide('buy now')
-    await inTime('the report is sent', async () => (await waiting()) === 0)
+    await advanceUntil('the report is sent', async () => (await waiting()) === 0)
     expect(check.asked).toMatchObject([
       {
         call: 'spam',
@@ -92,8 +95,8 @@ describe('the Akismet report worker', () => {
     clock.advance(1)
     await decide('two', 'approved')
     const other = await blogOn(riak, { clock })
-    work(other)
-    await inTime('the reports are sent', async () => (await waiting()) === 0)
+    startWorker(other)
+    await advanceUntil('the reports are sent', async () => (await waiting()) === 0)
     expect(check.asked.map(({ call, of }) => [call, of.body])).toEqual([
       ['spam', 'one'],
       ['ham', 'two'],
@@ -104,7 +107,7 @@ describe('the Akismet report worker', () => {
     'claims nothing while the check state is %s, and resumes afterwards',
     async (state) => {
       check.is = state
-      work()
+      startWorker()
       await decide('one')
       for (let n = 0; n < 30; n++) {
         clock.advance(spamReportsEveryMs)
@@ -113,50 +116,50 @@ describe('the Akismet report worker', () => {
       expect(check.asked).toEqual([])
       expect(blog.reports.counted()).toBe(1)
       check.is = 'well'
-      await inTime('the report is sent', async () => (await waiting()) === 0)
+      await advanceUntil('the report is sent', async () => (await waiting()) === 0)
       expect(bodies()).toEqual(['one'])
     },
   )
 
   test('retries a report until it is accepted', async () => {
     check.answer = 'later'
-    work()
+    startWorker()
     await decide('one')
-    await inTime('it was tried three times', () => check.asked.length >= 3)
+    await advanceUntil('it was tried three times', () => check.asked.length >= 3)
     expect(await waiting()).toBe(1)
     check.answer = 'accepted'
-    await inTime('the report is sent', async () => (await waiting()) === 0)
+    await advanceUntil('the report is sent', async () => (await waiting()) === 0)
     expect(new Set(bodies())).toEqual(new Set(['one']))
   })
 
   test('sends pending reports after a store outage', async () => {
     await decide('one')
     riak.setHealth(0, 1)
-    work()
+    startWorker()
     clock.advance(spamReportsEveryMs * 3)
     await new Promise((turn) => setImmediate(turn))
     expect(check.asked).toEqual([])
     riak.setHealth(1, 1)
-    await inTime('the report is sent', async () => (await waiting()) === 0)
+    await advanceUntil('the report is sent', async () => (await waiting()) === 0)
     expect(bodies()).toEqual(['one'])
   })
 
   test('sends all of forty reports when two servers run', async () => {
     const second = scriptedCheck()
-    work()
-    work(await blogOn(riak, { clock }), second)
+    startWorker()
+    startWorker(await blogOn(riak, { clock }), second)
     for (let n = 0; n < 40; n++) await decide(`comment ${n}`)
-    await inTime('all reports are sent', async () => (await waiting()) === 0)
-    const told = [...check.asked, ...second.asked].map(({ of }) => of.body)
-    expect(new Set(told).size).toBe(40)
+    await advanceUntil('all reports are sent', async () => (await waiting()) === 0)
+    const reported = [...check.asked, ...second.asked].map(({ of }) => of.body)
+    expect(new Set(reported).size).toBe(40)
   })
 
   test('deletes commenter data after the retention period', async () => {
     await decide('one')
-    work()
-    await inTime('the report is sent', async () => (await waiting()) === 0)
+    startWorker()
+    await advanceUntil('the report is sent', async () => (await waiting()) === 0)
     clock.advance(visitorRetentionMs)
-    await inTime('the commenter data is deleted', async () => {
+    await advanceUntil('the commenter data is deleted', async () => {
       const page = await riak.queryIndex({
         type: 'comments',
         bucket: 'blog',

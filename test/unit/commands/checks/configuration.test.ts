@@ -12,28 +12,28 @@ import { createAuthority } from '../../../../src/embedded/testing/authority.ts'
 import { freshFolder } from '../../../support/program.ts'
 import { seededRandom } from '../../../../src/simulator/world/seeded-random.ts'
 
-const judge = (variables: Readonly<Record<string, string>>, mode?: number, freeMb = 9_000) =>
+const assess = (variables: Readonly<Record<string, string>>, mode?: number, freeMb = 9_000) =>
   assessConfiguration(readEnvironment(variables), mode === undefined ? mode : { mode, freeMb }, 0)
-const sentences = (...given: Parameters<typeof judge>): string =>
-  judge(...given)
+const report = (...args: Parameters<typeof assess>): string =>
+  assess(...args)
     .map(({ state, what, advice }) => `${state}: ${what} > ${advice ?? ''}`)
     .join('\n')
 
 describe('doctor configuration checks', () => {
   test('require SESSION_SECRET only when RIAK_NODES is set', () => {
-    expect(sentences({ RIAK_NODES: 'a:1' })).toMatch(/wrong: SESSION_SECRET.*openssl rand -hex 32/)
-    expect(sentences({})).not.toContain('SESSION_SECRET')
-    expect(sentences({ RIAK_NODES: 'a:1', SESSION_SECRET: 's'.repeat(32) })).not.toContain('SECRET')
+    expect(report({ RIAK_NODES: 'a:1' })).toMatch(/wrong: SESSION_SECRET.*openssl rand -hex 32/)
+    expect(report({})).not.toContain('SESSION_SECRET')
+    expect(report({ RIAK_NODES: 'a:1', SESSION_SECRET: 's'.repeat(32) })).not.toContain('SECRET')
   })
 
   test('report a data folder that other users can access', () => {
-    expect(sentences({ RINGPOST_DATA: '/x/data' }, 0o40755)).toContain('chmod 700 /x/data')
-    expect(sentences({}, 0o40700)).not.toContain('wrong')
-    expect(sentences({})).not.toContain('data folder')
+    expect(report({ RINGPOST_DATA: '/x/data' }, 0o40755)).toContain('chmod 700 /x/data')
+    expect(report({}, 0o40700)).not.toContain('wrong')
+    expect(report({})).not.toContain('data folder')
   })
 
   test('report a nearly full disk', () => {
-    expect(sentences({ RINGPOST_DATA: '/x/data' }, 0o40700, 12)).toMatch(
+    expect(report({ RINGPOST_DATA: '/x/data' }, 0o40700, 12)).toMatch(
       /wrong: .* 12 MB left > free up space/,
     )
   })
@@ -52,8 +52,8 @@ describe('doctor configuration checks', () => {
   test('warn before the Riak client certificate expires, and fail afterwards', () => {
     const folder = freshFolder('certificate')
     onTestFinished(folder.remove)
-    const madeMs = Date.UTC(2020, 0, 1)
-    const { cert, key } = createAuthority(seededRandom(1), madeMs).forUser('blog')
+    const issuedMs = Date.UTC(2020, 0, 1)
+    const { cert, key } = createAuthority(seededRandom(1), issuedMs).forUser('blog')
     const files = {
       RIAK_TLS_CERT: join(folder.path, 'cert'),
       RIAK_TLS_KEY: join(folder.path, 'key'),
@@ -70,14 +70,14 @@ describe('doctor configuration checks', () => {
   })
 
   test('note a missing RINGPOST_URL or AKISMET_KEY', () => {
-    expect(sentences({})).toMatch(/note: RINGPOST_URL[\s\S]*note: AKISMET_KEY/)
+    expect(report({})).toMatch(/note: RINGPOST_URL[\s\S]*note: AKISMET_KEY/)
     const set = { RINGPOST_URL: 'https://blog.example', TRUST_PROXY: '1', AKISMET_KEY: 'k' }
-    expect(sentences(set)).toBe('ok: links begin with https://blog.example > ')
+    expect(report(set)).toBe('ok: links begin with https://blog.example > ')
   })
 
   test('note a TRUST_PROXY value that does not match the deployment', () => {
-    expect(sentences({ HOST: '0.0.0.0', TRUST_PROXY: '1' })).toMatch(/can spoof their IP address/)
-    expect(sentences({ RINGPOST_URL: 'https://blog.example' })).toMatch(/TRUST_PROXY=1/)
+    expect(report({ HOST: '0.0.0.0', TRUST_PROXY: '1' })).toMatch(/can spoof their IP address/)
+    expect(report({ RINGPOST_URL: 'https://blog.example' })).toMatch(/TRUST_PROXY=1/)
   })
 
   test('fail an unsupported Node.js version and note an end-of-life one', () => {
@@ -89,10 +89,8 @@ describe('doctor configuration checks', () => {
 
 describe('doctor Akismet checks', () => {
   test('note that log-only mode holds every comment', () => {
-    expect(sentences({ AKISMET_KEY: 'k', AKISMET_MODE: 'log' })).toMatch(
-      /note: AKISMET_MODE is log/,
-    )
-    expect(sentences({ AKISMET_KEY: 'k' })).not.toContain('AKISMET')
+    expect(report({ AKISMET_KEY: 'k', AKISMET_MODE: 'log' })).toMatch(/note: AKISMET_MODE is log/)
+    expect(report({ AKISMET_KEY: 'k' })).not.toContain('AKISMET')
   })
 
   test('fail a rejected key, but only note a key that could not be verified', () => {

@@ -18,8 +18,8 @@ import {
 } from '../../../../src/commands/checks/finding.ts'
 
 const check = (name: Check['name'], run: Check['run']): Check => ({ name, isQuick: true, run })
-const fine = check('versions', () => Promise.resolve([ok('fine')]))
-const never = check('jobs', () => new Promise(() => undefined))
+const passing = check('versions', () => Promise.resolve([ok('fine')]))
+const hanging = check('jobs', () => new Promise(() => undefined))
 
 describe('doctor check runner', () => {
   const clock = createVirtualClock()
@@ -30,7 +30,9 @@ describe('doctor check runner', () => {
       Promise.reject(new OperationError('BLOG_TIMEOUT', 'no answer\n  in time')),
     )
     const findings: Finding[] = []
-    const running = runChecks([broken, never, fine], subject, (finding) => findings.push(finding))
+    const running = runChecks([broken, hanging, passing], subject, (finding) =>
+      findings.push(finding),
+    )
     for (const ms of [checkStaggerMs, checkTimeoutMs]) {
       // Let the fast checks finish.
       await new Promise(setImmediate)
@@ -45,23 +47,23 @@ describe('doctor check runner', () => {
   })
 
   test('runs checks sequentially, waiting only briefly for a slow one', async () => {
-    const begun: string[] = []
-    const noted = (name: Check['name'], run: Check['run']): Check =>
-      check(name, (of) => {
-        begun.push(name)
-        return run(of)
+    const started: string[] = []
+    const tracked = (name: Check['name'], run: Check['run']): Check =>
+      check(name, (context) => {
+        started.push(name)
+        return run(context)
       })
     const checks = [
-      noted('versions', fine.run),
-      noted('jobs', never.run),
-      noted('clocks', fine.run),
+      tracked('versions', passing.run),
+      tracked('jobs', hanging.run),
+      tracked('clocks', passing.run),
     ]
     const running = runChecks(checks, subject, () => undefined)
     await new Promise(setImmediate)
-    expect(begun).toEqual(['versions', 'jobs'])
+    expect(started).toEqual(['versions', 'jobs'])
     clock.advance(checkStaggerMs)
     await new Promise(setImmediate)
-    expect(begun).toEqual(['versions', 'jobs', 'clocks'])
+    expect(started).toEqual(['versions', 'jobs', 'clocks'])
     clock.advance(checkTimeoutMs)
     await running
   })

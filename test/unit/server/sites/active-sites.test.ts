@@ -10,12 +10,12 @@ import type { OtherSite } from '../../../../src/store/blog/blog.ts'
 import { recordingLog } from '../../../support/open-blog.ts'
 import { createVirtualClock } from '../../../support/virtual-clock.ts'
 
-const siteOf = (number: number): OtherSite => {
+const createSite = (number: number): OtherSite => {
   const name = `site${String(number).padStart(4, '0')}`
   return { name, url: `https://${name}.example` }
 }
 
-function world(answer: (name: string) => Promise<Response> = async (name) => new Response(name)) {
+function setUp(respond: (name: string) => Promise<Response> = async (name) => new Response(name)) {
   const clock = createVirtualClock()
   const opened: string[] = []
   const open = new Set<string>()
@@ -28,7 +28,7 @@ function world(answer: (name: string) => Promise<Response> = async (name) => new
       open.add(name)
       opened.push(url)
       return {
-        fetch: () => answer(name),
+        fetch: () => respond(name),
         isBusy: () => busy.has(name),
         close: async () => {
           open.delete(name)
@@ -43,8 +43,8 @@ function world(answer: (name: string) => Promise<Response> = async (name) => new
 
 describe('ActiveSites', () => {
   test('opens a site once for concurrent requests and closes it when idle', async () => {
-    const { clock, sites, ask, open, opened } = world()
-    const garden = siteOf(1)
+    const { clock, sites, ask, open, opened } = setUp()
+    const garden = createSite(1)
     expect(await Promise.all([ask(garden), ask(garden)])).toEqual(['site0001', 'site0001'])
     expect(opened).toEqual([garden.url])
     clock.advance(siteIdleMs - 1)
@@ -57,28 +57,28 @@ describe('ActiveSites', () => {
   })
 
   test('keeps a site open during an import', async () => {
-    const { clock, sites, ask, open, busy } = world()
-    await ask(siteOf(1))
+    const { clock, sites, ask, open, busy } = setUp()
+    await ask(createSite(1))
     busy.add('site0001')
     clock.advance(2 * siteIdleMs)
-    await sites.closeIdle([siteOf(1)])
+    await sites.closeIdle([createSite(1)])
     expect(open.size).toBe(1)
   })
 
   test('reopens a site whose URL changed and closes a removed site', async () => {
-    const { sites, ask, open, opened } = world()
-    await ask(siteOf(1))
-    const moved = { ...siteOf(1), url: 'https://elsewhere.example' }
+    const { sites, ask, open, opened } = setUp()
+    await ask(createSite(1))
+    const moved = { ...createSite(1), url: 'https://elsewhere.example' }
     expect(await ask(moved)).toBe('site0001')
-    expect(opened).toEqual([siteOf(1).url, moved.url])
+    expect(opened).toEqual([createSite(1).url, moved.url])
     await sites.closeIdle([])
     expect(open.size).toBe(0)
   })
 
   test('stays within its limit when a thousand sites are requested', async () => {
-    const { ask, open } = world()
+    const { ask, open } = setUp()
     for (let number = 0; number < 1_000; number++) {
-      await ask(siteOf(number))
+      await ask(createSite(number))
       expect(open.size).toBeLessThanOrEqual(activeSitesMax)
     }
     expect([...open].at(-1)).toBe('site0999')
@@ -86,15 +86,15 @@ describe('ActiveSites', () => {
 
   test('rejects a new site after a wait instead of evicting a busy one', async () => {
     const waiting: (() => void)[] = []
-    const { clock, ask, open } = world(
+    const { clock, ask, open } = setUp(
       (name) =>
         new Promise((resolve) => {
           waiting.push(() => resolve(new Response(name)))
         }),
     )
-    const asked = Array.from({ length: activeSitesMax }, (_, at) => ask(siteOf(at)))
+    const pending = Array.from({ length: activeSitesMax }, (_, at) => ask(createSite(at)))
     await expect.poll(() => waiting.length).toBe(activeSitesMax)
-    const refused = ask(siteOf(999)).then(
+    const rejected = ask(createSite(999)).then(
       () => 'answered',
       (error: unknown) => String(error),
     )
@@ -102,9 +102,9 @@ describe('ActiveSites', () => {
       await new Promise((turn) => setImmediate(turn))
       clock.advance(20)
     }
-    expect(await refused).toContain('too many sites')
+    expect(await rejected).toContain('too many sites')
     expect(open.size).toBe(activeSitesMax)
-    for (const answer of waiting) answer()
-    expect(await Promise.all(asked)).toHaveLength(activeSitesMax)
+    for (const respond of waiting) respond()
+    expect(await Promise.all(pending)).toHaveLength(activeSitesMax)
   })
 })

@@ -6,7 +6,7 @@ const garden = { name: 'garden', url: 'https://garden.example' }
 const cafe = { name: 'cafe', url: 'http://café.example:8080' }
 const others = [cafe, garden]
 
-const shown = (
+const route = (
   host: string | undefined,
   { forwarded, trustProxy = 0 }: { forwarded?: string; trustProxy?: number } = {},
 ): string => {
@@ -32,23 +32,23 @@ describe('createHostRouter', () => {
     ['garden.example@other.example', 'unknown'],
     ['not a host', 'unknown'],
   ])('routes the host %s to %s', (host, site) => {
-    expect(shown(host)).toBe(site)
+    expect(route(host)).toBe(site)
   })
 
   test('uses X-Forwarded-Host from a trusted proxy when Host is not a site', () => {
     const behind = { forwarded: 'garden.example', trustProxy: 1 }
-    expect(shown('127.0.0.1:3000', behind)).toBe('garden')
-    expect(shown('upstream', behind)).toBe('garden')
-    expect(shown('127.0.0.1:3000', { ...behind, forwarded: 'other.example' })).toBe('unknown')
-    expect(shown('127.0.0.1:3000', { ...behind, trustProxy: 0 })).toBe('first')
+    expect(route('127.0.0.1:3000', behind)).toBe('garden')
+    expect(route('upstream', behind)).toBe('garden')
+    expect(route('127.0.0.1:3000', { ...behind, forwarded: 'other.example' })).toBe('unknown')
+    expect(route('127.0.0.1:3000', { ...behind, trustProxy: 0 })).toBe('first')
   })
 
   test('ignores a forged X-Forwarded-Host', () => {
     const forged = { forwarded: 'garden.example', trustProxy: 1 }
-    expect(shown('blog.example', forged)).toBe('first')
-    expect(shown('xn--caf-dma.example', forged)).toBe('cafe')
+    expect(route('blog.example', forged)).toBe('first')
+    expect(route('xn--caf-dma.example', forged)).toBe('cafe')
     const appended = { forwarded: 'garden.example, blog.example', trustProxy: 1 }
-    expect(shown('127.0.0.1', appended)).toBe('first')
+    expect(route('127.0.0.1', appended)).toBe('first')
   })
 
   test('serves a primary site without a public URL on loopback, even behind a proxy', () => {

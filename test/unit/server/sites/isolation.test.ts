@@ -27,19 +27,19 @@ async function twoSites() {
     random: seededRandom(7),
     passwords: cheapPasswords(),
   })
-  const configOf = (name: string, its: string) => ({
+  const createConfig = (name: string, signingSecret: string) => ({
     publicUrl: `https://${name}.example`,
     trustProxy: 1,
-    secret: its,
+    secret: signingSecret,
   })
-  const firstApp = createApp({ blog: first, clock, log, config: configOf('blog', secret) })
-  const config = configOf('garden', siteSecret(secret, 'garden'))
+  const firstApp = createApp({ blog: first, clock, log, config: createConfig('blog', secret) })
+  const config = createConfig('garden', siteSecret(secret, 'garden'))
   const gardenApp = createApp({ blog: garden, clock, log, config, firstApp })
   return { first, garden, firstApp, gardenApp }
 }
 
-async function fill(blog: Blog, words: string): Promise<string> {
-  const post = { title: 'Hello', slug: 'hello', body: words, status: 'published' as const }
+async function fill(blog: Blog, text: string): Promise<string> {
+  const post = { title: 'Hello', slug: 'hello', body: text, status: 'published' as const }
   await blog.posts.create(post, { by: 'ada' })
   await blog.authors.add({ name: 'ada', role: 'admin', password }, 'root')
   const { token } = await blog.tokens.create({ name: 'ada', scope: 'admin', expiresAt: null })
@@ -47,8 +47,8 @@ async function fill(blog: Blog, words: string): Promise<string> {
 }
 
 const read = async (app: BlogApp, path: string, headers: Record<string, string> = {}) => {
-  const answer = await app.request(path, { headers })
-  return { status: answer.status, text: await answer.text() }
+  const response = await app.request(path, { headers })
+  return { status: response.status, text: await response.text() }
 }
 
 /** @returns the cookies of ada. */

@@ -8,7 +8,7 @@ import { createVirtualClock } from '../../../support/virtual-clock.ts'
 
 const garden = { name: 'garden', url: 'https://garden.example' }
 
-function world() {
+function setUp() {
   const clock = createVirtualClock()
   const file: { bytes?: Uint8Array } = {}
   const store: { others: readonly OtherSite[] | 'away' } = { others: [] }
@@ -52,8 +52,8 @@ function world() {
   }
   const ask = async (sites: Sites, host: string, url = '/'): Promise<[number, string]> => {
     const incoming = { url, headers: { host } }
-    const answer = await sites.fetch(new Request(`http://${host}${url}`), { incoming })
-    return [answer.status, await answer.text()]
+    const response = await sites.fetch(new Request(`http://${host}${url}`), { incoming })
+    return [response.status, await response.text()]
   }
   /** Advances the clock and waits for the site list poll to finish. */
   const look = async (ms: number = sitesPollMs): Promise<void> => {
@@ -65,14 +65,14 @@ function world() {
 
 describe('Sites', () => {
   test('serves a single site on any host', async () => {
-    const { start, ask } = world()
+    const { start, ask } = setUp()
     const sites = await start()
     expect(await ask(sites, 'whatever.example')).toEqual([200, 'first'])
     await sites.close()
   })
 
   test('serves a newly added site within seconds and responds 421 to unknown hosts', async () => {
-    const { start, ask, look, store } = world()
+    const { start, ask, look, store } = setUp()
     const sites = await start()
     store.others = [garden]
     await look()
@@ -88,7 +88,7 @@ describe('Sites', () => {
   })
 
   test('serves health checks and metrics on unknown hosts without opening a site', async () => {
-    const { start, ask, store } = world()
+    const { start, ask, store } = setUp()
     store.others = [garden]
     const sites = await start()
     for (const path of ['/healthz', '/readyz', '/metrics']) {
@@ -101,7 +101,7 @@ describe('Sites', () => {
   })
 
   test('uses the cached site list when started during a store outage', async () => {
-    const { start, ask, store } = world()
+    const { start, ask, store } = setUp()
     store.others = [garden]
     await (await start()).close()
     store.others = 'away'
@@ -112,7 +112,7 @@ describe('Sites', () => {
   })
 
   test('maintains each inactive site once an hour and skips active ones', async () => {
-    const { start, ask, look, store, visits } = world()
+    const { start, ask, look, store, visits } = setUp()
     store.others = ['a', 'b', 'c'].map((name) => ({ name, url: `https://${name}.example` }))
     const sites = await start()
     const hour = async (): Promise<void> => {

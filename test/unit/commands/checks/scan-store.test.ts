@@ -16,44 +16,44 @@ import { fillRichBlog } from '../../../support/rich-blog.ts'
 import { createVirtualClock } from '../../../support/virtual-clock.ts'
 
 const content = { value: Buffer.from('{}'), contentType: 'application/json' }
-const keyOf = (at: number): string => `k${String(at).padStart(5, '0')}`
+const formatKey = (at: number): string => `k${String(at).padStart(5, '0')}`
 
-async function filled(count: number, type = 'posts'): Promise<MemoryRiakKv> {
+async function seedStore(count: number, type = 'posts'): Promise<MemoryRiakKv> {
   const riak = memoryRiak()
   for (let at = 0; at < count; at++) {
-    await riak.put({ type, bucket: 'blog', key: keyOf(at) }, content)
+    await riak.put({ type, bucket: 'blog', key: formatKey(at) }, content)
   }
   return riak
 }
 
-async function walked(
+async function scanType(
   riak: RiakKv,
   isWhole = false,
   clock = createVirtualClock(),
-  of = 'posts',
+  bucketType = 'posts',
 ): Promise<TypeFacts | undefined> {
   const facts = await scanStore({ riak, site: 'blog', clock, random: seededRandom(3), isWhole })
-  return facts.find(({ type }) => type === of)
+  return facts.find(({ type }) => type === bucketType)
 }
 
 describe('scanStore', () => {
   test('checks every mutable object and finds the one with many siblings', async () => {
-    const riak = await filled(900)
-    const crowded = { type: 'posts', bucket: 'blog', key: keyOf(300) }
+    const riak = await seedStore(900)
+    const crowded = { type: 'posts', bucket: 'blog', key: formatKey(300) }
     for (let more = 1; more < 50; more++) await riak.put(crowded, content)
-    const seen = await walked(riak)
-    expect(seen).toMatchObject({ keys: 900, checked: 900, isWhole: true })
-    expect(seen?.siblings).toEqual([{ key: keyOf(300), count: 50 }])
+    const result = await scanType(riak)
+    expect(result).toMatchObject({ keys: 900, checked: 900, isWhole: true })
+    expect(result?.siblings).toEqual([{ key: formatKey(300), count: 50 }])
   })
 
   test('samples 500 immutable objects, including the newest, after the mutable ones', async () => {
     const read: string[] = []
-    const riak = await filled(900, 'revisions')
+    const riak = await seedStore(900, 'revisions')
     await riak.put({ type: 'posts', bucket: 'blog', key: 'a post' }, content)
     const large = interceptRiak(riak, { beforeGet: ({ key }) => void read.push(key) })
-    const seen = await walked(large, false, createVirtualClock(), 'revisions')
-    expect(seen).toMatchObject({ keys: 900, checked: checkObjectsMax, isWhole: true })
-    const newest = Array.from({ length: checkObjectsMax / 2 }, (_, at) => keyOf(899 - at))
+    const result = await scanType(large, false, createVirtualClock(), 'revisions')
+    expect(result).toMatchObject({ keys: 900, checked: checkObjectsMax, isWhole: true })
+    const newest = Array.from({ length: checkObjectsMax / 2 }, (_, at) => formatKey(899 - at))
     expect(read).toEqual(expect.arrayContaining(newest))
     expect(read[0]).toBe('a post')
     expect(new Set(read).size).toBe(checkObjectsMax + 1)
@@ -78,46 +78,46 @@ describe('scanStore', () => {
   })
 
   test('checks every object with --all', async () => {
-    expect(await walked(await filled(900), true)).toMatchObject({ keys: 900, checked: 900 })
+    expect(await scanType(await seedStore(900), true)).toMatchObject({ keys: 900, checked: 900 })
   })
 
   test('sorts objects by sibling count and reports tombstones and unreadable values', async () => {
-    const riak = await filled(3)
+    const riak = await seedStore(3)
     const at = (key: string) => ({ type: 'posts', bucket: 'blog', key })
-    for (let more = 1; more < 4; more++) await riak.put(at(keyOf(0)), content)
-    for (let more = 1; more < 30; more++) await riak.put(at(keyOf(1)), content)
-    const found = await riak.get(at(keyOf(2)))
+    for (let more = 1; more < 4; more++) await riak.put(at(formatKey(0)), content)
+    for (let more = 1; more < 30; more++) await riak.put(at(formatKey(1)), content)
+    const found = await riak.get(at(formatKey(2)))
     // A delete concurrent with a put leaves a tombstone sibling.
-    await riak.put(at(keyOf(2)), content)
-    await riak.delete(at(keyOf(2)), { context: found!.context })
-    const seen = await walked(riak)
-    expect(seen?.siblings).toEqual([
-      { key: keyOf(1), count: 30 },
-      { key: keyOf(0), count: 4 },
-      { key: keyOf(2), count: 2 },
+    await riak.put(at(formatKey(2)), content)
+    await riak.delete(at(formatKey(2)), { context: found!.context })
+    const result = await scanType(riak)
+    expect(result?.siblings).toEqual([
+      { key: formatKey(1), count: 30 },
+      { key: formatKey(0), count: 4 },
+      { key: formatKey(2), count: 2 },
     ])
-    expect(seen?.tombstones).toEqual([keyOf(2)])
+    expect(result?.tombstones).toEqual([formatKey(2)])
     // The values of an object with many siblings are not parsed.
-    expect(seen?.unreadable.map(({ key }) => key)).toEqual([keyOf(0), keyOf(2)])
+    expect(result?.unreadable.map(({ key }) => key)).toEqual([formatKey(0), formatKey(2)])
   })
 
   test('stops at the time limit and reports how many objects it checked', async () => {
     const clock = createVirtualClock()
     let gets = 0
-    const slow = interceptRiak(await filled(100), {
+    const slow = interceptRiak(await seedStore(100), {
       beforeGet: () => {
         gets++
         clock.advance(limits.checkScanMs / 20)
       },
     })
-    const seen = await walked(slow, false, clock)
-    expect(seen?.checked).toBeLessThan(40)
+    const result = await scanType(slow, false, clock)
+    expect(result?.checked).toBeLessThan(40)
     expect(gets).toBeLessThan(60)
   })
 
   test('still checks some objects when listing keys is slow', async () => {
     const clock = createVirtualClock()
-    const riak = await filled(6_000)
+    const riak = await seedStore(6_000)
     const slow = new Proxy<RiakKv>(riak, {
       get(target, name) {
         if (name === 'queryIndex') clock.advance(limits.checkScanMs / 16)
@@ -125,17 +125,17 @@ describe('scanStore', () => {
         return typeof member === 'function' ? (member.bind(target) as unknown) : member
       },
     })
-    const seen = await walked(slow, false, clock)
-    expect(seen?.isWhole).toBe(false)
-    expect(seen?.checked).toBeGreaterThan(0)
+    const result = await scanType(slow, false, clock)
+    expect(result?.isWhole).toBe(false)
+    expect(result?.checked).toBeGreaterThan(0)
   })
 
   test('records a node failure instead of throwing', async () => {
-    const failing = interceptRiak(await filled(5), {
+    const failing = interceptRiak(await seedStore(5), {
       beforeGet: () => {
         throw new OperationError('BLOG_TIMEOUT', 'no answer')
       },
     })
-    expect(await walked(failing)).toMatchObject({ checked: 0, failure: 'no answer' })
+    expect(await scanType(failing)).toMatchObject({ checked: 0, failure: 'no answer' })
   })
 })

@@ -14,10 +14,10 @@ const post = {
 }
 
 /** The fields that importing this file would change. */
-const changedIn = (text: string, of: ExportedPost = post) => {
+const changedIn = (text: string, base: ExportedPost = post) => {
   const read = parsePostFile(text)
   if (typeof read === 'string') throw new Error(read)
-  return changedFields(read, of)
+  return changedFields(read, base)
 }
 
 test('an exported post file includes custom fields, and an edited number stays a number', () => {

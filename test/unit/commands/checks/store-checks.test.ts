@@ -79,14 +79,17 @@ describe('doctor bucket type checks', () => {
 })
 
 describe('assessSyncOnWrite', () => {
-  const of = (copies: string) => ['posts', 'comments'].map((type) => ({ type, copies }))
+  const syncFacts = (copies: string) => ['posts', 'comments'].map((type) => ({ type, copies }))
 
   test('passes when all replicas are synced', () => {
-    expect(assessSyncOnWrite(of('all'))).toMatchObject([{ state: 'ok' }])
+    expect(assessSyncOnWrite(syncFacts('all'))).toMatchObject([{ state: 'ok' }])
   })
 
   test.each(['backend', 'one'])('fails and suggests a fix when sync_on_write is %s', (copies) => {
-    const [finding] = assessSyncOnWrite([...of('all').slice(1), ...of(copies).slice(0, 1)])
+    const [finding] = assessSyncOnWrite([
+      ...syncFacts('all').slice(1),
+      ...syncFacts(copies).slice(0, 1),
+    ])
     expect(finding).toMatchObject({ state: 'wrong', what: expect.stringMatching(/^posts: /) })
     expect(finding?.advice).toContain('cluster/bucket-types.sh --apply')
   })
@@ -170,39 +173,41 @@ describe('assessJobs', () => {
   const missing: JobResult = { kind: 'refused', reason: 'unknown-function', message: 'no module' }
   const noJavascript: JobResult = { kind: 'refused', reason: 'no-javascript', message: 'no' }
   const broken: JobResult = { kind: 'refused', reason: 'failed', message: 'phase 0: undef' }
-  const on = (node: string, erlang: JobResult, javascript?: JobResult): JobFacts => ({
+  const jobFacts = (node: string, erlang: JobResult, javascript?: JobResult): JobFacts => ({
     node,
     erlang,
     javascript,
   })
 
   test('passes when Erlang jobs run on every node', () => {
-    expect(assessJobs([on('a', runs), on('b', runs)])).toMatchObject([
+    expect(assessJobs([jobFacts('a', runs), jobFacts('b', runs)])).toMatchObject([
       { state: 'ok', what: 'index jobs run in Erlang on a and b (ringpost_mapreduce)' },
     ])
   })
 
   test('reports the node that lacks the module', () => {
-    const [finding] = assessJobs([on('a', runs), on('b', missing, noJavascript)])
+    const [finding] = assessJobs([jobFacts('a', runs), jobFacts('b', missing, noJavascript)])
     expect(finding).toMatchObject({ state: 'wrong' })
     expect(finding?.what).toMatch(/runs on a, but not on b/)
     expect(finding?.advice).toContain('cluster/install-module.sh')
-    const [crashing] = assessJobs([on('a', runs), on('b', broken, noJavascript)])
+    const [crashing] = assessJobs([jobFacts('a', runs), jobFacts('b', broken, noJavascript)])
     expect(crashing?.what).toContain('phase 0: undef')
   })
 
   test('reports a module with unexpected output as a different version', () => {
-    expect(assessJobs([on('a', runs), on('b', { kind: 'differs' }, runs)])).toMatchObject([
+    expect(
+      assessJobs([jobFacts('a', runs), jobFacts('b', { kind: 'differs' }, runs)]),
+    ).toMatchObject([
       { state: 'wrong', what: expect.stringContaining('on b is a different version') as string },
     ])
   })
 
   test('accepts JavaScript jobs on Riak 2.x, and notes the cost when no jobs run', () => {
-    const two = assessJobs([on('a', missing, runs), on('b', missing, runs)])
+    const two = assessJobs([jobFacts('a', missing, runs), jobFacts('b', missing, runs)])
     expect(two).toMatchObject([
       { state: 'ok', what: expect.stringContaining('JavaScript') as string },
     ])
-    const none = assessJobs([on('a', missing, noJavascript)])
+    const none = assessJobs([jobFacts('a', missing, noJavascript)])
     expect(none).toMatchObject([
       { state: 'note', what: expect.stringContaining('three times') as string },
     ])
@@ -210,7 +215,7 @@ describe('assessJobs', () => {
 
   test('suggests the riak.conf setting when jobs are disabled', () => {
     const forbidden: JobResult = { kind: 'refused', reason: 'not-allowed', message: 'no' }
-    expect(assessJobs([on('a', forbidden, forbidden)])).toMatchObject([
+    expect(assessJobs([jobFacts('a', forbidden, forbidden)])).toMatchObject([
       {
         state: 'wrong',
         advice: expect.stringContaining('cluster.job.riak_kv.map_reduce') as string,
@@ -219,7 +224,7 @@ describe('assessJobs', () => {
   })
 })
 
-const seen = (more: Partial<TypeFacts>): TypeFacts => ({
+const typeFacts = (overrides: Partial<TypeFacts>): TypeFacts => ({
   type: 'posts',
   keys: 10,
   isWhole: true,
@@ -227,15 +232,15 @@ const seen = (more: Partial<TypeFacts>): TypeFacts => ({
   siblings: [],
   tombstones: [],
   unreadable: [],
-  ...more,
+  ...overrides,
 })
 
 describe('assessStored', () => {
-  const judge = (...facts: TypeFacts[]) => assessStored(facts, 'blog')
+  const assess = (...facts: TypeFacts[]) => assessStored(facts, 'blog')
 
   test('accepts a few siblings and reports how many objects were checked', () => {
-    const [finding] = judge(
-      seen({ siblings: [{ key: 'k', count: 3 }], checked: 7, isWhole: false }),
+    const [finding] = assess(
+      typeFacts({ siblings: [{ key: 'k', count: 3 }], checked: 7, isWhole: false }),
     )
     expect(finding).toEqual({
       state: 'ok',
@@ -244,10 +249,10 @@ describe('assessStored', () => {
   })
 
   test('does not mistake a timed-out scan for an empty store', () => {
-    const [unseen] = judge(seen({ checked: 0, isWhole: false }))
+    const [unseen] = assess(typeFacts({ checked: 0, isWhole: false }))
     expect(unseen).toMatchObject({ state: 'note' })
     expect(unseen?.what).toContain('0 objects of more than 10 checked')
-    const [empty] = judge(seen({ keys: 0, checked: 0 }))
+    const [empty] = assess(typeFacts({ keys: 0, checked: 0 }))
     expect(empty?.what).toBe('siblings: nothing is stored yet')
   })
 
@@ -257,32 +262,34 @@ describe('assessStored', () => {
     [25, 'wrong'],
     [50, 'wrong'],
   ])('rates a post with %d siblings as %s and suggests a rebuild', (count, state) => {
-    const [finding] = judge(seen({ siblings: [{ key: '01ABC', count }] }))
+    const [finding] = assess(typeFacts({ siblings: [{ key: '01ABC', count }] }))
     expect(finding).toMatchObject({ state, what: `posts/blog/01ABC has ${count} siblings` })
     expect(finding?.advice).toContain('ringpost index rebuild')
     expect(finding?.advice).toContain('Writes during an outage create siblings')
   })
 
   test('warns when an object nears the sibling limit', () => {
-    const [finding] = judge(seen({ siblings: [{ key: '01ABC', count: 97 }] }))
+    const [finding] = assess(typeFacts({ siblings: [{ key: '01ABC', count: 97 }] }))
     expect(finding?.what).toMatch(/97 siblings: Riak rejects new siblings at 100/)
   })
 
   test('only notes siblings of an immutable object', () => {
-    const [finding] = judge(seen({ type: 'revisions', siblings: [{ key: 'a/b', count: 60 }] }))
+    const [finding] = assess(
+      typeFacts({ type: 'revisions', siblings: [{ key: 'a/b', count: 60 }] }),
+    )
     expect(finding).toMatchObject({ state: 'note' })
   })
 
   test('lists the objects with the most siblings and counts the rest', () => {
     const siblings = Array.from({ length: 8 }, (_, at) => ({ key: `k${at}`, count: 30 + at }))
-    const findings = judge(seen({ siblings }))
+    const findings = assess(typeFacts({ siblings }))
     expect(findings[0]?.what).toContain('k7')
     expect(findings.map(({ what }) => what)).toContain('3 more objects with more than 10 siblings')
   })
 
   test('gives different advice for a newer schema and a corrupt value', () => {
-    const findings = judge(
-      seen({
+    const findings = assess(
+      typeFacts({
         unreadable: [
           { key: 'new', reason: 'post: schema 9 was written by a newer version; …' },
           { key: 'bad', reason: 'post: no JSON' },
@@ -296,14 +303,14 @@ describe('assessStored', () => {
   })
 
   test('ignores tombstones when data centres replicate', () => {
-    const facts = [seen({ tombstones: ['gone'] })]
+    const facts = [typeFacts({ tombstones: ['gone'] })]
     expect(assessStored(facts, 'blog', true).filter(({ state }) => state !== 'ok')).toEqual([])
   })
 
   test('notes tombstones and quarantined values', () => {
-    const findings = judge(
-      seen({ tombstones: ['gone'] }),
-      seen({ type: 'quarantine', keys: 2, checked: 2 }),
+    const findings = assess(
+      typeFacts({ tombstones: ['gone'] }),
+      typeFacts({ type: 'quarantine', keys: 2, checked: 2 }),
     )
     expect(findings.map(({ what }) => what)).toEqual(
       expect.arrayContaining([
@@ -315,7 +322,7 @@ describe('assessStored', () => {
   })
 
   test('reports a bucket type that could not be scanned', () => {
-    const findings = judge(seen({ failure: 'queryIndex: insufficient\n vnodes' }))
+    const findings = assess(typeFacts({ failure: 'queryIndex: insufficient\n vnodes' }))
     expect(findings.at(-1)).toMatchObject({
       state: 'wrong',
       what: 'could not check all of posts: queryIndex: insufficient vnodes',

@@ -31,8 +31,8 @@ let riak: MemoryRiakKv
 let blog: Blog
 let mail: MailWorker
 let sent: Sent[]
-let isAway: boolean
-let isSilent: boolean
+let isDown: boolean
+let isHanging: boolean
 /** How long the mail server takes per email. */
 let slownessMs: number
 /** The SMTP error to return for each recipient. */
@@ -40,15 +40,15 @@ const failures = new Map<string, Error>()
 let tries: number
 let postId: string
 
-const mailOf = (of: Blog): MailWorker =>
+const createWorker = (target: Blog): MailWorker =>
   createReplyMail({
-    answers: of.replyNotifications,
-    letters: createReplyEmails({ blog: of, url: 'https://blog.example', secret }),
+    answers: target.replyNotifications,
+    letters: createReplyEmails({ blog: target, url: 'https://blog.example', secret }),
     mailer: {
-      send(letter, to, signal) {
+      send(message, to, signal) {
         tries += 1
         clock.advance(slownessMs)
-        if (isSilent) {
+        if (isHanging) {
           return new Promise((_, reject) => {
             const onAbort = (): void => {
               reject(new EmailDeferred('aborted'))
@@ -56,9 +56,9 @@ const mailOf = (of: Blog): MailWorker =>
             signal?.addEventListener('abort', onAbort)
           })
         }
-        const failure = isAway ? new Error('connect ECONNREFUSED') : failures.get(to)
+        const failure = isDown ? new Error('connect ECONNREFUSED') : failures.get(to)
         if (failure !== undefined) return Promise.reject(failure)
-        sent.push({ ...letter, to })
+        sent.push({ ...message, to })
         return Promise.resolve()
       },
       verify: () => Promise.resolve(),
@@ -68,21 +68,21 @@ const mailOf = (of: Blog): MailWorker =>
     log: recordingLog(),
   })
 
-interface Written {
+interface CommentOptions {
   readonly email?: string
   readonly parent?: string
   readonly wantsAnswers?: boolean
   readonly verdict?: 'approved' | 'pending' | 'spam'
 }
 
-let written = 0
+let commentCount = 0
 
-async function comment(options: Written = {}): Promise<string> {
+async function comment(options: CommentOptions = {}): Promise<string> {
   const { email = '', parent = null, wantsAnswers = false, verdict = 'approved' } = options
   const input = {
     author: email.split('@')[0] || 'Somebody',
     email,
-    body: `Word ${++written}`,
+    body: `Word ${++commentCount}`,
     parent,
   }
   const check = uncheckedRecord(clock.nowMs())
@@ -99,8 +99,8 @@ async function nextMails(by: MailWorker = mail): Promise<readonly Sent[]> {
 }
 
 /** Follows the link in an email and submits a choice. */
-async function press(letter: EmailMessage | undefined, choice: ReaderChoice): Promise<void> {
-  const key = new URL(letter!.leave!).searchParams.get('key')!
+async function choose(message: EmailMessage | undefined, choice: ReaderChoice): Promise<void> {
+  const key = new URL(message!.leave!).searchParams.get('key')!
   const { reader, commentId } = decryptMailKey(key, secret)!
   clock.advance(1_000)
   await blog.replyNotifications.choose(
@@ -111,28 +111,28 @@ async function press(letter: EmailMessage | undefined, choice: ReaderChoice): Pr
 }
 
 /** Adds a comment by Ana and confirms her address. */
-async function confirmed(): Promise<string> {
+async function addConfirmedComment(): Promise<string> {
   const id = await comment({ email: ana, wantsAnswers: true })
-  await press((await nextMails())[0], 'mail')
+  await choose((await nextMails())[0], 'mail')
   return id
 }
 
-const subjects = (letters: readonly Sent[]): readonly string[] =>
-  letters.map(({ to, subject }) => `${to}: ${subject}`)
+const subjects = (messages: readonly Sent[]): readonly string[] =>
+  messages.map(({ to, subject }) => `${to}: ${subject}`)
 
-const answered = `${ana}: ben replied to your comment on “Bread”`
-const question = `${ana}: Confirm email notifications for replies to your comments`
+const notification = `${ana}: ben replied to your comment on “Bread”`
+const confirmation = `${ana}: Confirm email notifications for replies to your comments`
 
 beforeEach(async () => {
   clock = createVirtualClock()
   riak = memoryRiak(clock)
   blog = await blogOn(riak, { clock })
-  isAway = false
-  isSilent = false
+  isDown = false
+  isHanging = false
   slownessMs = 0
   failures.clear()
   tries = 0
-  mail = mailOf(blog)
+  mail = createWorker(blog)
   const bread = { title: 'Bread', status: 'published' } as const
   postId = (await blog.posts.create(bread, { by: 'ann' })).post.id
 })
@@ -140,10 +140,10 @@ beforeEach(async () => {
 describe('an unconfirmed commenter', () => {
   test('gets one confirmation email without the comment text, and no notifications', async () => {
     const parent = await comment({ email: ana, wantsAnswers: true })
-    const letters = await nextMails()
-    expect(subjects(letters)).toEqual([question])
-    expect(letters[0]?.text).not.toContain('Word')
-    expect(letters[0]?.text).toContain(`https://blog.example/posts/${postId}/comments/${parent}`)
+    const messages = await nextMails()
+    expect(subjects(messages)).toEqual([confirmation])
+    expect(messages[0]?.text).not.toContain('Word')
+    expect(messages[0]?.text).toContain(`https://blog.example/posts/${postId}/comments/${parent}`)
     await comment({ email: ben, parent })
     expect(await nextMails()).toEqual([])
   })
@@ -163,12 +163,12 @@ describe('an unconfirmed commenter', () => {
     const id = await comment({ email: ana, wantsAnswers: true, verdict: 'pending' })
     expect(await nextMails()).toEqual([])
     await blog.comments.moderate(id, 'approved', 'ann')
-    expect(subjects(await nextMails())).toEqual([question])
+    expect(subjects(await nextMails())).toEqual([confirmation])
   })
 
   test('gets no further confirmation emails after declining', async () => {
     await comment({ email: ana, wantsAnswers: true })
-    await press((await nextMails())[0], 'none')
+    await choose((await nextMails())[0], 'none')
     clock.advance(limits.replyConfirmationIntervalMs)
     await comment({ email: ana, wantsAnswers: true })
     expect(await nextMails()).toEqual([])
@@ -177,18 +177,20 @@ describe('an unconfirmed commenter', () => {
 
 describe('a reply notification', () => {
   test('is sent once to a confirmed address, with the reply and a link', async () => {
-    const parent = await confirmed()
+    const parent = await addConfirmedComment()
     const id = await comment({ email: ben, parent })
-    const letters = await nextMails()
-    expect(subjects(letters)).toEqual([answered])
-    expect(letters[0]?.text).toContain(`> Word ${written}\n\nhttps://blog.example/posts/${postId}`)
-    expect(letters[0]?.id).toBe(`answer.${id}`)
-    expect(letters[0]?.text).not.toContain(ben)
+    const messages = await nextMails()
+    expect(subjects(messages)).toEqual([notification])
+    expect(messages[0]?.text).toContain(
+      `> Word ${commentCount}\n\nhttps://blog.example/posts/${postId}`,
+    )
+    expect(messages[0]?.id).toBe(`answer.${id}`)
+    expect(messages[0]?.text).not.toContain(ben)
     expect(await nextMails()).toEqual([])
   })
 
   test('uses the blog’s language', async () => {
-    const parent = await confirmed()
+    const parent = await addConfirmedComment()
     await blog.changeSettings({ language: 'de' }, 'ann')
     await comment({ email: ben, parent })
     expect(subjects(await nextMails())).toEqual([
@@ -197,11 +199,11 @@ describe('a reply notification', () => {
   })
 
   test('is sent only when a pending reply is first approved', async () => {
-    const parent = await confirmed()
+    const parent = await addConfirmedComment()
     const id = await comment({ email: ben, parent, verdict: 'pending' })
     expect(await nextMails()).toEqual([])
     await blog.comments.moderate(id, 'approved', 'ann')
-    expect(subjects(await nextMails())).toEqual([answered])
+    expect(subjects(await nextMails())).toEqual([notification])
     // Restoring a deleted reply does not notify again.
     await blog.comments.moderate(id, 'deleted', 'ann')
     await blog.comments.moderate(id, 'approved', 'ann')
@@ -209,7 +211,7 @@ describe('a reply notification', () => {
   })
 
   test('is not sent for spam, self-replies, deleted parents or without opt-in', async () => {
-    const parent = await confirmed()
+    const parent = await addConfirmedComment()
     const quiet = await comment({ email: ana })
     await comment({ email: ben, parent, verdict: 'spam' })
     await comment({ email: 'ANA@example.org', parent })
@@ -221,7 +223,7 @@ describe('a reply notification', () => {
   })
 
   test('needs no second confirmation under another post', async () => {
-    await confirmed()
+    await addConfirmedComment()
     const cake = { title: 'Cake', status: 'published' } as const
     postId = (await blog.posts.create(cake, { by: 'ann' })).post.id
     const parent = await comment({ email: ana, wantsAnswers: true })
@@ -230,9 +232,9 @@ describe('a reply notification', () => {
   })
 
   test('is not sent after opting out of a post, until the reader opts in again', async () => {
-    const parent = await confirmed()
+    const parent = await addConfirmedComment()
     await comment({ email: ben, parent })
-    await press((await nextMails())[0], 'post')
+    await choose((await nextMails())[0], 'post')
     await comment({ email: ben, parent })
     expect(await nextMails()).toEqual([])
     const again = await comment({ email: ana, wantsAnswers: true })
@@ -241,7 +243,7 @@ describe('a reply notification', () => {
   })
 
   test('stops for a post even if the opt-out is stored by a server with a slow clock', async () => {
-    const parent = await confirmed()
+    const parent = await addConfirmedComment()
     const { reader } = (await blog.replyNotifications.read(await keyOfLatest()))!.comment
     clock.advance(60_000)
     const second = await comment({ email: ana, parent, wantsAnswers: true })
@@ -252,9 +254,9 @@ describe('a reply notification', () => {
   })
 
   test('is not sent after opting out of all email', async () => {
-    const parent = await confirmed()
+    const parent = await addConfirmedComment()
     await comment({ email: ben, parent })
-    await press((await nextMails())[0], 'none')
+    await choose((await nextMails())[0], 'none')
     const later = await comment({ email: ana, wantsAnswers: true })
     await comment({ email: ben, parent })
     await comment({ email: ben, parent: later })
@@ -262,7 +264,7 @@ describe('a reply notification', () => {
   })
 
   test('is delayed beyond ten emails per recipient and hour', async () => {
-    const parent = await confirmed()
+    const parent = await addConfirmedComment()
     const count = replyEmailsPerHour + 3
     for (let at = 0; at < count; at++) await comment({ email: ben, parent })
     expect(await nextMails()).toHaveLength(replyEmailsPerHour)
@@ -274,38 +276,38 @@ describe('a reply notification', () => {
 
 describe('reply email delivery', () => {
   test('sends exactly once after a mail server outage', async () => {
-    const parent = await confirmed()
+    const parent = await addConfirmedComment()
     await comment({ email: ben, parent })
-    isAway = true
+    isDown = true
     expect(await nextMails()).toEqual([])
-    isAway = false
+    isDown = false
     clock.advance(limits.mailRetryMs)
-    expect(subjects(await nextMails())).toEqual([answered])
+    expect(subjects(await nextMails())).toEqual([notification])
     expect(await nextMails()).toEqual([])
   })
 
   test('aborts a hanging send at shutdown, and the next server retries it', async () => {
     await comment({ email: ana, wantsAnswers: true })
-    isSilent = true
+    isHanging = true
     const sending = nextMails()
     await vi.waitFor(() => expect(tries).toBe(1))
     const stopping = mail.stop()
     clock.advance(mailStopMs)
     await Promise.all([sending, stopping])
-    isSilent = false
+    isHanging = false
     clock.advance(limits.mailRetryMs)
-    expect(subjects(await nextMails(mailOf(blog)))).toEqual([question])
+    expect(subjects(await nextMails(createWorker(blog)))).toEqual([confirmation])
   })
 
   test('retries a deferred email (451) without repeating the comment’s other email', async () => {
-    const parent = await confirmed()
+    const parent = await addConfirmedComment()
     await comment({ email: ben, parent, wantsAnswers: true })
     failures.set(ben, new EmailDeferred('451 greylisted'))
-    expect(subjects(await nextMails())).toEqual([answered])
+    expect(subjects(await nextMails())).toEqual([notification])
     expect(await nextMails()).toEqual([])
     failures.clear()
     clock.advance(limits.mailRetryMs)
-    expect(subjects(await nextMails())).toEqual([question.replace(ana, ben)])
+    expect(subjects(await nextMails())).toEqual([confirmation.replace(ana, ben)])
     clock.advance(limits.mailRetryMs)
     expect(await nextMails()).toEqual([])
   })
@@ -339,7 +341,7 @@ describe('reply email delivery', () => {
   })
 
   test('does not retry an email to an unknown mailbox (550)', async () => {
-    const parent = await confirmed()
+    const parent = await addConfirmedComment()
     await comment({ email: ben, parent, wantsAnswers: true })
     for (const each of [ana, ben]) failures.set(each, new EmailRejected('550 no such user'))
     tries = 0
@@ -361,15 +363,15 @@ test('comments older than the retry period trigger no email', async () => {
 })
 
 test('only one of several servers sends a reply notification', async () => {
-  const parent = await confirmed()
-  const other = mailOf(await blogOn(riak, { clock }))
+  const parent = await addConfirmedComment()
+  const other = createWorker(await blogOn(riak, { clock }))
   await comment({ email: ben, parent })
   expect(await nextMails(other)).toHaveLength(1)
   expect(await nextMails()).toEqual([])
 })
 
 test('erasing a person removes their email preferences', async () => {
-  await confirmed()
+  await addConfirmedComment()
   const { reader } = (await blog.replyNotifications.read(await keyOfLatest()))!.comment
   expect((await blog.replyNotifications.choicesOf(reader)).wants).toBe(true)
   await blog.erasures.erase({ kind: 'person', id: ana }, 'ann')

@@ -20,23 +20,23 @@ const sender: CommentSender = {
   traps: { honeypot: false, stamp: 'good' },
 }
 
-function stage(mode: 'act' | 'log' = 'act') {
+function setUp(mode: 'act' | 'log' = 'act') {
   const check = scriptedCheck()
   let discarded = 0
   const heard: string[] = []
-  const judge = createSpamClassifier({
+  const classifier = createSpamClassifier({
     check,
     mode,
     clock: createVirtualClock(),
     blog: { comments: { discard: () => (discarded += 1) } },
-    onChecked: (said) => heard.push(said),
+    onChecked: (outcome) => heard.push(outcome),
   })
   const of = (
     verdict: Verdict,
     change: Partial<CommentSender> = {},
   ): Promise<SpamClassification> => {
     check.verdict = verdict
-    return judge.classify({ author: 'ana', body: 'hello' }, { ...sender, ...change })
+    return classifier.classify({ author: 'ana', body: 'hello' }, { ...sender, ...change })
   }
   return { check, of, heard, discarded: () => discarded }
 }
@@ -60,25 +60,25 @@ describe('the spam classifier', () => {
     ['unknown', 'good', 'pending'],
     ['unknown', 'exempt', 'pending'],
   ])('maps the verdict %s with the form stamp %s to %s', async (kind, stamp, verdict) => {
-    const { of } = stage()
-    const said: Verdict = kind === 'unknown' ? { kind, reason: 'Akismet is away' } : { kind }
-    const judged = await of(said, stamped(stamp))
-    expect(judged.verdict).toBe(verdict)
-    expect(judged.check).toMatchObject({ said: kind, would: verdict, isLogOnly: false })
-    expect(judged.check.reason).toBe(kind === 'unknown' ? 'Akismet is away' : '')
+    const { of } = setUp()
+    const outcome: Verdict = kind === 'unknown' ? { kind, reason: 'Akismet is away' } : { kind }
+    const result = await of(outcome, stamped(stamp))
+    expect(result.verdict).toBe(verdict)
+    expect(result.check).toMatchObject({ said: kind, would: verdict, isLogOnly: false })
+    expect(result.check.reason).toBe(kind === 'unknown' ? 'Akismet is away' : '')
   })
 
   test('marks a filled honeypot as spam without calling Akismet', async () => {
-    const { of, check, heard } = stage()
-    const judged = await of(ham, { traps: { honeypot: true, stamp: 'good' } })
-    expect(judged).toMatchObject({ verdict: 'spam', check: { said: 'unknown' } })
-    expect(judged.check.reason).toContain('hidden field')
+    const { of, check, heard } = setUp()
+    const result = await of(ham, { traps: { honeypot: true, stamp: 'good' } })
+    expect(result).toMatchObject({ verdict: 'spam', check: { said: 'unknown' } })
+    expect(result.check.reason).toContain('hidden field')
     expect(check.asked).toEqual([])
     expect(heard).toEqual([])
   })
 
   test('counts discarded comments and never discards an edit', async () => {
-    const { of, check, discarded } = stage()
+    const { of, check, discarded } = setUp()
     expect((await of({ kind: 'discard' })).verdict).toBe('discard')
     expect(discarded()).toBe(1)
     expect((await of({ kind: 'discard' }, { isEdit: true })).verdict).toBe('spam')
@@ -87,11 +87,11 @@ describe('the spam classifier', () => {
   })
 
   test('records the verdict and holds the comment in log-only mode', async () => {
-    const { of, check, discarded, heard } = stage('log')
+    const { of, check, discarded, heard } = setUp('log')
     for (const kind of ['ham', 'spam', 'discard'] as const) {
-      const judged = await of({ kind })
-      expect(judged.verdict).toBe('pending')
-      expect(judged.check).toMatchObject({
+      const result = await of({ kind })
+      expect(result.verdict).toBe('pending')
+      expect(result.check).toMatchObject({
         said: kind,
         would: kind === 'ham' ? 'approved' : kind,
         isLogOnly: true,
@@ -107,15 +107,15 @@ describe('the spam classifier', () => {
 
   test('holds comments and records no metric without a key', async () => {
     const heard: string[] = []
-    const judge = createSpamClassifier({
+    const classifier = createSpamClassifier({
       check: unsetCheck,
       mode: 'act',
       clock: createVirtualClock(),
       blog: { comments: { discard: () => undefined } },
-      onChecked: (said) => heard.push(said),
+      onChecked: (outcome) => heard.push(outcome),
     })
-    const judged = await judge.classify({ author: 'ana', body: 'hello' }, sender)
-    expect(judged).toMatchObject({
+    const result = await classifier.classify({ author: 'ana', body: 'hello' }, sender)
+    expect(result).toMatchObject({
       verdict: 'pending',
       check: { said: 'unknown', reason: 'no spam check is set up' },
     })
@@ -127,20 +127,20 @@ describe('the spam classifier', () => {
     expect(refusal).toBeDefined()
     const blog = { comments: { discard: () => undefined } }
     const clock = createVirtualClock()
-    const judge = createSpamClassifier({
+    const classifier = createSpamClassifier({
       check,
       mode: 'act',
       clock,
       blog,
       onChecked: () => undefined,
     })
-    expect(judge.refusal()).toBeUndefined()
+    expect(classifier.refusal()).toBeUndefined()
   })
 
   test('truncates the user agent and referrer before storing or sending them', async () => {
-    const { of, check } = stage()
-    const judged = await of(ham, { userAgent: 'x'.repeat(10_000), referrer: 'y'.repeat(10_000) })
-    expect(judged.check.visitor?.userAgent).toHaveLength(visitorCharsMax)
+    const { of, check } = setUp()
+    const result = await of(ham, { userAgent: 'x'.repeat(10_000), referrer: 'y'.repeat(10_000) })
+    expect(result.check.visitor?.userAgent).toHaveLength(visitorCharsMax)
     expect(check.asked[0]?.of.referrer).toHaveLength(visitorCharsMax)
   })
 })

@@ -13,8 +13,11 @@ import {
 import { assessNodes, assessVersions } from '../../../../src/commands/checks/nodes.ts'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 
-const of = { isEmbedded: false, admin: 'riak admin' }
-const silent = (reason: string, code: 'BLOG_UNAVAILABLE' | 'BLOG_SECURITY_ON'): NodeFacts => ({
+const context = { isEmbedded: false, admin: 'riak admin' }
+const unreachableNode = (
+  reason: string,
+  code: 'BLOG_UNAVAILABLE' | 'BLOG_SECURITY_ON',
+): NodeFacts => ({
   kind: 'silent',
   address: 'riak3:8087',
   error: new OperationError(code, `no Riak node answers: riak3:8087 (${reason})`),
@@ -28,7 +31,7 @@ describe('assessNodes', () => {
       version: '3.2.3',
       roundTripMs: 0.4,
     }
-    expect(assessNodes([{ kind: 'answers', ...node }], of)).toEqual([
+    expect(assessNodes([{ kind: 'answers', ...node }], context)).toEqual([
       {
         state: 'ok',
         what: 'node riak1:8087: riak@10.0.0.1, Riak 3.2.3, responds in 0.4 ms',
@@ -56,7 +59,7 @@ describe('assessNodes', () => {
     ['ERR_SSL_TLSV1_ALERT_UNKNOWN_CA: tlsv1 alert unknown ca', /signed by an authority/],
     ['no answer to a ping', /the node hangs, or packets are being dropped/],
   ])('gives specific advice for the connection error: %s', (reason, advice) => {
-    const [finding] = assessNodes([silent(reason, 'BLOG_UNAVAILABLE')], of)
+    const [finding] = assessNodes([unreachableNode(reason, 'BLOG_UNAVAILABLE')], context)
     expect(finding).toMatchObject({
       state: 'wrong',
       what: `node riak3:8087 is unreachable: ${reason}`,
@@ -66,18 +69,18 @@ describe('assessNodes', () => {
 
   test('reports that Riak security is enabled, with the command to disable it', () => {
     const why = 'Security is enabled, please STARTTLS first'
-    const [finding] = assessNodes([silent(why, 'BLOG_SECURITY_ON')], of)
+    const [finding] = assessNodes([unreachableNode(why, 'BLOG_SECURITY_ON')], context)
     expect(finding).toMatchObject({ check: 'security', state: 'wrong' })
     expect(finding?.advice).toContain('riak admin security disable')
   })
 })
 
-const on = (...names: string[]): KeyProbe => ({ owners: names, isMet: true })
-const lacking = (...names: string[]): KeyProbe => ({ owners: names, isMet: false })
-const seenBy = (node: string, ...looks: KeyProbe[]): ClusterFacts => ({
+const healthyKey = (...names: string[]): KeyProbe => ({ owners: names, isMet: true })
+const degradedKey = (...names: string[]): KeyProbe => ({ owners: names, isMet: false })
+const seenBy = (node: string, ...probes: KeyProbe[]): ClusterFacts => ({
   address: `${node}:8087`,
   node,
-  looks,
+  probes,
 })
 const cluster = (
   facts: readonly ClusterFacts[],
@@ -91,17 +94,17 @@ const cluster = (
   })
 
 describe('assessCluster', () => {
-  const whole = [on('a', 'b', 'c')]
+  const healthy = [healthyKey('a', 'b', 'c')]
 
   test('accepts a healthy three-node cluster', () => {
-    const facts = ['a', 'b', 'c'].map((node) => seenBy(node, ...whole))
+    const facts = ['a', 'b', 'c'].map((node) => seenBy(node, ...healthy))
     expect(cluster(facts)).toEqual([
       { state: 'ok', what: 'one cluster of 3: a, b and c; all are up' },
     ])
   })
 
   test('notes a member that is missing from RIAK_NODES', () => {
-    const [only, ...more] = cluster([seenBy('a', ...whole), seenBy('b', ...whole)])
+    const [only, ...more] = cluster([seenBy('a', ...healthy), seenBy('b', ...healthy)])
     expect(more).toEqual([])
     expect(only).toMatchObject({
       state: 'note',
@@ -110,7 +113,7 @@ describe('assessCluster', () => {
   })
 
   test('distinguishes a listed node that is down from an unlisted member', () => {
-    const facts = [seenBy('a', lacking('a', 'b', 'c'), on('a', 'd', 'e'))]
+    const facts = [seenBy('a', degradedKey('a', 'b', 'c'), healthyKey('a', 'd', 'e'))]
     const findings = cluster(facts, { silent: ['b:8087', 'c:8087'] })
     expect(findings.map(({ what }) => what)).toEqual([
       'RIAK_NODES names 3 of the 5 members of the cluster',
@@ -119,8 +122,12 @@ describe('assessCluster', () => {
   })
 
   test('detects from failed pr=all reads that an unlisted member is down', () => {
-    const looks = [lacking('a', 'b', 'd'), on('a', 'b', 'c'), lacking('b', 'c', 'd')]
-    const findings = cluster(['a', 'b', 'c'].map((node) => seenBy(node, ...looks)))
+    const probes = [
+      degradedKey('a', 'b', 'd'),
+      healthyKey('a', 'b', 'c'),
+      degradedKey('b', 'c', 'd'),
+    ]
+    const findings = cluster(['a', 'b', 'c'].map((node) => seenBy(node, ...probes)))
     expect(findings.at(-1)).toMatchObject({
       state: 'wrong',
       what: 'd is down, although every address in RIAK_NODES responds; fallback nodes are in use',
@@ -129,7 +136,7 @@ describe('assessCluster', () => {
   })
 
   test('blames the unreachable node when every pr=all read fails', () => {
-    const facts = ['a', 'b'].map((node) => seenBy(node, lacking('a', 'b', 'c')))
+    const facts = ['a', 'b'].map((node) => seenBy(node, degradedKey('a', 'b', 'c')))
     const findings = cluster(facts, { silent: ['c:8087'] })
     expect(findings).toMatchObject([
       { state: 'note', what: 'c is down; fallback nodes accept writes and hand them off later' },
@@ -138,9 +145,9 @@ describe('assessCluster', () => {
 
   test('reports a reachable node that a peer considers down', () => {
     const findings = cluster([
-      seenBy('a', on('a', 'c'), lacking('a', 'b', 'c')),
-      seenBy('b', lacking('a', 'c'), lacking('a', 'b', 'c')),
-      seenBy('c', on('a', 'c'), on('a', 'b', 'c')),
+      seenBy('a', healthyKey('a', 'c'), degradedKey('a', 'b', 'c')),
+      seenBy('b', degradedKey('a', 'c'), degradedKey('a', 'b', 'c')),
+      seenBy('c', healthyKey('a', 'c'), healthyKey('a', 'b', 'c')),
     ])
     expect(findings[0]).toMatchObject({
       state: 'wrong',
@@ -152,8 +159,8 @@ describe('assessCluster', () => {
   })
 
   test('reports a wiped node once, without suggesting cluster plan or commit', () => {
-    const seen = lacking('a', 'b', 'c')
-    const findings = cluster([seenBy('a', seen), seenBy('b', on('b')), seenBy('c', seen)])
+    const seen = degradedKey('a', 'b', 'c')
+    const findings = cluster([seenBy('a', seen), seenBy('b', healthyKey('b')), seenBy('c', seen)])
     expect(findings).toMatchObject([
       {
         state: 'wrong',
@@ -167,13 +174,13 @@ describe('assessCluster', () => {
   })
 
   test('reports a foreign node, and a node that lost its bucket types', () => {
-    const ours = [seenBy('a', on('a', 'b', 'c')), seenBy('b', on('a', 'b', 'c'))]
-    expect(cluster([...ours, seenBy('x', on('x', 'y', 'z'))])[0]).toMatchObject({
+    const ours = [seenBy('a', healthyKey('a', 'b', 'c')), seenBy('b', healthyKey('a', 'b', 'c'))]
+    expect(cluster([...ours, seenBy('x', healthyKey('x', 'y', 'z'))])[0]).toMatchObject({
       state: 'wrong',
       what: expect.stringContaining('x (x:8087) belongs to another cluster (x, y and z)') as string,
       advice: expect.stringContaining('RIAK_NODES') as string,
     })
-    const lost = { ...seenBy('c', on('a', 'b', 'c')), lacks: ['posts', 'slugs'] }
+    const lost = { ...seenBy('c', healthyKey('a', 'b', 'c')), lacks: ['posts', 'slugs'] }
     expect(cluster([...ours, lost])[0]).toMatchObject({
       state: 'wrong',
       what: expect.stringContaining('has lost its bucket types (posts and slugs)') as string,
@@ -181,13 +188,16 @@ describe('assessCluster', () => {
   })
 
   test('fails unjoined nodes and notes a joined node without partitions', () => {
-    const two = cluster([seenBy('a', on('a')), seenBy('x', on('x'))])
+    const two = cluster([seenBy('a', healthyKey('a')), seenBy('x', healthyKey('x'))])
     expect(two[0]).toMatchObject({
       state: 'wrong',
       what: expect.stringContaining('x (x:8087) and a belong to different clusters') as string,
     })
     expect(two[0]?.advice).toContain('riak admin cluster join a')
-    const joined = cluster([seenBy('a', on('a', 'b', 'c')), seenBy('d', on('a', 'b', 'c'))])
+    const joined = cluster([
+      seenBy('a', healthyKey('a', 'b', 'c')),
+      seenBy('d', healthyKey('a', 'b', 'c')),
+    ])
     expect(joined[0]).toMatchObject({
       state: 'note',
       what: 'd (d:8087) owns no partition',
@@ -196,7 +206,7 @@ describe('assessCluster', () => {
   })
 
   test('notes a node listed twice and fails two nodes with the same name', () => {
-    const twice = [seenBy('a', ...whole), { ...seenBy('a', ...whole), address: 'other:8087' }]
+    const twice = [seenBy('a', ...healthy), { ...seenBy('a', ...healthy), address: 'other:8087' }]
     expect(cluster(twice, { isOne: true })[0]).toMatchObject({
       state: 'note',
       what: 'a:8087 and other:8087 are one node, a',
@@ -208,17 +218,17 @@ describe('assessCluster', () => {
   })
 
   test('notes a single-node cluster, and a cluster without preflist support', () => {
-    expect(cluster([seenBy('a', on('a'))])).toMatchObject([
+    expect(cluster([seenBy('a', healthyKey('a'))])).toMatchObject([
       { state: 'note', what: expect.stringContaining('one node has all three replicas') as string },
     ])
-    expect(cluster([{ address: 'a:8087', node: 'a', looks: undefined }])).toMatchObject([
+    expect(cluster([{ address: 'a:8087', node: 'a', probes: undefined }])).toMatchObject([
       { state: 'note', what: expect.stringContaining('before 2.1') as string },
     ])
   })
 
   test('does not mistake a preflist timeout for an old Riak version', () => {
     const failure = 'preflist: no answer within 4 s'
-    const [finding] = cluster([{ address: 'a:8087', node: 'a', looks: undefined, failure }])
+    const [finding] = cluster([{ address: 'a:8087', node: 'a', probes: undefined, failure }])
     expect(finding).toMatchObject({
       state: 'note',
       what: `no node reported the cluster membership in time; a: ${failure}`,

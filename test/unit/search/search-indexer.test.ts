@@ -28,7 +28,7 @@ interface Server {
 }
 
 /** A server on the cluster `riak`, with its index in `file`. */
-async function server(
+async function startServer(
   riak: MemoryRiakKv,
   options: {
     file?: MemoryFile
@@ -71,12 +71,16 @@ async function server(
   }
 }
 
-const whole = ({ search }: Server): Promise<boolean> =>
+const waitUntilIndexed = ({ search }: Server): Promise<boolean> =>
   until('the index is complete', 10_000, () => search.state().isWhole)
 
-const finds = (on: Server, query: string, titles: readonly string[]): Promise<boolean> =>
+const waitForResults = (
+  running: Server,
+  query: string,
+  titles: readonly string[],
+): Promise<boolean> =>
   until(`"${query}" finds ${titles.join()}`, 10_000, async () => {
-    expect(await on.find(query)).toEqual(titles)
+    expect(await running.find(query)).toEqual(titles)
     return true
   })
 
@@ -88,7 +92,7 @@ async function write(blog: Blog, title: string, body: string, more = {}): Promis
   return post.id
 }
 
-async function writeSome(riak: MemoryRiakKv, count: number): Promise<string[]> {
+async function seedPosts(riak: MemoryRiakKv, count: number): Promise<string[]> {
   const blog = await blogOn(riak)
   const ids: string[] = []
   for (let n = 0; n < count; n++) ids.push(await write(blog, `Post ${n}`, `heron x${n}`))
@@ -99,11 +103,16 @@ async function writeSome(riak: MemoryRiakKv, count: number): Promise<string[]> {
 describe('the initial search index build', () => {
   test('indexes all posts and reports completion', async () => {
     const riak = memoryRiak()
-    await writeSome(riak, 40)
-    const on = await server(riak)
-    await whole(on)
-    expect(on.search.state()).toMatchObject({ posts: 40, known: 40, isWhole: true, archive: 40 })
-    expect(await on.find('x17')).toEqual(['Post 17'])
+    await seedPosts(riak, 40)
+    const running = await startServer(riak)
+    await waitUntilIndexed(running)
+    expect(running.search.state()).toMatchObject({
+      posts: 40,
+      known: 40,
+      isWhole: true,
+      archive: 40,
+    })
+    expect(await running.find('x17')).toEqual(['Post 17'])
   })
 
   test('excludes draft, deleted and scheduled posts from results', async () => {
@@ -115,149 +124,149 @@ describe('the initial search index build', () => {
     await blog.posts.save(gone, { status: 'deleted' }, { ifMatch: '*', mode: 'change', by: 'ann' })
     await write(blog, 'Shown', 'otter')
     await blog.stop()
-    const on = await server(riak)
-    await whole(on)
-    expect(await on.find('otter')).toEqual(['Shown'])
+    const running = await startServer(riak)
+    await waitUntilIndexed(running)
+    expect(await running.find('otter')).toEqual(['Shown'])
   })
 
   test('retries through a store outage', async () => {
     const riak = memoryRiak()
-    await writeSome(riak, 5)
+    await seedPosts(riak, 5)
     let failures = 2
-    const on = await server(riak, {
+    const running = await startServer(riak, {
       beforeGet: (type) => {
         if (type === 'posts' && failures-- > 0) throw new OperationError('BLOG_UNAVAILABLE', 'away')
       },
     })
-    await whole(on)
-    expect(on.search.state().posts).toBe(5)
-    expect(on.lines.map(({ event }) => event)).toContain(
+    await waitUntilIndexed(running)
+    expect(running.search.state().posts).toBe(5)
+    expect(running.lines.map(({ event }) => event)).toContain(
       'search indexing failed and will be retried',
     )
   })
 
   test('skips post bodies beyond the size limit and logs that once', async () => {
     const riak = memoryRiak()
-    await writeSome(riak, 20)
-    const on = await server(riak, { bytesMax: 1 })
-    await whole(on)
-    expect(await on.find('Post 3')).toEqual(['Post 3'])
-    expect((await on.search.find('x3', { offset: 0, limit: 5 })).total).toBe(0)
-    expect(on.lines.filter(({ event }) => event.includes('index is full'))).toHaveLength(1)
+    await seedPosts(riak, 20)
+    const running = await startServer(riak, { bytesMax: 1 })
+    await waitUntilIndexed(running)
+    expect(await running.find('Post 3')).toEqual(['Post 3'])
+    expect((await running.search.find('x3', { offset: 0, limit: 5 })).total).toBe(0)
+    expect(running.lines.filter(({ event }) => event.includes('index is full'))).toHaveLength(1)
   })
 })
 
 describe('search after a write', () => {
   test('reflects a local create, edit and delete immediately', async () => {
-    const on = await server(memoryRiak())
-    await whole(on)
-    const id = await write(on.blog, 'New', 'otter')
-    await finds(on, 'otter', ['New'])
+    const running = await startServer(memoryRiak())
+    await waitUntilIndexed(running)
+    const id = await write(running.blog, 'New', 'otter')
+    await waitForResults(running, 'otter', ['New'])
     const change = { ifMatch: '*', mode: 'change', by: 'ann' } as const
-    await on.blog.posts.save(id, { body: 'badger' }, change)
-    await finds(on, 'badger', ['New'])
-    await finds(on, 'otter', [])
-    await on.blog.posts.save(id, { status: 'deleted' }, change)
-    await finds(on, 'badger', [])
+    await running.blog.posts.save(id, { body: 'badger' }, change)
+    await waitForResults(running, 'badger', ['New'])
+    await waitForResults(running, 'otter', [])
+    await running.blog.posts.save(id, { status: 'deleted' }, change)
+    await waitForResults(running, 'badger', [])
   })
 
   test('refreshes a cached excerpt after an edit on another server', async () => {
     const riak = memoryRiak()
-    const on = await server(riak)
-    await whole(on)
-    const id = await write(on.blog, 'Pond', 'An otter')
+    const running = await startServer(riak)
+    await waitUntilIndexed(running)
+    const id = await write(running.blog, 'Pond', 'An otter')
     const excerpt = async (): Promise<string | undefined> => {
-      const { results } = await on.search.find('Pond', { offset: 0, limit: 1 })
+      const { results } = await running.search.find('Pond', { offset: 0, limit: 1 })
       return results[0]?.text.map(({ text }) => text).join('')
     }
-    await finds(on, 'otter', ['Pond'])
+    await waitForResults(running, 'otter', ['Pond'])
     expect([await excerpt(), await excerpt()]).toEqual(['An otter', 'An otter'])
-    const there = await blogOn(riak)
-    await there.posts.save(id, { body: 'A heron' }, { ifMatch: '*', mode: 'change', by: 'ann' })
+    const remote = await blogOn(riak)
+    await remote.posts.save(id, { body: 'A heron' }, { ifMatch: '*', mode: 'change', by: 'ann' })
     expect(await excerpt()).toBe('A heron')
-    await there.stop()
+    await remote.stop()
   })
 
   test('of another server, or of a command, is found, and read once', async () => {
     const riak = memoryRiak()
-    const here = await server(riak)
-    await whole(here)
-    const there = await blogOn(riak)
-    const id = await write(there, 'Elsewhere', 'otter')
-    await finds(here, 'otter', ['Elsewhere'])
+    const local = await startServer(riak)
+    await waitUntilIndexed(local)
+    const remote = await blogOn(riak)
+    const id = await write(remote, 'Elsewhere', 'otter')
+    await waitForResults(local, 'otter', ['Elsewhere'])
     const change = { ifMatch: '*', mode: 'change', by: 'ann' } as const
-    await there.posts.save(id, { body: 'badger' }, change)
-    await finds(here, 'badger', ['Elsewhere'])
-    await finds(here, 'otter', [])
-    here.reads.length = 0
+    await remote.posts.save(id, { body: 'badger' }, change)
+    await waitForResults(local, 'badger', ['Elsewhere'])
+    await waitForResults(local, 'otter', [])
+    local.reads.length = 0
     await new Promise((later) => setTimeout(later, 1_500))
-    expect(here.reads).toEqual([])
-    await there.stop()
+    expect(local.reads).toEqual([])
+    await remote.stop()
   })
 
   test('finds another server’s post on the first search after an idle period', async () => {
     const riak = memoryRiak()
-    const here = await server(riak)
-    await whole(here)
-    const there = await blogOn(riak)
-    await write(there, 'Elsewhere', 'otter')
+    const local = await startServer(riak)
+    await waitUntilIndexed(local)
+    const remote = await blogOn(riak)
+    await write(remote, 'Elsewhere', 'otter')
     await new Promise((later) => setTimeout(later, 1_100))
-    expect(here.reads.filter((key) => key !== '')).toEqual([])
-    expect(await here.find('otter')).toEqual(['Elsewhere'])
-    await there.stop()
+    expect(local.reads.filter((key) => key !== '')).toEqual([])
+    expect(await local.find('otter')).toEqual(['Elsewhere'])
+    await remote.stop()
   })
 
   test('indexes a bulk import incrementally and reports the backlog', async () => {
     const riak = memoryRiak()
     let isSlow = false
-    const here = await server(riak, {
+    const local = await startServer(riak, {
       beforeGet: async (type) => {
         if (isSlow && type === 'posts') await new Promise((later) => setTimeout(later, 5))
       },
     })
-    await whole(here)
+    await waitUntilIndexed(local)
     isSlow = true
-    await writeSome(riak, 300)
+    await seedPosts(riak, 300)
     const behind = await until('a backlog is reported', 10_000, async () => {
-      await here.find('heron')
-      const state = here.search.state()
+      await local.find('heron')
+      const state = local.search.state()
       return state.unread > 0 && state.posts > 0 && state
     })
     expect(behind.isWhole).toBe(false)
     expect(behind.posts + behind.unread).toBeLessThanOrEqual(300)
-    await until('all are found', 15_000, () => here.search.state().posts === 300)
-    await whole(here)
-    expect(here.search.state().unread).toBe(0)
+    await until('all are found', 15_000, () => local.search.state().posts === 300)
+    await waitUntilIndexed(local)
+    expect(local.search.state().unread).toBe(0)
   })
 
   test('drops a cached result that another server unpublished', async () => {
     const riak = memoryRiak()
-    const [id = ''] = await writeSome(riak, 3)
+    const [id = ''] = await seedPosts(riak, 3)
     let reads = 0
-    const here = await server(riak, {
+    const local = await startServer(riak, {
       beforeGet: (type) => Promise.resolve(void (reads += type === 'posts' ? 1 : 0)),
     })
-    await whole(here)
+    await waitUntilIndexed(local)
     const found = async (): Promise<number> =>
-      (await here.search.find('heron', { offset: 0, limit: 10 })).results.length
+      (await local.search.find('heron', { offset: 0, limit: 10 })).results.length
     await until('a search reads no post', 15_000, async () => {
       reads = 0
       return (await found()) === 3 && reads === 0
     })
-    const there = await blogOn(riak)
-    await there.posts.save(id, { status: 'draft' }, { ifMatch: '*', mode: 'change', by: 'ann' })
+    const remote = await blogOn(riak)
+    await remote.posts.save(id, { status: 'draft' }, { ifMatch: '*', mode: 'change', by: 'ann' })
     await until('it is left out', 10_000, async () => (await found()) === 2)
-    await there.stop()
+    await remote.stop()
   })
 })
 
 describe('the search indexer on restart', () => {
   test('reads only the posts changed since the snapshot', async () => {
     const riak = memoryRiak()
-    const ids = await writeSome(riak, 200)
+    const ids = await seedPosts(riak, 200)
     const file = memoryFile()
-    const first = await server(riak, { file })
-    await whole(first)
+    const first = await startServer(riak, { file })
+    await waitUntilIndexed(first)
     await first.stop()
 
     const meanwhile = await blogOn(riak)
@@ -266,7 +275,7 @@ describe('the search indexer on restart', () => {
     const fresh = await write(meanwhile, 'Fresh', 'marten')
     await meanwhile.stop()
 
-    const second = await server(riak, { file })
+    const second = await startServer(riak, { file })
     await until('it has caught up', 10_000, async () => (await second.find('marten')).length === 2)
     const read = new Set(second.reads)
     expect(read).toEqual(new Set([ids[7], fresh]))
@@ -275,29 +284,29 @@ describe('the search indexer on restart', () => {
 
   test('loads a complete snapshot without the store', async () => {
     const riak = memoryRiak()
-    await writeSome(riak, 10)
+    await seedPosts(riak, 10)
     const file = memoryFile()
-    const first = await server(riak, { file })
-    await whole(first)
+    const first = await startServer(riak, { file })
+    await waitUntilIndexed(first)
     await first.stop()
-    let isAway = false
-    const second = await server(riak, {
+    let isDown = false
+    const second = await startServer(riak, {
       file,
       beforeGet: () => {
-        if (isAway) throw new OperationError('BLOG_UNAVAILABLE', 'away')
+        if (isDown) throw new OperationError('BLOG_UNAVAILABLE', 'away')
       },
     })
-    isAway = true
-    await whole(second)
+    isDown = true
+    await waitUntilIndexed(second)
     expect(second.search.state().posts).toBe(10)
   })
 
   test('resumes an interrupted initial build', async () => {
     const riak = memoryRiak()
-    await writeSome(riak, 100)
+    await seedPosts(riak, 100)
     const file = memoryFile()
     let left = 40
-    const first = await server(riak, {
+    const first = await startServer(riak, {
       file,
       beforeGet: (type) => {
         if (type === 'posts' && left-- <= 0) throw new OperationError('BLOG_UNAVAILABLE', 'away')
@@ -307,21 +316,21 @@ describe('the search indexer on restart', () => {
     await first.stop()
     const known = first.search.state().known
     expect(first.search.state().isWhole).toBe(false)
-    const second = await server(riak, { file })
-    await whole(second)
+    const second = await startServer(riak, { file })
+    await waitUntilIndexed(second)
     expect(second.search.state().posts).toBe(100)
     expect(second.reads.length).toBeLessThanOrEqual(100 - known)
   })
 
   test('logs a corrupt snapshot and rebuilds the index', async () => {
     const riak = memoryRiak()
-    await writeSome(riak, 10)
+    await seedPosts(riak, 10)
     const file = memoryFile()
     file.bytes = new Uint8Array(5_000).fill(7)
-    const on = await server(riak, { file })
-    await whole(on)
-    expect(on.search.state().posts).toBe(10)
-    expect(on.lines.map(({ event }) => event)).toContain(
+    const running = await startServer(riak, { file })
+    await waitUntilIndexed(running)
+    expect(running.search.state().posts).toBe(10)
+    expect(running.lines.map(({ event }) => event)).toContain(
       'the search snapshot is unusable; rebuilding the index',
     )
     await until('it is saved', 10_000, () => file.replacements > 0)
@@ -329,14 +338,14 @@ describe('the search indexer on restart', () => {
 
   test('logs a failed snapshot write and keeps serving searches', async () => {
     const riak = memoryRiak()
-    await writeSome(riak, 3)
+    await seedPosts(riak, 3)
     const file = memoryFile()
     file.failure = new Error('no space left on the device')
-    const on = await server(riak, { file })
-    await whole(on)
-    expect(await on.find('heron')).toHaveLength(3)
+    const running = await startServer(riak, { file })
+    await waitUntilIndexed(running)
+    expect(await running.find('heron')).toHaveLength(3)
     await until('the failure is logged', 10_000, () =>
-      on.lines.some(({ event }) => event === 'the search index could not be saved'),
+      running.lines.some(({ event }) => event === 'the search index could not be saved'),
     )
   })
 })
@@ -351,59 +360,65 @@ describe('search finds restored posts with old timestamps', () => {
     await write(old, 'Old', 'walrus')
     await runTestExport(old, folder.at('old'))
     const riak = memoryRiak()
-    await writeSome(riak, 1)
+    await seedPosts(riak, 1)
     return { riak, bring: async () => runTestRestore(await blogOn(riak), folder.at('old')) }
   }
 
   test('on a server that runs during the import', async () => {
     const { riak, bring } = await withOldExport()
-    const on = await server(riak)
-    await whole(on)
+    const running = await startServer(riak)
+    await waitUntilIndexed(running)
     await bring()
-    await finds(on, 'walrus', ['Old'])
+    await waitForResults(running, 'walrus', ['Old'])
   })
 
   test('on a server whose snapshot predates the import', async () => {
     const { riak, bring } = await withOldExport()
     const file = memoryFile()
-    const before = await server(riak, { file })
-    await whole(before)
+    const before = await startServer(riak, { file })
+    await waitUntilIndexed(before)
     await before.stop()
     await bring()
-    await finds(await server(riak, { file }), 'walrus', ['Old'])
+    await waitForResults(await startServer(riak, { file }), 'walrus', ['Old'])
   })
 })
 
 describe('when the search thread crashes', () => {
   test('a new thread loads the snapshot and catches up', async () => {
     const riak = memoryRiak()
-    await writeSome(riak, 20)
+    await seedPosts(riak, 20)
     const file = memoryFile()
-    const on = await server(riak, { file })
-    await whole(on)
+    const running = await startServer(riak, { file })
+    await waitUntilIndexed(running)
     await until('it is saved', 10_000, () => file.bytes !== undefined)
-    on.reads.length = 0
-    on.threads.crash('out of memory')
-    await write(on.blog, 'Meanwhile', 'marten')
-    await until('search has recovered', 20_000, async () => (await on.find('marten')).length === 1)
-    expect(await on.find('x17')).toEqual(['Post 17'])
-    expect(on.threads.count).toBe(2)
-    expect(new Set(on.reads.filter((key) => key !== '')).size).toBeLessThan(20)
+    running.reads.length = 0
+    running.threads.crash('out of memory')
+    await write(running.blog, 'Meanwhile', 'marten')
+    await until(
+      'search has recovered',
+      20_000,
+      async () => (await running.find('marten')).length === 1,
+    )
+    expect(await running.find('x17')).toEqual(['Post 17'])
+    expect(running.threads.count).toBe(2)
+    expect(new Set(running.reads.filter((key) => key !== '')).size).toBeLessThan(20)
   })
 
   test('searches fail with BLOG_UNAVAILABLE until it restarts', async () => {
-    const on = await server(memoryRiak())
-    await whole(on)
-    on.threads.crash('out of memory')
-    await expect(on.find('otter')).rejects.toMatchObject({ code: 'BLOG_UNAVAILABLE' })
+    const running = await startServer(memoryRiak())
+    await waitUntilIndexed(running)
+    running.threads.crash('out of memory')
+    await expect(running.find('otter')).rejects.toMatchObject({ code: 'BLOG_UNAVAILABLE' })
   })
 })
 
 test('the search indexer rescans after a burst of writes overflows its queue', async () => {
   const riak = memoryRiak()
-  const on = await server(riak, { pendingChangesMax: 2 })
-  await whole(on)
+  const running = await startServer(riak, { pendingChangesMax: 2 })
+  await waitUntilIndexed(running)
   const count = 50
-  await Promise.all(Array.from({ length: count }, (_, n) => write(on.blog, `Post ${n}`, 'otter')))
-  await until('all are found', 15_000, () => on.search.state().posts === count)
+  await Promise.all(
+    Array.from({ length: count }, (_, n) => write(running.blog, `Post ${n}`, 'otter')),
+  )
+  await until('all are found', 15_000, () => running.search.state().posts === count)
 })

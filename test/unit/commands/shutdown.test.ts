@@ -3,7 +3,7 @@ import { listenForShutdown } from '../../../src/terminal/shutdown.ts'
 
 /** Synchronous, so that no other code sees the spies. @returns the exit code, or undefined for a graceful shutdown. */
 function exitAfterSignals(atMs: readonly number[]): unknown {
-  const ending = listenForShutdown({ tell: () => undefined })
+  const shutdown = listenForShutdown({ tell: () => undefined })
   const receive = process.listeners('SIGINT').at(-1)
   const now = vi.spyOn(performance, 'now')
   const exit = vi.spyOn(process, 'exit').mockReturnValue(undefined as never)
@@ -12,12 +12,12 @@ function exitAfterSignals(atMs: readonly number[]): unknown {
       now.mockReturnValue(ms)
       receive?.('SIGINT')
     }
-    expect(ending.isRequested()).toBe(true)
+    expect(shutdown.isRequested()).toBe(true)
     return exit.mock.calls[0]?.[0]
   } finally {
     now.mockRestore()
     exit.mockRestore()
-    ending.dispose()
+    shutdown.dispose()
   }
 }
 
