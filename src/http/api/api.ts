@@ -1,4 +1,4 @@
-/** All endpoints, in the groups of the documentation. */
+/** Registers all API endpoints, grouped as in the documentation. */
 
 import type { Hono } from 'hono'
 import { etag } from 'hono/etag'
@@ -29,7 +29,7 @@ export function routeApi(
   const groups = {
     Posts: postEndpoints,
     'Revisions and conflicts': revisionEndpoints,
-    'Unsaved texts': draftEndpoints,
+    Autosaves: draftEndpoints,
     Comments: commentEndpoints(comments),
     'Tags and search': [...tagEndpoints, ...searchEndpoints, ...graphEndpoints],
     Media: mediaEndpoints,
@@ -40,7 +40,7 @@ export function routeApi(
   routeEndpoints(app, web, Object.values(groups).flat())
 
   let document: ApiDocument | undefined
-  /** Made when somebody asks for it: that takes longer than all else of the start. */
+  /** Built lazily, because it takes longer than the rest of startup. */
   const description = (): ApiDocument => (document ??= describeApi(groups, web.links))
   app.get('/api/openapi.json', etag(), (c) =>
     c.json(description(), 200, { 'cache-control': 'public, max-age=300' }),

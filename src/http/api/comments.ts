@@ -29,28 +29,32 @@ import type { ApiRequest, Endpoint, Reply } from './endpoint.ts'
 import { readVisible } from './posts.ts'
 import { answers, idSchema, nextSchema, takes, timeSchema } from './schema-names.ts'
 
-/** Most comments on a page of the API. */
+/** The maximum page size for a post's comments. */
 const apiCommentsLimitMax = 1_000
 
 const commentStatus = z.enum(['approved', 'pending', 'spam', 'deleted'], {
-  error: 'status is pending, spam, approved or deleted.',
+  error: 'status must be pending, spam, approved or deleted.',
 })
 
-const newCommentSchema = takes('NewComment', 'A comment to be.', {
+const newCommentSchema = takes('NewComment', 'The fields of a new comment.', {
   author: z.string().meta({ maxLength: limits.commentAuthorCharsMax }),
-  email: z.string().describe('Shown to nobody but moderators.').exactOptional(),
+  email: z.string().describe('Visible only to moderators.').exactOptional(),
   url: z.string().exactOptional(),
   body: z.string().describe(`Markdown, at most ${limits.commentBodyBytesMax} bytes.`),
-  parent: z.string().nullable().describe('Id of the comment it answers.').exactOptional(),
+  parent: z
+    .string()
+    .nullable()
+    .describe('The id of the comment that this one replies to.')
+    .exactOptional(),
 })
 
-const decisionSchema = takes('Decision', 'What becomes of a comment.', { status: commentStatus })
+const decisionSchema = takes('Decision', 'A moderation decision.', { status: commentStatus })
 
 const onPost = z.object({
   postId: z
     .string()
     .describe(
-      'Its `postId`, if you know it: then it is found also in the minute after a Riak node has failed.',
+      'The id of the comment’s post. Providing it lets the lookup succeed in the minute after a Riak node fails.',
     )
     .exactOptional(),
 })
@@ -61,7 +65,7 @@ const comment = {
   parent: z.string().nullable(),
   author: z.string(),
   url: z.string(),
-  email: z.string().describe('With the scope `write` only.').exactOptional(),
+  email: z.string().describe('Included only with the `write` scope.').exactOptional(),
   body: z.string(),
   html: z.string(),
   status: commentStatus,
@@ -75,7 +79,7 @@ const commentsSchema = answers('Comments', 'Comments of a post, oldest first.', 
   next: nextSchema,
   isWhole: z
     .literal(false)
-    .describe('Only approved ones were found: the store cannot say now whether others wait.')
+    .describe('Present if only approved comments could be listed. Other comments may exist.')
     .exactOptional(),
 })
 
@@ -85,20 +89,26 @@ const queueSchema = answers('CommentQueue', 'Comments of one status, newest firs
       ...comment,
       decision: z.object({
         status: commentStatus,
-        by: z.string().describe('`check`: the spam check; `server`: nobody yet.'),
+        by: z
+          .string()
+          .describe(
+            'The moderator, `check` for the spam check, or `server` if there is no decision yet.',
+          ),
         at: timeSchema,
-        isOfThisText: z.boolean().describe('False: the text was changed since, and waits.'),
+        isOfThisText: z
+          .boolean()
+          .describe('False if the comment was edited after the decision and needs another review.'),
       }),
     }),
   ),
   next: nextSchema,
-  searched: z.int().describe('Comments looked at for this page.'),
-  unread: z.array(z.string()).describe('Ids of comments that could not be read just now.'),
+  searched: z.int().describe('The number of comments scanned for this page.'),
+  unread: z.array(z.string()).describe('The ids of comments that are temporarily unavailable.'),
 })
 
 type CommentShape = z.infer<typeof commentSchema>
 
-/** @param forModerator - only moderators see mail addresses. */
+/** @param forModerator - whether to include the email address. */
 function commentShape(view: CommentView, forModerator: boolean): CommentShape {
   const { id, postId, parent, author, url, email, body, status, createdAt } = view
   const html = renderCommentMarkdown(body)
@@ -107,8 +117,8 @@ function commentShape(view: CommentView, forModerator: boolean): CommentShape {
 }
 
 /**
- * @returns undefined where the store cannot say whether there is such a post: the comment is taken all the same,
- *   because none may be refused while a node can store it. Only moderators see comments on a post that is not there.
+ * @returns undefined if the store cannot tell whether the post exists. The comment is still accepted, as long as any
+ *   node can store it. Comments on a missing post are visible only to moderators.
  */
 async function assertTakesComments(
   web: AppContext,
@@ -128,7 +138,7 @@ async function assertTakesComments(
   return post
 }
 
-/** The answer for a comment that was thrown away: as if it were held, so that a robot learns nothing. */
+/** Makes a discarded comment look pending, so that spam bots learn nothing. */
 function discarded({ blog, clock }: AppContext, postId: string, input: CommentInput): CommentView {
   const { author, url = '', body, email = '', parent = null } = input
   const id = derivedId(blog.site, 'discarded', postId, author, body)
@@ -176,13 +186,13 @@ async function addComment(
     return added?.comment
   }
   const added = await add().catch((error: unknown) => {
-    // It may be sent again at once.
+    // Refund the rate limit after a server error, so that the client can retry immediately.
     if (!isTrusted && describeError(error).problem.status >= 500)
       rateLimit.refund(sender.addressGroup)
     throw error
   })
   const taken = requireFound(added)
-  // Spam looks held to its sender.
+  // Spam appears as pending to its sender.
   const isHidden = !isTrusted && taken.status === 'spam'
   const comment: CommentView = isHidden ? { ...taken, status: 'pending' } : taken
   return {
@@ -195,17 +205,17 @@ async function addComment(
   }
 }
 
-/** @param rateLimit - of comments by whoever has no write token. */
+/** @param rateLimit - limits comments from clients without a write token. */
 export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
   endpoint({
     id: 'listComments',
     at: 'GET /api/posts/{id}/comments',
-    summary: 'Comments of a post, oldest first.',
-    details: 'Approved ones; with a token all.',
+    summary: 'List the comments on a post, oldest first.',
+    details: 'Returns approved comments, or all comments if the request has a token.',
     scope: 'none',
     query: z.object({ ...paging(apiCommentsLimitMax), ...reading }),
     answer: commentsSchema,
-    statuses: { 200: 'A page of them.' },
+    statuses: { 200: 'A page of comments.' },
     fails: ['BLOG_GONE'],
     async run({ web, caller, query, id }) {
       const { r, ...at } = query
@@ -222,13 +232,13 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     at: 'POST /api/posts/{id}/comments',
     summary: 'Comment on a post.',
     details:
-      'With the scope `write` it is approved at once. Without, it is checked for spam, held where nobody can say, and a few in a minute are taken from one address.',
+      'With the `write` scope, the comment is approved immediately. Otherwise it is checked for spam and held for moderation if the check is inconclusive, and each IP address is limited to a few comments a minute.',
     scope: 'none',
     headers: ['Idempotency-Key'],
     query: z.object(writing),
     body: newCommentSchema,
     answer: commentSchema,
-    statuses: { 201: 'The comment, as everybody sees it.', 202: 'The comment; it waits.' },
+    statuses: { 201: 'The comment was published.', 202: 'The comment is awaiting moderation.' },
     tells: ['Location'],
     fails: ['BLOG_GONE', 'BLOG_COMMENTS_CLOSED', 'BLOG_TOO_MANY_REQUESTS'],
     run: (request) => addComment(request, rateLimit),
@@ -236,17 +246,19 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
   endpoint({
     id: 'listQueue',
     at: 'GET /api/comments',
-    summary: 'Comments of every post: what a moderator works through.',
+    summary: 'List the moderation queue across all posts.',
     scope: 'write',
     query: z.object({
       ...paging(limits.apiLimitMax),
       status: commentStatus.default('pending'),
       find: findWords(
-        'Words that all stand in the author, mail, address, text or title of the post.',
+        'Search terms. Each must occur in the author, email, URL, body or post title.',
       ),
     }),
     answer: queueSchema,
-    statuses: { 200: 'A page of them. A search may end its page early: go on by `next`.' },
+    statuses: {
+      200: 'A page of comments. A search may return a short page; continue with `next`.',
+    },
     async run({ web, query }) {
       const page = await web.blog.comments.queue(query)
       const comments = page.comments.map((comment) => {
@@ -259,7 +271,7 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
   endpoint({
     id: 'readComment',
     at: 'GET /api/comments/{id}',
-    summary: 'One comment.',
+    summary: 'Get a comment.',
     scope: 'none',
     query: onPost,
     answer: commentSchema,
@@ -279,12 +291,12 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
   endpoint({
     id: 'decideComment',
     at: 'PATCH /api/comments/{id}',
-    summary: 'Approve a comment, call it spam, or delete it.',
+    summary: 'Approve a comment, mark it as spam or delete it.',
     scope: 'write',
     query: onPost,
     body: decisionSchema,
     answer: commentSchema,
-    statuses: { 200: 'The comment as it is now.' },
+    statuses: { 200: 'The updated comment.' },
     async run({ web, caller, query, id, body }) {
       const { status } = await body(limits.formBytesMax)
       const comment = await web.blog.comments.moderate(id(), status, caller.name, query)

@@ -1,4 +1,4 @@
-/** `/api/docs`: `/api/openapi.json` as a page. */
+/** `/api/docs`: renders the OpenAPI document as HTML. */
 
 import type { Context } from 'hono'
 import type { Child } from 'hono/jsx'
@@ -14,7 +14,7 @@ export function docsPage(
   document: ApiDocument,
 ): Promise<Response> {
   return englishPage(web, c, {
-    title: 'The API of this blog',
+    title: 'API reference',
     headers: { 'cache-control': 'public, max-age=300' },
     children: (
       <div class="docs">
@@ -22,7 +22,7 @@ export function docsPage(
         {document.tags.map(({ name }) => (
           <Group name={name} document={document} />
         ))}
-        <h2 id="bodies">What is sent and answered</h2>
+        <h2 id="bodies">Schemas</h2>
         {Object.entries(document.components.schemas).map(([name, schema]) => (
           <section class="body" id={bodyId(name)}>
             <h3>{name}</h3>
@@ -48,9 +48,10 @@ function Beginning({ document }: { readonly document: ApiDocument }): Child {
   return (
     <>
       <p>
-        Everything that the editor can do, as JSON over HTTP. What is published anybody may read;
-        the rest asks for a token, which <code>npx ringpost token create --name me</code> prints
-        once. Programs read the same in <a href="/api/openapi.json">openapi.json</a> (OpenAPI 3.1).
+        The API offers everything that the editor does, as JSON over HTTP. Published content is
+        public. Everything else requires a token, which{' '}
+        <code>npx ringpost token create --name me</code> prints once. This reference is also
+        available as <a href="/api/openapi.json">openapi.json</a> (OpenAPI 3.1).
       </p>
       <pre tabindex={0}>
         <code>{`curl ${url}/api/posts
@@ -65,23 +66,21 @@ curl -X PATCH ${url}/api/posts/ID \\
       </pre>
       <ul>
         <li>
-          <strong>Saving.</strong> <code>If-Match</code> says which text was edited: the{' '}
-          <code>ETag</code> of the answer that you read, or <code>*</code> for the post as it is
-          now. Where somebody else has saved meanwhile both edits are kept, and{' '}
-          <code>Ringpost-Merge</code> says how.
+          <strong>Saving.</strong> <code>If-Match</code> identifies the revision that you edited.
+          Send the <code>ETag</code> from your last read, or <code>*</code> for the current
+          revision. Concurrent edits are merged, and <code>Ringpost-Merge</code> reports the result.
         </li>
         <li>
-          <strong>Trying again.</strong> After a 503 wait as long as <code>Retry-After</code> says.
-          With an <code>Idempotency-Key</code> the same request is done once, however often it is
-          sent.
+          <strong>Retries.</strong> After a 503, wait for the time given in <code>Retry-After</code>
+          . With an <code>Idempotency-Key</code>, a repeated request takes effect only once.
         </li>
         <li>
-          <strong>Pages.</strong> <code>next</code> of an answer is the <code>cursor</code> of the
-          following one; null at the end.
+          <strong>Pagination.</strong> Pass the <code>next</code> value of a response as the{' '}
+          <code>cursor</code> of the following request. It is null on the last page.
         </li>
         <li>
-          <strong>Errors</strong> are <a href={`#${bodyId('Problem')}`}>problems</a> with a{' '}
-          <code>code</code> that does not change, and say what to do.
+          <strong>Errors</strong> are <a href={`#${bodyId('Problem')}`}>problem details</a> with a
+          stable <code>code</code> and advice on how to fix the request.
         </li>
       </ul>
       <nav aria-label="On this page">
@@ -92,7 +91,7 @@ curl -X PATCH ${url}/api/posts/ID \\
             </li>
           ))}
           <li>
-            <a href="#bodies">What is sent and answered</a>
+            <a href="#bodies">Schemas</a>
           </li>
         </ul>
       </nav>
@@ -131,19 +130,19 @@ function Operation(props: { path: string; method: string; operation: OperationDo
         <Text>{summary}</Text> <Text>{description}</Text>
       </p>
       <p class="need">
-        {scope === undefined ? 'For anybody.' : `Needs a token with the scope ${scope}.`}
+        {scope === undefined ? 'No token required.' : `Requires a token with the ${scope} scope.`}
       </p>
       {parameters.length === 0 ? null : (
         <ul class="fields">
           {parameters.map(({ name, in: place, required, description, schema }) => {
-            const more = (place === 'header' ? ', a header' : '') + (required ? ', required' : '')
+            const more = (place === 'header' ? ', header' : '') + (required ? ', required' : '')
             return <Item name={name} schema={{ ...schema, description }} more={more} />
           })}
         </ul>
       )}
       {requestBody === undefined ? null : (
         <p>
-          Takes <Contents of={requestBody.content} />.
+          Request body: <Contents of={requestBody.content} />.
         </p>
       )}
       <Responses operation={operation} />
@@ -214,7 +213,7 @@ function Type({ schema }: { readonly schema: JsonSchema }): Child {
   )
 }
 
-/** Text with `code` in it. */
+/** Renders text in backticks as code. */
 function Text({ children }: { readonly children?: unknown }): Child {
   if (typeof children !== 'string') return null
   const parts = children.split('`')
@@ -234,14 +233,14 @@ type Words = string | { readonly body: string }
 
 /** A field of a body, or a parameter. */
 interface Field {
-  /** Where it stands, such as `versions[].id`. */
+  /** The field's path, such as `versions[].id`. */
   readonly name: string
-  /** What else there is to say of its type. */
+  /** A suffix for the type, such as ", optional". */
   readonly more: string
   readonly schema: JsonSchema
 }
 
-/** All fields, also those of nested objects without a schema name of their own. */
+/** Lists all fields, including those of nested anonymous objects. */
 function fieldsOf(schema: JsonSchema, within = ''): readonly Field[] {
   const { properties = {}, required = [] } = schema
   return Object.entries(properties as Record<string, JsonSchema>).flatMap(([key, field]) => {
@@ -269,17 +268,17 @@ function typeWords(schema: JsonSchema): readonly Words[] {
   if (Array.isArray(type)) return either(type.map((each) => typeWords({ ...schema, type: each })))
   if (type === 'array') {
     if (Array.isArray(prefixItems)) return [`${prefixItems.length} numbers`]
-    return ['list of ', ...typeWords((items ?? {}) as JsonSchema)]
+    return ['array of ', ...typeWords((items ?? {}) as JsonSchema)]
   }
-  if (format === 'date-time' && type === 'string') return ['time']
+  if (format === 'date-time' && type === 'string') return ['date-time']
   return [names[String(type)] ?? 'anything', ...bounds(schema)]
 }
 
 const names: Readonly<Record<string, string>> = {
-  string: 'text',
-  integer: 'number',
+  string: 'string',
+  integer: 'integer',
   number: 'number',
-  boolean: 'true or false',
+  boolean: 'boolean',
   object: 'object',
   null: 'null',
 }
@@ -287,7 +286,7 @@ const names: Readonly<Record<string, string>> = {
 function bounds({ maxLength, default: usual }: JsonSchema): readonly string[] {
   return [
     ...(typeof maxLength === 'number' ? [` of at most ${maxLength} characters`] : []),
-    ...(usual === undefined ? [] : [`, ${JSON.stringify(usual)} if absent`]),
+    ...(usual === undefined ? [] : [`, default ${JSON.stringify(usual)}`]),
   ]
 }
 

@@ -1,4 +1,4 @@
-/** Unsaved texts: what an author has typed and not saved. Only its author sees it. */
+/** The autosave endpoints. An autosave holds unsaved changes and is private to its author. */
 
 import { z } from 'zod'
 
@@ -16,15 +16,17 @@ const hashes = (what: string): z.ZodExactOptional<z.ZodArray<z.ZodString>> =>
 
 const sentDraft = takes(
   'UnsavedText',
-  'What was typed so far. It need not be fit to be saved. Absent fields are as in the post.',
+  'An autosave. It need not be a valid post yet. Omitted fields default to those of the post.',
   {
     fields: typedFields,
-    basedOn: hashes('Revisions that the author had before them. Absent: the post as it is now.'),
-    replaces: hashes('Earlier versions that this one makes good. Absent: all that are there.'),
+    basedOn: hashes(
+      'The revisions that the author started from. Defaults to the current revision.',
+    ),
+    replaces: hashes('The autosave versions that this one replaces. Defaults to all of them.'),
     id: z
       .string()
       .describe(
-        '64 hexadecimal digits that you draw: you can then name this version in `replaces` though no answer came.',
+        'A client-generated id of 64 hexadecimal digits. It lets you list this version in `replaces` even if the response is lost.',
       )
       .exactOptional(),
   },
@@ -32,7 +34,7 @@ const sentDraft = takes(
 
 const draftSchema: z.ZodType<DraftView> = answers(
   'Draft',
-  'What one author has not saved yet of a post: several versions where it was typed in two places.',
+  'One author’s unsaved changes to a post. There are several versions if it was edited in several places.',
   {
     postId: idSchema,
     author: z.string(),
@@ -47,7 +49,7 @@ const draftSchema: z.ZodType<DraftView> = answers(
   },
 )
 
-const draftsSchema = answers('Drafts', 'Unsaved texts of one author, last typed first.', {
+const draftsSchema = answers('Drafts', 'One author’s autosaves, most recent first.', {
   drafts: z.array(draftSchema),
   next: nextSchema,
 })
@@ -64,17 +66,21 @@ const whose = {
   author: z
     .string()
     .min(1)
-    .describe('Whose: an account, or a token. Absent: of this token. Of others: with scope admin.')
+    .describe(
+      'An account or token name. Defaults to this token. Other names require the `admin` scope.',
+    )
     .exactOptional(),
 }
 
 /** @throws WebError BLOG_FORBIDDEN */
 function authorOf(caller: Caller, author: string = caller.name): string {
   if (author === caller.name || reaches(caller, 'admin')) return author
-  throw new WebError('BLOG_FORBIDDEN', 'Unsaved texts of others need the scope admin.')
+  throw new WebError(
+    'BLOG_FORBIDDEN',
+    'Accessing another author’s autosaves requires the admin scope.',
+  )
 }
 
-/** Ids of all versions that are there. */
 async function versionsOf(
   { blog }: AppContext,
   id: string,
@@ -93,12 +99,12 @@ export const draftEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'listDrafts',
     at: 'GET /api/drafts',
-    summary: 'Texts that an author has not saved yet.',
+    summary: 'List an author’s autosaves.',
     details: 'Not to be confused with posts of status `draft`, which are saved.',
     scope: 'write',
     query: z.object({ ...paging(limits.apiLimitMax), ...whose }),
     answer: draftsSchema,
-    statuses: { 200: 'A page of them.' },
+    statuses: { 200: 'A page of autosaves.' },
     async run({ web, caller, query }) {
       const { author, ...at } = query
       const { drafts, next } = await web.blog.drafts.listByAuthor(authorOf(caller, author), at)
@@ -109,31 +115,31 @@ export const draftEndpoints: readonly Endpoint[] = [
     ...about,
     id: 'readDraft',
     at: 'GET /api/posts/{id}/draft',
-    summary: 'What an author has not saved yet of a post.',
+    summary: 'Get an author’s autosave of a post.',
     answer: draftSchema,
-    statuses: { 200: 'It.' },
+    statuses: { 200: 'The autosave.' },
     async run({ web, caller, query, id }) {
       const found = await web.blog.drafts.read(id(), authorOf(caller, query.author))
-      return { value: withTypedFields(requireFound(found, 'Nothing is unsaved.')) }
+      return { value: withTypedFields(requireFound(found, 'This post has no autosave.')) }
     },
   }),
   endpoint({
     ...about,
     id: 'keepDraft',
     at: 'PUT /api/posts/{id}/draft',
-    summary: 'Keep a text while it is typed.',
+    summary: 'Autosave a post.',
     details:
-      'Readers never see it, and what arrives late never covers what is newer. The post need not exist yet: draw a ULID for it.',
+      'Autosaves are never public, and a delayed request never overwrites a newer one. The post need not exist yet: generate a ULID for it.',
     body: sentDraft,
     answer: draftSchema,
-    statuses: { 200: 'All that is unsaved now.' },
+    statuses: { 200: 'All current autosave versions.' },
     fails: ['BLOG_TOO_LARGE'],
     async run({ web, caller, query, id: idOf, body }) {
       const id = idOf()
       const author = authorOf(caller, query.author)
       const sent = await body()
       const replaces = sent.replaces ?? (await versionsOf(web, id, author))
-      // Refused while the post cannot be read: the fields that were not sent would be kept as empty.
+      // This fails while the post is unreadable, because omitted fields would otherwise be stored as empty.
       const post = await web.blog.posts.read(id)
       const basedOn = sent.basedOn ?? post?.revision.split('.') ?? []
       const draft = await web.blog.drafts.save(id, author, { ...sent, replaces, basedOn })
@@ -144,16 +150,18 @@ export const draftEndpoints: readonly Endpoint[] = [
     ...about,
     id: 'settleDraft',
     at: 'DELETE /api/posts/{id}/draft',
-    summary: 'Let go of unsaved texts: they were saved, or are not wanted.',
+    summary: 'Delete autosaves after saving or discarding them.',
     query: z.object({
       ...whose,
       versions: z
         .string()
-        .regex(/^[0-9a-f]{64}(?:\.[0-9a-f]{64})*$/, { error: 'versions are ids joined by a dot.' })
-        .describe('Only these, joined by a dot: what was typed since stays. Absent: all.')
+        .regex(/^[0-9a-f]{64}(?:\.[0-9a-f]{64})*$/, {
+          error: 'versions must be dot-separated ids.',
+        })
+        .describe('The dot-separated ids of the versions to delete. Defaults to all versions.')
         .exactOptional(),
     }),
-    statuses: { 204: 'They are gone.' },
+    statuses: { 204: 'The autosaves were deleted.' },
     async run({ web, caller, query, id: idOf }) {
       const id = idOf()
       const author = authorOf(caller, query.author)

@@ -1,11 +1,12 @@
 /**
- * Defines an operation of the API, with the parameters that several take. Its schemas check requests and make the documentation.
+ * Defines API operations and their shared parameters. The same schemas validate requests and generate the
+ * documentation.
  *
  *     Endpoint ──▶ route: token? ─▶ query ─▶ run ─▶ JSON or problem+json
  *        └───────▶ `/api/openapi.json` (`openapi.ts`) ─▶ `/api/docs` (`docs-page.tsx`)
  *
- * Invariant: the token is checked before anything else. The body is read only when `run` asks for it, so that wrong
- * headers are told first.
+ * Invariant: the token is checked first. The body is read only when `run` requests it, so header errors are reported
+ * before body errors.
  */
 
 import type { Context, Hono } from 'hono'
@@ -27,21 +28,21 @@ export type RequestHeader = 'If-Match' | 'If-None-Match' | 'Idempotency-Key'
 export type ResponseHeader = 'ETag' | 'Location' | 'Ringpost-Merge'
 
 interface Described {
-  /** Unique and never changed: generated clients name their functions by it. */
+  /** The `operationId`. It must never change, because generated clients use it as a function name. */
   readonly id: string
   readonly at: `${'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'} /api/${string}`
   readonly summary: string
   /** Markdown: code and links only. */
   readonly details?: string
-  /** The least scope of the token; `none`: no token is needed. */
+  /** The minimum token scope, or `none` for a public endpoint. */
   readonly scope: Scope | 'none'
   readonly headers?: readonly RequestHeader[]
   /** Descriptions of the statuses below 400. */
   readonly statuses: Readonly<Record<number, string>>
   readonly tells?: readonly ResponseHeader[]
-  /** Error codes, besides those that any such request may get. */
+  /** Error codes in addition to the common ones. */
   readonly fails?: readonly ErrorCode[]
-  /** The body is a file, alone or in a form. */
+  /** Whether the body is a file, either raw or multipart. */
   readonly takesFile?: true
 }
 
@@ -58,15 +59,15 @@ export interface ApiRequest<Q, B, S> {
   readonly caller: S extends 'none' ? Caller | undefined : Caller
   readonly query: Q
   readonly param: (name: string) => string
-  /** The id in the path. @throws WebError BLOG_NOT_FOUND where none can have it. */
+  /** Returns the id in the path. @throws WebError BLOG_NOT_FOUND if it is malformed. */
   readonly id: () => string
-  /** The body as it was sent: one JSON object. Read once. @throws WebError */
+  /** Returns the unvalidated JSON body, reading it at most once. @throws WebError */
   readonly sent: (bytesMax?: number) => Promise<Readonly<Record<string, unknown>>>
-  /** The body, checked by the schema. @throws WebError; InvalidInputError naming each field. */
+  /** Returns the validated body. @throws WebError, or InvalidInputError listing each invalid field. */
   readonly body: (bytesMax?: number) => Promise<B>
 }
 
-/** Schemas of lists are of lists that may be changed; what is answered need not be. */
+/** Zod infers mutable arrays, but handlers may return read-only ones. */
 type Frozen<T> = T extends object ? { readonly [K in keyof T]: Frozen<T[K]> } : T
 
 export interface Reply<A> {
@@ -108,7 +109,7 @@ export function endpoint<S extends Scope | 'none', Q = object, B = never, A = ne
         id: () => requireFound(/^[0-9A-Za-z_-]{1,64}$/.exec(request.param('id'))?.[0]),
         sent: (bytesMax: number = limits.requestBytesMax) => (sent ??= readJsonObject(c, bytesMax)),
         body: async (bytesMax?: number) => {
-          if (body === undefined) throw new TypeError(`${definition.id} describes no body`)
+          if (body === undefined) throw new TypeError(`${definition.id} defines no request body`)
           return judge(body, await request.sent(bytesMax))
         },
       }
@@ -133,7 +134,7 @@ export function routeEndpoints(
   }
 }
 
-/** The first value of a name counts. @throws WebError BLOG_BAD_PARAMETER */
+/** If a parameter is repeated, its first value is used. @throws WebError BLOG_BAD_PARAMETER */
 function judgeQuery<T>(schema: z.ZodType<T>, url: string): T {
   const at = url.indexOf('?')
   const asked = at === -1 ? [] : [...new URLSearchParams(url.slice(at + 1))]
@@ -154,19 +155,19 @@ function judge<T>(schema: z.ZodType<T>, value: unknown): T {
       issue.code === 'unrecognized_keys'
         ? issue.keys.map((key) => ({
             field: [...issue.path, key].join('.'),
-            message: 'is unknown here',
+            message: 'is not a known field',
           }))
         : [{ field: issue.path.join('.'), message: issue.message }],
     ),
   )
 }
 
-/** Answers without a token are the same for everybody; those with one are private. */
+/** Anonymous responses are publicly cacheable; authenticated ones are private. */
 export function answerHeaders(caller: Caller | undefined): Record<string, string> {
   return {
     'cache-control': caller ? 'private, no-store' : 'public, max-age=0, must-revalidate',
     vary: 'authorization',
-    // Pages of other sites may read what everybody may. The API takes no cookie.
+    // Allowing cross-origin reads is safe: the data is public, and the API ignores cookies.
     ...(caller ? {} : { 'access-control-allow-origin': '*' }),
   }
 }
@@ -197,22 +198,22 @@ export function reaches(caller: Caller | undefined, scope: Scope): caller is Cal
   return caller !== undefined && allows(caller.scope, scope)
 }
 
-/** @throws WebError BLOG_UNAUTHENTICATED without a token, BLOG_FORBIDDEN with a lesser one. */
+/** @throws WebError BLOG_UNAUTHENTICATED without a token, BLOG_FORBIDDEN if its scope is insufficient. */
 export function demand(caller: Caller | undefined, scope: Scope): Caller {
-  if (!caller) throw challenge(`This needs a token with the scope ${scope}.`)
+  if (!caller) throw challenge(`This operation requires a token with the ${scope} scope.`)
   // defence: scopes
   if (!allows(caller.scope, scope)) {
     throw new WebError(
       'BLOG_FORBIDDEN',
-      `This needs the scope ${scope}; the token has ${caller.scope}.`,
+      `This operation requires the ${scope} scope, but the token has ${caller.scope}.`,
     )
   }
   return caller
 }
 
-// Parameters: paging, quorums of Riak, `Idempotency-Key`.
+// Shared parameters: pagination, Riak quorums and `Idempotency-Key`.
 
-/** Entries on a page of the API, unless the request says otherwise. */
+/** The default page size. */
 const apiLimitDefault = 20
 
 type Quorum = NonNullable<ReadTuning['r']>
@@ -224,26 +225,26 @@ export interface Paging {
 
 const cursorCharsMax = 2_048
 
-/** @param isCut - a number above `max` counts as `max`, and is not refused. */
+/** @param clamps - whether a value above `max` is clamped instead of rejected. */
 export function wholeNumber(
   name: string,
   max: number,
   isCut: boolean = false,
 ): z.ZodType<number, string> {
-  const error = `${name} is a number from 1 to ${max}.`
+  const error = `${name} must be an integer from 1 to ${max}.`
   const positive = z.int().min(1)
   const bounds = isCut ? positive.overwrite((n) => Math.min(n, max)) : positive.max(max, { error })
   const digits = z.string().regex(/^[1-9]\d{0,8}$/, { error })
   return digits.transform(Number).pipe(bounds)
 }
 
-/** `?find=`, cut to what a search field takes. */
+/** `?find=`, truncated to the maximum search length. */
 export function findWords(description: string): z.ZodExactOptional<z.ZodString> {
   const cut = (words: string): string => words.slice(0, limits.queueFindCharsMax)
   return z.string().overwrite(cut).describe(description).exactOptional()
 }
 
-/** `?limit=` (cut to `max`) and `?cursor=`. */
+/** `?limit=`, clamped to `max`, and `?cursor=`. */
 export function paging(max: number): {
   readonly limit: z.ZodType<number>
   readonly cursor: z.ZodExactOptional<z.ZodString>
@@ -251,12 +252,12 @@ export function paging(max: number): {
   return {
     limit: wholeNumber('limit', max, true)
       .default(apiLimitDefault)
-      .describe(`How many, at most ${max}.`),
+      .describe(`The page size, at most ${max}.`),
     cursor: z
       .string()
-      .min(1, { error: 'cursor is the next of the page before.' })
-      .max(cursorCharsMax, { error: 'cursor is the next of the page before.' })
-      .describe('The `next` of the page before.')
+      .min(1, { error: 'cursor must be the next value of the previous page.' })
+      .max(cursorCharsMax, { error: 'cursor must be the next value of the previous page.' })
+      .describe('The `next` value of the previous page.')
       .exactOptional(),
   }
 }
@@ -267,19 +268,21 @@ function quorum(name: string, what: string): QuorumParameter {
   return z
     .string()
     .regex(/^(?:one|quorum|all|default|[1-9]\d{0,2})$/, {
-      error: `${name} is one, quorum, all or a number of replicas.`,
+      error: `${name} must be one, quorum, all or a number of replicas.`,
     })
-    .describe(`${what}: \`one\`, \`quorum\`, \`all\` or a number. Fewer is an error.`)
+    .describe(
+      `${what}: \`one\`, \`quorum\`, \`all\` or a number. The request fails if this quorum is not met.`,
+    )
     .exactOptional()
 }
 
 export const reading: { readonly r: QuorumParameter } = {
-  r: quorum('r', 'How many replicas must answer'),
+  r: quorum('r', 'The number of replicas that must respond'),
 }
 
 export const writing: { readonly w: QuorumParameter; readonly dw: QuorumParameter } = {
-  w: quorum('w', 'How many replicas must have it'),
-  dw: quorum('dw', 'How many must have it on disk'),
+  w: quorum('w', 'The number of replicas that must acknowledge the write'),
+  dw: quorum('dw', 'The number of replicas that must write it to disk'),
 }
 
 export function readTuning({ r }: { readonly r?: string | undefined }): ReadTuning {
@@ -308,7 +311,7 @@ export function idempotencyKey(headers: Headers): { readonly idempotencyKey?: st
   if (key === '' || key.length > idempotencyKeyCharsMax) {
     throw new WebError(
       'BLOG_BAD_PARAMETER',
-      `Idempotency-Key holds 1 to ${idempotencyKeyCharsMax} characters.`,
+      `Idempotency-Key must have 1 to ${idempotencyKeyCharsMax} characters.`,
     )
   }
   return { idempotencyKey: key }

@@ -1,4 +1,4 @@
-/** `/api/erasures`: removes a post, a comment or the data of a person for good. */
+/** `/api/erasures`: permanently removes a post, a comment or a person's data. */
 
 import { z } from 'zod'
 
@@ -13,41 +13,39 @@ const target = {
   id: z
     .string()
     .min(1)
-    .describe('Of a post or comment its id; of a person the mail address, or name of the account.'),
+    .describe('The id of a post or comment, or a person’s email address or username.'),
   withPosts: z
     .boolean()
-    .describe('Of a person: also the posts that they began, or that carry their name.')
+    .describe('For a person: also erase the posts that they created or that have their byline.')
     .exactOptional(),
 }
 
-const targetSchema: z.ZodType<ErasureTarget> = takes(
-  'ErasureTarget',
-  'What is to be erased.',
-  target,
-)
+const targetSchema: z.ZodType<ErasureTarget> = takes('ErasureTarget', 'The data to erase.', target)
 
 const count = z.int().min(0)
 const counts = z
   .object({
     posts: count,
     revisions: count.describe('Saved versions.'),
-    drafts: count.describe('Unsaved texts.'),
+    drafts: count.describe('Autosaves.'),
     comments: count,
-    files: count.describe('Files that nothing else shows.'),
+    files: count.describe('Files that are not used elsewhere.'),
     accounts: count,
-    subscriptions: count.describe('To new posts by mail. Absent: none.').exactOptional(),
+    subscriptions: count
+      .describe('Email subscriptions. Omitted if there are none.')
+      .exactOptional(),
   })
-  .describe('How many of each.')
+  .describe('The number of objects of each type.')
 
-const previewSchema = answers('ErasurePreview', 'What an erasure would remove.', {
+const previewSchema = answers('ErasurePreview', 'The data that an erasure would remove.', {
   ...target,
-  title: z.string().describe('Of the post; of a comment its beginning.'),
+  title: z.string().describe('The post’s title, or an excerpt of the comment.'),
   counts,
-  accounts: z.array(z.string()).describe('Names of the accounts.'),
-  postsLeft: count.describe('Posts of the person that stay, and keep their name.'),
+  accounts: z.array(z.string()).describe('The usernames of the affected accounts.'),
+  postsLeft: count.describe('The number of the person’s posts that remain, with their byline.'),
   isRepeated: z
     .boolean()
-    .describe('It was erased before: only what has come back since is counted.'),
+    .describe('True if the target was erased before. Only data that has reappeared is counted.'),
   isPartial: z
     .boolean()
     .describe('Some nodes are unreachable: there may be more than was counted.')
@@ -68,7 +66,7 @@ const record = {
 
 const recordSchema = answers(
   'Erasure',
-  'What is written down of an erasure: nothing of what was erased.',
+  'The audit record of an erasure. It contains none of the erased data.',
   record,
 )
 
@@ -78,41 +76,41 @@ const recordsSchema = answers('Erasures', 'All erasures, newest first.', {
     .array(
       z.object({
         ...record,
-        commentsErased: count.describe('How many of its comments are gone.'),
+        commentsErased: count.describe('The number of comments erased so far.'),
         hasFailed: z.boolean().describe('The first attempt failed. It is retried automatically.'),
       }),
     )
-    .describe('Those that this server has not ended yet.'),
+    .describe('Erasures that are still running on this server.'),
 })
 
-const againSchema = answers('ErasedAgain', 'How much had come back.', {
-  written: count.describe('Objects that had come back, and are gone again.'),
+const againSchema = answers('ErasedAgain', 'The result of reapplying all erasures.', {
+  written: count.describe('The number of objects that had reappeared and were erased again.'),
 })
 
-const nothing = 'No such post or comment, no such account, and no comment with this mail address.'
+const nothing = 'No post, comment, account or commenter email address matches this target.'
 
 export const erasureEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'listErasures',
     at: 'GET /api/erasures',
     scope: 'admin',
-    summary: 'When, by whom, what kind and how much; never what.',
+    summary: 'List erasure records: time, user, type and counts, but no erased data.',
     answer: recordsSchema,
-    statuses: { 200: 'All of them.' },
+    statuses: { 200: 'All erasure records.' },
     run: async ({ web }) => {
       const { erasures } = web.blog
       return { value: { erasures: await erasures.list(), running: erasures.running() } }
     },
   }),
-  // The mail address of a person is in the body, so that it gets into no log.
+  // The target is sent in the body to keep email addresses out of logs.
   endpoint({
     id: 'previewErasure',
     at: 'POST /api/erasures/preview',
     scope: 'admin',
-    summary: 'See what an erasure would remove. Changes nothing.',
+    summary: 'Preview an erasure without changing any data.',
     body: targetSchema,
     answer: previewSchema,
-    statuses: { 200: 'How much it is.' },
+    statuses: { 200: 'The counts of affected objects.' },
     fails: ['BLOG_NOT_FOUND'],
     async run({ web, body }) {
       const found = await web.blog.erasures.preview(await body(limits.formBytesMax))
@@ -123,13 +121,13 @@ export const erasureEndpoints: readonly Endpoint[] = [
     id: 'erase',
     at: 'POST /api/erasures',
     scope: 'admin',
-    summary: 'Remove a post, a comment or the data of a person for good, with every revision.',
+    summary: 'Permanently erase a post, a comment or a person’s data, including all revisions.',
     details:
-      'It cannot be undone, and nothing is asked. After an error send it again: some may be gone. A person who is gone is 404. Backups and exports still have it.',
+      'There is no confirmation and no undo. Retry after an error, because the erasure may be partial. A person who is already erased returns 404. Backups and exports are not affected.',
     body: targetSchema,
     answer: recordSchema,
     statuses: {
-      201: 'It is gone. This is what is written down of it.',
+      201: 'The erasure is complete. The body is its record.',
       202: 'It is recorded, but takes more than a few seconds or waits for unreachable nodes. `GET /api/erasures` lists it with `isPending` until it is complete.',
     },
     fails: ['BLOG_NOT_FOUND'],
@@ -143,9 +141,9 @@ export const erasureEndpoints: readonly Endpoint[] = [
     id: 'eraseAgain',
     at: 'POST /api/erasures/again',
     scope: 'admin',
-    summary: 'Remove again what a node or a backup has brought back.',
+    summary: 'Reapply all erasures to data restored by a returning node or a backup.',
     answer: againSchema,
-    statuses: { 200: 'How much it was.' },
+    statuses: { 200: 'The number of objects erased again.' },
     run: async ({ web }) => ({ value: { written: await web.blog.erasures.reapply() } }),
   }),
 ]

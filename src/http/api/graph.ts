@@ -1,4 +1,4 @@
-/** `/api/graph`: a walk along the relations of published posts. */
+/** `/api/graph`: traverses the relations of published posts. */
 
 import { z } from 'zod'
 
@@ -9,18 +9,21 @@ import { requireFound } from '../request/problem.ts'
 import { endpoint, wholeNumber, type Endpoint } from './endpoint.ts'
 import { answers } from './schema-names.ts'
 
-/** One walk along relations: how far, and how many nodes. */
+/** The limits of one traversal. */
 const graphDepthMax = 5
 const graphNodesMax = 1_000
 
-const graphSchema = answers('Graph', 'Posts and what they are related to.', {
+const graphSchema = answers('Graph', 'A graph of posts and related items.', {
   nodes: z.array(
     z.object({
-      id: z.string().describe('`post:ID`, or the target as relations name it.'),
+      id: z.string().describe('`post:ID`, or the target as it is written in relations.'),
       kind: z.enum(['post', 'tag', 'person', 'media', 'site', 'kind', 'web']),
       title: z.string(),
-      path: z.string().nullable().describe('Where it is; null: it has no page.'),
-      depth: z.int().min(0).describe('Steps from the start.'),
+      path: z
+        .string()
+        .nullable()
+        .describe('The location of the node’s page, or null if it has none.'),
+      depth: z.int().min(0).describe('The distance from the start node.'),
     }),
   ),
   relations: z.array(
@@ -33,36 +36,42 @@ const graphSchema = answers('Graph', 'Posts and what they are related to.', {
   ),
   unfinished: z
     .array(z.string())
-    .describe('Nodes with relations that were not read: `limit` or the time was reached.'),
+    .describe(
+      'Nodes whose relations were not fully read, because `limit` or the time limit was reached.',
+    ),
 })
 
 export const graphEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'walkGraph',
     at: 'GET /api/graph',
-    summary: 'Follow the relations of published posts from one of them.',
+    summary: 'Traverse the relations of published posts.',
     details:
-      'Breadth first. An answer may be a part: `unfinished` names the nodes from which more leads on.',
+      'The traversal is breadth-first. If the result is partial, `unfinished` lists the nodes to continue from.',
     scope: 'none',
     query: z.object({
       from: z
-        .string({ error: 'from is a node, such as post:ID or tag:riak.' })
-        .min(1, { error: 'from is a node, such as post:ID or tag:riak.' })
+        .string({ error: 'from must be a node, such as post:ID or tag:riak.' })
+        .min(1, { error: 'from must be a node, such as post:ID or tag:riak.' })
         .max(limits.urlCharsMax, { error: `from: at most ${limits.urlCharsMax} characters.` })
-        .describe('`post:ID`, `post:ADDRESS`, `tag:KEY`, or an address on the web.'),
+        .describe('The start node: `post:ID`, `post:SLUG`, `tag:KEY` or a URL.'),
       follow: z
         .string()
         .max(limits.urlCharsMax, { error: `follow: at most ${limits.urlCharsMax} characters.` })
         .describe(
-          'Types, with commas between them, such as `cites,part-of`. Absent: all but `tagged` and `written-by`.',
+          'Comma-separated relation types, such as `cites,part-of`. Defaults to all except `tagged` and `written-by`.',
         )
         .default(''),
       direction: z
-        .enum(['in', 'out', 'both'], { error: 'direction is in, out or both.' })
-        .describe('`out`: what a post says of others; `in`: what others say of it.')
+        .enum(['in', 'out', 'both'], { error: 'direction must be in, out or both.' })
+        .describe('`out` follows a post’s own relations; `in` follows relations that point to it.')
         .default('both'),
-      depth: wholeNumber('depth', graphDepthMax).default(1).describe('Steps from the start.'),
-      limit: wholeNumber('limit', graphNodesMax).default(200).describe('Nodes at most.'),
+      depth: wholeNumber('depth', graphDepthMax)
+        .default(1)
+        .describe('The maximum distance from the start node.'),
+      limit: wholeNumber('limit', graphNodesMax)
+        .default(200)
+        .describe('The maximum number of nodes.'),
     }),
     answer: graphSchema,
     statuses: { 200: 'Nodes and relations, the nearest first.' },

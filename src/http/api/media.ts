@@ -1,4 +1,4 @@
-/** `/api/media`: upload a file, and see what was uploaded. */
+/** `/api/media`: uploads and lists files. */
 
 import { z } from 'zod'
 
@@ -9,36 +9,36 @@ import { toMediaJson, storeUpload } from '../files/uploads.ts'
 import { endpoint, paging, findWords, type Endpoint } from './endpoint.ts'
 import { answers, nextSchema, timeSchema } from './schema-names.ts'
 
-const fileSchema = answers('File', 'An uploaded file. Its bytes never change.', {
+const fileSchema = answers('File', 'An uploaded file. Its content is immutable.', {
   hash: z.string().describe('SHA-256 of its bytes.'),
-  url: z.string().describe('A path of this site.'),
+  url: z.string().describe('The file’s path on this site.'),
   name: z.string(),
-  contentType: z.string().describe('By its bytes, whatever it was called.'),
+  contentType: z.string().describe('Detected from the content, regardless of the file name.'),
   byteLength: z.int().min(0),
-  width: z.int().describe('Of a picture, in pixels.').exactOptional(),
+  width: z.int().describe('The width of an image, in pixels.').exactOptional(),
   height: z.int().exactOptional(),
   addedAt: timeSchema.nullable(),
-  by: z.string().describe('Who uploaded it first; empty: not known.'),
+  by: z.string().describe('The first uploader, or empty if unknown.'),
 })
 
 const filesSchema = answers('Files', 'Uploaded files, newest first.', {
   media: z.array(fileSchema),
   next: nextSchema,
-  unread: z.array(z.string()).describe('Hashes of files that could not be read just now.'),
+  unread: z.array(z.string()).describe('The hashes of files that are temporarily unavailable.'),
 })
 
 export const mediaEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'listFiles',
     at: 'GET /api/media',
-    summary: 'What was uploaded.',
+    summary: 'List uploaded files.',
     scope: 'read',
     query: z.object({
       ...paging(limits.apiLimitMax),
-      find: findWords('Words in the name.'),
+      find: findWords('Search terms to match in the file name.'),
     }),
     answer: filesSchema,
-    statuses: { 200: 'A page of them.' },
+    statuses: { 200: 'A page of files.' },
     async run({ web, query }) {
       const { files, next, unread } = await web.blog.media.page(query)
       return { value: { media: files.map(toMediaJson), next, unread } }
@@ -48,16 +48,16 @@ export const mediaEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'uploadFile',
     at: 'POST /api/media',
-    summary: 'Upload a picture, film, sound or PDF.',
-    details: `One file of at most ${limits.mediaBytesMax / 1_048_576} MB: a part of a form, or the body itself with its name in \`?name=\`. The same bytes again are the same file.`,
+    summary: 'Upload an image, video, audio file or PDF.',
+    details: `Send one file of at most ${limits.mediaBytesMax / 1_048_576} MB, either as multipart form data or as the raw body with its name in \`?name=\`. Uploading identical content returns the existing file.`,
     scope: 'write',
     headers: ['Idempotency-Key'],
     query: z.object({
-      name: z.string().describe('Where the file is the body itself.').exactOptional(),
+      name: z.string().describe('The file name, for a raw upload.').exactOptional(),
     }),
     takesFile: true,
     answer: fileSchema,
-    statuses: { 200: 'It was here already.', 201: 'It is stored.' },
+    statuses: { 200: 'The file already exists.', 201: 'The file was stored.' },
     tells: ['Location'],
     fails: ['BLOG_NOT_MEDIA', 'BLOG_BAD_FORM'],
     run: ({ web, c, caller }) =>

@@ -1,5 +1,5 @@
 /**
- * The API as an OpenAPI 3.1 document, made of the schemas that check requests.
+ * Generates the OpenAPI 3.1 document from the schemas that validate requests.
  * Source: spec.openapis.org/oas/v3.1; JSON Schema 2020-12.
  */
 
@@ -53,51 +53,57 @@ export interface ApiDocument {
   }
 }
 
-/** Version of the interface, not of the program: its first number changes when clients must change. */
+/** The version of the API, not of the package. The major number changes with breaking changes. */
 const apiVersion = '1.0'
 
-const problemSchema = answers('Problem', 'What went wrong (RFC 9457). Programs go by `code`.', {
-  type: z.string(),
-  title: z.string(),
-  status: z.int(),
-  code: z.enum(Object.keys(problems)),
-  detail: z.string().describe('What to do about it.').exactOptional(),
-  outcome: z
-    .enum(['definite', 'indefinite'])
-    .describe('`indefinite`: it may have been stored. Send it again, with the same key.')
-    .exactOptional(),
-  errors: z
-    .array(z.object({ field: z.string(), message: z.string() }))
-    .describe('Each field that cannot be accepted.')
-    .exactOptional(),
-})
+const problemSchema = answers(
+  'Problem',
+  'Problem details (RFC 9457). Clients should match on `code`.',
+  {
+    type: z.string(),
+    title: z.string(),
+    status: z.int(),
+    code: z.enum(Object.keys(problems)),
+    detail: z.string().describe('An explanation, with advice on how to proceed.').exactOptional(),
+    outcome: z
+      .enum(['definite', 'indefinite'])
+      .describe(
+        '`indefinite` means that the write may have succeeded. Retry with the same idempotency key.',
+      )
+      .exactOptional(),
+    errors: z
+      .array(z.object({ field: z.string(), message: z.string() }))
+      .describe('The validation error of each invalid field.')
+      .exactOptional(),
+  },
+)
 
 const requestHeaders: Readonly<Record<RequestHeader, Omit<Parameter, 'name' | 'in'>>> = {
   'If-Match': {
     required: true,
     description:
-      'The `ETag` of the post that was edited, or `*` for the post as it is now. An old one is merged, not refused.',
+      'The `ETag` of the revision that was edited, or `*` for the current one. An edit of an older revision is merged, not rejected.',
     schema: { type: 'string' },
   },
   'If-None-Match': {
     required: false,
-    description: 'The `ETag` of what you have: the answer is 304 where it is still that.',
+    description: 'The `ETag` of your cached copy. The response is 304 if it is still current.',
     schema: { type: 'string' },
   },
   'Idempotency-Key': {
     required: false,
     description:
-      'Any text of your own. The same request may then be sent again, after a 503 as well: it is done once.',
+      'A unique string of your choice. It makes the request safe to retry, including after a 503.',
     schema: { type: 'string', minLength: 1, maxLength: idempotencyKeyCharsMax },
   },
 }
 
 const answerHeaders: Readonly<Record<ResponseHeader, JsonSchema>> = {
   ETag: { description: 'The revision, in quotes.', schema: { type: 'string' } },
-  Location: { description: 'Where it is from now on.', schema: { type: 'string', format: 'uri' } },
+  Location: { description: 'The URL of the resource.', schema: { type: 'string', format: 'uri' } },
   'Ringpost-Merge': {
     description:
-      '`none`: nobody else had saved. `clean`: both edits are in it. `conflict`: both changed the same. `pending`: a part cannot be read now, and is merged later.',
+      '`none`: there was no concurrent save. `clean`: the edits were merged. `conflict`: the edits overlap. `pending`: a revision is unavailable and will be merged later.',
     schema: { type: 'string', enum: ['none', 'clean', 'conflict', 'pending'] },
   },
 }
@@ -132,7 +138,7 @@ export function describeApi(
     info: {
       title: 'Ringpost',
       version: apiVersion,
-      description: 'The JSON API of a blog on Ringpost: all that its editor can do.',
+      description: 'The JSON API of a Ringpost blog. It offers everything that the editor does.',
     },
     servers: [{ url: publicUrl }],
     tags: Object.keys(groups).map((name) => ({ name })),
@@ -144,7 +150,7 @@ export function describeApi(
           type: 'http',
           scheme: 'bearer',
           description:
-            'Made with `ringpost token create`, or by `POST /api/tokens`. Its scope is `read`, `write` or `admin`; each includes the one before.',
+            'Create a token with `ringpost token create` or `POST /api/tokens`. Its scope is `read`, `write` or `admin`; each includes the previous ones.',
         },
       },
     },
@@ -246,7 +252,7 @@ function jsonContent(
 ): ContentDocument | undefined {
   if (schema === undefined) return undefined
   const id = names.get(schema)?.id
-  if (id === undefined) throw new TypeError('the body of an endpoint has no name')
+  if (id === undefined) throw new TypeError('the body schema of an endpoint has no registered name')
   return { [type]: { schema: { $ref: referenceTo(id) } } }
 }
 
@@ -272,7 +278,7 @@ function toSchema(schema: z.ZodType, io: Direction): JsonSchema {
   return z.toJSONSchema(schema, { io, override: plain })
 }
 
-/** Removes what only adds length, and `additionalProperties: false`: answers may get more fields. */
+/** Removes redundant keywords, and `additionalProperties: false` because responses may gain fields. */
 function plain({ jsonSchema }: { readonly jsonSchema: z.core.JSONSchema.BaseSchema }): void {
   if (jsonSchema.format === 'date-time') delete jsonSchema.pattern
   if (jsonSchema.maximum === Number.MAX_SAFE_INTEGER) delete jsonSchema.maximum

@@ -1,6 +1,6 @@
 /**
- * Schemas of posts in requests and answers. They check types only; sizes and syntax are checked by the store. Read-only
- * and unknown fields are ignored, so that a post can be sent back as it was read.
+ * Request and response schemas for posts. They check only types; the store checks sizes and syntax. Read-only and
+ * unknown fields are ignored, so a client can send back a post as it read it.
  */
 
 import { z } from 'zod'
@@ -26,42 +26,44 @@ import { answers, idSchema, nextSchema, optional, takes, timeSchema } from './sc
 const status = z.enum(['draft', 'published', 'deleted'])
 const kind = z.enum(['post', 'page'])
 
-/** The bound is for the documentation: the store checks it. */
+/** The limit is only documented here. The store enforces it. */
 const text = (charsMax: number): z.ZodString => z.string().meta({ maxLength: charsMax })
 
 const relation: z.ZodType<Relation> = z.object({
   type: text(limits.relationTypeCharsMax).describe(
-    '`cites`, `part-of`, `translation-of`, `answers`, or an own word.',
+    '`cites`, `part-of`, `translation-of`, `answers` or a custom type.',
   ),
   to: text(limits.urlCharsMax).describe(
-    '`post:ADDRESS` or `post:ID`, `tag:KEY`, `person:NAME`, `media:NAME`, or an address on the web.',
+    '`post:SLUG`, `post:ID`, `tag:KEY`, `person:NAME`, `media:NAME` or a URL.',
   ),
   properties: z
     .record(z.string(), z.union([z.string(), z.number()]))
-    .describe('`place` in a series, `language` of a translation, `note`, or own ones.')
+    .describe('`place` in a series, `language` of a translation, `note` or custom properties.')
     .exactOptional(),
 })
 
 const relations = z
   .array(relation)
   .meta({ maxItems: limits.relationsMax })
-  .describe('What the post says of others. Its links need not be named.')
-/** What a post has whose kind has fields of its own. */
+  .describe('The post’s explicit relations. Links in its body need not be listed.')
+/** The fields of a post with a custom content type. */
 const ofKind = {
   type: text(limits.tagCharsMax).describe(
-    'Name of a kind of `/api/settings` that has fields of its own, such as `recipe`; empty: none.',
+    'The name of a content type from `kinds` in `/api/settings`, such as `recipe`, or empty for none.',
   ),
-  data: postDataSchema.describe('What it holds in these fields. It is sent as a whole.'),
+  data: postDataSchema.describe(
+    'The values of the custom fields. Always send the complete object.',
+  ),
 }
 
 const flags = mapFlags((name) => z.boolean().describe(flagDescriptions[name]))
 
 const resolves = z
   .array(z.string())
-  .describe('Ids of open conflicts that this save settles.')
+  .describe('The ids of open conflicts that this save resolves.')
   .exactOptional()
 
-/** Fields that a program may send. */
+/** Fields that a client may send. */
 const writable = {
   title: text(limits.titleCharsMax),
   body: z.string().describe(`Markdown, at most ${limits.postBodyBytesMax} bytes.`),
@@ -69,20 +71,20 @@ const writable = {
   tags: z
     .array(text(limits.tagCharsMax))
     .meta({ maxItems: limits.tagsMax })
-    .describe('As people write them (`CI/CD`), or keys (`ci/cd`).'),
+    .describe('Tag names (`CI/CD`) or keys (`ci/cd`).'),
   tagNames: z
     .array(text(limits.tagCharsMax))
     .meta({ maxItems: limits.tagsMax })
-    .describe('How tags that are sent as keys are written. Absent: as before.'),
+    .describe('Display names for tags that are sent as keys. Unchanged if omitted.'),
   slug: text(limits.slugCharsMax).describe(
-    'The last part of its address. A taken one gets a number; older ones lead to it.',
+    'The last segment of the post’s URL. A number is appended if it is taken. Former slugs redirect to it.',
   ),
-  status: status.describe('`published` with a time in the future is hidden until then.'),
+  status: status.describe('A `published` post with a future date stays hidden until that date.'),
   kind,
   publishedAt: z.iso
-    .datetime({ offset: true, error: 'an ISO 8601 time with a zone, or null' })
+    .datetime({ offset: true, error: 'must be an ISO 8601 date and time with an offset, or null' })
     .nullable()
-    .describe('With any zone. Absent: when it is first published.'),
+    .describe('Accepts any UTC offset. Defaults to the time of first publication.'),
   relations,
   ...ofKind,
   ...flags,
@@ -94,7 +96,7 @@ const further = optional(others)
 export type SentPost = Omit<PostInput, 'author' | 'aliases'>
 export type SentSave = SentPost & { readonly resolves?: readonly string[] }
 
-export const newPostSchema: z.ZodType<SentPost> = takes('NewPost', 'A post to be.', {
+export const newPostSchema: z.ZodType<SentPost> = takes('NewPost', 'The fields of a new post.', {
   title,
   ...optional({ body }),
   ...further,
@@ -102,7 +104,7 @@ export const newPostSchema: z.ZodType<SentPost> = takes('NewPost', 'A post to be
 
 export const wholePostSchema: z.ZodType<SentSave> = takes(
   'WholePost',
-  'All of a post: what is absent gets its default again, but for `slug`, `publishedAt`, `relations` and every yes or no.',
+  'A complete post. Omitted fields are reset to their defaults, except `slug`, `publishedAt`, `relations` and boolean flags.',
   { title, body, ...further, resolves },
 )
 
@@ -110,14 +112,13 @@ const changes = { ...optional({ title, body }), ...further }
 
 export const postChangeSchema: z.ZodType<SentSave> = takes(
   'PostChange',
-  'What is to be another; the rest stays.',
+  'The fields to update. Omitted fields are unchanged.',
   { ...changes, resolves },
 )
 
-/** Fields of an unsaved text. */
 export const typedFields: z.ZodType<SentPost> = z.object(changes)
 
-/** A post without its text. */
+/** A post without its body. */
 export interface EntryShape extends Required<Omit<PostEntry, 'carries' | 'publishedAt'>> {
   readonly status: PostFields['status']
   readonly publishedAt: string | null
@@ -130,35 +131,33 @@ export interface PostShape extends EntryShape, Omit<Required<EditableFields>, 'a
 
 const lines = z.tuple([z.int().min(0), z.int().min(0)])
 
-/** What a conflict of the field `kind` is about. */
+/** Identifies the conflicting part when the field is `kind`. */
 export const conflictPart: z.ZodExactOptional<z.ZodString> = z
   .string()
-  .describe('Where `field` is `kind`: `type`, or a field of its kind, such as `data.cookTime`.')
+  .describe('If `field` is `kind`: either `type` or a custom field, such as `data.cookTime`.')
   .exactOptional()
 
-/** Without the texts, which `/api/posts/{id}/conflicts` has. */
+/** Omits the conflicting texts, which `/api/posts/{id}/conflicts` returns. */
 export const conflictSchema: z.ZodType<OpenConflict> = answers(
   'Conflict',
-  'Two saves changed the same: the later one is shown, and nothing is lost.',
+  'Two concurrent saves changed the same content. The later one is shown, and both are preserved.',
   {
     id: z.string(),
     field: postFieldNameSchema,
     part: conflictPart,
-    base: z.string().nullable().describe('The revision before both; null: there is none.'),
+    base: z.string().nullable().describe('The common ancestor revision, or null if there is none.'),
     hidden: z.string().describe('The revision whose text is not shown.'),
     shown: z.string(),
     range: z
       .object({ base: lines, hidden: lines, shown: lines })
-      .describe('Of the body: lines from, and up to, of each.')
+      .describe('For the body: the start and exclusive end line in each revision.')
       .exactOptional(),
   },
 )
 
 const tagsAnswered = {
-  tags: z.array(z.string()).describe('Keys, as they stand in addresses.'),
-  tagNames: z
-    .array(z.string())
-    .describe('The same tags as their author wrote them, in that order.'),
+  tags: z.array(z.string()).describe('Tag keys, as used in URLs.'),
+  tagNames: z.array(z.string()).describe('The display names of the tags, in the same order.'),
 }
 
 export const savedFields: {
@@ -175,13 +174,13 @@ export const savedFields: {
   kind,
   author: z.string(),
   publishedAt: timeSchema.nullable(),
-  aliases: z.array(z.string()).describe('Old addresses that lead to it.'),
+  aliases: z.array(z.string()).describe('Former paths that redirect to the post.'),
   relations,
   ...ofKind,
   ...flags,
 }
 
-/** A post without its text. */
+/** A post without its body. */
 export const entryFields: { readonly [K in keyof EntryShape]: z.ZodType<EntryShape[K]> } = {
   id: idSchema,
   slug: z.string(),
@@ -195,26 +194,26 @@ export const entryFields: { readonly [K in keyof EntryShape]: z.ZodType<EntrySha
   updatedAt: timeSchema,
   revision: z
     .string()
-    .describe('What was saved last. In quotes it is the `ETag`, and what `If-Match` takes.'),
+    .describe('The current revision. In quotes, it is the value for `ETag` and `If-Match`.'),
 }
 
 const { aliases: _aliases, ...postFields } = savedFields
 
 export const postSchema: z.ZodType<PostShape> = answers(
   'Post',
-  'A post as it is now, with all that was saved side by side merged.',
+  'The current state of a post, with all concurrent saves merged.',
   {
     ...postFields,
     ...entryFields,
     body: z.string().describe('Markdown.'),
-    html: z.string().describe('The same, made safe to be shown.'),
-    conflicts: z.array(conflictSchema).describe('Open ones.'),
+    html: z.string().describe('The body as sanitised HTML.'),
+    conflicts: z.array(conflictSchema).describe('Unresolved conflicts.'),
   },
 )
 
 export const entrySchema: z.ZodType<EntryShape> = answers(
   'PostEntry',
-  'A post without its text.',
+  'A post without its body.',
   entryFields,
 )
 
@@ -224,14 +223,14 @@ export interface PostsShape {
   readonly unread?: readonly string[]
 }
 
-/** The whole post first: zod takes the first schema that fits. */
+/** The full schema comes first, because Zod uses the first that matches. */
 export const someOfPosts: z.ZodType<readonly (PostShape | EntryShape)[]> = z.array(
   z.union([postSchema, entrySchema]),
 )
 
 export const unreadSchema: z.ZodExactOptional<z.ZodArray<z.ZodString>> = z
   .array(z.string())
-  .describe('Ids of posts that could not be read just now.')
+  .describe('The ids of posts that are temporarily unavailable.')
   .exactOptional()
 
 export const postsSchema: z.ZodType<PostsShape> = answers('Posts', 'A page of posts.', {

@@ -36,10 +36,10 @@ import {
   type SentSave,
 } from './post-schemas.ts'
 
-/** A page of whole posts ends early if their texts are longer than this. */
+/** A page of full posts ends early once their bodies exceed this length. */
 const apiListingCharsMax = 8_388_608
 
-/** @throws WebError 404 or 410: without a token drafts and future posts do not exist. */
+/** @throws WebError 404 or 410. Without a token, drafts and scheduled posts are reported as not found. */
 export async function readVisible(
   web: AppContext,
   id: string,
@@ -49,7 +49,7 @@ export async function readVisible(
   const stored = requireFound(
     await web.blog.posts.read(id, caller ? { ...tuning, seen: [] } : tuning),
   )
-  // Whoever may write gets what can be written back.
+  // Authenticated clients get the stored fields, so that they can write them back.
   const post = caller ? stored : await web.crossposts.post(stored)
   // defence: unpublished-posts-of-the-api
   if (caller || isPublic(post, web.clock.nowMs())) return post
@@ -74,8 +74,8 @@ export const listingQuery: ReturnType<typeof paging> &
   ...paging(limits.apiLimitMax),
   ...reading,
   view: z
-    .enum(['whole', 'summary'], { error: 'view is whole or summary.' })
-    .describe('`summary`: without the texts, and much faster.')
+    .enum(['whole', 'summary'], { error: 'view must be whole or summary.' })
+    .describe('`summary` omits the bodies and is much faster.')
     .default('whole'),
 }
 
@@ -103,9 +103,10 @@ export async function listPosts(
 }
 
 /**
- * A page of whole posts. Where these would make the answer too long, it ends early, and its cursor continues from there.
+ * Serialises a page of full posts. If the response would be too large, the page ends early and its cursor resumes
+ * there.
  *
- * @param pageOf - reads the same page with fewer posts.
+ * @param readPage - reads the same page with a smaller limit.
  */
 async function wholePosts(
   web: AppContext,
@@ -131,32 +132,32 @@ const shelves = ['draft', 'scheduled', 'published', 'deleted', 'conflict'] as co
 const deskQuery = z.object({
   ...listingQuery,
   status: z
-    .enum(shelves, { error: `status is ${shelves.join(', ')}.` })
+    .enum(shelves, { error: `status must be one of ${shelves.join(', ')}.` })
     .describe(
-      'With a token: posts of this status, last saved first. `scheduled`: published, and still hidden; ' +
-        '`conflict`: of any status, with an open conflict.',
+      'Requires a token. Lists posts with this status, most recently saved first. `scheduled`: published with a future date; ' +
+        '`conflict`: any post with an unresolved conflict.',
     )
     .exactOptional(),
   kind: z
-    .enum(['post', 'page'], { error: 'kind is post or page.' })
-    .describe('With `status`.')
+    .enum(['post', 'page'], { error: 'kind must be post or page.' })
+    .describe('With `status`: only posts or only pages.')
     .exactOptional(),
   find: z
     .string()
     .max(limits.queueFindCharsMax, {
       error: `find: at most ${limits.queueFindCharsMax} characters.`,
     })
-    .describe('With `status`: words that all stand in the post.')
+    .describe('With `status`: search terms that must all occur in the post.')
     .exactOptional(),
   by: z
     .string()
-    .describe('With `status`: posts that this account began, or signs.')
+    .describe('With `status`: only posts that this account created or that have its byline.')
     .exactOptional(),
 })
 
 type DeskQuery = z.infer<typeof deskQuery>
 
-/** Posts of any status, for those who write. */
+/** Lists posts of any status, for authenticated clients. */
 async function listDesk(web: AppContext, asked: DeskQuery): Promise<PostsShape> {
   const { status: shelf = 'draft', view, r, ...request } = asked
   const page = await web.blog.adminPosts.page({ shelf, ...request })
@@ -203,7 +204,7 @@ async function demandText(
   throw new OperationError('BLOG_NOT_A_REVISION', 'It may be a revision of another post.')
 }
 
-/** With its data checked. @param id - of the post that is changed: data without a type are for the kind that it has. */
+/** Validates custom fields. @param id - the post being updated, whose content type applies if the input has none. */
 async function checked(web: AppContext, input: PostInput, id?: string): Promise<PostInput> {
   const { data } = input
   if (data === undefined) return input
@@ -217,7 +218,7 @@ const saving = {
   headers: ['If-Match'],
   query: z.object(writing),
   answer: postSchema,
-  statuses: { 200: 'The post as it is now, with what others have saved meanwhile.' },
+  statuses: { 200: 'The saved post, merged with any concurrent changes.' },
   tells: ['ETag', 'Ringpost-Merge'],
   fails: [
     ...(['BLOG_IF_MATCH_REQUIRED', 'BLOG_BAD_IF_MATCH', 'BLOG_NOT_A_REVISION'] as const),
@@ -226,17 +227,17 @@ const saving = {
 } as const
 
 const merging =
-  'A save on an old revision is not refused but merged; `Ringpost-Merge` says what came of it.'
+  'A save based on an older revision is merged, not rejected. `Ringpost-Merge` reports the result.'
 
 export const postEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'listPosts',
     at: 'GET /api/posts',
-    summary: 'Published posts, newest first; with `status` those of any status.',
+    summary: 'List published posts, newest first, or filter by `status`.',
     scope: 'none',
     query: deskQuery,
     answer: postsSchema,
-    statuses: { 200: 'A page of posts. It may hold fewer than asked for: go on by `next`.' },
+    statuses: { 200: 'A page of posts. It may be shorter than `limit`; continue with `next`.' },
     async run({ web, caller, query }) {
       if (query.status === undefined) {
         return { value: await listPosts(web, { kind: 'all' }, query) }
@@ -248,14 +249,16 @@ export const postEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'createPost',
     at: 'POST /api/posts',
-    summary: 'Make a post.',
-    details: 'A draft, unless `status` says `published`. Its byline is the name of the token.',
+    summary: 'Create a post.',
+    details: 'The post is a draft unless `status` is `published`. Its byline is the token’s name.',
     scope: 'write',
     headers: ['Idempotency-Key'],
     query: z.object(writing),
     body: newPostSchema,
     answer: postSchema,
-    statuses: { 201: 'The post. The same request with the same key again is answered the same.' },
+    statuses: {
+      201: 'The new post. A retry with the same idempotency key gets the same response.',
+    },
     tells: ['Location', 'ETag', 'Ringpost-Merge'],
     fails: ['BLOG_KEY_REUSED', 'BLOG_TOO_LARGE'],
     async run({ web, c, caller, query, body }) {
@@ -271,13 +274,13 @@ export const postEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'readPost',
     at: 'GET /api/posts/{id}',
-    summary: 'One post.',
-    details: 'Without a token only what is published exists.',
+    summary: 'Get a post.',
+    details: 'Unpublished posts require a token.',
     scope: 'none',
     headers: ['If-None-Match'],
     query: z.object(reading),
     answer: postSchema,
-    statuses: { 200: 'The post.', 304: 'It is still the one of `If-None-Match`.' },
+    statuses: { 200: 'The post.', 304: 'The post still matches `If-None-Match`.' },
     tells: ['ETag'],
     fails: ['BLOG_GONE'],
     async run({ web, c, caller, query, id }) {
@@ -293,8 +296,8 @@ export const postEndpoints: readonly Endpoint[] = [
     ...saving,
     id: 'replacePost',
     at: 'PUT /api/posts/{id}',
-    summary: 'Save all of a post.',
-    details: `${merging} What is read-only is ignored: a post may be sent back as it was read.`,
+    summary: 'Replace a post.',
+    details: `${merging} Read-only fields are ignored, so a post can be sent back as it was read.`,
     body: wholePostSchema,
     run: (request) => save(request, 'replace', request.body),
   }),
@@ -302,8 +305,8 @@ export const postEndpoints: readonly Endpoint[] = [
     ...saving,
     id: 'changePost',
     at: 'PATCH /api/posts/{id}',
-    summary: 'Save some of a post.',
-    details: `${merging} With \`resolves\` it settles conflicts: the text that is saved stands.`,
+    summary: 'Update fields of a post.',
+    details: `${merging} Conflicts listed in \`resolves\` are resolved in favour of the saved text.`,
     body: postChangeSchema,
     run: (request) => save(request, 'change', request.body),
   }),

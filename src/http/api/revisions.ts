@@ -16,32 +16,35 @@ import { answers, idSchema, nextSchema, timeSchema } from './schema-names.ts'
 const by = z
   .string()
   .describe(
-    'Who saved it: an account or a token; `merge`: a server, of saves side by side; empty: it cannot be read now.',
+    'The account or token that saved the revision, `merge` for an automatic merge, or empty if the revision is unavailable.',
   )
 
-const summary = answers('RevisionEntry', 'One save.', {
+const summary = answers('RevisionEntry', 'The summary of a revision.', {
   id: z.string(),
-  parents: z.array(z.string()).describe('The revisions it was made on.'),
+  parents: z.array(z.string()).describe('The revisions that this one is based on.'),
   by,
   savedAt: timeSchema,
-  with: z.array(z.string()).describe('Other accounts that typed in it.').exactOptional(),
+  with: z
+    .array(z.string())
+    .describe('Other accounts that collaborated on this revision.')
+    .exactOptional(),
   title: z.string(),
   slug: z.string(),
-  changed: z.array(postFieldNameSchema).describe('Fields that are as in none of its parents.'),
-  hasNewData: z.literal(true).describe('Its `type` or `data` are others.').exactOptional(),
-  isRelated: z.literal(true).describe('Its relations are others.').exactOptional(),
-  opened: z.int().min(0).describe('Conflicts that it met.'),
-  settled: z.int().min(0).describe('Conflicts that it ended.'),
+  changed: z.array(postFieldNameSchema).describe('The fields that differ from every parent.'),
+  hasNewData: z.literal(true).describe('Present if `type` or `data` changed.').exactOptional(),
+  isRelated: z.literal(true).describe('Present if the relations changed.').exactOptional(),
+  opened: z.int().min(0).describe('The number of conflicts that this revision introduced.'),
+  settled: z.int().min(0).describe('The number of conflicts that this revision resolved.'),
 })
 
-const revisionsSchema = answers('Revisions', 'Saves of a post, newest first.', {
+const revisionsSchema = answers('Revisions', 'The revisions of a post, newest first.', {
   revisions: z.array(summary),
   next: nextSchema,
 })
 
 const revisionSchema = answers(
   'Revision',
-  'A post as it was saved then. To restore it, save these fields.',
+  'A post at one revision. To restore the revision, save these fields.',
   {
     id: z.string(),
     postId: idSchema,
@@ -53,19 +56,23 @@ const revisionSchema = answers(
   },
 )
 
-const side = answers('ConflictSide', 'One of the texts that a conflict is about.', {
+const side = answers('ConflictSide', 'One side of a conflict.', {
   revision: z.string(),
   by,
   savedAt: z.string(),
-  text: z.string().describe('Of the body the lines in question, else the whole field.'),
-  value: dataValueSchema.describe('Of a field of `data`: what it holds.').exactOptional(),
-  isUnreadable: z.boolean().describe('It is there, and cannot be read just now.'),
+  text: z
+    .string()
+    .describe('The conflicting lines of the body, or the whole value of another field.'),
+  value: dataValueSchema
+    .describe('The value, if the conflict is in a field of `data`.')
+    .exactOptional(),
+  isUnreadable: z.boolean().describe('True if the revision is temporarily unavailable.'),
 })
 
 const conflictsSchema = answers('Conflicts', 'Open conflicts with their texts.', {
   conflicts: z.array(
     z.object({
-      id: z.string().describe('What `resolves` takes.'),
+      id: z.string().describe('The id to pass in `resolves`.'),
       field: postFieldNameSchema,
       part: conflictPart,
       base: side.nullable(),
@@ -73,7 +80,7 @@ const conflictsSchema = answers('Conflicts', 'Open conflicts with their texts.',
       shown: side,
       at: z
         .tuple([z.int().min(0), z.int().min(0)])
-        .describe('Lines of the body, from and up to, where the shown text stands now.')
+        .describe('The start and exclusive end line of the shown text in the current body.')
         .exactOptional(),
     }),
   ),
@@ -83,11 +90,11 @@ export const revisionEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'listRevisions',
     at: 'GET /api/posts/{id}/revisions',
-    summary: 'Every save of a post.',
+    summary: 'List the revisions of a post.',
     scope: 'read',
     query: z.object(paging(limits.apiLimitMax)),
     answer: revisionsSchema,
-    statuses: { 200: 'A page of them.' },
+    statuses: { 200: 'A page of revisions.' },
     run: async ({ web, query, id }) => ({
       value: requireFound(await web.blog.posts.revisions(id(), query)),
     }),
@@ -95,10 +102,10 @@ export const revisionEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'readRevision',
     at: 'GET /api/posts/{id}/revisions/{revision}',
-    summary: 'One save, whole.',
+    summary: 'Get a revision.',
     scope: 'read',
     answer: revisionSchema,
-    statuses: { 200: 'The post as it was.' },
+    statuses: { 200: 'The post at that revision.' },
     async run({ web, id, param }) {
       const postId = id()
       const revision = requireFound(/^[0-9A-Za-z_-]{1,128}$/.exec(param('revision'))?.[0])
@@ -109,12 +116,12 @@ export const revisionEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'listConflicts',
     at: 'GET /api/posts/{id}/conflicts',
-    summary: 'What two saves changed apart, with both texts.',
+    summary: 'List a post’s unresolved conflicts, with both versions.',
     details:
-      'To settle one, save the text that should stand with its id in `resolves` (`PATCH /api/posts/{id}`); the shown text stands where no other is sent.',
+      'To resolve a conflict, send the final text to `PATCH /api/posts/{id}` with the conflict’s id in `resolves`. If you send no text, the shown version is kept.',
     scope: 'read',
     answer: conflictsSchema,
-    statuses: { 200: 'All that are open; none is an empty list.' },
+    statuses: { 200: 'All unresolved conflicts. The list may be empty.' },
     run: async ({ web, id }) => ({
       value: { conflicts: requireFound(await web.blog.posts.conflicts(id())) },
     }),

@@ -1,12 +1,10 @@
-/** Names and descriptions of the schemas of whole bodies, for the OpenAPI document. */
+/** Registries of named request and response schemas, for the OpenAPI document. */
 
 import { z } from 'zod'
 
 type Named = z.core.$ZodRegistry<{ id: string; description: string }>
 
-/** Bodies of requests. */
 export const taken: Named = z.registry()
-/** Bodies of answers. */
 export const answered: Named = z.registry()
 
 type Fields = Readonly<Record<string, z.ZodType>>
@@ -22,11 +20,11 @@ const nameIn =
   }
 
 export const takes: Name = nameIn(taken)
-/** Names unknown fields instead of ignoring them: a misspelt one would seem to be changed. */
+/** Rejects unknown fields, so that a misspelt field is not silently ignored. */
 export const takesOnly: Name = nameIn(taken, (fields) => z.object(fields).strict())
 export const answers: Name = nameIn(answered)
 
-/** The same fields; each may be absent. */
+/** Makes every field optional. */
 export function optional<S extends Fields>(
   fields: S,
 ): { [K in keyof S]: z.ZodExactOptional<S[K]> } {
@@ -45,4 +43,4 @@ export const idSchema: z.ZodType<string> = z
 export const nextSchema: z.ZodType<string | null> = z
   .string()
   .nullable()
-  .describe('The `cursor` of the next page; null at the end.')
+  .describe('The `cursor` for the next page, or null on the last page.')

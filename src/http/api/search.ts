@@ -1,4 +1,4 @@
-/** `/api/search`: what `/search` finds, for programs. */
+/** `/api/search`: the JSON equivalent of `/search`. */
 
 import { z } from 'zod'
 
@@ -16,31 +16,33 @@ import { answers, nextSchema } from './schema-names.ts'
 /** An offset into the results. New posts may shift them between two pages. */
 const cursorForm = /^found-(\d{1,4})$/
 
-const foundSchema = answers('Found', 'Posts that were found, the best first.', {
+const foundSchema = answers('Found', 'Search results, best match first.', {
   posts: z.array(
     z.object({
       ...entryFields,
-      snippet: z.string().describe('HTML: a part of the text, what was found in `<mark>`.'),
+      snippet: z.string().describe('An HTML excerpt with the matches in `<mark>`.'),
     }),
   ),
   next: nextSchema,
   total: z.int().min(0),
-  isLoose: z.boolean().describe('No post has all of the words: these have some.'),
-  meant: z.string().nullable().describe('What was looked for instead, where a word is unknown.'),
+  isLoose: z
+    .boolean()
+    .describe('True if no post matches every term, so the results match only some.'),
+  meant: z.string().nullable().describe('The corrected query, if a term was unknown.'),
   isWhole: z
     .boolean()
-    .describe('False while posts are still being read: more may be found in a moment.'),
+    .describe('False while the index is still being built, when results may be incomplete.'),
 })
 
-const allowed = `q holds 1 to ${limits.searchQueryCharsMax} characters to search for.`
+const allowed = `q must have 1 to ${limits.searchQueryCharsMax} characters.`
 
 function offsetOfCursor(cursor: string): number {
   const offset = Number(cursorForm.exec(cursor)?.[1] ?? NaN)
   if (offset <= limits.searchResultsMax) return offset
-  throw new WebError('BLOG_BAD_PARAMETER', 'cursor is the next of the page before.')
+  throw new WebError('BLOG_BAD_PARAMETER', 'cursor must be the next value of the previous page.')
 }
 
-/** The snippet is HTML: text, escaped, with what was found in `<mark>`. */
+/** The snippet is escaped HTML with the matches in `<mark>`. */
 function foundShape({ post, text }: SearchResult): EntryShape & { readonly snippet: string } {
   const publishedAt = post.publishedAt ?? post.updatedAt
   return { ...entryShape({ ...post, publishedAt }), snippet: text.map(pieceHtml).join('') }
@@ -63,10 +65,10 @@ export const searchEndpoints: readonly Endpoint[] = [
         .overwrite(normaliseSearchTerms)
         .min(1, { error: allowed })
         .max(limits.searchQueryCharsMax, { error: allowed })
-        .describe('Words, forgiving typing errors; `"in quotes"` as they stand.'),
+        .describe('Search terms. Typos are tolerated, and `"quoted phrases"` match exactly.'),
     }),
     answer: foundSchema,
-    statuses: { 200: 'A page of them.' },
+    statuses: { 200: 'A page of results.' },
     async run({ web, c, query }) {
       const { q, limit, cursor } = query
       const offset = cursor === undefined ? 0 : offsetOfCursor(cursor)

@@ -14,44 +14,44 @@ const links = z.array(z.object({ name: z.string(), url: z.string() }))
 const fields = {
   title: z.string(),
   tagline: z.string(),
-  about: z.string().describe('Markdown, beside every page.'),
-  aboutPicture: z.string().describe('An https address, or a path of this site; empty: none.'),
+  about: z.string().describe('Markdown, shown in the sidebar.'),
+  aboutPicture: z.string().describe('An HTTPS URL, a path on this site, or empty for none.'),
   colophon: z.string().describe('Markdown.'),
-  stuff: links.describe('Stuff I use.'),
-  menu: links.describe("Pages that the navigation names beside the blog's own sections."),
-  language: z.string().describe('In which the blog is written, such as `en`.'),
-  timeZone: z
-    .string()
-    .describe('In whose days and months the blog is read: an IANA name, such as `Asia/Tokyo`.'),
-  spamSince: z.int().nullable().describe('The year from which on spam was counted.'),
-  spamBefore: z.int().describe('Spam killed before this store began to count.'),
-  comments: z.enum(['open', 'closed']).describe('`closed`: no post takes further comments.'),
+  stuff: links.describe('The links in the “Stuff I use” section.'),
+  menu: links.describe('Navigation links in addition to the built-in sections.'),
+  language: z.string().describe('The blog’s language, such as `en`.'),
+  timeZone: z.string().describe('The IANA time zone for dates and archives, such as `Asia/Tokyo`.'),
+  spamSince: z.int().nullable().describe('The year in which the spam count started.'),
+  spamBefore: z
+    .int()
+    .describe('The number of spam comments blocked before this store started counting.'),
+  comments: z.enum(['open', 'closed']).describe('`closed` disables new comments on all posts.'),
   commentDays: z
     .int()
     .nullable()
-    .describe('Days for which a new post takes comments; null: for ever.'),
+    .describe('The number of days for which a new post accepts comments, or null for no limit.'),
   views: z.enum(['on', 'off']).describe('`off`: views are not counted.'),
-  webmentions: z.enum(['on', 'off']).describe('`on`: pages that new posts link to are told.'),
-  look: themeSettingsSchema.describe('The theme, as a theme file holds it; empty: the usual one.'),
+  webmentions: z
+    .enum(['on', 'off'])
+    .describe('`on` sends webmentions to the pages that new posts link to.'),
+  look: themeSettingsSchema.describe(
+    'The theme settings, as in a theme file. An empty object selects the default theme.',
+  ),
   kinds: z
     .array(z.object({ name: z.string(), schema: contentTypeSchema }))
-    .describe('Kinds of posts with fields of their own, each a JSON Schema.'),
+    .describe('Custom content types, each defined by a JSON Schema.'),
 } satisfies Record<keyof SiteSettings, z.ZodType>
 
-const settingsSchema = answers(
-  'Settings',
-  "The site's own words, as every page shows them.",
-  fields,
-)
+const settingsSchema = answers('Settings', 'The site settings.', fields)
 
 const changeSchema: z.ZodType<SettingsChange> = takesOnly(
   'SettingsChange',
-  'What is to be another; the rest stays.',
+  'The fields to update. Omitted fields are unchanged.',
   {
     ...optional(fields),
     kinds: z
       .array(z.object({ name: z.string(), schema: contentTypeSchema.nullable() }))
-      .describe('Those that are added or changed; one without a schema (null) is removed.')
+      .describe('The content types to add or update. A null schema removes the type.')
       .exactOptional(),
   },
 )
@@ -60,20 +60,20 @@ export const siteEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'readSettings',
     at: 'GET /api/settings',
-    summary: 'The title of the blog, and what stands beside its pages.',
+    summary: 'Get the site settings.',
     scope: 'none',
     answer: settingsSchema,
-    statuses: { 200: 'All of them.' },
+    statuses: { 200: 'All settings.' },
     run: async ({ web }) => ({ value: await web.blog.settings() }),
   }),
   endpoint({
     id: 'changeSettings',
     at: 'PATCH /api/settings',
-    summary: 'Change some of it.',
+    summary: 'Update the site settings.',
     scope: 'admin',
     body: changeSchema,
     answer: settingsSchema,
-    statuses: { 200: 'All of them, as they are now.' },
+    statuses: { 200: 'All settings, after the update.' },
     async run({ web, caller, body }) {
       const sent = await body(limits.settingsFormBytesMax)
       return { value: await web.blog.changeSettings(sent, caller.name) }

@@ -8,18 +8,21 @@ import { someOfPosts, unreadSchema } from './post-schemas.ts'
 import { listingQuery, listPosts } from './posts.ts'
 import { answers, nextSchema } from './schema-names.ts'
 
-const tagsSchema = answers('Tags', 'Every tag, with how many posts have it.', {
+const tagsSchema = answers('Tags', 'All tags, with their post counts.', {
   tags: z.array(
     z.object({
-      tag: z.string().describe('Its key.'),
-      name: z.string().describe('As it is written.'),
+      tag: z.string().describe('The tag’s key.'),
+      name: z.string().describe('The tag’s display name.'),
       count: z.int().min(0),
     }),
   ),
 })
 
 const tagSchema = answers('TaggedPosts', 'A page of posts with one tag.', {
-  tag: z.string().nullable().describe('As it is stored; null: no tag can be spelled so.'),
+  tag: z
+    .string()
+    .nullable()
+    .describe('The tag’s key, or null if the requested name is not a valid tag.'),
   posts: someOfPosts,
   next: nextSchema,
   unread: unreadSchema,
@@ -29,21 +32,21 @@ export const tagEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'listTags',
     at: 'GET /api/tags',
-    summary: 'Every tag of a published post.',
+    summary: 'List the tags of published posts.',
     scope: 'none',
     answer: tagsSchema,
-    statuses: { 200: 'All of them.' },
+    statuses: { 200: 'All tags.' },
     run: async ({ web }) => ({ value: { tags: await web.blog.listings.tags() } }),
   }),
   endpoint({
     id: 'listPostsOfTag',
     at: 'GET /api/tags/{tag}',
-    summary: 'Published posts with a tag, newest first.',
-    details: 'By any spelling: `Eventual Consistency` is `eventual-consistency`.',
+    summary: 'List published posts with a tag, newest first.',
+    details: 'The tag is normalised, so `Eventual Consistency` matches `eventual-consistency`.',
     scope: 'none',
     query: z.object(listingQuery),
     answer: tagSchema,
-    statuses: { 200: 'A page of them; of an unknown tag an empty one.' },
+    statuses: { 200: 'A page of posts, which is empty for an unknown tag.' },
     async run({ web, query, param }) {
       const tag = parseTagSegment(param('tag'))
       if (tag === undefined) return { value: { tag: null, posts: [], next: null } }

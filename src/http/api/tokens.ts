@@ -15,18 +15,25 @@ const scope: z.ZodType<Scope> = z
   .enum(['read', 'write', 'admin'])
   .describe('`write` includes `read`, and `admin` both.')
 
-const newTokenSchema: z.ZodType<Omit<TokenInput, 'secret'>> = takes('NewToken', 'A token to be.', {
-  name: z
-    .string()
-    .meta({ maxLength: limits.authorCharsMax })
-    .describe('Whose revisions and comments it makes.'),
-  scope,
-  expiresAt: z.iso
-    .datetime({ offset: true, error: 'an ISO 8601 time with a zone, or null' })
-    .nullable()
-    .describe('When it ends by itself; absent or null: never.')
-    .exactOptional(),
-})
+const newTokenSchema: z.ZodType<Omit<TokenInput, 'secret'>> = takes(
+  'NewToken',
+  'The fields of a new token.',
+  {
+    name: z
+      .string()
+      .meta({ maxLength: limits.authorCharsMax })
+      .describe('The name to which the token’s revisions and comments are attributed.'),
+    scope,
+    expiresAt: z.iso
+      .datetime({
+        offset: true,
+        error: 'must be an ISO 8601 date and time with an offset, or null',
+      })
+      .nullable()
+      .describe('The expiry time. If omitted or null, the token never expires.')
+      .exactOptional(),
+  },
+)
 
 const view = {
   id: z.string().describe('SHA-256 of the token.'),
@@ -34,13 +41,15 @@ const view = {
   scope,
   createdAt: timeSchema,
   expiresAt: timeSchema.nullable(),
-  usedAt: timeSchema.nullable().describe('To the hour; null: never, as far as is known.'),
-  app: z.string().describe('The app that the account `name` has let in.').exactOptional(),
+  usedAt: timeSchema
+    .nullable()
+    .describe('The time of last use, accurate to an hour, or null if no use is recorded.'),
+  app: z.string().describe('The app that the account `name` authorised.').exactOptional(),
 }
 
 const madeSchema = answers('MadeToken', 'A new token.', {
   ...view,
-  token: z.string().describe('Shown now, and never again.'),
+  token: z.string().describe('The secret. It is returned only on creation.'),
 })
 
 const tokensSchema = answers('Tokens', 'Tokens that are valid, newest first.', {
@@ -59,21 +68,21 @@ export const tokenEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'listTokens',
     at: 'GET /api/tokens',
-    summary: 'Who may ask, and when each was last used.',
+    summary: 'List tokens and when they were last used.',
     scope: 'admin',
     answer: tokensSchema,
-    statuses: { 200: 'All that are valid.' },
+    statuses: { 200: 'All valid tokens.' },
     run: async ({ web }) => ({ value: { tokens: await web.blog.tokens.list() } }),
   }),
   endpoint({
     id: 'createToken',
     at: 'POST /api/tokens',
-    summary: 'Make a token.',
+    summary: 'Create a token.',
     scope: 'admin',
     headers: ['Idempotency-Key'],
     body: newTokenSchema,
     answer: madeSchema,
-    statuses: { 201: 'The token itself. It is not shown again.' },
+    statuses: { 201: 'The new token, including its secret, which is not shown again.' },
     tells: ['Location'],
     fails: ['BLOG_KEY_REUSED'],
     async run({ web, c, caller, body }) {
@@ -86,10 +95,10 @@ export const tokenEndpoints: readonly Endpoint[] = [
   endpoint({
     id: 'endToken',
     at: 'DELETE /api/tokens/{id}',
-    summary: 'End a token, for good.',
-    details: 'Other servers notice within seconds.',
+    summary: 'Revoke a token permanently.',
+    details: 'The revocation reaches other servers within seconds.',
     scope: 'admin',
-    statuses: { 204: 'It opens nothing any more.' },
+    statuses: { 204: 'The token was revoked.' },
     async run({ web, param }) {
       if (!(await web.blog.tokens.revoke(param('id')))) throw new WebError('BLOG_NOT_FOUND')
       return new Response(null, { status: 204, headers: { 'cache-control': 'no-store' } })

@@ -1,4 +1,4 @@
-/** The links by which a post, as readers see it, leads to other sites: those get a webmention. */
+/** Finds the external links in a rendered post, which are the targets of its webmentions. */
 
 import { limits } from '../../kernel/limits.ts'
 import { parseUrl, unique, unescapeHtml } from '../../kernel/text.ts'
@@ -7,7 +7,7 @@ import { bareHost } from '../comments/mention.ts'
 import { createLinks, postPath } from '../urls/links.ts'
 import type { RenderedPosts } from '../markdown/rendered-posts.ts'
 
-/** @param url - the public address of the blog. */
+/** @param url - the blog's public URL. */
 export async function outwardLinks(
   rendered: RenderedPosts,
   url: string,

@@ -1,4 +1,4 @@
-/** The addresses at which apps sign in and write. Each protocol is loaded when its first request comes. */
+/** Routes for IndieAuth, Micropub and MetaWeblog. Each protocol is loaded on its first request. */
 
 import type { Hono } from 'hono'
 

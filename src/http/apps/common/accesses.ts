@@ -39,7 +39,7 @@ export function listAccesses(
   const revision = known.get(post)
   if (revision === undefined || recorded.some((access) => access.revision === revision))
     return recorded
-  // An older version has recorded it.
+  // Older releases recorded reads only in `known`.
   return [...recorded, { post, revision, use: 'read' }]
 }
 
@@ -49,7 +49,7 @@ export async function recordAccesses(
   accesses: readonly Access[],
 ): Promise<void> {
   const latest = new Map(accesses.filter(isEditable).map(({ post, revision }) => [post, revision]))
-  // What only `known` holds would be overwritten.
+  // Migrate entries that exist only in `known` first, or they would be overwritten.
   const earlier = [...latest.keys()].flatMap((post) => listAccesses(holder, post))
   const legacy = earlier.filter((access) => holder.accesses?.includes(access) !== true)
   await web.blog.apps.remember(holder, new Map(), legacy).catch(ignoreStoreError)

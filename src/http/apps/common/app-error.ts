@@ -1,4 +1,4 @@
-/** Errors as Micropub and OAuth name them, and their answers as JSON. */
+/** Micropub and OAuth error codes, and their JSON responses. */
 
 import type { Context } from 'hono'
 import type { z } from 'zod'
@@ -36,7 +36,7 @@ export class TwoTokensError extends AppError {
   }
 }
 
-/** @throws AppError naming the first fault. */
+/** @throws AppError describing the first validation error. */
 export function checked<T>(schema: z.ZodType<T>, value: unknown): T {
   const { data, error } = schema.safeParse(value)
   if (error === undefined) return data
@@ -51,7 +51,7 @@ export interface Failure {
   readonly headers: Readonly<Record<string, string>>
 }
 
-/** What an app is told of any error. Faults of ours are logged. */
+/** Converts any error to its protocol representation, and logs server errors. */
 export function failureOf(web: AppContext, c: Context<Env>, error: unknown): Failure {
   if (error instanceof AppError) {
     const { code, message: description } = error
@@ -68,7 +68,7 @@ export function failureOf(web: AppContext, c: Context<Env>, error: unknown): Fai
   return { status: status === 422 ? 400 : status, code, description: detail, headers }
 }
 
-/** @param value - undefined: the answer has no body. */
+/** @param value - the JSON body, or undefined for an empty response. */
 export function reply(
   value: unknown,
   status = 200,
@@ -88,7 +88,7 @@ export function withJsonErrors(handle: Handler): Handler {
       return await handle(web, c)
     } catch (error) {
       const { status, code, description, headers } = failureOf(web, c, error)
-      // Micropub and its test suite have different names for this one, and both allow an answer without a body.
+      // Micropub and its test suite use different codes for this error, but both allow an empty body.
       if (error instanceof TwoTokensError) return reply(undefined, status, headers)
       return reply({ error: code, error_description: description }, status, headers)
     }

@@ -11,38 +11,35 @@ import { walkHistory } from './history.ts'
 import { demandGrant, grantsOf, isOwnPost } from './rights.ts'
 
 const noteTitleCharsMax = 60
-/** So much of a note is rendered to find its first words. */
+/** The length of the prefix that is rendered to derive a note's title. */
 const noteStartChars = 1_000
 
-/** The title of a post that came without one: its first words. Empty where it has none. */
+/** Derives a title from the first words of an untitled post. The result may be empty. */
 export function firstWords(markdown: string): string {
   const words = plainText(renderPostMarkdown(markdown.slice(0, noteStartChars)))
-  // The cut may go through an emoji.
+  // Truncation may split a surrogate pair.
   return excerpt(words, noteTitleCharsMax).replace(/\p{Cs}/u, '')
 }
 
-/** A draft has no page yet, and apps open this address in a browser: it is that of the editor. */
+/** Returns the editor's URL for a draft, which has no public page, because apps open this URL in a browser. */
 export function addressOf({ links }: AppContext, post: PostView): string {
   return links.absolute(post.status === 'draft' ? `/admin/posts/${post.id}` : postPath(post))
 }
 
-/** Pages have smaller copies of a picture, and exports take it along, where a text names it by its path. */
+/** Makes the blog's own media URLs relative. Only relative ones get scaled variants and are included in exports. */
 export function withOwnPaths({ links }: AppContext, text: string): string {
   return text.replace(/(?<=\]\(<?|\bsrc=["'])https?:\/\/[^\s/]+(?=\/media\/)/g, (origin) =>
     origin === links.origin ? '' : origin,
   )
 }
 
-/** @throws AppError where there is none, or it is somebody else's. */
+/** @throws AppError if the post does not exist or the token may not edit it. */
 export async function demandPost({ web, holder }: AppVisit, id: string): Promise<PostView> {
   const seen = holder.known.get(id)?.split('.') ?? []
   const post = await web.blog.posts.read(id, { seen })
   if (post === undefined) throw new AppError('invalid_request', 'This blog has no such post.')
   if (isOwnPost(holder, post)) return post
-  throw new AppError(
-    'forbidden',
-    `This post is not by ${holder.name}, who may change only their own.`,
-  )
+  throw new AppError('forbidden', `${holder.name} can edit only their own posts.`)
 }
 
 async function recordSaved(visit: AppVisit, { post, own }: SaveResult): Promise<PostView> {
@@ -50,13 +47,13 @@ async function recordSaved(visit: AppVisit, { post, own }: SaveResult): Promise<
   return post
 }
 
-/** With the scope `draft` alone, it is a draft whatever the app asks for. */
+/** A token with only the `draft` scope always creates a draft. */
 export async function createPost(visit: AppVisit, input: PostInput): Promise<PostView> {
   const { web, holder } = visit
   demandGrant(holder, ['create', 'draft'])
   const { title = '', body = '', publishedAt } = input
   if (`${title}${body}`.trim() === '') {
-    throw new AppError('invalid_request', 'A post needs a title, a text or a file.')
+    throw new AppError('invalid_request', 'A post needs a title, content or a file.')
   }
   const { dates } = (await web.frames.load()).speech
   const day = publishedAt ?? new Date(web.clock.nowMs()).toISOString()
@@ -69,7 +66,7 @@ export async function createPost(visit: AppVisit, input: PostInput): Promise<Pos
   return recordSaved(visit, await web.blog.posts.create(fields, { by: holder.name }))
 }
 
-/** @param revision - empty: no base, so the store reports what differs from the post as a conflict. */
+/** @param revision - the base revision. If it is empty, the store reports every difference as a conflict. */
 export async function savePost(
   { web, holder }: AppVisit,
   id: string,
@@ -92,7 +89,7 @@ export async function deletePost(visit: AppVisit, post: PostView): Promise<void>
   await savePost(visit, post.id, post.revision, { status: 'deleted' })
 }
 
-/** Gives it the status that it had; a draft where that is not known. */
+/** Restores the status from before the deletion, or `draft` if that is unknown. */
 export async function undeletePost(visit: AppVisit, post: PostView): Promise<PostView> {
   if (post.status !== 'deleted') return post
   const history = await walkHistory(visit.web.blog.posts, post.id, [post.revision], {

@@ -1,4 +1,4 @@
-/** Bodies that may hold files, and may hold their own token. */
+/** Reads request bodies that may contain files and the access token. */
 
 import { limits } from '../../../kernel/limits.ts'
 import { decodeUri, unique } from '../../../kernel/text.ts'
@@ -39,7 +39,10 @@ export async function withBody<T>(
   bytesMax: number,
   act: (body: Buffer) => Promise<T>,
 ): Promise<T> {
-  const tooLarge = new WebError('BLOG_BODY_TOO_LARGE', `At most ${bytesMax} bytes are taken here.`)
+  const tooLarge = new WebError(
+    'BLOG_BODY_TOO_LARGE',
+    `The request body must not exceed ${bytesMax} bytes.`,
+  )
   const declared = Number(request.headers.get('content-length') ?? bytesMax)
   if (declared > bytesMax) throw tooLarge
   const reader = (request.body as ReadableStream<Uint8Array> | null)?.getReader()

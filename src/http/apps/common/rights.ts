@@ -1,4 +1,4 @@
-/** What the holder of a token may do: no more than its scope says, and no more than its account may. */
+/** Permissions of a token, which are limited by both its scopes and its account's role. */
 
 import { isPublic } from '../../../../buckets/post-fields.ts'
 import type { PostInput, PostView, TokenHolder } from '../../../store/blog/blog.ts'
@@ -7,7 +7,9 @@ import { mayWrite } from '../../admin/common/signed-in.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { AppError } from './app-error.ts'
 
-/** Any of these lets an app read what is not published, and upload: it could not do its work without. */
+/**
+ * Any one of these scopes permits reading unpublished posts, or uploading, because apps need that to edit or create.
+ */
 export const toRead: readonly Grant[] = ['read', 'update']
 export const toUpload: readonly Grant[] = ['media', 'create', 'draft']
 
@@ -33,13 +35,13 @@ export function grantsOf({ app, scope }: TokenHolder): readonly string[] {
   return app?.grants ?? (scope === 'read' ? ['read'] : allGrants)
 }
 
-/** @throws AppError unless the token has one of them. */
+/** @throws AppError unless the token has one of the scopes. */
 export function demandGrant(holder: TokenHolder, anyOf: readonly Grant[]): void {
   if (anyOf.some((grant) => grantsOf(holder).includes(grant))) return
-  throw new AppError('insufficient_scope', `This needs the scope ${anyOf.join(' or ')}.`)
+  throw new AppError('insufficient_scope', `This request requires the scope ${anyOf.join(' or ')}.`)
 }
 
-/** A token of the JSON API has no account, and reaches every post. */
+/** A JSON API token has no account and may edit every post. */
 export function isOwnPost({ app, name }: TokenHolder, post: PostView): boolean {
   const role = app?.account.role ?? 'editor'
   return role !== 'none' && mayWrite({ role, name }, post)

@@ -22,9 +22,9 @@ export type Change = (base: PostFields) => PostInput
 
 interface Candidate {
   readonly revision: string
-  /** Undefined: the revision is unavailable. */
+  /** Undefined if the revision is unavailable. */
   readonly fields: PostFields | undefined
-  /** Absent: it comes from the post's history, not from the token's record. */
+  /** Absent if the candidate comes from the post's history instead of the token's record. */
   readonly access?: Access
 }
 

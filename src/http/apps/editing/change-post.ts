@@ -55,7 +55,7 @@ const alters = (fields: PostFields, input: PostInput): boolean =>
 
 async function planEdit(visit: AppVisit, post: PostView, edit: AppEdit): Promise<Plan> {
   const nowMs = visit.web.clock.nowMs()
-  // Before the texts are compared, and before the first of two saves.
+  // Validate before comparing texts, and before the first of two saves.
   const onCurrent = checkPostInput(edit.change(post), 'change')
   const base = await inferBase(visit, post, edit.change)
   const onBase = checkPostInput(edit.change(base.fields ?? post), 'change')

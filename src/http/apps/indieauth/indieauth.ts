@@ -1,5 +1,5 @@
 /**
- * The blog as a server of IndieAuth: an app gets a token, or learns who has signed in.
+ * The IndieAuth server: issues access tokens to apps and identifies users to other sites.
  *
  *     app ─▶ /indieauth/authorize ─▶ consent (`admin/apps`) ─▶ code ─▶ app ─▶ /indieauth/token ─▶ token
  *
@@ -36,13 +36,13 @@ export function metadata(web: AppContext): Response {
   })
 }
 
-/** Other sites take this address for the person: only administrators are the blog itself. */
+/** Other sites use this URL as the user's identity, so only administrators get the blog's root URL. */
 function profileAddress({ links }: AppContext, account: AuthorView | undefined): string {
   const isBlog = account === undefined || account.role === 'admin'
   return links.absolute(isBlog ? '/' : `/?account=${encodeURIComponent(account.name)}`)
 }
 
-/** Spends the code. @param isForToken - else the token is ended at once, and only marks the code as used. */
+/** Redeems a code. @param isForToken - if false, the token is revoked immediately and only marks the code as used. */
 async function redeem(web: AppContext, form: Form, isForToken: boolean): Promise<Response> {
   if ((form.get('grant_type') ?? 'authorization_code') !== 'authorization_code') {
     throw new AppError('unsupported_grant_type', 'grant_type must be authorization_code.')
@@ -50,7 +50,7 @@ async function redeem(web: AppContext, form: Form, isForToken: boolean): Promise
   const refusal = (why: string): AppError => new AppError('invalid_grant', `${why} Sign in again.`)
   const text = form.get('code') ?? ''
   const code = verifyCode(web, text)
-  if (code === undefined) throw refusal('The code is wrong, or older than ten minutes.')
+  if (code === undefined) throw refusal('The code is invalid or older than ten minutes.')
   if (code.client !== form.get('client_id') || code.redirect !== form.get('redirect_uri')) {
     throw refusal('The code is for another client_id or redirect_uri.')
   }
@@ -62,7 +62,8 @@ async function redeem(web: AppContext, form: Form, isForToken: boolean): Promise
   if (account === undefined) throw refusal('The account has changed.')
   const secret = createHmac('sha256', web.config.secret).update(`app token ${text}`)
   const granted = await web.blog.apps.grant(account, code, secret.digest('base64url'))
-  if (granted === undefined) throw refusal('The code was used before, and its token has ended.')
+  if (granted === undefined)
+    throw refusal('The code was already used, so its token has been revoked.')
   const me = profileAddress(web, account)
   const scope = code.grants.join(' ')
   if (isForToken) return reply({ access_token: granted.token, token_type: 'Bearer', scope, me })
@@ -70,7 +71,7 @@ async function redeem(web: AppContext, form: Form, isForToken: boolean): Promise
   return reply({ me })
 }
 
-/** A token that is not valid is answered like one that was (RFC 7009 §2.2). */
+/** An invalid token gets the same response as a valid one (RFC 7009 §2.2). */
 async function endToken({ blog }: AppContext, form: Form): Promise<Response> {
   const holder = await blog.apps.holder(form.get('token') ?? '')
   if (holder !== undefined) await blog.tokens.revoke(holder.id)
@@ -83,7 +84,7 @@ export const redeemForProfile: Handler = withJsonErrors(async (web, c) =>
 
 export const redeemForToken: Handler = withJsonErrors(async (web, c) => {
   const form = await readForm(c, limits.formBytesMax)
-  // As apps did it before there was an endpoint for it.
+  // Older apps revoke tokens here instead of at the revocation endpoint.
   return form.get('action') === 'revoke' ? endToken(web, form) : redeem(web, form, true)
 })
 
@@ -91,7 +92,7 @@ export const revoke: Handler = withJsonErrors(async (web, c) =>
   endToken(web, await readForm(c, limits.formBytesMax)),
 )
 
-/** Older apps check their token so (W3C Note "IndieAuth", 2018, §6.3.4). */
+/** Token verification for older apps (W3C Note "IndieAuth", 2018, §6.3.4). */
 export const describeToken: Handler = withJsonErrors(async (web, c) => {
   const holder = await demandHolder(web, bearerToken(c.req.raw.headers))
   const { app, name } = holder

@@ -1,6 +1,6 @@
 /**
- * MetaWeblog, for apps that know nothing newer. The password is a token, never that of an account: so this is no way round
- * the limits of signing in. There is no `system.multicall`.
+ * The MetaWeblog API, for older apps. The password must be a token, never an account password, so this endpoint cannot
+ * bypass the login rate limit. `system.multicall` is not supported.
  *
  * Source: "RFC: MetaWeblog API", 2002; Blogger API 1.0; Really Simple Discovery 1.0.
  */
@@ -28,18 +28,18 @@ import { readCall, writeFault, writeResult, type XmlValue } from './xml-rpc.ts'
 
 /** A file of 24 MiB in base64. It is in memory four times while it is read. */
 const callBytesMax = 34_000_000
-/** Saves whose times an app may still have as the date of a draft. */
+/** The number of recent revisions whose timestamps an app may still hold as a draft's date. */
 const savesBack = 50
-/** The fault for a method that does not exist, by the custom of XML-RPC servers. */
+/** The conventional XML-RPC fault code for an unknown method. */
 const unknownMethod = -32_601
 
-/** @param params - those after name and password. @param id - the one before them: that of the blog, or of a post. */
+/** @param params - the parameters after the credentials. @param id - the blog or post id that precedes them. */
 type Run = (visit: AppVisit, params: readonly XmlValue[], id: string) => Promise<XmlValue>
 
 interface Method {
-  /** One of them is needed; absent: any token will do. */
+  /** The token needs one of these scopes. If omitted, any token is accepted. */
   readonly grants?: readonly Grant[]
-  /** Parameters before name and password; default 1. */
+  /** The number of parameters before the credentials. Defaults to 1. */
   readonly leading?: number
   readonly run: Run
 }
@@ -127,7 +127,10 @@ async function carryOut(web: AppContext, body: Buffer): Promise<string> {
   const { method, params } = readCall(body)
   const { run, grants, leading = 1 } = methods.get(method) ?? {}
   if (run === undefined) {
-    return writeFault(unknownMethod, `This blog knows ${[...methods.keys()].join(', ')}.`)
+    return writeFault(
+      unknownMethod,
+      `Unknown method. Supported methods: ${[...methods.keys()].join(', ')}.`,
+    )
   }
   const [id, _name, password, ...others] = params.slice(leading - 1)
   const holder = await demandHolder(web, typeof password === 'string' ? password.trim() : '')
@@ -140,7 +143,9 @@ function xmlResponse(xml: string, type: string): Response {
   return new Response(`<?xml version="1.0" encoding="UTF-8"?>\n${xml}\n`, { headers })
 }
 
-/** A fault is answered with 200, and has the status of HTTP for its code. Apps ask for the password again at 403. */
+/**
+ * Faults are sent with status 200 and use an HTTP status as their code. Code 403 makes apps prompt for the password.
+ */
 export async function call(web: AppContext, c: Context<Env>): Promise<Response> {
   const xml = await withBody(web, c.req.raw, callBytesMax, (body) => carryOut(web, body)).catch(
     (error: unknown) => {

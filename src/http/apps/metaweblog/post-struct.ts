@@ -1,8 +1,8 @@
 /**
- * A post as MetaWeblog has it, with the members that Movable Type and WordPress added.
+ * Converts between posts and MetaWeblog structs, including the Movable Type and WordPress extensions.
  *
- * Invariant: only what differs from what the app was given is a change. The text goes out and comes in as it is stored,
- * for Markdown may hold HTML: so a post that is read and written back loses nothing.
+ * Invariant: only values that differ from those served to the app count as changes. The body is not converted in either
+ * direction, since Markdown may contain HTML, so a round trip is lossless.
  */
 
 import { z } from 'zod'
@@ -42,7 +42,7 @@ const postStruct = z
   })
   .partial()
 
-/** A draft without a date has that of its last save: apps need one. */
+/** Apps require a date, so an undated draft reports the time of its last save. */
 export function structOf(web: AppContext, post: PostView): XmlStruct {
   const date = new Date(post.publishedAt ?? post.savedAt)
   return {
@@ -65,8 +65,8 @@ export function structOf(web: AppContext, post: PostView): XmlStruct {
 const secondOf = (time: Date | string): number => Math.floor(new Date(time).getTime() / 1_000)
 
 /**
- * @param isToPublish - the call's own flag. If it or `post_status` asks for a draft, it is one.
- * @param givenTimes - times that the app may have been given for this post.
+ * @param isToPublish - the call's publish flag. The post is a draft if either this or `post_status` says so.
+ * @param givenTimes - the dates that may have been served to the app for this post.
  */
 export function changesOf(
   web: AppContext,

@@ -1,7 +1,7 @@
 /**
- * Reads a call of XML-RPC, and writes its answer. A document with a DOCTYPE is refused, so it can define no entities.
+ * Parses XML-RPC calls and serialises responses. A DOCTYPE is rejected, so documents cannot define entities.
  *
- * Own code because the libraries on npm come with a server of their own, and set no bounds.
+ * This is custom code because the npm libraries bundle their own server and enforce no limits.
  *
  * Source: XML-RPC Specification, 1999.
  */
@@ -29,19 +29,19 @@ const elementsMax = 10_000
 const markupMax = limits.postBodyBytesMax + 2 * elementsMax
 
 const malformed = (why: string): AppError =>
-  new AppError('invalid_request', `This is no call of XML-RPC: ${why}.`)
+  new AppError('invalid_request', `Invalid XML-RPC call: ${why}.`)
 
 function decoded(body: Buffer): string {
   const declared = /^<\?xml[^>]*encoding=["']([\w-]+)/.exec(body.toString('latin1', 0, 100))?.[1]
   try {
     return new TextDecoder(declared ?? 'utf-8', { fatal: true }).decode(body)
   } catch {
-    throw malformed('it is not in the encoding that it names')
+    throw malformed('it does not match its declared encoding')
   }
 }
 
 function parse(xml: string): XmlElement {
-  // The parser closes what is left open, and half a post must not replace a whole one.
+  // The parser closes open elements automatically, and a truncated post must not replace a complete one.
   if (!xml.trimEnd().endsWith('</methodCall>'))
     throw malformed('it does not end with </methodCall>')
   const markup = /[<&]/g
@@ -84,11 +84,11 @@ const child = (parent: XmlElement | undefined, name: string): XmlElement | undef
 function readTime(text: string): Date {
   const time = text.trim().replace(/^(\d{4})-?(\d\d)-?(\d\d)T(\d\d):?(\d\d):?/, '$1-$2-$3T$4:$5:')
   const date = new Date(/T[\d:.]+$/.test(time) ? `${time}Z` : time)
-  if (Number.isNaN(date.getTime())) throw malformed('a time cannot be read')
+  if (Number.isNaN(date.getTime())) throw malformed('a date is invalid')
   return date
 }
 
-/** Bytes stay the text of their base64. */
+/** Binary values are returned as base64 strings. */
 function readValue(value: XmlElement | undefined): XmlValue {
   const [typed] = value?.children ?? []
   if (typed === undefined) return value?.text ?? ''
@@ -100,7 +100,7 @@ function readValue(value: XmlElement | undefined): XmlValue {
     )
     return Object.fromEntries(members)
   }
-  if (children.length > 0) throw malformed('a text has tags that are not escaped')
+  if (children.length > 0) throw malformed('a string contains unescaped tags')
   if (['int', 'i4', 'i8', 'double'].includes(name)) return Number(text)
   if (name === 'boolean') return /^\s*(?:1|true)\s*$/.test(text)
   if (name === 'dateTime.iso8601') return readTime(text)
@@ -115,7 +115,7 @@ export function readCall(body: Buffer): { readonly method: string; readonly para
   return { method: child(call, 'methodName')?.text.trim() ?? '', params: params ?? [] }
 }
 
-/** Without the characters that no XML can hold. */
+/** Replaces characters that are illegal in XML. */
 export function xmlText(text: string): string {
   return text.replace(/[^\t\n\r\u0020-\ufffd]/g, '\ufffd')
 }

@@ -1,11 +1,11 @@
 /**
- * The text of a post, made of the properties of an entry, and taken apart again.
+ * Converts between the properties of an entry and the Markdown body of a post.
  *
  *     ↩ [example.org/a](<https://example.org/a>)      in-reply-to, and others of `signs`
  *     The words.                                      content
  *     ![A boat](</media/boat-1a2b.jpg>)               photo, and so video and audio
  *
- * The angle brackets, and `controls` before `src`, tell these lines from links and pictures that are part of the content.
+ * The angle brackets, and `controls` before `src`, distinguish these lines from links and media within the content.
  */
 
 import { isJsonObject } from '../../../kernel/json.ts'
@@ -36,7 +36,7 @@ const playerLine = /^<(video|audio) controls src="([^\s"]+)"><\/\1>$/
 const escaped = (words: string): string => oneLine(words).replace(/[\\[\]<>*_`&~$]/g, '\\$&')
 const unescaped = (words: string): string => words.replace(/\\(.)/g, '$1')
 
-/** The text of a value: itself, or what a nested object has under the name. */
+/** Returns a string value itself, or the named property of a nested object. */
 export function stringIn(value: unknown, name = 'value'): string {
   if (typeof value === 'string') return name === 'value' ? value : ''
   if (!isJsonObject(value)) return ''
@@ -51,7 +51,7 @@ function addressIn(property: string, value: unknown): string {
   const text = stringIn(value, 'url') || stringIn(value)
   const address = /^https?:\/\//i.test(text) ? parseUrl(text)?.href : normaliseLocalPath(text)
   if (address !== undefined) return address.replace(/["<>\\]/g, encodeURIComponent)
-  throw new AppError('invalid_request', `${property} must be a web address.`)
+  throw new AppError('invalid_request', `${property} must be a URL.`)
 }
 
 /** Checks sizes, and replaces each value of `content` with its Markdown. Plain text counts as Markdown, which most apps send. */
@@ -130,7 +130,7 @@ export function joinText(entry: Properties): string {
     (entry[property] ?? []).map((value, at) => {
       const address = addressIn(property, value)
       if (property !== 'photo') return `<${property} controls src="${address}"></${property}>`
-      // Forms have no objects: their apps send the descriptions as a list of their own.
+      // Forms cannot nest objects, so apps send alt texts as a parallel list.
       const alt = stringIn(value, 'alt') || stringIn(entry['mp-photo-alt']?.[at])
       return `![${escaped(alt)}](<${address}>)`
     }),
@@ -160,7 +160,7 @@ function mediaIn(origin: string, paragraph = ''): Property | undefined {
   return ['photo', alt === '' ? whole(address) : { value: whole(address), alt: unescaped(alt) }]
 }
 
-/** @param origin - of the blog, for the addresses of its own files. */
+/** @param origin - the blog's origin, which makes media paths absolute. */
 export function splitText(body: string, origin: string): Properties {
   const paragraphs = body.split('\n\n')
   const [links, files]: [Property[], Property[]] = [[], []]

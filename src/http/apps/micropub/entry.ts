@@ -1,4 +1,4 @@
-/** A post as an `h-entry`, and back. Properties that a post has no place for are left out, as Micropub asks (§3.3). */
+/** Converts between posts and `h-entry` objects. Unsupported properties are ignored, as Micropub requires (§3.3). */
 
 import type { PostFields } from '../../../../buckets/post-fields.ts'
 import { tagDisplayNames, tagKey } from '../../../../buckets/names.ts'
@@ -11,7 +11,7 @@ import { rejectPassword } from '../common/rights.ts'
 import { joinText, splitText, stringIn, textProperties } from './entry-text.ts'
 import type { MicropubRequest, Properties } from './request.ts'
 
-/** A note is called by its first words, or by what its photo shows. */
+/** A note's title is its first words, or the alt text of its photo. */
 function noteTitle(entry: Properties): string {
   const content = stringIn(entry['content']?.[0])
   const alt = stringIn(entry['photo']?.[0], 'alt') || stringIn(entry['mp-photo-alt']?.[0])
@@ -34,14 +34,14 @@ export function entryOf({ links }: AppContext, post: PostFields): Properties {
   return Object.fromEntries(Object.entries(all).filter(([, values]) => values.length > 0))
 }
 
-/** @throws AppError: what is meant to be private must not become public by a word that is not known here. */
+/** @throws AppError for an unknown value, which could otherwise publish a post that was meant to be private. */
 function choice<T extends string>(property: string, text: string, known: readonly [T, ...T[]]): T {
   const chosen = text === '' ? known[0] : known.find((each) => each === text)
   if (chosen !== undefined) return chosen
   throw new AppError('invalid_request', `${property} must be ${known.join(' or ')}.`)
 }
 
-/** Apps also write a space for the `T`, and leave out the zone, which is then UTC. */
+/** Accepts a space in place of the `T`. A time without an offset is UTC. */
 function timeIn(text: string): string | null {
   if (text === '') return null
   const time = text.trim().replace(' ', 'T')
@@ -50,7 +50,7 @@ function timeIn(text: string): string | null {
   throw new AppError('invalid_request', 'published must be a time such as 2026-05-31T12:00:00Z.')
 }
 
-/** The fields in which a post of this entry differs from one of the entry `before`, and those of the `stated` properties. */
+/** Returns the post fields that differ between `before` and `entry`, plus those of the `stated` properties. */
 export function fieldsFrom(
   web: AppContext,
   entry: Properties,

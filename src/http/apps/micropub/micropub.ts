@@ -47,13 +47,14 @@ const pagingSchema = z.object({
   after: z.string().default(''),
 })
 
-/** By its page, a former one, or its editor. */
+/** Finds a post by its current or former public URL, or its editor URL. */
 async function postAt(visit: AppVisit, address: string): Promise<PostView> {
   const { blog, links } = visit.web
   const url = parseUrl(address)
   const path = url?.host === new URL(links.origin).host ? url.pathname : ''
   const [, inEditor, name] = /^\/(admin\/)?(?:posts|pages)\/([^/]+)\/?$/.exec(path) ?? []
-  if (name === undefined) throw new AppError('invalid_request', 'url is no post of this blog.')
+  if (name === undefined)
+    throw new AppError('invalid_request', 'url does not identify a post on this blog.')
   const id = inEditor === undefined ? await blog.posts.findOwnerId({ slug: decodeUri(name) }) : name
   return posts.demandPost(visit, id ?? '')
 }
@@ -82,7 +83,7 @@ async function source(visit: AppVisit, asked: URLSearchParams): Promise<object> 
 export const query: Handler = withJsonErrors(async (web, c) => {
   const holder = await demandHolder(web, bearerToken(c.req.raw.headers))
   const asked = new URL(c.req.url).searchParams
-  // Apps try their token without a query.
+  // Apps test their token with a request that has no query.
   switch (asked.get('q') ?? 'config') {
     case 'config':
       return reply({
@@ -105,7 +106,7 @@ export const query: Handler = withJsonErrors(async (web, c) => {
   }
 })
 
-/** A token in the header is checked before a byte is read. */
+/** A token in the header is verified before the body is read. */
 async function receive(
   web: AppContext,
   { req: { raw: request } }: Context<Env>,
@@ -123,7 +124,7 @@ async function receive(
   })
 }
 
-/** @returns its address. */
+/** @returns the file's URL. */
 async function store({ web, holder }: AppVisit, sent: UploadedFile): Promise<string> {
   const { file } = await storeUpload(web.blog.media, sent, holder.name)
   return web.links.absolute(mediaPath(file))
@@ -166,7 +167,7 @@ async function carryOut(visit: AppVisit, submission: Submission): Promise<Respon
   const { action } = request
   if (action === 'create') {
     if (!request.type.includes('h-entry')) {
-      throw new AppError('invalid_request', 'This blog takes posts of the type h-entry.')
+      throw new AppError('invalid_request', 'Only posts of type h-entry are supported.')
     }
     const post = await create(visit, request.properties, submission)
     return reply(undefined, 201, { location: posts.addressOf(web, post) })
@@ -178,7 +179,7 @@ async function carryOut(visit: AppVisit, submission: Submission): Promise<Respon
     return reply(undefined, 204)
   }
   if (action === 'update' && (request.replace ?? request.add ?? request.delete) === undefined) {
-    throw new AppError('invalid_request', 'An update is JSON with replace, add or delete.')
+    throw new AppError('invalid_request', 'An update must be JSON with replace, add or delete.')
   }
   const post = await (action === 'undelete'
     ? posts.undeletePost(visit, before)

@@ -1,4 +1,4 @@
-/** A request of Micropub in one shape, whether it came as a form, as a form with files, or as JSON. */
+/** Parses URL-encoded, multipart and JSON Micropub requests into one representation. */
 
 import { z } from 'zod'
 
@@ -9,7 +9,7 @@ import type { UploadedFile } from '../../files/uploads.ts'
 import { limitJsonValues, parseForm } from '../../request/parse-body.ts'
 import { AppError, checked } from '../common/app-error.ts'
 
-/** As microformats write them in JSON: every property is a list. */
+/** In microformats JSON, every property is an array. */
 export type Properties = Readonly<Record<string, readonly unknown[]>>
 
 export interface MicropubRequest {

@@ -29,7 +29,7 @@ const changePassword = (fields: Record<string, string> = {}): Promise<Response> 
   })
 
 describe('the account page', () => {
-  test('is valid, and shows who one is and where one is signed in', async () => {
+  test('is valid HTML and shows the profile and sessions', async () => {
     await app.blog.signIn('ana')
     const html = await (await app.get('/admin/account', session)).text()
     expect(await findHtmlErrors(html)).toEqual([])
@@ -39,7 +39,7 @@ describe('the account page', () => {
     expect(html).not.toContain(session.cookie.split('=')[1])
   })
 
-  test('changes what is said of oneself', async () => {
+  test('updates the profile', async () => {
     const fields = { displayName: 'Ana <Lind>', email: 'lind@example.org', url: '' }
     const answer = await send('/admin/account', { ...fields, current: testPassword })
     expect([answer.status, answer.headers.get('location')]).toEqual([
@@ -51,7 +51,7 @@ describe('the account page', () => {
     expect(html).toContain('Profile updated.')
   })
 
-  test('is shown without its list while that cannot be read', async () => {
+  test('renders without the session list when that cannot be read', async () => {
     app.blog.failing.set('sessions.list', away)
     const answer = await app.get('/admin/account', session)
     expect(answer.status).toBe(200)
@@ -59,8 +59,8 @@ describe('the account page', () => {
   })
 })
 
-describe('a new password', () => {
-  test('needs the old one; ends every other session, and goes on in a new one', async () => {
+describe('changing the password', () => {
+  test('revokes all sessions and starts a new one', async () => {
     const other = await app.blog.signIn('ana')
     const answer = await changePassword()
     expect([answer.status, answer.headers.get('location')]).toEqual([
@@ -74,10 +74,14 @@ describe('a new password', () => {
   })
 
   test.each([
-    ['the old one is wrong', { old: 'wrong' }, 'Incorrect password.'],
-    ['the two differ', { again: 'mistyped here' }, 'The passwords do not match.'],
-    ['it is short', { password: 'short', again: 'short' }, 'Use at least 10 characters'],
-  ])('is refused where %s, in words beside the field', async (_what, fields, words) => {
+    ['the old password is wrong', { old: 'wrong' }, 'Incorrect password.'],
+    ['the confirmation differs', { again: 'mistyped here' }, 'The passwords do not match.'],
+    [
+      'the new password is too short',
+      { password: 'short', again: 'short' },
+      'Use at least 10 characters',
+    ],
+  ])('fails with a field error when %s', async (_what, fields, words) => {
     const answer = await changePassword(fields)
     expect(answer.status).toBe(422)
     const html = await answer.text()
@@ -86,7 +90,7 @@ describe('a new password', () => {
     expect(await app.blog.authors.verify('ana', testPassword)).toBeDefined()
   })
 
-  test('is guessed no faster by somebody at this desk than at the login', async () => {
+  test('is rate-limited like the login page', async () => {
     for (let tries = 0; tries < loginTries; tries++) await changePassword({ old: 'wrong' })
     const answer = await changePassword()
     expect(answer.status).toBe(429)
@@ -95,7 +99,7 @@ describe('a new password', () => {
 })
 
 describe('sessions', () => {
-  test('are ended one by one by their owner, and by nobody else', async () => {
+  test('can be revoked individually, only by their owner', async () => {
     const other = await app.blog.signIn('ana')
     app.blog.addAccount('ben', 'admin')
     const ben = await app.blog.signIn('ben')
@@ -109,7 +113,7 @@ describe('sessions', () => {
     expect((await app.get('/admin', session)).status).toBe(200)
   })
 
-  test('end all at once', async () => {
+  test('can all be revoked together', async () => {
     const other = await app.blog.signIn('ana')
     const answer = await send('/admin/account/sessions', { end: 'all' })
     expect(answer.headers.get('location')).toBe('/admin/login?signed=ended')

@@ -15,7 +15,7 @@ interface Desk {
   readonly typed: (changes?: Record<string, string>) => Promise<URLSearchParams>
   readonly save: (fields: URLSearchParams) => Promise<Response>
   readonly look: () => Promise<ThemeSettings>
-  /** Sends a theme file. @returns what the page says. */
+  /** Uploads a theme file. @returns the page's notice, or else the status. */
   readonly take: (content: string) => Promise<string>
 }
 
@@ -47,7 +47,7 @@ async function openDesk(look: ThemeSettings = {}): Promise<Desk> {
 }
 
 describe('/admin/appearance', () => {
-  test('is valid HTML, and changes nothing when it is sent as it was shown', async () => {
+  test('is valid HTML and changes nothing when submitted unmodified', async () => {
     const look = { css: 'h1 {\n  color: red;\n}', accent: '#123456', blocks: [{ id: 'tags' }] }
     for (const before of [{}, look]) {
       const { app, headers, save, typed, look: now } = await openDesk(before)
@@ -57,7 +57,7 @@ describe('/admin/appearance', () => {
     }
   })
 
-  test('shows what is typed, and stores it only when it is saved', async () => {
+  test('previews changes without storing them until they are saved', async () => {
     const { app, headers, save, typed, look } = await openDesk()
     const fields = await typed({
       preset: 'poster',
@@ -87,7 +87,7 @@ describe('/admin/appearance', () => {
     })
   })
 
-  test('moves an entry by its arrow without scripts, keeps what was typed, and saves nothing by that', async () => {
+  test('reorders entries without JavaScript, preserving input and saving nothing', async () => {
     const { save, typed, look } = await openDesk()
     const moved = await save(await typed({ up: 'block-stuff', 'block-tags-title': 'Topics' }))
     expect(await look()).toEqual({})
@@ -102,7 +102,7 @@ describe('/admin/appearance', () => {
     expect(menu.slice(0, 2)).toEqual([{ url: '/tags' }, { url: '/archive' }])
   })
 
-  test('shows each theme with the posts of this blog, and a post in the theme that is typed', async () => {
+  test('previews presets with real posts, and a post with unsaved settings', async () => {
     const { app, headers, typed } = await openDesk({ accent: '#123456' })
     await app.blog.posts.create({ title: 'Boats', status: 'published' }, { by: 'ann' })
     const small = await (await app.get(`${path}/preview?preset=poster`, headers)).text()
@@ -117,7 +117,7 @@ describe('/admin/appearance', () => {
     expect(await (await app.get('/posts/boats')).text()).not.toContain('b{top:0}')
   })
 
-  test('lets two people who change different things both keep their change', async () => {
+  test('merges concurrent changes to different settings', async () => {
     const { save, typed, look } = await openDesk()
     const [ann, bob] = [await typed({ css: 'h1 { color: red }' }), await typed({ home: 'list' })]
     await save(bob)
@@ -125,7 +125,7 @@ describe('/admin/appearance', () => {
     expect(await look()).toEqual({ css: 'h1 { color: red }', home: 'list' })
   })
 
-  test('is for administrators, and gives back what it refuses', async () => {
+  test('requires an administrator and preserves rejected input', async () => {
     const { app, save, typed, look } = await openDesk()
     const refused = await save(await typed({ logo: 'javascript:x' }))
     expect(refused.status).toBe(422)
@@ -142,7 +142,7 @@ describe('/admin/appearance', () => {
 describe('a theme file', () => {
   const theme = { preset: 'letter', css: 'h1 { color: red }', blocks: [{ id: 'tags' }] }
 
-  test('is taken by another blog, which keeps its own logo and menu', async () => {
+  test('can be imported by another blog, which keeps its logo and menu', async () => {
     const { app, headers } = await openDesk({ ...theme, logo: '/media/l.svg' })
     const file = await (await app.get(`${path}?file=theme`, headers)).text()
     const own = { logo: '/media/o.svg', menu: [{ url: '/tags' }] }
@@ -157,7 +157,7 @@ describe('a theme file', () => {
     ['{"ringpost": "theme", "accent": "red"}', 'accent: must be a colour such as #8a3b12'],
     ['{"ringpost": "theme", "preset": "loud"}', 'preset: one of quiet, magazine'],
     ['{"ringpost": "theme", "blocks": [{"id": 7}]}', 'blocks.0.id: Invalid input'],
-  ])('with a fault changes nothing, and the fault is named: %s', async (content, fault) => {
+  ])('is rejected with an explanation when invalid: %s', async (content, fault) => {
     const { take, look } = await openDesk(theme)
     expect(await take(content)).toContain(`Your changes were not saved: ${fault}`)
     expect(await look()).toEqual(theme)

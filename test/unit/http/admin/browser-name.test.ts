@@ -24,6 +24,6 @@ test.each([
   ['Something (Linux)', 'Unknown browser on Linux'],
   ['', 'Unknown browser'],
   ['<script>alert(1)</script>', 'Unknown browser'],
-])('a browser is named so that its owner knows it again: %s', (agent, name) => {
+])('browserName labels the user agent %s', (agent, name) => {
   expect(browserName(agent)).toBe(name)
 })

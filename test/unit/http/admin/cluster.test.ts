@@ -44,7 +44,7 @@ async function page(cluster?: () => Promise<ClusterReport>): Promise<string> {
   return html
 }
 
-test('who answers, who owns what, how fast, and what needs a hand, in words beside the picture', async () => {
+test('the cluster page shows node status, ownership, latency and findings', async () => {
   const html = await page(() => Promise.resolve(report))
   expect(html).toContain('does not answer: &lt;b&gt;.')
   expect(html).toContain('0.7 ms, 3.2 ms')
@@ -55,27 +55,27 @@ test('who answers, who owns what, how fast, and what needs a hand, in words besi
   expect(html.match(/<path /g)).toHaveLength(4)
 })
 
-test('its picture runs in no AsyncLocalStorage, which would burden every promise from then on', async () => {
+test('the ring diagram starts no AsyncLocalStorage, which would slow all later promises', async () => {
   const run = vi.spyOn(AsyncLocalStorage.prototype, 'run')
   expect(await page(() => Promise.resolve(report))).toContain('<svg class="ring"')
   expect(run).not.toHaveBeenCalled()
   run.mockRestore()
 })
 
-test('a node that answers and is given nothing says so beside its name', async () => {
+test('the cluster page flags a foreign node as not receiving requests', async () => {
   const nodes = [up, { ...up, address: '10.0.0.3:8087', name: 'riak@10.0.0.3', isStranger: true }]
   const html = await page(() => Promise.resolve({ ...report, nodes }))
   expect(html.match(/not receiving requests/g)).toHaveLength(1)
   expect(html).toMatch(/riak@10\.0\.0\.3<strong class="error"> not receiving requests/)
 })
 
-test('a cluster that cannot be asked, or shows no owners, still has a page', async () => {
+test('the cluster page renders without a report or ownership data', async () => {
   expect(await page()).toContain('Cluster status is not available')
   const old = await page(() => Promise.resolve({ ...report, owners: [], findings: [] }))
   expect(old).toContain('does not report partition ownership')
 })
 
-test('when the last backup was made, and what was repaired, stands below', async () => {
+test('the cluster page shows the last backup and repair counts', async () => {
   const html = await page()
   expect(html).toContain('<dt>Last backup</dt><dd>never</dd>')
   expect(html).toMatch(/<dt>Siblings merged<\/dt><dd>\d+<\/dd>/)

@@ -15,7 +15,7 @@ async function overview(app: TestApp, role: Role): Promise<string> {
   return html
 }
 
-test('what needs somebody comes first, and each figure leads there', async () => {
+test('the dashboard warns about an overdue backup and links each count to its list', async () => {
   const app = openTestApp()
   await fillSampleBlog(app.blog)
   expect(await overview(app, 'admin')).not.toContain('No backup')
@@ -29,13 +29,13 @@ test('what needs somebody comes first, and each figure leads there', async () =>
   expect(html).not.toMatch(/sibling|index repairs/i)
 })
 
-test('an author sees own texts, and nothing of the site', async () => {
+test('the dashboard shows authors their post counts but no site information', async () => {
   const html = await overview(openTestApp(), 'author')
   expect(html).toContain('<dt>Drafts</dt>')
   expect(html).not.toMatch(/backup|<dt>Spam|\/admin\/cluster/)
 })
 
-test('a figure that cannot be had is left out', async () => {
+test('the dashboard omits a count that cannot be read', async () => {
   const app = openTestApp()
   app.blog.failing.set('desk.count', new OperationError('BLOG_TIMEOUT', 'no answer'))
   const html = await overview(app, 'admin')
@@ -43,7 +43,7 @@ test('a figure that cannot be had is left out', async () => {
   expect(html).toContain('<dt>Comments</dt>')
 })
 
-test('a text that was typed and not saved waits there for its writer', async () => {
+test('the dashboard links to the user’s latest autosave', async () => {
   const app = openTestApp()
   const id = app.blog.posts.freshId()
   const draft = { fields: { title: 'Half a <story>' }, basedOn: [], replaces: [] }
@@ -53,7 +53,7 @@ test('a text that was typed and not saved waits there for its writer', async () 
   )
 })
 
-test('no page waits long for the numbers in its menu', async () => {
+test('an admin page renders when a menu count hangs', async () => {
   const app = openTestApp()
   app.blog.addAccount('ann', 'admin')
   const headers = await app.blog.signIn('ann')

@@ -10,7 +10,7 @@ import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 const own = { 'sec-fetch-site': 'same-origin' }
 const roles: readonly Role[] = ['author', 'editor', 'admin']
 
-/** The post that routes with `:id` are asked about. */
+/** The post used for routes with an `:id`. */
 const postId = '01HZZZZZZZ0000000000000000'
 
 let app: TestApp
@@ -23,14 +23,14 @@ beforeEach(async () => {
 })
 const as = (role: Role): Promise<{ readonly cookie: string }> => app.blog.signIn(`an-${role}`)
 
-/** Verbs that change something, called since. */
+/** The mutating store operations called so far. */
 function writes(): readonly string[] {
   const reading =
     /\.(?:read|list|authenticate|verify|page|tags|months|queue|queueCount|counts?|of|others|older|namesOf|bySlug|revisions?|conflicts|open|bytes|start|freshId|exportedAtMs)$|^(?:settings|spamReport|health)$/
   return [...app.blog.calls.keys()].filter((verb) => !reading.test(verb))
 }
 
-/** With the address of one page for the pattern of many. */
+/** The routes, with `:id` replaced by a real post id. */
 const routes = adminRoutes.map((route) => ({
   ...route,
   path: route.path.replace(/:id\{.*\}(?=\/|$)/, postId),
@@ -40,28 +40,28 @@ const posts = routes.filter(({ post }) => post !== undefined)
 const uploads = routes.filter(({ upload }) => upload !== undefined)
 
 describe.each(gets)('GET $path', ({ path, role: needed }) => {
-  test('leads to the login without a session', async () => {
+  test('redirects to the login page without a session', async () => {
     const answer = await app.get(path)
     expect(answer.status).toBe(303)
     expect(answer.headers.get('location')).toMatch(/^\/admin\/login/)
     expect(answer.headers.get('cache-control')).toBe('private, no-store')
   })
 
-  test.each(roles)('as %s: the page, or a plain no', async (role) => {
+  test.each(roles)('returns the page or 403 as appropriate for the role %s', async (role) => {
     const session = await as(role)
     let answer = await app.get(path, session)
-    // What begins something new leads to its own page.
+    // Some routes redirect, such as the one for a new post.
     if (answer.status === 303) answer = await app.get(answer.headers.get('location')!, session)
     expect(answer.status).toBe(hasRole(role, needed) ? 200 : 403)
     expect(answer.headers.get('cache-control')).toBe('private, no-store')
-    // Some are asked for by the script of a page.
+    // Some routes serve scripts and do not return HTML.
     if (answer.headers.get('content-type')?.startsWith('text/html') !== true) return
     const html = await answer.text()
     expect(await findHtmlErrors(html)).toEqual([])
     expect(html).toContain('<meta name="robots" content="noindex">')
   })
 
-  test('changes nothing', async () => {
+  test('does not write to the store', async () => {
     const session = await as('admin')
     app.blog.calls.clear()
     await app.get(path, session)
@@ -70,7 +70,7 @@ describe.each(gets)('GET $path', ({ path, role: needed }) => {
 })
 
 describe.each(posts)('POST $path', ({ path, role: needed }) => {
-  test('is refused from anywhere but our own pages, before anything is looked at', async () => {
+  test('rejects cross-site requests before reading the session', async () => {
     const session = await as('admin')
     app.blog.calls.clear()
     for (const headers of [
@@ -88,7 +88,7 @@ describe.each(posts)('POST $path', ({ path, role: needed }) => {
     expect(app.blog.calls.get('sessions.authenticate')).toBeUndefined()
   })
 
-  test('changes nothing without a session, and gives back what was typed', async () => {
+  test('preserves the input and writes nothing without a session', async () => {
     const answer = await app.form(path, { about: 'long & <dear>', 'data.event.tokens': '3' }, own)
     expect(answer.status).toBe(401)
     const html = await answer.text()
@@ -98,7 +98,7 @@ describe.each(posts)('POST $path', ({ path, role: needed }) => {
     expect(writes()).toEqual([])
   })
 
-  test('writes no password into a page', async () => {
+  test('never echoes a password', async () => {
     const typed = { old: 'secret 1', password: 'secret 2', again: 'secret 3' }
     const html = await (await app.form(path, typed, own)).text()
     expect(html).toContain('re-enter the passwords')
@@ -107,7 +107,7 @@ describe.each(posts)('POST $path', ({ path, role: needed }) => {
   })
 
   test.each(roles.filter((role) => !hasRole(role, needed)))(
-    'is not for the role %s',
+    'returns 403 for the role %s',
     async (role) => {
       const answer = await app.form(path, {}, { ...own, ...(await as(role)) })
       expect(answer.status).toBe(403)
@@ -115,7 +115,7 @@ describe.each(posts)('POST $path', ({ path, role: needed }) => {
     },
   )
 
-  test('with the store away gives back what was typed', async () => {
+  test('preserves the input when the store is unavailable', async () => {
     const session = await as('admin')
     app.blog.failing.set('sessions.authenticate', new OperationError('BLOG_TIMEOUT', 'no answer'))
     const answer = await app.form(path, { about: 'long' }, { ...own, ...session })
@@ -125,7 +125,7 @@ describe.each(posts)('POST $path', ({ path, role: needed }) => {
 })
 
 describe.each(uploads)('POST $path, with files', ({ path }) => {
-  /** @returns the answer, and whether anything of the body was looked at. */
+  /** @returns the response, and whether the request body was read. */
   const send = async (headers: Record<string, string>): Promise<[Response, boolean]> => {
     let isRead = false
     const body = new ReadableStream<Uint8Array>(
@@ -141,7 +141,7 @@ describe.each(uploads)('POST $path, with files', ({ path }) => {
     return [await app.fetch(new Request(`https://blog.example${path}`, request)), isRead]
   }
 
-  test('from another site, or without a session: not a byte is read', async () => {
+  test('does not read the body of a cross-site or unauthenticated request', async () => {
     const session = await as('admin')
     const [forged, wasRead] = await send({ ...session, 'sec-fetch-site': 'cross-site' })
     expect([forged.status, wasRead]).toEqual([403, false])
@@ -153,7 +153,7 @@ describe.each(uploads)('POST $path, with files', ({ path }) => {
     expect(writes()).toEqual([])
   })
 
-  test('a script is told as a program is', async () => {
+  test('returns problem+json to an unauthenticated script', async () => {
     const [answer] = await send({ ...own, accept: 'application/json' })
     expect([answer.status, answer.headers.get('content-type')]).toEqual([
       401,
@@ -161,7 +161,7 @@ describe.each(uploads)('POST $path, with files', ({ path }) => {
     ])
   })
 
-  test('with the store away says so, and what to do', async () => {
+  test('returns 503 with Retry-After when the store is unavailable', async () => {
     const session = await as('admin')
     app.blog.failing.set('sessions.authenticate', new OperationError('BLOG_TIMEOUT', 'no answer'))
     const [answer] = await send({ ...own, ...session })
@@ -170,8 +170,8 @@ describe.each(uploads)('POST $path, with files', ({ path }) => {
   })
 })
 
-describe('the door', () => {
-  test('stands before addresses that are not there, too', async () => {
+describe('admin access control', () => {
+  test('also applies to unknown admin paths', async () => {
     const answer = await app.form('/admin/nothing', {}, { 'sec-fetch-site': 'cross-site' })
     expect(answer.status).toBe(403)
     const missing = await app.get('/admin/nothing')
@@ -181,7 +181,7 @@ describe('the door', () => {
     ])
   })
 
-  test('shows each role what it may reach, and no more', async () => {
+  test('links only to the pages that each role may open', async () => {
     for (const role of roles) {
       const html = await (await app.get('/admin', await as(role))).text()
       for (const route of adminRoutes.filter(({ menu }) => menu !== undefined)) {
@@ -192,7 +192,7 @@ describe('the door', () => {
     }
   })
 
-  test('lets no API token in, and no session into the API', async () => {
+  test('rejects API tokens, just as the API rejects sessions', async () => {
     expect((await app.get('/admin', { authorization: 'Bearer W' })).status).toBe(303)
     const answer = await app.send(
       'POST',

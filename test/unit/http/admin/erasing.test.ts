@@ -56,7 +56,7 @@ const page = async (answer: Response): Promise<string> => {
 }
 
 describe('/admin/erasing', () => {
-  test('shows how much a person has left, and erases it only after the word was typed', async () => {
+  test('previews a person’s data and erases it only after confirmation', async () => {
     const found = await page(await ask('/admin/erasing', { do: 'find', who: mail }))
     expect(found).toContain('<strong>2 comments</strong>')
     const sent = { do: 'erase', kind: 'person', id: mail }
@@ -74,7 +74,7 @@ describe('/admin/erasing', () => {
     expect((await blog.comments.ofPost(postId, { limit: 9 })).total).toBe(0)
   })
 
-  test('shows how far a long one is, and looks again by itself until it has ended', async () => {
+  test('shows progress and refreshes while an erasure is running', async () => {
     const id = '01HZ0000000000000000000000'
     const counts = { posts: 1, revisions: 1, drafts: 0, comments: 90_000, files: 0, accounts: 0 }
     const long = { id, at: '2026-01-02T03:04:05Z', by: 'ann', kind: 'post', counts } as const
@@ -105,7 +105,7 @@ describe('/admin/erasing', () => {
     expect(html).not.toContain('Erased: ')
   })
 
-  test('takes the link of a comment or a post as it was copied', async () => {
+  test('accepts the pasted URL of a comment or post', async () => {
     const find = async (who: string): Promise<string> =>
       page(await ask('/admin/erasing', { do: 'find', who }))
     expect(await find(`https://blog.example/posts/herons#comment-${commentId}`)).toContain(
@@ -117,7 +117,7 @@ describe('/admin/erasing', () => {
     expect(await find('nobody@example.org')).toContain('No matching account')
   })
 
-  test('is opened from the editor and the queue of comments, by administrators alone', async () => {
+  test('is linked from the editor and moderation queue for administrators only', async () => {
     const spam = { author: 'Zoe', email: '', url: '', body: 'buy pills' }
     const held = await blog.comments.add(postId, spam, { verdict: 'spam' })
     const links = async (path: string): Promise<readonly string[]> =>
@@ -137,7 +137,7 @@ describe('/admin/erasing', () => {
     expect(await links('/admin/comments')).toEqual([])
   })
 
-  test('does not erase the account of whoever asks', async () => {
+  test('does not erase the current user’s account', async () => {
     const sent = { do: 'erase', kind: 'person', id: 'ann', sure: 'erase' }
     expect(await page(await ask('/admin/erasing', sent))).toContain(
       'You cannot erase your own account',
@@ -145,7 +145,7 @@ describe('/admin/erasing', () => {
     expect(await blog.authors.read('ann')).toMatchObject({ role: 'admin' })
   })
 
-  test('drops every page that showed it', async () => {
+  test('invalidates every cached page that showed the erased post', async () => {
     expect(await (await ask('/posts/herons')).text()).toContain('A heron')
     await ask('/admin/erasing', { do: 'erase', kind: 'post', id: postId, sure: 'erase' })
     const gone = await ask('/posts/herons')

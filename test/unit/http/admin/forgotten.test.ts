@@ -38,7 +38,7 @@ const reset = (key: string, path = '/admin/reset') =>
   app.form(path, { key, password, again: password }, own)
 
 test.each(['Ana', 'ANA@example.org'])(
-  'the link for %s sets a password once, and ends other sessions',
+  'the reset link for %s works once and revokes other sessions',
   async (name) => {
     const session = await app.blog.signIn('ana')
     const key = await mailedKey(name)
@@ -54,7 +54,7 @@ test.each(['Ana', 'ANA@example.org'])(
   },
 )
 
-test('a link ends after half an hour, and with the address to which it went', async () => {
+test('a reset link expires after 30 minutes or when the email address changes', async () => {
   const old = await mailedKey()
   app.clock.advance(1_800_001)
   expect((await reset(old)).status).toBe(410)
@@ -63,7 +63,7 @@ test('a link ends after half an hour, and with the address to which it went', as
   expect((await reset(key)).status).toBe(410)
 })
 
-test('the answer is the same for every name, and does not wait for the account', async () => {
+test('a reset request gets the same response for every name, before the account lookup', async () => {
   await app.blog.authors.close('bob', 'ana')
   await app.get('/admin/forgotten')
   const gate = new EventTarget()
@@ -80,7 +80,7 @@ test('the answer is the same for every name, and does not wait for the account',
   await eventually(() => letters.map(({ to }) => to)).toEqual(['ana@example.org'])
 })
 
-test('one address asks five times, and one account gets three letters', async () => {
+test('password resets are limited to five requests per IP address and three emails per account', async () => {
   const statuses: number[] = []
   for (let time = 0; time < 6; time++) {
     statuses.push((await ask('ana', { 'x-forwarded-for': '192.0.2.1' })).status)
@@ -91,7 +91,7 @@ test('one address asks five times, and one account gets three letters', async ()
   expect(letters).toHaveLength(4)
 })
 
-test('a new email address needs the password, another name does not', async () => {
+test('changing the email address requires the password, but changing the display name does not', async () => {
   const session = { ...own, ...(await app.blog.signIn('ana')) }
   const save = async (email: string, current: string) =>
     (await app.form('/admin/account', { displayName: 'Anna', email, current }, session)).status
@@ -102,7 +102,7 @@ test('a new email address needs the password, another name does not', async () =
   expect((await app.blog.authors.read('ana'))?.email).toBe('new@example.org')
 })
 
-test('without mail the page names the command, and has no form', async () => {
+test('without email, the reset page shows the CLI command instead of a form', async () => {
   const html = await (await openTestApp().get('/admin/forgotten')).text()
   expect(html).toContain('ringpost author password NAME')
   expect(html).not.toContain('<form')

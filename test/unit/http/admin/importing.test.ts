@@ -51,7 +51,7 @@ async function page(): Promise<string> {
   return html
 }
 
-/** Sends a form as a browser does, in pieces of `step` bytes. */
+/** Streams a multipart form in chunks of `step` bytes. */
 async function send(body: string, step: number, by = 'ann'): Promise<Response> {
   const bytes = Buffer.from(body)
   let at = 0
@@ -74,7 +74,7 @@ const fileOf = (text: string, name = 'blog.xml'): string =>
   `--XyZ\r\nContent-Disposition: form-data; name="file"; filename="${name}"\r\n` +
   `Content-Type: text/xml\r\n\r\n${text}\r\n--XyZ--\r\n`
 
-test('an administrator gets the whole blog as a file, and nobody else does', async () => {
+test('only administrators can download an export of the blog', async () => {
   const ask = async (by: string): Promise<Response> =>
     app.form('/admin/export', {}, { ...(await app.blog.signIn(by)), ...own })
   const given = await ask('ann')
@@ -91,18 +91,15 @@ test('an administrator gets the whole blog as a file, and nobody else does', asy
   ])
 })
 
-describe('the file of another blog', () => {
-  test.each([1, 7, 100_000])(
-    'is passed on as it was, where it comes in pieces of %d',
-    async (step) => {
-      const text = `<rss>\r\n--XyY ${'é'.repeat(50)}\r\n--Xy\r\n</rss>`
-      const answer = await send(ticked + fileOf(text), step)
-      expect([answer.status, answer.headers.get('location')]).toEqual([303, '/admin/import'])
-      expect(taken).toEqual([{ name: 'blog.xml', text, isFetching: true }])
-    },
-  )
+describe('an import upload', () => {
+  test.each([1, 7, 100_000])('reaches the importer intact in chunks of %d bytes', async (step) => {
+    const text = `<rss>\r\n--XyY ${'é'.repeat(50)}\r\n--Xy\r\n</rss>`
+    const answer = await send(ticked + fileOf(text), step)
+    expect([answer.status, answer.headers.get('location')]).toEqual([303, '/admin/import'])
+    expect(taken).toEqual([{ name: 'blog.xml', text, isFetching: true }])
+  })
 
-  test.each([1, 7, 100_000])('comes with all others, in pieces of %d', async (step) => {
+  test.each([1, 7, 100_000])('delivers multiple files in chunks of %d bytes', async (step) => {
     const texts = ['One\r\n', '', '--XyY']
     const parts = texts.map((text, at) => fileOf(text, `${at}.md`).replace(/--XyZ--\r\n$/, ''))
     expect((await send(`${parts.join('')}--XyZ--\r\n`, step)).status).toBe(303)
@@ -111,7 +108,7 @@ describe('the file of another blog', () => {
     )
   })
 
-  test('comes with the address of the old site, where somebody says it', async () => {
+  test('passes on the old site’s URL if one is given', async () => {
     const said = (address: string): string =>
       `--XyZ\r\nContent-Disposition: form-data; name="old-site"\r\n\r\n${address}\r\n`
     await send(said(' old.example ') + fileOf('{}', 'blog.json'), 1_000)
@@ -119,26 +116,26 @@ describe('the file of another blog', () => {
     expect(taken.map(({ oldSite }) => oldSite)).toEqual(['old.example', undefined])
   })
 
-  test('is asked for where none was chosen', async () => {
+  test('is rejected if no file is selected', async () => {
     const answer = await send(fileOf('', ''), 1_000)
     expect(answer.status).toBe(400)
     expect(await answer.text()).toContain('Choose a file first.')
     expect(taken).toEqual([])
   })
 
-  test('that was cut off is not imported', async () => {
+  test('is rejected if it is truncated', async () => {
     const answer = await send(fileOf('<rss>').slice(0, -12), 1_000)
     expect(answer.status).toBe(400)
     expect(taken).toEqual([])
   })
 
-  test('is taken of administrators only', async () => {
+  test('requires an administrator', async () => {
     expect((await send(fileOf('<rss/>'), 1_000, 'edna')).status).toBe(403)
     expect(taken).toEqual([])
   })
 })
 
-describe('the page of the import', () => {
+describe('the import page', () => {
   const nothing = {
     created: 0,
     updated: 0,
@@ -148,7 +145,7 @@ describe('the page of the import', () => {
     isStopped: false,
   } as const
 
-  test('says how far it is, to whoever comes back', async () => {
+  test('shows the progress of a running import', async () => {
     const progress = { done: 120, total: 500, what: 'posts' }
     last = { file: '<b>.xml', state: 'running', progress, lines: [] }
     const html = await page()
@@ -156,7 +153,7 @@ describe('the page of the import', () => {
     expect(html).toMatch(/<progress[^>]* value="120" max="500"/)
   })
 
-  test('then has the counts in words, and the report of the command', async () => {
+  test('shows the counts and report of a finished import', async () => {
     const lines = ['texts that are drafts now: 2']
     const results = [{ ...nothing, created: 12, unchanged: 3, failed: 1 }]
     last = { file: 'blog.xml', state: 'done', lines, results }
@@ -165,7 +162,7 @@ describe('the page of the import', () => {
     expect(html).toContain('texts that are drafts now: 2')
   })
 
-  test('has the counts of all files together, and says what is missing', async () => {
+  test('sums the counts of all files and reports missing images', async () => {
     const lines = ['missing images: 3', '    a.md: b.png is not there']
     const results = [
       { ...nothing, created: 2, missingFiles: 3 },
@@ -177,7 +174,7 @@ describe('the page of the import', () => {
     expect(html).toMatch(/<details open.*b\.png is not there/s)
   })
 
-  test('asks for the encoding of texts that are not UTF-8, once it has met some', async () => {
+  test('offers an encoding selector after finding text that is not UTF-8', async () => {
     expect(await page()).not.toContain('name="encoding"')
     last = { file: 'blog.zip', state: 'done', lines: [], encodings: ['windows-1251', 'koi8-r'] }
     expect(await page()).toMatch(/<select[^>]* name="encoding".*windows-1251.*koi8-r/s)
@@ -186,13 +183,13 @@ describe('the page of the import', () => {
     expect(taken[0]?.encoding).toBe('koi8-r')
   })
 
-  test('of one that failed shows why', async () => {
+  test('shows why an import failed', async () => {
     last = { file: 'a.txt', state: 'failed', lines: ['ringpost: cannot import a.txt'] }
     expect(await page()).toMatch(/<details open.*ringpost: cannot import a\.txt/s)
   })
 })
 
-test('taking an import back names the posts that stay, and waits for an administrator’s word', async () => {
+test('undoing an import lists the posts that remain and requires an administrator’s confirmation', async () => {
   const press = async (fields: Record<string, string>, by = 'ann'): Promise<Response> =>
     app.form('/admin/import/next', fields, { ...(await app.blog.signIn(by)), ...own })
   await app.blog.importLog.begin('blog.xml', app.clock.nowMs())

@@ -38,8 +38,8 @@ const jsonLdIn = (html: string) => {
   return JSON.parse(text) as { readonly '@graph'?: readonly Record<string, unknown>[] }
 }
 
-describe('the page of kinds', () => {
-  test('a ready kind is in use after one click, and the editor asks for its fields', async () => {
+describe('the content types page', () => {
+  test('adds a built-in type, whose fields then appear in the editor', async () => {
     expect((await begin('recipe')).headers.get('location')).toBe(
       '/admin/kinds?kind=recipe&done=saved',
     )
@@ -52,7 +52,7 @@ describe('the page of kinds', () => {
     expect(await findHtmlErrors(editor)).toEqual([])
   })
 
-  test('a kind of one’s own gets fields, keeps their names when they are called otherwise, and loses emptied ones', async () => {
+  test('adds custom fields, keeps their names when relabelled and removes emptied rows', async () => {
     await send('/admin/kinds', { do: 'make', title: 'Book' })
     const fields = { do: 'save', kind: 'book', title: 'Book' }
     await send('/admin/kinds', {
@@ -85,7 +85,7 @@ describe('the page of kinds', () => {
     ])
   })
 
-  test('two people who change one kind at once both keep their changes, also after a refusal', async () => {
+  test('merges concurrent changes to a type, even after a validation error', async () => {
     await begin('recipe')
     const mine = sentForm(await read('/admin/kinds?kind=recipe'), 'class="narrow"')
     const theirs = new URLSearchParams(mine)
@@ -108,12 +108,12 @@ describe('the page of kinds', () => {
     expect(names).toHaveLength(6)
   })
 
-  test('a kind may have a name in any script', async () => {
+  test('accepts a non-Latin type name', async () => {
     const made = await send('/admin/kinds', { do: 'make', title: '本' })
     expect(made.headers.get('location')).toBe('/admin/kinds?kind=kind-1&done=saved')
   })
 
-  test('a removed kind leaves what posts hold in its fields', async () => {
+  test('preserves post data when a type is removed', async () => {
     await begin('recipe')
     const data = { cookTime: 20 }
     const { post } = await app.blog.posts.create(
@@ -130,10 +130,10 @@ describe('the page of kinds', () => {
   })
 })
 
-describe('a post of a kind', () => {
+describe('a post with a custom content type', () => {
   const form = { was: '', writer: 'ann', kind: 'recipe', title: 'Soup', zone: 'UTC', do: 'publish' }
 
-  test('is written in the form, shown to readers and search engines, and answered as data', async () => {
+  test('exposes its fields in the page, JSON-LD, feed and API', async () => {
     await begin('recipe')
     const id = app.blog.posts.freshId()
     const saved = await send(`/admin/posts/${id}`, {
@@ -161,7 +161,7 @@ describe('a post of a kind', () => {
     })
   })
 
-  test('with a wrong value is given back with what was typed, and a word beside the field', async () => {
+  test('shows a field error and preserves the input for an invalid value', async () => {
     await begin('recipe')
     const id = app.blog.posts.freshId()
     const refused = await send(`/admin/posts/${id}`, { ...form, 'data.recipe.cookTime': 'long' })
@@ -171,7 +171,7 @@ describe('a post of a kind', () => {
     expect(html).toContain('value="long"')
   })
 
-  test('that is sent as it was shown changes nothing, also with a time in another zone', async () => {
+  test('is unchanged by an unmodified form, even in a non-UTC time zone', async () => {
     await begin('event')
     await app.blog.changeSettings({ timeZone: 'Asia/Tokyo' }, 'ann')
     const { post } = await app.blog.posts.create(
@@ -194,7 +194,7 @@ describe('a post of a kind', () => {
     expect(await app.blog.posts.read(post.id)).toEqual(post)
   })
 
-  test('keeps both changes of two people who changed different fields at once', async () => {
+  test('merges concurrent changes to different fields', async () => {
     const first = { title: 'Soup', type: 'recipe', data: { cookTime: 20, recipeYield: '2' } }
     const { post } = await app.blog.posts.create(first, { by: 'ann' })
     const save = (data: Record<string, string | number>): Promise<unknown> =>
@@ -204,7 +204,7 @@ describe('a post of a kind', () => {
     expect((await app.blog.posts.read(post.id))?.data).toEqual({ cookTime: 30, recipeYield: '4' })
   })
 
-  test('is shown by the template of its kind, where fields stay text', async () => {
+  test('is rendered with its type’s template, which escapes field values', async () => {
     await begin('recipe')
     const kind = { do: 'save', kind: 'recipe', title: 'Recipe', ...recipeRows }
     const refused = await send('/admin/kinds', { ...kind, template: 'In {{time}}' })
@@ -236,7 +236,7 @@ describe('a post of a kind', () => {
     expect(await read('/feed.atom')).toContain('Ready in 20 minutes')
   })
 
-  test('keeps both values when two people change one field at once, and somebody chooses', async () => {
+  test('gets a resolvable conflict from concurrent changes to one field', async () => {
     await begin('recipe')
     const first = { title: 'Soup', type: 'recipe', data: { cookTime: 20, recipeYield: '2' } }
     const { post } = await app.blog.posts.create(first, { by: 'ann' })

@@ -13,7 +13,7 @@ import { createVirtualClock, type VirtualClock } from '../../../support/virtual-
 
 const ana: LoginAttempt = { addressGroup: '10.0.0.1', name: 'ana', device: undefined }
 
-describe('guessing a password', () => {
+describe('the login rate limit', () => {
   let clock: VirtualClock
   let limit: LoginLimit
   beforeEach(() => {
@@ -23,7 +23,7 @@ describe('guessing a password', () => {
   const guess = (times: number, attempt: LoginAttempt = ana): number[] =>
     Array.from({ length: times }, () => limit.take(attempt))
 
-  test('five times is free; then each wait is twice the one before, up to a quarter of an hour', () => {
+  test('allows five attempts, then doubles the delay up to 15 minutes', () => {
     expect(guess(loginTries)).toEqual([0, 0, 0, 0, 0])
     const waits: number[] = []
     for (let round = 0; round < 8; round++) {
@@ -35,7 +35,7 @@ describe('guessing a password', () => {
     expect(waits).toEqual([15, 30, 60, 120, 240, 480, 900, 900])
   })
 
-  test('too early costs nothing more: the wait goes down by the clock', () => {
+  test('does not extend the delay for attempts made during it', () => {
     guess(loginTries)
     expect(limit.take(ana)).toBe(15)
     clock.advance(10_000)
@@ -44,11 +44,11 @@ describe('guessing a password', () => {
     expect(limit.take(ana)).toBe(0)
   })
 
-  test('many times at once counts each, before any is answered', () => {
+  test('counts concurrent attempts before they complete', () => {
     expect(guess(20).filter((wait) => wait === 0)).toHaveLength(loginTries)
   })
 
-  test('is forgotten an hour after the last failure, and with a right password', () => {
+  test('resets an hour after the last failure, or after a correct password', () => {
     guess(loginTries)
     clock.advance(loginForgetMs)
     expect(guess(loginTries)).toEqual([0, 0, 0, 0, 0])
@@ -58,19 +58,19 @@ describe('guessing a password', () => {
     expect(guess(loginTries)).toEqual([0, 0, 0, 0, 0])
   })
 
-  test('does not count where the store could not look', () => {
+  test('does not count refunded attempts', () => {
     for (let round = 0; round < 50; round++) {
       expect(limit.take(ana)).toBe(0)
       limit.refund(ana)
     }
   })
 
-  test('from one address locks nobody out elsewhere', () => {
+  test('does not lock out other IP addresses', () => {
     guess(500)
     expect(limit.take({ ...ana, addressGroup: '10.0.0.2' })).toBe(0)
   })
 
-  test('many names from one address: others there wait seconds, no more', () => {
+  test('delays other users of an IP address by only seconds when many names are tried', () => {
     for (let n = 0; n < 500; n++) limit.take({ ...ana, name: `guess-${n}` })
     const wait = limit.take({ ...ana, name: 'ben' })
     expect(wait).toBeGreaterThan(0)
@@ -78,7 +78,7 @@ describe('guessing a password', () => {
     expect(limit.take({ addressGroup: '10.0.0.1', name: 'ben', device: 'known' })).toBe(0)
   })
 
-  test('one name from thousands of addresses is slowed, but not on the owner’s own browser', () => {
+  test('slows distributed guessing of one name, except on a known device', () => {
     const passed = Array.from({ length: 5_000 }, (_, n) =>
       limit.take({ ...ana, addressGroup: `10.1.${n >> 8}.${n & 255}` }),
     ).filter((wait) => wait === 0)
@@ -87,7 +87,7 @@ describe('guessing a password', () => {
     expect(limit.take({ ...ana, addressGroup: '10.9.9.9', device: 'known' })).toBe(0)
   })
 
-  test('on a known browser is slowed by its own count', () => {
+  test('counts attempts from a known device separately', () => {
     const known = { ...ana, device: 'known' }
     expect(guess(loginTries + 1, known).at(-1)).toBe(15)
     expect(limit.take(ana)).toBe(0)

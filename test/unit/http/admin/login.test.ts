@@ -15,7 +15,7 @@ function cookieOf(answer: Response, name: string): string | undefined {
   return answer.headers.getSetCookie().find((each) => each.startsWith(`${name}=`))
 }
 
-/** As a browser sends it back. */
+/** Converts a `Set-Cookie` header to the request header that a browser would send. */
 function sentBack(cookie: string | undefined): { readonly cookie: string } {
   return { cookie: cookie?.split(';')[0] ?? '' }
 }
@@ -39,7 +39,7 @@ const signIn = (
   )
 
 describe('signing in', () => {
-  test('a page of the administration leads to the login, and back to where one wanted to go', async () => {
+  test('returns to the admin page that required it', async () => {
     const refused = await app.get('/admin/account?x=1')
     expect([refused.status, refused.headers.get('location')]).toEqual([
       303,
@@ -54,7 +54,7 @@ describe('signing in', () => {
     expect(await page.text()).toContain('Your username is <strong>ana</strong>')
   })
 
-  test('whoever types the name that readers see, or a mail address, is told which one is meant', async () => {
+  test('explains the username format when given a display name or email address', async () => {
     for (const name of ['Лена', 'ana@example.org']) {
       expect(await (await signIn({ name })).text()).toContain('letters a to z')
     }
@@ -63,7 +63,7 @@ describe('signing in', () => {
     )
   })
 
-  test('at a plain http address of a blog with TLS: told where it works, for no browser keeps the cookie there', async () => {
+  test('over plain HTTP on an HTTPS blog links to the secure URL', async () => {
     const at = async (origin: string): Promise<Response> =>
       app.form(
         '/admin/login',
@@ -76,13 +76,13 @@ describe('signing in', () => {
     expect(html).toContain('href="https://blog.example/admin/login"')
     expect(html).toContain('RINGPOST_URL=http://192.168.1.5:3000')
     expect(await findHtmlErrors(html)).toEqual([])
-    // Browsers trust their own machine.
+    // Browsers treat loopback hosts as secure.
     for (const origin of ['https://blog.example', 'http://127.0.0.1:3000', 'http://localhost']) {
       expect([origin, (await at(origin)).status]).toEqual([origin, 303])
     }
   })
 
-  test('the cookie is for no script, no other site, and over https for no open line', async () => {
+  test('sets an HttpOnly, SameSite cookie that is Secure over HTTPS', async () => {
     expect(cookieOf(await signIn(), sessionName)).toMatch(
       /^__Host-ringpost_session=[\w-]{43}; Max-Age=7776000; Path=\/; HttpOnly; Secure; SameSite=Lax$/,
     )
@@ -91,7 +91,7 @@ describe('signing in', () => {
     expect(cookieOf(await signIn(), 'ringpost_session')).toMatch(/SameSite=Lax$/)
   })
 
-  test('never leads to another site', async () => {
+  test('never redirects to another site', async () => {
     for (const next of ['//evil.example', '/\\evil.example', 'https:evil.example', '/%2f%2fevil']) {
       const answer = await signIn({ next })
       expect(answer.headers.get('location')).toBe('/admin')
@@ -101,7 +101,7 @@ describe('signing in', () => {
     expect(known.headers.get('location')).toBe('/admin')
   })
 
-  test('makes a new session: one that was planted or used before is worth nothing afterwards', async () => {
+  test('starts a new session and invalidates a planted or previous one', async () => {
     const planted = 'A'.repeat(43)
     const first = await signIn({}, { cookie: `ringpost_session=${planted}` })
     const session = cookieOf(first, sessionName)
@@ -114,11 +114,11 @@ describe('signing in', () => {
     expect((await app.get('/admin', { cookie })).status).toBe(200)
   })
 
-  test('a wrong password and a wrong name are told the same way, and the name is kept', async () => {
+  test('responds identically to a wrong password and an unknown username', async () => {
     const password = await signIn({ password: 'not this one' })
     const name = await signIn({ name: 'nobody' })
     expect([password.status, name.status]).toEqual([401, 401])
-    // RFC 9110 §11.6.1 asks for one; by this scheme no browser opens a window of its own.
+    // RFC 9110 §11.6.1 requires this header. These schemes do not trigger a browser dialog.
     for (const { headers } of [
       password,
       name,
@@ -134,12 +134,12 @@ describe('signing in', () => {
     expect(await findHtmlErrors(first)).toEqual([])
   })
 
-  test('a name that is markup is shown as text', async () => {
+  test('escapes markup in the username', async () => {
     const html = await (await signIn({ name: '"><script>alert(1)</script>' })).text()
     expect(html).toContain('value="&quot;&gt;&lt;script&gt;alert(1)&lt;/script&gt;"')
   })
 
-  test('too many tries are told in words and in Retry-After, with the name kept', async () => {
+  test('returns 429 with Retry-After after too many attempts, preserving the username', async () => {
     for (let tries = 0; tries < loginTries; tries++) await signIn({ password: 'wrong' })
     const verified = app.blog.calls.get('authors.verify')
     const refused = await signIn()
@@ -152,7 +152,7 @@ describe('signing in', () => {
     expect((await signIn()).status).toBe(303)
   })
 
-  test('a right password from another address is not kept out by guesses, nor a browser known before', async () => {
+  test('still works from another IP address or a known device after many failed guesses', async () => {
     app = openTestApp({ trustProxy: 1 })
     app.blog.addAccount('ana', 'admin')
     const at = (address: string): Record<string, string> => ({ 'x-forwarded-for': address })
@@ -164,7 +164,7 @@ describe('signing in', () => {
     expect((await signIn({}, { ...at('10.0.0.1'), ...device })).status).toBe(303)
   })
 
-  test('a device cookie of another name, or one that nobody signed, opens nothing', async () => {
+  test('ignores a forged device cookie or one for another account', async () => {
     app.blog.addAccount('ben', 'author')
     const ben = sentBack(cookieOf(await signIn({ name: 'ben' }), 'ringpost_known'))
     for (let tries = 0; tries < loginTries; tries++) await signIn({ password: 'wrong' })
@@ -173,7 +173,7 @@ describe('signing in', () => {
     expect((await signIn({}, forged)).status).toBe(429)
   })
 
-  test('while the store is away says so, keeps the name, and counts no try', async () => {
+  test('returns 503 without counting the attempt when the store is unavailable', async () => {
     for (let tries = 0; tries < loginTries + 1; tries++) {
       app.blog.failing.set('authors.verify', away)
       const answer = await signIn()
@@ -186,26 +186,26 @@ describe('signing in', () => {
     expect((await signIn()).status).toBe(303)
   })
 
-  test('a form that another site sends signs nobody in', async () => {
+  test('rejects a cross-site form', async () => {
     const answer = await signIn({}, { 'sec-fetch-site': 'cross-site' })
     expect(answer.status).toBe(403)
     expect(answer.headers.getSetCookie()).toEqual([])
     expect(app.blog.calls.get('authors.verify')).toBeUndefined()
   })
 
-  test('leads on at once who is signed in already', async () => {
+  test('redirects a user who is already signed in', async () => {
     const answer = await app.get('/admin/login?next=/admin/account', await app.blog.signIn('ana'))
     expect([answer.status, answer.headers.get('location')]).toEqual([303, '/admin/account'])
   })
 
-  test('a body beyond the bound is refused unread', async () => {
+  test('rejects an oversized body', async () => {
     const answer = await signIn({ password: 'x'.repeat(limits.loginFormBytesMax) })
     expect(answer.status).toBe(413)
   })
 })
 
 describe('signing out', () => {
-  test('ends the session and the cookie', async () => {
+  test('revokes the session and deletes the cookie', async () => {
     const session = await app.blog.signIn('ana')
     const answer = await app.form('/admin/logout', {}, { ...own, ...session })
     expect(answer.headers.get('location')).toBe('/admin/login?signed=out')
@@ -214,7 +214,7 @@ describe('signing out', () => {
     expect(await (await app.get('/admin/login?signed=out')).text()).toContain('You are signed out.')
   })
 
-  test('is no link, and nothing that another site can send', async () => {
+  test('rejects GET and cross-site requests', async () => {
     const session = await app.blog.signIn('ana')
     expect((await app.get('/admin/logout', session)).status).toBe(405)
     for (const headers of [
@@ -227,7 +227,7 @@ describe('signing out', () => {
     expect((await app.get('/admin', session)).status).toBe(200)
   })
 
-  test('while the store is away forgets the cookie, and says that the session lives on', async () => {
+  test('deletes the cookie and warns that the session remains when the store is unavailable', async () => {
     const session = await app.blog.signIn('ana')
     app.blog.failing.set('sessions.end', away)
     const answer = await app.form('/admin/logout', {}, { ...own, ...session })
@@ -236,8 +236,8 @@ describe('signing out', () => {
   })
 })
 
-describe('a session that an earlier version began, under its former name', () => {
-  test('goes on, and its cookie is gone with the next sign-in and with signing out', async () => {
+describe('a session cookie with the legacy name', () => {
+  test('stays valid, and is deleted on the next sign-in or sign-out', async () => {
     const session = await app.blog.signIn('ana')
     expect(session.cookie).toMatch(/^ringpost_session=/)
     expect((await app.get('/admin', session)).status).toBe(200)
@@ -253,8 +253,8 @@ describe('a session that an earlier version began, under its former name', () =>
   })
 })
 
-describe('on a public page', () => {
-  test('who is signed in sees the way in; the page that others share holds nothing of it', async () => {
+describe('a public page', () => {
+  test('links to the admin area for signed-in users without affecting the cached page', async () => {
     const shared = await (await app.get('/')).text()
     const answer = await app.get('/', await app.blog.signIn('ana'))
     expect(answer.headers.get('cache-control')).toBe('private, no-store')
@@ -265,7 +265,7 @@ describe('on a public page', () => {
     expect(await (await app.get('/')).text()).toBe(shared)
   })
 
-  test('a session that has ended, or cannot be looked up, is no reason to show less', async () => {
+  test('still renders when the session is invalid or cannot be read', async () => {
     const session = await app.blog.signIn('ana')
     app.blog.failing.set('sessions.authenticate', away)
     expect((await app.get('/', session)).status).toBe(200)

@@ -31,8 +31,8 @@ const library = async (query = ''): Promise<string> => {
   return html
 }
 
-describe('the form of the library', () => {
-  test('takes several files, and shows each with the Markdown for a text', async () => {
+describe('the media upload form', () => {
+  test('accepts several files and shows the Markdown for each', async () => {
     const answer = await send([
       ['a [1].png', png],
       ['b.gif', gif],
@@ -45,7 +45,7 @@ describe('the form of the library', () => {
     expect(html).toContain('by Ann')
   })
 
-  test('names what was not taken, and keeps the rest', async () => {
+  test('lists rejected files and stores the rest', async () => {
     const answer = await send([
       ['a.png', png],
       ['<b>.png', Buffer.from('<html>')],
@@ -59,7 +59,7 @@ describe('the form of the library', () => {
     expect(html).toMatch(/c\.png: <\/strong>The file is empty/)
   })
 
-  test('without a file, cut off or too large: the library again, and why', async () => {
+  test('explains a missing, truncated or oversized upload', async () => {
     const none = await send([])
     expect([none.status, await none.text()]).toEqual([
       422,
@@ -74,7 +74,7 @@ describe('the form of the library', () => {
     expect([large.status, await large.text()]).toEqual([413, expect.stringContaining('64 MB')])
   })
 
-  test('with the store gone meanwhile says that they can be sent again', async () => {
+  test('asks for the files again when the store is unavailable', async () => {
     app.blog.failing.set('media.put', new OperationError('BLOG_TIMEOUT', 'no answer'))
     const answer = await send([['a.png', png]])
     expect(answer.status).toBe(503)
@@ -82,7 +82,7 @@ describe('the form of the library', () => {
   })
 })
 
-test('a script gets the address of the file, or a problem in words', async () => {
+test('a scripted upload returns the file’s URL as JSON, or an error status', async () => {
   const json = { accept: 'application/json' }
   const answer = await send([['a.png', png]], json)
   expect(answer.status).toBe(201)
@@ -94,8 +94,8 @@ test('a script gets the address of the file, or a problem in words', async () =>
   expect((await send([['a.png', Buffer.from('x')]], json)).status).toBe(415)
 })
 
-describe('the library', () => {
-  test('is found through by pages and by name', async () => {
+describe('the media library', () => {
+  test('supports pagination and search by name', async () => {
     for (let n = 0; n <= mediaPageFiles; n++) {
       app.clock.advance(1)
       const name = `picture ${n}.png`
@@ -109,7 +109,7 @@ describe('the library', () => {
     expect(await library('?find=%3Cb%3E')).toContain('No file names match “&lt;b&gt;”.')
   })
 
-  test('is empty in words', async () => {
+  test('shows a message when it is empty', async () => {
     expect(await library()).toContain('No files uploaded yet.')
   })
 })

@@ -14,7 +14,7 @@ async function shown(app: TestApp): Promise<string> {
   return html
 }
 
-test('while nodes are away or have just returned the queue says that comments may be missing from it, and never that nothing waits', async () => {
+test('the moderation queue warns of missing comments instead of claiming to be empty during an outage', async () => {
   const app = openTestApp()
   const health = (): Promise<{ answers: boolean; isSettled: boolean }> =>
     Promise.resolve({ answers: true, isSettled: false })
@@ -24,7 +24,7 @@ test('while nodes are away or have just returned the queue says that comments ma
   expect(html).not.toContain('No pending comments')
 })
 
-test('in a store that is settled it says neither more nor less than there is', async () => {
+test('the moderation queue reports being empty without a warning when the cluster is healthy', async () => {
   const html = await shown(openTestApp())
   expect(html).not.toContain('may be missing')
   expect(html).toContain('No pending comments')

@@ -33,7 +33,7 @@ async function add(
   return made!.comment.id
 }
 
-/** The page, which is valid HTML whatever is on it. */
+/** Loads the queue and checks that it is valid HTML. */
 async function show(query = ''): Promise<string> {
   const answer = await app.get(path + query, { cookie })
   expect(answer.status).toBe(200)
@@ -46,7 +46,7 @@ function send(fields: URLSearchParams | Record<string, string>, headers = {}): P
   return app.form(path, fields, { cookie, ...own, ...headers })
 }
 
-/** Sent as the page's form has it; @returns the page that a browser is led to. */
+/** Submits the queue form. @returns the page after the redirect. */
 async function press(
   html: string,
   button: readonly [string, string],
@@ -59,7 +59,7 @@ async function press(
   return (await app.get(location.split('#')[0]!, { cookie })).text()
 }
 
-/** The comments that the page shows, as it names them in its form. */
+/** The form values of the page's comments, keyed by comment id. */
 function picksOf(html: string): ReadonlyMap<string, string> {
   const shown = /name="shown" value="([^"]*)"/.exec(html)?.[1] ?? ''
   const picks = shown.match(/\S+/g) ?? []
@@ -74,13 +74,13 @@ function noticeOf(html: string): string {
   return /<div class="notice.*?<\/div>/s.exec(html)?.[0] ?? ''
 }
 
-describe('the lists', () => {
-  test('says nothing of a spam check where there is none', async () => {
+describe('the moderation queue', () => {
+  test('does not mention a spam check if none is configured', async () => {
     await add('Hello')
     expect(await show()).not.toMatch(/checked for spam|Akismet/)
   })
 
-  test('each shows its own comments, newest first, and says how many there are; an empty one is not offered', async () => {
+  test('lists comments by status, newest first, with counts and without empty tabs', async () => {
     const first = await add('one')
     const second = await add('two')
     await add('pills', 'spam')
@@ -95,7 +95,7 @@ describe('the lists', () => {
     expect(await show('?status=deleted')).toContain('No deleted comments.')
   })
 
-  test('lists whose counts cannot be read are shown without', async () => {
+  test('omits counts that cannot be read', async () => {
     await add('one')
     app.blog.failing.set('comments.queueCount', new OperationError('BLOG_TIMEOUT', 'late'))
     const html = await show()
@@ -103,12 +103,12 @@ describe('the lists', () => {
     expect(html).not.toContain('class="number"')
   })
 
-  test('what could not be read is named', async () => {
+  test('lists the ids of unreadable comments', async () => {
     app.blog.unread = ['01HZ0000000000000000000000']
     expect(await show()).toContain('01HZ0000000000000000000000')
   })
 
-  test('a list longer than a page goes on where the page ended, and finds by words', async () => {
+  test('supports pagination and search', async () => {
     const ids: string[] = []
     for (let n = 0; n < queuePageComments + 2; n++) ids.unshift(await add(`text ${n}.`))
     const html = await show()
@@ -120,19 +120,19 @@ describe('the lists', () => {
     expect(await show('?find=nowhere')).toContain('No results for “nowhere”.')
   })
 
-  test('while the store is away the page says so, and to come back', async () => {
+  test('returns 503 with Retry-After when the store is unavailable', async () => {
     app.blog.failing.set('comments.queue', new OperationError('BLOG_UNAVAILABLE', 'away'))
     const answer = await app.get(path, { cookie })
     expect([answer.status, answer.headers.get('retry-after')]).toEqual([503, '5'])
   })
 
-  test.each(['?status=other', '?status=__proto__'])('%s is a broken request', async (query) => {
+  test.each(['?status=other', '?status=__proto__'])('returns 400 for %s', async (query) => {
     expect((await app.get(path + query, { cookie })).status).toBe(400)
   })
 })
 
-describe('deciding', () => {
-  test('a button beside a comment decides about that one, whatever is ticked', async () => {
+describe('moderating comments', () => {
+  test('a comment’s own button ignores the selection', async () => {
     const [one, two] = [await add('one'), await add('two')]
     const html = await show()
     const picks = picksOf(html)
@@ -142,7 +142,7 @@ describe('deciding', () => {
     expect(await show('?status=approved')).toContain('Approved by Eve on')
   })
 
-  test('an approved comment is on the page of its post at once', async () => {
+  test('an approved comment appears on its post immediately', async () => {
     const id = await add('worth reading')
     const before = await (await app.get(`/posts/${post.slug}`)).text()
     expect(before).not.toContain('worth reading')
@@ -151,7 +151,7 @@ describe('deciding', () => {
     expect(await (await app.get(`/posts/${post.slug}`)).text()).toContain('worth reading')
   })
 
-  test('the bar decides about the ticked ones, or about all of the page', async () => {
+  test('bulk actions apply to the selection or the whole page', async () => {
     const ids = [await add('one'), await add('two'), await add('three')]
     let html = await show()
     const picks = picksOf(html)
@@ -164,7 +164,7 @@ describe('deciding', () => {
     expect(picksOf(await show()).size).toBe(0)
   })
 
-  test('with nothing ticked nothing is changed, and it is said', async () => {
+  test('a bulk action without a selection shows an error and changes nothing', async () => {
     const id = await add('one')
     await add('two')
     const html = await press(await show(), ['all', 'deleted'])
@@ -172,16 +172,18 @@ describe('deciding', () => {
     expect(await statusOf(id)).toBe('pending')
   })
 
-  test('what is no spam comes back from the spam', async () => {
+  test('“Not spam” approves a comment', async () => {
     const id = await add('honest', 'spam')
     const html = await show('?status=spam')
     expect(html).toContain('>Not spam</button>')
     const next = await press(html, ['one', `approved ${picksOf(html).get(id)!}`])
     expect(await statusOf(id)).toBe('approved')
-    expect(noticeOf(next), 'and can be answered').toContain(`?reply=${id}#body">Reply</a>`)
+    expect(noticeOf(next), 'the notice links to the reply form').toContain(
+      `?reply=${id}#body">Reply</a>`,
+    )
   })
 
-  test('the page goes on where the comment stood, with a way back', async () => {
+  test('the outcome and Undo button appear at the comment’s position', async () => {
     const [, middle, newest] = [await add('oldest'), await add('middle'), await add('newest')]
     const decided = await press(await show(), [
       'one',
@@ -196,10 +198,10 @@ describe('deciding', () => {
     expect(await statusOf(newest)).toBe('pending')
   })
 
-  test('Undo takes back what was just done, once, and no more than that', async () => {
+  test('Undo works once and skips comments that were moderated since', async () => {
     const ids = [await add('one'), await add('two')]
     const done = await press(await show(), ['all', 'spam'], ['yes'])
-    // Somebody else has looked at the second one meanwhile.
+    // Another moderator approves the second comment in the meantime.
     await app.blog.comments.moderate(ids[1]!, 'approved', 'adam')
     const answer = await send(sentForm(noticeOf(done), 'method="post"'))
     const undone = await app.get(answer.headers.get('location')!.split('#')[0]!, { cookie })
@@ -210,7 +212,7 @@ describe('deciding', () => {
     expect(await Promise.all(ids.map(statusOf))).toEqual(['pending', 'approved'])
   })
 
-  test('of many, those that failed are told, stay ticked and can be sent again', async () => {
+  test('failed comments of a bulk action are reported and stay selected for a retry', async () => {
     const ids = [await add('one'), await add('two'), await add('three')]
     const away = new OperationError('BLOG_TIMEOUT', 'late')
     app.blog.failing.set(`comments.moderate ${ids[1]!}`, away)
@@ -225,7 +227,7 @@ describe('deciding', () => {
     expect(await Promise.all(ids.map(statusOf))).toEqual(['approved', 'approved', 'approved'])
   })
 
-  test('a text that changed after the page was made is not approved unseen', async () => {
+  test('a comment edited after the page was rendered is not approved', async () => {
     const id = await add('harmless')
     const html = await show()
     await app.blog.comments.edit(id, { body: 'buy pills' })
@@ -235,7 +237,7 @@ describe('deciding', () => {
     expect(after).toContain('buy pills')
   })
 
-  test('a decision comes back to the place it was sent from', async () => {
+  test('the redirect preserves the search and cursor', async () => {
     for (let n = 0; n < queuePageComments + 2; n++) await add(`text ${n}`)
     const older = /href="([^"]*)" rel="next"/.exec(await show('?find=text'))![1]!
     const html = await show(older.replaceAll('&amp;', '&').slice(path.length))
@@ -249,22 +251,19 @@ describe('deciding', () => {
   })
 })
 
-describe('who may, and from where', () => {
-  test.each(['cross-site', 'same-site'])(
-    'a form that a %s page sends decides nothing',
-    async (site) => {
-      const id = await add('one')
-      const html = await show()
-      const form = sentForm(html, 'class="queue"', {
-        button: ['one', `approved ${picksOf(html).get(id)!}`],
-      })
-      const answer = await app.form(path, form, { cookie, 'sec-fetch-site': site })
-      expect(answer.status).toBe(403)
-      expect(await statusOf(id)).toBe('pending')
-    },
-  )
+describe('moderation request checks', () => {
+  test.each(['cross-site', 'same-site'])('a %s form is rejected', async (site) => {
+    const id = await add('one')
+    const html = await show()
+    const form = sentForm(html, 'class="queue"', {
+      button: ['one', `approved ${picksOf(html).get(id)!}`],
+    })
+    const answer = await app.form(path, form, { cookie, 'sec-fetch-site': site })
+    expect(answer.status).toBe(403)
+    expect(await statusOf(id)).toBe('pending')
+  })
 
-  test('without a session it leads to the login, and nothing is decided', async () => {
+  test('a request without a session changes nothing', async () => {
     const id = await add('one')
     const form = sentForm(await show(), 'class="queue"', { tick: ['yes'] })
     form.append('all', 'approved')
@@ -273,7 +272,7 @@ describe('who may, and from where', () => {
     expect(await statusOf(id)).toBe('pending')
   })
 
-  test('a full page is decided at once behind nginx, which takes 4 KB of headers', async () => {
+  test('the response to a full-page bulk action fits nginx’s 4 KB header limit', async () => {
     for (let n = 0; n < queuePageComments; n++) {
       const input = { title: `Talk ${n}`, status: 'published' } as const
       post = (await app.blog.posts.create(input, { by: 'eve' })).post
@@ -283,13 +282,13 @@ describe('who may, and from where', () => {
     const form = sentForm(html, 'class="queue"', { tick: ['yes'], button: ['all', 'approved'] })
     const answer = await send(form)
     const lines = [...answer.headers].map(([name, value]) => `${name}: ${value}\r\n`)
-    // The other lines are those of the connection.
+    // Leave room for the connection headers.
     expect(lines.join('').length).toBeLessThan(3_900)
     const next = await app.get(answer.headers.get('location')!.split('#')[0]!, { cookie })
     expect(noticeOf(await next.text())).toContain(`${queuePageComments} comments`)
   })
 
-  test('an author sees no comment of the queue and decides nothing', async () => {
+  test('an author can neither view nor moderate the queue', async () => {
     const id = await add('one')
     const form = sentForm(await show(), 'class="queue"', { tick: ['yes'] })
     form.append('all', 'approved')
@@ -301,7 +300,7 @@ describe('who may, and from where', () => {
     expect(await statusOf(id)).toBe('pending')
   })
 
-  test('a GET decides nothing, and an outcome that this site did not write is not believed', async () => {
+  test('a GET changes nothing, and a forged outcome is ignored', async () => {
     const id = await add('one')
     const [pick] = picksOf(await show()).values()
     await show(`?one=approved+${pick!}&all=approved&every-above=yes&shown=${pick!}`)
@@ -323,19 +322,19 @@ describe('who may, and from where', () => {
     [{ all: 'constructor', 'pick[]': 'X.Y' }],
     [{ all: 'approved', 'every-below': 'yes', shown: 'X.Y '.repeat(3).concat('Z') }],
     [{}],
-  ] as readonly [Record<string, string>][])('%j is a broken request', async (fields) => {
+  ] as readonly [Record<string, string>][])('the malformed form %j is rejected', async (fields) => {
     expect((await send(fields)).status).toBeGreaterThanOrEqual(400)
   })
 
-  test('more comments than a page shows are not decided about at once', async () => {
+  test('a selection above the limit is rejected', async () => {
     const picks = Array.from({ length: queueSelectionMax + 1 }, (_, n) => `ID${n}.X`)
     const answer = await send({ all: 'spam', 'every-below': 'yes', shown: picks.join(' ') })
     expect(answer.status).toBe(400)
   })
 })
 
-describe('what a stranger typed', () => {
-  test('acts nowhere: name, mail, address, text and title are words', async () => {
+describe('untrusted content in the moderation queue', () => {
+  test('is escaped in the name, email, URL, body and post title', async () => {
     const bad = '"><script>alert(1)</script><img src=x onerror=alert(2)>\''
     const evil = await app.blog.posts.create({ title: bad, status: 'published' }, { by: 'eve' })
     const input = {
@@ -353,7 +352,7 @@ describe('what a stranger typed', () => {
     expect(html).not.toMatch(/href="https?:/)
   })
 
-  test('a long text is folded behind its beginning, and whole underneath', async () => {
+  test('is collapsed to an expandable excerpt when long', async () => {
     const body = `It begins. ${'word '.repeat(1_000)}It ends.`
     await app.blog.comments.add(post.id, { author: 'long', body }, { verdict: 'pending' })
     const html = await show()

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest'
 
 import { loginPath, safeNext } from '../../../../src/http/admin/common/paths.ts'
 
-describe('where signing in leads', () => {
+describe('the redirect after sign-in', () => {
   test.each(['/admin', '/admin/comments?status=spam&cursor=x', '/posts/a-post', '/', '/?page=2'])(
-    'to the page of this site that was wanted: %s',
+    'allows the local path %s',
     (path) => {
       expect(safeNext(path)).toBe(path)
     },
@@ -12,7 +12,7 @@ describe('where signing in leads', () => {
 
   test.each([
     ['nothing', undefined],
-    ['an empty one', ''],
+    ['an empty string', ''],
     ['another host', 'https://evil.example/'],
     ['a host without scheme', '//evil.example'],
     ['a backslash for a slash', '/\\evil.example'],
@@ -20,24 +20,24 @@ describe('where signing in leads', () => {
     ['a backslash further on', '/x\\..\\..\\evil'],
     ['a scheme without slashes', 'https:evil.example'],
     ['a script', 'javascript:alert(1)'],
-    ['slashes in disguise', '/%2f%2fevil.example'],
-    ['slashes in disguise, large letters', '/%2F/evil.example'],
-    ['a backslash in disguise', '/%5cevil.example'],
+    ['percent-encoded slashes', '/%2f%2fevil.example'],
+    ['an upper-case percent-encoded slash', '/%2F/evil.example'],
+    ['a percent-encoded backslash', '/%5cevil.example'],
     ['a tab that browsers drop', '/\t/evil.example'],
     ['a line break that browsers drop', '/\n/evil.example'],
-    ['a header in a line of its own', '/admin\r\nset-cookie: a=b'],
-    ['a space before it', ' //evil.example'],
-    ['a way up to a host', '/admin/..//evil.example'],
-    ['a dot that vanishes', '/.//evil.example'],
+    ['header injection', '/admin\r\nset-cookie: a=b'],
+    ['a leading space', ' //evil.example'],
+    ['a parent segment that exposes a host', '/admin/..//evil.example'],
+    ['a dot segment that exposes a host', '/.//evil.example'],
     ['a relative path', 'evil'],
-    ['an address beyond the bound', `/${'a'.repeat(1_000)}`],
-    ['the login itself', '/admin/login?next=/admin/login'],
-    ['the way out', '/admin/logout'],
-  ])('to the overview with %s', (_what, next) => {
+    ['an overlong path', `/${'a'.repeat(1_000)}`],
+    ['the login page', '/admin/login?next=/admin/login'],
+    ['the logout path', '/admin/logout'],
+  ])('falls back to the dashboard for %s', (_what, next) => {
     expect(safeNext(next)).toBe('/admin')
   })
 
-  test('the login page carries it along, where it says more than the usual', () => {
+  test('is included in the login URL unless it is the default', () => {
     expect(loginPath('/admin')).toBe('/admin/login')
     expect(loginPath('//evil')).toBe('/admin/login')
     expect(loginPath('/admin/comments?status=spam&x=1')).toBe(

@@ -1,4 +1,4 @@
-/** `/admin` speaks the language of whoever works there. */
+/** Admin pages use the language of the user's browser. */
 
 import { beforeEach, expect, test } from 'vitest'
 
@@ -10,7 +10,7 @@ beforeEach(() => {
   app.blog.addAccount('ana', 'admin')
 })
 
-/** As browsers name the languages of their owner. */
+/** @param languages - the `Accept-Language` header. */
 async function signInPage(languages: string | undefined): Promise<string> {
   const headers = languages === undefined ? {} : { 'accept-language': languages }
   return (await app.get('/admin/login', headers)).text()
@@ -24,27 +24,27 @@ test('a browser that asks for German gets a German page', async () => {
 
 test.each([
   ['nothing', undefined],
-  ['English, and German if need be', 'en-GB,en;q=0.9,de;q=0.5'],
-  ['what nobody has translated', 'la'],
+  ['English before German', 'en-GB,en;q=0.9,de;q=0.5'],
+  ['an unsupported language', 'la'],
   ['anything but German', '*,de;q=0'],
   ['nonsense', ';;q=,,-- ,x'],
-])('a browser that asks for %s gets an English one', async (_what, languages) => {
+])('a browser that requests %s gets an English page', async (_what, languages) => {
   const page = await signInPage(languages)
   expect(page).toContain('<html lang="en">')
   expect(page).toContain('<h1>Sign in</h1>')
 })
 
-test('the best of the languages that are there is taken, wherever it stands', async () => {
+test('the supported language with the highest quality value wins, regardless of order', async () => {
   expect(await signInPage('en;q=0.4, la, de;q=0.8')).toContain('<html lang="de">')
 })
 
-test('a page that there is in English only says so', async () => {
+test('an untranslated page declares its language as English', async () => {
   const page = await (await app.get('/api/docs', { 'accept-language': 'de' })).text()
   expect(page).toContain('<html lang="en">')
   expect(page).not.toContain('Zum Inhalt')
 })
 
-test('what is wrong with a form is said in the language of its page', async () => {
+test('validation errors are localised', async () => {
   const headers = { ...(await app.blog.signIn('ana')), 'accept-language': 'de' }
   const own = { 'sec-fetch-site': 'same-origin', accept: 'application/json' }
   const fields = { title: 'x'.repeat(1_000), body: '', do: 'draft' }
@@ -59,21 +59,21 @@ test('what is wrong with a form is said in the language of its page', async () =
 test.each([
   ['ana', 'Автор этого текста — ana; с ролью «автор» можно изменять только свои тексты.'],
   ['', 'Это чужой текст; с ролью «автор» можно изменять только свои тексты.'],
-])('why a text by “%s” is closed to others is said in their language', async (author, why) => {
+])('the permission error for a post by “%s” is localised', async (author, why) => {
   const { post } = await app.blog.posts.create({ title: 'Hers', author }, { by: 'ana' })
   app.blog.addAccount('ben', 'author')
   const headers = { ...(await app.blog.signIn('ben')), 'accept-language': 'ru' }
   expect(await (await app.get(`/admin/posts/${post.id}`, headers)).text()).toContain(why)
 })
 
-test('facts side by side have the comma of the language', async () => {
+test('lists of details use the locale’s comma', async () => {
   await app.blog.tokens.create({ name: 'Backup', scope: 'read', expiresAt: null })
   const headers = { ...(await app.blog.signIn('ana')), 'accept-language': 'ja' }
   const page = await (await app.get('/admin/tokens', headers)).text()
   expect(page).toMatch(/<small>作成：[^、]+、未使用<\/small>/)
 })
 
-test('the word that erases is the one that the page asks for', async () => {
+test('an erasure accepts the localised confirmation word', async () => {
   const { post } = await app.blog.posts.create({ title: 'Reiher' }, { by: 'ana' })
   const own = { 'accept-language': 'de', 'sec-fetch-site': 'same-origin' }
   const headers = { ...(await app.blog.signIn('ana')), ...own }
@@ -84,7 +84,7 @@ test('the word that erases is the one that the page asks for', async () => {
   expect(await app.blog.posts.read(post.id)).toBeUndefined()
 })
 
-test('a kind to begin with has its names, which readers see, in the language of who takes it', async () => {
+test('a built-in content type gets its labels in the language of the user who adds it', async () => {
   const own = { 'accept-language': 'de', 'sec-fetch-site': 'same-origin' }
   const headers = { ...(await app.blog.signIn('ana')), ...own }
   await app.form('/admin/kinds', { do: 'begin', kind: 'recipe' }, headers)

@@ -10,7 +10,7 @@ import { mergeLaws } from '../../../support/laws.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 import { testPassword } from '../../../support/watched-blog.ts'
 
-describe('the passkeys of an account', () => {
+describe('merging an account’s passkeys', () => {
   const id = fc.constantFrom<string>('a', 'b', 'c')
   const time = fc.nat(2)
   const passkey = fc.record({
@@ -41,7 +41,7 @@ describe('the passkeys of an account', () => {
     .map((field): AuthorValue => ({ ...ana, ...field }))
   mergeLaws(mergeAuthors, accounts)
 
-  test('one that a side has removed stays removed', () => {
+  test('never restores a passkey that one side removed', () => {
     fc.assert(
       fc.property(accounts, accounts, (a, b) => {
         const live = mergeAuthors(a, b).passkeys?.live ?? []
@@ -136,7 +136,7 @@ async function add(): Promise<number> {
   return send({ credential: creation(await challengeIn(page)) })
 }
 
-test('a passkey is added, listed, signs in, and is removed for good', async () => {
+test('a passkey can be added, listed, used to sign in and permanently removed', async () => {
   expect(await add()).toBe(303)
   const html = await (await app.get('/admin/account', session)).text()
   expect(await findHtmlErrors(html)).toEqual([])
@@ -154,14 +154,14 @@ test('a passkey is added, listed, signs in, and is removed for good', async () =
   expect(await add()).toBe(422)
 })
 
-test('a session alone adds none', async () => {
+test('adding a passkey requires the password as well as a session', async () => {
   expect(await send({ confirm: 'a guess' })).toBe(422)
   const ofLogin = await challengeIn(await app.get('/admin/login'))
   expect(await send({ credential: creation(ofLogin) })).toBe(422)
   expect(await app.blog.passkeys.list('ana')).toEqual([])
 })
 
-test('an answer signs in once and within an hour, with its own key, site and account, and with a PIN', async () => {
+test('a passkey assertion is single-use, expires, and needs the right key, origin, account and user verification', async () => {
   await add()
   const good = await assertion()
   expect([await signIn(good), await signIn(good)]).toEqual([303, 401])
@@ -179,7 +179,7 @@ test('an answer signs in once and within an hour, with its own key, site and acc
   expect([await signIn(late), await signIn(await assertion())]).toEqual([401, 303])
 })
 
-test('the passkey of a closed account opens nothing, also when the name is given again', async () => {
+test('a closed account’s passkey is rejected, even after the username is reused', async () => {
   await add()
   await app.blog.authors.close('ana', 'bob')
   expect(await signIn(await assertion())).toBe(401)

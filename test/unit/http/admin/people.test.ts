@@ -39,7 +39,7 @@ const join = (path: string, fields: Record<string, string> = {}): Promise<Respon
 }
 
 describe('an invitation', () => {
-  test('makes an account that nobody can sign in to until its link is used, once', async () => {
+  test('creates an account without a password and a single-use link', async () => {
     const answer = await invite()
     expect(answer.headers.get('referrer-policy')).toBe('strict-origin')
     const path = await linkIn(answer)
@@ -59,7 +59,7 @@ describe('an invitation', () => {
     expect((await join(path)).status).toBe(410)
   })
 
-  test('asks for a name to sign in with where the name has other letters', async () => {
+  test('asks for a username if the name is not Latin', async () => {
     const html = await (await invite('山田')).text()
     expect(html).toMatch(/<input id="account"[^>]* autofocus/)
     expect(await findHtmlErrors(html)).toEqual([])
@@ -67,7 +67,7 @@ describe('an invitation', () => {
     expect(await app.blog.authors.read('yamada')).toMatchObject({ displayName: '山田' })
   })
 
-  test('is dead after a week, after a change of the account, and where it was made up', async () => {
+  test('is invalid after a week, after an account change, or if forged', async () => {
     const path = await linkIn(await invite())
     await send({ do: 'role', name: 'cleo', role: 'author' })
     expect((await join(path)).status).toBe(410)
@@ -77,7 +77,7 @@ describe('an invitation', () => {
     expect((await join(again)).status).toBe(410)
   })
 
-  test('says what is wrong with a password, and with the store away keeps the name', async () => {
+  test('reports password errors and preserves the name when the store is unavailable', async () => {
     const path = await linkIn(await invite())
     const differs = await join(path, { again: 'x' })
     expect([differs.status, await differs.text()]).toEqual([
@@ -94,7 +94,7 @@ describe('an invitation', () => {
     expect((await join(path)).status).toBe(303)
   })
 
-  test('of a name that is taken, or with no role, changes nothing', async () => {
+  test('is rejected for a taken name or an unknown role', async () => {
     const taken = await invite('Bob')
     const html = await taken.text()
     expect([taken.status, html]).toEqual([422, expect.stringContaining('is already taken')])
@@ -105,7 +105,7 @@ describe('an invitation', () => {
 })
 
 describe('an administrator', () => {
-  test('changes the role of others, ends their sessions, closes and opens accounts', async () => {
+  test('can change roles, revoke sessions, and close and reopen accounts', async () => {
     const theirs = await app.blog.signIn('bob')
     const said = async (answer: Response): Promise<string> => {
       const page = await app.get(answer.headers.get('location') ?? '', session)
@@ -127,7 +127,7 @@ describe('an administrator', () => {
     expect(await app.blog.authors.read('bob')).toMatchObject({ role: 'author', hasPassword: false })
   })
 
-  test('cannot take the own rights: one is always left', async () => {
+  test('cannot demote or close their own account', async () => {
     for (const what of ['role', 'close', 'end', 'link']) {
       const answer = await send({ do: what, name: 'ann', role: 'author' })
       expect([answer.status, await answer.text()]).toEqual([
@@ -138,7 +138,7 @@ describe('an administrator', () => {
     expect(await app.blog.authors.read('ann')).toMatchObject({ role: 'admin' })
   })
 
-  test('reads names of others as text', async () => {
+  test('sees other users’ names escaped', async () => {
     await app.blog.authors.change('bob', { displayName: '<script>x</script>' }, 'bob')
     const html = await (await app.get('/admin/people?done=close&name=bob', session)).text()
     expect(html).not.toContain('<script>x')

@@ -8,11 +8,11 @@ import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 const own = { 'sec-fetch-site': 'same-origin' }
 
-/** What a browser would send of the form as it is. */
+/** The values that a browser would submit for the unmodified form. */
 const fieldsOf = (html: string): Record<string, string> =>
   Object.fromEntries(sentForm(html, 'action="/admin/settings"'))
 
-describe('the settings', () => {
+describe('the settings page', () => {
   let app: TestApp
   let headers: Record<string, string>
   beforeEach(async () => {
@@ -27,7 +27,7 @@ describe('the settings', () => {
     return fieldsOf(html)
   }
 
-  test('the time zone is chosen from a list, which has the names of today and the one that is stored', async () => {
+  test('lists current time zone names and the stored one', async () => {
     for (const stored of ['Asia/Calcutta', 'Europe/Kyiv', 'UTC']) {
       await app.blog.changeSettings({ timeZone: stored }, 'ana')
       const html = await (await app.get('/admin/settings', headers)).text()
@@ -46,7 +46,7 @@ describe('the settings', () => {
     expect((await app.blog.settings()).timeZone).toBe('America/New_York')
   })
 
-  test('what no author wrote stands there as readers see it, and is not saved by this', async () => {
+  test('shows default texts in the blog’s language without saving the translation', async () => {
     await app.blog.changeSettings({ language: 'de', colophon: defaultColophon }, 'ana')
     const fields = await open()
     expect(fields['colophon']).toBe('Gemacht mit Ringpost, auf Riak.')
@@ -55,7 +55,7 @@ describe('the settings', () => {
     expect((await open())['colophon']).toBe('Fait avec Ringpost, sur Riak.')
   })
 
-  test('are shown, changed, and seen on the pages at once', async () => {
+  test('saves changes, which appear on public pages immediately', async () => {
     expect(await (await app.get('/about')).text()).toContain('Ring of Keys')
     const fields = await open()
     expect(fields['stuff']).toBe('vim https://www.vim.org/\r\nRiak https://riak.com/')
@@ -83,14 +83,14 @@ describe('the settings', () => {
     )
   })
 
-  test('two forms opened at once that change different fields both count', async () => {
+  test('merges concurrent changes to different fields', async () => {
     const [one, two] = [await open(), await open()]
     await app.form('/admin/settings', { ...one, title: 'One' }, headers)
     await app.form('/admin/settings', { ...two, tagline: 'Two' }, headers)
     expect(app.blog.site_settings).toMatchObject({ title: 'One', tagline: 'Two' })
   })
 
-  test('what cannot be taken comes back as it was typed, each fault beside its field', async () => {
+  test('preserves invalid input and shows each error beside its field', async () => {
     const answer = await app.form(
       '/admin/settings',
       { ...(await open()), stuff: 'evil javascript:alert(1)', about: '</textarea><b>', title: '' },
@@ -104,7 +104,7 @@ describe('the settings', () => {
     expect(page).toContain('evil javascript:alert(1)</textarea>')
     expect(page).toContain('&lt;/textarea&gt;&lt;b&gt;</textarea>')
     expect(app.blog.site_settings.title).toBe('Ring of Keys')
-    // Sent again, mended, it still knows what was changed.
+    // The corrected form still tracks which fields were changed.
     const again = await app.form(
       '/admin/settings',
       { ...fieldsOf(page), title: 'X', stuff: '' },
@@ -114,7 +114,7 @@ describe('the settings', () => {
     expect(app.blog.site_settings).toMatchObject({ title: 'X', stuff: [], about: '</textarea><b>' })
   })
 
-  test('that cannot be taken say why in the language of the page', async () => {
+  test('localises validation errors', async () => {
     const wrong = {
       aboutPicture: 'my picture',
       timeZone: 'Mars',
@@ -133,7 +133,7 @@ describe('the settings', () => {
     for (const fault of faults) expect(fault).toMatch(/^(?:Una dirección|El nombre|Línea 1|Un año)/)
   })
 
-  test('are an administrator’s, and nobody’s who is sent here by another site', async () => {
+  test('rejects non-administrators and cross-site requests', async () => {
     const fields = await open()
     const editor = { ...own, ...(await app.blog.signIn('eve')) }
     expect((await app.get('/admin/settings', editor)).status).toBe(403)
@@ -143,7 +143,7 @@ describe('the settings', () => {
     expect(app.blog.site_settings.title).toBe('Ring of Keys')
   })
 
-  test('with the store away the form comes back to be sent again', async () => {
+  test('preserves the input when the store is unavailable', async () => {
     const fields = await open()
     app.blog.failing.set('changeSettings', new OperationError('BLOG_UNAVAILABLE', 'gone'))
     const answer = await app.form('/admin/settings', { ...fields, title: 'Kept <words>' }, headers)

@@ -37,8 +37,8 @@ const send = (fields: Record<string, string> = {}): Promise<Response> =>
     own,
   )
 
-describe('the link of a fresh blog', () => {
-  test('takes the time zone of the browser, until an import or a person names another', async () => {
+describe('the setup link', () => {
+  test('uses the browser’s time zone until an import sets another', async () => {
     await send({ zone: 'Europe/Berlin' })
     expect((await app.blog.settings()).timeZone).toBe('Europe/Berlin')
     const guess = { isGuess: true }
@@ -47,7 +47,7 @@ describe('the link of a fresh blog', () => {
     expect((await app.blog.settings()).timeZone).toBe('Asia/Tokyo')
   })
 
-  test('makes its first account, names the blog, and opens the editor', async () => {
+  test('creates the first account, sets the title and opens the editor', async () => {
     const page = await show()
     expect([page.status, page.headers.get('referrer-policy')]).toEqual([200, 'strict-origin'])
     expect(page.headers.get('cache-control')).toBe('private, no-store')
@@ -68,20 +68,20 @@ describe('the link of a fresh blog', () => {
     expect(done).toBe(1)
   })
 
-  test('works once: afterwards it is gone, for looking and for sending', async () => {
+  test('returns 410 for GET and POST after it is used', async () => {
     await send()
     expect((await show()).status).toBe(410)
     expect((await send({ name: 'eve' })).status).toBe(410)
     expect(await app.blog.authors.list()).toHaveLength(1)
   })
 
-  test('sent twice at the same time makes one account', async () => {
+  test('creates one account when submitted twice concurrently', async () => {
     const answers = await Promise.all([send({ name: 'one' }), send({ name: 'two' })])
     expect(answers.map(({ status }) => status).sort()).toEqual([303, 410])
     expect(await app.blog.authors.list()).toHaveLength(1)
   })
 
-  test('works for an hour', async () => {
+  test('expires after an hour', async () => {
     clock.advance(setupLinkMs - 1)
     expect((await show()).status).toBe(200)
     clock.advance(1)
@@ -90,7 +90,7 @@ describe('the link of a fresh blog', () => {
     expect(await app.blog.authors.list()).toEqual([])
   })
 
-  test('with another token, or none, does nothing', async () => {
+  test('rejects a wrong or missing token', async () => {
     const other = openSetup({
       clock,
       random: seededRandom(8),
@@ -103,7 +103,7 @@ describe('the link of a fresh blog', () => {
     expect(await app.blog.authors.list()).toEqual([])
   })
 
-  test('is dead once an account was made at the terminal', async () => {
+  test('becomes invalid once an account is created with the CLI', async () => {
     app.blog.addAccount('ana', 'author')
     expect((await show()).status).toBe(410)
     expect((await send()).status).toBe(410)
@@ -115,7 +115,7 @@ describe('the link of a fresh blog', () => {
     ['the password is short', { password: 'short', again: 'short' }, 'Use at least 10 characters'],
     ['there is no title', { title: ' ' }, 'Must not be empty.'],
   ])(
-    'stays good where %s; what was typed is kept, but for passwords',
+    'stays valid and preserves all input except passwords when %s',
     async (_what, fields, words) => {
       const answer = await send(fields)
       expect([answer.status, answer.headers.get('referrer-policy')]).toEqual([422, 'strict-origin'])
@@ -128,13 +128,13 @@ describe('the link of a fresh blog', () => {
     },
   )
 
-  test('names all faults at once, and begins at the first', async () => {
+  test('reports all errors together and focuses the first', async () => {
     const html = await (await send({ name: ' ', password: 'short', again: 'x' })).text()
     expect(html.match(/class="error"/g)).toHaveLength(3)
     expect(html).toMatch(/<input id="name"[^>]* autofocus/)
   })
 
-  test('asks whose name has other letters for one to sign in with, and shows readers the first', async () => {
+  test('asks for a username for a non-Latin name, which becomes the display name', async () => {
     expect(await (await show()).text()).toContain('<div id="own-account" hidden')
     const html = await (await send({ name: 'Лена' })).text()
     expect(html).toContain('value="Лена"')
@@ -145,7 +145,7 @@ describe('the link of a fresh blog', () => {
     expect(await app.blog.authors.verify('lena', password)).toMatchObject({ displayName: 'Лена' })
   })
 
-  test('suggests the language of the browser, and the blog has the one that is chosen', async () => {
+  test('preselects the browser’s language and saves the chosen one', async () => {
     const headers = { 'accept-language': 'he-IL,en;q=0.8' }
     const page = await (await app.get(`/admin/setup?token=${token}`, headers)).text()
     expect(page).toContain('<option value="he" selected="">עברית</option>')
@@ -153,7 +153,7 @@ describe('the link of a fresh blog', () => {
     expect((await app.blog.settings()).language).toBe('ja')
   })
 
-  test('stays good where the store did not answer', async () => {
+  test('stays valid after a store failure', async () => {
     const away = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
     app.blog.failing.set('authors.add', away)
     expect((await send()).status).toBe(503)
@@ -161,20 +161,20 @@ describe('the link of a fresh blog', () => {
     expect((await send()).status).toBe(303)
   })
 
-  test('makes the account although no session can be begun, and says how to go on', async () => {
+  test('creates the account and redirects to login if the session cannot be stored', async () => {
     app.blog.failing.set('sessions.start', new OperationError('BLOG_TIMEOUT', 'no answer'))
     const answer = await send()
     expect(answer.headers.get('location')).toBe('/admin/login?signed=ready')
     expect(await app.blog.authors.list()).toHaveLength(1)
   })
 
-  test('is not there where nobody offered one', async () => {
+  test('returns 404 if setup is not enabled', async () => {
     app = openTestApp()
     expect((await show()).status).toBe(404)
     expect((await send()).status).toBe(404)
   })
 
-  test('holds 128 bits, and is spelt out on no page', async () => {
+  test('has a 128-bit token that no public page reveals', async () => {
     expect(Buffer.from(token, 'base64url')).toHaveLength(16)
     for (const path of ['/', '/admin/login', '/nothing']) {
       expect(await (await app.get(path)).text()).not.toContain(token)

@@ -15,8 +15,8 @@ beforeEach(async () => {
 const send = (fields: Record<string, string>): Promise<Response> =>
   app.form('/admin/sites', fields, { ...session, 'sec-fetch-site': 'same-origin' })
 
-describe('the page of sites', () => {
-  test('adds a site, whose address may lack its https, and removes it', async () => {
+describe('the sites page', () => {
+  test('adds a site from a URL without a scheme, and removes it', async () => {
     const added = await send({ do: 'add', name: 'garden', url: 'garden.example' })
     const html = await added.text()
     expect(added.status).toBe(200)
@@ -37,7 +37,7 @@ describe('the page of sites', () => {
     expect((await send({ do: 'remove', name: 'garden' })).status).toBe(422)
   })
 
-  test('an address without its beginning gets that of the first site', async () => {
+  test('defaults to the primary site’s scheme', async () => {
     app = openTestApp({ publicUrl: 'http://blog.localhost:3000' })
     app.blog.addAccount('ann', 'admin')
     session = await app.blog.signIn('ann')
@@ -45,7 +45,7 @@ describe('the page of sites', () => {
     expect(await added.text()).toContain('garden will be available at http://garden.localhost:3000')
   })
 
-  test('says what is wrong beside its field, and keeps what was typed', async () => {
+  test('shows field errors and preserves the input', async () => {
     const refused = await send({ do: 'add', name: 'garden', url: 'https://blog.example' })
     const html = await refused.text()
     expect(refused.status).toBe(422)

@@ -20,8 +20,8 @@ function report(cookie: string, fields: Record<string, string>): Promise<Respons
   return app.form(`/admin/posts/${post.id}/together`, { ...own, ...fields }, headers)
 }
 
-describe('an open editor', () => {
-  test('hears nothing of a text that its account may not edit, or no longer', async () => {
+describe('the collaboration endpoint', () => {
+  test('reveals nothing to a user who lacks or has lost access to the post', async () => {
     const join = { text: post.revision, body: '' }
     const [ben, cho] = [await app.blog.signIn('ben'), await app.blog.signIn('cho')]
     expect(await (await report(ben.cookie, join)).text()).toContain('Secret')
@@ -34,7 +34,7 @@ describe('an open editor', () => {
     expect(await Promise.all(statuses)).toEqual([401, 403, 401])
   })
 
-  test('is offered a shared text, and its scripts, only when another account is there', async () => {
+  test('offers a shared document and its script only when another account is present', async () => {
     const [ann, ben] = [await app.blog.signIn('ann'), await app.blog.signIn('ben')]
     await report(ann.cookie, {})
     const alone: unknown = await (await report(ann.cookie, { window: 'b'.repeat(16) })).json()
@@ -46,7 +46,7 @@ describe('an open editor', () => {
     expect(await (await app.get(script)).text()).toContain('class SharedText')
   })
 
-  test('is told when it sends something else than keystrokes', async () => {
+  test('rejects malformed requests and updates', async () => {
     const { cookie } = await app.blog.signIn('ann')
     expect((await report(cookie, { window: 'none' })).status).toBe(400)
     expect((await report(cookie, { text: post.revision, update: 'nonsense' })).status).toBe(422)

@@ -17,12 +17,12 @@ const send = (fields: Record<string, string>): Promise<Response> =>
   app.form('/admin/tokens', fields, { ...own, ...session })
 const look = async (): Promise<string> => (await app.get('/admin/tokens', session)).text()
 
-/** What the form of the page carries besides what is typed. */
+/** Reads the form's hidden secret. */
 async function secret(): Promise<string> {
   return /name="secret" value="([\w-]{43})"/.exec(await look())?.[1] ?? ''
 }
 
-test('a token is shown once, opens what it may, and is ended at any time', async () => {
+test('a token is shown once, grants API access and can be revoked', async () => {
   const made = await send({
     do: 'create',
     name: 'laptop',
@@ -47,7 +47,7 @@ test('a token is shown once, opens what it may, and is ended at any time', async
   expect((await send({ do: 'end', id: 'x' })).status).toBe(422)
 })
 
-test('a form that is sent twice makes one token', async () => {
+test('submitting the token form twice creates one token', async () => {
   const form = { do: 'create', name: 'a', scope: 'read', days: '30', secret: await secret() }
   const before = (await app.blog.tokens.list()).length
   const tokens = [await send(form), await send(form)].map(

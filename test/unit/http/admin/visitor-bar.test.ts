@@ -20,7 +20,7 @@ async function barOn(path: string, name: string): Promise<string> {
   return /<div class="visitor">.*?<\/div>/s.exec(html)?.[0] ?? ''
 }
 
-test('whoever is signed in writes a new post from any page, and changes a post from its own', async () => {
+test('the admin bar offers “New post” everywhere and “Edit” on a post’s page', async () => {
   expect(await barOn('/', 'ann')).toContain('<a href="/admin/posts/new">New post</a>')
   expect(await barOn('/', 'ann')).not.toContain('Edit')
   const answer = await app.blog.posts.bySlug('of-ann')
@@ -30,11 +30,11 @@ test('whoever is signed in writes a new post from any page, and changes a post f
   expect(await barOn('/posts/of-ann', 'edna')).toContain(edit)
 })
 
-test('an author is offered no change of what others wrote', async () => {
+test('the admin bar offers an author no “Edit” link on another user’s post', async () => {
   expect(await barOn('/posts/of-edna', 'ann')).not.toContain('Edit')
 })
 
-test('nothing of the bar is in the page that others get', async () => {
+test('the admin bar does not leak into pages for anonymous readers', async () => {
   await barOn('/posts/of-ann', 'ann')
   expect(await (await app.get('/posts/of-ann')).text()).not.toContain('class="visitor"')
 })

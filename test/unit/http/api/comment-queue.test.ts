@@ -22,7 +22,7 @@ describe('the moderation queue over the API', () => {
       readonly next: string | null
     }
 
-  test('a page goes on by its cursor, newest first, and what was decided leaves it', async () => {
+  test('paginates newest first and drops moderated comments', async () => {
     const first = await read('/api/comments?limit=2')
     expect(first.comments.map(({ id }) => id)).toEqual(ids.slice(0, 2))
     const second = await read(`/api/comments?limit=2&cursor=${encodeURIComponent(first.next!)}`)
@@ -39,19 +39,19 @@ describe('the moderation queue over the API', () => {
     })
   })
 
-  test('without a token, or with one that only reads, it shows nothing', async () => {
+  test('requires the write scope', async () => {
     expect((await app.send('GET', '/api/comments', undefined, { token: '' })).status).toBe(401)
     expect((await app.send('GET', '/api/comments', undefined, { token: 'R' })).status).toBe(403)
   })
 
   test.each(['status=waiting', 'status=constructor', 'status=', 'limit=0', 'cursor='])(
-    '?%s is refused',
+    'rejects ?%s',
     async (query) => {
       expect((await app.send('GET', `/api/comments?${query}`)).status).toBe(400)
     },
   )
 
-  test('no cache keeps it', async () => {
+  test('is not cacheable', async () => {
     const answer = await app.send('GET', '/api/comments')
     expect(answer.headers.get('cache-control')).toBe('private, no-store')
   })

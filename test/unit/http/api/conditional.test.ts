@@ -1,4 +1,4 @@
-/** What programs met elsewhere when two of them saved one post, each named after where it was told. */
+/** Concurrent save problems reported for the APIs of other CMSs, each named after its report. */
 
 import { beforeEach, expect, test } from 'vitest'
 
@@ -27,7 +27,7 @@ async function save(change: object, headers: Record<string, string>): Promise<Re
   })
 }
 
-test('TryGhost/Ghost#10691: who sends no revision, or a clock of its own, is told what to send', async () => {
+test('TryGhost/Ghost#10691: a save without If-Match gets a 428 that explains what to send', async () => {
   for (const headers of [{}, { 'if-unmodified-since': new Date().toUTCString() }]) {
     const answer = await save({ title: 'Mine' }, headers)
     const { detail } = (await answer.json()) as { readonly detail: string }
@@ -40,7 +40,7 @@ test('TryGhost/Ghost#10691: who sends no revision, or a clock of its own, is tol
   expect((await save({ title: 'Mine' }, { 'if-match': '*' })).status).toBe(200)
 })
 
-test('TryGhost/Ghost#8898: two saves of the same words are no error; both can be read, and settled', async () => {
+test('TryGhost/Ghost#8898: overlapping saves succeed and produce a resolvable conflict', async () => {
   const headers = { 'if-match': `"${post.revision}"` }
   await save({ body: 'one\nhers, at length\nthree\n' }, headers)
   const late = await save({ body: 'one\nhis words\nthree\n' }, headers)
@@ -54,7 +54,7 @@ test('TryGhost/Ghost#8898: two saves of the same words are no error; both can be
   expect(((await settled.json()) as PostView).conflicts).toEqual([])
 })
 
-test('WordPress/wordpress-develop#11490: a save can name what it was made on, and takes nothing back', async () => {
+test('WordPress/wordpress-develop#11490: a save with a base revision does not revert concurrent changes', async () => {
   const headers = { 'if-match': `"${post.revision}"` }
   await save({ title: 'Hers' }, headers)
   const late = await save({ tags: ['his'] }, headers)

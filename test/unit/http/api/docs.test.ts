@@ -18,7 +18,7 @@ beforeAll(async () => {
   expect((await app.get('/api')).headers.get('location')).toBe('/api/docs')
 })
 
-test('every operation and every body is on the page, and each of its links leads somewhere', () => {
+test('the API reference lists every operation and schema, without broken anchors', () => {
   expect(answer.status, logged).toBe(200)
   const ids = new Set([...html.matchAll(/ id="([^"]+)"/g)].map(([, id]) => id))
   const operations = Object.values(document.paths).flatMap((methods) => Object.values(methods))
@@ -30,11 +30,11 @@ test('every operation and every body is on the page, and each of its links leads
   expect(html).not.toMatch(/undefined|\[object|anything/)
 })
 
-test('no paragraph is empty', () => {
+test('the API reference has no empty paragraph', () => {
   expect(html.match(/<p>\s*<\/p>/g)).toBeNull()
 })
 
-test('it needs no script, asks nobody else for anything, and is valid HTML', async () => {
+test('the API reference is valid HTML without scripts or external resources', async () => {
   expect(html).not.toContain('<script')
   expect(answer.headers.get('content-security-policy')).toContain("script-src 'none'")
   expect([...html.matchAll(/<(?:link|img)[^>]+(?:href|src)="(?!\/assets\/)/g)]).toEqual([])

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { OperationError } from '../../../../src/kernel/errors.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 
-test('an unsaved text is refused while its post cannot be read, and later kept with the other fields', async () => {
+test('a partial autosave fails while its post is unreadable, and inherits the other fields on retry', async () => {
   const app = openTestApp()
   app.blog.addToken('A', 'write')
   const { post } = await app.blog.posts.create({ title: 'Tides', body: 'Low.' }, { by: 'ed' })

@@ -18,51 +18,53 @@ async function chain() {
   await write('secret', { relations: [cites('a')], status: 'draft' })
   await write('d', { relations: [cites('secret'), cites('not-yet')], tags: ['Riak'] })
   await app.blog.settle()
-  const ask = async (query: string): Promise<Graph & { readonly ways: readonly string[] }> => {
+  const traverse = async (
+    query: string,
+  ): Promise<Graph & { readonly edges: readonly string[] }> => {
     const answer = await app.get(`/api/graph?${query}`)
     expect(answer.status).toBe(200)
     const graph = (await answer.json()) as Graph
     const title = new Map(graph.nodes.map((node) => [node.id, node.title]))
-    const ways = graph.relations.map(
+    const edges = graph.relations.map(
       ({ from, type, to }) => `${title.get(from)} ${type} ${title.get(to)}`,
     )
-    return { ...graph, ways: ways.toSorted() }
+    return { ...graph, edges: edges.toSorted() }
   }
-  return { ...app, ids, ask }
+  return { ...app, ids, traverse }
 }
 
-test('a walk follows the asked relations in the asked direction, as deep as asked', async () => {
-  const { ids, ask } = await chain()
+test('a graph traversal honours the relation types, direction and depth', async () => {
+  const { ids, traverse } = await chain()
   const from = `from=post:${ids.get('a')}`
-  expect((await ask(`${from}&direction=in&follow=cites`)).ways).toEqual(['b cites a'])
-  const deep = await ask(`${from}&direction=in&follow=cites,mentions&depth=3`)
-  expect(deep.ways).toEqual(['b cites a', 'c cites b', 'c mentions a'])
+  expect((await traverse(`${from}&direction=in&follow=cites`)).edges).toEqual(['b cites a'])
+  const deep = await traverse(`${from}&direction=in&follow=cites,mentions&depth=3`)
+  expect(deep.edges).toEqual(['b cites a', 'c cites b', 'c mentions a'])
   expect(deep.nodes.map(({ title, depth }) => [title, depth]).toSorted()).toEqual([
     ['a', 0],
     ['b', 1],
     ['c', 1],
   ])
   expect(deep.unfinished).toEqual([])
-  expect((await ask('from=post:b&direction=out')).ways).toEqual([
+  expect((await traverse('from=post:b&direction=out')).edges).toEqual([
     'b cites a',
     'b cites https://example.org/',
   ])
-  expect((await ask('from=tag:riak&follow=tagged')).ways).toEqual([
+  expect((await traverse('from=tag:riak&follow=tagged')).edges).toEqual([
     'a tagged riak',
     'd tagged riak',
   ])
 })
 
-test('it says what it did not reach, and shows nothing that readers cannot see', async () => {
-  const { ids, ask, get, blog } = await chain()
-  const few = await ask(`from=post:${ids.get('a')}&depth=3&limit=2`)
+test('a graph traversal reports unfinished nodes and hides unpublished posts', async () => {
+  const { ids, traverse, get, blog } = await chain()
+  const few = await traverse(`from=post:${ids.get('a')}&depth=3&limit=2`)
   expect(few.nodes).toHaveLength(2)
   expect(few.unfinished).not.toEqual([])
-  const own = await ask('from=post:d&direction=out')
-  expect(own.ways).toEqual(['d cites not yet'])
+  const own = await traverse('from=post:d&direction=out')
+  expect(own.edges).toEqual(['d cites not yet'])
   expect((await get(`/api/graph?from=post:${ids.get('secret')}`)).status).toBe(404)
   expect((await get('/api/graph?from=post:nowhere')).status).toBe(404)
   expect((await get('/api/graph?from=post:a&depth=9')).status).toBe(400)
   blog.failing.set('relations.page', new OperationError('BLOG_UNSETTLED', 'nodes are away'))
-  expect((await ask('from=post:a&direction=in')).unfinished).toEqual([`post:${ids.get('a')}`])
+  expect((await traverse('from=post:a&direction=in')).unfinished).toEqual([`post:${ids.get('a')}`])
 })

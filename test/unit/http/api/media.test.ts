@@ -38,7 +38,7 @@ const codeOf = async (answer: Response): Promise<unknown> => [
 ]
 
 describe('POST /api/media', () => {
-  test('a form with a file: 201 with all there is to know, and the file is where it says', async () => {
+  test('returns 201 with metadata for a multipart upload, and serves the file at its URL', async () => {
     const answer = await upload(formOf(['A dot.png', png]))
     const file = (await answer.json()) as Answer
     const hash = createHash('sha256').update(png).digest('hex')
@@ -58,7 +58,7 @@ describe('POST /api/media', () => {
     expect(Buffer.from(await read.arrayBuffer())).toEqual(Buffer.from(png))
   })
 
-  test('the body itself, named by the address or by a header, or not at all', async () => {
+  test('names a raw upload from the query, Content-Disposition or a default', async () => {
     const named = async (...args: Parameters<typeof upload>): Promise<unknown> =>
       ((await (await upload(...args)).json()) as Answer)['name']
     expect(await named(png, '/api/media?name=a/b.png')).toBe('b.png')
@@ -68,18 +68,18 @@ describe('POST /api/media', () => {
     expect(await named(Buffer.concat([png, png]), '/api/media', form)).toBe('file.png')
   })
 
-  test('the same file again is the same address', async () => {
+  test('returns the same URL for identical content', async () => {
     const first = (await (await upload(formOf(['a.png', png]))).json()) as Answer
     const again = await upload(formOf(['b.png', png]))
     expect([again.status, ((await again.json()) as Answer).url]).toEqual([200, first.url])
   })
 
-  test('its type is that of its bytes, whatever name and header say', async () => {
+  test('detects the content type from the bytes, ignoring the name and header', async () => {
     const file = (await (await upload(formOf(['a.html', png, 'text/html']))).json()) as Answer
     expect(file).toMatchObject({ name: 'a.html.png', contentType: 'image/png' })
   })
 
-  test('without a token, or with one for reading, not a byte is read', async () => {
+  test('does not read the body without a write token', async () => {
     const body = (): ReadableStream<Uint8Array> =>
       new ReadableStream(
         {
@@ -102,7 +102,7 @@ describe('POST /api/media', () => {
     }
   })
 
-  test('what cannot be taken is told in words', async () => {
+  test('rejects unsupported, empty, multiple and truncated files', async () => {
     expect(await codeOf(await upload(formOf(['a.png', Buffer.from('no picture')])))).toEqual([
       415,
       'BLOG_NOT_MEDIA',
@@ -123,7 +123,7 @@ describe('POST /api/media', () => {
     expect(app.blog.calls.get('media.put')).toBeUndefined()
   })
 
-  test('a gigabyte is refused by its length, and otherwise at the bound', async () => {
+  test('rejects an oversized upload by Content-Length, or else at the size limit', async () => {
     let poured = 0
     const endless = (length?: number): Promise<Response> =>
       Promise.resolve(
@@ -153,7 +153,7 @@ describe('POST /api/media', () => {
     expect(poured).toBeLessThanOrEqual(limits.mediaBytesMax + 2 * 1_048_576)
   })
 
-  test('more at once than memory is set aside for is asked to wait, and then is taken', async () => {
+  test('returns 503 while the upload memory budget is exhausted, then recovers', async () => {
     const waiting: ReadableStreamDefaultController<Uint8Array>[] = []
     const slow = (): Promise<Response> =>
       Promise.resolve(
@@ -179,8 +179,8 @@ describe('POST /api/media', () => {
   })
 })
 
-describe.each(Object.entries(hostileFiles))('%s, sent as a picture', (_, bytes) => {
-  test('is refused, or cannot do anything where it is found', async () => {
+describe.each(Object.entries(hostileFiles))('%s, uploaded as an image', (_, bytes) => {
+  test('is rejected or served in a sandbox', async () => {
     const answer = await upload(formOf(['a.png', bytes, 'image/png']))
     if (answer.status === 415) return
     const file = (await answer.json()) as Answer
@@ -191,14 +191,14 @@ describe.each(Object.entries(hostileFiles))('%s, sent as a picture', (_, bytes) 
     const policy = headers('content-security-policy')
     expect(policy).toMatch(/^default-src 'none'.*; sandbox/)
     expect(policy).not.toContain('script-src')
-    // Safari shows a film as small as a stamp where its own player, which is a script, may not run.
+    // Safari's built-in player is a script. If it is blocked, videos render at thumbnail size.
     const isFilm = headers('content-type').startsWith('video/')
     expect(policy.includes('sandbox allow-same-origin allow-scripts')).toBe(isFilm)
   })
 })
 
 describe('GET /api/media', () => {
-  test('lists what was uploaded, by pages, for who may read', async () => {
+  test('paginates and searches uploads, and requires a read token', async () => {
     await upload(formOf(['a.png', png]))
     await upload(formOf(['b.gif', gif]))
     const read = async (query: string): Promise<{ media: Answer[]; next: string | null }> =>

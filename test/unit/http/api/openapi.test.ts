@@ -1,4 +1,4 @@
-/** Every operation that the document describes is asked, over a real store, and answers as described. */
+/** Calls every documented operation against a real store, and validates the responses against the OpenAPI document. */
 
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 
@@ -18,7 +18,7 @@ let search: Search
 let document: ApiDocument
 let api: ApiValidator
 const tokens: Record<string, string> = { none: '' }
-/** `<operation> <status>` of everything that was answered. */
+/** `<operation> <status>` for every response seen. */
 const met = new Set<string>()
 
 beforeAll(async () => {
@@ -44,12 +44,12 @@ interface Sent {
   readonly params?: Readonly<Record<string, string>>
   readonly query?: string
   readonly headers?: Readonly<Record<string, string>>
-  /** JSON, or as it is. */
+  /** An object is sent as JSON; a string is sent unchanged. */
   readonly body?: object | string
   readonly token?: 'none' | 'read' | 'write' | 'admin'
 }
 
-/** As much of all answers as is looked at here; the judge sees the rest. */
+/** The response fields that these tests inspect. Schema validation covers the rest. */
 interface Json extends Readonly<Record<'id' | 'revision' | 'status' | 'code' | 'token', string>> {
   readonly conflicts: readonly { readonly id: string }[]
   readonly revisions: readonly unknown[]
@@ -82,7 +82,7 @@ async function ask(id: string, sent: Sent = {}): Promise<{ status: number; json:
   return { status: answer.status, json }
 }
 
-/** A request that is right, and whose body is as described. */
+/** Sends a request whose body must match its schema, and expects success. */
 async function tell(id: string, sent: Sent & { readonly body: object }): Promise<Json> {
   expect(api.validateRequest(id, sent.body)).toEqual([])
   const { status, json } = await ask(id, sent)
@@ -90,12 +90,12 @@ async function tell(id: string, sent: Sent & { readonly body: object }): Promise
   return json
 }
 
-test('the document says of itself what it is, and from which address it is asked', () => {
+test('the OpenAPI document declares its version and server URL', () => {
   expect(document.openapi).toBe('3.1.0')
   expect(document.servers).toEqual([{ url: 'https://blog.example' }])
 })
 
-describe('every operation answers as it is described', () => {
+describe('successful responses match the OpenAPI document', () => {
   test('posts, their revisions and conflicts', async () => {
     const headers = { 'idempotency-key': 'one' }
     const input = { title: 'Hello', body: 'one\ntwo\nthree\n', tags: ['a'], status: 'published' }
@@ -130,7 +130,7 @@ describe('every operation answers as it is described', () => {
     expect((await ask('readPost', { params, token: 'none' })).status).toBe(410)
   })
 
-  test('unsaved texts', async () => {
+  test('autosaves', async () => {
     const { id } = await tell('createPost', { body: { title: 'Text', body: '' } })
     const params = { id }
     const typed = { fields: { title: '', body: 'Once upon' } }
@@ -192,7 +192,7 @@ describe('every operation answers as it is described', () => {
     expect((await ask('readSettings', { token: 'none' })).json).toEqual(settings)
   })
 
-  test('tokens: shown once, ended at any time; a request that is repeated makes no second one', async () => {
+  test('tokens: idempotent creation, listing without secrets, and revocation', async () => {
     const body = { name: 'guest', scope: 'read', expiresAt: '2999-01-01T00:00:00+02:00' }
     const headers = { 'idempotency-key': 'guest' }
     const made = await tell('createToken', { body, headers })
@@ -210,7 +210,7 @@ describe('every operation answers as it is described', () => {
     expect((await ask('endToken', { params: { id: 'nobody' } })).status).toBe(404)
   })
 
-  test('erasures: what would go, what went, and a list that does not say what it was', async () => {
+  test('erasures: preview, execution, and records without erased data', async () => {
     const { id } = await tell('createPost', { body: { title: 'Zebrafish', body: 'striped' } })
     const comment = { author: 'Rea', email: 'rea@example.org', body: 'Nice' }
     const target = { kind: 'post', id }
@@ -239,7 +239,7 @@ describe('every operation answers as it is described', () => {
     expect(JSON.stringify(json)).not.toMatch(/rea@|Zebrafish/)
   })
 
-  test('none was left out, nor any answer that is no error', () => {
+  test('the tests cover every operation and success status', () => {
     const described = [...api.operations].flatMap(([id, { responses }]) =>
       Object.keys(responses)
         .filter((status) => Number(status) < 400)
@@ -249,10 +249,10 @@ describe('every operation answers as it is described', () => {
   })
 })
 
-describe('what is wrong is answered as described, by every operation', () => {
+describe('error responses of every operation match the OpenAPI document', () => {
   const names = (): readonly string[] => [...api.operations.keys()]
 
-  test('a token that is none, none at all, and a lesser one', async () => {
+  test('invalid, missing and insufficient tokens', async () => {
     tokens['wrong'] = `ringpost_${'A'.repeat(43)}`
     for (const id of names()) {
       const { security } = api.operations.get(id)!
@@ -265,20 +265,20 @@ describe('what is wrong is answered as described, by every operation', () => {
     }
   })
 
-  test('something that is not there', async () => {
+  test('unknown ids', async () => {
     const headers = { 'if-match': '*', 'content-type': 'application/json' }
     for (const id of names().filter((name) => api.operations.get(name)!.path.includes('{id}'))) {
       for (const unknown of ['nothing', '01HZ0000000000000000000000', '../x']) {
         const { method } = api.operations.get(id)!
         const body = ['GET', 'DELETE'].includes(method) ? {} : { body: '{"status":"spam"}' }
         const { status } = await ask(id, { params: { id: unknown }, headers, ...body })
-        // An unsaved text may be of a post that is yet to be.
+        // An autosave may belong to a post that does not exist yet.
         expect([404, 422, ...(id === 'settleDraft' ? [204] : [])], id).toContain(status)
       }
     }
   })
 
-  test('parameters and bodies that cannot be understood', async () => {
+  test('malformed parameters and bodies', async () => {
     for (const id of names()) {
       const { parameters = [], requestBody } = api.operations.get(id)!
       const isPaged = parameters.some(({ name }) => name === 'limit')

@@ -36,7 +36,7 @@ afterAll(() => Promise.all([blog.stop(), other.stop()]))
 const statusWith = async (token: string): Promise<number> =>
   (await micropubClient(second, token).query('q=config')).status
 
-test('an app finds its way from the home page to a token, which is listed and can be revoked', async () => {
+test('an app discovers the IndieAuth endpoints and gets a token that is listed and revocable', async () => {
   const home = await (await server.request('/')).text()
   const link = (rel: string): string =>
     new RegExp(`<link rel="${rel}" href="([^"]+)"`).exec(home)![1]!
@@ -84,7 +84,7 @@ test('“Deny” gives the app no code', async () => {
   expect([searchParams.get('error'), searchParams.get('code')]).toEqual(['access_denied', null])
 })
 
-test('a code that is used again ends its token, and two servers do not both take it', async () => {
+test('reusing an authorization code revokes its token, and two servers cannot both redeem it', async () => {
   const back = await consent(ann)
   const { access_token: token } = (await (await redeem(server, back)).json()) as {
     access_token: string
@@ -97,7 +97,7 @@ test('a code that is used again ends its token, and two servers do not both take
   expect(answers.filter(({ ok }) => ok).length).toBeLessThan(2)
 })
 
-test('a code is for one app, one verifier and ten minutes', async () => {
+test('an authorization code is bound to its client and verifier, and expires after ten minutes', async () => {
   const back = await consent(ann)
   const code = back.searchParams.get('code')!
   for (const wrong of [
@@ -117,7 +117,7 @@ test('a code is for one app, one verifier and ten minutes', async () => {
   expect((await redeem(server, back)).status).toBe(200)
 })
 
-test('an app that is older than PKCE signs in, too', async () => {
+test('an app without PKCE can sign in', async () => {
   const back = await consent(ann, { code_challenge: '', scope: 'post' })
   expect((await redeem(server, back)).status).toBe(400)
   expect(await (await redeem(server, back, { code_verifier: '' })).json()).toMatchObject({
@@ -125,7 +125,7 @@ test('an app that is older than PKCE signs in, too', async () => {
   })
 })
 
-test('without a scope a site learns once who it is, and only an administrator is the blog', async () => {
+test('a code without scopes identifies a non-administrator once, by a personal profile URL', async () => {
   const eve = await writerAt(server, blog, 'eve', 'editor')
   const back = await consent(eve, { scope: '' })
   expect((await redeem(server, back)).status).toBe(400)
@@ -141,20 +141,20 @@ test.each([
   { redirect_uri: 'https://app.example@other.example/' },
   { code_challenge_method: 'plain' },
   { response_type: 'token' },
-])('a request with %o leads nowhere', async (fields) => {
+])('an authorization request with %o is rejected without a redirect', async (fields) => {
   const answer = await ann.get(consentPath(fields))
   expect(answer.status).toBe(400)
   expect(await answer.text()).toContain(Object.keys(fields)[0])
 })
 
-test('the page warns where the answer goes to another address than the app’s', async () => {
+test('the consent page warns when the redirect URI has a different origin than the app', async () => {
   const words = async (redirect_uri: string): Promise<string> =>
     plainText(await (await ann.get(consentPath({ redirect_uri }))).text())
   expect(await words('writer://signed-in')).toContain('writer://signed-in')
   expect(await words('https://app.example/back')).not.toContain('/back')
 })
 
-test('a token allows no more than its scope, and nothing in the JSON API', async () => {
+test('an app token is limited to its scopes and rejected by the JSON API', async () => {
   const token = await appToken(server, ann, 'draft')
   const app = micropubClient(server, token)
   const url = await app.create('content=Only+a+draft&post-status=published')
@@ -175,7 +175,7 @@ test('a token allows no more than its scope, and nothing in the JSON API', async
   expect((await server.request('/api/posts?status=draft', { headers })).status).toBe(401)
 })
 
-test('an author’s token reaches their own posts alone, and ends with their sessions', async () => {
+test('an author’s app token covers only their posts and is revoked with their sessions', async () => {
   const bob = await writerAt(server, blog, 'bob', 'author')
   const hers = await micropubClient(server, await appToken(server, ann, 'create')).create(
     'content=Hers',

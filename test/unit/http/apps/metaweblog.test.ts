@@ -27,7 +27,7 @@ afterAll(() => blog.stop())
 const send = (body: string): Promise<XmlValue> => sendXml(server, body)
 const call: MetaWeblogClient = (...args) => metaWeblogClient(server, token)(...args)
 
-test('an app finds the blog, publishes with a picture, lists and deletes', async () => {
+test('a MetaWeblog app discovers the blog, publishes with an image, lists and deletes', async () => {
   const [, rsd] = /rel="EditURI"[^>]* href="([^"]+)"/.exec(
     await (await server.request('/')).text(),
   )!
@@ -69,7 +69,7 @@ test('an app finds the blog, publishes with a picture, lists and deletes', async
 })
 
 test.each(['published', 'draft'] as const)(
-  'a %s post that is read and written back loses nothing',
+  'a MetaWeblog round trip leaves a %s post unchanged',
   async (status) => {
     const body = '# A  <b>\n\n    code & ]]> \u001b 🐟\n\nNote[^1]  \n\n[^1]: &amp; $x_1$\n'
     const relations = [{ type: 'cites', to: 'https://other.example/' }]
@@ -90,7 +90,7 @@ test.each(['published', 'draft'] as const)(
   },
 )
 
-test('an edit is merged with what somebody saved since', async () => {
+test('a MetaWeblog edit is merged with a concurrent save', async () => {
   const id = (await call(
     'newPost',
     'blog',
@@ -112,7 +112,7 @@ test('an edit is merged with what somebody saved since', async () => {
   })
 })
 
-test('the password of an account opens nothing, and a token no more than its scope', async () => {
+test('MetaWeblog rejects account passwords and tokens with an insufficient scope', async () => {
   await writerAt(server, blog, 'ann', 'admin')
   const newPost = (password: string): Promise<XmlValue> =>
     send(xmlCall('metaWeblog.newPost', xmlParams(['blog', 'ann', password, { title: 'No' }, true])))
@@ -120,7 +120,7 @@ test('the password of an account opens nothing, and a token no more than its sco
   expect(await newPost(await apiToken(blog, 'read'))).toMatchObject({ faultCode: 401 })
 })
 
-test('entities, many calls in one, deep and broken documents are refused', async () => {
+test('XML-RPC rejects entities, multicall, deep nesting and malformed documents', async () => {
   const whole = xmlCall('metaWeblog.getUsersBlogs', xmlParams(['', '', token]))
   for (const xml of [
     `<!DOCTYPE methodCall [<!ENTITY a "b">]>${whole}`,
@@ -133,7 +133,7 @@ test('entities, many calls in one, deep and broken documents are refused', async
   expect(await send(xmlCall('system.multicall', ''))).toMatchObject({ faultCode: -32_601 })
 })
 
-test('a call may be in another encoding, and leave out the type of a text', () => {
+test('XML-RPC accepts other encodings and untyped string values', () => {
   const params =
     '<param><value>Gr\u00fc\u00df &#x1F41F; <![CDATA[<!DOCTYPE html>]]></value></param>'
   const xml = `<?xml version="1.0" encoding="ISO-8859-1"?>${xmlCall('any', params)}`

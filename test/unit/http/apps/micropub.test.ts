@@ -1,4 +1,4 @@
-/** Numbers are those of the server tests of micropub.rocks. */
+/** The numbers in titles refer to the server tests of micropub.rocks. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
@@ -49,9 +49,9 @@ function withFiles(fields: Record<string, string>, ...files: [string, Buffer][])
   return form
 }
 
-describe('a new post is shown', () => {
+describe('Micropub creates a post', () => {
   test.each<[string, string | object, readonly string[]]>([
-    ['100 of a form', 'h=entry&content=Low+tide+at+six', ['<p>Low tide at six</p>']],
+    ['100 from a form', 'h=entry&content=Low+tide+at+six', ['<p>Low tide at six</p>']],
     [
       '101 with two tags',
       'h=entry&content=Two&category[]=sea&category[]=sky',
@@ -59,7 +59,7 @@ describe('a new post is shown', () => {
     ],
     ['104 with a photo', `h=entry&content=Pier&photo=${pier}`, [`<img src="${pier}"`]],
     ['107 with one tag', 'h=entry&content=One&category=sand', ['/tags/sand']],
-    ['200 of JSON', entry({ content: ['High tide at noon'] }), ['<p>High tide at noon</p>']],
+    ['200 from JSON', entry({ content: ['High tide at noon'] }), ['<p>High tide at noon</p>']],
     [
       '201 with two tags',
       entry({ content: ['Both'], category: ['oar', 'keel'] }),
@@ -90,7 +90,7 @@ describe('a new post is shown', () => {
       ['<p>Soup</p>', '>The Galley</a>', '2017-05-31T19:03:36'],
     ],
     [
-      '205 with a described photo',
+      '205 with a photo and alt text',
       entry({ photo: [{ value: pier, alt: 'A [wet] pier' }] }),
       ['alt="A [wet] pier"'],
     ],
@@ -121,7 +121,7 @@ describe('a new post is shown', () => {
   })
 })
 
-describe('updates', () => {
+describe('Micropub updates', () => {
   test.each<[string, object, object, object]>([
     [
       '400 replace the text',
@@ -139,7 +139,7 @@ describe('updates', () => {
     ],
     ['404 remove all tags', { category: ['a', 'b'] }, { delete: ['category'] }, { tags: [] }],
     [
-      'keep title and photo beside a new text',
+      'preserve the title and photo when replacing the content',
       { name: ['Harbour'], photo: [pier] },
       { replace: { content: ['After'] } },
       { title: 'Harbour', body: `After\n\n![](<${pier}>)` },
@@ -156,7 +156,7 @@ describe('updates', () => {
     expect(await stored(url)).toMatchObject(after)
   })
 
-  test('405 are refused unless their values are lists', async () => {
+  test('405 are rejected unless their values are arrays', async () => {
     const url = await app.create('content=Stays')
     for (const replace of ['words', { content: 'words' }, undefined]) {
       expect(await refusal(await app.send({ action: 'update', url, replace }))).toBe(
@@ -166,7 +166,7 @@ describe('updates', () => {
     expect((await stored(url)).body).toBe('Stays')
   })
 
-  test('are merged with what somebody saved since the app read the post, on any server', async () => {
+  test('are merged with saves made since the app’s read, on any server', async () => {
     const text = (first: string, last: string): string => `${first}\n\nMiddle.\n\n${last}`
     const { post } = await blog.posts.create(
       { title: 'Shared', body: text('One.', 'Two.'), status: 'published' },
@@ -199,7 +199,7 @@ describe('updates', () => {
     await second.stop()
   })
 
-  test('change nothing where the app writes back what it has read', async () => {
+  test('change nothing when the app writes back what it read', async () => {
     const url = await app.create(
       entry({
         content: ['*A* note'],
@@ -224,7 +224,7 @@ describe('updates', () => {
 test.each([
   ['500, 502 a form', (action: string, url: string) => `action=${action}&url=${url}`],
   ['501, 503 JSON', (action: string, url: string) => ({ action, url })],
-])('%s deletes a post and brings it back', async (_, request) => {
+])('%s deletes and undeletes a post', async (_, request) => {
   const url = await app.create('content=Ebb+and+flow')
   expect((await app.send(request('delete', url))).status).toBe(204)
   expect((await server.request(url)).status).toBe(410)
@@ -232,7 +232,7 @@ test.each([
   expect((await server.request(url)).status).toBe(200)
 })
 
-test('a draft stays hidden, also after undelete, and gets its address when it is published', async () => {
+test('a Micropub draft stays hidden after undelete, and gets its public URL when published', async () => {
   const url = await app.create('name=Plans&content=Soon&post-status=draft&mp-slug=next-summer')
   expect(url).toMatch(/\/admin\/posts\/\w{26}$/)
   for (const action of ['delete', 'undelete']) await app.send({ action, url })
@@ -249,21 +249,21 @@ test('a draft stays hidden, also after undelete, and gets its address when it is
   expect((await server.request('/posts/next-summer')).status).toBe(200)
 })
 
-test('an unlisted post is opened by its link alone', async () => {
+test('an unlisted Micropub post is reachable by URL but absent from the feed', async () => {
   const url = await app.create('content=Between+us&visibility=unlisted')
   expect(await page(url)).toContain('Between us')
   expect(await page('/feed.atom')).not.toContain('Between us')
 })
 
-describe('queries', () => {
-  test('600, 601 name the media endpoint, and no other sites', async () => {
+describe('Micropub queries', () => {
+  test('600, 601 return the media endpoint and no syndication targets', async () => {
     expect(await (await app.query('q=config')).json()).toMatchObject({
       'media-endpoint': 'https://blog.example/micropub/media',
     })
     expect(await (await app.query('q=syndicate-to')).json()).toEqual({ 'syndicate-to': [] })
   })
 
-  test('602, 603 give the source, or parts of it; others give tags and the latest posts', async () => {
+  test('602, 603 return full or partial source, recent posts and tags', async () => {
     const url = await app.create(
       entry({ content: ['As it was sent'], category: ['Ropes', 'knots'] }),
     )
@@ -285,7 +285,7 @@ describe('queries', () => {
 })
 
 test.each(Object.entries(pictures))(
-  '700 to 702 the media endpoint takes %s',
+  '700 to 702 the media endpoint accepts %s',
   async (type, bytes) => {
     const answer = await app.send(withFiles({}, ['file', bytes]), '/micropub/media')
     expect(answer.status).toBe(201)
@@ -294,8 +294,8 @@ test.each(Object.entries(pictures))(
   },
 )
 
-describe('tokens', () => {
-  test('800 to 802 come in the header or in the body, and are not stored', async () => {
+describe('Micropub tokens', () => {
+  test('800 to 802 are accepted in the header or body, and are not stored', async () => {
     const url = await micropubClient(server, '').create(
       `content=Signed+below&access_token=${token}`,
     )
@@ -303,7 +303,7 @@ describe('tokens', () => {
     expect(JSON.stringify([await app.source(url), await stored(url)])).not.toContain(token)
   })
 
-  test('803 to 805 must be there, valid, sufficient, and unambiguous', async () => {
+  test('803 to 805 must be present, valid, sufficient and unambiguous', async () => {
     const before = (await blog.adminPosts.page({ shelf: 'published', limit: 1 })).posts
     const sendAs = async (other: string): Promise<string> =>
       refusal(await micropubClient(server, other).send('content=No'))
@@ -315,7 +315,7 @@ describe('tokens', () => {
     expect((await blog.adminPosts.page({ shelf: 'published', limit: 1 })).posts).toEqual(before)
   })
 
-  test('are checked before more than a form is read', async () => {
+  test('are verified before a large body is read in full', async () => {
     const large: [string, Buffer] = [
       'file',
       Buffer.concat([pictures['image/gif'], Buffer.alloc(limits.postFormBytesMax)]),
@@ -348,6 +348,6 @@ test.each([
   'action=delete&url=https://other.example/posts/shared',
   'action=delete&url=https://blog.example/posts/none-such',
   'action=burn',
-])('%s is refused', async (body) => {
+])('Micropub rejects %s', async (body) => {
   expect(await refusal(await app.send(body))).toBe('400 invalid_request')
 })

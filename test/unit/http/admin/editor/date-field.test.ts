@@ -1,4 +1,4 @@
-/** The date in the editor's form stands in the time zone of the blog. */
+/** The editor's date field uses the blog's time zone. */
 
 import { describe, expect, test } from 'vitest'
 import { defaultFields } from '../../../../../buckets/post-fields.ts'
@@ -14,7 +14,7 @@ const sent = (publishedAt: string | null, zone: string, at?: string): string | n
   return toPostInput(readFormValues(form), []).publishedAt
 }
 
-describe('a date in the form of a blog', () => {
+describe('the editor’s date field', () => {
   test.each([
     ['Asia/Tokyo', '2026-12-09T23:00:00.000Z', '2026-12-10T08:00'],
     ['America/New_York', '2026-12-10T03:30:00.000Z', '2026-12-09T22:30'],
@@ -25,20 +25,20 @@ describe('a date in the form of a blog', () => {
 
   test.each([
     ['Asia/Tokyo', '2026-12-10T08:00', '2026-12-09T23:00:00.000Z'],
-    // The hour that is left out, and the one that comes twice.
+    // The hours that daylight saving time skips and repeats.
     ['Europe/Berlin', '2027-03-28T02:30', '2027-03-28T01:30:00.000Z'],
     ['Europe/Berlin', '2027-10-31T02:30', '2027-10-31T00:30:00.000Z'],
-  ])('in %s means %s there', (zone, at, publishedAt) => {
+  ])('in %s parses %s as local time', (zone, at, publishedAt) => {
     expect(Date.parse(sent(null, zone, at) ?? '')).toBe(Date.parse(publishedAt))
   })
 
-  test('that is sent as it was shown changes nothing, also in the hour that comes twice', () => {
+  test('changes nothing when unmodified, even in an ambiguous DST hour', () => {
     for (const time of ['2027-10-31T00:30:20.000Z', '2027-10-31T01:30:20.000Z']) {
       expect(sent(time, 'Europe/Berlin')).toBeUndefined()
     }
   })
 
-  test('that was emptied is none, and one that is no date is refused by the store', () => {
+  test('yields null when cleared, and passes an invalid date on for validation', () => {
     expect(sent('2027-10-31T00:30:20.000Z', 'Europe/Berlin', '')).toBeNull()
     expect(Date.parse(sent(null, 'Europe/Berlin', '2027-13-45T99:00') ?? '')).toBeNaN()
   })

@@ -19,14 +19,14 @@ beforeEach(async () => {
 
 const show = async (path: string, as = headers): Promise<string> => (await app.get(path, as)).text()
 
-/** A page of its own for a new text. */
+/** Starts a new post. @returns its editor path. */
 async function begin(as = headers): Promise<string> {
   const answer = await app.get('/admin/posts/new', as)
   expect(answer.status).toBe(303)
   return answer.headers.get('location')!
 }
 
-/** Types into the form of a page and presses one of its buttons. @returns the answer. */
+/** Fills in the editor form and submits it with the given button. */
 async function press(
   path: string,
   button: string,
@@ -45,8 +45,8 @@ const idIn = (path: string): string => /[0-9A-Z]{26}/.exec(path)![0]
 const stored = async (path: string): Promise<PostView> =>
   (await app.blog.posts.read(idIn(path))) as PostView
 
-describe('a text without scripts', () => {
-  test('begins without being stored, is kept as a draft, published, taken back, deleted, brought back', async () => {
+describe('the editor without JavaScript', () => {
+  test('stores nothing for a new post, then drafts, publishes, unpublishes, deletes and restores it', async () => {
     const path = await begin()
     expect(await show(path)).toContain('>New</strong>')
     expect(app.blog.calls.has('posts.create')).toBe(false)
@@ -81,14 +81,14 @@ describe('a text without scripts', () => {
   })
 
   test.each(['قهوة، سفر', '珈琲、旅行', '珈琲，旅行', '珈琲, 旅行'])(
-    'has its tags between the commas of any script: %s',
+    'splits tags at Latin, Arabic and CJK commas: %s',
     async (tags) => {
       const saved = await press(await begin(), 'draft', { title: 'Tags', body: 'x', tags })
       expect((await stored(saved.headers.get('location')!)).tags).toHaveLength(2)
     },
   )
 
-  test('sent as it was shown changes nothing, not even the seconds of its date', async () => {
+  test('changes nothing, including the date’s seconds, when submitted unmodified', async () => {
     const { post } = await app.blog.posts.create(
       {
         title: 'Old',
@@ -107,7 +107,7 @@ describe('a text without scripts', () => {
     expect(await stored(post.id)).toEqual(post)
   })
 
-  test('with a date to come is scheduled, and is out by itself while the editor stays open', async () => {
+  test('schedules a future post and can still save after it goes live', async () => {
     // Ghost 8458: a post went from scheduled to published by itself, and the open editor collided.
     const path = await begin()
     const at = new Date(app.clock.nowMs() + 3_600_000).toISOString().slice(0, 16)
@@ -124,7 +124,7 @@ describe('a text without scripts', () => {
     expect(await stored(path)).toMatchObject({ status: 'published', body: open.get('body') })
   })
 
-  test('that cannot be saved comes back whole, with the reason beside the field', async () => {
+  test('preserves invalid input and shows the error beside the field', async () => {
     const path = await begin()
     const answer = await press(path, 'publish', { title: ' ', body: 'A <long> text & more' })
     expect(answer.status).toBe(422)
@@ -138,7 +138,7 @@ describe('a text without scripts', () => {
   test.each([
     ['BLOG_UNAVAILABLE', 503],
     ['BLOG_TIMEOUT', 503],
-  ] as const)('comes back whole when the store says %s', async (code, status) => {
+  ] as const)('preserves the input when the store fails with %s', async (code, status) => {
     const path = await begin()
     const form = sentForm(await show(path), 'id="writing"')
     form.set('title', 'Kept')
@@ -153,7 +153,7 @@ describe('a text without scripts', () => {
     expect((await stored(path)).body).toBe('Every\nword "of" it')
   })
 
-  test('a new text can be begun while nodes are away, when the store cannot prove absence', async () => {
+  test('can start a new post while the store cannot prove that its id is unused', async () => {
     const path = await begin()
     app.blog.failing.set('posts.read', new OperationError('BLOG_UNSETTLED', 'nodes are away'))
     expect((await app.get(path, headers)).status).toBe(200)
@@ -162,23 +162,26 @@ describe('a text without scripts', () => {
   })
 })
 
-describe('words for something that is there no more are given back to whoever typed them', () => {
+describe('the error page preserves the submitted text', () => {
   const typed = { title: 'My text', body: 'All of\nits words.' }
 
-  test.each(['', '/conflicts', '/history'])('a post that was erased meanwhile%s', async (page) => {
-    const path = (await begin()).split('?')[0]!
-    await press(`${path}?new`, 'publish', { title: 'Out' })
-    const form = sentForm(await show(path), 'id="writing"', { button: ['do', 'keep'] })
-    for (const [name, text] of Object.entries(typed)) form.set(name, text)
-    await app.blog.erasures.erase({ kind: 'post', id: idIn(path) }, 'ed')
-    const answer = await app.form(path + page, form, headers)
-    const html = await answer.text()
-    expect([404, 410]).toContain(answer.status)
-    expect(html).toContain('My text\n\nAll of\nits words.</textarea>')
-    expect(await findHtmlErrors(html)).toEqual([])
-  })
+  test.each(['', '/conflicts', '/history'])(
+    'when the post was erased: /admin/posts/ID%s',
+    async (page) => {
+      const path = (await begin()).split('?')[0]!
+      await press(`${path}?new`, 'publish', { title: 'Out' })
+      const form = sentForm(await show(path), 'id="writing"', { button: ['do', 'keep'] })
+      for (const [name, text] of Object.entries(typed)) form.set(name, text)
+      await app.blog.erasures.erase({ kind: 'post', id: idIn(path) }, 'ed')
+      const answer = await app.form(path + page, form, headers)
+      const html = await answer.text()
+      expect([404, 410]).toContain(answer.status)
+      expect(html).toContain('My text\n\nAll of\nits words.</textarea>')
+      expect(await findHtmlErrors(html)).toEqual([])
+    },
+  )
 
-  test('a right to a post that somebody else signs by now', async () => {
+  test('when the author has lost access to the post', async () => {
     const ann = { ...own, ...(await app.blog.signIn('ann')) }
     const { post } = await app.blog.posts.create({ title: 'Hers', author: 'ann' }, { by: 'ed' })
     const form = sentForm(await show(`/admin/posts/${post.id}`, ann), 'id="writing"')
@@ -191,7 +194,7 @@ describe('words for something that is there no more are given back to whoever ty
   })
 })
 
-describe('what was typed and not saved', () => {
+describe('an autosave', () => {
   const typeIn = async (path: string, body: string): Promise<void> => {
     const form = sentForm(await show(path), 'id="writing"')
     form.set('body', body)
@@ -202,7 +205,7 @@ describe('what was typed and not saved', () => {
   }
   const bodyOf = (html: string): string | null => sentForm(html, 'id="writing"').get('body')
 
-  test('autosave reports changes merged from the same user’s other tab', async () => {
+  test('reports changes merged from the same user’s other tab', async () => {
     const path = await begin()
     await press(path, 'publish', { title: 'First title', body: 'As published.' })
     const form = sentForm(await show(path), 'id="writing"')
@@ -213,7 +216,7 @@ describe('what was typed and not saved', () => {
     expect(await response.text()).toContain('Merged changes from your other tab or device.')
   })
 
-  test('is what the editor shows, with the way back beside it; older texts are in the history', async () => {
+  test('is loaded into the editor, and moves to the history when discarded', async () => {
     const path = await begin()
     await press(path, 'publish', { title: 'Out', body: 'As published.' })
     for (const body of ['One.', 'Two.', 'Three.']) await typeIn(path, body)
@@ -237,7 +240,7 @@ describe('what was typed and not saved', () => {
     expect((await stored(path)).body).toBe('As published.')
   })
 
-  test('stays behind a post that was saved after it', async () => {
+  test('is not loaded if the post was saved later', async () => {
     const path = await begin()
     await press(path, 'draft', { title: 'Later', body: 'First.' })
     await typeIn(path, 'Typed.')
@@ -252,7 +255,7 @@ describe('what was typed and not saved', () => {
     expect(html).toContain('The post has been updated since')
   })
 
-  test('is offered where a new text is begun, and thrown away it can be brought back', async () => {
+  test('is listed above a new post, and can be recovered after discarding', async () => {
     const path = await begin()
     await typeIn(path, 'Never saved.')
     const next = await show(await begin())
@@ -268,7 +271,7 @@ describe('what was typed and not saved', () => {
     expect(bodyOf(await show(link))).toBe('Never saved.')
   })
 
-  test('whoever typed here days ago is not said to be writing', async () => {
+  test('from a day ago does not show its author as currently editing', async () => {
     const path = await begin()
     await press(path, 'draft', { title: 'Shared' })
     const draft = { fields: { title: 'Mine' }, basedOn: [], replaces: [] }
@@ -280,8 +283,8 @@ describe('what was typed and not saved', () => {
   })
 })
 
-describe('two tabs of one post', () => {
-  test('the stale one does not erase what the other wrote: its save names what it was based on', async () => {
+describe('editing a post in two tabs', () => {
+  test('merges a stale tab’s save instead of overwriting the other', async () => {
     // Ghost 6288: the stale tab's save erased the whole article.
     const path = await begin()
     await press(path, 'draft', { title: 'Shared', body: 'First.' })
@@ -296,7 +299,7 @@ describe('two tabs of one post', () => {
     )
   })
 
-  test('who else is writing in it is said', async () => {
+  test('shows who else is editing', async () => {
     const path = await begin()
     await press(path, 'draft', { title: 'Shared' })
     const draft = { fields: { title: 'Mine' }, basedOn: [], replaces: [] }
@@ -304,7 +307,7 @@ describe('two tabs of one post', () => {
     expect(await show(path)).toContain('Ann is also editing this post.')
   })
 
-  test('a first save that is sent twice makes one post', async () => {
+  test('creates one post when the first save is submitted twice', async () => {
     // Ghost 8969: the author's own two overlapping saves collided.
     const path = await begin()
     const form = sentForm(await show(path), 'id="writing"', { button: ['do', 'publish'] })
@@ -316,8 +319,8 @@ describe('two tabs of one post', () => {
   })
 })
 
-describe('whose text', () => {
-  test('an author writes own texts under the own name, and no others', async () => {
+describe('editor request checks', () => {
+  test('an author can edit only their own posts and cannot change the byline', async () => {
     const ann = { ...own, ...(await app.blog.signIn('ann')) }
     const path = await begin(ann)
     await press(path, 'publish', { title: 'Mine', author: 'Ed' }, ann)
@@ -336,7 +339,7 @@ describe('whose text', () => {
     expect((await stored(post.id)).title).toBe('His')
   })
 
-  test('a button that there is not is refused', async () => {
+  test('an unknown action is rejected', async () => {
     const path = (await begin()).split('?')[0]!
     expect((await app.form(path, { title: 'x', do: 'explode' }, headers)).status).toBe(400)
   })

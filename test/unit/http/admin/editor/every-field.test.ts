@@ -1,4 +1,4 @@
-/** No field of a post is lost on the ways by which an unsaved text, or an old one, comes back into the form. */
+/** No post field is lost when an autosave or an old revision is loaded back into the form. */
 
 import { beforeEach, describe, expect, test } from 'vitest'
 
@@ -8,7 +8,7 @@ import type { PostView } from '../../../../../src/store/blog/blog.ts'
 import { sentForm } from '../../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../../support/test-app.ts'
 
-/** Something in every field that authors write: a new one is asked for here by its type. */
+/** A value for every editable field. The type forces new fields to be added here. */
 const written: Required<EditableFields> = {
   title: 'Quince jelly',
   body: 'Boil it for an hour.\n',
@@ -50,7 +50,7 @@ const others: Required<EditableFields> = {
   pinned: false,
   unlisted: false,
 }
-/** Nobody types the others: pages and imports make them. */
+/** The remaining fields are not editable; admin actions and imports set them. */
 const names = allFieldNames.filter((name): name is keyof EditableFields => name in written)
 
 const own = { 'sec-fetch-site': 'same-origin' }
@@ -70,7 +70,7 @@ beforeEach(async () => {
     sugar: { type: 'number' },
     isSour: { type: 'boolean' },
   } as const
-  // The kind once had a field `season`: what posts hold in it stays theirs.
+  // The content type no longer has the field `season`, but posts must keep its value.
   const kinds = [
     { name: 'preserve', schema: { type: 'object', title: 'Preserve', properties } as const },
   ]
@@ -84,7 +84,7 @@ const stored = async (): Promise<PostView> => (await app.blog.posts.read(post.id
 const formIn = (html: string, button?: readonly [string, string]): URLSearchParams =>
   sentForm(html, 'id="writing"', button === undefined ? {} : { button })
 
-/** Saves the form of a page; then each field but the text must be as it was written. */
+/** Submits the page's form and checks that every field except the body is unchanged. */
 async function saveAndCompare(html: string, body: string): Promise<void> {
   const form = formIn(html, ['do', 'keep'])
   expect(form.get('body')).toBe(body.replaceAll('\n', '\r\n'))
@@ -99,7 +99,7 @@ function compare(found: PostFields, expected: PostFields, but: readonly string[]
   }
 }
 
-/** What the editor's script sends after a word. */
+/** Edits the body and autosaves it, as the editor's script would. */
 async function typeWord(): Promise<string> {
   const form = formIn(await show(path))
   form.set('body', 'Boil it for two hours.\n')
@@ -108,25 +108,25 @@ async function typeWord(): Promise<string> {
   return 'Boil it for two hours.\n'
 }
 
-test('the sample has something in each field', () => {
+test('the fixture sets every editable field', () => {
   expect(Object.keys(written).sort()).toEqual([...names].sort())
   for (const name of names) expect(post[name], name).toEqual(written[name])
 })
 
-describe('every field is there again, and stays with the next save,', () => {
-  test('after a tab was closed over an unsaved word', async () => {
+describe('every post field is preserved', () => {
+  test('after reopening the editor with an autosave', async () => {
     const typed = await typeWord()
     await saveAndCompare(await show(path), typed)
   })
 
-  test('after the unsaved text was put away, and taken from the history', async () => {
+  test('after discarding an autosave and recovering it from the history', async () => {
     const typed = await typeWord()
     await app.form(path, formIn(await show(path), ['take', 'saved']), headers)
     const [, version = ''] = /draft=([0-9a-f]{64})/.exec(await show(`${path}/history`)) ?? []
     await saveAndCompare(await show(`${path}?draft=${version}`), typed)
   })
 
-  test('after a save that was refused', async () => {
+  test('after a rejected save', async () => {
     const form = formIn(await show(path), ['do', 'keep'])
     form.set('title', ' ')
     const answer = await app.form(path, form, headers)
@@ -137,7 +137,7 @@ describe('every field is there again, and stays with the next save,', () => {
     compare(await stored(), post)
   })
 
-  test('after the session had ended', async () => {
+  test('after the session expires', async () => {
     const form = formIn(await show(path), ['do', 'keep'])
     form.set('body', 'Typed while signed out.')
     const answer = await app.form(path, form, own)
@@ -147,7 +147,7 @@ describe('every field is there again, and stays with the next save,', () => {
     compare(await stored(), { ...post, body: 'Typed while signed out.' })
   })
 
-  test('after somebody else saved while it was typed', async () => {
+  test('after merging a concurrent save', async () => {
     const was = post.revision
     const on = { ifMatch: [was], mode: 'change', by: 'ann' } as const
     await app.blog.posts.save(post.id, { summary: 'Changed meanwhile.' }, on)
@@ -168,7 +168,7 @@ describe('every field is there again, and stays with the next save,', () => {
     compare(await stored(), { ...post, body, summary: 'Changed meanwhile.' })
   })
 
-  test('after an old revision was restored; its place on the web and its byline stay as they are', async () => {
+  test('after restoring a revision, which leaves the URL, visibility and byline unchanged', async () => {
     const on = { ifMatch: [post.revision], mode: 'change', by: 'ed' } as const
     await app.blog.posts.save(post.id, others, on)
     const changed = await stored()
@@ -180,7 +180,7 @@ describe('every field is there again, and stays with the next save,', () => {
     }
   })
 
-  test('after a program kept a part of it as an unsaved text', async () => {
+  test('after a partial autosave through the API', async () => {
     const body = 'Sent by a program.\n'
     const address = `/api/posts/${post.id}/draft?author=ed`
     const sent = await app.send('PUT', address, { fields: { body } }, { token: 'A' })
@@ -190,7 +190,7 @@ describe('every field is there again, and stays with the next save,', () => {
   })
 })
 
-test('the browser keeps each field of the form, too', async () => {
+test('the browser’s local backup covers every content field of the form', async () => {
   const html = await show(path)
   const [, kept = ''] = /data-fields="([^"]*)"/.exec(html) ?? []
   const inForm = [...new Set(formIn(html).keys())]
@@ -202,7 +202,7 @@ test('the browser keeps each field of the form, too', async () => {
   ])
 })
 
-test('a relation that is only begun is there again as it was typed', async () => {
+test('an autosave preserves an incomplete relation exactly as entered', async () => {
   const form = formIn(await show(path))
   const typed = 'preserves\r\npart of: \r\ncites: https://garden.example/quince (page'
   form.set('relations', typed)
@@ -210,7 +210,7 @@ test('a relation that is only begun is there again as it was typed', async () =>
   expect(formIn(await show(path)).get('relations')).toBe(typed)
 })
 
-test('a kind that was removed meanwhile takes nothing of a post with it', async () => {
+test('saving a post preserves its data after its content type is removed', async () => {
   await typeWord()
   await app.blog.changeSettings({ kinds: [{ name: 'preserve', schema: null }] }, 'ed')
   await saveAndCompare(await show(path), 'Boil it for two hours.\n')

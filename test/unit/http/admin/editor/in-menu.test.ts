@@ -4,7 +4,7 @@ import { limits } from '../../../../../src/kernel/limits.ts'
 import { sentForm } from '../../../../support/sent-form.ts'
 import { openTestApp } from '../../../../support/test-app.ts'
 
-test('a page is put into the menu and taken out; readers see it while it is published', async () => {
+test('a page can be added to and removed from the menu, and appears only while published', async () => {
   const app = openTestApp()
   app.blog.addAccount('ann', 'admin')
   app.blog.addAccount('bob', 'editor')

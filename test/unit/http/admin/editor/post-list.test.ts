@@ -34,7 +34,7 @@ async function write(title: string, more: PostInput = {}, by = 'ed'): Promise<st
 }
 const stored = (id: string) => app.blog.posts.read(id)
 
-/** Sends the form that has `mark`. @returns the page that follows. */
+/** Submits the form whose tag contains `mark`. @returns the page after the redirect. */
 async function press(
   html: string,
   mark: string,
@@ -51,7 +51,7 @@ async function press(
 const undo = (html: string): Promise<string> =>
   press(html, 'class="acts"', { undo: /name="undo" value="([^"]*)"/.exec(html)?.[1] ?? '' })
 
-test('the list opens on all posts: a draft hides none that is published', async () => {
+test('the post list shows drafts, scheduled and published posts by default', async () => {
   await write('Begun', { status: 'draft' })
   await write('Out')
   await write('Soon', { publishedAt: '2099-01-01T00:00:00Z' })
@@ -60,25 +60,28 @@ test('the list opens on all posts: a draft hides none that is published', async 
   expect(await titles('?shelf=draft')).toEqual(['Begun'])
 })
 
-test.each(['', '?tag=sea'])('the pages of the list %s show every post once', async (query) => {
-  const all: string[] = []
-  for (let at = 0; at < 2 * limits.adminPagePosts + 20; at++) {
-    all.push(`Post ${at}`)
-    await write(`Post ${at}`, {
-      tags: ['sea'],
-      status: at < limits.adminPagePosts ? 'draft' : 'published',
-    })
-  }
-  const seen: string[] = []
-  for (let path: string | undefined = `/admin/posts${query}`; path !== undefined;) {
-    const html = await show(unescapeHtml(path))
-    seen.push(...titlesIn(html))
-    path = /href="([^"]*)" rel="next"/.exec(html)?.[1]
-  }
-  expect(seen.sort()).toEqual(all.sort())
-})
+test.each(['', '?tag=sea'])(
+  'paginating /admin/posts%s shows every post exactly once',
+  async (query) => {
+    const all: string[] = []
+    for (let at = 0; at < 2 * limits.adminPagePosts + 20; at++) {
+      all.push(`Post ${at}`)
+      await write(`Post ${at}`, {
+        tags: ['sea'],
+        status: at < limits.adminPagePosts ? 'draft' : 'published',
+      })
+    }
+    const seen: string[] = []
+    for (let path: string | undefined = `/admin/posts${query}`; path !== undefined;) {
+      const html = await show(unescapeHtml(path))
+      seen.push(...titlesIn(html))
+      path = /href="([^"]*)" rel="next"/.exec(html)?.[1]
+    }
+    expect(seen.sort()).toEqual(all.sort())
+  },
+)
 
-test('posts are filtered by tag, byline, month and kind, drafts among them', async () => {
+test('the post list filters by tag, byline, month and type, including drafts', async () => {
   await write('May', { tags: ['Sea Fish'], author: 'Ola', publishedAt: '2020-05-31T23:30:00Z' })
   await write('June', { tags: ['Sea Fish'], author: 'Mara', publishedAt: '2020-06-15T00:00:00Z' })
   await write('Begun', { tags: ['Sea Fish'], status: 'draft' })
@@ -92,7 +95,7 @@ test('posts are filtered by tag, byline, month and kind, drafts among them', asy
   expect(await titles('?month=2020-06')).toEqual(['June', 'May'])
 })
 
-test('the search asks the index of readers, so that no published post is walked over; titles come first', async () => {
+test('post search uses the index instead of scanning published posts, and ranks titles first', async () => {
   let search: Search | undefined
   app = openTestApp({
     search: ({ blog, clock, log }) =>
@@ -104,7 +107,9 @@ test('the search asks the index of readers, so that no published post is walked 
   await write('Begun', { status: 'draft', body: 'At the old harbour.' })
   await write('Other')
   search?.start()
-  await until('the index is whole', 30_000, () => Promise.resolve(search?.state().isWhole === true))
+  await until('the index is complete', 30_000, () =>
+    Promise.resolve(search?.state().isWhole === true),
+  )
   const walked = vi.spyOn(app.blog.adminPosts, 'page')
   expect(await titles('?find=old+harbour')).toEqual(['Old harbour', 'Begun'])
   expect(walked.mock.calls.map(([{ shelf }]) => shelf)).toEqual(['draft', 'scheduled', 'unlisted'])
@@ -112,7 +117,7 @@ test('the search asks the index of readers, so that no published post is walked 
   await search?.stop()
 })
 
-test('ticked posts are published, and undo makes them drafts without a date again, with what was written since', async () => {
+test('undoing a bulk publish restores undated drafts and preserves later edits', async () => {
   const [one, two, other] = [
     await write('One', { status: 'draft' }),
     await write('Two', { status: 'draft' }),
@@ -132,7 +137,7 @@ test('ticked posts are published, and undo makes them drafts without a date agai
   expect((await app.get('/posts/two')).status).toBe(404)
 })
 
-test('all of a page are tagged or deleted, and undo takes a tag only from those that got it', async () => {
+test('bulk tagging and deleting can be undone, preserving pre-existing tags', async () => {
   const [had, got] = [
     await write('Had', { tags: ['Sea Fish'] }),
     await write('Got', { tags: ['A B'] }),
@@ -152,7 +157,7 @@ test('all of a page are tagged or deleted, and undo takes a tag only from those 
   expect(titlesIn(await undo(deleted))).toHaveLength(2)
 })
 
-test('authors find and change their own posts only, and nobody forges an undo', async () => {
+test('authors can list and bulk-edit only their own posts, and a forged undo is ignored', async () => {
   const [mine, theirs] = [
     await write('Mine', { tags: ['sea'] }, 'ann'),
     await write('Theirs', { tags: ['sea'] }),
@@ -173,7 +178,7 @@ test('authors find and change their own posts only, and nobody forges an undo', 
   ])
 })
 
-test('a tag is renamed in all its posts, merges with one of that name, and its address leads there', async () => {
+test('renaming a tag updates all its posts, merges with an existing tag and redirects', async () => {
   for (let at = 0; at <= limits.adminPagePosts; at++) await write(`Post ${at}`, { tags: ['js'] })
   const both = await write('Both', { tags: ['js', 'JavaScript'], status: 'draft' })
   const done = await press(await show('/admin/posts?tag=js'), 'class="find rename"', {
@@ -187,7 +192,7 @@ test('a tag is renamed in all its posts, merges with one of that name, and its a
   )
 })
 
-test('a merge of tags is undone: each post has the tags that it had, and what was written since', async () => {
+test('undoing a tag merge restores each post’s tags and preserves later edits', async () => {
   const old = await write('Old', { tags: ['JS'], unlisted: true })
   const both = await write('Both', { tags: ['JS', 'web'] })
   const other = await write('Other', { tags: ['web'] })
@@ -203,7 +208,7 @@ test('a merge of tags is undone: each post has the tags that it had, and what wa
   expect((await stored(other))?.tags).toEqual(['web'])
 })
 
-test('a duplicate has the text and fields of a post, but not its address or date, and is a post of its own', async () => {
+test('duplicating a post copies its content but not its URLs or date', async () => {
   const id = await write('Weekly', { body: 'News.', tags: ['week'], aliases: ['old'] })
   const link = /href="([^"]*)">Duplicate/.exec(await show(`/admin/posts/${id}`))?.[1] ?? ''
   const path = (await app.get(link, headers)).headers.get('location') ?? ''
@@ -220,7 +225,7 @@ test('a duplicate has the text and fields of a post, but not its address or date
   expect(await stored(id)).toMatchObject({ slug: 'weekly', status: 'published' })
 })
 
-test('the list names whoever else saved a text as readers know them', async () => {
+test('the post list shows the display name of another user who saved a post', async () => {
   app.blog.addAccount('ann', 'author')
   await app.blog.posts.create({ title: 'Mine' }, { by: 'ed' })
   await app.blog.posts.create({ title: 'Hers' }, { by: 'ann' })

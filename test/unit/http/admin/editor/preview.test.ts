@@ -19,8 +19,8 @@ beforeEach(async () => {
   post = (await app.blog.posts.create({ title: 'Draft', body, author: 'Ed' }, { by: 'ed' })).post
 })
 
-describe('the preview of what is in the form', () => {
-  test('is made by the renderer of the public pages, sanitised, and nothing is stored', async () => {
+describe('the editor preview', () => {
+  test('uses the sanitising renderer of public pages and stores nothing', async () => {
     await app.blog.posts.save(
       post.id,
       { status: 'published' },
@@ -40,7 +40,7 @@ describe('the preview of what is in the form', () => {
     expect([...app.blog.calls.keys()].filter((verb) => verb.startsWith('posts.'))).toEqual([])
   })
 
-  test('is a whole page without scripts, which says that nothing was saved', async () => {
+  test('is a full page with a not-saved notice when JavaScript is off', async () => {
     const answer = await app.form(`/admin/preview/${post.id}`, { title: 'New', body }, headers)
     const html = await answer.text()
     expect(html).toContain('Previewing does not save them')
@@ -49,7 +49,7 @@ describe('the preview of what is in the form', () => {
     expect(await findHtmlErrors(html)).toEqual([])
   })
 
-  test('tells a script in a problem what is wrong, and gives it no page', async () => {
+  test('returns errors to scripts as problem+json', async () => {
     const asked = { 'sec-fetch-site': 'same-origin', accept: 'application/json' }
     const signedOut = await app.form(`/admin/preview/${post.id}`, { body }, asked)
     expect(signedOut.status).toBe(401)
@@ -63,10 +63,10 @@ describe('the preview of what is in the form', () => {
   })
 })
 
-describe('a link to a text that is not published', () => {
+describe('a preview link', () => {
   const linkNow = (): string => previewLink(post.id, app.clock.nowMs(), 'a secret of tests').path
 
-  test('shows it to anybody who has it, and to no search engine, cache or other site', async () => {
+  test('shows the draft without login, and disables indexing, caching and referrers', async () => {
     const answer = await app.get(linkNow())
     expect(answer.status).toBe(200)
     const html = await answer.text()
@@ -77,7 +77,7 @@ describe('a link to a text that is not published', () => {
     expect(await findHtmlErrors(html)).toEqual([])
   })
 
-  test('ends by itself', async () => {
+  test('expires', async () => {
     const path = linkNow()
     app.clock.advance(previewLinkDays * dayMs)
     expect((await app.get(path)).status).toBe(200)
@@ -85,7 +85,7 @@ describe('a link to a text that is not published', () => {
     expect((await app.get(path)).status).toBe(404)
   })
 
-  test('is good for one text, and cannot be made up or made longer', async () => {
+  test('is valid for one post and cannot be forged or extended', async () => {
     const other = await app.blog.posts.create({ title: 'Other' }, { by: 'ed' })
     const key = linkNow().split('key=')[1]!
     const [day, signature] = key.split('.')
@@ -99,7 +99,7 @@ describe('a link to a text that is not published', () => {
     }
   })
 
-  test('leads to the page once it is out, and says so when it was deleted', async () => {
+  test('redirects once the post is published and returns 410 once it is deleted', async () => {
     const set = (status: 'published' | 'deleted') =>
       app.blog.posts.save(post.id, { status }, { ifMatch: '*', mode: 'change', by: 'ed' })
     await set('published')

@@ -1,4 +1,4 @@
-/** What comes back from a server is put into a text that somebody goes on writing. */
+/** The editor's text operations, including applying server patches while the user keeps typing. */
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -28,8 +28,8 @@ const replay = (text: string, patches: readonly Patch[]): string =>
 const line = fc.constantFrom('', 'a', 'b', 'one two', 'one too', '😀', '😁', '    code')
 const text = fc.array(line, { maxLength: 12 }).map((lines) => lines.join('\n'))
 
-describe('patches', () => {
-  test('replayed over the text that was sent give the one that is stored', () => {
+describe('text patches', () => {
+  test('turn the submitted text into the stored text', () => {
     fc.assert(
       fc.property(text, text, (sent, stored) => {
         expect(replay(sent, computePatches(sent, stored))).toBe(stored)
@@ -37,7 +37,7 @@ describe('patches', () => {
     )
   })
 
-  test('cut no character in two', () => {
+  test('never split a surrogate pair', () => {
     fc.assert(
       fc.property(text, text, (sent, stored) => {
         for (const [from, to, put] of computePatches(sent, stored)) {
@@ -48,7 +48,7 @@ describe('patches', () => {
     )
   })
 
-  test('touch nothing but what changed: the caret beside it stays', () => {
+  test('cover only the changed characters', () => {
     const sent = 'one\ntwo\nthree\nfour\n'
     expect(computePatches(sent, 'one\n2wo\nthree\nfour more\n')).toEqual([
       [4, 5, '2'],
@@ -58,17 +58,17 @@ describe('patches', () => {
   })
 })
 
-describe('a text that was typed on while it was saved', () => {
+describe('rebasing patches over text typed during a save', () => {
   const sent = 'first\nsecond\nthird\n'
 
-  test('gets what came in around it', () => {
+  test('applies changes that do not overlap', () => {
     const stored = 'FIRST\nsecond\nthird\nlast\n'
     const now = 'first\nsecond, and more\nthird\n'
     const patches = moved(sent, now, computePatches(sent, stored))!
     expect(replay(now, patches)).toBe('FIRST\nsecond, and more\nthird\nlast\n')
   })
 
-  test('is left alone where both meet: the next save merges them', () => {
+  test('gives up when the changes overlap', () => {
     const stored = 'first\nSECOND\nthird\n'
     expect(
       moved(
@@ -81,7 +81,7 @@ describe('a text that was typed on while it was saved', () => {
     expect(moved(sent, `${sent}mine`, atTheEnd)).toBeUndefined()
   })
 
-  test('never loses a letter of either', () => {
+  test('never loses a character from either side', () => {
     const typing = fc.record({
       at: fc.nat(),
       cut: fc.nat(3),
@@ -103,7 +103,7 @@ describe('a text that was typed on while it was saved', () => {
   })
 })
 
-test('words are counted as readers count them', () => {
+test('countWords handles punctuation, numbers and CJK text', () => {
   expect(countWords('It’s a *well-known* fact: 3.14 is π.\n\n')).toBe(7)
   expect(countWords('日本語 text')).toBe(4)
   expect(countWords('  \n')).toBe(0)
@@ -114,7 +114,7 @@ test.each([
   ['list', ['a\n\nb', '- a\n\n- b', 'a\n\nb']],
   ['numbers', ['- a\n- b', '1. a\n2. b', 'a\nb']],
   ['quote', ['a\n\nb', '> a\n> \n> b', 'a\n\nb']],
-])('the button "%s", pressed again and again', (kind, [first = '', ...steps]) => {
+])('the "%s" button cycles through its formats', (kind, [first = '', ...steps]) => {
   const seen: string[] = []
   for (let now = first; seen.length < steps.length;) seen.push((now = markLines(now, kind)))
   expect(seen).toEqual(steps)
@@ -131,7 +131,7 @@ test.each([
   ['-5 degrees', undefined],
   ['**bold** words', undefined],
   ['2026.', undefined],
-])('Enter behind "%s" writes "%s"', (line, next) => {
+])('Enter after "%s" inserts "%s" on the next line', (line, next) => {
   expect(nextMark(line)).toBe(next)
 })
 
@@ -140,11 +140,11 @@ test.each([
   ['1. rope\n  2. ', '1. rope\n'],
   ['It was in\n2024.', 'It was in\n2024.'],
   ['a - ', 'a - '],
-])('before a picture %j gives way to it where it is an item without words', (text, left) => {
+])('inserting an image after %j removes only an empty list marker', (text, left) => {
   expect(text.replace(bareItem, '')).toBe(left)
 })
 
-test('Tab goes from cell to cell of a table, past the line of its head, and leaves it at both ends', () => {
+test('Tab moves between table cells, skips the separator row and exits at both ends', () => {
   const table = 'Before\n\n| one | t\\|wo |\n| --- | --- |\n|  | four |\n\n| other | table |\n'
   const walk = (from: string, step: number): string[] => {
     const seen: string[] = []

@@ -35,7 +35,7 @@ async function created(input: PostInput = {}): Promise<PostView> {
   return post
 }
 
-/** Both on the text that was created. */
+/** Makes two concurrent saves on the same base revision. */
 async function apart(post: PostView, hers: PostInput, his: PostInput): Promise<PostView> {
   const on = { ifMatch: [post.revision], mode: 'change' } as const
   await blog.posts.save(post.id, hers, { ...on, by: 'ana' })
@@ -57,7 +57,7 @@ describe('open conflicts', () => {
     { body: body.replace('blue', 'grey') },
   ] as const
 
-  test('show what both began with and what each made of it, with who, and are settled by a save', async () => {
+  test('show each author’s changes against the base and can be resolved', async () => {
     const post = await apart(await created(), ...skies)
     const html = await page(ben, path(post, 'conflicts'))
     expect(html).toContain('The sky is <del>blue</del><ins>red</ins>.')
@@ -74,7 +74,7 @@ describe('open conflicts', () => {
     expect(plainText(await page(ana, path(post, 'history')))).toContain('Resolved a conflict.')
   })
 
-  test('never put marks before readers', async () => {
+  test('never show conflict markers to readers', async () => {
     const post = await apart(await created({ status: 'published' }), ...skies)
     const html = await (await ana.get('/posts/sky')).text()
     expect(post.conflicts).toHaveLength(1)
@@ -82,7 +82,7 @@ describe('open conflicts', () => {
     expect(html).not.toMatch(/<{7}|>{7}|={7}|<ins|<del|sky is red/)
   })
 
-  test('of lines that somebody edited meanwhile are not put over them, and no word typed is lost', async () => {
+  test('do not overwrite lines edited in the meantime, and preserve the submitted text', async () => {
     const post = await apart(await created(), ...skies)
     const [conflict] = post.conflicts
     await blog.posts.save(
@@ -101,7 +101,7 @@ describe('open conflicts', () => {
     expect((await blog.posts.read(post.id))?.body).toContain('dark grey')
   })
 
-  test('of a title that somebody changed after the page was made: the choice names what it hides', async () => {
+  test('produce a new conflict if the title changed after the page was rendered', async () => {
     const post = await apart(await created(), { title: 'Red sky' }, { title: 'Grey sky' })
     const form = sentForm(await page(ben, path(post, 'conflicts')), path(post, 'conflicts'))
     form.set(`answer-${post.conflicts[0]!.id}`, 'hidden')
@@ -113,7 +113,7 @@ describe('open conflicts', () => {
     expect(titles?.map(({ hidden }) => hidden.text)).toEqual(['Dark sky'])
   })
 
-  test('that somebody else has settled give back what was written', async () => {
+  test('preserve the submitted text if someone else resolved them first', async () => {
     const post = await apart(await created(), ...skies)
     const [conflict] = post.conflicts
     await ana.post(path(post, 'conflicts'), { [`answer-${conflict!.id}`]: 'shown' })
@@ -126,7 +126,7 @@ describe('open conflicts', () => {
     )
   })
 
-  test('are counted in the menu, and listed, for whoever may settle them', async () => {
+  test('are counted in the menu and listed only for users who may resolve them', async () => {
     expect(plainText(await page(ana, '/admin'))).not.toContain('Conflicts')
     const post = await apart(await created(), ...skies)
     await blog.settle()
@@ -137,7 +137,7 @@ describe('open conflicts', () => {
     expect(await page(ana, list.headers.get('location')!)).toContain(path(post, 'conflicts'))
   })
 
-  test('of a deletion beside an edit say that the edit lives, and let people delete it after all', async () => {
+  test('between a deletion and an edit keep the edit and offer to delete the post', async () => {
     const post = await apart(await created(), { status: 'deleted' }, { title: 'My sky' })
     expect([post.status, post.title]).toEqual(['draft', 'My sky'])
     const html = plainText(await page(ana, path(post, 'conflicts')))
@@ -148,8 +148,8 @@ describe('open conflicts', () => {
   })
 })
 
-describe('the history', () => {
-  test('names who, what and what each was based on', async () => {
+describe('the revision history', () => {
+  test('shows each revision’s author, changed fields and parents', async () => {
     const post = await apart(await created(), { title: 'Red sky' }, { tags: ['sky'] })
     const html = plainText(await page(ana, path(post, 'history')))
     expect(html).toContain('Merged two revisions, keeping all changes.')
@@ -158,7 +158,7 @@ describe('the history', () => {
     expect(html).toMatch(/Based on (?:Ana Lind’s|ben’s) revision from \d\d:\d\d and/)
   })
 
-  test('says that another post had the address first', async () => {
+  test('explains a slug change caused by a collision', async () => {
     await created({ slug: 'sky', status: 'published' })
     const second = await created({ slug: 'sky', status: 'published' })
     await blog.settle()
@@ -168,7 +168,7 @@ describe('the history', () => {
     )
   })
 
-  test('and the save itself tell whoever asked for an address that was taken', async () => {
+  test('is accompanied by a save notice when the requested slug is taken', async () => {
     await created({ slug: 'sky', status: 'published' })
     const second = await openEditorSession(ana, (await created({ title: 'Clouds' })).id)
     second.type('slug', () => 'Sky')
@@ -177,7 +177,7 @@ describe('the history', () => {
     )
   })
 
-  test('compares any two texts, as one and side by side', async () => {
+  test('compares two revisions inline and side by side', async () => {
     const post = await created()
     const { post: now } = (await blog.posts.save(
       post.id,
@@ -193,7 +193,7 @@ describe('the history', () => {
     expect(two).toMatch(/<td class="source">The sky is <ins>red<\/ins>\.\n<\/td>/)
   })
 
-  test('brings an old text back as a new revision, merged with what came in since', async () => {
+  test('restores an old revision as a new one, merged with later saves', async () => {
     const post = await created()
     const on = { ifMatch: [post.revision], mode: 'change', by: 'ben' } as const
     const spoilt = (await blog.posts.save(post.id, { title: 'Oops', body: 'Gone.' }, on))!.post
@@ -218,7 +218,7 @@ describe('the history', () => {
 })
 
 test.each(['history', 'compare', 'conflicts'])(
-  'an author sees the %s of own texts, and of nobody else’s',
+  'an author can open the %s page only for their own posts',
   async (name) => {
     expect((await author.get(path(await created(), name))).status).toBe(403)
     expect((await author.get(path(await created({ author: 'cleo' }), name))).status).toBe(200)
@@ -226,14 +226,17 @@ test.each(['history', 'compare', 'conflicts'])(
   },
 )
 
-test.each(['history', 'conflicts'])('no author changes others’ texts through %s', async (name) => {
-  const post = await created()
-  const answer = await author.post(path(post, name), { restore: post.revision })
-  expect(answer.status).toBe(403)
-  expect((await blog.posts.read(post.id))?.revision).toBe(post.revision)
-})
+test.each(['history', 'conflicts'])(
+  'an author cannot change another user’s post through the %s page',
+  async (name) => {
+    const post = await created()
+    const answer = await author.post(path(post, name), { restore: post.revision })
+    expect(answer.status).toBe(403)
+    expect((await blog.posts.read(post.id))?.revision).toBe(post.revision)
+  },
+)
 
-test('who saved on one server and looks at another that is late finds what was saved', async () => {
+test('a user sees their own save on a server that reads a stale replica', async () => {
   const riak = memoryRiak()
   const old = new Map<string, Fetched>()
   const late = interceptRiak(riak, { lateGet: ({ type }) => old.get(type) })

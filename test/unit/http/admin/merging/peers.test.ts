@@ -1,6 +1,6 @@
 /**
- * What people who write together lost elsewhere, each named after where it was told: here with two servers
- * on one store, by plain forms.
+ * Concurrent editing problems reported for other CMSs, each named after its report. They run on two servers that share
+ * a store, using plain forms.
  */
 
 import { beforeEach, describe, expect, test } from 'vitest'
@@ -38,7 +38,7 @@ async function published(body = paragraphs.join('\n\n')): Promise<PostView> {
 
 const now = async (post: PostView): Promise<PostView> => (await blogs[1].posts.read(post.id))!
 
-test('TryGhost/Ghost#4769: six people write in one text, and no save takes away another’s', async () => {
+test('TryGhost/Ghost#4769: six concurrent edits of one post all survive', async () => {
   const post = await published()
   const others = await Promise.all(
     ['cleo', 'dan', 'eve', 'finn'].map((name, at) =>
@@ -57,12 +57,12 @@ test('TryGhost/Ghost#4769: six people write in one text, and no save takes away 
   expect((await now(post)).body).toBe(
     paragraphs.map((each, at) => `${each} ${writers[at]!.name}`).join('\n\n'),
   )
-  // The last one is told of the others.
+  // The last author's notice names the others.
   for (const { name } of writers.slice(1, 5)) expect(said).toContain(name)
 })
 
-describe('TryGhost/Ghost#8328 and #8898: a save on an old text', () => {
-  test('is merged, and says so', async () => {
+describe('TryGhost/Ghost#8328 and #8898: a save based on an old revision', () => {
+  test('is merged and shows a notice', async () => {
     const post = await published()
     const [hers, his] = await Promise.all([
       openEditorSession(ana, post.id),
@@ -76,7 +76,7 @@ describe('TryGhost/Ghost#8328 and #8898: a save on an old text', () => {
     expect((await now(post)).body).toContain('First.')
   })
 
-  test('is neither 500 nor 409 for a program', async () => {
+  test('returns 200 from the API instead of 500 or 409', async () => {
     const post = await published()
     const { token } = await blogs[0].tokens.create({ name: 'program', scope: 'write' })
     const send = (server: Server, change: object): Response | Promise<Response> =>
@@ -95,7 +95,7 @@ describe('TryGhost/Ghost#8328 and #8898: a save on an old text', () => {
   })
 })
 
-test('TryGhost/Ghost#30514: whoever meets a conflict has nothing to copy away first', async () => {
+test('TryGhost/Ghost#30514: a conflicting save preserves both versions', async () => {
   const post = await published()
   const [hers, his] = await Promise.all([
     openEditorSession(ana, post.id),
@@ -110,7 +110,7 @@ test('TryGhost/Ghost#30514: whoever meets a conflict has nothing to copy away fi
   expect(plainText(page)).toContain('Her long and careful beginning')
 })
 
-test('WordPress/gutenberg#16854: nobody takes a text over, so nobody’s words come too late', async () => {
+test('WordPress/gutenberg#16854: a second editor does not lock out the first', async () => {
   const post = await published()
   const first = await openEditorSession(ana, post.id)
   first.type('body', (body) => `${body}\n\nWritten before he came.`)
@@ -123,7 +123,7 @@ test('WordPress/gutenberg#16854: nobody takes a text over, so nobody’s words c
   expect(body).toMatch(/^Written while she wrote\..*Written before he came\.$/s)
 })
 
-test('linuxfoundation/lfevents#962: an editor left open for days puts nothing old over what is new', async () => {
+test('linuxfoundation/lfevents#962: a stale editor does not overwrite newer changes', async () => {
   const post = await published()
   const forgotten = await openEditorSession(ana, post.id)
   for (const each of paragraphs.slice(0, 3)) {
@@ -131,7 +131,7 @@ test('linuxfoundation/lfevents#962: an editor left open for days puts nothing ol
     text.type('body', (body) => body.replace(each, `${each} Corrected.`))
     await text.press('keep')
   }
-  // Sent as it was, and again with a word of its own.
+  // Submit the stale form unchanged, then again with an edit.
   await forgotten.press('keep')
   forgotten.type('body', (body) => body.replace('Six.', 'Half a dozen.'))
   await forgotten.press('keep')
@@ -140,7 +140,7 @@ test('linuxfoundation/lfevents#962: an editor left open for days puts nothing ol
   )
 })
 
-test('decaporg/decap-cms#1500: two who publish at the same moment both find their words', async () => {
+test('decaporg/decap-cms#1500: publishing concurrently preserves both edits', async () => {
   const { post } = await blogs[0].posts.create(
     { title: 'Entry', body: paragraphs.join('\n\n') },
     { by: 'ana' },
@@ -158,7 +158,7 @@ test('decaporg/decap-cms#1500: two who publish at the same moment both find thei
   expect(body).toContain('Five, by him.')
 })
 
-test('TryGhost/Ghost#10691: a program need not guess what to send with a change', async () => {
+test('TryGhost/Ghost#10691: the API accepts a returned ETag or * in If-Match', async () => {
   const post = await published()
   const { token } = await blogs[0].tokens.create({ name: 'program', scope: 'write' })
   const authorization = `Bearer ${token}`
@@ -177,8 +177,8 @@ test('TryGhost/Ghost#10691: a program need not guess what to send with a change'
   expect(((await third.json()) as { summary: string }).summary).toBe('three')
 })
 
-describe('two halves of a cluster that cannot see each other', () => {
-  test('take both sides’ writing, and neither finds less than all of it afterwards', async () => {
+describe('a partitioned cluster', () => {
+  test('accepts edits on both sides and converges without losing any', async () => {
     const apart = [await blogOn(memoryRiak()), await blogOn(memoryRiak())] as const
     const dora = await writerAt(createBlogServer(apart[0]), apart[0], 'dora')
     const emil = await writerAt(createBlogServer(apart[1]), apart[1], 'emil')

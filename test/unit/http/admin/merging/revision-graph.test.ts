@@ -10,8 +10,8 @@ const history = (text: string): { id: string; parents: string[] }[] =>
     return { id, parents: Array.from(parents) }
   })
 
-describe('the drawn history', () => {
-  test('of saves one after the other is one rail that ends where the text began', () => {
+describe('the revision graph layout', () => {
+  test('uses one rail for a linear history', () => {
     const { rows, rails } = layOutGraph(history('c<b b<a a'), false)
     expect(rails).toBe(1)
     expect(rows).toEqual([
@@ -21,7 +21,7 @@ describe('the drawn history', () => {
     ])
   })
 
-  test('of two saves on one text parts below their merge and meets again at the text', () => {
+  test('forks below a merge and joins at the common ancestor', () => {
     const { rows, rails } = layOutGraph(history('m<xy x<a y<a a'), false)
     expect(rails).toBe(2)
     expect(rows.map(({ rail }) => rail)).toEqual([0, 0, 1, 0])
@@ -35,13 +35,13 @@ describe('the drawn history', () => {
     ])
   })
 
-  test('goes on from the page before, and to the next', () => {
+  test('continues edges across pages', () => {
     const { rows } = layOutGraph(history('b<a'), true)
     expect(rows).toEqual([{ rail: 0, above: [[0, 0]], below: [0] }])
   })
 
-  test('leads from every revision down to each that it was based on, whatever they are', () => {
-    // Parents are later in the list, as older ones are.
+  test('connects every revision to each of its parents in any graph', () => {
+    // Parents are older, so they come later in the list.
     const graphs = fc
       .array(fc.array(fc.integer({ min: 1, max: 9 }), { maxLength: 4 }), { maxLength: 20 })
       .map((steps) =>
@@ -58,7 +58,7 @@ describe('the drawn history', () => {
         for (const [at, { parents }] of revisions.entries()) {
           const row = rows[at]!
           expect(Math.max(row.rail, ...row.below)).toBeLessThan(rails)
-          // Whoever follows every line down from a dot comes by all of its parents' dots.
+          // Following the edges down from a revision must reach all of its parents.
           let reached = new Set(parents.length > 0 ? [row.rail] : [])
           const met = new Set<string>()
           for (let below = at + 1; below < rows.length; below++) {

@@ -33,20 +33,20 @@ const body = 'One.\n\nHis.\n\nTwo.'
 const post = { body }
 const here = { at: [2, 3] } as const
 
-describe('what is decided about a conflict', () => {
+describe('applyResolutions', () => {
   test.each<[Resolution | Choice, string]>([
     ['shown', body],
     ['hidden', 'One.\n\nHers.\n\nTwo.'],
     ['both', 'One.\n\nHers.\n\nHis.\n\nTwo.'],
     [{ answer: 'own', own: 'Ours.' }, 'One.\n\nOurs.\n\nTwo.'],
     [{ answer: 'own', own: '' }, 'One.\n\n\nTwo.'],
-  ])('%o changes these lines and no other', (answer, text) => {
+  ])('changes only the conflicting lines for %o', (answer, text) => {
     const { input, resolves } = applyResolutions(post, [conflict('a', here)], chosen({ a: answer }))
     expect(resolves).toEqual(['a'])
     expect(input.body ?? body).toBe(text)
   })
 
-  test('later, or nothing, leaves it open', () => {
+  test('leaves postponed and unanswered conflicts open', () => {
     const conflicts = [conflict('a', here), conflict('b', here)]
     expect(applyResolutions(post, conflicts, chosen({ a: 'later' }))).toEqual({
       input: {},
@@ -54,14 +54,14 @@ describe('what is decided about a conflict', () => {
     })
   })
 
-  test('puts nothing over lines that are others by now, or cannot be found', () => {
+  test('does not overwrite lines that have changed or cannot be found', () => {
     for (const at of [{ at: [0, 1] } as const, {}]) {
       const settled = applyResolutions(post, [conflict('a', at)], chosen({ a: 'hidden' }))
       expect(settled).toEqual({ input: {}, resolves: [] })
     }
   })
 
-  test('of several places puts each in its own, whatever their order', () => {
+  test('applies several resolutions at their own positions', () => {
     const last = conflict('b', { at: [4, 5], shown: side('Two.'), hidden: side('Two, and three.') })
     const answers = chosen({ a: 'hidden', b: 'hidden' })
     const { input, resolves } = applyResolutions(post, [conflict('a', here), last], answers)
@@ -69,13 +69,13 @@ describe('what is decided about a conflict', () => {
     expect(new Set(resolves)).toEqual(new Set(['a', 'b']))
   })
 
-  test('of two about the same lines takes one: the other is looked at again', () => {
+  test('resolves only one of two conflicts on the same lines', () => {
     const conflicts = [conflict('a', here), conflict('b', { ...here, hidden: side('Theirs.\n') })]
     const { resolves } = applyResolutions(post, conflicts, chosen({ a: 'hidden', b: 'hidden' }))
     expect(resolves).toHaveLength(1)
   })
 
-  test('keeps lines apart where one text ended without a line end', () => {
+  test('inserts a line break when a version lacks a trailing one', () => {
     const end = { at: [5, 5], shown: side(''), hidden: side('Three.') } as const
     expect(applyResolutions(post, [conflict('a', end)], chosen({ a: 'hidden' })).input.body).toBe(
       `${body}\nThree.`,
@@ -86,7 +86,7 @@ describe('what is decided about a conflict', () => {
     )
   })
 
-  test('about another field is its text', () => {
+  test('replaces the whole value of a field other than the body', () => {
     const title = conflict('a', { field: 'title', hidden: side('A'), shown: side('B') })
     expect(applyResolutions(post, [title], chosen({ a: 'hidden' }))).toEqual({
       input: { title: 'A' },
@@ -98,7 +98,7 @@ describe('what is decided about a conflict', () => {
     })
   })
 
-  test('takes no text that cannot be read now for an empty one', () => {
+  test('does not treat an unreadable version as empty', () => {
     const away = { ...side(''), isUnreadable: true }
     const one = conflict('a', { ...here, hidden: away })
     expect(applyResolutions(post, [one], chosen({ a: 'hidden' })).resolves).toEqual([])
@@ -106,7 +106,7 @@ describe('what is decided about a conflict', () => {
   })
 })
 
-test('a form says nothing about what it does not name, and no answer that there is not', () => {
+test('readChoices ignores unrelated fields and treats an unknown resolution as postponed', () => {
   const id = 'a'.repeat(64)
   const form = new URLSearchParams({
     [`answer-${id}`]: 'burn',
