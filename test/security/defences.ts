@@ -131,7 +131,7 @@ export const defences: Readonly<Record<string, Defence>> = {
     against: 'Files sent by nobody who may: their bytes fill memory',
     by: 'session and role are asked for first',
     without: 'await c.req.raw.clone().arrayBuffer()\n$&',
-    test: 'test/unit/http/admin/door.test.ts',
+    test: 'test/unit/http/admin/access-control.test.ts',
   },
   'bytes-of-all-files': {
     against: 'Many large files at once',
@@ -207,22 +207,22 @@ export const defences: Readonly<Record<string, Defence>> = {
   'password-before-an-email': {
     against: 'A stolen session that has a new password mailed to itself',
     by: 'a new email address needs the password',
-    test: 'test/unit/http/admin/forgotten.test.ts',
+    test: 'test/unit/http/admin/password-reset.test.ts',
   },
   'links-to-a-former-address': {
     against: 'A mailed link, used after the account has another address',
     by: 'it names the address',
-    test: 'test/unit/http/admin/forgotten.test.ts',
+    test: 'test/unit/http/admin/password-reset.test.ts',
   },
   'resets-of-an-address': {
     against: 'One visitor who asks for many links',
     by: 'a limit for each address',
-    test: 'test/unit/http/admin/forgotten.test.ts',
+    test: 'test/unit/http/admin/password-reset.test.ts',
   },
   'resets-of-an-account': {
     against: 'A mailbox flooded with links, from many addresses',
     by: 'a limit for each account',
-    test: 'test/unit/http/admin/forgotten.test.ts',
+    test: 'test/unit/http/admin/password-reset.test.ts',
   },
   'password-before-a-passkey': {
     against: 'A stolen session that adds a passkey',
@@ -264,7 +264,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   roles: {
     against: 'More than a role may do',
     by: 'the one door asks for the role of each page',
-    test: 'test/unit/http/admin/door.test.ts',
+    test: 'test/unit/http/admin/access-control.test.ts',
   },
   scopes: {
     against: 'More than a token may do',
@@ -402,7 +402,7 @@ export const defences: Readonly<Record<string, Defence>> = {
     against: 'Passwords in a form that comes back',
     by: 'fields of secrets are typed once more',
     without: 'const secretField = /^never$/',
-    test: 'test/unit/http/admin/door.test.ts',
+    test: 'test/unit/http/admin/access-control.test.ts',
   },
   'lines-of-the-log': {
     against: 'Lines of a log that somebody forged, commands for a terminal in it',
@@ -550,7 +550,7 @@ export const defences: Readonly<Record<string, Defence>> = {
   'admin-in-proxies': {
     against: 'A page of /admin, kept by a proxy',
     by: 'private, no-store at the door',
-    test: 'test/unit/http/admin/door.test.ts',
+    test: 'test/unit/http/admin/access-control.test.ts',
   },
   'bytes-of-pages': {
     against: 'Memory that grows with the addresses asked for',

@@ -41,10 +41,10 @@ export function routeApi(
 
   let document: ApiDocument | undefined
   /** Built lazily, because it takes longer than the rest of startup. */
-  const description = (): ApiDocument => (document ??= describeApi(groups, web.links))
+  const getDocument = (): ApiDocument => (document ??= describeApi(groups, web.links))
   app.get('/api/openapi.json', etag(), (c) =>
-    c.json(description(), 200, { 'cache-control': 'public, max-age=300' }),
+    c.json(getDocument(), 200, { 'cache-control': 'public, max-age=300' }),
   )
   app.get('/api', (c) => c.redirect('/api/docs', 302))
-  app.get('/api/docs', (c) => docsPage(web, c, description()))
+  app.get('/api/docs', (c) => docsPage(web, c, getDocument()))
 }

@@ -16,18 +16,18 @@ import { WebError, describeError, requireFound, isStoreOutage } from '../request
 import { identifySender, type RateLimit } from '../request/sender.ts'
 import {
   endpoint,
-  reaches,
+  hasScope,
   idempotencyKey,
   paging,
   readTuning,
-  reading,
+  readQuorumParams,
   writeTuning,
-  writing,
-  findWords,
+  writeQuorumParams,
+  searchParam,
 } from './endpoint.ts'
 import type { ApiRequest, Endpoint, Reply } from './endpoint.ts'
 import { readVisible } from './posts.ts'
-import { answers, idSchema, nextSchema, takes, timeSchema } from './schema-names.ts'
+import { defineResponse, idSchema, nextSchema, defineRequest, timeSchema } from './schema-names.ts'
 
 /** The maximum page size for a post's comments. */
 const apiCommentsLimitMax = 1_000
@@ -36,7 +36,7 @@ const commentStatus = z.enum(['approved', 'pending', 'spam', 'deleted'], {
   error: 'status must be pending, spam, approved or deleted.',
 })
 
-const newCommentSchema = takes('NewComment', 'The fields of a new comment.', {
+const newCommentSchema = defineRequest('NewComment', 'The fields of a new comment.', {
   author: z.string().meta({ maxLength: limits.commentAuthorCharsMax }),
   email: z.string().describe('Visible only to moderators.').exactOptional(),
   url: z.string().exactOptional(),
@@ -48,9 +48,11 @@ const newCommentSchema = takes('NewComment', 'The fields of a new comment.', {
     .exactOptional(),
 })
 
-const decisionSchema = takes('Decision', 'A moderation decision.', { status: commentStatus })
+const decisionSchema = defineRequest('Decision', 'A moderation decision.', {
+  status: commentStatus,
+})
 
-const onPost = z.object({
+const postIdQuery = z.object({
   postId: z
     .string()
     .describe(
@@ -72,9 +74,9 @@ const comment = {
   createdAt: timeSchema,
 }
 
-const commentSchema = answers('Comment', 'A comment.', comment)
+const commentSchema = defineResponse('Comment', 'A comment.', comment)
 
-const commentsSchema = answers('Comments', 'Comments of a post, oldest first.', {
+const commentsSchema = defineResponse('Comments', 'Comments of a post, oldest first.', {
   comments: z.array(commentSchema),
   next: nextSchema,
   isWhole: z
@@ -83,7 +85,7 @@ const commentsSchema = answers('Comments', 'Comments of a post, oldest first.', 
     .exactOptional(),
 })
 
-const queueSchema = answers('CommentQueue', 'Comments of one status, newest first.', {
+const queueSchema = defineResponse('CommentQueue', 'Comments of one status, newest first.', {
   comments: z.array(
     z.object({
       ...comment,
@@ -106,10 +108,10 @@ const queueSchema = answers('CommentQueue', 'Comments of one status, newest firs
   unread: z.array(z.string()).describe('The ids of comments that are temporarily unavailable.'),
 })
 
-type CommentShape = z.infer<typeof commentSchema>
+type CommentJson = z.infer<typeof commentSchema>
 
 /** @param forModerator - whether to include the email address. */
-function commentShape(view: CommentView, forModerator: boolean): CommentShape {
+function serializeComment(view: CommentView, forModerator: boolean): CommentJson {
   const { id, postId, parent, author, url, email, body, status, createdAt } = view
   const html = renderCommentMarkdown(body)
   const shown = { id, postId, parent, author, url, body, html, status, createdAt }
@@ -120,7 +122,7 @@ function commentShape(view: CommentView, forModerator: boolean): CommentShape {
  * @returns undefined if the store cannot tell whether the post exists. The comment is still accepted, as long as any
  *   node can store it. Comments on a missing post are visible only to moderators.
  */
-async function assertTakesComments(
+async function readCommentablePost(
   web: AppContext,
   id: string,
   seesDrafts: boolean,
@@ -139,13 +141,17 @@ async function assertTakesComments(
 }
 
 /** Makes a discarded comment look pending, so that spam bots learn nothing. */
-function discarded({ blog, clock }: AppContext, postId: string, input: CommentInput): CommentView {
+function fakePendingComment(
+  { blog, clock }: AppContext,
+  postId: string,
+  input: CommentInput,
+): CommentView {
   const { author, url = '', body, email = '', parent = null } = input
   const id = derivedId(blog.site, 'discarded', postId, author, body)
   return { ...buildCommentPreview({ author, url, body }, clock), id, postId, parent, email }
 }
 
-function isTrapped(body: Readonly<Record<string, unknown>>): boolean {
+function isHoneypotFilled(body: Readonly<Record<string, unknown>>): boolean {
   const trap = body[honeypotName]
   return trap !== undefined && trap !== null && trap !== ''
 }
@@ -155,9 +161,9 @@ type AddRequest = ApiRequest<{ readonly w?: string; readonly dw?: string }, Comm
 async function addComment(
   { web, c, caller, query, id, sent, body }: AddRequest,
   rateLimit: RateLimit,
-): Promise<Reply<CommentShape>> {
+): Promise<Reply<CommentJson>> {
   const { blog, config } = web
-  const isTrusted = reaches(caller, 'write')
+  const isTrusted = hasScope(caller, 'write')
   const sender = identifySender(c, config.trustProxy)
   if (!isTrusted) {
     const wait = rateLimit.take(sender.addressGroup)
@@ -168,10 +174,10 @@ async function addComment(
   const options = { ...writeTuning(query), ...idempotencyKey(c.req.raw.headers), postIsKnown: true }
   const bytesMax = isTrusted ? limits.requestBytesMax : limits.formBytesMax
   const input = await body(bytesMax)
-  const trap = isTrapped(await sent(bytesMax))
+  const trap = isHoneypotFilled(await sent(bytesMax))
   const add = async (): Promise<CommentView | undefined> => {
     const postId = id()
-    const post = await assertTakesComments(web, postId, caller !== undefined)
+    const post = await readCommentablePost(web, postId, caller !== undefined)
     if (!isTrusted) await requireCommentsOpen(web, post)
     const { verdict, ...checked } = isTrusted
       ? { verdict: 'approved' as const }
@@ -181,7 +187,7 @@ async function addComment(
           permalink: web.links.absolute(post === undefined ? '/' : postPath(post)),
           traps: { honeypot: trap, stamp: 'exempt' },
         })
-    if (verdict === 'discard') return discarded(web, postId, input)
+    if (verdict === 'discard') return fakePendingComment(web, postId, input)
     const added = await blog.comments.add(postId, input, { ...options, ...checked, verdict })
     return added?.comment
   }
@@ -191,12 +197,12 @@ async function addComment(
       rateLimit.refund(sender.addressGroup)
     throw error
   })
-  const taken = requireFound(added)
+  const stored = requireFound(added)
   // Spam appears as pending to its sender.
-  const isHidden = !isTrusted && taken.status === 'spam'
-  const comment: CommentView = isHidden ? { ...taken, status: 'pending' } : taken
+  const isHidden = !isTrusted && stored.status === 'spam'
+  const comment: CommentView = isHidden ? { ...stored, status: 'pending' } : stored
   return {
-    value: commentShape(comment, isTrusted),
+    value: serializeComment(comment, isTrusted),
     status: comment.status === 'approved' ? 201 : 202,
     headers: {
       location: web.links.absolute(`/api/comments/${comment.id}`),
@@ -213,7 +219,7 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     summary: 'List the comments on a post, oldest first.',
     details: 'Returns approved comments, or all comments if the request has a token.',
     scope: 'none',
-    query: z.object({ ...paging(apiCommentsLimitMax), ...reading }),
+    query: z.object({ ...paging(apiCommentsLimitMax), ...readQuorumParams }),
     answer: commentsSchema,
     statuses: { 200: 'A page of comments.' },
     fails: ['BLOG_GONE'],
@@ -222,8 +228,8 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
       const { id: postId } = await readVisible(web, id(), caller, readTuning({ r }))
       const all = caller === undefined ? false : 'found'
       const { comments, next, isWhole } = await web.blog.comments.ofPost(postId, { ...at, all })
-      const isModerator = reaches(caller, 'write')
-      const value = { comments: comments.map((each) => commentShape(each, isModerator)), next }
+      const isModerator = hasScope(caller, 'write')
+      const value = { comments: comments.map((each) => serializeComment(each, isModerator)), next }
       return { value: isWhole === undefined ? value : { ...value, isWhole } }
     },
   }),
@@ -235,7 +241,7 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
       'With the `write` scope, the comment is approved immediately. Otherwise it is checked for spam and held for moderation if the check is inconclusive, and each IP address is limited to a few comments a minute.',
     scope: 'none',
     headers: ['Idempotency-Key'],
-    query: z.object(writing),
+    query: z.object(writeQuorumParams),
     body: newCommentSchema,
     answer: commentSchema,
     statuses: { 201: 'The comment was published.', 202: 'The comment is awaiting moderation.' },
@@ -251,7 +257,7 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     query: z.object({
       ...paging(limits.apiLimitMax),
       status: commentStatus.default('pending'),
-      find: findWords(
+      find: searchParam(
         'Search terms. Each must occur in the author, email, URL, body or post title.',
       ),
     }),
@@ -263,7 +269,7 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
       const page = await web.blog.comments.queue(query)
       const comments = page.comments.map((comment) => {
         const { status, by, at, isOfThisText } = comment.decision
-        return { ...commentShape(comment, true), decision: { status, by, at, isOfThisText } }
+        return { ...serializeComment(comment, true), decision: { status, by, at, isOfThisText } }
       })
       return { value: { ...page, comments } }
     },
@@ -273,7 +279,7 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     at: 'GET /api/comments/{id}',
     summary: 'Get a comment.',
     scope: 'none',
-    query: onPost,
+    query: postIdQuery,
     answer: commentSchema,
     statuses: { 200: 'The comment.' },
     fails: ['BLOG_GONE'],
@@ -285,7 +291,7 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
         const post = await web.blog.posts.read(comment.postId)
         if (!post || !isPublic(post, web.clock.nowMs())) throw new WebError('BLOG_NOT_FOUND')
       }
-      return { value: commentShape(comment, reaches(caller, 'write')) }
+      return { value: serializeComment(comment, hasScope(caller, 'write')) }
     },
   }),
   endpoint({
@@ -293,14 +299,14 @@ export const commentEndpoints = (rateLimit: RateLimit): readonly Endpoint[] => [
     at: 'PATCH /api/comments/{id}',
     summary: 'Approve a comment, mark it as spam or delete it.',
     scope: 'write',
-    query: onPost,
+    query: postIdQuery,
     body: decisionSchema,
     answer: commentSchema,
     statuses: { 200: 'The updated comment.' },
     async run({ web, caller, query, id, body }) {
       const { status } = await body(limits.formBytesMax)
       const comment = await web.blog.comments.moderate(id(), status, caller.name, query)
-      return { value: commentShape(requireFound(comment), true) }
+      return { value: serializeComment(requireFound(comment), true) }
     },
   }),
 ]

@@ -18,7 +18,7 @@ export function docsPage(
     headers: { 'cache-control': 'public, max-age=300' },
     children: (
       <div class="docs">
-        <Beginning document={document} />
+        <Introduction document={document} />
         {document.tags.map(({ name }) => (
           <Group name={name} document={document} />
         ))}
@@ -32,7 +32,7 @@ export function docsPage(
               </p>
             )}
             <ul class="fields">
-              {fieldsOf(schema).map((field) => (
+              {listFields(schema).map((field) => (
                 <Item {...field} />
               ))}
             </ul>
@@ -43,7 +43,7 @@ export function docsPage(
   })
 }
 
-function Beginning({ document }: { readonly document: ApiDocument }): Child {
+function Introduction({ document }: { readonly document: ApiDocument }): Child {
   const url = document.servers[0]?.url ?? ''
   return (
     <>
@@ -134,8 +134,8 @@ function Operation(props: { path: string; method: string; operation: OperationDo
       </p>
       {parameters.length === 0 ? null : (
         <ul class="fields">
-          {parameters.map(({ name, in: place, required, description, schema }) => {
-            const more = (place === 'header' ? ', header' : '') + (required ? ', required' : '')
+          {parameters.map(({ name, in: location, required, description, schema }) => {
+            const more = (location === 'header' ? ', header' : '') + (required ? ', required' : '')
             return <Item name={name} schema={{ ...schema, description }} more={more} />
           })}
         </ul>
@@ -206,8 +206,8 @@ function Item({ name, schema, more }: Field): Child {
 function Type({ schema }: { readonly schema: JsonSchema }): Child {
   return (
     <>
-      {typeWords(schema).map((word) =>
-        typeof word === 'string' ? word : <a href={`#${bodyId(word.body)}`}>{word.body}</a>,
+      {describeType(schema).map((part) =>
+        typeof part === 'string' ? part : <a href={`#${bodyId(part.body)}`}>{part.body}</a>,
       )}
     </>
   )
@@ -229,7 +229,7 @@ function bodyId(name: string): string {
 }
 
 /** Text, or the name of a schema that the page describes elsewhere. */
-type Words = string | { readonly body: string }
+type TypePart = string | { readonly body: string }
 
 /** A field of a body, or a parameter. */
 interface Field {
@@ -241,16 +241,16 @@ interface Field {
 }
 
 /** Lists all fields, including those of nested anonymous objects. */
-function fieldsOf(schema: JsonSchema, within = ''): readonly Field[] {
+function listFields(schema: JsonSchema, prefix = ''): readonly Field[] {
   const { properties = {}, required = [] } = schema
   return Object.entries(properties as Record<string, JsonSchema>).flatMap(([key, field]) => {
-    const name = within + key
+    const name = prefix + key
     const more = (required as readonly string[]).includes(key) ? '' : ', optional'
     const { items } = field
     const inner = hasFields(field)
-      ? fieldsOf(field, `${name}.`)
+      ? listFields(field, `${name}.`)
       : hasFields(items)
-        ? fieldsOf(items, `${name}[].`)
+        ? listFields(items, `${name}[].`)
         : []
     return [{ name, more, schema: field }, ...inner]
   })
@@ -260,21 +260,23 @@ function hasFields(schema: unknown): schema is JsonSchema {
   return typeof schema === 'object' && schema !== null && 'properties' in schema
 }
 
-function typeWords(schema: JsonSchema): readonly Words[] {
+function describeType(schema: JsonSchema): readonly TypePart[] {
   const { $ref, anyOf, enum: values, type, items, prefixItems, format } = schema
   if (typeof $ref === 'string') return [{ body: $ref.split('/').at(-1) ?? '' }]
-  if (Array.isArray(anyOf)) return either((anyOf as readonly JsonSchema[]).map(typeWords))
+  if (Array.isArray(anyOf))
+    return joinAlternatives((anyOf as readonly JsonSchema[]).map(describeType))
   if (Array.isArray(values)) return [values.join(' | ')]
-  if (Array.isArray(type)) return either(type.map((each) => typeWords({ ...schema, type: each })))
+  if (Array.isArray(type))
+    return joinAlternatives(type.map((each) => describeType({ ...schema, type: each })))
   if (type === 'array') {
     if (Array.isArray(prefixItems)) return [`${prefixItems.length} numbers`]
-    return ['array of ', ...typeWords((items ?? {}) as JsonSchema)]
+    return ['array of ', ...describeType((items ?? {}) as JsonSchema)]
   }
   if (format === 'date-time' && type === 'string') return ['date-time']
-  return [names[String(type)] ?? 'anything', ...bounds(schema)]
+  return [typeLabels[String(type)] ?? 'anything', ...describeConstraints(schema)]
 }
 
-const names: Readonly<Record<string, string>> = {
+const typeLabels: Readonly<Record<string, string>> = {
   string: 'string',
   integer: 'integer',
   number: 'number',
@@ -283,13 +285,13 @@ const names: Readonly<Record<string, string>> = {
   null: 'null',
 }
 
-function bounds({ maxLength, default: usual }: JsonSchema): readonly string[] {
+function describeConstraints({ maxLength, default: defaultValue }: JsonSchema): readonly string[] {
   return [
     ...(typeof maxLength === 'number' ? [` of at most ${maxLength} characters`] : []),
-    ...(usual === undefined ? [] : [`, default ${JSON.stringify(usual)}`]),
+    ...(defaultValue === undefined ? [] : [`, default ${JSON.stringify(defaultValue)}`]),
   ]
 }
 
-function either(all: readonly (readonly Words[])[]): readonly Words[] {
-  return all.flatMap((words, at) => (at === 0 ? words : [' or ', ...words]))
+function joinAlternatives(all: readonly (readonly TypePart[])[]): readonly TypePart[] {
+  return all.flatMap((parts, at) => (at === 0 ? parts : [' or ', ...parts]))
 }

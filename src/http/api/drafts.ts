@@ -7,18 +7,18 @@ import { limits } from '../../kernel/limits.ts'
 import type { DraftView } from '../../store/blog/blog.ts'
 import { requireFound, WebError } from '../request/problem.ts'
 import type { AppContext } from '../context/app-context.ts'
-import { reaches, endpoint, paging, type Caller, type Endpoint } from './endpoint.ts'
-import { savedFields, typedFields } from './post-schemas.ts'
-import { answers, idSchema, nextSchema, takes, timeSchema } from './schema-names.ts'
+import { hasScope, endpoint, paging, type Caller, type Endpoint } from './endpoint.ts'
+import { savedFields, autosaveFields } from './post-schemas.ts'
+import { defineResponse, idSchema, nextSchema, defineRequest, timeSchema } from './schema-names.ts'
 
-const hashes = (what: string): z.ZodExactOptional<z.ZodArray<z.ZodString>> =>
-  z.array(z.string()).describe(what).exactOptional()
+const hashes = (description: string): z.ZodExactOptional<z.ZodArray<z.ZodString>> =>
+  z.array(z.string()).describe(description).exactOptional()
 
-const sentDraft = takes(
+const autosaveSchema = defineRequest(
   'UnsavedText',
   'An autosave. It need not be a valid post yet. Omitted fields default to those of the post.',
   {
-    fields: typedFields,
+    fields: autosaveFields,
     basedOn: hashes(
       'The revisions that the author started from. Defaults to the current revision.',
     ),
@@ -32,7 +32,7 @@ const sentDraft = takes(
   },
 )
 
-const draftSchema: z.ZodType<DraftView> = answers(
+const draftSchema: z.ZodType<DraftView> = defineResponse(
   'Draft',
   'One author’s unsaved changes to a post. There are several versions if it was edited in several places.',
   {
@@ -49,12 +49,12 @@ const draftSchema: z.ZodType<DraftView> = answers(
   },
 )
 
-const draftsSchema = answers('Drafts', 'One author’s autosaves, most recent first.', {
+const draftsSchema = defineResponse('Drafts', 'One author’s autosaves, most recent first.', {
   drafts: z.array(draftSchema),
   next: nextSchema,
 })
 
-function withTypedFields(draft: DraftView): DraftView {
+function withEditableFields(draft: DraftView): DraftView {
   const versions = draft.versions.map(({ mark: _mark, ...each }) => ({
     ...each,
     fields: pickEditableFields(each.fields),
@@ -62,7 +62,7 @@ function withTypedFields(draft: DraftView): DraftView {
   return { ...draft, versions }
 }
 
-const whose = {
+const authorQuery = {
   author: z
     .string()
     .min(1)
@@ -73,15 +73,15 @@ const whose = {
 }
 
 /** @throws WebError BLOG_FORBIDDEN */
-function authorOf(caller: Caller, author: string = caller.name): string {
-  if (author === caller.name || reaches(caller, 'admin')) return author
+function resolveAuthor(caller: Caller, author: string = caller.name): string {
+  if (author === caller.name || hasScope(caller, 'admin')) return author
   throw new WebError(
     'BLOG_FORBIDDEN',
     'Accessing another author’s autosaves requires the admin scope.',
   )
 }
 
-async function versionsOf(
+async function listVersionIds(
   { blog }: AppContext,
   id: string,
   author: string,
@@ -90,9 +90,9 @@ async function versionsOf(
   return draft?.versions.map((version) => version.id) ?? []
 }
 
-const about = {
+const commonOptions = {
   scope: 'write',
-  query: z.object(whose),
+  query: z.object(authorQuery),
 } as const
 
 export const draftEndpoints: readonly Endpoint[] = [
@@ -102,57 +102,60 @@ export const draftEndpoints: readonly Endpoint[] = [
     summary: 'List an author’s autosaves.',
     details: 'Not to be confused with posts of status `draft`, which are saved.',
     scope: 'write',
-    query: z.object({ ...paging(limits.apiLimitMax), ...whose }),
+    query: z.object({ ...paging(limits.apiLimitMax), ...authorQuery }),
     answer: draftsSchema,
     statuses: { 200: 'A page of autosaves.' },
     async run({ web, caller, query }) {
-      const { author, ...at } = query
-      const { drafts, next } = await web.blog.drafts.listByAuthor(authorOf(caller, author), at)
-      return { value: { drafts: drafts.map(withTypedFields), next } }
+      const { author, ...page } = query
+      const { drafts, next } = await web.blog.drafts.listByAuthor(
+        resolveAuthor(caller, author),
+        page,
+      )
+      return { value: { drafts: drafts.map(withEditableFields), next } }
     },
   }),
   endpoint({
-    ...about,
+    ...commonOptions,
     id: 'readDraft',
     at: 'GET /api/posts/{id}/draft',
     summary: 'Get an author’s autosave of a post.',
     answer: draftSchema,
     statuses: { 200: 'The autosave.' },
     async run({ web, caller, query, id }) {
-      const found = await web.blog.drafts.read(id(), authorOf(caller, query.author))
-      return { value: withTypedFields(requireFound(found, 'This post has no autosave.')) }
+      const found = await web.blog.drafts.read(id(), resolveAuthor(caller, query.author))
+      return { value: withEditableFields(requireFound(found, 'This post has no autosave.')) }
     },
   }),
   endpoint({
-    ...about,
+    ...commonOptions,
     id: 'keepDraft',
     at: 'PUT /api/posts/{id}/draft',
     summary: 'Autosave a post.',
     details:
       'Autosaves are never public, and a delayed request never overwrites a newer one. The post need not exist yet: generate a ULID for it.',
-    body: sentDraft,
+    body: autosaveSchema,
     answer: draftSchema,
     statuses: { 200: 'All current autosave versions.' },
     fails: ['BLOG_TOO_LARGE'],
-    async run({ web, caller, query, id: idOf, body }) {
-      const id = idOf()
-      const author = authorOf(caller, query.author)
-      const sent = await body()
-      const replaces = sent.replaces ?? (await versionsOf(web, id, author))
+    async run({ web, caller, query, id: getId, body }) {
+      const id = getId()
+      const author = resolveAuthor(caller, query.author)
+      const input = await body()
+      const replaces = input.replaces ?? (await listVersionIds(web, id, author))
       // This fails while the post is unreadable, because omitted fields would otherwise be stored as empty.
       const post = await web.blog.posts.read(id)
-      const basedOn = sent.basedOn ?? post?.revision.split('.') ?? []
-      const draft = await web.blog.drafts.save(id, author, { ...sent, replaces, basedOn })
-      return { value: withTypedFields(draft) }
+      const basedOn = input.basedOn ?? post?.revision.split('.') ?? []
+      const draft = await web.blog.drafts.save(id, author, { ...input, replaces, basedOn })
+      return { value: withEditableFields(draft) }
     },
   }),
   endpoint({
-    ...about,
+    ...commonOptions,
     id: 'settleDraft',
     at: 'DELETE /api/posts/{id}/draft',
     summary: 'Delete autosaves after saving or discarding them.',
     query: z.object({
-      ...whose,
+      ...authorQuery,
       versions: z
         .string()
         .regex(/^[0-9a-f]{64}(?:\.[0-9a-f]{64})*$/, {
@@ -162,10 +165,10 @@ export const draftEndpoints: readonly Endpoint[] = [
         .exactOptional(),
     }),
     statuses: { 204: 'The autosaves were deleted.' },
-    async run({ web, caller, query, id: idOf }) {
-      const id = idOf()
-      const author = authorOf(caller, query.author)
-      const versions = query.versions?.split('.') ?? (await versionsOf(web, id, author))
+    async run({ web, caller, query, id: getId }) {
+      const id = getId()
+      const author = resolveAuthor(caller, query.author)
+      const versions = query.versions?.split('.') ?? (await listVersionIds(web, id, author))
       await web.blog.drafts.settle(id, author, versions)
       return new Response(null, { status: 204, headers: { 'cache-control': 'no-store' } })
     },

@@ -27,7 +27,7 @@ export type ErrorCode = StoreErrorCode | WebErrorCode
 export type RequestHeader = 'If-Match' | 'If-None-Match' | 'Idempotency-Key'
 export type ResponseHeader = 'ETag' | 'Location' | 'Ringpost-Merge'
 
-interface Described {
+interface EndpointMetadata {
   /** The `operationId`. It must never change, because generated clients use it as a function name. */
   readonly id: string
   readonly at: `${'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'} /api/${string}`
@@ -46,7 +46,7 @@ interface Described {
   readonly takesFile?: true
 }
 
-export interface Endpoint extends Described {
+export interface Endpoint extends EndpointMetadata {
   readonly query: z.ZodType
   readonly body: z.ZodType | undefined
   readonly answer: z.ZodType | undefined
@@ -68,15 +68,15 @@ export interface ApiRequest<Q, B, S> {
 }
 
 /** Zod infers mutable arrays, but handlers may return read-only ones. */
-type Frozen<T> = T extends object ? { readonly [K in keyof T]: Frozen<T[K]> } : T
+type DeepReadonly<T> = T extends object ? { readonly [K in keyof T]: DeepReadonly<T[K]> } : T
 
 export interface Reply<A> {
-  readonly value: Frozen<A>
+  readonly value: DeepReadonly<A>
   readonly status?: number
   readonly headers?: Readonly<Record<string, string>>
 }
 
-interface Definition<Q, B, A, S> extends Described {
+interface Definition<Q, B, A, S> extends EndpointMetadata {
   readonly scope: S & (Scope | 'none')
   readonly query?: z.ZodType<Q>
   readonly body?: z.ZodType<B>
@@ -89,35 +89,35 @@ const noQuery = z.object({})
 export function endpoint<S extends Scope | 'none', Q = object, B = never, A = never>(
   definition: Definition<Q, B, A, S>,
 ): Endpoint {
-  const { query = noQuery as unknown as z.ZodType<Q>, body, answer, run, ...described } = definition
+  const { query = noQuery as unknown as z.ZodType<Q>, body, answer, run, ...metadata } = definition
   return {
-    ...described,
+    ...metadata,
     query,
     body,
     answer,
     async run(web, c) {
       const { scope } = definition
-      const known = await identify(web.blog, c.req.raw.headers)
-      const caller = scope === 'none' ? known : demand(known, scope)
+      const authenticated = await authenticate(web.blog, c.req.raw.headers)
+      const caller = scope === 'none' ? authenticated : requireScope(authenticated, scope)
       let sent: Promise<Readonly<Record<string, unknown>>> | undefined
       const request = {
         web,
         c,
         caller: caller as ApiRequest<Q, B, S>['caller'],
-        query: judgeQuery(query, c.req.url),
+        query: parseQuery(query, c.req.url),
         param: (name: string) => c.req.param(name) ?? '',
         id: () => requireFound(/^[0-9A-Za-z_-]{1,64}$/.exec(request.param('id'))?.[0]),
         sent: (bytesMax: number = limits.requestBytesMax) => (sent ??= readJsonObject(c, bytesMax)),
         body: async (bytesMax?: number) => {
           if (body === undefined) throw new TypeError(`${definition.id} defines no request body`)
-          return judge(body, await request.sent(bytesMax))
+          return validateBody(body, await request.sent(bytesMax))
         },
       }
       const reply = await run(request)
       if (reply instanceof Response) return reply
       const { value, status = 200 } = reply
       const json = { 'content-type': 'application/json' }
-      const headers = { ...json, ...answerHeaders(caller), ...reply.headers }
+      const headers = { ...json, ...cacheHeaders(caller), ...reply.headers }
       return new Response(JSON.stringify(value), { status, headers })
     },
   }
@@ -135,17 +135,17 @@ export function routeEndpoints(
 }
 
 /** If a parameter is repeated, its first value is used. @throws WebError BLOG_BAD_PARAMETER */
-function judgeQuery<T>(schema: z.ZodType<T>, url: string): T {
+function parseQuery<T>(schema: z.ZodType<T>, url: string): T {
   const at = url.indexOf('?')
-  const asked = at === -1 ? [] : [...new URLSearchParams(url.slice(at + 1))]
-  const result = schema.safeParse(Object.fromEntries(asked.reverse()))
+  const params = at === -1 ? [] : [...new URLSearchParams(url.slice(at + 1))]
+  const result = schema.safeParse(Object.fromEntries(params.reverse()))
   if (result.success) return result.data
   const messages = result.error.issues.map(({ message }) => message)
   throw new WebError('BLOG_BAD_PARAMETER', [...new Set(messages)].join(' '))
 }
 
 /** @throws InvalidInputError naming each field. */
-function judge<T>(schema: z.ZodType<T>, value: unknown): T {
+function validateBody<T>(schema: z.ZodType<T>, value: unknown): T {
   const result = schema.safeParse(value, {
     error: ({ input }) => (input === undefined ? 'is missing' : undefined),
   })
@@ -163,7 +163,7 @@ function judge<T>(schema: z.ZodType<T>, value: unknown): T {
 }
 
 /** Anonymous responses are publicly cacheable; authenticated ones are private. */
-export function answerHeaders(caller: Caller | undefined): Record<string, string> {
+export function cacheHeaders(caller: Caller | undefined): Record<string, string> {
   return {
     'cache-control': caller ? 'private, no-store' : 'public, max-age=0, must-revalidate',
     vary: 'authorization',
@@ -184,7 +184,7 @@ function challenge(detail: string): WebError {
 }
 
 /** @returns undefined without an `Authorization` header. @throws WebError BLOG_UNAUTHENTICATED for a wrong token. */
-async function identify(blog: Blog, headers: Headers): Promise<Caller | undefined> {
+async function authenticate(blog: Blog, headers: Headers): Promise<Caller | undefined> {
   const header = headers.get('authorization')
   if (header === null) return undefined
   const token = /^Bearer +([\w.~+/=-]{1,512})$/i.exec(header.trim())?.[1]
@@ -194,12 +194,12 @@ async function identify(blog: Blog, headers: Headers): Promise<Caller | undefine
   return caller
 }
 
-export function reaches(caller: Caller | undefined, scope: Scope): caller is Caller {
+export function hasScope(caller: Caller | undefined, scope: Scope): caller is Caller {
   return caller !== undefined && allows(caller.scope, scope)
 }
 
 /** @throws WebError BLOG_UNAUTHENTICATED without a token, BLOG_FORBIDDEN if its scope is insufficient. */
-export function demand(caller: Caller | undefined, scope: Scope): Caller {
+export function requireScope(caller: Caller | undefined, scope: Scope): Caller {
   if (!caller) throw challenge(`This operation requires a token with the ${scope} scope.`)
   // defence: scopes
   if (!allows(caller.scope, scope)) {
@@ -226,22 +226,22 @@ export interface Paging {
 const cursorCharsMax = 2_048
 
 /** @param clamps - whether a value above `max` is clamped instead of rejected. */
-export function wholeNumber(
+export function integerParam(
   name: string,
   max: number,
-  isCut: boolean = false,
+  clamps: boolean = false,
 ): z.ZodType<number, string> {
   const error = `${name} must be an integer from 1 to ${max}.`
   const positive = z.int().min(1)
-  const bounds = isCut ? positive.overwrite((n) => Math.min(n, max)) : positive.max(max, { error })
+  const bounds = clamps ? positive.overwrite((n) => Math.min(n, max)) : positive.max(max, { error })
   const digits = z.string().regex(/^[1-9]\d{0,8}$/, { error })
   return digits.transform(Number).pipe(bounds)
 }
 
 /** `?find=`, truncated to the maximum search length. */
-export function findWords(description: string): z.ZodExactOptional<z.ZodString> {
-  const cut = (words: string): string => words.slice(0, limits.queueFindCharsMax)
-  return z.string().overwrite(cut).describe(description).exactOptional()
+export function searchParam(description: string): z.ZodExactOptional<z.ZodString> {
+  const truncate = (text: string): string => text.slice(0, limits.queueFindCharsMax)
+  return z.string().overwrite(truncate).describe(description).exactOptional()
 }
 
 /** `?limit=`, clamped to `max`, and `?cursor=`. */
@@ -250,7 +250,7 @@ export function paging(max: number): {
   readonly cursor: z.ZodExactOptional<z.ZodString>
 } {
   return {
-    limit: wholeNumber('limit', max, true)
+    limit: integerParam('limit', max, true)
       .default(apiLimitDefault)
       .describe(`The page size, at most ${max}.`),
     cursor: z
@@ -264,23 +264,23 @@ export function paging(max: number): {
 
 type QuorumParameter = z.ZodExactOptional<z.ZodString>
 
-function quorum(name: string, what: string): QuorumParameter {
+function quorum(name: string, description: string): QuorumParameter {
   return z
     .string()
     .regex(/^(?:one|quorum|all|default|[1-9]\d{0,2})$/, {
       error: `${name} must be one, quorum, all or a number of replicas.`,
     })
     .describe(
-      `${what}: \`one\`, \`quorum\`, \`all\` or a number. The request fails if this quorum is not met.`,
+      `${description}: \`one\`, \`quorum\`, \`all\` or a number. The request fails if this quorum is not met.`,
     )
     .exactOptional()
 }
 
-export const reading: { readonly r: QuorumParameter } = {
+export const readQuorumParams: { readonly r: QuorumParameter } = {
   r: quorum('r', 'The number of replicas that must respond'),
 }
 
-export const writing: { readonly w: QuorumParameter; readonly dw: QuorumParameter } = {
+export const writeQuorumParams: { readonly w: QuorumParameter; readonly dw: QuorumParameter } = {
   w: quorum('w', 'The number of replicas that must acknowledge the write'),
   dw: quorum('dw', 'The number of replicas that must write it to disk'),
 }
@@ -289,8 +289,8 @@ export function readTuning({ r }: { readonly r?: string | undefined }): ReadTuni
   return r === undefined ? {} : { r: toQuorum(r) }
 }
 
-export function writeTuning(asked: { readonly w?: string; readonly dw?: string }): WriteTuning {
-  const { w, dw } = asked
+export function writeTuning(params: { readonly w?: string; readonly dw?: string }): WriteTuning {
+  const { w, dw } = params
   return {
     ...(w === undefined ? {} : { w: toQuorum(w) }),
     ...(dw === undefined ? {} : { dw: toQuorum(dw) }),

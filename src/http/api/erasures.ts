@@ -6,7 +6,7 @@ import { limits } from '../../kernel/limits.ts'
 import type { ErasureTarget } from '../../store/blog/blog.ts'
 import { requireFound } from '../request/problem.ts'
 import { endpoint, type Endpoint } from './endpoint.ts'
-import { answers, takes, timeSchema } from './schema-names.ts'
+import { defineResponse, defineRequest, timeSchema } from './schema-names.ts'
 
 const target = {
   kind: z.enum(['post', 'comment', 'person']),
@@ -20,7 +20,11 @@ const target = {
     .exactOptional(),
 }
 
-const targetSchema: z.ZodType<ErasureTarget> = takes('ErasureTarget', 'The data to erase.', target)
+const targetSchema: z.ZodType<ErasureTarget> = defineRequest(
+  'ErasureTarget',
+  'The data to erase.',
+  target,
+)
 
 const count = z.int().min(0)
 const counts = z
@@ -37,7 +41,7 @@ const counts = z
   })
   .describe('The number of objects of each type.')
 
-const previewSchema = answers('ErasurePreview', 'The data that an erasure would remove.', {
+const previewSchema = defineResponse('ErasurePreview', 'The data that an erasure would remove.', {
   ...target,
   title: z.string().describe('The post’s title, or an excerpt of the comment.'),
   counts,
@@ -64,13 +68,13 @@ const record = {
     .exactOptional(),
 }
 
-const recordSchema = answers(
+const recordSchema = defineResponse(
   'Erasure',
   'The audit record of an erasure. It contains none of the erased data.',
   record,
 )
 
-const recordsSchema = answers('Erasures', 'All erasures, newest first.', {
+const recordsSchema = defineResponse('Erasures', 'All erasures, newest first.', {
   erasures: z.array(z.object(record)),
   running: z
     .array(
@@ -83,11 +87,11 @@ const recordsSchema = answers('Erasures', 'All erasures, newest first.', {
     .describe('Erasures that are still running on this server.'),
 })
 
-const againSchema = answers('ErasedAgain', 'The result of reapplying all erasures.', {
+const againSchema = defineResponse('ErasedAgain', 'The result of reapplying all erasures.', {
   written: count.describe('The number of objects that had reappeared and were erased again.'),
 })
 
-const nothing = 'No post, comment, account or commenter email address matches this target.'
+const notFoundMessage = 'No post, comment, account or commenter email address matches this target.'
 
 export const erasureEndpoints: readonly Endpoint[] = [
   endpoint({
@@ -114,7 +118,7 @@ export const erasureEndpoints: readonly Endpoint[] = [
     fails: ['BLOG_NOT_FOUND'],
     async run({ web, body }) {
       const found = await web.blog.erasures.preview(await body(limits.formBytesMax))
-      return { value: requireFound(found, nothing) }
+      return { value: requireFound(found, notFoundMessage) }
     },
   }),
   endpoint({
@@ -132,8 +136,8 @@ export const erasureEndpoints: readonly Endpoint[] = [
     },
     fails: ['BLOG_NOT_FOUND'],
     async run({ web, caller, body }) {
-      const begun = await web.blog.erasures.begin(await body(limits.formBytesMax), caller.name)
-      const { record, isDone } = requireFound(begun, nothing)
+      const started = await web.blog.erasures.begin(await body(limits.formBytesMax), caller.name)
+      const { record, isDone } = requireFound(started, notFoundMessage)
       return { value: record, status: isDone ? 201 : 202 }
     },
   }),

@@ -6,14 +6,14 @@ import { typeKey } from '../../../buckets/relations.ts'
 import { limits } from '../../kernel/limits.ts'
 import { walkGraph } from '../queries/graph-walk.ts'
 import { requireFound } from '../request/problem.ts'
-import { endpoint, wholeNumber, type Endpoint } from './endpoint.ts'
-import { answers } from './schema-names.ts'
+import { endpoint, integerParam, type Endpoint } from './endpoint.ts'
+import { defineResponse } from './schema-names.ts'
 
 /** The limits of one traversal. */
 const graphDepthMax = 5
 const graphNodesMax = 1_000
 
-const graphSchema = answers('Graph', 'A graph of posts and related items.', {
+const graphSchema = defineResponse('Graph', 'A graph of posts and related items.', {
   nodes: z.array(
     z.object({
       id: z.string().describe('`post:ID`, or the target as it is written in relations.'),
@@ -66,10 +66,10 @@ export const graphEndpoints: readonly Endpoint[] = [
         .enum(['in', 'out', 'both'], { error: 'direction must be in, out or both.' })
         .describe('`out` follows a post’s own relations; `in` follows relations that point to it.')
         .default('both'),
-      depth: wholeNumber('depth', graphDepthMax)
+      depth: integerParam('depth', graphDepthMax)
         .default(1)
         .describe('The maximum distance from the start node.'),
-      limit: wholeNumber('limit', graphNodesMax)
+      limit: integerParam('limit', graphNodesMax)
         .default(200)
         .describe('The maximum number of nodes.'),
     }),

@@ -6,10 +6,10 @@ import { InvalidInputError } from '../../kernel/errors.ts'
 import { limits } from '../../kernel/limits.ts'
 import { mediaPath } from '../../../buckets/media/urls.ts'
 import { toMediaJson, storeUpload } from '../files/uploads.ts'
-import { endpoint, paging, findWords, type Endpoint } from './endpoint.ts'
-import { answers, nextSchema, timeSchema } from './schema-names.ts'
+import { endpoint, paging, searchParam, type Endpoint } from './endpoint.ts'
+import { defineResponse, nextSchema, timeSchema } from './schema-names.ts'
 
-const fileSchema = answers('File', 'An uploaded file. Its content is immutable.', {
+const fileSchema = defineResponse('File', 'An uploaded file. Its content is immutable.', {
   hash: z.string().describe('SHA-256 of its bytes.'),
   url: z.string().describe('The file’s path on this site.'),
   name: z.string(),
@@ -21,7 +21,7 @@ const fileSchema = answers('File', 'An uploaded file. Its content is immutable.'
   by: z.string().describe('The first uploader, or empty if unknown.'),
 })
 
-const filesSchema = answers('Files', 'Uploaded files, newest first.', {
+const filesSchema = defineResponse('Files', 'Uploaded files, newest first.', {
   media: z.array(fileSchema),
   next: nextSchema,
   unread: z.array(z.string()).describe('The hashes of files that are temporarily unavailable.'),
@@ -35,7 +35,7 @@ export const mediaEndpoints: readonly Endpoint[] = [
     scope: 'read',
     query: z.object({
       ...paging(limits.apiLimitMax),
-      find: findWords('Search terms to match in the file name.'),
+      find: searchParam('Search terms to match in the file name.'),
     }),
     answer: filesSchema,
     statuses: { 200: 'A page of files.' },
@@ -62,12 +62,12 @@ export const mediaEndpoints: readonly Endpoint[] = [
     fails: ['BLOG_NOT_MEDIA', 'BLOG_BAD_FORM'],
     run: ({ web, c, caller }) =>
       web.uploads.receive(c.req.raw, async (files) => {
-        const [sent] = files
-        if (sent === undefined || files.length > 1) {
+        const [upload] = files
+        if (upload === undefined || files.length > 1) {
           const message = 'must be one file: a part with a filename, or the body itself'
           throw new InvalidInputError([{ field: 'file', message }])
         }
-        const { file, isNew } = await storeUpload(web.blog.media, sent, caller.name)
+        const { file, isNew } = await storeUpload(web.blog.media, upload, caller.name)
         const headers = { location: web.links.absolute(mediaPath(file)) }
         return { value: toMediaJson(file), status: isNew ? 201 : 200, headers }
       }),

@@ -8,7 +8,7 @@ import { z } from 'zod'
 import { problems } from '../request/problem.ts'
 import { idempotencyKeyCharsMax } from './endpoint.ts'
 import type { ResponseHeader, Endpoint, ErrorCode, RequestHeader } from './endpoint.ts'
-import { answered, answers, taken } from './schema-names.ts'
+import { responseSchemas, defineResponse, requestSchemas } from './schema-names.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 
 export type JsonSchema = Readonly<Record<string, unknown>>
@@ -56,7 +56,7 @@ export interface ApiDocument {
 /** The version of the API, not of the package. The major number changes with breaking changes. */
 const apiVersion = '1.0'
 
-const problemSchema = answers(
+const problemSchema = defineResponse(
   'Problem',
   'Problem details (RFC 9457). Clients should match on `code`.',
   {
@@ -98,7 +98,7 @@ const requestHeaders: Readonly<Record<RequestHeader, Omit<Parameter, 'name' | 'i
   },
 }
 
-const answerHeaders: Readonly<Record<ResponseHeader, JsonSchema>> = {
+const responseHeaderSchemas: Readonly<Record<ResponseHeader, JsonSchema>> = {
   ETag: { description: 'The revision, in quotes.', schema: { type: 'string' } },
   Location: { description: 'The URL of the resource.', schema: { type: 'string', format: 'uri' } },
   'Ringpost-Merge': {
@@ -109,12 +109,12 @@ const answerHeaders: Readonly<Record<ResponseHeader, JsonSchema>> = {
 }
 
 /** Errors that every request may get. */
-const always: readonly ErrorCode[] = [
+const commonErrors: readonly ErrorCode[] = [
   ...(['BLOG_BAD_PARAMETER', 'BLOG_BAD_REQUEST', 'BLOG_UNAUTHENTICATED'] as const),
   ...(Object.keys(problems) as ErrorCode[]).filter((code) => problems[code].status >= 500),
 ]
 
-const withBody = [
+const bodyErrors = [
   'BLOG_BAD_JSON',
   'BLOG_NOT_JSON',
   'BLOG_BODY_TOO_LARGE',
@@ -144,7 +144,10 @@ export function describeApi(
     tags: Object.keys(groups).map((name) => ({ name })),
     paths,
     components: {
-      schemas: { ...namedSchemas(taken, 'input'), ...namedSchemas(answered, 'output') },
+      schemas: {
+        ...namedSchemas(requestSchemas, 'input'),
+        ...namedSchemas(responseSchemas, 'output'),
+      },
       securitySchemes: {
         token: {
           type: 'http',
@@ -166,7 +169,7 @@ function describeEndpoint(endpoint: Endpoint, group: string): OperationDocument 
     ...queryParameters(endpoint.query),
     ...headers.map((name) => ({ name, in: 'header', ...requestHeaders[name] }) as const),
   ]
-  const content = endpoint.takesFile === true ? fileContent : jsonContent(body, taken)
+  const content = endpoint.takesFile === true ? fileContent : jsonContent(body, requestSchemas)
   return {
     operationId: id,
     tags: [group],
@@ -192,37 +195,39 @@ const fileContent: ContentDocument = {
 
 function describeResponses(endpoint: Endpoint): Readonly<Record<string, ResponseDocument>> {
   const { statuses, tells = [], answer } = endpoint
-  const answersByStatus: Record<string, ResponseDocument> = {}
+  const responses: Record<string, ResponseDocument> = {}
   for (const [status, description] of Object.entries(statuses)) {
-    const content = ['204', '304'].includes(status) ? undefined : jsonContent(answer, answered)
-    const headers = Object.fromEntries(tells.map((name) => [name, answerHeaders[name]]))
-    answersByStatus[status] = {
+    const content = ['204', '304'].includes(status)
+      ? undefined
+      : jsonContent(answer, responseSchemas)
+    const headers = Object.fromEntries(tells.map((name) => [name, responseHeaderSchemas[name]]))
+    responses[status] = {
       description,
       ...(tells.length === 0 ? {} : { headers }),
       ...(content === undefined ? {} : { content }),
     }
   }
-  const problem = jsonContent(problemSchema, answered, 'application/problem+json')
-  for (const [status, codes] of failuresOf(endpoint)) {
+  const problem = jsonContent(problemSchema, responseSchemas, 'application/problem+json')
+  for (const [status, codes] of groupErrorsByStatus(endpoint)) {
     const description = codes.map((code) => `\`${code}\`: ${problems[code].title}.`).join(' ')
     const retry = { 'Retry-After': { description: 'Seconds.', schema: { type: 'integer' } } }
-    answersByStatus[status] = {
+    responses[status] = {
       description,
       ...(status === 503 || status === 429 ? { headers: retry } : {}),
       ...(problem === undefined ? {} : { content: problem }),
     }
   }
-  return answersByStatus
+  return responses
 }
 
 /** Error codes by status, in ascending order. */
-function failuresOf(endpoint: Endpoint): ReadonlyMap<number, readonly ErrorCode[]> {
+function groupErrorsByStatus(endpoint: Endpoint): ReadonlyMap<number, readonly ErrorCode[]> {
   const { at, scope, body, takesFile, fails = [] } = endpoint
   const codes = new Set([
-    ...always,
+    ...commonErrors,
     ...(scope === 'none' ? [] : (['BLOG_FORBIDDEN'] as const)),
     ...(at.includes('{id}') ? (['BLOG_NOT_FOUND'] as const) : []),
-    ...(body === undefined ? [] : withBody),
+    ...(body === undefined ? [] : bodyErrors),
     ...(takesFile === true ? (['BLOG_BODY_TOO_LARGE', 'BLOG_INVALID_INPUT'] as const) : []),
     ...fails,
   ])
@@ -247,7 +252,7 @@ function queryParameters(query: z.ZodType): readonly Parameter[] {
 
 function jsonContent(
   schema: z.ZodType | undefined,
-  names: typeof taken,
+  names: typeof requestSchemas,
   type = 'application/json',
 ): ContentDocument | undefined {
   if (schema === undefined) return undefined
@@ -262,24 +267,31 @@ function referenceTo(id: string): string {
 
 type Direction = 'input' | 'output'
 
-function namedSchemas(names: typeof taken, io: Direction): Readonly<Record<string, JsonSchema>> {
-  const { schemas } = z.toJSONSchema(names, { io, uri: referenceTo, override: plain })
+function namedSchemas(
+  names: typeof requestSchemas,
+  io: Direction,
+): Readonly<Record<string, JsonSchema>> {
+  const { schemas } = z.toJSONSchema(names, { io, uri: referenceTo, override: simplifySchema })
   // `$id` and `$schema` are not needed within the document.
-  const isOurs = ([keyword]: readonly [string, unknown]): boolean => !keyword.startsWith('$')
+  const isNeeded = ([keyword]: readonly [string, unknown]): boolean => !keyword.startsWith('$')
   return Object.fromEntries(
     Object.entries(schemas).map(([id, schema]) => [
       id,
-      Object.fromEntries(Object.entries(schema).filter(isOurs)),
+      Object.fromEntries(Object.entries(schema).filter(isNeeded)),
     ]),
   )
 }
 
 function toSchema(schema: z.ZodType, io: Direction): JsonSchema {
-  return z.toJSONSchema(schema, { io, override: plain })
+  return z.toJSONSchema(schema, { io, override: simplifySchema })
 }
 
 /** Removes redundant keywords, and `additionalProperties: false` because responses may gain fields. */
-function plain({ jsonSchema }: { readonly jsonSchema: z.core.JSONSchema.BaseSchema }): void {
+function simplifySchema({
+  jsonSchema,
+}: {
+  readonly jsonSchema: z.core.JSONSchema.BaseSchema
+}): void {
   if (jsonSchema.format === 'date-time') delete jsonSchema.pattern
   if (jsonSchema.maximum === Number.MAX_SAFE_INTEGER) delete jsonSchema.maximum
   if (jsonSchema.minimum === Number.MIN_SAFE_INTEGER) delete jsonSchema.minimum

@@ -21,7 +21,14 @@ import { tagDisplayNames, type Tagged } from '../../../buckets/names.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { PostInput, PostView, PostEntry } from '../../store/blog/blog.ts'
 import type { AppContext } from '../context/app-context.ts'
-import { answers, idSchema, nextSchema, optional, takes, timeSchema } from './schema-names.ts'
+import {
+  defineResponse,
+  idSchema,
+  nextSchema,
+  optional,
+  defineRequest,
+  timeSchema,
+} from './schema-names.ts'
 
 const status = z.enum(['draft', 'published', 'deleted'])
 const kind = z.enum(['post', 'page'])
@@ -47,7 +54,7 @@ const relations = z
   .meta({ maxItems: limits.relationsMax })
   .describe('The post’s explicit relations. Links in its body need not be listed.')
 /** The fields of a post with a custom content type. */
-const ofKind = {
+const contentTypeFields = {
   type: text(limits.tagCharsMax).describe(
     'The name of a content type from `kinds` in `/api/settings`, such as `recipe`, or empty for none.',
   ),
@@ -86,45 +93,49 @@ const writable = {
     .nullable()
     .describe('Accepts any UTC offset. Defaults to the time of first publication.'),
   relations,
-  ...ofKind,
+  ...contentTypeFields,
   ...flags,
 } satisfies { readonly [Name in Exclude<keyof EditableFields, 'author' | 'aliases'>]: z.ZodType }
 
 const { title, body, ...others } = writable
-const further = optional(others)
+const optionalFields = optional(others)
 
-export type SentPost = Omit<PostInput, 'author' | 'aliases'>
-export type SentSave = SentPost & { readonly resolves?: readonly string[] }
+export type PostRequestBody = Omit<PostInput, 'author' | 'aliases'>
+export type SaveRequestBody = PostRequestBody & { readonly resolves?: readonly string[] }
 
-export const newPostSchema: z.ZodType<SentPost> = takes('NewPost', 'The fields of a new post.', {
-  title,
-  ...optional({ body }),
-  ...further,
-})
-
-export const wholePostSchema: z.ZodType<SentSave> = takes(
-  'WholePost',
-  'A complete post. Omitted fields are reset to their defaults, except `slug`, `publishedAt`, `relations` and boolean flags.',
-  { title, body, ...further, resolves },
+export const newPostSchema: z.ZodType<PostRequestBody> = defineRequest(
+  'NewPost',
+  'The fields of a new post.',
+  {
+    title,
+    ...optional({ body }),
+    ...optionalFields,
+  },
 )
 
-const changes = { ...optional({ title, body }), ...further }
+export const fullPostSchema: z.ZodType<SaveRequestBody> = defineRequest(
+  'WholePost',
+  'A complete post. Omitted fields are reset to their defaults, except `slug`, `publishedAt`, `relations` and boolean flags.',
+  { title, body, ...optionalFields, resolves },
+)
 
-export const postChangeSchema: z.ZodType<SentSave> = takes(
+const changes = { ...optional({ title, body }), ...optionalFields }
+
+export const postChangeSchema: z.ZodType<SaveRequestBody> = defineRequest(
   'PostChange',
   'The fields to update. Omitted fields are unchanged.',
   { ...changes, resolves },
 )
 
-export const typedFields: z.ZodType<SentPost> = z.object(changes)
+export const autosaveFields: z.ZodType<PostRequestBody> = z.object(changes)
 
 /** A post without its body. */
-export interface EntryShape extends Required<Omit<PostEntry, 'carries' | 'publishedAt'>> {
+export interface PostEntryJson extends Required<Omit<PostEntry, 'carries' | 'publishedAt'>> {
   readonly status: PostFields['status']
   readonly publishedAt: string | null
 }
 
-export interface PostShape extends EntryShape, Omit<Required<EditableFields>, 'aliases'> {
+export interface PostJson extends PostEntryJson, Omit<Required<EditableFields>, 'aliases'> {
   readonly html: string
   readonly conflicts: readonly OpenConflict[]
 }
@@ -138,7 +149,7 @@ export const conflictPart: z.ZodExactOptional<z.ZodString> = z
   .exactOptional()
 
 /** Omits the conflicting texts, which `/api/posts/{id}/conflicts` returns. */
-export const conflictSchema: z.ZodType<OpenConflict> = answers(
+export const conflictSchema: z.ZodType<OpenConflict> = defineResponse(
   'Conflict',
   'Two concurrent saves changed the same content. The later one is shown, and both are preserved.',
   {
@@ -155,7 +166,7 @@ export const conflictSchema: z.ZodType<OpenConflict> = answers(
   },
 )
 
-const tagsAnswered = {
+const tagFields = {
   tags: z.array(z.string()).describe('Tag keys, as used in URLs.'),
   tagNames: z.array(z.string()).describe('The display names of the tags, in the same order.'),
 }
@@ -168,7 +179,7 @@ export const savedFields: {
   title: z.string(),
   body: z.string(),
   ...mapTextFields(() => z.string()),
-  ...tagsAnswered,
+  ...tagFields,
   slug: z.string(),
   status,
   kind,
@@ -176,17 +187,17 @@ export const savedFields: {
   publishedAt: timeSchema.nullable(),
   aliases: z.array(z.string()).describe('Former paths that redirect to the post.'),
   relations,
-  ...ofKind,
+  ...contentTypeFields,
   ...flags,
 }
 
 /** A post without its body. */
-export const entryFields: { readonly [K in keyof EntryShape]: z.ZodType<EntryShape[K]> } = {
+export const entryFields: { readonly [K in keyof PostEntryJson]: z.ZodType<PostEntryJson[K]> } = {
   id: idSchema,
   slug: z.string(),
   title: z.string(),
   summary: z.string(),
-  ...tagsAnswered,
+  ...tagFields,
   status,
   kind,
   author: z.string().describe('The byline.'),
@@ -199,7 +210,7 @@ export const entryFields: { readonly [K in keyof EntryShape]: z.ZodType<EntrySha
 
 const { aliases: _aliases, ...postFields } = savedFields
 
-export const postSchema: z.ZodType<PostShape> = answers(
+export const postSchema: z.ZodType<PostJson> = defineResponse(
   'Post',
   'The current state of a post, with all concurrent saves merged.',
   {
@@ -211,20 +222,20 @@ export const postSchema: z.ZodType<PostShape> = answers(
   },
 )
 
-export const entrySchema: z.ZodType<EntryShape> = answers(
+export const entrySchema: z.ZodType<PostEntryJson> = defineResponse(
   'PostEntry',
   'A post without its body.',
   entryFields,
 )
 
-export interface PostsShape {
-  readonly posts: readonly (PostShape | EntryShape)[]
+export interface PostPageJson {
+  readonly posts: readonly (PostJson | PostEntryJson)[]
   readonly next: string | null
   readonly unread?: readonly string[]
 }
 
 /** The full schema comes first, because Zod uses the first that matches. */
-export const someOfPosts: z.ZodType<readonly (PostShape | EntryShape)[]> = z.array(
+export const postListSchema: z.ZodType<readonly (PostJson | PostEntryJson)[]> = z.array(
   z.union([postSchema, entrySchema]),
 )
 
@@ -233,23 +244,23 @@ export const unreadSchema: z.ZodExactOptional<z.ZodArray<z.ZodString>> = z
   .describe('The ids of posts that are temporarily unavailable.')
   .exactOptional()
 
-export const postsSchema: z.ZodType<PostsShape> = answers('Posts', 'A page of posts.', {
-  posts: someOfPosts,
+export const postsSchema: z.ZodType<PostPageJson> = defineResponse('Posts', 'A page of posts.', {
+  posts: postListSchema,
   next: nextSchema,
   unread: unreadSchema,
 })
 
-export async function postShape(web: AppContext, post: PostView): Promise<PostShape> {
+export async function serializePost(web: AppContext, post: PostView): Promise<PostJson> {
   const { html } = await web.rendered.render(post)
   const { aliases: _aliases, ...fields } = pickEditableFields(post)
-  return { ...fields, ...entryShape(post), html, conflicts: post.conflicts }
+  return { ...fields, ...serializeEntry(post), html, conflicts: post.conflicts }
 }
 
 /** An entry of a listing. Without a status it is published. */
-type Listed = Omit<EntryShape, 'status' | 'tagNames'> &
+type Listed = Omit<PostEntryJson, 'status' | 'tagNames'> &
   Tagged & { readonly status?: PostFields['status'] }
 
-export function entryShape(post: Listed): EntryShape {
+export function serializeEntry(post: Listed): PostEntryJson {
   return {
     id: post.id,
     slug: post.slug,

@@ -12,28 +12,28 @@ import type { AppContext } from '../context/app-context.ts'
 import { matchesIfNoneMatch, readIfMatch } from '../request/headers.ts'
 import { requireFound, WebError } from '../request/problem.ts'
 import {
-  answerHeaders,
-  demand,
+  cacheHeaders,
+  requireScope,
   endpoint,
   idempotencyKey,
   paging,
   readTuning,
-  reading,
+  readQuorumParams,
   writeTuning,
-  writing,
+  writeQuorumParams,
 } from './endpoint.ts'
 import type { ApiRequest, Caller, Endpoint, Reply, Paging } from './endpoint.ts'
 import {
-  entryShape,
+  serializeEntry,
   newPostSchema,
   postChangeSchema,
   postSchema,
-  postShape,
+  serializePost,
   postsSchema,
-  wholePostSchema,
-  type PostShape,
-  type PostsShape,
-  type SentSave,
+  fullPostSchema,
+  type PostJson,
+  type PostPageJson,
+  type SaveRequestBody,
 } from './post-schemas.ts'
 
 /** A page of full posts ends early once their bodies exceed this length. */
@@ -60,9 +60,9 @@ async function replySaved(
   web: AppContext,
   saved: SaveResult,
   status: 200 | 201,
-): Promise<Reply<PostShape>> {
+): Promise<Reply<PostJson>> {
   const { post, merge } = saved
-  const value = await postShape(web, post)
+  const value = await serializePost(web, post)
   const headers = { etag: `"${post.revision}"`, 'ringpost-merge': merge }
   if (status === 200) return { value, headers }
   const location = web.links.absolute(`/api/posts/${post.id}`)
@@ -70,9 +70,9 @@ async function replySaved(
 }
 
 export const listingQuery: ReturnType<typeof paging> &
-  typeof reading & { readonly view: z.ZodType<'whole' | 'summary'> } = {
+  typeof readQuorumParams & { readonly view: z.ZodType<'whole' | 'summary'> } = {
   ...paging(limits.apiLimitMax),
-  ...reading,
+  ...readQuorumParams,
   view: z
     .enum(['whole', 'summary'], { error: 'view must be whole or summary.' })
     .describe('`summary` omits the bodies and is much faster.')
@@ -87,19 +87,19 @@ export interface ListingQuery extends Paging {
 export async function listPosts(
   web: AppContext,
   name: ListingName,
-  { view, r, ...at }: ListingQuery,
-): Promise<PostsShape> {
+  { view, r, ...pagination }: ListingQuery,
+): Promise<PostPageJson> {
   const tuning = readTuning({ r })
-  const page = await web.blog.listings.page(name, at, tuning)
-  if (view === 'summary') return { posts: page.entries.map(entryShape), next: page.next }
+  const page = await web.blog.listings.page(name, pagination, tuning)
+  if (view === 'summary') return { posts: page.entries.map(serializeEntry), next: page.next }
   const read = await readEntries(web, page.entries, tuning)
   const shown = read.posts.map((post) =>
     post && isListed(post, web.clock.nowMs()) ? post : undefined,
   )
-  const whole = await wholePosts(web, shown, page.next, (limit) =>
-    web.blog.listings.page(name, { ...at, limit }, tuning),
+  const result = await serializeFullPosts(web, shown, page.next, (limit) =>
+    web.blog.listings.page(name, { ...pagination, limit }, tuning),
   )
-  return read.unread.length === 0 ? whole : { ...whole, unread: read.unread }
+  return read.unread.length === 0 ? result : { ...result, unread: read.unread }
 }
 
 /**
@@ -108,31 +108,31 @@ export async function listPosts(
  *
  * @param readPage - reads the same page with a smaller limit.
  */
-async function wholePosts(
+async function serializeFullPosts(
   web: AppContext,
   read: readonly (PostView | undefined)[],
   next: string | null,
-  pageOf: (limit: number) => Promise<{ readonly next: string | null }>,
-): Promise<PostsShape> {
-  const posts: PostShape[] = []
+  readPage: (limit: number) => Promise<{ readonly next: string | null }>,
+): Promise<PostPageJson> {
+  const posts: PostJson[] = []
   let chars = 0
-  let taken = 0
+  let consumed = 0
   for (const post of read) {
     if (chars > apiListingCharsMax) break
-    taken += 1
+    consumed += 1
     if (!post) continue
     chars += post.body.length
-    posts.push(await postShape(web, post))
+    posts.push(await serializePost(web, post))
   }
-  return { posts, next: taken === read.length ? next : (await pageOf(taken)).next }
+  return { posts, next: consumed === read.length ? next : (await readPage(consumed)).next }
 }
 
-const shelves = ['draft', 'scheduled', 'published', 'deleted', 'conflict'] as const
+const statusFilters = ['draft', 'scheduled', 'published', 'deleted', 'conflict'] as const
 
-const deskQuery = z.object({
+const postListQuery = z.object({
   ...listingQuery,
   status: z
-    .enum(shelves, { error: `status must be one of ${shelves.join(', ')}.` })
+    .enum(statusFilters, { error: `status must be one of ${statusFilters.join(', ')}.` })
     .describe(
       'Requires a token. Lists posts with this status, most recently saved first. `scheduled`: published with a future date; ' +
         '`conflict`: any post with an unresolved conflict.',
@@ -155,34 +155,39 @@ const deskQuery = z.object({
     .exactOptional(),
 })
 
-type DeskQuery = z.infer<typeof deskQuery>
+type PostListQuery = z.infer<typeof postListQuery>
 
 /** Lists posts of any status, for authenticated clients. */
-async function listDesk(web: AppContext, asked: DeskQuery): Promise<PostsShape> {
-  const { status: shelf = 'draft', view, r, ...request } = asked
+async function listByStatus(web: AppContext, query: PostListQuery): Promise<PostPageJson> {
+  const { status: shelf = 'draft', view, r, ...request } = query
   const page = await web.blog.adminPosts.page({ shelf, ...request })
   const { next, unread } = page
-  if (view === 'summary') return { posts: page.posts.map(entryShape), next, unread }
+  if (view === 'summary') return { posts: page.posts.map(serializeEntry), next, unread }
   const tuning = readTuning({ r })
   const read = await Promise.all(page.posts.map(({ id }) => web.blog.posts.read(id, tuning)))
-  const whole = await wholePosts(web, read, next, (limit) =>
+  const result = await serializeFullPosts(web, read, next, (limit) =>
     web.blog.adminPosts.page({ shelf, ...request, limit }),
   )
-  return { ...whole, unread }
+  return { ...result, unread }
 }
 
-type SaveRequest = ApiRequest<{ readonly w?: string; readonly dw?: string }, SentSave, 'write'>
+type SaveRequest = ApiRequest<
+  { readonly w?: string; readonly dw?: string },
+  SaveRequestBody,
+  'write'
+>
 
 async function save(
-  { web, c, caller, query, id: idOf }: Omit<SaveRequest, 'body'>,
+  { web, c, caller, query, id: getId }: Omit<SaveRequest, 'body'>,
   mode: 'replace' | 'change',
-  read: () => Promise<SentSave>,
-): Promise<Reply<PostShape>> {
+  read: () => Promise<SaveRequestBody>,
+): Promise<Reply<PostJson>> {
   const ifMatch = readIfMatch(c.req.header('if-match'))
-  const id = idOf()
+  const id = getId()
   const { resolves = [], ...input } = await read().catch(async (error: unknown) => {
     // A missing post, or revision in `If-Match`, is reported first, even if the body is wrong as well.
-    if (error instanceof WebError || error instanceof StoreError) await demandText(web, id, ifMatch)
+    if (error instanceof WebError || error instanceof StoreError)
+      await requireBaseRevisions(web, id, ifMatch)
     throw error
   })
   const fields = await checked(web, input, mode === 'change' ? id : undefined)
@@ -192,7 +197,7 @@ async function save(
 }
 
 /** @throws WebError BLOG_NOT_FOUND; OperationError BLOG_NOT_A_REVISION */
-async function demandText(
+async function requireBaseRevisions(
   { blog }: AppContext,
   id: string,
   ifMatch: readonly string[] | '*',
@@ -208,15 +213,15 @@ async function demandText(
 async function checked(web: AppContext, input: PostInput, id?: string): Promise<PostInput> {
   const { data } = input
   if (data === undefined) return input
-  const there = input.type ?? (id && (await web.blog.posts.read(id))?.type)
+  const contentType = input.type ?? (id && (await web.blog.posts.read(id))?.type)
   const { kinds } = (await web.frames.load()).settings
-  return { ...input, data: validateCustomFields(kinds, there ?? '', data) }
+  return { ...input, data: validateCustomFields(kinds, contentType ?? '', data) }
 }
 
-const saving = {
+const saveOptions = {
   scope: 'write',
   headers: ['If-Match'],
-  query: z.object(writing),
+  query: z.object(writeQuorumParams),
   answer: postSchema,
   statuses: { 200: 'The saved post, merged with any concurrent changes.' },
   tells: ['ETag', 'Ringpost-Merge'],
@@ -226,7 +231,7 @@ const saving = {
   ],
 } as const
 
-const merging =
+const mergeNote =
   'A save based on an older revision is merged, not rejected. `Ringpost-Merge` reports the result.'
 
 export const postEndpoints: readonly Endpoint[] = [
@@ -235,15 +240,15 @@ export const postEndpoints: readonly Endpoint[] = [
     at: 'GET /api/posts',
     summary: 'List published posts, newest first, or filter by `status`.',
     scope: 'none',
-    query: deskQuery,
+    query: postListQuery,
     answer: postsSchema,
     statuses: { 200: 'A page of posts. It may be shorter than `limit`; continue with `next`.' },
     async run({ web, caller, query }) {
       if (query.status === undefined) {
         return { value: await listPosts(web, { kind: 'all' }, query) }
       }
-      demand(caller, 'read')
-      return { value: await listDesk(web, query) }
+      requireScope(caller, 'read')
+      return { value: await listByStatus(web, query) }
     },
   }),
   endpoint({
@@ -253,7 +258,7 @@ export const postEndpoints: readonly Endpoint[] = [
     details: 'The post is a draft unless `status` is `published`. Its byline is the token’s name.',
     scope: 'write',
     headers: ['Idempotency-Key'],
-    query: z.object(writing),
+    query: z.object(writeQuorumParams),
     body: newPostSchema,
     answer: postSchema,
     statuses: {
@@ -278,7 +283,7 @@ export const postEndpoints: readonly Endpoint[] = [
     details: 'Unpublished posts require a token.',
     scope: 'none',
     headers: ['If-None-Match'],
-    query: z.object(reading),
+    query: z.object(readQuorumParams),
     answer: postSchema,
     statuses: { 200: 'The post.', 304: 'The post still matches `If-None-Match`.' },
     tells: ['ETag'],
@@ -287,31 +292,31 @@ export const postEndpoints: readonly Endpoint[] = [
       const post = await readVisible(web, id(), caller, readTuning(query))
       const etag = `"${post.revision}"`
       if (matchesIfNoneMatch(c.req.header('if-none-match'), [post.revision])) {
-        return new Response(null, { status: 304, headers: { etag, ...answerHeaders(caller) } })
+        return new Response(null, { status: 304, headers: { etag, ...cacheHeaders(caller) } })
       }
-      return { value: await postShape(web, post), headers: { etag } }
+      return { value: await serializePost(web, post), headers: { etag } }
     },
   }),
   endpoint({
-    ...saving,
+    ...saveOptions,
     id: 'replacePost',
     at: 'PUT /api/posts/{id}',
     summary: 'Replace a post.',
-    details: `${merging} Read-only fields are ignored, so a post can be sent back as it was read.`,
-    body: wholePostSchema,
+    details: `${mergeNote} Read-only fields are ignored, so a post can be sent back as it was read.`,
+    body: fullPostSchema,
     run: (request) => save(request, 'replace', request.body),
   }),
   endpoint({
-    ...saving,
+    ...saveOptions,
     id: 'changePost',
     at: 'PATCH /api/posts/{id}',
     summary: 'Update fields of a post.',
-    details: `${merging} Conflicts listed in \`resolves\` are resolved in favour of the saved text.`,
+    details: `${mergeNote} Conflicts listed in \`resolves\` are resolved in favour of the saved text.`,
     body: postChangeSchema,
     run: (request) => save(request, 'change', request.body),
   }),
   endpoint({
-    ...saving,
+    ...saveOptions,
     id: 'deletePost',
     at: 'DELETE /api/posts/{id}',
     summary: 'Delete a post.',

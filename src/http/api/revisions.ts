@@ -11,7 +11,7 @@ import { limits } from '../../kernel/limits.ts'
 import { requireFound } from '../request/problem.ts'
 import { endpoint, paging, type Endpoint } from './endpoint.ts'
 import { conflictPart, conflictSchema, savedFields } from './post-schemas.ts'
-import { answers, idSchema, nextSchema, timeSchema } from './schema-names.ts'
+import { defineResponse, idSchema, nextSchema, timeSchema } from './schema-names.ts'
 
 const by = z
   .string()
@@ -19,7 +19,7 @@ const by = z
     'The account or token that saved the revision, `merge` for an automatic merge, or empty if the revision is unavailable.',
   )
 
-const summary = answers('RevisionEntry', 'The summary of a revision.', {
+const summary = defineResponse('RevisionEntry', 'The summary of a revision.', {
   id: z.string(),
   parents: z.array(z.string()).describe('The revisions that this one is based on.'),
   by,
@@ -37,12 +37,12 @@ const summary = answers('RevisionEntry', 'The summary of a revision.', {
   settled: z.int().min(0).describe('The number of conflicts that this revision resolved.'),
 })
 
-const revisionsSchema = answers('Revisions', 'The revisions of a post, newest first.', {
+const revisionsSchema = defineResponse('Revisions', 'The revisions of a post, newest first.', {
   revisions: z.array(summary),
   next: nextSchema,
 })
 
-const revisionSchema = answers(
+const revisionSchema = defineResponse(
   'Revision',
   'A post at one revision. To restore the revision, save these fields.',
   {
@@ -56,7 +56,7 @@ const revisionSchema = answers(
   },
 )
 
-const side = answers('ConflictSide', 'One side of a conflict.', {
+const side = defineResponse('ConflictSide', 'One side of a conflict.', {
   revision: z.string(),
   by,
   savedAt: z.string(),
@@ -69,7 +69,7 @@ const side = answers('ConflictSide', 'One side of a conflict.', {
   isUnreadable: z.boolean().describe('True if the revision is temporarily unavailable.'),
 })
 
-const conflictsSchema = answers('Conflicts', 'Open conflicts with their texts.', {
+const conflictsSchema = defineResponse('Conflicts', 'Open conflicts with their texts.', {
   conflicts: z.array(
     z.object({
       id: z.string().describe('The id to pass in `resolves`.'),

@@ -2,27 +2,32 @@
 
 import { z } from 'zod'
 
-type Named = z.core.$ZodRegistry<{ id: string; description: string }>
+type SchemaRegistry = z.core.$ZodRegistry<{ id: string; description: string }>
 
-export const taken: Named = z.registry()
-export const answered: Named = z.registry()
+export const requestSchemas: SchemaRegistry = z.registry()
+export const responseSchemas: SchemaRegistry = z.registry()
 
 type Fields = Readonly<Record<string, z.ZodType>>
 
-type Name = <F extends Fields>(id: string, description: string, fields: F) => z.ZodObject<F>
+type DefineSchema = <F extends Fields>(id: string, description: string, fields: F) => z.ZodObject<F>
 
-const nameIn =
-  (names: Named, make: <F extends Fields>(fields: F) => z.ZodObject<F> = z.object): Name =>
+const registerIn =
+  (
+    registry: SchemaRegistry,
+    make: <F extends Fields>(fields: F) => z.ZodObject<F> = z.object,
+  ): DefineSchema =>
   (id, description, fields) => {
     const schema = make(fields)
-    names.add(schema, { id, description })
+    registry.add(schema, { id, description })
     return schema
   }
 
-export const takes: Name = nameIn(taken)
+export const defineRequest: DefineSchema = registerIn(requestSchemas)
 /** Rejects unknown fields, so that a misspelt field is not silently ignored. */
-export const takesOnly: Name = nameIn(taken, (fields) => z.object(fields).strict())
-export const answers: Name = nameIn(answered)
+export const defineStrictRequest: DefineSchema = registerIn(requestSchemas, (fields) =>
+  z.object(fields).strict(),
+)
+export const defineResponse: DefineSchema = registerIn(responseSchemas)
 
 /** Makes every field optional. */
 export function optional<S extends Fields>(

@@ -10,13 +10,13 @@ import { requireSearch } from '../pages/search.tsx'
 import { WebError } from '../request/problem.ts'
 import { normaliseSearchTerms } from '../cache/page-key.ts'
 import { endpoint, paging, type Endpoint } from './endpoint.ts'
-import { entryFields, entryShape, type EntryShape } from './post-schemas.ts'
-import { answers, nextSchema } from './schema-names.ts'
+import { entryFields, serializeEntry, type PostEntryJson } from './post-schemas.ts'
+import { defineResponse, nextSchema } from './schema-names.ts'
 
 /** An offset into the results. New posts may shift them between two pages. */
-const cursorForm = /^found-(\d{1,4})$/
+const cursorPattern = /^found-(\d{1,4})$/
 
-const foundSchema = answers('Found', 'Search results, best match first.', {
+const resultsSchema = defineResponse('Found', 'Search results, best match first.', {
   posts: z.array(
     z.object({
       ...entryFields,
@@ -34,18 +34,21 @@ const foundSchema = answers('Found', 'Search results, best match first.', {
     .describe('False while the index is still being built, when results may be incomplete.'),
 })
 
-const allowed = `q must have 1 to ${limits.searchQueryCharsMax} characters.`
+const queryError = `q must have 1 to ${limits.searchQueryCharsMax} characters.`
 
-function offsetOfCursor(cursor: string): number {
-  const offset = Number(cursorForm.exec(cursor)?.[1] ?? NaN)
+function parseCursor(cursor: string): number {
+  const offset = Number(cursorPattern.exec(cursor)?.[1] ?? NaN)
   if (offset <= limits.searchResultsMax) return offset
   throw new WebError('BLOG_BAD_PARAMETER', 'cursor must be the next value of the previous page.')
 }
 
 /** The snippet is escaped HTML with the matches in `<mark>`. */
-function foundShape({ post, text }: SearchResult): EntryShape & { readonly snippet: string } {
+function serializeResult({
+  post,
+  text,
+}: SearchResult): PostEntryJson & { readonly snippet: string } {
   const publishedAt = post.publishedAt ?? post.updatedAt
-  return { ...entryShape({ ...post, publishedAt }), snippet: text.map(pieceHtml).join('') }
+  return { ...serializeEntry({ ...post, publishedAt }), snippet: text.map(pieceHtml).join('') }
 }
 
 function pieceHtml({ text, isMatch }: Piece): string {
@@ -61,24 +64,24 @@ export const searchEndpoints: readonly Endpoint[] = [
     query: z.object({
       ...paging(limits.apiLimitMax),
       q: z
-        .string({ error: allowed })
+        .string({ error: queryError })
         .overwrite(normaliseSearchTerms)
-        .min(1, { error: allowed })
-        .max(limits.searchQueryCharsMax, { error: allowed })
+        .min(1, { error: queryError })
+        .max(limits.searchQueryCharsMax, { error: queryError })
         .describe('Search terms. Typos are tolerated, and `"quoted phrases"` match exactly.'),
     }),
-    answer: foundSchema,
+    answer: resultsSchema,
     statuses: { 200: 'A page of results.' },
     async run({ web, c, query }) {
       const { q, limit, cursor } = query
-      const offset = cursor === undefined ? 0 : offsetOfCursor(cursor)
+      const offset = cursor === undefined ? 0 : parseCursor(cursor)
       const at = { offset, limit }
       const found = await requireSearch(web).find(q, at, c.req.raw.signal)
       const { results, total, isLoose, meant = null, state } = found
-      const reached = offset + limit
+      const nextOffset = offset + limit
       const next =
-        reached < Math.min(total, limits.searchResultsMax) ? `found-${String(reached)}` : null
-      const posts = results.map(foundShape)
+        nextOffset < Math.min(total, limits.searchResultsMax) ? `found-${String(nextOffset)}` : null
+      const posts = results.map(serializeResult)
       return { value: { posts, next, total, isLoose, meant, isWhole: state.isWhole } }
     },
   }),

@@ -7,7 +7,7 @@ import { themeSettingsSchema } from '../../../buckets/sites/theme.ts'
 import { limits } from '../../kernel/limits.ts'
 import type { SettingsChange, SiteSettings } from '../../store/blog/blog.ts'
 import { endpoint, type Endpoint } from './endpoint.ts'
-import { answers, optional, takesOnly } from './schema-names.ts'
+import { defineResponse, optional, defineStrictRequest } from './schema-names.ts'
 
 const links = z.array(z.object({ name: z.string(), url: z.string() }))
 
@@ -42,9 +42,9 @@ const fields = {
     .describe('Custom content types, each defined by a JSON Schema.'),
 } satisfies Record<keyof SiteSettings, z.ZodType>
 
-const settingsSchema = answers('Settings', 'The site settings.', fields)
+const settingsSchema = defineResponse('Settings', 'The site settings.', fields)
 
-const changeSchema: z.ZodType<SettingsChange> = takesOnly(
+const changeSchema: z.ZodType<SettingsChange> = defineStrictRequest(
   'SettingsChange',
   'The fields to update. Omitted fields are unchanged.',
   {
@@ -75,8 +75,8 @@ export const siteEndpoints: readonly Endpoint[] = [
     answer: settingsSchema,
     statuses: { 200: 'All settings, after the update.' },
     async run({ web, caller, body }) {
-      const sent = await body(limits.settingsFormBytesMax)
-      return { value: await web.blog.changeSettings(sent, caller.name) }
+      const change = await body(limits.settingsFormBytesMax)
+      return { value: await web.blog.changeSettings(change, caller.name) }
     },
   }),
 ]

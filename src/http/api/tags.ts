@@ -4,11 +4,11 @@ import { z } from 'zod'
 
 import { parseTagSegment } from '../urls/links.ts'
 import { endpoint, type Endpoint } from './endpoint.ts'
-import { someOfPosts, unreadSchema } from './post-schemas.ts'
+import { postListSchema, unreadSchema } from './post-schemas.ts'
 import { listingQuery, listPosts } from './posts.ts'
-import { answers, nextSchema } from './schema-names.ts'
+import { defineResponse, nextSchema } from './schema-names.ts'
 
-const tagsSchema = answers('Tags', 'All tags, with their post counts.', {
+const tagsSchema = defineResponse('Tags', 'All tags, with their post counts.', {
   tags: z.array(
     z.object({
       tag: z.string().describe('The tag’s key.'),
@@ -18,12 +18,12 @@ const tagsSchema = answers('Tags', 'All tags, with their post counts.', {
   ),
 })
 
-const tagSchema = answers('TaggedPosts', 'A page of posts with one tag.', {
+const tagSchema = defineResponse('TaggedPosts', 'A page of posts with one tag.', {
   tag: z
     .string()
     .nullable()
     .describe('The tag’s key, or null if the requested name is not a valid tag.'),
-  posts: someOfPosts,
+  posts: postListSchema,
   next: nextSchema,
   unread: unreadSchema,
 })

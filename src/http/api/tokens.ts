@@ -9,13 +9,13 @@ import type { Scope, TokenInput } from '../../store/blog/blog.ts'
 import { WebError } from '../request/problem.ts'
 import type { AppContext } from '../context/app-context.ts'
 import { endpoint, idempotencyKey, type Endpoint } from './endpoint.ts'
-import { answers, takes, timeSchema } from './schema-names.ts'
+import { defineResponse, defineRequest, timeSchema } from './schema-names.ts'
 
 const scope: z.ZodType<Scope> = z
   .enum(['read', 'write', 'admin'])
   .describe('`write` includes `read`, and `admin` both.')
 
-const newTokenSchema: z.ZodType<Omit<TokenInput, 'secret'>> = takes(
+const newTokenSchema: z.ZodType<Omit<TokenInput, 'secret'>> = defineRequest(
   'NewToken',
   'The fields of a new token.',
   {
@@ -47,21 +47,21 @@ const view = {
   app: z.string().describe('The app that the account `name` authorised.').exactOptional(),
 }
 
-const madeSchema = answers('MadeToken', 'A new token.', {
+const createdTokenSchema = defineResponse('MadeToken', 'A new token.', {
   ...view,
   token: z.string().describe('The secret. It is returned only on creation.'),
 })
 
-const tokensSchema = answers('Tokens', 'Tokens that are valid, newest first.', {
+const tokensSchema = defineResponse('Tokens', 'Tokens that are valid, newest first.', {
   tokens: z.array(z.object(view)),
 })
 
 /** The token is derived from the Idempotency-Key and the server's secret: a repeated request gets the same one. */
-function secretOf(web: AppContext, by: string, headers: Headers): { readonly secret?: string } {
+function deriveSecret(web: AppContext, by: string, headers: Headers): { readonly secret?: string } {
   const { idempotencyKey: key } = idempotencyKey(headers)
   if (key === undefined) return {}
-  const about = JSON.stringify(['token', web.blog.site, by, key])
-  return { secret: createHmac('sha256', web.config.secret).update(about).digest('base64url') }
+  const seed = JSON.stringify(['token', web.blog.site, by, key])
+  return { secret: createHmac('sha256', web.config.secret).update(seed).digest('base64url') }
 }
 
 export const tokenEndpoints: readonly Endpoint[] = [
@@ -81,15 +81,18 @@ export const tokenEndpoints: readonly Endpoint[] = [
     scope: 'admin',
     headers: ['Idempotency-Key'],
     body: newTokenSchema,
-    answer: madeSchema,
+    answer: createdTokenSchema,
     statuses: { 201: 'The new token, including its secret, which is not shown again.' },
     tells: ['Location'],
     fails: ['BLOG_KEY_REUSED'],
     async run({ web, c, caller, body }) {
-      const secret = secretOf(web, caller.name, c.req.raw.headers)
-      const made = await web.blog.tokens.create({ ...(await body(limits.formBytesMax)), ...secret })
-      const location = web.links.absolute(`/api/tokens/${made.id}`)
-      return { value: made, status: 201, headers: { location } }
+      const secret = deriveSecret(web, caller.name, c.req.raw.headers)
+      const created = await web.blog.tokens.create({
+        ...(await body(limits.formBytesMax)),
+        ...secret,
+      })
+      const location = web.links.absolute(`/api/tokens/${created.id}`)
+      return { value: created, status: 201, headers: { location } }
     },
   }),
   endpoint({

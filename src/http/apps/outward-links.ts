@@ -15,11 +15,11 @@ export async function outwardLinks(
 ): Promise<{ readonly source: string; readonly links: readonly string[] }> {
   const source = createLinks(url).absolute(postPath(post))
   const { html } = await rendered.render(post)
-  const home = bareHost(new URL(url))
-  const written = html.matchAll(/<a\b[^>]*?\shref="(https?:[^"]+)"/gi)
-  const links = Array.from(written, ([, href = '']) => unescapeHtml(href)).filter((href) => {
+  const ownHost = bareHost(new URL(url))
+  const matches = html.matchAll(/<a\b[^>]*?\shref="(https?:[^"]+)"/gi)
+  const links = Array.from(matches, ([, href = '']) => unescapeHtml(href)).filter((href) => {
     const target = parseUrl(href)
-    return target !== undefined && bareHost(target) !== home && href.length <= limits.urlCharsMax
+    return target !== undefined && bareHost(target) !== ownHost && href.length <= limits.urlCharsMax
   })
   return { source, links: unique(links) }
 }

@@ -5,7 +5,7 @@ import { OperationError } from '../../../src/kernel/errors.ts'
 import { limits } from '../../../src/kernel/limits.ts'
 import { fillSampleBlog } from '../../support/sample-blog.ts'
 import { openTestApp, type TestApp } from '../../support/test-app.ts'
-import type { PostsShape } from '../../../src/http/api/post-schemas.ts'
+import type { PostPageJson } from '../../../src/http/api/post-schemas.ts'
 
 async function openSample(options: Parameters<typeof openTestApp>[0] = {}): Promise<TestApp> {
   const app = openTestApp(options)
@@ -232,7 +232,7 @@ describe('the store is away', () => {
 
   test('one post that may be on its way holds up neither feeds nor lists', async () => {
     const app = await openSample()
-    const listed = async () => (await (await app.get('/api/posts')).json()) as PostsShape
+    const listed = async () => (await (await app.get('/api/posts')).json()) as PostPageJson
     const { posts } = await listed()
     const id = posts[1]?.id ?? ''
     app.blog.failing.set(`posts.read ${id}`, new OperationError('BLOG_UNSETTLED', 'not found'))

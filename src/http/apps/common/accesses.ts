@@ -57,12 +57,12 @@ export async function recordAccesses(
 }
 
 export function recordServed(
-  visit: AppVisit,
+  context: AppVisit,
   posts: readonly PostView[],
   use: 'listed' | 'read' | 'opened',
 ): Promise<void> {
   return recordAccesses(
-    visit,
+    context,
     posts.map(({ id, revision }) => ({ post: id, revision, use })),
   )
 }

@@ -37,7 +37,7 @@ export class TwoTokensError extends AppError {
 }
 
 /** @throws AppError describing the first validation error. */
-export function checked<T>(schema: z.ZodType<T>, value: unknown): T {
+export function validate<T>(schema: z.ZodType<T>, value: unknown): T {
   const { data, error } = schema.safeParse(value)
   if (error === undefined) return data
   const { path = [], message = '' } = error.issues[0] ?? {}
@@ -52,19 +52,21 @@ export interface Failure {
 }
 
 /** Converts any error to its protocol representation, and logs server errors. */
-export function failureOf(web: AppContext, c: Context<Env>, error: unknown): Failure {
+export function toFailure(web: AppContext, c: Context<Env>, error: unknown): Failure {
   if (error instanceof AppError) {
     const { code, message: description } = error
-    const why = code === 'unauthorized' ? '' : `, error="${code}"`
-    const isOfToken = statuses[code] === 401 || error instanceof TwoTokensError
-    const headers = isOfToken ? { 'www-authenticate': `Bearer realm="ringpost"${why}` } : {}
+    const errorParam = code === 'unauthorized' ? '' : `, error="${code}"`
+    const isTokenError = statuses[code] === 401 || error instanceof TwoTokensError
+    const headers = isTokenError
+      ? { 'www-authenticate': `Bearer realm="ringpost"${errorParam}` }
+      : {}
     return { status: statuses[code], code, description, headers }
   }
   logFailure(web, c, error)
   const { problem, headers } = describeError(error)
   const { status, title, detail = title } = problem
-  const ours = status === 503 ? 'temporarily_unavailable' : 'server_error'
-  const code = status < 500 ? 'invalid_request' : ours
+  const serverCode = status === 503 ? 'temporarily_unavailable' : 'server_error'
+  const code = status < 500 ? 'invalid_request' : serverCode
   return { status: status === 422 ? 400 : status, code, description: detail, headers }
 }
 
@@ -76,8 +78,8 @@ export function reply(
 ): Response {
   const all = { 'cache-control': 'no-store', ...headers }
   if (value === undefined) return new Response(null, { status, headers: all })
-  const typed = { 'content-type': 'application/json', ...all }
-  return new Response(JSON.stringify(value), { status, headers: typed })
+  const jsonHeaders = { 'content-type': 'application/json', ...all }
+  return new Response(JSON.stringify(value), { status, headers: jsonHeaders })
 }
 
 export type Handler = (web: AppContext, c: Context<Env>) => Promise<Response>
@@ -87,7 +89,7 @@ export function withJsonErrors(handle: Handler): Handler {
     try {
       return await handle(web, c)
     } catch (error) {
-      const { status, code, description, headers } = failureOf(web, c, error)
+      const { status, code, description, headers } = toFailure(web, c, error)
       // Micropub and its test suite use different codes for this error, but both allow an empty body.
       if (error instanceof TwoTokensError) return reply(undefined, status, headers)
       return reply({ error: code, error_description: description }, status, headers)

@@ -8,7 +8,7 @@ import { renderPostMarkdown } from '../../markdown/markdown.ts'
 import { recordAccesses, type AppVisit } from './accesses.ts'
 import { AppError } from './app-error.ts'
 import { walkHistory } from './history.ts'
-import { demandGrant, grantsOf, isOwnPost } from './rights.ts'
+import { requireGrant, getGrants, mayEditPost } from './permissions.ts'
 
 const noteTitleCharsMax = 60
 /** The length of the prefix that is rendered to derive a note's title. */
@@ -16,41 +16,41 @@ const noteStartChars = 1_000
 
 /** Derives a title from the first words of an untitled post. The result may be empty. */
 export function firstWords(markdown: string): string {
-  const words = plainText(renderPostMarkdown(markdown.slice(0, noteStartChars)))
+  const text = plainText(renderPostMarkdown(markdown.slice(0, noteStartChars)))
   // Truncation may split a surrogate pair.
-  return excerpt(words, noteTitleCharsMax).replace(/\p{Cs}/u, '')
+  return excerpt(text, noteTitleCharsMax).replace(/\p{Cs}/u, '')
 }
 
 /** Returns the editor's URL for a draft, which has no public page, because apps open this URL in a browser. */
-export function addressOf({ links }: AppContext, post: PostView): string {
+export function getPostUrl({ links }: AppContext, post: PostView): string {
   return links.absolute(post.status === 'draft' ? `/admin/posts/${post.id}` : postPath(post))
 }
 
 /** Makes the blog's own media URLs relative. Only relative ones get scaled variants and are included in exports. */
-export function withOwnPaths({ links }: AppContext, text: string): string {
+export function relativizeMediaUrls({ links }: AppContext, text: string): string {
   return text.replace(/(?<=\]\(<?|\bsrc=["'])https?:\/\/[^\s/]+(?=\/media\/)/g, (origin) =>
     origin === links.origin ? '' : origin,
   )
 }
 
 /** @throws AppError if the post does not exist or the token may not edit it. */
-export async function demandPost({ web, holder }: AppVisit, id: string): Promise<PostView> {
+export async function requirePost({ web, holder }: AppVisit, id: string): Promise<PostView> {
   const seen = holder.known.get(id)?.split('.') ?? []
   const post = await web.blog.posts.read(id, { seen })
   if (post === undefined) throw new AppError('invalid_request', 'This blog has no such post.')
-  if (isOwnPost(holder, post)) return post
+  if (mayEditPost(holder, post)) return post
   throw new AppError('forbidden', `${holder.name} can edit only their own posts.`)
 }
 
-async function recordSaved(visit: AppVisit, { post, own }: SaveResult): Promise<PostView> {
-  await recordAccesses(visit, [{ post: post.id, revision: own.join('.'), use: 'saved' }])
+async function recordSaved(context: AppVisit, { post, own }: SaveResult): Promise<PostView> {
+  await recordAccesses(context, [{ post: post.id, revision: own.join('.'), use: 'saved' }])
   return post
 }
 
 /** A token with only the `draft` scope always creates a draft. */
-export async function createPost(visit: AppVisit, input: PostInput): Promise<PostView> {
-  const { web, holder } = visit
-  demandGrant(holder, ['create', 'draft'])
+export async function createPost(context: AppVisit, input: PostInput): Promise<PostView> {
+  const { web, holder } = context
+  requireGrant(holder, ['create', 'draft'])
   const { title = '', body = '', publishedAt } = input
   if (`${title}${body}`.trim() === '') {
     throw new AppError('invalid_request', 'A post needs a title, content or a file.')
@@ -61,9 +61,9 @@ export async function createPost(visit: AppVisit, input: PostInput): Promise<Pos
     author: holder.app?.account.displayName ?? holder.name,
     ...input,
     title: title.trim() || firstWords(body) || dates.longDate(day),
-    status: grantsOf(holder).includes('create') ? (input.status ?? 'published') : 'draft',
+    status: getGrants(holder).includes('create') ? (input.status ?? 'published') : 'draft',
   }
-  return recordSaved(visit, await web.blog.posts.create(fields, { by: holder.name }))
+  return recordSaved(context, await web.blog.posts.create(fields, { by: holder.name }))
 }
 
 /** @param revision - the base revision. If it is empty, the store reports every difference as a conflict. */
@@ -85,14 +85,14 @@ export async function savePost(
   return saved
 }
 
-export async function deletePost(visit: AppVisit, post: PostView): Promise<void> {
-  await savePost(visit, post.id, post.revision, { status: 'deleted' })
+export async function deletePost(context: AppVisit, post: PostView): Promise<void> {
+  await savePost(context, post.id, post.revision, { status: 'deleted' })
 }
 
 /** Restores the status from before the deletion, or `draft` if that is unknown. */
-export async function undeletePost(visit: AppVisit, post: PostView): Promise<PostView> {
+export async function undeletePost(context: AppVisit, post: PostView): Promise<PostView> {
   if (post.status !== 'deleted') return post
-  const history = await walkHistory(visit.web.blog.posts, post.id, [post.revision], {
+  const history = await walkHistory(context.web.blog.posts, post.id, [post.revision], {
     descends: ({ fields }) => fields.status === 'deleted',
   })
   const before = [...history.values()]
@@ -100,7 +100,9 @@ export async function undeletePost(visit: AppVisit, post: PostView): Promise<Pos
     .filter((each) => each !== 'deleted')
   const status =
     before.length > 0 && before.every((each) => each === 'published') ? 'published' : 'draft'
-  const saved = await savePost(visit, post.id, post.revision, { status })
+  const saved = await savePost(context, post.id, post.revision, { status })
   // An app that has read the deleted post would delete it again with its next change.
-  return visit.holder.known.get(post.id) === post.revision ? recordSaved(visit, saved) : saved.post
+  return context.holder.known.get(post.id) === post.revision
+    ? recordSaved(context, saved)
+    : saved.post
 }

@@ -6,7 +6,7 @@ import type { TokenHolder } from '../../../store/blog/blog.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { WebError } from '../../request/problem.ts'
 import { throwTruncatedBody } from '../../request/read-body.ts'
-import { bearerToken, demandGrant, demandHolder, toUpload } from './rights.ts'
+import { bearerToken, requireGrant, requireToken, uploadGrants } from './permissions.ts'
 
 /** The token of a body that is larger than a post's form must be within this many bytes of its start. */
 const tokenWithinBytes = 16_384
@@ -18,7 +18,7 @@ const tokensTriedMax = 4
 /** Finds a valid token without parsing the body. @throws AppError */
 async function authenticate(web: AppContext, request: Request, body: Buffer): Promise<TokenHolder> {
   const inHeader = bearerToken(request.headers)
-  if (inHeader !== undefined) return demandHolder(web, inHeader)
+  if (inHeader !== undefined) return requireToken(web, inHeader)
   const tokens = unique(body.toString('latin1').match(tokenPattern) ?? [])
     .slice(0, tokensTriedMax)
     .map(decodeUri)
@@ -26,7 +26,7 @@ async function authenticate(web: AppContext, request: Request, body: Buffer): Pr
     const holder = await web.blog.apps.holder(token)
     if (holder !== undefined) return holder
   }
-  return demandHolder(web, tokens[0])
+  return requireToken(web, tokens[0])
 }
 
 /**
@@ -46,26 +46,29 @@ export async function withBody<T>(
   const declared = Number(request.headers.get('content-length') ?? bytesMax)
   if (declared > bytesMax) throw tooLarge
   const reader = (request.body as ReadableStream<Uint8Array> | null)?.getReader()
-  const pieces: Uint8Array[] = []
+  const chunks: Uint8Array[] = []
   let length = 0
   const endsWithin = async (bytes: number): Promise<boolean> => {
     while (length <= bytes) {
-      const piece = (await reader?.read().catch(throwTruncatedBody))?.value
-      if (piece === undefined) return true
-      pieces.push(piece)
-      length += piece.length
+      const chunk = (await reader?.read().catch(throwTruncatedBody))?.value
+      if (chunk === undefined) return true
+      chunks.push(chunk)
+      length += chunk.length
     }
     return false
   }
   if (await endsWithin(Math.min(bytesMax, limits.postFormBytesMax))) {
-    const body = Buffer.concat(pieces.splice(0))
+    const body = Buffer.concat(chunks.splice(0))
     if (length > limits.formBytesMax) await authenticate(web, request, body)
     return act(body)
   }
   if (length > bytesMax) throw tooLarge
-  demandGrant(await authenticate(web, request, Buffer.concat(pieces, tokenWithinBytes)), toUpload)
+  requireGrant(
+    await authenticate(web, request, Buffer.concat(chunks, tokenWithinBytes)),
+    uploadGrants,
+  )
   return web.uploads.hold(declared, async () => {
     if (!(await endsWithin(bytesMax))) throw tooLarge
-    return act(Buffer.concat(pieces.splice(0)))
+    return act(Buffer.concat(chunks.splice(0)))
   })
 }

@@ -7,18 +7,18 @@ import { compareText } from '../../../kernel/text.ts'
 import type { PostView } from '../../../store/blog/blog.ts'
 import { AppError } from './app-error.ts'
 import { recordServed, type AppVisit } from './accesses.ts'
-import { isOwnPost } from './rights.ts'
+import { mayEditPost } from './permissions.ts'
 
 const pagePostsMax = 100
 const pageCharsMax = 8_000_000
 
-const shelves = ['published', 'scheduled', 'draft'] as const
+const statuses = ['published', 'scheduled', 'draft'] as const
 
 /** Null: that list is exhausted. Absent: it has not been started. */
-const positionSchema = z.partialRecord(z.enum(shelves), z.string().nullable())
+const positionSchema = z.partialRecord(z.enum(statuses), z.string().nullable())
 type Position = z.infer<typeof positionSchema>
 
-const hasMore = (position: Position): boolean => shelves.some((shelf) => position[shelf] !== null)
+const hasMore = (position: Position): boolean => statuses.some((shelf) => position[shelf] !== null)
 
 /** Passes up to `limit` post ids to `consume`, until it returns false. @returns the position after them. */
 async function advance(
@@ -37,7 +37,7 @@ async function advance(
       cursor: from[shelf] ?? undefined,
     })
   const lists = await Promise.all(
-    shelves
+    statuses
       .filter((shelf) => from[shelf] !== null)
       .map(async (shelf) => ({ shelf, used: 0, ...(await read(shelf, limit)) })),
   )
@@ -71,22 +71,22 @@ function parseCursor(cursor: string): Position {
 
 /** Posts that are not deleted, most recently saved first; scheduled ones are in order of their dates. */
 export async function listPosts(
-  visit: AppVisit,
+  context: AppVisit,
   page: { readonly limit: number; readonly offset?: number; readonly after?: string },
 ): Promise<{ readonly posts: readonly PostView[]; readonly after?: string }> {
   let position = parseCursor(page.after ?? '')
   const skip = { left: page.offset ?? 0 }
   while (skip.left > 0 && hasMore(position)) {
-    position = await advance(visit, position, pagePostsMax, () => --skip.left > 0)
+    position = await advance(context, position, pagePostsMax, () => --skip.left > 0)
   }
   const posts: PostView[] = []
   let chars = 0
   const limit = Math.min(Math.max(1, page.limit), pagePostsMax)
-  position = await advance(visit, position, limit, async (id) => {
-    const post = await visit.web.blog.posts.read(id)
+  position = await advance(context, position, limit, async (id) => {
+    const post = await context.web.blog.posts.read(id)
     if (
       post !== undefined &&
-      isOwnPost(visit.holder, post) &&
+      mayEditPost(context.holder, post) &&
       posts.every((each) => each.id !== id)
     ) {
       posts.push(post)
@@ -94,7 +94,7 @@ export async function listPosts(
     }
     return chars <= pageCharsMax
   })
-  await recordServed(visit, posts, 'listed')
+  await recordServed(context, posts, 'listed')
   if (!hasMore(position)) return { posts }
   return { posts, after: Buffer.from(JSON.stringify(position)).toString('base64url') }
 }

@@ -82,10 +82,10 @@ async function loadHistory(
   return Array.from(history, ([id, found]) => ({ revision: id, fields: found?.fields }))
 }
 
-export async function inferBase(visit: AppVisit, post: PostView, change: Change): Promise<Base> {
-  const accesses = listAccesses(visit.holder, post.id)
+export async function inferBase(context: AppVisit, post: PostView, change: Change): Promise<Base> {
+  const accesses = listAccesses(context.holder, post.id)
   const loaded = await Promise.all(
-    accesses.filter(isEditable).map((access) => loadCandidates(visit, post, access)),
+    accesses.filter(isEditable).map((access) => loadCandidates(context, post, access)),
   )
   const candidates = loaded.flat()
   const start = Math.max(
@@ -101,19 +101,20 @@ export async function inferBase(visit: AppVisit, post: PostView, change: Change)
   let older: readonly Candidate[] = []
   if (base === first && start > 0) {
     // Another window of the app may hold an older text. Comparing with the parent tells that from reverting the save.
-    const [, parent = first] = await loadHistory(visit, post, first, 2)
+    const [, parent = first] = await loadHistory(context, post, first, 2)
     older = candidates
       .slice(0, start)
       .filter((each) => isBetterBase(change, each, parent))
       .reverse()
-  } else if (hasSameText(base, first) && mayLackBase(visit, accesses, first)) {
-    older = await loadHistory(visit, post, first, ancestorsMax)
+  } else if (hasSameText(base, first) && mayLackBase(context, accesses, first)) {
+    older = await loadHistory(context, post, first, ancestorsMax)
   }
   for (const next of older) if (isBetterBase(change, next, base)) base = next
   return {
     ...base,
     isDoubtful:
-      visit.holder.mayMissAccesses === true && (await dropsRecentEdit(visit, post, base, change)),
+      context.holder.mayMissAccesses === true &&
+      (await dropsRecentEdit(context, post, base, change)),
     equivalents: candidates.filter((each) => each === base || hasSameText(each, base)),
   }
 }

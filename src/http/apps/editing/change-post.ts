@@ -21,7 +21,7 @@ import {
 } from '../common/accesses.ts'
 import { AppError } from '../common/app-error.ts'
 import { savePost } from '../common/app-posts.ts'
-import { demandPublishGrant } from '../common/rights.ts'
+import { requirePublishGrant } from '../common/permissions.ts'
 import { inferBase, type Base, type Change } from './base-revision.ts'
 import {
   hasUnseenRetraction,
@@ -53,11 +53,11 @@ const omit = (input: PostInput, names: readonly string[]): PostInput =>
 const alters = (fields: PostFields, input: PostInput): boolean =>
   !isSameData(normaliseFields(input, fields), normaliseFields({}, fields))
 
-async function planEdit(visit: AppVisit, post: PostView, edit: AppEdit): Promise<Plan> {
-  const nowMs = visit.web.clock.nowMs()
+async function planEdit(context: AppVisit, post: PostView, edit: AppEdit): Promise<Plan> {
+  const nowMs = context.web.clock.nowMs()
   // Validate before comparing texts, and before the first of two saves.
   const onCurrent = checkPostInput(edit.change(post), 'change')
-  const base = await inferBase(visit, post, edit.change)
+  const base = await inferBase(context, post, edit.change)
   const onBase = checkPostInput(edit.change(base.fields ?? post), 'change')
   // A form's unchanged date must not overwrite a newer one. If it would release the post, it is checked like a status.
   const releases =
@@ -97,15 +97,15 @@ function isBaseSeen({ web, holder }: AppVisit, { access, fields, equivalents }: 
 
 /** The fields whose requested value would reverse a retraction that the app's user has not seen. */
 async function findBlocked(
-  visit: AppVisit,
+  context: AppVisit,
   post: PostView,
   { base, state, changesText }: Plan,
   isForm: boolean,
 ): Promise<readonly VisibilityField[]> {
-  const nowMs = visit.web.clock.nowMs()
-  const accesses = listAccesses(visit.holder, post.id)
+  const nowMs = context.web.clock.nowMs()
+  const accesses = listAccesses(context.holder, post.id)
   const seen = accesses.filter(({ use }) => use === 'opened').map(({ revision }) => revision)
-  if (isBaseSeen(visit, base)) seen.push(base.revision)
+  if (isBaseSeen(context, base)) seen.push(base.revision)
   if (!changesText && state.tags === undefined) {
     // A read, followed by a request that only changes the visibility, is deliberate. A retried save has no new read.
     const lastSave = accesses.findLastIndex(
@@ -117,26 +117,26 @@ async function findBlocked(
   const blocked: VisibilityField[] = []
   for (const name of visibilityFields) {
     const reverses = name in state && restricts(post, name, nowMs) && !restricts(state, name, nowMs)
-    if (reverses && (await hasUnseenRetraction(visit, post, name, seen))) blocked.push(name)
+    if (reverses && (await hasUnseenRetraction(context, post, name, seen))) blocked.push(name)
   }
   return blocked
 }
 
 /** @returns the post afterwards, and the accesses to record. */
 async function applyPlan(
-  visit: AppVisit,
+  context: AppVisit,
   post: PostView,
   { base, text, state, changesText }: Plan,
   isForm: boolean,
 ): Promise<{ readonly result: PostView; readonly accesses: readonly Access[] }> {
-  const nowMs = visit.web.clock.nowMs()
+  const nowMs = context.web.clock.nowMs()
   const accesses: Access[] = []
   const save = async (
     revision: string,
     before: PostFields,
     input: PostInput,
   ): Promise<SaveResult> => {
-    const saved = await savePost(visit, post.id, revision, input)
+    const saved = await savePost(context, post.id, revision, input)
     if (
       visibilityFields.some(
         (name) => restricts(input, name, nowMs) && !restricts(before, name, nowMs),
@@ -163,7 +163,7 @@ async function applyPlan(
       ...(isBaseCurrent ? state : dated),
     })
     const superseded = base.equivalents.flatMap(({ access }) => access ?? [])
-    if (isBaseSeen(visit, base))
+    if (isBaseSeen(context, base))
       superseded.push({ post: post.id, revision: base.revision, use: 'opened' })
     const revision = saved.own.join('.')
     if (revision !== base.revision) {
@@ -178,12 +178,12 @@ async function applyPlan(
   if (!savesText || (!isBaseCurrent && alters(result, state))) {
     result = (await save(post.revision, post, savesText ? dated : state)).post
   }
-  return { result: await resolveOwnConflicts(visit, post, result, state), accesses }
+  return { result: await resolveOwnConflicts(context, post, result, state), accesses }
 }
 
 /** Setting the visibility on an old base can conflict with the current value, which the request has replaced anyway. */
 async function resolveOwnConflicts(
-  visit: AppVisit,
+  context: AppVisit,
   before: PostView,
   after: PostView,
   state: PostInput,
@@ -192,30 +192,35 @@ async function resolveOwnConflicts(
     .filter(({ id, field }) => field in state && before.conflicts.every((old) => old.id !== id))
     .map(({ id }) => id)
   if (ids.length === 0 || alters(after, state)) return after
-  const saved = await savePost(visit, after.id, after.revision, {}, ids).catch(ignoreStoreError)
+  const saved = await savePost(context, after.id, after.revision, {}, ids).catch(ignoreStoreError)
   return saved?.post ?? after
 }
 
 export async function changePost(
-  visit: AppVisit,
+  context: AppVisit,
   post: PostView,
   edit: AppEdit,
 ): Promise<PostView> {
   if (post.status === 'deleted') throw new AppError('invalid_request', 'This post is deleted.')
-  const plan = await planEdit(visit, post, edit)
-  const blocked = await findBlocked(visit, post, plan, edit.isForm)
+  const plan = await planEdit(context, post, edit)
+  const blocked = await findBlocked(context, post, plan, edit.isForm)
   const state = omit(plan.state, blocked)
   const isAllBlocked =
     blocked.length > 0 && !edit.isForm && !plan.changesText && !alters(post, state)
-  demandPublishGrant(visit.holder, post, isAllBlocked ? plan.state : state, visit.web.clock.nowMs())
+  requirePublishGrant(
+    context.holder,
+    post,
+    isAllBlocked ? plan.state : state,
+    context.web.clock.nowMs(),
+  )
   if (isAllBlocked) {
     throw new AppError(
       'conflict',
       'This post was unpublished, unlisted or postponed since the app last read it. Reload the post and try again.',
     )
   }
-  const { result, accesses } = await applyPlan(visit, post, { ...plan, state }, edit.isForm)
+  const { result, accesses } = await applyPlan(context, post, { ...plan, state }, edit.isForm)
   const marker = { post: post.id, revision: result.revision, use: 'blocked' } as const
-  await recordAccesses(visit, blocked.length > 0 ? [...accesses, marker] : accesses)
+  await recordAccesses(context, blocked.length > 0 ? [...accesses, marker] : accesses)
   return result
 }

@@ -15,7 +15,7 @@ import { appPaths } from '../../urls/links.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { readForm } from '../../request/read-body.ts'
 import { AppError, reply, withJsonErrors, type Handler } from '../common/app-error.ts'
-import { bearerToken, demandHolder, grantsOf } from '../common/rights.ts'
+import { bearerToken, requireToken, getGrants } from '../common/permissions.ts'
 
 type Form = ReadonlyMap<string, string>
 
@@ -37,7 +37,7 @@ export function metadata(web: AppContext): Response {
 }
 
 /** Other sites use this URL as the user's identity, so only administrators get the blog's root URL. */
-function profileAddress({ links }: AppContext, account: AuthorView | undefined): string {
+function profileUrl({ links }: AppContext, account: AuthorView | undefined): string {
   const isBlog = account === undefined || account.role === 'admin'
   return links.absolute(isBlog ? '/' : `/?account=${encodeURIComponent(account.name)}`)
 }
@@ -47,24 +47,26 @@ async function redeem(web: AppContext, form: Form, isForToken: boolean): Promise
   if ((form.get('grant_type') ?? 'authorization_code') !== 'authorization_code') {
     throw new AppError('unsupported_grant_type', 'grant_type must be authorization_code.')
   }
-  const refusal = (why: string): AppError => new AppError('invalid_grant', `${why} Sign in again.`)
+  const invalidGrant = (reason: string): AppError =>
+    new AppError('invalid_grant', `${reason} Sign in again.`)
   const text = form.get('code') ?? ''
   const code = verifyCode(web, text)
-  if (code === undefined) throw refusal('The code is invalid or older than ten minutes.')
+  if (code === undefined) throw invalidGrant('The code is invalid or older than ten minutes.')
   if (code.client !== form.get('client_id') || code.redirect !== form.get('redirect_uri')) {
-    throw refusal('The code is for another client_id or redirect_uri.')
+    throw invalidGrant('The code is for another client_id or redirect_uri.')
   }
   const verifier = form.get('code_verifier') ?? ''
   const challenge = verifier && createHash('sha256').update(verifier).digest('base64url')
-  if (challenge !== code.challenge) throw refusal('code_verifier does not match code_challenge.')
-  if (isForToken && code.grants.length === 0) throw refusal('The code has no scope.')
+  if (challenge !== code.challenge)
+    throw invalidGrant('code_verifier does not match code_challenge.')
+  if (isForToken && code.grants.length === 0) throw invalidGrant('The code has no scope.')
   const account = await web.blog.apps.accountOf(code)
-  if (account === undefined) throw refusal('The account has changed.')
+  if (account === undefined) throw invalidGrant('The account has changed.')
   const secret = createHmac('sha256', web.config.secret).update(`app token ${text}`)
   const granted = await web.blog.apps.grant(account, code, secret.digest('base64url'))
   if (granted === undefined)
-    throw refusal('The code was already used, so its token has been revoked.')
-  const me = profileAddress(web, account)
+    throw invalidGrant('The code was already used, so its token has been revoked.')
+  const me = profileUrl(web, account)
   const scope = code.grants.join(' ')
   if (isForToken) return reply({ access_token: granted.token, token_type: 'Bearer', scope, me })
   await web.blog.tokens.revoke(granted.id)
@@ -72,7 +74,7 @@ async function redeem(web: AppContext, form: Form, isForToken: boolean): Promise
 }
 
 /** An invalid token gets the same response as a valid one (RFC 7009 §2.2). */
-async function endToken({ blog }: AppContext, form: Form): Promise<Response> {
+async function revokeToken({ blog }: AppContext, form: Form): Promise<Response> {
   const holder = await blog.apps.holder(form.get('token') ?? '')
   if (holder !== undefined) await blog.tokens.revoke(holder.id)
   return reply({})
@@ -85,17 +87,17 @@ export const redeemForProfile: Handler = withJsonErrors(async (web, c) =>
 export const redeemForToken: Handler = withJsonErrors(async (web, c) => {
   const form = await readForm(c, limits.formBytesMax)
   // Older apps revoke tokens here instead of at the revocation endpoint.
-  return form.get('action') === 'revoke' ? endToken(web, form) : redeem(web, form, true)
+  return form.get('action') === 'revoke' ? revokeToken(web, form) : redeem(web, form, true)
 })
 
 export const revoke: Handler = withJsonErrors(async (web, c) =>
-  endToken(web, await readForm(c, limits.formBytesMax)),
+  revokeToken(web, await readForm(c, limits.formBytesMax)),
 )
 
 /** Token verification for older apps (W3C Note "IndieAuth", 2018, §6.3.4). */
 export const describeToken: Handler = withJsonErrors(async (web, c) => {
-  const holder = await demandHolder(web, bearerToken(c.req.raw.headers))
+  const holder = await requireToken(web, bearerToken(c.req.raw.headers))
   const { app, name } = holder
-  const scope = grantsOf(holder).join(' ')
-  return reply({ me: profileAddress(web, app?.account), client_id: app?.client ?? name, scope })
+  const scope = getGrants(holder).join(' ')
+  return reply({ me: profileUrl(web, app?.account), client_id: app?.client ?? name, scope })
 })

@@ -16,37 +16,41 @@ import type { AppContext } from '../../context/app-context.ts'
 import { storeUpload } from '../../files/uploads.ts'
 import { escapeHtml } from '../../../kernel/text.ts'
 import type { Env } from '../../request/env.ts'
-import { AppError, checked, failureOf } from '../common/app-error.ts'
+import { AppError, validate, toFailure } from '../common/app-error.ts'
 import * as posts from '../common/app-posts.ts'
 import { listAccesses, recordServed, type AppVisit } from '../common/accesses.ts'
 import { withBody } from '../common/body.ts'
 import { listPosts } from '../common/post-list.ts'
-import { demandGrant, demandHolder, toRead, toUpload } from '../common/rights.ts'
+import { requireGrant, requireToken, readGrants, uploadGrants } from '../common/permissions.ts'
 import { changePost } from '../editing/change-post.ts'
-import { changesOf, structOf } from './post-struct.ts'
+import { readStructChanges, toPostStruct } from './post-struct.ts'
 import { readCall, writeFault, writeResult, type XmlValue } from './xml-rpc.ts'
 
 /** A file of 24 MiB in base64. It is in memory four times while it is read. */
 const callBytesMax = 34_000_000
 /** The number of recent revisions whose timestamps an app may still hold as a draft's date. */
-const savesBack = 50
+const recentRevisionsMax = 50
 /** The conventional XML-RPC fault code for an unknown method. */
 const unknownMethod = -32_601
 
 /** @param params - the parameters after the credentials. @param id - the blog or post id that precedes them. */
-type Run = (visit: AppVisit, params: readonly XmlValue[], id: string) => Promise<XmlValue>
+type MethodHandler = (
+  context: AppVisit,
+  params: readonly XmlValue[],
+  id: string,
+) => Promise<XmlValue>
 
 interface Method {
   /** The token needs one of these scopes. If omitted, any token is accepted. */
   readonly grants?: readonly Grant[]
   /** The number of parameters before the credentials. Defaults to 1. */
   readonly leading?: number
-  readonly run: Run
+  readonly run: MethodHandler
 }
 
 const isSet = (flag: XmlValue | undefined): boolean => flag === true || flag === 1
 
-const getUsersBlogs: Run = async ({ web: { blog, links } }) => [
+const getUsersBlogs: MethodHandler = async ({ web: { blog, links } }) => [
   {
     blogid: blog.site,
     blogName: (await blog.settings()).title,
@@ -55,45 +59,45 @@ const getUsersBlogs: Run = async ({ web: { blog, links } }) => [
   },
 ]
 
-const newPost: Run = async (visit, [struct, publish]) => {
-  const fields = changesOf(visit.web, struct, isSet(publish), defaultFields)
-  return (await posts.createPost(visit, fields)).id
+const newPost: MethodHandler = async (context, [struct, publish]) => {
+  const fields = readStructChanges(context.web, struct, isSet(publish), defaultFields)
+  return (await posts.createPost(context, fields)).id
 }
 
-const editPost: Run = async (visit, [struct, publish], id) => {
-  const post = await posts.demandPost(visit, id)
-  const history = await visit.web.blog.posts.revisions(id, { limit: savesBack })
+const editPost: MethodHandler = async (context, [struct, publish], id) => {
+  const post = await posts.requirePost(context, id)
+  const history = await context.web.blog.posts.revisions(id, { limit: recentRevisionsMax })
   const times = [post.savedAt, ...(history?.revisions.map(({ savedAt }) => savedAt) ?? [])]
-  await changePost(visit, post, {
-    change: (base) => changesOf(visit.web, struct, isSet(publish), base, times),
+  await changePost(context, post, {
+    change: (base) => readStructChanges(context.web, struct, isSet(publish), base, times),
     isForm: true,
     hasExplicitTags: false,
   })
   return true
 }
 
-const getPost: Run = async (visit, _params, id) => {
-  const post = await posts.demandPost(visit, id)
+const getPost: MethodHandler = async (context, _params, id) => {
+  const post = await posts.requirePost(context, id)
   if (post.status === 'deleted') throw new AppError('invalid_request', 'This post is deleted.')
   // Open Live Writer also calls this after each save, for the permalink, without updating its editor.
-  const followsSave = listAccesses(visit.holder, id).some(
+  const followsSave = listAccesses(context.holder, id).some(
     ({ use, revision }) => use === 'blocked' && revision === post.revision,
   )
-  await recordServed(visit, [post], followsSave ? 'read' : 'opened')
-  return structOf(visit.web, post)
+  await recordServed(context, [post], followsSave ? 'read' : 'opened')
+  return toPostStruct(context.web, post)
 }
 
-const getRecentPosts: Run = async (visit, [count = 20]) => {
-  const page = await listPosts(visit, { limit: checked(z.coerce.number().int(), count) })
-  return page.posts.map((post) => structOf(visit.web, post))
+const getRecentPosts: MethodHandler = async (context, [count = 20]) => {
+  const page = await listPosts(context, { limit: validate(z.coerce.number().int(), count) })
+  return page.posts.map((post) => toPostStruct(context.web, post))
 }
 
-const deletePost: Run = async (visit, _params, id) => {
-  await posts.deletePost(visit, await posts.demandPost(visit, id))
+const deletePost: MethodHandler = async (context, _params, id) => {
+  await posts.deletePost(context, await posts.requirePost(context, id))
   return true
 }
 
-const getCategories: Run = async ({ web: { blog, links } }) =>
+const getCategories: MethodHandler = async ({ web: { blog, links } }) =>
   (await blog.listings.tags()).map(({ tag, name }) => ({
     categoryId: tag,
     categoryName: name,
@@ -103,8 +107,8 @@ const getCategories: Run = async ({ web: { blog, links } }) =>
     rssUrl: links.absolute(`${tagPath(tag)}/feed.atom`),
   }))
 
-const newMediaObject: Run = async ({ web, holder }, [struct]) => {
-  const { name, bits } = checked(z.object({ name: z.string(), bits: z.string() }), struct)
+const newMediaObject: MethodHandler = async ({ web, holder }, [struct]) => {
+  const { name, bits } = validate(z.object({ name: z.string(), bits: z.string() }), struct)
   const sent = { name, bytes: Buffer.from(bits, 'base64') }
   const { file } = await storeUpload(web.blog.media, sent, holder.name)
   return { url: web.links.absolute(mediaPath(file)), file: file.name, type: file.contentType }
@@ -115,15 +119,15 @@ const methods: ReadonlyMap<string, Method> = new Map<string, Method>([
   ['metaWeblog.getUsersBlogs', { run: getUsersBlogs }],
   ['metaWeblog.newPost', { run: newPost }],
   ['metaWeblog.editPost', { run: editPost, grants: ['update'] }],
-  ['metaWeblog.getPost', { run: getPost, grants: toRead }],
-  ['metaWeblog.getRecentPosts', { run: getRecentPosts, grants: toRead }],
+  ['metaWeblog.getPost', { run: getPost, grants: readGrants }],
+  ['metaWeblog.getRecentPosts', { run: getRecentPosts, grants: readGrants }],
   ['blogger.deletePost', { run: deletePost, grants: ['delete'], leading: 2 }],
   ['metaWeblog.deletePost', { run: deletePost, grants: ['delete'], leading: 2 }],
   ['metaWeblog.getCategories', { run: getCategories }],
-  ['metaWeblog.newMediaObject', { run: newMediaObject, grants: toUpload }],
+  ['metaWeblog.newMediaObject', { run: newMediaObject, grants: uploadGrants }],
 ])
 
-async function carryOut(web: AppContext, body: Buffer): Promise<string> {
+async function dispatch(web: AppContext, body: Buffer): Promise<string> {
   const { method, params } = readCall(body)
   const { run, grants, leading = 1 } = methods.get(method) ?? {}
   if (run === undefined) {
@@ -133,8 +137,8 @@ async function carryOut(web: AppContext, body: Buffer): Promise<string> {
     )
   }
   const [id, _name, password, ...others] = params.slice(leading - 1)
-  const holder = await demandHolder(web, typeof password === 'string' ? password.trim() : '')
-  if (grants !== undefined) demandGrant(holder, grants)
+  const holder = await requireToken(web, typeof password === 'string' ? password.trim() : '')
+  if (grants !== undefined) requireGrant(holder, grants)
   return writeResult(await run({ web, holder }, others, typeof id === 'string' ? id : ''))
 }
 
@@ -147,9 +151,9 @@ function xmlResponse(xml: string, type: string): Response {
  * Faults are sent with status 200 and use an HTTP status as their code. Code 403 makes apps prompt for the password.
  */
 export async function call(web: AppContext, c: Context<Env>): Promise<Response> {
-  const xml = await withBody(web, c.req.raw, callBytesMax, (body) => carryOut(web, body)).catch(
+  const xml = await withBody(web, c.req.raw, callBytesMax, (body) => dispatch(web, body)).catch(
     (error: unknown) => {
-      const { status, code, description } = failureOf(web, c, error)
+      const { status, code, description } = toFailure(web, c, error)
       return writeFault(
         code === 'invalid_token' || code === 'unauthorized'
           ? 403

@@ -15,9 +15,9 @@ import { trimmedParts } from '../../../kernel/text.ts'
 import type { PostInput, PostView } from '../../../store/blog/blog.ts'
 import { postPath } from '../../urls/links.ts'
 import type { AppContext } from '../../context/app-context.ts'
-import { checked } from '../common/app-error.ts'
-import { addressOf, withOwnPaths } from '../common/app-posts.ts'
-import { rejectPassword } from '../common/rights.ts'
+import { validate } from '../common/app-error.ts'
+import { getPostUrl, relativizeMediaUrls } from '../common/app-posts.ts'
+import { rejectPassword } from '../common/permissions.ts'
 import { xmlText, type XmlStruct } from './xml-rpc.ts'
 
 /** Rejects what is far too long before it is processed. The store checks the exact limits. */
@@ -43,7 +43,7 @@ const postStruct = z
   .partial()
 
 /** Apps require a date, so an undated draft reports the time of its last save. */
-export function structOf(web: AppContext, post: PostView): XmlStruct {
+export function toPostStruct(web: AppContext, post: PostView): XmlStruct {
   const date = new Date(post.publishedAt ?? post.savedAt)
   return {
     postid: post.id,
@@ -57,46 +57,46 @@ export function structOf(web: AppContext, post: PostView): XmlStruct {
     mt_allow_comments: post.commentsClosed === true ? 0 : 1,
     dateCreated: date,
     date_created_gmt: date,
-    link: addressOf(web, post),
+    link: getPostUrl(web, post),
     permaLink: web.links.absolute(postPath(post)),
   }
 }
 
-const secondOf = (time: Date | string): number => Math.floor(new Date(time).getTime() / 1_000)
+const toEpochSeconds = (time: Date | string): number => Math.floor(new Date(time).getTime() / 1_000)
 
 /**
  * @param isToPublish - the call's publish flag. The post is a draft if either this or `post_status` says so.
  * @param givenTimes - the dates that may have been served to the app for this post.
  */
-export function changesOf(
+export function readStructChanges(
   web: AppContext,
   struct: unknown,
   isToPublish: boolean,
-  known: PostFields,
+  base: PostFields,
   givenTimes: readonly string[] = [],
 ): PostInput {
-  const sent = checked(postStruct, struct)
+  const sent = validate(postStruct, struct)
   rejectPassword([sent.wp_password, sent.post_password])
-  const ifNew = (text: string | undefined, before: string): string | undefined =>
+  const ifChanged = (text: string | undefined, before: string): string | undefined =>
     text === undefined || normaliseText(text) === xmlText(before) ? undefined : text
   const { description, mt_text_more: more = '', mt_keywords: keywords = [] } = sent
-  const title = ifNew(sent.title, known.title)?.trim()
-  const body = ifNew(more === '' ? description : `${description ?? ''}\n\n${more}`, known.body)
-  const summary = ifNew(sent.mt_excerpt, known.summary)
-  const slug = ifNew(sent.wp_slug, known.slug)
-  const tagsBefore = tagDisplayNames(known)
+  const title = ifChanged(sent.title, base.title)?.trim()
+  const body = ifChanged(more === '' ? description : `${description ?? ''}\n\n${more}`, base.body)
+  const summary = ifChanged(sent.mt_excerpt, base.summary)
+  const slug = ifChanged(sent.wp_slug, base.slug)
+  const tagsBefore = tagDisplayNames(base)
   const keyTags = typeof keywords === 'string' ? trimmedParts(keywords, ',') : keywords
   const tags = [...(sent.categories ?? tagsBefore), ...keyTags]
-  const given = new Set([...givenTimes, known.publishedAt ?? ''].map(secondOf))
+  const given = new Set([...givenTimes, base.publishedAt ?? ''].map(toEpochSeconds))
   const date = [sent.date_created_gmt, sent.dateCreated].find(
-    (time) => time !== undefined && !given.has(secondOf(time)),
+    (time) => time !== undefined && !given.has(toEpochSeconds(time)),
   )
   const isPublished = isToPublish && ['', 'publish', 'future'].includes(sent.post_status ?? '')
   const comments = sent.mt_allow_comments
   return {
     status: isPublished ? 'published' : 'draft',
     ...(title !== undefined && title !== '' && { title }),
-    ...(body !== undefined && { body: withOwnPaths(web, body) }),
+    ...(body !== undefined && { body: relativizeMediaUrls(web, body) }),
     ...(summary !== undefined && { summary }),
     ...(slug !== undefined && { slug }),
     ...(!isSameData(tags, tagsBefore) && { tags }),

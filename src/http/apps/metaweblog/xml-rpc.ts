@@ -28,10 +28,10 @@ const elementsMax = 10_000
 /** Tags and entities, also in CDATA. */
 const markupMax = limits.postBodyBytesMax + 2 * elementsMax
 
-const malformed = (why: string): AppError =>
-  new AppError('invalid_request', `Invalid XML-RPC call: ${why}.`)
+const malformed = (reason: string): AppError =>
+  new AppError('invalid_request', `Invalid XML-RPC call: ${reason}.`)
 
-function decoded(body: Buffer): string {
+function decodeBody(body: Buffer): string {
   const declared = /^<\?xml[^>]*encoding=["']([\w-]+)/.exec(body.toString('latin1', 0, 100))?.[1]
   try {
     return new TextDecoder(declared ?? 'utf-8', { fatal: true }).decode(body)
@@ -110,7 +110,7 @@ function readValue(value: XmlElement | undefined): XmlValue {
 
 /** @throws AppError */
 export function readCall(body: Buffer): { readonly method: string; readonly params: XmlValue[] } {
-  const call = child(parse(decoded(body)), 'methodCall')
+  const call = child(parse(decodeBody(body)), 'methodCall')
   const params = child(call, 'params')?.children.map((param) => readValue(child(param, 'value')))
   return { method: child(call, 'methodName')?.text.trim() ?? '', params: params ?? [] }
 }

@@ -33,11 +33,11 @@ const linkLine = /^(\S+) \[((?:\\.|[^\\\]\n])*)\]\(<([^\s<>]+)>\)$/
 const photoLine = /^!\[((?:\\.|[^\\\]\n])*)\]\(<([^\s<>]+)>\)$/
 const playerLine = /^<(video|audio) controls src="([^\s"]+)"><\/\1>$/
 
-const escaped = (words: string): string => oneLine(words).replace(/[\\[\]<>*_`&~$]/g, '\\$&')
-const unescaped = (words: string): string => words.replace(/\\(.)/g, '$1')
+const escapeMarkdown = (label: string): string => oneLine(label).replace(/[\\[\]<>*_`&~$]/g, '\\$&')
+const unescapeMarkdown = (label: string): string => label.replace(/\\(.)/g, '$1')
 
 /** Returns a string value itself, or the named property of a nested object. */
-export function stringIn(value: unknown, name = 'value'): string {
+export function readString(value: unknown, name = 'value'): string {
   if (typeof value === 'string') return name === 'value' ? value : ''
   if (!isJsonObject(value)) return ''
   const { properties } = value
@@ -47,10 +47,10 @@ export function stringIn(value: unknown, name = 'value'): string {
 }
 
 /** @throws AppError */
-function addressIn(property: string, value: unknown): string {
-  const text = stringIn(value, 'url') || stringIn(value)
-  const address = /^https?:\/\//i.test(text) ? parseUrl(text)?.href : normaliseLocalPath(text)
-  if (address !== undefined) return address.replace(/["<>\\]/g, encodeURIComponent)
+function readUrl(property: string, value: unknown): string {
+  const text = readString(value, 'url') || readString(value)
+  const url = /^https?:\/\//i.test(text) ? parseUrl(text)?.href : normaliseLocalPath(text)
+  if (url !== undefined) return url.replace(/["<>\\]/g, encodeURIComponent)
   throw new AppError('invalid_request', `${property} must be a URL.`)
 }
 
@@ -64,7 +64,7 @@ export async function convertContent(
     (name) => entry[name] ?? [],
   )
   const texts = attachments.flatMap((value) =>
-    ['value', 'url', 'name', 'alt'].map((name) => stringIn(value, name)),
+    ['value', 'url', 'name', 'alt'].map((name) => readString(value, name)),
   )
   if (texts.join('').length > limits.formBytesMax) {
     throw new AppError(
@@ -73,7 +73,7 @@ export async function convertContent(
     )
   }
   const source = (value: unknown): string =>
-    stringIn(value, 'html') || stringIn(value) || stringIn(value, 'text')
+    readString(value, 'html') || readString(value) || readString(value, 'text')
   if (content === undefined) return entry
   if (
     content.reduce<number>((sum, value) => sum + source(value).length, 0) >
@@ -86,7 +86,7 @@ export async function convertContent(
   }
   const converted: string[] = []
   for (const value of content) {
-    const html = stringIn(value, 'html')
+    const html = readString(value, 'html')
     converted.push(html === '' ? source(value) : await rendered.convert(html, 'htmlToMarkdown'))
   }
   return { ...entry, content: converted }
@@ -97,7 +97,7 @@ export async function convertContent(
  * Coordinates are shown only if the venue has no name and they are not marked as private.
  */
 function parseVenue(value: unknown, entry: Properties): unknown {
-  const [point = '', ...parameters] = stringIn(value).split(/;(?=[a-z-]+=)/i, 20)
+  const [point = '', ...parameters] = readString(value).split(/;(?=[a-z-]+=)/i, 20)
   const [, latitude, longitude = ''] = /^geo:(-?[\d.]+), ?(-?[\d.]+)/i.exec(point) ?? []
   if (latitude === undefined) return value
   const parameter = (key: string): string =>
@@ -107,7 +107,7 @@ function parseVenue(value: unknown, entry: Properties): unknown {
   const url =
     link === '' ? '' : (normaliseWebUrl(link.includes('/') ? link : decodeUri(link)) ?? '')
   if (name !== '' || url !== '') return { name, url }
-  if (!['', 'public'].includes(stringIn(entry['location-visibility']?.[0]))) return { name: '…' }
+  if (!['', 'public'].includes(readString(entry['location-visibility']?.[0]))) return { name: '…' }
   return {
     name: `${latitude}, ${longitude}`,
     url: `https://www.openstreetmap.org/?mlat=${latitude}&mlon=${longitude}`,
@@ -119,53 +119,57 @@ export function joinText(entry: Properties): string {
   const links = Object.entries(signs).flatMap(([property, sign]) =>
     (entry[property] ?? []).map((sent) => {
       const value = property === 'checkin' ? parseVenue(sent, entry) : sent
-      const name = stringIn(value, 'name')
+      const name = readString(value, 'name')
       // A venue may have no page.
-      if (name !== '' && stringIn(value, 'url') === '') return `${sign} ${escaped(name)}`
-      const address = addressIn(property, value)
-      return `${sign} [${escaped(name || address.replace(/^https?:\/\//, ''))}](<${address}>)`
+      if (name !== '' && readString(value, 'url') === '') return `${sign} ${escapeMarkdown(name)}`
+      const url = readUrl(property, value)
+      return `${sign} [${escapeMarkdown(name || url.replace(/^https?:\/\//, ''))}](<${url}>)`
     }),
   )
   const media = mediaProperties.flatMap((property) =>
     (entry[property] ?? []).map((value, at) => {
-      const address = addressIn(property, value)
-      if (property !== 'photo') return `<${property} controls src="${address}"></${property}>`
+      const url = readUrl(property, value)
+      if (property !== 'photo') return `<${property} controls src="${url}"></${property}>`
       // Forms cannot nest objects, so apps send alt texts as a parallel list.
-      const alt = stringIn(value, 'alt') || stringIn(entry['mp-photo-alt']?.[at])
-      return `![${escaped(alt)}](<${address}>)`
+      const alt = readString(value, 'alt') || readString(entry['mp-photo-alt']?.[at])
+      return `![${escapeMarkdown(alt)}](<${url}>)`
     }),
   )
-  const content = (entry['content'] ?? []).map((value) => stringIn(value))
+  const content = (entry['content'] ?? []).map((value) => readString(value))
   return [...links, ...content, ...media].filter((part) => part !== '').join('\n\n')
 }
 
 type Property = readonly [name: string, value: unknown]
 
-function linkIn(paragraph = ''): Property | undefined {
-  const [, sign, words = '', address = ''] = linkLine.exec(paragraph) ?? []
+function parseLinkLine(paragraph = ''): Property | undefined {
+  const [, sign, label = '', url = ''] = linkLine.exec(paragraph) ?? []
   const [property] = Object.entries(signs).find(([, each]) => each === sign) ?? []
   if (property === undefined) return undefined
-  const name = unescaped(words)
-  if (address.endsWith(`//${name}`)) return [property, address]
+  const name = unescapeMarkdown(label)
+  if (url.endsWith(`//${name}`)) return [property, url]
   const type = property === 'checkin' ? 'h-card' : 'h-cite'
-  return [property, { type: [type], properties: { name: [name], url: [address] } }]
+  return [property, { type: [type], properties: { name: [name], url: [url] } }]
 }
 
-function mediaIn(origin: string, paragraph = ''): Property | undefined {
-  const whole = (address: string): string => (address.startsWith('/') ? origin + address : address)
+function parseMediaLine(origin: string, paragraph = ''): Property | undefined {
+  const toAbsolute = (url: string): string => (url.startsWith('/') ? origin + url : url)
   const [, player, source = ''] = playerLine.exec(paragraph) ?? []
-  if (player !== undefined) return [player, whole(source)]
-  const [, alt, address = ''] = photoLine.exec(paragraph) ?? []
+  if (player !== undefined) return [player, toAbsolute(source)]
+  const [, alt, url = ''] = photoLine.exec(paragraph) ?? []
   if (alt === undefined) return undefined
-  return ['photo', alt === '' ? whole(address) : { value: whole(address), alt: unescaped(alt) }]
+  return [
+    'photo',
+    alt === '' ? toAbsolute(url) : { value: toAbsolute(url), alt: unescapeMarkdown(alt) },
+  ]
 }
 
 /** @param origin - the blog's origin, which makes media paths absolute. */
 export function splitText(body: string, origin: string): Properties {
   const paragraphs = body.split('\n\n')
   const [links, files]: [Property[], Property[]] = [[], []]
-  for (let link; (link = linkIn(paragraphs[links.length]));) links.push(link)
-  for (let file; (file = mediaIn(origin, paragraphs.at(-1))); paragraphs.pop()) files.push(file)
+  for (let link; (link = parseLinkLine(paragraphs[links.length]));) links.push(link)
+  for (let file; (file = parseMediaLine(origin, paragraphs.at(-1))); paragraphs.pop())
+    files.push(file)
   const entry: Record<string, unknown[]> = {}
   for (const [name, value] of [...links, ...files.reverse()]) (entry[name] ??= []).push(value)
   const content = paragraphs.slice(links.length).join('\n\n')

@@ -6,20 +6,20 @@ import { isSameData } from '../../../kernel/json.ts'
 import type { PostInput } from '../../../store/blog/blog.ts'
 import type { AppContext } from '../../context/app-context.ts'
 import { AppError } from '../common/app-error.ts'
-import { firstWords, withOwnPaths } from '../common/app-posts.ts'
-import { rejectPassword } from '../common/rights.ts'
-import { joinText, splitText, stringIn, textProperties } from './entry-text.ts'
+import { firstWords, relativizeMediaUrls } from '../common/app-posts.ts'
+import { rejectPassword } from '../common/permissions.ts'
+import { joinText, splitText, readString, textProperties } from './entry-text.ts'
 import type { MicropubRequest, Properties } from './request.ts'
 
 /** A note's title is its first words, or the alt text of its photo. */
 function noteTitle(entry: Properties): string {
-  const content = stringIn(entry['content']?.[0])
-  const alt = stringIn(entry['photo']?.[0], 'alt') || stringIn(entry['mp-photo-alt']?.[0])
+  const content = readString(entry['content']?.[0])
+  const alt = readString(entry['photo']?.[0], 'alt') || readString(entry['mp-photo-alt']?.[0])
   return firstWords(content) || firstWords(alt) || firstWords(joinText(entry))
 }
 
 /** A note has no `name`. */
-export function entryOf({ links }: AppContext, post: PostFields): Properties {
+export function toEntry({ links }: AppContext, post: PostFields): Properties {
   const text = splitText(post.body, links.origin)
   const all = {
     ...text,
@@ -35,14 +35,18 @@ export function entryOf({ links }: AppContext, post: PostFields): Properties {
 }
 
 /** @throws AppError for an unknown value, which could otherwise publish a post that was meant to be private. */
-function choice<T extends string>(property: string, text: string, known: readonly [T, ...T[]]): T {
+function parseEnum<T extends string>(
+  property: string,
+  text: string,
+  known: readonly [T, ...T[]],
+): T {
   const chosen = text === '' ? known[0] : known.find((each) => each === text)
   if (chosen !== undefined) return chosen
   throw new AppError('invalid_request', `${property} must be ${known.join(' or ')}.`)
 }
 
 /** Accepts a space in place of the `T`. A time without an offset is UTC. */
-function timeIn(text: string): string | null {
+function parseTime(text: string): string | null {
   if (text === '') return null
   const time = text.trim().replace(' ', 'T')
   const ms = Date.parse(/T[\d:.]+$/.test(time) ? `${time}Z` : time)
@@ -51,7 +55,7 @@ function timeIn(text: string): string | null {
 }
 
 /** Returns the post fields that differ between `before` and `entry`, plus those of the `stated` properties. */
-export function fieldsFrom(
+export function toPostChanges(
   web: AppContext,
   entry: Properties,
   before: Properties = {},
@@ -59,21 +63,22 @@ export function fieldsFrom(
 ): PostInput {
   const isNew = (name: string): boolean =>
     stated.includes(name) || !isSameData(entry[name] ?? [], before[name] ?? [])
-  const text = (name: string): string => stringIn(entry[name]?.[0])
+  const text = (name: string): string => readString(entry[name]?.[0])
   rejectPassword(['password', 'mp-password', 'post-password'].map(text))
   const isNewText = textProperties.some(isNew)
   const isNewTitle = isNew('name') || (isNewText && text('name') === '')
   const title = isNewTitle ? text('name').trim() || noteTitle(entry) : ''
-  const tags = (entry['category'] ?? []).map((tag) => stringIn(tag, 'name') || stringIn(tag))
+  const tags = (entry['category'] ?? []).map((tag) => readString(tag, 'name') || readString(tag))
   const status = (): PostFields['status'] =>
-    choice('post-status', text('post-status'), ['published', 'draft'])
-  const unlisted = choice('visibility', text('visibility'), ['public', 'unlisted']) === 'unlisted'
+    parseEnum('post-status', text('post-status'), ['published', 'draft'])
+  const unlisted =
+    parseEnum('visibility', text('visibility'), ['public', 'unlisted']) === 'unlisted'
   return {
     ...(title === '' ? {} : { title }),
-    ...(isNewText && { body: withOwnPaths(web, joinText(entry)) }),
+    ...(isNewText && { body: relativizeMediaUrls(web, joinText(entry)) }),
     ...(isNew('summary') && { summary: text('summary') }),
     ...(isNew('category') && { tags }),
-    ...(isNew('published') && { publishedAt: timeIn(text('published')) }),
+    ...(isNew('published') && { publishedAt: parseTime(text('published')) }),
     ...(isNew('post-status') && text('post-status') !== '' && { status: status() }),
     ...(isNew('visibility') && { unlisted }),
     ...(isNew('mp-slug') && { slug: text('mp-slug').replaceAll('/', ' ') }),
@@ -91,7 +96,7 @@ const singleValued = new Set([
 ])
 
 /** The entry after an update (§3.4). */
-export function updated(entry: Properties, request: MicropubRequest): Properties {
+export function applyUpdate(entry: Properties, request: MicropubRequest): Properties {
   const { replace = {}, add = {}, delete: remove = {} } = request
   const next = new Map(Object.entries({ ...entry, ...replace }))
   for (const [name, values] of Object.entries(add)) {
@@ -103,9 +108,11 @@ export function updated(entry: Properties, request: MicropubRequest): Properties
   }
   for (const [name, values] of Object.entries(remove)) {
     const keyOf = (value: unknown): string =>
-      name === 'category' ? tagKey(stringIn(value)) : stringIn(value, 'url') || stringIn(value)
-    const gone = new Set(values.map(keyOf))
-    next.set(name, next.get(name)?.filter((value) => !gone.has(keyOf(value))) ?? [])
+      name === 'category'
+        ? tagKey(readString(value))
+        : readString(value, 'url') || readString(value)
+    const removed = new Set(values.map(keyOf))
+    next.set(name, next.get(name)?.filter((value) => !removed.has(keyOf(value))) ?? [])
   }
   return Object.fromEntries(next)
 }

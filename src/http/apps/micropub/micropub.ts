@@ -19,7 +19,7 @@ import { storeUpload, type UploadedFile } from '../../files/uploads.ts'
 import type { Env } from '../../request/env.ts'
 import {
   AppError,
-  checked,
+  validate,
   reply,
   TwoTokensError,
   withJsonErrors,
@@ -29,10 +29,16 @@ import * as posts from '../common/app-posts.ts'
 import { listAccesses, recordServed, type AppVisit } from '../common/accesses.ts'
 import { withBody } from '../common/body.ts'
 import { listPosts } from '../common/post-list.ts'
-import { bearerToken, demandGrant, demandHolder, toRead, toUpload } from '../common/rights.ts'
+import {
+  bearerToken,
+  requireGrant,
+  requireToken,
+  readGrants,
+  uploadGrants,
+} from '../common/permissions.ts'
 import { changePost, type AppEdit } from '../editing/change-post.ts'
 import { convertContent, mediaProperties } from './entry-text.ts'
-import { entryOf, fieldsFrom, updated } from './entry.ts'
+import { toEntry, toPostChanges, applyUpdate } from './entry.ts'
 import {
   readSubmission,
   type MicropubRequest,
@@ -48,43 +54,43 @@ const pagingSchema = z.object({
 })
 
 /** Finds a post by its current or former public URL, or its editor URL. */
-async function postAt(visit: AppVisit, address: string): Promise<PostView> {
-  const { blog, links } = visit.web
+async function findPostByUrl(context: AppVisit, address: string): Promise<PostView> {
+  const { blog, links } = context.web
   const url = parseUrl(address)
   const path = url?.host === new URL(links.origin).host ? url.pathname : ''
   const [, inEditor, name] = /^\/(admin\/)?(?:posts|pages)\/([^/]+)\/?$/.exec(path) ?? []
   if (name === undefined)
     throw new AppError('invalid_request', 'url does not identify a post on this blog.')
   const id = inEditor === undefined ? await blog.posts.findOwnerId({ slug: decodeUri(name) }) : name
-  return posts.demandPost(visit, id ?? '')
+  return posts.requirePost(context, id ?? '')
 }
 
-function sourceOf(web: AppContext, post: PostView, wanted: readonly string[] = []): object {
-  const properties = { ...entryOf(web, post), url: [posts.addressOf(web, post)] }
+function serializeSource(web: AppContext, post: PostView, wanted: readonly string[] = []): object {
+  const properties = { ...toEntry(web, post), url: [posts.getPostUrl(web, post)] }
   if (wanted.length === 0) return { type: ['h-entry'], properties }
   const chosen = Object.entries(properties).filter(([name]) => wanted.includes(name))
   return { properties: Object.fromEntries(chosen) }
 }
 
-async function source(visit: AppVisit, asked: URLSearchParams): Promise<object> {
-  demandGrant(visit.holder, toRead)
-  const url = asked.get('url')
+async function source(context: AppVisit, params: URLSearchParams): Promise<object> {
+  requireGrant(context.holder, readGrants)
+  const url = params.get('url')
   if (url === null) {
-    const page = await listPosts(visit, checked(pagingSchema, Object.fromEntries(asked)))
-    const items = page.posts.map((post) => sourceOf(visit.web, post))
+    const page = await listPosts(context, validate(pagingSchema, Object.fromEntries(params)))
+    const items = page.posts.map((post) => serializeSource(context.web, post))
     return { items, ...(page.after !== undefined && { paging: { after: page.after } }) }
   }
-  const post = await postAt(visit, url)
-  const wanted = [...asked.getAll('properties[]'), ...asked.getAll('properties')]
-  await recordServed(visit, [post], 'read')
-  return sourceOf(visit.web, post, wanted)
+  const post = await findPostByUrl(context, url)
+  const wanted = [...params.getAll('properties[]'), ...params.getAll('properties')]
+  await recordServed(context, [post], 'read')
+  return serializeSource(context.web, post, wanted)
 }
 
 export const query: Handler = withJsonErrors(async (web, c) => {
-  const holder = await demandHolder(web, bearerToken(c.req.raw.headers))
-  const asked = new URL(c.req.url).searchParams
+  const holder = await requireToken(web, bearerToken(c.req.raw.headers))
+  const params = new URL(c.req.url).searchParams
   // Apps test their token with a request that has no query.
-  switch (asked.get('q') ?? 'config') {
+  switch (params.get('q') ?? 'config') {
     case 'config':
       return reply({
         'media-endpoint': web.links.absolute(appPaths.media),
@@ -95,12 +101,12 @@ export const query: Handler = withJsonErrors(async (web, c) => {
     case 'syndicate-to':
       return reply({ 'syndicate-to': [] })
     case 'category': {
-      const words = parseSearchTerms(asked.get('filter') ?? '')
+      const messages = parseSearchTerms(params.get('filter') ?? '')
       const names = (await web.blog.listings.tags()).map(({ name }) => name)
-      return reply({ categories: names.filter((name) => containsAll([name], words)) })
+      return reply({ categories: names.filter((name) => containsAll([name], messages)) })
     }
     case 'source':
-      return reply(await source({ web, holder }, asked))
+      return reply(await source({ web, holder }, params))
     default:
       throw new AppError('invalid_request', 'q must be config, source, syndicate-to or category.')
   }
@@ -110,33 +116,40 @@ export const query: Handler = withJsonErrors(async (web, c) => {
 async function receive(
   web: AppContext,
   { req: { raw: request } }: Context<Env>,
-  act: (visit: AppVisit, submission: Submission) => Promise<Response>,
+  handle: (context: AppVisit, submission: Submission) => Promise<Response>,
 ): Promise<Response> {
   const token = bearerToken(request.headers)
-  const byHeader = token === undefined ? undefined : await demandHolder(web, token)
+  const byHeader = token === undefined ? undefined : await requireToken(web, token)
   const type = request.headers.get('content-type')
   const withFiles = limits.mediaBytesMax + limits.uploadFormBytesMax
   const bytesMax = parseBoundary(type) === undefined ? limits.requestBytesMax : withFiles
   return withBody(web, request, bytesMax, async (body) => {
     const submission = await readSubmission(type, body)
     if (token !== undefined && (submission.token ?? token) !== token) throw new TwoTokensError()
-    return act({ web, holder: byHeader ?? (await demandHolder(web, submission.token)) }, submission)
+    return handle(
+      { web, holder: byHeader ?? (await requireToken(web, submission.token)) },
+      submission,
+    )
   })
 }
 
 /** @returns the file's URL. */
-async function store({ web, holder }: AppVisit, sent: UploadedFile): Promise<string> {
+async function storeFile({ web, holder }: AppVisit, sent: UploadedFile): Promise<string> {
   const { file } = await storeUpload(web.blog.media, sent, holder.name)
   return web.links.absolute(mediaPath(file))
 }
 
-async function create(visit: AppVisit, sent: Properties, { files }: Submission): Promise<PostView> {
-  demandGrant(visit.holder, ['create', 'draft'])
-  const entry = { ...(await convertContent(visit.web, sent)) }
+async function create(
+  context: AppVisit,
+  sent: Properties,
+  { files }: Submission,
+): Promise<PostView> {
+  requireGrant(context.holder, ['create', 'draft'])
+  const entry = { ...(await convertContent(context.web, sent)) }
   for (const file of files.filter(({ property }) => mediaProperties.includes(property))) {
-    entry[file.property] = [...(entry[file.property] ?? []), await store(visit, file)]
+    entry[file.property] = [...(entry[file.property] ?? []), await storeFile(context, file)]
   }
-  return posts.createPost(visit, fieldsFrom(visit.web, entry))
+  return posts.createPost(context, toPostChanges(context.web, entry))
 }
 
 async function toEdit(
@@ -153,49 +166,49 @@ async function toEdit(
     // The tag list of a stale form must not remove tags that the app was never served.
     hasExplicitTags: wasServed || !isForm || !('category' in replace),
     change(base) {
-      const entry = entryOf(web, base)
+      const entry = toEntry(web, base)
       // A stated status counts even if this server already has it: the post may be public elsewhere.
       const stated = ['post-status', 'visibility'].filter((name) => name in replace || name in add)
-      return fieldsFrom(web, updated(entry, { ...request, replace, add }), entry, stated)
+      return toPostChanges(web, applyUpdate(entry, { ...request, replace, add }), entry, stated)
     },
   }
 }
 
-async function carryOut(visit: AppVisit, submission: Submission): Promise<Response> {
-  const { web, holder } = visit
+async function dispatch(context: AppVisit, submission: Submission): Promise<Response> {
+  const { web, holder } = context
   const request = submission.request()
   const { action } = request
   if (action === 'create') {
     if (!request.type.includes('h-entry')) {
       throw new AppError('invalid_request', 'Only posts of type h-entry are supported.')
     }
-    const post = await create(visit, request.properties, submission)
-    return reply(undefined, 201, { location: posts.addressOf(web, post) })
+    const post = await create(context, request.properties, submission)
+    return reply(undefined, 201, { location: posts.getPostUrl(web, post) })
   }
-  demandGrant(holder, [action === 'update' ? 'update' : 'delete'])
-  const before = await postAt(visit, request.url)
+  requireGrant(holder, [action === 'update' ? 'update' : 'delete'])
+  const before = await findPostByUrl(context, request.url)
   if (action === 'delete') {
-    await posts.deletePost(visit, before)
+    await posts.deletePost(context, before)
     return reply(undefined, 204)
   }
   if (action === 'update' && (request.replace ?? request.add ?? request.delete) === undefined) {
     throw new AppError('invalid_request', 'An update must be JSON with replace, add or delete.')
   }
   const post = await (action === 'undelete'
-    ? posts.undeletePost(visit, before)
-    : changePost(visit, before, await toEdit(visit, before, request)))
-  const location = posts.addressOf(web, post)
+    ? posts.undeletePost(context, before)
+    : changePost(context, before, await toEdit(context, before, request)))
+  const location = posts.getPostUrl(web, post)
   return location === request.url ? reply(undefined, 204) : reply(undefined, 201, { location })
 }
 
-export const write: Handler = withJsonErrors((web, c) => receive(web, c, carryOut))
+export const write: Handler = withJsonErrors((web, c) => receive(web, c, dispatch))
 
 export const upload: Handler = withJsonErrors((web, c) =>
-  receive(web, c, async (visit, { files }) => {
-    demandGrant(visit.holder, toUpload)
+  receive(web, c, async (context, { files }) => {
+    requireGrant(context.holder, uploadGrants)
     const file = files.find(({ property }) => property === 'file')
     if (file === undefined) throw new AppError('invalid_request', 'Send a form with a part "file".')
-    const url = await store(visit, file)
+    const url = await storeFile(context, file)
     return reply({ url }, 201, { location: url })
   }),
 )

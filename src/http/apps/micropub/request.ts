@@ -7,7 +7,7 @@ import { limits } from '../../../kernel/limits.ts'
 import { parseBoundary, parseMultipart } from '../../files/multipart.ts'
 import type { UploadedFile } from '../../files/uploads.ts'
 import { limitJsonValues, parseForm } from '../../request/parse-body.ts'
-import { AppError, checked } from '../common/app-error.ts'
+import { AppError, validate } from '../common/app-error.ts'
 
 /** In microformats JSON, every property is an array. */
 export type Properties = Readonly<Record<string, readonly unknown[]>>
@@ -48,7 +48,7 @@ export interface Submission {
 
 const withoutBrackets = (name: string): string => name.replace(/\[\d*\]$/, '')
 
-function ofForm(
+function fromForm(
   fields: Iterable<readonly [string, string]>,
   files: Submission['files'],
 ): Submission {
@@ -63,7 +63,7 @@ function ofForm(
   const { access_token: token, action, url, h, ...others } = Object.fromEntries(lists)
   const type = h?.map((name) => `h-${name}`)
   const request = { action: action?.[0], url: url?.[0], type, properties: others }
-  return { token: token?.[0], files, request: () => checked(requestSchema, request) }
+  return { token: token?.[0], files, request: () => validate(requestSchema, request) }
 }
 
 export async function readSubmission(
@@ -86,20 +86,20 @@ export async function readSubmission(
         ? []
         : [{ property: withoutBrackets(name), name: fileName, bytes }],
     )
-    return ofForm(
+    return fromForm(
       texts.map(({ name, bytes }) => [name, bytes.toString()]),
       files,
     )
   }
   if (!/^\s*application\/json\b/i.test(contentType ?? '')) {
-    return ofForm(parseForm(body), [])
+    return fromForm(parseForm(body), [])
   }
   return {
     token: undefined,
     files: [],
     request() {
       limitJsonValues(body)
-      return checked(requestSchema, tryParseJson(body.toString()))
+      return validate(requestSchema, tryParseJson(body.toString()))
     },
   }
 }

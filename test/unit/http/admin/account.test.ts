@@ -6,8 +6,8 @@ import { testPassword } from '../../../support/watched-blog.ts'
 import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
-const own = { 'sec-fetch-site': 'same-origin' }
-const away = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
+const unavailable = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
 const newPassword = 'another good password'
 
 let app: TestApp
@@ -19,7 +19,7 @@ beforeEach(async () => {
 })
 
 const send = (path: string, fields: Record<string, string>): Promise<Response> =>
-  app.form(path, fields, { ...own, ...session })
+  app.form(path, fields, { ...sameOrigin, ...session })
 const changePassword = (fields: Record<string, string> = {}): Promise<Response> =>
   send('/admin/account/password', {
     old: testPassword,
@@ -41,8 +41,8 @@ describe('the account page', () => {
 
   test('updates the profile', async () => {
     const fields = { displayName: 'Ana <Lind>', email: 'lind@example.org', url: '' }
-    const answer = await send('/admin/account', { ...fields, current: testPassword })
-    expect([answer.status, answer.headers.get('location')]).toEqual([
+    const response = await send('/admin/account', { ...fields, current: testPassword })
+    expect([response.status, response.headers.get('location')]).toEqual([
       303,
       '/admin/account?done=profile',
     ])
@@ -52,22 +52,22 @@ describe('the account page', () => {
   })
 
   test('renders without the session list when that cannot be read', async () => {
-    app.blog.failing.set('sessions.list', away)
-    const answer = await app.get('/admin/account', session)
-    expect(answer.status).toBe(200)
-    expect(await answer.text()).toContain('Sessions could not be loaded.')
+    app.blog.failing.set('sessions.list', unavailable)
+    const response = await app.get('/admin/account', session)
+    expect(response.status).toBe(200)
+    expect(await response.text()).toContain('Sessions could not be loaded.')
   })
 })
 
 describe('changing the password', () => {
   test('revokes all sessions and starts a new one', async () => {
     const other = await app.blog.signIn('ana')
-    const answer = await changePassword()
-    expect([answer.status, answer.headers.get('location')]).toEqual([
+    const response = await changePassword()
+    expect([response.status, response.headers.get('location')]).toEqual([
       303,
       '/admin/account?done=password',
     ])
-    const cookie = answer.headers.getSetCookie()[0]?.split(';')[0] ?? ''
+    const cookie = response.headers.getSetCookie()[0]?.split(';')[0] ?? ''
     expect((await app.get('/admin', { cookie })).status).toBe(200)
     for (const ended of [other, session]) expect((await app.get('/admin', ended)).status).toBe(303)
     expect(await app.blog.authors.verify('ana', newPassword)).toBeDefined()
@@ -81,19 +81,19 @@ describe('changing the password', () => {
       { password: 'short', again: 'short' },
       'Use at least 10 characters',
     ],
-  ])('fails with a field error when %s', async (_what, fields, words) => {
-    const answer = await changePassword(fields)
-    expect(answer.status).toBe(422)
-    const html = await answer.text()
-    expect(html).toContain(words)
+  ])('fails with a field error when %s', async (_what, fields, message) => {
+    const response = await changePassword(fields)
+    expect(response.status).toBe(422)
+    const html = await response.text()
+    expect(html).toContain(message)
     expect(await findHtmlErrors(html)).toEqual([])
     expect(await app.blog.authors.verify('ana', testPassword)).toBeDefined()
   })
 
   test('is rate-limited like the login page', async () => {
     for (let tries = 0; tries < loginTries; tries++) await changePassword({ old: 'wrong' })
-    const answer = await changePassword()
-    expect(answer.status).toBe(429)
+    const response = await changePassword()
+    expect(response.status).toBe(429)
     expect(await app.blog.authors.verify('ana', testPassword)).toBeDefined()
   })
 })
@@ -105,18 +105,18 @@ describe('sessions', () => {
     const ben = await app.blog.signIn('ben')
     const html = await (await app.get('/admin/account', session)).text()
     const id = /name="end" value="([0-9a-f]{64})"/.exec(html)?.[1] ?? ''
-    await app.form('/admin/account/sessions', { end: id }, { ...own, ...ben })
+    await app.form('/admin/account/sessions', { end: id }, { ...sameOrigin, ...ben })
     expect((await app.get('/admin', other)).status).toBe(200)
-    const answer = await send('/admin/account/sessions', { end: id })
-    expect(answer.headers.get('location')).toBe('/admin/account?done=session#sessions')
+    const response = await send('/admin/account/sessions', { end: id })
+    expect(response.headers.get('location')).toBe('/admin/account?done=session#sessions')
     expect((await app.get('/admin', other)).status).toBe(303)
     expect((await app.get('/admin', session)).status).toBe(200)
   })
 
   test('can all be revoked together', async () => {
     const other = await app.blog.signIn('ana')
-    const answer = await send('/admin/account/sessions', { end: 'all' })
-    expect(answer.headers.get('location')).toBe('/admin/login?signed=ended')
+    const response = await send('/admin/account/sessions', { end: 'all' })
+    expect(response.headers.get('location')).toBe('/admin/login?signed=ended')
     for (const ended of [other, session]) expect((await app.get('/admin', ended)).status).toBe(303)
   })
 })

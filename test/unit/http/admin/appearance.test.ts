@@ -8,18 +8,18 @@ import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 const path = '/admin/appearance'
 
-interface Desk {
+interface AppearanceFixture {
   readonly app: TestApp
   readonly headers: Record<string, string>
   /** The form as it is shown, with some fields changed. */
-  readonly typed: (changes?: Record<string, string>) => Promise<URLSearchParams>
+  readonly fillForm: (changes?: Record<string, string>) => Promise<URLSearchParams>
   readonly save: (fields: URLSearchParams) => Promise<Response>
   readonly look: () => Promise<ThemeSettings>
   /** Uploads a theme file. @returns the page's notice, or else the status. */
-  readonly take: (content: string) => Promise<string>
+  readonly importTheme: (content: string) => Promise<string>
 }
 
-async function openDesk(look: ThemeSettings = {}): Promise<Desk> {
+async function setUp(look: ThemeSettings = {}): Promise<AppearanceFixture> {
   const app = openTestApp()
   app.blog.addAccount('ann', 'admin')
   await app.blog.changeSettings({ look }, 'ann')
@@ -28,20 +28,20 @@ async function openDesk(look: ThemeSettings = {}): Promise<Desk> {
   return {
     app,
     headers,
-    async typed(changes = {}) {
+    async fillForm(changes = {}) {
       const fields = sentForm(await (await app.get(path, headers)).text(), 'id="look"')
       for (const [name, value] of Object.entries(changes)) fields.set(name, value)
       return fields
     },
     save: (fields) => app.form(path, fields, headers),
     look: async () => (await app.blog.settings()).look,
-    async take(content) {
+    async importTheme(content) {
       const body = new FormData()
       body.append('file', new File([content], 'theme.json'))
       const url = `https://blog.example${path}/theme`
-      const answer = await app.fetch(new Request(url, { method: 'POST', body, headers }))
-      const html = await answer.text()
-      return /<div class="notice[^>]*>(.*?)<\/div>/s.exec(html)?.[1] ?? String(answer.status)
+      const response = await app.fetch(new Request(url, { method: 'POST', body, headers }))
+      const html = await response.text()
+      return /<div class="notice[^>]*>(.*?)<\/div>/s.exec(html)?.[1] ?? String(response.status)
     },
   }
 }
@@ -50,16 +50,16 @@ describe('/admin/appearance', () => {
   test('is valid HTML and changes nothing when submitted unmodified', async () => {
     const look = { css: 'h1 {\n  color: red;\n}', accent: '#123456', blocks: [{ id: 'tags' }] }
     for (const before of [{}, look]) {
-      const { app, headers, save, typed, look: now } = await openDesk(before)
+      const { app, headers, save, fillForm, look: now } = await setUp(before)
       expect(await findHtmlErrors(await (await app.get(path, headers)).text())).toEqual([])
-      expect((await save(await typed())).status).toBe(303)
+      expect((await save(await fillForm())).status).toBe(303)
       expect(await now()).toEqual(before)
     }
   })
 
   test('previews changes without storing them until they are saved', async () => {
-    const { app, headers, save, typed, look } = await openDesk()
-    const fields = await typed({
+    const { app, headers, save, fillForm, look } = await setUp()
+    const fields = await fillForm({
       preset: 'poster',
       hasAccent: '1',
       accent: '#D0307A',
@@ -88,8 +88,8 @@ describe('/admin/appearance', () => {
   })
 
   test('reorders entries without JavaScript, preserving input and saving nothing', async () => {
-    const { save, typed, look } = await openDesk()
-    const moved = await save(await typed({ up: 'block-stuff', 'block-tags-title': 'Topics' }))
+    const { save, fillForm, look } = await setUp()
+    const moved = await save(await fillForm({ up: 'block-stuff', 'block-tags-title': 'Topics' }))
     expect(await look()).toEqual({})
     const again = sentForm(await moved.text(), 'id="look"', { button: ['down', 'menu-0'] })
     await save(sentForm(await (await save(again)).text(), 'id="look"'))
@@ -103,14 +103,14 @@ describe('/admin/appearance', () => {
   })
 
   test('previews presets with real posts, and a post with unsaved settings', async () => {
-    const { app, headers, typed } = await openDesk({ accent: '#123456' })
+    const { app, headers, fillForm } = await setUp({ accent: '#123456' })
     await app.blog.posts.create({ title: 'Boats', status: 'published' }, { by: 'ann' })
     const small = await (await app.get(`${path}/preview?preset=poster`, headers)).text()
     expect(small).toContain('>Boats</a>')
     expect(small).toContain(`--link:${presets.poster.light.link}`)
     const post = await app.form(
       `${path}/preview`,
-      await typed({ post: '1', css: 'b{top:0}' }),
+      await fillForm({ post: '1', css: 'b{top:0}' }),
       headers,
     )
     expect(await post.text()).toMatch(/b\{top:0\}.*<h1[^>]*>Boats/s)
@@ -118,18 +118,21 @@ describe('/admin/appearance', () => {
   })
 
   test('merges concurrent changes to different settings', async () => {
-    const { save, typed, look } = await openDesk()
-    const [ann, bob] = [await typed({ css: 'h1 { color: red }' }), await typed({ home: 'list' })]
+    const { save, fillForm, look } = await setUp()
+    const [ann, bob] = [
+      await fillForm({ css: 'h1 { color: red }' }),
+      await fillForm({ home: 'list' }),
+    ]
     await save(bob)
     await save(ann)
     expect(await look()).toEqual({ css: 'h1 { color: red }', home: 'list' })
   })
 
   test('requires an administrator and preserves rejected input', async () => {
-    const { app, save, typed, look } = await openDesk()
-    const refused = await save(await typed({ logo: 'javascript:x' }))
-    expect(refused.status).toBe(422)
-    const html = await refused.text()
+    const { app, save, fillForm, look } = await setUp()
+    const rejected = await save(await fillForm({ logo: 'javascript:x' }))
+    expect(rejected.status).toBe(422)
+    const html = await rejected.text()
     expect(html).toContain('Your changes were not saved: logo: a path of this site')
     expect(html).toContain('value="javascript:x"')
     expect(await look()).toEqual({})
@@ -143,11 +146,11 @@ describe('a theme file', () => {
   const theme = { preset: 'letter', css: 'h1 { color: red }', blocks: [{ id: 'tags' }] }
 
   test('can be imported by another blog, which keeps its logo and menu', async () => {
-    const { app, headers } = await openDesk({ ...theme, logo: '/media/l.svg' })
+    const { app, headers } = await setUp({ ...theme, logo: '/media/l.svg' })
     const file = await (await app.get(`${path}?file=theme`, headers)).text()
     const own = { logo: '/media/o.svg', menu: [{ url: '/tags' }] }
-    const other = await openDesk({ ...own, home: 'list' })
-    expect(await other.take(file)).toBe('303')
+    const other = await setUp({ ...own, home: 'list' })
+    expect(await other.importTheme(file)).toBe('303')
     expect(await other.look()).toEqual({ ...theme, ...own })
   })
 
@@ -157,9 +160,9 @@ describe('a theme file', () => {
     ['{"ringpost": "theme", "accent": "red"}', 'accent: must be a colour such as #8a3b12'],
     ['{"ringpost": "theme", "preset": "loud"}', 'preset: one of quiet, magazine'],
     ['{"ringpost": "theme", "blocks": [{"id": 7}]}', 'blocks.0.id: Invalid input'],
-  ])('is rejected with an explanation when invalid: %s', async (content, fault) => {
-    const { take, look } = await openDesk(theme)
-    expect(await take(content)).toContain(`Your changes were not saved: ${fault}`)
+  ])('is rejected with an explanation when invalid: %s', async (content, message) => {
+    const { importTheme, look } = await setUp(theme)
+    expect(await importTheme(content)).toContain(`Your changes were not saved: ${message}`)
     expect(await look()).toEqual(theme)
   })
 })

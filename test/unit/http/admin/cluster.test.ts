@@ -14,7 +14,7 @@ const up = {
   writes: undefined,
   numbers: { gets: 120, puts: 7, readRepairs: 2 },
 }
-const away = {
+const down = {
   address: '10.0.0.2:8087',
   name: undefined,
   version: '',
@@ -25,7 +25,7 @@ const away = {
 }
 const report: ClusterReport = {
   isEmbedded: false,
-  nodes: [up, { ...up, address: '10.0.0.3:8087', name: 'riak@10.0.0.3', numbers: undefined }, away],
+  nodes: [up, { ...up, address: '10.0.0.3:8087', name: 'riak@10.0.0.3', numbers: undefined }, down],
   owners: ['riak@10.0.0.1', 'riak@10.0.0.3', undefined, 'riak@10.0.0.1'],
   findings: [
     { isWrong: true, what: 'node 10.0.0.2:8087 does not answer: <b>', advice: 'riak start' },
@@ -37,9 +37,9 @@ const report: ClusterReport = {
 async function page(cluster?: () => Promise<ClusterReport>): Promise<string> {
   const app = openTestApp(cluster === undefined ? {} : { cluster })
   app.blog.addAccount('ann', 'admin')
-  const answer = await app.get('/admin/cluster', await app.blog.signIn('ann'))
-  const html = await answer.text()
-  expect(answer.status).toBe(200)
+  const response = await app.get('/admin/cluster', await app.blog.signIn('ann'))
+  const html = await response.text()
+  expect(response.status).toBe(200)
   expect(await findHtmlErrors(html)).toEqual([])
   return html
 }

@@ -58,11 +58,11 @@ test('an admin page renders when a menu count hangs', async () => {
   app.blog.addAccount('ann', 'admin')
   const headers = await app.blog.signIn('ann')
   Object.assign(app.blog.comments, { queueCount: () => new Promise(() => undefined) })
-  let answer: Response | undefined
-  void Promise.resolve(app.get('/admin/tokens', headers)).then((found) => (answer = found))
-  for (let waitedMs = 0; answer === undefined && waitedMs < 2_000; waitedMs += 10) {
+  let response: Response | undefined
+  void Promise.resolve(app.get('/admin/tokens', headers)).then((found) => (response = found))
+  for (let waitedMs = 0; response === undefined && waitedMs < 2_000; waitedMs += 10) {
     await setImmediate()
     app.clock.advance(10)
   }
-  expect(answer?.status).toBe(200)
+  expect(response?.status).toBe(200)
 })

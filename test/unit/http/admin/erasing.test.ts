@@ -9,7 +9,7 @@ import { realClock } from '../../../support/real-clock.ts'
 const mail = 'reader@example.org'
 let riak: ReturnType<typeof memoryRiak>
 let blog: Blog
-let ask: (path: string, fields?: Record<string, string>) => Promise<Response>
+let request: (path: string, fields?: Record<string, string>) => Promise<Response>
 let cookie = ''
 let commentId = ''
 let postId = ''
@@ -34,7 +34,7 @@ beforeEach(async () => {
     log: recordingLog(),
     config: { publicUrl: 'https://blog.example', secret: 'x'.repeat(40), trustProxy: 0 },
   })
-  ask = async (path, fields) =>
+  request = async (path, fields) =>
     app.fetch(
       new Request(`https://blog.example${path}`, {
         headers: { cookie, 'sec-fetch-site': 'same-origin' },
@@ -49,25 +49,25 @@ async function signIn(name: string, role: Role): Promise<void> {
   cookie = `__Host-ringpost_session=${token}`
 }
 
-const page = async (answer: Response): Promise<string> => {
-  const html = await answer.text()
+const page = async (response: Response): Promise<string> => {
+  const html = await response.text()
   expect(await findHtmlErrors(html)).toEqual([])
   return html
 }
 
 describe('/admin/erasing', () => {
   test('previews a person’s data and erases it only after confirmation', async () => {
-    const found = await page(await ask('/admin/erasing', { do: 'find', who: mail }))
+    const found = await page(await request('/admin/erasing', { do: 'find', who: mail }))
     expect(found).toContain('<strong>2 comments</strong>')
     const sent = { do: 'erase', kind: 'person', id: mail }
-    const unsure = await ask('/admin/erasing', { ...sent, sure: 'yes' })
-    expect(unsure.status).toBe(422)
-    expect(await page(unsure)).toContain('Nothing has been erased')
+    const unconfirmed = await request('/admin/erasing', { ...sent, sure: 'yes' })
+    expect(unconfirmed.status).toBe(422)
+    expect(await page(unconfirmed)).toContain('Nothing has been erased')
     expect((await blog.comments.ofPost(postId, { limit: 9 })).total).toBe(2)
 
-    const done = await ask('/admin/erasing', { ...sent, sure: ' Erase ' })
+    const done = await request('/admin/erasing', { ...sent, sure: ' Erase ' })
     expect(done.status).toBe(303)
-    const list = await page(await ask(done.headers.get('location') ?? ''))
+    const list = await page(await request(done.headers.get('location') ?? ''))
     expect(list).toContain('Erased: 2 comments.')
     expect(list).toContain('by ann')
     expect(list).not.toContain(mail)
@@ -80,11 +80,11 @@ describe('/admin/erasing', () => {
     const long = { id, at: '2026-01-02T03:04:05Z', by: 'ann', kind: 'post', counts } as const
     const running = vi.spyOn(blog.erasures, 'running')
     running.mockReturnValue([{ ...long, commentsErased: 30_000, hasFailed: false }])
-    const answer = await ask(`/admin/erasing?done=${id}`)
-    expect(answer.headers.get('refresh')).toBe('2')
-    expect(await page(answer)).toMatch(/Erasing .*<progress value="30000" max="90000"/)
+    const response = await request(`/admin/erasing?done=${id}`)
+    expect(response.headers.get('refresh')).toBe('2')
+    expect(await page(response)).toMatch(/Erasing .*<progress value="30000" max="90000"/)
     running.mockReturnValue([{ ...long, commentsErased: 30_000, hasFailed: true }])
-    const failed = await ask(`/admin/erasing?done=${id}`)
+    const failed = await request(`/admin/erasing?done=${id}`)
     expect([failed.headers.get('refresh'), await page(failed)]).toEqual([
       null,
       expect.stringContaining('Run it again'),
@@ -92,22 +92,22 @@ describe('/admin/erasing', () => {
   })
 
   test('lists an erasure as pending while nodes are down', async () => {
-    await ask('/admin/erasing')
+    await request('/admin/erasing')
     riak.setHealth(1, 3)
-    const sent = await ask('/admin/erasing', {
+    const sent = await request('/admin/erasing', {
       do: 'erase',
       kind: 'comment',
       id: commentId,
       sure: 'erase',
     })
-    const html = await page(await ask(sent.headers.get('location') ?? ''))
+    const html = await page(await request(sent.headers.get('location') ?? ''))
     expect(html).toContain('Pending: this erasure')
     expect(html).not.toContain('Erased: ')
   })
 
   test('accepts the pasted URL of a comment or post', async () => {
     const find = async (who: string): Promise<string> =>
-      page(await ask('/admin/erasing', { do: 'find', who }))
+      page(await request('/admin/erasing', { do: 'find', who }))
     expect(await find(`https://blog.example/posts/herons#comment-${commentId}`)).toContain(
       'Rea: second',
     )
@@ -121,16 +121,16 @@ describe('/admin/erasing', () => {
     const spam = { author: 'Zoe', email: '', url: '', body: 'buy pills' }
     const held = await blog.comments.add(postId, spam, { verdict: 'spam' })
     const links = async (path: string): Promise<readonly string[]> =>
-      [...(await page(await ask(path))).matchAll(/href="(\/admin\/erasing\?[^"]*)"/g)].map(
+      [...(await page(await request(path))).matchAll(/href="(\/admin\/erasing\?[^"]*)"/g)].map(
         ([, link = '']) => link,
       )
-    const [ofPost = '', ...more] = await links(`/admin/posts/${postId}`)
-    const [ofComment = ''] = await links('/admin/comments?status=spam')
+    const [postLink = '', ...more] = await links(`/admin/posts/${postId}`)
+    const [commentLink = ''] = await links('/admin/comments?status=spam')
     expect(more).toEqual([])
-    expect(await page(await ask(ofPost))).toContain('1 post, 1 revision, 3 comments')
-    expect(await page(await ask(ofComment))).toContain('Zoe: buy pills')
+    expect(await page(await request(postLink))).toContain('1 post, 1 revision, 3 comments')
+    expect(await page(await request(commentLink))).toContain('Zoe: buy pills')
     expect(await blog.comments.read(held?.comment.id ?? '')).toMatchObject({ status: 'spam' })
-    expect((await ask('/admin/erasing?post=01HZ0000000000000000000000')).status).toBe(404)
+    expect((await request('/admin/erasing?post=01HZ0000000000000000000000')).status).toBe(404)
 
     await signIn('eve', 'editor')
     expect(await links(`/admin/posts/${postId}`)).toEqual([])
@@ -139,17 +139,17 @@ describe('/admin/erasing', () => {
 
   test('does not erase the current user’s account', async () => {
     const sent = { do: 'erase', kind: 'person', id: 'ann', sure: 'erase' }
-    expect(await page(await ask('/admin/erasing', sent))).toContain(
+    expect(await page(await request('/admin/erasing', sent))).toContain(
       'You cannot erase your own account',
     )
     expect(await blog.authors.read('ann')).toMatchObject({ role: 'admin' })
   })
 
   test('invalidates every cached page that showed the erased post', async () => {
-    expect(await (await ask('/posts/herons')).text()).toContain('A heron')
-    await ask('/admin/erasing', { do: 'erase', kind: 'post', id: postId, sure: 'erase' })
-    const gone = await ask('/posts/herons')
+    expect(await (await request('/posts/herons')).text()).toContain('A heron')
+    await request('/admin/erasing', { do: 'erase', kind: 'post', id: postId, sure: 'erase' })
+    const gone = await request('/posts/herons')
     expect(gone.status).toBe(404)
-    expect(await (await ask('/')).text()).not.toContain('Herons')
+    expect(await (await request('/')).text()).not.toContain('Herons')
   })
 })

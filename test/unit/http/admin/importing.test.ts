@@ -9,25 +9,25 @@ import { OperationError } from '../../../../src/kernel/errors.ts'
 import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
-const own = { 'sec-fetch-site': 'same-origin' }
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 
 let app: TestApp
 let last: ImportState | undefined
 let steps: string[]
 let packing: NonNullable<Imports['pack']>
-let taken: (Omit<FileToImport, 'bytes' | 'others'> & { readonly text: string })[]
+let received: (Omit<FileToImport, 'bytes' | 'others'> & { readonly text: string })[]
 beforeEach(() => {
   last = undefined
-  taken = []
+  received = []
   steps = []
   packing = () => Promise.resolve({ bytes: new Blob(['PK']).stream(), byteLength: 2 })
   app = openTestApp({
     imports: {
       last: () => last,
-      begin: async ({ bytes, others, ...how }) => {
-        taken.push({ text: await textOf(bytes), ...how })
+      begin: async ({ bytes, others, ...options }) => {
+        received.push({ text: await readText(bytes), ...options })
         for await (const other of others ?? []) {
-          taken.push({ name: other.name, text: await textOf(other.bytes), isFetching: false })
+          received.push({ name: other.name, text: await readText(other.bytes), isFetching: false })
         }
       },
       undo: ({ name }) => steps.push(`undo ${name}`),
@@ -39,7 +39,7 @@ beforeEach(() => {
   app.blog.addAccount('edna', 'editor')
 })
 
-async function textOf(bytes: AsyncIterable<Uint8Array>): Promise<string> {
+async function readText(bytes: AsyncIterable<Uint8Array>): Promise<string> {
   const chunks: Uint8Array[] = []
   for await (const chunk of bytes) chunks.push(chunk)
   return Buffer.concat(chunks).toString()
@@ -61,7 +61,7 @@ async function send(body: string, step: number, by = 'ann'): Promise<Response> {
       else controller.enqueue(bytes.subarray(at, (at += step)))
     },
   })
-  const headers = { ...(await app.blog.signIn(by)), ...own }
+  const headers = { ...(await app.blog.signIn(by)), ...sameOrigin }
   return app.stream('/admin/import', stream, {
     ...headers,
     authorization: '',
@@ -69,23 +69,23 @@ async function send(body: string, step: number, by = 'ann'): Promise<Response> {
   })
 }
 
-const ticked = '--XyZ\r\nContent-Disposition: form-data; name="fetch"\r\n\r\nyes\r\n'
-const fileOf = (text: string, name = 'blog.xml'): string =>
+const fetchPart = '--XyZ\r\nContent-Disposition: form-data; name="fetch"\r\n\r\nyes\r\n'
+const filePart = (text: string, name = 'blog.xml'): string =>
   `--XyZ\r\nContent-Disposition: form-data; name="file"; filename="${name}"\r\n` +
   `Content-Type: text/xml\r\n\r\n${text}\r\n--XyZ--\r\n`
 
 test('only administrators can download an export of the blog', async () => {
-  const ask = async (by: string): Promise<Response> =>
-    app.form('/admin/export', {}, { ...(await app.blog.signIn(by)), ...own })
-  const given = await ask('ann')
-  expect(given.headers.get('content-disposition')).toMatch(
+  const requestExport = async (by: string): Promise<Response> =>
+    app.form('/admin/export', {}, { ...(await app.blog.signIn(by)), ...sameOrigin })
+  const download = await requestExport('ann')
+  expect(download.headers.get('content-disposition')).toMatch(
     /^attachment; filename="blog-[\d-]+\.zip"$/,
   )
-  expect(await given.text()).toBe('PK')
-  expect((await ask('edna')).status).toBe(403)
+  expect(await download.text()).toBe('PK')
+  expect((await requestExport('edna')).status).toBe(403)
   packing = () => Promise.reject(new OperationError('BLOG_OVERLOADED', 'somebody else does'))
-  const refused = await ask('ann')
-  expect([refused.status, await refused.text()]).toEqual([
+  const rejected = await requestExport('ann')
+  expect([rejected.status, await rejected.text()]).toEqual([
     503,
     expect.stringContaining('somebody else does'),
   ])
@@ -94,44 +94,44 @@ test('only administrators can download an export of the blog', async () => {
 describe('an import upload', () => {
   test.each([1, 7, 100_000])('reaches the importer intact in chunks of %d bytes', async (step) => {
     const text = `<rss>\r\n--XyY ${'é'.repeat(50)}\r\n--Xy\r\n</rss>`
-    const answer = await send(ticked + fileOf(text), step)
-    expect([answer.status, answer.headers.get('location')]).toEqual([303, '/admin/import'])
-    expect(taken).toEqual([{ name: 'blog.xml', text, isFetching: true }])
+    const response = await send(fetchPart + filePart(text), step)
+    expect([response.status, response.headers.get('location')]).toEqual([303, '/admin/import'])
+    expect(received).toEqual([{ name: 'blog.xml', text, isFetching: true }])
   })
 
   test.each([1, 7, 100_000])('delivers multiple files in chunks of %d bytes', async (step) => {
     const texts = ['One\r\n', '', '--XyY']
-    const parts = texts.map((text, at) => fileOf(text, `${at}.md`).replace(/--XyZ--\r\n$/, ''))
+    const parts = texts.map((text, at) => filePart(text, `${at}.md`).replace(/--XyZ--\r\n$/, ''))
     expect((await send(`${parts.join('')}--XyZ--\r\n`, step)).status).toBe(303)
-    expect(taken.map(({ name, text }) => [name, text])).toEqual(
+    expect(received.map(({ name, text }) => [name, text])).toEqual(
       texts.map((text, at) => [`${at}.md`, text]),
     )
   })
 
   test('passes on the old site’s URL if one is given', async () => {
-    const said = (address: string): string =>
+    const oldSitePart = (address: string): string =>
       `--XyZ\r\nContent-Disposition: form-data; name="old-site"\r\n\r\n${address}\r\n`
-    await send(said(' old.example ') + fileOf('{}', 'blog.json'), 1_000)
-    await send(said('') + fileOf('{}', 'blog.json'), 1_000)
-    expect(taken.map(({ oldSite }) => oldSite)).toEqual(['old.example', undefined])
+    await send(oldSitePart(' old.example ') + filePart('{}', 'blog.json'), 1_000)
+    await send(oldSitePart('') + filePart('{}', 'blog.json'), 1_000)
+    expect(received.map(({ oldSite }) => oldSite)).toEqual(['old.example', undefined])
   })
 
   test('is rejected if no file is selected', async () => {
-    const answer = await send(fileOf('', ''), 1_000)
-    expect(answer.status).toBe(400)
-    expect(await answer.text()).toContain('Choose a file first.')
-    expect(taken).toEqual([])
+    const response = await send(filePart('', ''), 1_000)
+    expect(response.status).toBe(400)
+    expect(await response.text()).toContain('Choose a file first.')
+    expect(received).toEqual([])
   })
 
   test('is rejected if it is truncated', async () => {
-    const answer = await send(fileOf('<rss>').slice(0, -12), 1_000)
-    expect(answer.status).toBe(400)
-    expect(taken).toEqual([])
+    const response = await send(filePart('<rss>').slice(0, -12), 1_000)
+    expect(response.status).toBe(400)
+    expect(received).toEqual([])
   })
 
   test('requires an administrator', async () => {
-    expect((await send(fileOf('<rss/>'), 1_000, 'edna')).status).toBe(403)
-    expect(taken).toEqual([])
+    expect((await send(filePart('<rss/>'), 1_000, 'edna')).status).toBe(403)
+    expect(received).toEqual([])
   })
 })
 
@@ -179,8 +179,8 @@ describe('the import page', () => {
     last = { file: 'blog.zip', state: 'done', lines: [], encodings: ['windows-1251', 'koi8-r'] }
     expect(await page()).toMatch(/<select[^>]* name="encoding".*windows-1251.*koi8-r/s)
     const chosen = '--XyZ\r\nContent-Disposition: form-data; name="encoding"\r\n\r\nkoi8-r\r\n'
-    await send(chosen + fileOf('a'), 1_000)
-    expect(taken[0]?.encoding).toBe('koi8-r')
+    await send(chosen + filePart('a'), 1_000)
+    expect(received[0]?.encoding).toBe('koi8-r')
   })
 
   test('shows why an import failed', async () => {
@@ -191,7 +191,7 @@ describe('the import page', () => {
 
 test('undoing an import lists the posts that remain and requires an administrator’s confirmation', async () => {
   const press = async (fields: Record<string, string>, by = 'ann'): Promise<Response> =>
-    app.form('/admin/import/next', fields, { ...(await app.blog.signIn(by)), ...own })
+    app.form('/admin/import/next', fields, { ...(await app.blog.signIn(by)), ...sameOrigin })
   await app.blog.importLog.begin('blog.xml', app.clock.nowMs())
   const [, undo = ''] = /name="undo" value="(\w+)"/.exec(await page()) ?? []
   expect((await press({ undo }, 'edna')).status).toBe(403)

@@ -7,16 +7,16 @@ import { testPassword } from '../../../support/watched-blog.ts'
 import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
-const own = { 'sec-fetch-site': 'same-origin' }
-const away = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
+const unavailable = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
 
 /** The whole `Set-Cookie` header. */
-function cookieOf(answer: Response, name: string): string | undefined {
-  return answer.headers.getSetCookie().find((each) => each.startsWith(`${name}=`))
+function findSetCookie(response: Response, name: string): string | undefined {
+  return response.headers.getSetCookie().find((each) => each.startsWith(`${name}=`))
 }
 
 /** Converts a `Set-Cookie` header to the request header that a browser would send. */
-function sentBack(cookie: string | undefined): { readonly cookie: string } {
+function toCookieHeader(cookie: string | undefined): { readonly cookie: string } {
   return { cookie: cookie?.split(';')[0] ?? '' }
 }
 
@@ -35,21 +35,24 @@ const signIn = (
   app.form(
     '/admin/login',
     { name: 'ana', password: testPassword, ...fields },
-    { ...own, ...headers },
+    { ...sameOrigin, ...headers },
   )
 
 describe('signing in', () => {
   test('returns to the admin page that required it', async () => {
-    const refused = await app.get('/admin/account?x=1')
-    expect([refused.status, refused.headers.get('location')]).toEqual([
+    const rejected = await app.get('/admin/account?x=1')
+    expect([rejected.status, rejected.headers.get('location')]).toEqual([
       303,
       '/admin/login?next=%2Fadmin%2Faccount%3Fx%3D1',
     ])
     const login = await (await app.get('/admin/login?next=%2Fadmin%2Faccount%3Fx%3D1')).text()
     expect(login).toContain('name="next" value="/admin/account?x=1"')
-    const answer = await signIn({ next: '/admin/account?x=1' })
-    expect([answer.status, answer.headers.get('location')]).toEqual([303, '/admin/account?x=1'])
-    const page = await app.get('/admin/account', sentBack(cookieOf(answer, sessionName)))
+    const response = await signIn({ next: '/admin/account?x=1' })
+    expect([response.status, response.headers.get('location')]).toEqual([303, '/admin/account?x=1'])
+    const page = await app.get(
+      '/admin/account',
+      toCookieHeader(findSetCookie(response, sessionName)),
+    )
     expect([page.status, page.headers.get('cache-control')]).toEqual([200, 'private, no-store'])
     expect(await page.text()).toContain('Your username is <strong>ana</strong>')
   })
@@ -70,9 +73,9 @@ describe('signing in', () => {
         { name: 'ana', password: testPassword },
         { origin, host: new URL(origin).host },
       )
-    const refused = await at('http://192.168.1.5:3000')
-    expect([refused.status, refused.headers.getSetCookie()]).toEqual([403, []])
-    const html = await refused.text()
+    const rejected = await at('http://192.168.1.5:3000')
+    expect([rejected.status, rejected.headers.getSetCookie()]).toEqual([403, []])
+    const html = await rejected.text()
     expect(html).toContain('href="https://blog.example/admin/login"')
     expect(html).toContain('RINGPOST_URL=http://192.168.1.5:3000')
     expect(await findHtmlErrors(html)).toEqual([])
@@ -83,18 +86,18 @@ describe('signing in', () => {
   })
 
   test('sets an HttpOnly, SameSite cookie that is Secure over HTTPS', async () => {
-    expect(cookieOf(await signIn(), sessionName)).toMatch(
+    expect(findSetCookie(await signIn(), sessionName)).toMatch(
       /^__Host-ringpost_session=[\w-]{43}; Max-Age=7776000; Path=\/; HttpOnly; Secure; SameSite=Lax$/,
     )
     app = openTestApp({ publicUrl: 'http://127.0.0.1:3000' })
     app.blog.addAccount('ana', 'admin')
-    expect(cookieOf(await signIn(), 'ringpost_session')).toMatch(/SameSite=Lax$/)
+    expect(findSetCookie(await signIn(), 'ringpost_session')).toMatch(/SameSite=Lax$/)
   })
 
   test('never redirects to another site', async () => {
     for (const next of ['//evil.example', '/\\evil.example', 'https:evil.example', '/%2f%2fevil']) {
-      const answer = await signIn({ next })
-      expect(answer.headers.get('location')).toBe('/admin')
+      const response = await signIn({ next })
+      expect(response.headers.get('location')).toBe('/admin')
     }
     const { cookie } = await app.blog.signIn('ana')
     const known = await app.get('/admin/login?next=%2F%2Fevil.example', { cookie })
@@ -104,13 +107,13 @@ describe('signing in', () => {
   test('starts a new session and invalidates a planted or previous one', async () => {
     const planted = 'A'.repeat(43)
     const first = await signIn({}, { cookie: `ringpost_session=${planted}` })
-    const session = cookieOf(first, sessionName)
+    const session = findSetCookie(first, sessionName)
     expect(session).not.toContain(planted)
-    const second = await signIn({}, sentBack(session))
-    expect(cookieOf(second, sessionName)).not.toBe(session)
+    const second = await signIn({}, toCookieHeader(session))
+    expect(findSetCookie(second, sessionName)).not.toBe(session)
     expect((await app.get('/admin', { cookie: `ringpost_session=${planted}` })).status).toBe(303)
-    expect((await app.get('/admin', sentBack(session))).status).toBe(303)
-    const { cookie } = sentBack(cookieOf(second, sessionName))
+    expect((await app.get('/admin', toCookieHeader(session))).status).toBe(303)
+    const { cookie } = toCookieHeader(findSetCookie(second, sessionName))
     expect((await app.get('/admin', { cookie })).status).toBe(200)
   })
 
@@ -130,7 +133,7 @@ describe('signing in', () => {
     expect(first).toContain('value="ana"')
     expect(first).not.toContain('not this one')
     expect(first).toBe(second.replace('value="nobody"', 'value="ana"'))
-    expect(cookieOf(password, sessionName)).toBeUndefined()
+    expect(findSetCookie(password, sessionName)).toBeUndefined()
     expect(await findHtmlErrors(first)).toEqual([])
   })
 
@@ -142,9 +145,9 @@ describe('signing in', () => {
   test('returns 429 with Retry-After after too many attempts, preserving the username', async () => {
     for (let tries = 0; tries < loginTries; tries++) await signIn({ password: 'wrong' })
     const verified = app.blog.calls.get('authors.verify')
-    const refused = await signIn()
-    expect([refused.status, refused.headers.get('retry-after')]).toEqual([429, '15'])
-    const html = await refused.text()
+    const rejected = await signIn()
+    expect([rejected.status, rejected.headers.get('retry-after')]).toEqual([429, '15'])
+    const html = await rejected.text()
     expect(html).toContain('Wait 15 seconds')
     expect(html).toContain('value="ana"')
     expect(app.blog.calls.get('authors.verify')).toBe(verified)
@@ -157,7 +160,7 @@ describe('signing in', () => {
     app.blog.addAccount('ana', 'admin')
     const at = (address: string): Record<string, string> => ({ 'x-forwarded-for': address })
     const before = await signIn({}, at('10.0.0.1'))
-    const device = sentBack(cookieOf(before, 'ringpost_known'))
+    const device = toCookieHeader(findSetCookie(before, 'ringpost_known'))
     for (let tries = 0; tries < 20; tries++) await signIn({ password: 'wrong' }, at('10.0.0.1'))
     expect((await signIn({}, at('10.0.0.2'))).status).toBe(303)
     expect((await signIn({}, at('10.0.0.1'))).status).toBe(429)
@@ -166,7 +169,7 @@ describe('signing in', () => {
 
   test('ignores a forged device cookie or one for another account', async () => {
     app.blog.addAccount('ben', 'author')
-    const ben = sentBack(cookieOf(await signIn({ name: 'ben' }), 'ringpost_known'))
+    const ben = toCookieHeader(findSetCookie(await signIn({ name: 'ben' }), 'ringpost_known'))
     for (let tries = 0; tries < loginTries; tries++) await signIn({ password: 'wrong' })
     const forged = { cookie: `ringpost_known=${'A'.repeat(22)}.${'A'.repeat(27)}` }
     expect((await signIn({}, ben)).status).toBe(429)
@@ -175,10 +178,10 @@ describe('signing in', () => {
 
   test('returns 503 without counting the attempt when the store is unavailable', async () => {
     for (let tries = 0; tries < loginTries + 1; tries++) {
-      app.blog.failing.set('authors.verify', away)
-      const answer = await signIn()
-      expect([answer.status, answer.headers.get('retry-after')]).toEqual([503, '5'])
-      const html = await answer.text()
+      app.blog.failing.set('authors.verify', unavailable)
+      const response = await signIn()
+      expect([response.status, response.headers.get('retry-after')]).toEqual([503, '5'])
+      const html = await response.text()
       expect(html).toContain('value="ana"')
       expect(html).not.toContain(testPassword)
       app.blog.failing.clear()
@@ -187,29 +190,31 @@ describe('signing in', () => {
   })
 
   test('rejects a cross-site form', async () => {
-    const answer = await signIn({}, { 'sec-fetch-site': 'cross-site' })
-    expect(answer.status).toBe(403)
-    expect(answer.headers.getSetCookie()).toEqual([])
+    const response = await signIn({}, { 'sec-fetch-site': 'cross-site' })
+    expect(response.status).toBe(403)
+    expect(response.headers.getSetCookie()).toEqual([])
     expect(app.blog.calls.get('authors.verify')).toBeUndefined()
   })
 
   test('redirects a user who is already signed in', async () => {
-    const answer = await app.get('/admin/login?next=/admin/account', await app.blog.signIn('ana'))
-    expect([answer.status, answer.headers.get('location')]).toEqual([303, '/admin/account'])
+    const response = await app.get('/admin/login?next=/admin/account', await app.blog.signIn('ana'))
+    expect([response.status, response.headers.get('location')]).toEqual([303, '/admin/account'])
   })
 
   test('rejects an oversized body', async () => {
-    const answer = await signIn({ password: 'x'.repeat(limits.loginFormBytesMax) })
-    expect(answer.status).toBe(413)
+    const response = await signIn({ password: 'x'.repeat(limits.loginFormBytesMax) })
+    expect(response.status).toBe(413)
   })
 })
 
 describe('signing out', () => {
   test('revokes the session and deletes the cookie', async () => {
     const session = await app.blog.signIn('ana')
-    const answer = await app.form('/admin/logout', {}, { ...own, ...session })
-    expect(answer.headers.get('location')).toBe('/admin/login?signed=out')
-    expect(cookieOf(answer, sessionName)).toMatch(/^__Host-ringpost_session=; Max-Age=0; Path=\/;/)
+    const response = await app.form('/admin/logout', {}, { ...sameOrigin, ...session })
+    expect(response.headers.get('location')).toBe('/admin/login?signed=out')
+    expect(findSetCookie(response, sessionName)).toMatch(
+      /^__Host-ringpost_session=; Max-Age=0; Path=\/;/,
+    )
     expect((await app.get('/admin', session)).status).toBe(303)
     expect(await (await app.get('/admin/login?signed=out')).text()).toContain('You are signed out.')
   })
@@ -229,10 +234,10 @@ describe('signing out', () => {
 
   test('deletes the cookie and warns that the session remains when the store is unavailable', async () => {
     const session = await app.blog.signIn('ana')
-    app.blog.failing.set('sessions.end', away)
-    const answer = await app.form('/admin/logout', {}, { ...own, ...session })
-    expect(answer.headers.get('location')).toBe('/admin/login?signed=here')
-    expect(cookieOf(answer, sessionName)).toContain('Max-Age=0')
+    app.blog.failing.set('sessions.end', unavailable)
+    const response = await app.form('/admin/logout', {}, { ...sameOrigin, ...session })
+    expect(response.headers.get('location')).toBe('/admin/login?signed=here')
+    expect(findSetCookie(response, sessionName)).toContain('Max-Age=0')
   })
 })
 
@@ -241,24 +246,24 @@ describe('a session cookie with the legacy name', () => {
     const session = await app.blog.signIn('ana')
     expect(session.cookie).toMatch(/^ringpost_session=/)
     expect((await app.get('/admin', session)).status).toBe(200)
-    for (const answer of [
+    for (const response of [
       await signIn({}, session),
-      await app.form('/admin/logout', {}, { ...own, ...session }),
+      await app.form('/admin/logout', {}, { ...sameOrigin, ...session }),
     ]) {
-      expect(cookieOf(answer, 'ringpost_session')).toMatch(
+      expect(findSetCookie(response, 'ringpost_session')).toMatch(
         /^ringpost_session=; Max-Age=0; Path=\/;/,
       )
     }
-    expect(cookieOf(await signIn(), 'ringpost_session')).toBeUndefined()
+    expect(findSetCookie(await signIn(), 'ringpost_session')).toBeUndefined()
   })
 })
 
 describe('a public page', () => {
   test('links to the admin area for signed-in users without affecting the cached page', async () => {
     const shared = await (await app.get('/')).text()
-    const answer = await app.get('/', await app.blog.signIn('ana'))
-    expect(answer.headers.get('cache-control')).toBe('private, no-store')
-    const html = await answer.text()
+    const response = await app.get('/', await app.blog.signIn('ana'))
+    expect(response.headers.get('cache-control')).toBe('private, no-store')
+    const html = await response.text()
     expect(html).toContain('<a href="/admin">Ana</a>')
     expect(await findHtmlErrors(html)).toEqual([])
     expect(shared).not.toContain('href="/admin"')
@@ -267,7 +272,7 @@ describe('a public page', () => {
 
   test('still renders when the session is invalid or cannot be read', async () => {
     const session = await app.blog.signIn('ana')
-    app.blog.failing.set('sessions.authenticate', away)
+    app.blog.failing.set('sessions.authenticate', unavailable)
     expect((await app.get('/', session)).status).toBe(200)
     app.blog.failing.clear()
     const stale = await app.get('/', { cookie: `ringpost_session=${'A'.repeat(43)}` })

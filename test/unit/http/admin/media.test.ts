@@ -6,7 +6,7 @@ import { gif, png } from '../../../support/files.ts'
 import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
-const own = { 'sec-fetch-site': 'same-origin' }
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 let app: TestApp
 let session: { readonly cookie: string }
 beforeEach(async () => {
@@ -21,7 +21,7 @@ function send(
 ): Promise<Response> {
   const body = new FormData()
   for (const [name, bytes] of files) body.append('file', new File([Uint8Array.from(bytes)], name))
-  const request = { method: 'POST', headers: { ...own, ...session, ...headers }, body }
+  const request = { method: 'POST', headers: { ...sameOrigin, ...session, ...headers }, body }
   return Promise.resolve(app.fetch(new Request('https://blog.example/admin/media', request)))
 }
 
@@ -33,12 +33,12 @@ const library = async (query = ''): Promise<string> => {
 
 describe('the media upload form', () => {
   test('accepts several files and shows the Markdown for each', async () => {
-    const answer = await send([
+    const response = await send([
       ['a [1].png', png],
       ['b.gif', gif],
     ])
-    expect(answer.status).toBe(303)
-    const html = await library(answer.headers.get('location')?.slice('/admin/media'.length))
+    expect(response.status).toBe(303)
+    const html = await library(response.headers.get('location')?.slice('/admin/media'.length))
     expect(html).toContain('2 files uploaded:')
     expect(html).toMatch(/value="!\[Image description\]\(\/media\/a-1-[0-9a-v]{12}\.png\)"/)
     expect(html).toContain('2 × 1')
@@ -46,13 +46,13 @@ describe('the media upload form', () => {
   })
 
   test('lists rejected files and stores the rest', async () => {
-    const answer = await send([
+    const response = await send([
       ['a.png', png],
       ['<b>.png', Buffer.from('<html>')],
       ['c.png', new Uint8Array(0)],
     ])
-    expect(answer.status).toBe(422)
-    const html = await answer.text()
+    expect(response.status).toBe(422)
+    const html = await response.text()
     expect(await findHtmlErrors(html)).toEqual([])
     expect(html).toContain('File uploaded:')
     expect(html).toMatch(/&lt;b&gt;\.png: <\/strong>Unsupported file type/)
@@ -65,8 +65,10 @@ describe('the media upload form', () => {
       422,
       expect.stringContaining('Choose a file'),
     ])
-    const cut = await send([['a.png', png]], { 'content-type': 'multipart/form-data; boundary=x' })
-    expect([cut.status, await cut.text()]).toEqual([
+    const truncated = await send([['a.png', png]], {
+      'content-type': 'multipart/form-data; boundary=x',
+    })
+    expect([truncated.status, await truncated.text()]).toEqual([
       400,
       expect.stringContaining('did not arrive whole'),
     ])
@@ -76,17 +78,17 @@ describe('the media upload form', () => {
 
   test('asks for the files again when the store is unavailable', async () => {
     app.blog.failing.set('media.put', new OperationError('BLOG_TIMEOUT', 'no answer'))
-    const answer = await send([['a.png', png]])
-    expect(answer.status).toBe(503)
-    expect(await answer.text()).toContain('select them again')
+    const response = await send([['a.png', png]])
+    expect(response.status).toBe(503)
+    expect(await response.text()).toContain('select them again')
   })
 })
 
 test('a scripted upload returns the file’s URL as JSON, or an error status', async () => {
   const json = { accept: 'application/json' }
-  const answer = await send([['a.png', png]], json)
-  expect(answer.status).toBe(201)
-  expect(await answer.json()).toMatchObject({
+  const response = await send([['a.png', png]], json)
+  expect(response.status).toBe(201)
+  expect(await response.json()).toMatchObject({
     url: expect.stringMatching(/^\/media\/a-[0-9a-v]{12}\.png$/) as string,
     by: 'ann',
   })

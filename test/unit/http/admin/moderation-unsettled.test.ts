@@ -4,12 +4,12 @@ import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
 const path = '/admin/comments'
 
-async function shown(app: TestApp): Promise<string> {
+async function renderQueue(app: TestApp): Promise<string> {
   app.blog.addAccount('eve', 'editor')
   const { cookie } = await app.blog.signIn('eve')
-  const answer = await app.get(path, { cookie })
-  expect(answer.status).toBe(200)
-  const html = await answer.text()
+  const response = await app.get(path, { cookie })
+  expect(response.status).toBe(200)
+  const html = await response.text()
   expect(await findHtmlErrors(html)).toEqual([])
   return html
 }
@@ -19,13 +19,13 @@ test('the moderation queue warns of missing comments instead of claiming to be e
   const health = (): Promise<{ answers: boolean; isSettled: boolean }> =>
     Promise.resolve({ answers: true, isSettled: false })
   Object.assign(app.blog, { health })
-  const html = await shown(app)
+  const html = await renderQueue(app)
   expect(html).toContain('may be missing from these lists')
   expect(html).not.toContain('No pending comments')
 })
 
 test('the moderation queue reports being empty without a warning when the cluster is healthy', async () => {
-  const html = await shown(openTestApp())
+  const html = await renderQueue(openTestApp())
   expect(html).not.toContain('may be missing')
   expect(html).toContain('No pending comments')
 })

@@ -8,7 +8,7 @@ import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { sentForm } from '../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
-const own = { 'sec-fetch-site': 'same-origin' }
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 const path = '/admin/comments'
 
 let app: TestApp
@@ -20,8 +20,11 @@ beforeEach(async () => {
   app.blog.addAccount('eve', 'editor')
   app.blog.addAccount('walt', 'author')
   cookie = (await app.blog.signIn('eve')).cookie
-  const made = await app.blog.posts.create({ title: 'A talk', status: 'published' }, { by: 'eve' })
-  post = made.post
+  const created = await app.blog.posts.create(
+    { title: 'A talk', status: 'published' },
+    { by: 'eve' },
+  )
+  post = created.post
 })
 
 async function add(
@@ -29,21 +32,21 @@ async function add(
   verdict: 'approved' | 'pending' | 'spam' = 'pending',
 ): Promise<string> {
   app.clock.advance(1)
-  const made = await app.blog.comments.add(post.id, { author: `by ${body}`, body }, { verdict })
-  return made!.comment.id
+  const created = await app.blog.comments.add(post.id, { author: `by ${body}`, body }, { verdict })
+  return created!.comment.id
 }
 
 /** Loads the queue and checks that it is valid HTML. */
 async function show(query = ''): Promise<string> {
-  const answer = await app.get(path + query, { cookie })
-  expect(answer.status).toBe(200)
-  const html = await answer.text()
+  const response = await app.get(path + query, { cookie })
+  expect(response.status).toBe(200)
+  const html = await response.text()
   expect(await findHtmlErrors(html)).toEqual([])
   return html
 }
 
 function send(fields: URLSearchParams | Record<string, string>, headers = {}): Promise<Response> {
-  return app.form(path, fields, { cookie, ...own, ...headers })
+  return app.form(path, fields, { cookie, ...sameOrigin, ...headers })
 }
 
 /** Submits the queue form. @returns the page after the redirect. */
@@ -52,25 +55,25 @@ async function press(
   button: readonly [string, string],
   tick: readonly string[] = [],
 ): Promise<string> {
-  const answer = await send(sentForm(html, 'class="queue"', { button, tick }))
-  expect(answer.status).toBe(303)
-  const location = answer.headers.get('location')!
+  const response = await send(sentForm(html, 'class="queue"', { button, tick }))
+  expect(response.status).toBe(303)
+  const location = response.headers.get('location')!
   expect(location).toMatch(/^\/admin\/comments\?.*#outcome$/)
   return (await app.get(location.split('#')[0]!, { cookie })).text()
 }
 
 /** The form values of the page's comments, keyed by comment id. */
-function picksOf(html: string): ReadonlyMap<string, string> {
+function readSelections(html: string): ReadonlyMap<string, string> {
   const shown = /name="shown" value="([^"]*)"/.exec(html)?.[1] ?? ''
   const picks = shown.match(/\S+/g) ?? []
   return new Map(picks.map((pick) => [pick.split('.')[0]!, pick]))
 }
 
-function statusOf(id: string): Promise<CommentStatus | undefined> {
+function readStatus(id: string): Promise<CommentStatus | undefined> {
   return app.blog.comments.read(id).then((comment) => comment?.status)
 }
 
-function noticeOf(html: string): string {
+function findNotice(html: string): string {
   return /<div class="notice.*?<\/div>/s.exec(html)?.[0] ?? ''
 }
 
@@ -86,12 +89,12 @@ describe('the moderation queue', () => {
     await add('pills', 'spam')
     await add('fine', 'approved')
     const html = await show()
-    expect([...picksOf(html).keys()]).toEqual([second, first])
+    expect([...readSelections(html).keys()]).toEqual([second, first])
     expect(html.replaceAll(/<[^>]*>/g, ' ').replaceAll(/\s+/g, ' ')).toMatch(
       /Pending 2 Spam 1 Approved 1 (?!Deleted)/,
     )
     expect(html).toMatch(/href="\/admin\/comments" aria-current="page"/)
-    expect([...picksOf(await show('?status=spam')).keys()]).toHaveLength(1)
+    expect([...readSelections(await show('?status=spam')).keys()]).toHaveLength(1)
     expect(await show('?status=deleted')).toContain('No deleted comments.')
   })
 
@@ -99,7 +102,7 @@ describe('the moderation queue', () => {
     await add('one')
     app.blog.failing.set('comments.queueCount', new OperationError('BLOG_TIMEOUT', 'late'))
     const html = await show()
-    expect(picksOf(html).size).toBe(1)
+    expect(readSelections(html).size).toBe(1)
     expect(html).not.toContain('class="number"')
   })
 
@@ -112,18 +115,18 @@ describe('the moderation queue', () => {
     const ids: string[] = []
     for (let n = 0; n < queuePageComments + 2; n++) ids.unshift(await add(`text ${n}.`))
     const html = await show()
-    expect([...picksOf(html).keys()]).toEqual(ids.slice(0, queuePageComments))
+    expect([...readSelections(html).keys()]).toEqual(ids.slice(0, queuePageComments))
     const older = /href="([^"]*)" rel="next"/.exec(html)?.[1]?.replaceAll('&amp;', '&')
     const rest = await show(older!.slice(path.length))
-    expect([...picksOf(rest).keys()]).toEqual(ids.slice(queuePageComments))
-    expect([...picksOf(await show('?find=TEXT+23.')).keys()]).toHaveLength(1)
+    expect([...readSelections(rest).keys()]).toEqual(ids.slice(queuePageComments))
+    expect([...readSelections(await show('?find=TEXT+23.')).keys()]).toHaveLength(1)
     expect(await show('?find=nowhere')).toContain('No results for “nowhere”.')
   })
 
   test('returns 503 with Retry-After when the store is unavailable', async () => {
     app.blog.failing.set('comments.queue', new OperationError('BLOG_UNAVAILABLE', 'away'))
-    const answer = await app.get(path, { cookie })
-    expect([answer.status, answer.headers.get('retry-after')]).toEqual([503, '5'])
+    const response = await app.get(path, { cookie })
+    expect([response.status, response.headers.get('retry-after')]).toEqual([503, '5'])
   })
 
   test.each(['?status=other', '?status=__proto__'])('returns 400 for %s', async (query) => {
@@ -135,10 +138,10 @@ describe('moderating comments', () => {
   test('a comment’s own button ignores the selection', async () => {
     const [one, two] = [await add('one'), await add('two')]
     const html = await show()
-    const picks = picksOf(html)
+    const picks = readSelections(html)
     const after = await press(html, ['one', `approved ${picks.get(one)!}`], [picks.get(two)!])
-    expect([await statusOf(one), await statusOf(two)]).toEqual(['approved', 'pending'])
-    expect(noticeOf(after)).toContain('1 comment approved.')
+    expect([await readStatus(one), await readStatus(two)]).toEqual(['approved', 'pending'])
+    expect(findNotice(after)).toContain('1 comment approved.')
     expect(await show('?status=approved')).toContain('Approved by Eve on')
   })
 
@@ -147,38 +150,38 @@ describe('moderating comments', () => {
     const before = await (await app.get(`/posts/${post.slug}`)).text()
     expect(before).not.toContain('worth reading')
     const html = await show()
-    await press(html, ['one', `approved ${picksOf(html).get(id)!}`])
+    await press(html, ['one', `approved ${readSelections(html).get(id)!}`])
     expect(await (await app.get(`/posts/${post.slug}`)).text()).toContain('worth reading')
   })
 
   test('bulk actions apply to the selection or the whole page', async () => {
     const ids = [await add('one'), await add('two'), await add('three')]
     let html = await show()
-    const picks = picksOf(html)
+    const picks = readSelections(html)
     html = await press(html, ['all', 'spam'], [picks.get(ids[0]!)!, picks.get(ids[2]!)!])
-    expect(noticeOf(html)).toContain('2 comments marked as spam')
-    expect(await Promise.all(ids.map(statusOf))).toEqual(['spam', 'pending', 'spam'])
+    expect(findNotice(html)).toContain('2 comments marked as spam')
+    expect(await Promise.all(ids.map(readStatus))).toEqual(['spam', 'pending', 'spam'])
     await add('four')
     await press(await show(), ['all', 'deleted'], ['yes'])
-    expect([...picksOf(await show('?status=deleted')).keys()]).toHaveLength(2)
-    expect(picksOf(await show()).size).toBe(0)
+    expect([...readSelections(await show('?status=deleted')).keys()]).toHaveLength(2)
+    expect(readSelections(await show()).size).toBe(0)
   })
 
   test('a bulk action without a selection shows an error and changes nothing', async () => {
     const id = await add('one')
     await add('two')
     const html = await press(await show(), ['all', 'deleted'])
-    expect(noticeOf(html)).toContain('Select at least one comment')
-    expect(await statusOf(id)).toBe('pending')
+    expect(findNotice(html)).toContain('Select at least one comment')
+    expect(await readStatus(id)).toBe('pending')
   })
 
   test('“Not spam” approves a comment', async () => {
     const id = await add('honest', 'spam')
     const html = await show('?status=spam')
     expect(html).toContain('>Not spam</button>')
-    const next = await press(html, ['one', `approved ${picksOf(html).get(id)!}`])
-    expect(await statusOf(id)).toBe('approved')
-    expect(noticeOf(next), 'the notice links to the reply form').toContain(
+    const next = await press(html, ['one', `approved ${readSelections(html).get(id)!}`])
+    expect(await readStatus(id)).toBe('approved')
+    expect(findNotice(next), 'the notice links to the reply form').toContain(
       `?reply=${id}#body">Reply</a>`,
     )
   })
@@ -187,7 +190,7 @@ describe('moderating comments', () => {
     const [, middle, newest] = [await add('oldest'), await add('middle'), await add('newest')]
     const decided = await press(await show(), [
       'one',
-      `approved ${picksOf(await show()).get(newest)!}`,
+      `approved ${readSelections(await show()).get(newest)!}`,
     ])
     const end = decided.indexOf(`id="comment-${middle}"`)
     expect(decided.slice(decided.indexOf('class="queue"'), end)).toContain('1 comment approved')
@@ -195,7 +198,7 @@ describe('moderating comments', () => {
     const undo = /name="undo" value="([^"]+)"/.exec(decided)![1]!
     const undone = await press(decided, ['undo', undo])
     expect(undone.indexOf('Undone')).toBeLessThan(undone.indexOf(`id="comment-${newest}"`))
-    expect(await statusOf(newest)).toBe('pending')
+    expect(await readStatus(newest)).toBe('pending')
   })
 
   test('Undo works once and skips comments that were moderated since', async () => {
@@ -203,37 +206,39 @@ describe('moderating comments', () => {
     const done = await press(await show(), ['all', 'spam'], ['yes'])
     // Another moderator approves the second comment in the meantime.
     await app.blog.comments.moderate(ids[1]!, 'approved', 'adam')
-    const answer = await send(sentForm(noticeOf(done), 'method="post"'))
-    const undone = await app.get(answer.headers.get('location')!.split('#')[0]!, { cookie })
+    const response = await send(sentForm(findNotice(done), 'method="post"'))
+    const undone = await app.get(response.headers.get('location')!.split('#')[0]!, { cookie })
     const html = await undone.text()
-    expect(noticeOf(html)).toContain('Undone: 1 comment marked as pending')
-    expect(noticeOf(html)).toContain('1 comment was skipped because someone edited or moderated it')
-    expect(noticeOf(html)).not.toContain('>Undo<')
-    expect(await Promise.all(ids.map(statusOf))).toEqual(['pending', 'approved'])
+    expect(findNotice(html)).toContain('Undone: 1 comment marked as pending')
+    expect(findNotice(html)).toContain(
+      '1 comment was skipped because someone edited or moderated it',
+    )
+    expect(findNotice(html)).not.toContain('>Undo<')
+    expect(await Promise.all(ids.map(readStatus))).toEqual(['pending', 'approved'])
   })
 
   test('failed comments of a bulk action are reported and stay selected for a retry', async () => {
     const ids = [await add('one'), await add('two'), await add('three')]
-    const away = new OperationError('BLOG_TIMEOUT', 'late')
-    app.blog.failing.set(`comments.moderate ${ids[1]!}`, away)
+    const unavailable = new OperationError('BLOG_TIMEOUT', 'late')
+    app.blog.failing.set(`comments.moderate ${ids[1]!}`, unavailable)
     const html = await press(await show(), ['all', 'approved'], ['yes'])
-    expect(noticeOf(html)).toContain('2 comments approved')
-    expect(noticeOf(html)).toContain('1 comment could not be updated.')
+    expect(findNotice(html)).toContain('2 comments approved')
+    expect(findNotice(html)).toContain('1 comment could not be updated.')
     app.blog.failing.clear()
     const again = sentForm(html, 'class="queue"')
-    expect(again.getAll('pick[]')).toEqual([picksOf(html).get(ids[1]!)])
+    expect(again.getAll('pick[]')).toEqual([readSelections(html).get(ids[1]!)])
     again.append('all', 'approved')
     await send(again)
-    expect(await Promise.all(ids.map(statusOf))).toEqual(['approved', 'approved', 'approved'])
+    expect(await Promise.all(ids.map(readStatus))).toEqual(['approved', 'approved', 'approved'])
   })
 
   test('a comment edited after the page was rendered is not approved', async () => {
     const id = await add('harmless')
     const html = await show()
     await app.blog.comments.edit(id, { body: 'buy pills' })
-    const after = await press(html, ['one', `approved ${picksOf(html).get(id)!}`])
-    expect(await statusOf(id)).toBe('pending')
-    expect(noticeOf(after)).toContain('skipped because someone edited or moderated')
+    const after = await press(html, ['one', `approved ${readSelections(html).get(id)!}`])
+    expect(await readStatus(id)).toBe('pending')
+    expect(findNotice(after)).toContain('skipped because someone edited or moderated')
     expect(after).toContain('buy pills')
   })
 
@@ -241,7 +246,7 @@ describe('moderating comments', () => {
     for (let n = 0; n < queuePageComments + 2; n++) await add(`text ${n}`)
     const older = /href="([^"]*)" rel="next"/.exec(await show('?find=text'))![1]!
     const html = await show(older.replaceAll('&amp;', '&').slice(path.length))
-    const [pick] = picksOf(html).values()
+    const [pick] = readSelections(html).values()
     const form = sentForm(html, 'class="queue"', { button: ['one', `spam ${pick!}`] })
     const location = new URL((await send(form)).headers.get('location')!, 'https://blog.example')
       .searchParams
@@ -256,11 +261,11 @@ describe('moderation request checks', () => {
     const id = await add('one')
     const html = await show()
     const form = sentForm(html, 'class="queue"', {
-      button: ['one', `approved ${picksOf(html).get(id)!}`],
+      button: ['one', `approved ${readSelections(html).get(id)!}`],
     })
-    const answer = await app.form(path, form, { cookie, 'sec-fetch-site': site })
-    expect(answer.status).toBe(403)
-    expect(await statusOf(id)).toBe('pending')
+    const response = await app.form(path, form, { cookie, 'sec-fetch-site': site })
+    expect(response.status).toBe(403)
+    expect(await readStatus(id)).toBe('pending')
   })
 
   test('a request without a session changes nothing', async () => {
@@ -268,8 +273,8 @@ describe('moderation request checks', () => {
     const form = sentForm(await show(), 'class="queue"', { tick: ['yes'] })
     form.append('all', 'approved')
     expect((await app.get(path)).status).toBe(303)
-    expect((await app.form(path, form, own)).status).toBe(401)
-    expect(await statusOf(id)).toBe('pending')
+    expect((await app.form(path, form, sameOrigin)).status).toBe(401)
+    expect(await readStatus(id)).toBe('pending')
   })
 
   test('the response to a full-page bulk action fits nginx’s 4 KB header limit', async () => {
@@ -280,12 +285,12 @@ describe('moderation request checks', () => {
     }
     const html = await show()
     const form = sentForm(html, 'class="queue"', { tick: ['yes'], button: ['all', 'approved'] })
-    const answer = await send(form)
-    const lines = [...answer.headers].map(([name, value]) => `${name}: ${value}\r\n`)
+    const response = await send(form)
+    const lines = [...response.headers].map(([name, value]) => `${name}: ${value}\r\n`)
     // Leave room for the connection headers.
     expect(lines.join('').length).toBeLessThan(3_900)
-    const next = await app.get(answer.headers.get('location')!.split('#')[0]!, { cookie })
-    expect(noticeOf(await next.text())).toContain(`${queuePageComments} comments`)
+    const next = await app.get(response.headers.get('location')!.split('#')[0]!, { cookie })
+    expect(findNotice(await next.text())).toContain(`${queuePageComments} comments`)
   })
 
   test('an author can neither view nor moderate the queue', async () => {
@@ -296,22 +301,22 @@ describe('moderation request checks', () => {
     const page = await app.get(path, { cookie: walt })
     expect(page.status).toBe(403)
     expect(await page.text()).not.toContain('by one')
-    expect((await app.form(path, form, { ...own, cookie: walt })).status).toBe(403)
-    expect(await statusOf(id)).toBe('pending')
+    expect((await app.form(path, form, { ...sameOrigin, cookie: walt })).status).toBe(403)
+    expect(await readStatus(id)).toBe('pending')
   })
 
   test('a GET changes nothing, and a forged outcome is ignored', async () => {
     const id = await add('one')
-    const [pick] = picksOf(await show()).values()
+    const [pick] = readSelections(await show()).values()
     await show(`?one=approved+${pick!}&all=approved&every-above=yes&shown=${pick!}`)
-    expect(await statusOf(id)).toBe('pending')
+    expect(await readStatus(id)).toBe('pending')
     const forged = Buffer.from(
       JSON.stringify({ from: 'spam', to: 'pending', done: [{ id }], changed: [], gone: [] }),
     ).toString('base64url')
     for (const done of [forged, `${forged}.`, `${forged}.AAAAAAAAAAAAAAAAAAAAAAAAAAA`]) {
-      expect(noticeOf(await show(`?done=${done}`))).toBe('')
+      expect(findNotice(await show(`?done=${done}`))).toBe('')
       await send({ undo: done, status: 'pending', all: 'approved' })
-      expect(await statusOf(id)).toBe('pending')
+      expect(await readStatus(id)).toBe('pending')
     }
   })
 
@@ -328,8 +333,8 @@ describe('moderation request checks', () => {
 
   test('a selection above the limit is rejected', async () => {
     const picks = Array.from({ length: queueSelectionMax + 1 }, (_, n) => `ID${n}.X`)
-    const answer = await send({ all: 'spam', 'every-below': 'yes', shown: picks.join(' ') })
-    expect(answer.status).toBe(400)
+    const response = await send({ all: 'spam', 'every-below': 'yes', shown: picks.join(' ') })
+    expect(response.status).toBe(400)
   })
 })
 
@@ -344,11 +349,11 @@ describe('untrusted content in the moderation queue', () => {
       body: bad,
     }
     await app.blog.comments.add(evil.post.id, input, { verdict: 'pending' })
-    const answer = await app.get(`${path}?find=${encodeURIComponent(bad)}`, { cookie })
-    const html = await answer.text()
-    expect(picksOf(html).size).toBe(1)
+    const response = await app.get(`${path}?find=${encodeURIComponent(bad)}`, { cookie })
+    const html = await response.text()
+    expect(readSelections(html).size).toBe(1)
     expect(html).not.toMatch(/<script|<img|onerror=(?!alert\(2\)(?:&gt;|%3E))/)
-    expect(answer.headers.get('content-security-policy')).toContain("script-src 'none'")
+    expect(response.headers.get('content-security-policy')).toContain("script-src 'none'")
     expect(html).not.toMatch(/href="https?:/)
   })
 

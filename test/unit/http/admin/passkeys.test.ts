@@ -51,7 +51,7 @@ describe('merging an account’s passkeys', () => {
   })
 })
 
-const own = { 'sec-fetch-site': 'same-origin' }
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 const path = '/admin/account/passkeys'
 const sha256 = (bytes: string | Buffer): Buffer => createHash('sha256').update(bytes).digest()
 const encoded = (bytes: string | Uint8Array): string => Buffer.from(bytes).toString('base64url')
@@ -123,13 +123,13 @@ beforeEach(async () => {
   app = openTestApp()
   app.blog.addAccount('ana', 'author')
   app.blog.addAccount('bob', 'admin')
-  session = { ...own, ...(await app.blog.signIn('ana')) }
+  session = { ...sameOrigin, ...(await app.blog.signIn('ana')) }
 })
 
 const send = async (fields: Record<string, string>) =>
   (await app.form(path, fields, session)).status
 const signIn = async (credential: string) =>
-  (await app.form('/admin/login', { credential }, own)).status
+  (await app.form('/admin/login', { credential }, sameOrigin)).status
 
 async function add(): Promise<number> {
   const page = await app.form(path, { confirm: testPassword }, session)
@@ -141,13 +141,13 @@ test('a passkey can be added, listed, used to sign in and permanently removed', 
   const html = await (await app.get('/admin/account', session)).text()
   expect(await findHtmlErrors(html)).toEqual([])
   expect(html).toContain(`name="remove" value="${encoded(id)}"`)
-  const answer = await app.form(
+  const response = await app.form(
     '/admin/login',
     { credential: await assertion(), next: '/admin/posts' },
-    own,
+    sameOrigin,
   )
-  expect(answer.headers.get('location')).toBe('/admin/posts')
-  const cookie = answer.headers.getSetCookie()[0]?.split(';')[0] ?? ''
+  expect(response.headers.get('location')).toBe('/admin/posts')
+  const cookie = response.headers.getSetCookie()[0]?.split(';')[0] ?? ''
   expect((await app.get('/admin', { cookie })).status).toBe(200)
   expect(await send({ remove: encoded(id) })).toBe(303)
   expect(await signIn(await assertion())).toBe(401)
@@ -156,8 +156,8 @@ test('a passkey can be added, listed, used to sign in and permanently removed', 
 
 test('adding a passkey requires the password as well as a session', async () => {
   expect(await send({ confirm: 'a guess' })).toBe(422)
-  const ofLogin = await challengeIn(await app.get('/admin/login'))
-  expect(await send({ credential: creation(ofLogin) })).toBe(422)
+  const loginChallenge = await challengeIn(await app.get('/admin/login'))
+  expect(await send({ credential: creation(loginChallenge) })).toBe(422)
   expect(await app.blog.passkeys.list('ana')).toEqual([])
 })
 

@@ -5,7 +5,7 @@ import { OperationError } from '../../../../src/kernel/errors.ts'
 import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
-const own = { 'sec-fetch-site': 'same-origin' }
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 const password = 'a few good words'
 
 let app: TestApp
@@ -18,15 +18,15 @@ beforeEach(async () => {
 })
 
 const send = (fields: Record<string, string>): Promise<Response> =>
-  app.form('/admin/people', fields, { ...own, ...session })
+  app.form('/admin/people', fields, { ...sameOrigin, ...session })
 
 /** @returns the path of the link that the page shows. */
-async function linkIn(answer: Response): Promise<string> {
-  const html = await answer.text()
+async function linkIn(response: Response): Promise<string> {
+  const html = await response.text()
   expect(await findHtmlErrors(html)).toEqual([])
-  const address = /value="https:\/\/blog\.example(\/admin\/join\?key=[\w.-]+)"/.exec(html)?.[1]
-  expect(address).toBeDefined()
-  return address ?? ''
+  const url = /value="https:\/\/blog\.example(\/admin\/join\?key=[\w.-]+)"/.exec(html)?.[1]
+  expect(url).toBeDefined()
+  return url ?? ''
 }
 
 const invite = (name = 'Cleo', role = 'editor'): Promise<Response> =>
@@ -35,14 +35,14 @@ const invite = (name = 'Cleo', role = 'editor'): Promise<Response> =>
 const join = (path: string, fields: Record<string, string> = {}): Promise<Response> => {
   const key = new URL(path, 'https://x').searchParams.get('key') ?? ''
   const typed = { key, displayName: 'Cleo B.', password, again: password, ...fields }
-  return app.form('/admin/join', typed, own)
+  return app.form('/admin/join', typed, sameOrigin)
 }
 
 describe('an invitation', () => {
   test('creates an account without a password and a single-use link', async () => {
-    const answer = await invite()
-    expect(answer.headers.get('referrer-policy')).toBe('strict-origin')
-    const path = await linkIn(answer)
+    const response = await invite()
+    expect(response.headers.get('referrer-policy')).toBe('strict-origin')
+    const path = await linkIn(response)
     expect(await app.blog.authors.read('cleo')).toMatchObject({
       role: 'editor',
       hasPassword: false,
@@ -86,9 +86,9 @@ describe('an invitation', () => {
     ])
     expect((await join(path, { password: 'short', again: 'short' })).status).toBe(422)
     app.blog.failing.set('authors.setPassword', new OperationError('BLOG_TIMEOUT', 'no answer'))
-    const away = await join(path)
-    const html = await away.text()
-    expect([away.status, html]).toEqual([503, expect.stringContaining('value="Cleo B."')])
+    const unavailable = await join(path)
+    const html = await unavailable.text()
+    expect([unavailable.status, html]).toEqual([503, expect.stringContaining('value="Cleo B."')])
     expect(html).not.toContain(password)
     app.blog.failing.clear()
     expect((await join(path)).status).toBe(303)
@@ -107,20 +107,24 @@ describe('an invitation', () => {
 describe('an administrator', () => {
   test('can change roles, revoke sessions, and close and reopen accounts', async () => {
     const theirs = await app.blog.signIn('bob')
-    const said = async (answer: Response): Promise<string> => {
-      const page = await app.get(answer.headers.get('location') ?? '', session)
+    const readNotice = async (response: Response): Promise<string> => {
+      const page = await app.get(response.headers.get('location') ?? '', session)
       const html = await page.text()
       expect(await findHtmlErrors(html)).toEqual([])
       return /role="status"><p>([^<]*)/.exec(html)?.[1] ?? ''
     }
-    expect(await said(await send({ do: 'role', name: 'bob', role: 'editor' }))).toBe(
+    expect(await readNotice(await send({ do: 'role', name: 'bob', role: 'editor' }))).toBe(
       'Bob now has the editor role and must sign in again.',
     )
     expect((await app.get('/admin', theirs)).status).toBe(303)
     const next = await app.blog.signIn('bob')
-    expect(await said(await send({ do: 'end', name: 'bob' }))).toContain('signed out everywhere')
+    expect(await readNotice(await send({ do: 'end', name: 'bob' }))).toContain(
+      'signed out everywhere',
+    )
     expect((await app.get('/admin', next)).status).toBe(303)
-    expect(await said(await send({ do: 'close', name: 'bob' }))).toContain('can no longer sign in')
+    expect(await readNotice(await send({ do: 'close', name: 'bob' }))).toContain(
+      'can no longer sign in',
+    )
     await send({ do: 'role', name: 'bob', role: 'admin' })
     expect((await app.blog.authors.read('bob'))?.role, 'after a stale role form').toBe('none')
     await linkIn(await invite('bob', 'author'))
@@ -128,9 +132,9 @@ describe('an administrator', () => {
   })
 
   test('cannot demote or close their own account', async () => {
-    for (const what of ['role', 'close', 'end', 'link']) {
-      const answer = await send({ do: what, name: 'ann', role: 'author' })
-      expect([answer.status, await answer.text()]).toEqual([
+    for (const action of ['role', 'close', 'end', 'link']) {
+      const response = await send({ do: action, name: 'ann', role: 'author' })
+      expect([response.status, await response.text()]).toEqual([
         422,
         expect.stringContaining('your own profile'),
       ])

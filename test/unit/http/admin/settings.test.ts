@@ -6,10 +6,10 @@ import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { sentForm } from '../../../support/sent-form.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
-const own = { 'sec-fetch-site': 'same-origin' }
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 
 /** The values that a browser would submit for the unmodified form. */
-const fieldsOf = (html: string): Record<string, string> =>
+const readFormFields = (html: string): Record<string, string> =>
   Object.fromEntries(sentForm(html, 'action="/admin/settings"'))
 
 describe('the settings page', () => {
@@ -19,12 +19,12 @@ describe('the settings page', () => {
     app = openTestApp()
     app.blog.addAccount('ana', 'admin')
     app.blog.addAccount('eve', 'editor')
-    headers = { ...own, ...(await app.blog.signIn('ana')) }
+    headers = { ...sameOrigin, ...(await app.blog.signIn('ana')) }
   })
   const open = async (): Promise<Record<string, string>> => {
     const html = await (await app.get('/admin/settings', headers)).text()
     expect(await findHtmlErrors(html)).toEqual([])
-    return fieldsOf(html)
+    return readFormFields(html)
   }
 
   test('lists current time zone names and the stored one', async () => {
@@ -37,12 +37,12 @@ describe('the settings page', () => {
         expect(list.split(`value="${zone}"`), zone).toHaveLength(2)
       }
     }
-    const answer = await app.form(
+    const response = await app.form(
       '/admin/settings',
       { ...(await open()), timeZone: 'America/New_York' },
       headers,
     )
-    expect(answer.status).toBe(303)
+    expect(response.status).toBe(303)
     expect((await app.blog.settings()).timeZone).toBe('America/New_York')
   })
 
@@ -59,7 +59,7 @@ describe('the settings page', () => {
     expect(await (await app.get('/about')).text()).toContain('Ring of Keys')
     const fields = await open()
     expect(fields['stuff']).toBe('vim https://www.vim.org/\r\nRiak https://riak.com/')
-    const answer = await app.form(
+    const response = await app.form(
       '/admin/settings',
       {
         ...fields,
@@ -70,7 +70,7 @@ describe('the settings page', () => {
       },
       headers,
     )
-    expect([answer.status, answer.headers.get('location')]).toEqual([
+    expect([response.status, response.headers.get('location')]).toEqual([
       303,
       '/admin/settings?done=saved',
     ])
@@ -91,13 +91,13 @@ describe('the settings page', () => {
   })
 
   test('preserves invalid input and shows each error beside its field', async () => {
-    const answer = await app.form(
+    const response = await app.form(
       '/admin/settings',
       { ...(await open()), stuff: 'evil javascript:alert(1)', about: '</textarea><b>', title: '' },
       headers,
     )
-    expect(answer.status).toBe(422)
-    const page = await answer.text()
+    expect(response.status).toBe(422)
+    const page = await response.text()
     expect(await findHtmlErrors(page)).toEqual([])
     expect(page).toContain('id="stuff-error"')
     expect(page).toContain('id="title-error"')
@@ -107,7 +107,7 @@ describe('the settings page', () => {
     // The corrected form still tracks which fields were changed.
     const again = await app.form(
       '/admin/settings',
-      { ...fieldsOf(page), title: 'X', stuff: '' },
+      { ...readFormFields(page), title: 'X', stuff: '' },
       headers,
     )
     expect(again.status).toBe(303)
@@ -126,16 +126,16 @@ describe('the settings page', () => {
       { ...(await open()), ...wrong },
       { ...headers, 'accept-language': 'es' },
     )
-    const faults = [...(await page.text()).matchAll(/ id="\w+-error"[^>]*>([^<]*)</g)].map(
+    const errors = [...(await page.text()).matchAll(/ id="\w+-error"[^>]*>([^<]*)</g)].map(
       ([, said]) => said,
     )
-    expect(faults).toHaveLength(Object.keys(wrong).length)
-    for (const fault of faults) expect(fault).toMatch(/^(?:Una dirección|El nombre|Línea 1|Un año)/)
+    expect(errors).toHaveLength(Object.keys(wrong).length)
+    for (const error of errors) expect(error).toMatch(/^(?:Una dirección|El nombre|Línea 1|Un año)/)
   })
 
   test('rejects non-administrators and cross-site requests', async () => {
     const fields = await open()
-    const editor = { ...own, ...(await app.blog.signIn('eve')) }
+    const editor = { ...sameOrigin, ...(await app.blog.signIn('eve')) }
     expect((await app.get('/admin/settings', editor)).status).toBe(403)
     expect((await app.form('/admin/settings', { ...fields, title: 'E' }, editor)).status).toBe(403)
     const foreign = { ...headers, 'sec-fetch-site': 'cross-site' }
@@ -146,8 +146,12 @@ describe('the settings page', () => {
   test('preserves the input when the store is unavailable', async () => {
     const fields = await open()
     app.blog.failing.set('changeSettings', new OperationError('BLOG_UNAVAILABLE', 'gone'))
-    const answer = await app.form('/admin/settings', { ...fields, title: 'Kept <words>' }, headers)
-    expect(answer.status).toBe(503)
-    expect(await answer.text()).toContain('value="Kept &lt;words&gt;"')
+    const response = await app.form(
+      '/admin/settings',
+      { ...fields, title: 'Kept <words>' },
+      headers,
+    )
+    expect(response.status).toBe(503)
+    expect(await response.text()).toContain('value="Kept &lt;words&gt;"')
   })
 })

@@ -7,7 +7,7 @@ import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 import { createVirtualClock, type VirtualClock } from '../../../support/virtual-clock.ts'
 
-const own = { 'sec-fetch-site': 'same-origin', origin: 'null' }
+const sameOrigin = { 'sec-fetch-site': 'same-origin', origin: 'null' }
 const password = 'a few good words'
 
 let app: TestApp
@@ -34,7 +34,7 @@ const send = (fields: Record<string, string> = {}): Promise<Response> =>
   app.form(
     '/admin/setup',
     { token, title: 'My blog', name: 'Rusty', password, again: password, ...fields },
-    own,
+    sameOrigin,
   )
 
 describe('the setup link', () => {
@@ -53,10 +53,10 @@ describe('the setup link', () => {
     expect(page.headers.get('cache-control')).toBe('private, no-store')
     expect(await findHtmlErrors(await page.text())).toEqual([])
 
-    const answer = await send()
-    const next = answer.headers.get('location') ?? ''
-    expect([answer.status, next]).toEqual([303, '/admin/posts/new?first'])
-    const cookie = answer.headers.getSetCookie()[0]?.split(';')[0] ?? ''
+    const response = await send()
+    const next = response.headers.get('location') ?? ''
+    expect([response.status, next]).toEqual([303, '/admin/posts/new?first'])
+    const cookie = response.headers.getSetCookie()[0]?.split(';')[0] ?? ''
     expect(await (await app.get('/admin', { cookie })).text()).toContain('Hello, Rusty')
     const editor = (await app.get(next, { cookie })).headers.get('location') ?? ''
     const html = await (await app.get(editor, { cookie })).text()
@@ -76,8 +76,8 @@ describe('the setup link', () => {
   })
 
   test('creates one account when submitted twice concurrently', async () => {
-    const answers = await Promise.all([send({ name: 'one' }), send({ name: 'two' })])
-    expect(answers.map(({ status }) => status).sort()).toEqual([303, 410])
+    const responses = await Promise.all([send({ name: 'one' }), send({ name: 'two' })])
+    expect(responses.map(({ status }) => status).sort()).toEqual([303, 410])
     expect(await app.blog.authors.list()).toHaveLength(1)
   })
 
@@ -116,11 +116,14 @@ describe('the setup link', () => {
     ['there is no title', { title: ' ' }, 'Must not be empty.'],
   ])(
     'stays valid and preserves all input except passwords when %s',
-    async (_what, fields, words) => {
-      const answer = await send(fields)
-      expect([answer.status, answer.headers.get('referrer-policy')]).toEqual([422, 'strict-origin'])
-      const html = await answer.text()
-      expect(html).toContain(words)
+    async (_what, fields, message) => {
+      const response = await send(fields)
+      expect([response.status, response.headers.get('referrer-policy')]).toEqual([
+        422,
+        'strict-origin',
+      ])
+      const html = await response.text()
+      expect(html).toContain(message)
       expect(html).toContain('value="Rusty"')
       expect(html).not.toContain(password)
       expect(await findHtmlErrors(html)).toEqual([])
@@ -154,8 +157,8 @@ describe('the setup link', () => {
   })
 
   test('stays valid after a store failure', async () => {
-    const away = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
-    app.blog.failing.set('authors.add', away)
+    const unavailable = new OperationError('BLOG_UNAVAILABLE', 'no node answers')
+    app.blog.failing.set('authors.add', unavailable)
     expect((await send()).status).toBe(503)
     app.blog.failing.clear()
     expect((await send()).status).toBe(303)
@@ -163,8 +166,8 @@ describe('the setup link', () => {
 
   test('creates the account and redirects to login if the session cannot be stored', async () => {
     app.blog.failing.set('sessions.start', new OperationError('BLOG_TIMEOUT', 'no answer'))
-    const answer = await send()
-    expect(answer.headers.get('location')).toBe('/admin/login?signed=ready')
+    const response = await send()
+    expect(response.headers.get('location')).toBe('/admin/login?signed=ready')
     expect(await app.blog.authors.list()).toHaveLength(1)
   })
 

@@ -46,9 +46,9 @@ describe('the sites page', () => {
   })
 
   test('shows field errors and preserves the input', async () => {
-    const refused = await send({ do: 'add', name: 'garden', url: 'https://blog.example' })
-    const html = await refused.text()
-    expect(refused.status).toBe(422)
+    const rejected = await send({ do: 'add', name: 'garden', url: 'https://blog.example' })
+    const html = await rejected.text()
+    expect(rejected.status).toBe(422)
     expect(html).toContain('The primary site already uses blog.example')
     expect(html).toContain('value="garden"')
     expect(await findHtmlErrors(html)).toEqual([])

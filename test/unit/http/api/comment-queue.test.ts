@@ -12,8 +12,8 @@ describe('the moderation queue over the API', () => {
     for (const body of ['one', 'two', 'three']) {
       app.clock.advance(1)
       const input = { author: 'guest', email: 'g@example.org', body }
-      const made = await app.blog.comments.add(post.id, input, { verdict: 'pending' })
-      ids.unshift(made!.comment.id)
+      const created = await app.blog.comments.add(post.id, input, { verdict: 'pending' })
+      ids.unshift(created!.comment.id)
     }
   })
   const read = async (path: string) =>
@@ -52,7 +52,7 @@ describe('the moderation queue over the API', () => {
   )
 
   test('is not cacheable', async () => {
-    const answer = await app.send('GET', '/api/comments')
-    expect(answer.headers.get('cache-control')).toBe('private, no-store')
+    const response = await app.send('GET', '/api/comments')
+    expect(response.headers.get('cache-control')).toBe('private, no-store')
   })
 })

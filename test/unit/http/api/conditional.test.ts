@@ -29,9 +29,9 @@ async function save(change: object, headers: Record<string, string>): Promise<Re
 
 test('TryGhost/Ghost#10691: a save without If-Match gets a 428 that explains what to send', async () => {
   for (const headers of [{}, { 'if-unmodified-since': new Date().toUTCString() }]) {
-    const answer = await save({ title: 'Mine' }, headers)
-    const { detail } = (await answer.json()) as { readonly detail: string }
-    expect([answer.status, /ETag/.test(detail), /If-Match: \*/.test(detail)]).toEqual([
+    const response = await save({ title: 'Mine' }, headers)
+    const { detail } = (await response.json()) as { readonly detail: string }
+    expect([response.status, /ETag/.test(detail), /If-Match: \*/.test(detail)]).toEqual([
       428,
       true,
       true,

@@ -4,22 +4,22 @@ import type { ApiDocument } from '../../../../src/http/api/openapi.ts'
 import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 
-let answer: Response
+let response: Response
 let html: string
 let logged: string
 let document: ApiDocument
 
 beforeAll(async () => {
   const app = openTestApp()
-  answer = await app.get('/api/docs')
-  html = await answer.text()
+  response = await app.get('/api/docs')
+  html = await response.text()
   logged = app.logged.join()
   document = (await (await app.get('/api/openapi.json')).json()) as ApiDocument
   expect((await app.get('/api')).headers.get('location')).toBe('/api/docs')
 })
 
 test('the API reference lists every operation and schema, without broken anchors', () => {
-  expect(answer.status, logged).toBe(200)
+  expect(response.status, logged).toBe(200)
   const ids = new Set([...html.matchAll(/ id="([^"]+)"/g)].map(([, id]) => id))
   const operations = Object.values(document.paths).flatMap((methods) => Object.values(methods))
   expect(operations.filter(({ operationId }) => !ids.has(operationId))).toEqual([])
@@ -36,7 +36,7 @@ test('the API reference has no empty paragraph', () => {
 
 test('the API reference is valid HTML without scripts or external resources', async () => {
   expect(html).not.toContain('<script')
-  expect(answer.headers.get('content-security-policy')).toContain("script-src 'none'")
+  expect(response.headers.get('content-security-policy')).toContain("script-src 'none'")
   expect([...html.matchAll(/<(?:link|img)[^>]+(?:href|src)="(?!\/assets\/)/g)]).toEqual([])
   expect(await findHtmlErrors(html)).toEqual([])
 })

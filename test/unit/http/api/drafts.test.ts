@@ -8,11 +8,11 @@ test('a partial autosave fails while its post is unreadable, and inherits the ot
   app.blog.addToken('A', 'write')
   const { post } = await app.blog.posts.create({ title: 'Tides', body: 'Low.' }, { by: 'ed' })
   const sent = { fields: { body: 'High.' }, basedOn: [post.revision], replaces: [] }
-  const keep = () => app.send('PUT', `/api/posts/${post.id}/draft`, sent, { token: 'A' })
+  const autosave = () => app.send('PUT', `/api/posts/${post.id}/draft`, sent, { token: 'A' })
   app.blog.failing.set('posts.read', new OperationError('BLOG_UNAVAILABLE', 'no node answers'))
-  expect((await keep()).status).toBe(503)
+  expect((await autosave()).status).toBe(503)
   app.blog.failing.clear()
-  expect(await (await keep()).json()).toMatchObject({
+  expect(await (await autosave()).json()).toMatchObject({
     versions: [{ fields: { title: 'Tides', body: 'High.' } }],
   })
 })

@@ -4,7 +4,7 @@ import type { Graph } from '../../../../src/http/queries/graph-walk.ts'
 import type { PostInput } from '../../../../src/store/blog/blog.ts'
 import { openTestApp } from '../../../support/test-app.ts'
 
-async function chain() {
+async function createLinkedPosts() {
   const app = openTestApp()
   const ids = new Map<string, string>()
   const write = async (title: string, input: PostInput = {}): Promise<void> => {
@@ -21,9 +21,9 @@ async function chain() {
   const traverse = async (
     query: string,
   ): Promise<Graph & { readonly edges: readonly string[] }> => {
-    const answer = await app.get(`/api/graph?${query}`)
-    expect(answer.status).toBe(200)
-    const graph = (await answer.json()) as Graph
+    const response = await app.get(`/api/graph?${query}`)
+    expect(response.status).toBe(200)
+    const graph = (await response.json()) as Graph
     const title = new Map(graph.nodes.map((node) => [node.id, node.title]))
     const edges = graph.relations.map(
       ({ from, type, to }) => `${title.get(from)} ${type} ${title.get(to)}`,
@@ -34,7 +34,7 @@ async function chain() {
 }
 
 test('a graph traversal honours the relation types, direction and depth', async () => {
-  const { ids, traverse } = await chain()
+  const { ids, traverse } = await createLinkedPosts()
   const from = `from=post:${ids.get('a')}`
   expect((await traverse(`${from}&direction=in&follow=cites`)).edges).toEqual(['b cites a'])
   const deep = await traverse(`${from}&direction=in&follow=cites,mentions&depth=3`)
@@ -56,12 +56,12 @@ test('a graph traversal honours the relation types, direction and depth', async 
 })
 
 test('a graph traversal reports unfinished nodes and hides unpublished posts', async () => {
-  const { ids, traverse, get, blog } = await chain()
+  const { ids, traverse, get, blog } = await createLinkedPosts()
   const few = await traverse(`from=post:${ids.get('a')}&depth=3&limit=2`)
   expect(few.nodes).toHaveLength(2)
   expect(few.unfinished).not.toEqual([])
-  const own = await traverse('from=post:d&direction=out')
-  expect(own.edges).toEqual(['d cites not yet'])
+  const outgoing = await traverse('from=post:d&direction=out')
+  expect(outgoing.edges).toEqual(['d cites not yet'])
   expect((await get(`/api/graph?from=post:${ids.get('secret')}`)).status).toBe(404)
   expect((await get('/api/graph?from=post:nowhere')).status).toBe(404)
   expect((await get('/api/graph?from=post:a&depth=9')).status).toBe(400)

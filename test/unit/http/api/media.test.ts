@@ -7,7 +7,7 @@ import { limits } from '../../../../src/kernel/limits.ts'
 import { gif, hostileFiles, png } from '../../../support/files.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
-interface Answer {
+interface FileJson {
   readonly url: string
   readonly [name: string]: unknown
 }
@@ -24,7 +24,7 @@ function upload(body: FormData | Uint8Array, path = '/api/media', headers = {}):
   return Promise.resolve(app.fetch(new Request(`https://blog.example${path}`, request)))
 }
 
-function formOf(...files: readonly (readonly [string, Uint8Array, string?])[]): FormData {
+function buildForm(...files: readonly (readonly [string, Uint8Array, string?])[]): FormData {
   const form = new FormData()
   for (const [name, bytes, type = ''] of files) {
     form.append('file', new File([Uint8Array.from(bytes)], name, { type }))
@@ -32,17 +32,17 @@ function formOf(...files: readonly (readonly [string, Uint8Array, string?])[]): 
   return form
 }
 
-const codeOf = async (answer: Response): Promise<unknown> => [
-  answer.status,
-  ((await answer.json()) as { code: string }).code,
+const statusAndCode = async (response: Response): Promise<unknown> => [
+  response.status,
+  ((await response.json()) as { code: string }).code,
 ]
 
 describe('POST /api/media', () => {
   test('returns 201 with metadata for a multipart upload, and serves the file at its URL', async () => {
-    const answer = await upload(formOf(['A dot.png', png]))
-    const file = (await answer.json()) as Answer
+    const response = await upload(buildForm(['A dot.png', png]))
+    const file = (await response.json()) as FileJson
     const hash = createHash('sha256').update(png).digest('hex')
-    expect(answer.status).toBe(201)
+    expect(response.status).toBe(201)
     expect(file).toMatchObject({
       hash,
       url: `/media/a-dot-${toShortHash(hash)}.png`,
@@ -53,14 +53,14 @@ describe('POST /api/media', () => {
       height: 1,
       by: 'holder of write',
     })
-    expect(answer.headers.get('location')).toBe(`https://blog.example${file.url}`)
+    expect(response.headers.get('location')).toBe(`https://blog.example${file.url}`)
     const read = await app.get(file.url)
     expect(Buffer.from(await read.arrayBuffer())).toEqual(Buffer.from(png))
   })
 
   test('names a raw upload from the query, Content-Disposition or a default', async () => {
     const named = async (...args: Parameters<typeof upload>): Promise<unknown> =>
-      ((await (await upload(...args)).json()) as Answer)['name']
+      ((await (await upload(...args)).json()) as FileJson)['name']
     expect(await named(png, '/api/media?name=a/b.png')).toBe('b.png')
     const disposition = { 'content-disposition': 'attachment; filename="c.gif"' }
     expect(await named(gif, '/api/media', disposition)).toBe('c.gif')
@@ -69,13 +69,13 @@ describe('POST /api/media', () => {
   })
 
   test('returns the same URL for identical content', async () => {
-    const first = (await (await upload(formOf(['a.png', png]))).json()) as Answer
-    const again = await upload(formOf(['b.png', png]))
-    expect([again.status, ((await again.json()) as Answer).url]).toEqual([200, first.url])
+    const first = (await (await upload(buildForm(['a.png', png]))).json()) as FileJson
+    const again = await upload(buildForm(['b.png', png]))
+    expect([again.status, ((await again.json()) as FileJson).url]).toEqual([200, first.url])
   })
 
   test('detects the content type from the bytes, ignoring the name and header', async () => {
-    const file = (await (await upload(formOf(['a.html', png, 'text/html']))).json()) as Answer
+    const file = (await (await upload(buildForm(['a.html', png, 'text/html']))).json()) as FileJson
     expect(file).toMatchObject({ name: 'a.html.png', contentType: 'image/png' })
   })
 
@@ -93,38 +93,45 @@ describe('POST /api/media', () => {
       [{}, 401],
       [{ authorization: 'Bearer R' }, 403],
     ] as const) {
-      const answer = await app.fetch(
+      const response = await app.fetch(
         new Request('https://blog.example/api/media', {
           ...{ method: 'POST', headers, body: body(), duplex: 'half' },
         }),
       )
-      expect(answer.status).toBe(status)
+      expect(response.status).toBe(status)
     }
   })
 
   test('rejects unsupported, empty, multiple and truncated files', async () => {
-    expect(await codeOf(await upload(formOf(['a.png', Buffer.from('no picture')])))).toEqual([
-      415,
-      'BLOG_NOT_MEDIA',
-    ])
+    expect(
+      await statusAndCode(await upload(buildForm(['a.png', Buffer.from('no picture')]))),
+    ).toEqual([415, 'BLOG_NOT_MEDIA'])
     // Its first box: 24 bytes, the brand heic, version 0, and two compatible brands.
     const photo = Buffer.from('\0\0\0\x18ftypheic\0\0\0\0mif1heic', 'latin1')
-    const heic = (await (await upload(formOf(['IMG_1.HEIC', photo]))).json()) as { detail: string }
+    const heic = (await (await upload(buildForm(['IMG_1.HEIC', photo]))).json()) as {
+      detail: string
+    }
     expect(heic.detail).toMatch(/^Most browsers cannot display HEIC\. Save the photo as JPEG/)
-    const refused = 'BLOG_INVALID_INPUT'
-    expect(await codeOf(await upload(formOf(['a.png', new Uint8Array(0)])))).toEqual([422, refused])
-    expect(await codeOf(await upload(new FormData()))).toEqual([422, refused])
-    expect(await codeOf(await upload(formOf(['a.png', png], ['b.png', png])))).toEqual([
+    const invalidInput = 'BLOG_INVALID_INPUT'
+    expect(await statusAndCode(await upload(buildForm(['a.png', new Uint8Array(0)])))).toEqual([
       422,
-      refused,
+      invalidInput,
     ])
-    const cut = { 'content-type': 'multipart/form-data; boundary=x' }
-    expect(await codeOf(await upload(png, '/api/media', cut))).toEqual([400, 'BLOG_BAD_FORM'])
+    expect(await statusAndCode(await upload(new FormData()))).toEqual([422, invalidInput])
+    expect(await statusAndCode(await upload(buildForm(['a.png', png], ['b.png', png])))).toEqual([
+      422,
+      invalidInput,
+    ])
+    const truncated = { 'content-type': 'multipart/form-data; boundary=x' }
+    expect(await statusAndCode(await upload(png, '/api/media', truncated))).toEqual([
+      400,
+      'BLOG_BAD_FORM',
+    ])
     expect(app.blog.calls.get('media.put')).toBeUndefined()
   })
 
   test('rejects an oversized upload by Content-Length, or else at the size limit', async () => {
-    let poured = 0
+    let bytesSent = 0
     const endless = (length?: number): Promise<Response> =>
       Promise.resolve(
         app.fetch(
@@ -137,7 +144,7 @@ describe('POST /api/media', () => {
             body: new ReadableStream(
               {
                 pull(controller) {
-                  poured += 1_048_576
+                  bytesSent += 1_048_576
                   controller.enqueue(new Uint8Array(1_048_576))
                 },
               },
@@ -147,10 +154,10 @@ describe('POST /api/media', () => {
           } as RequestInit),
         ),
       )
-    expect(await codeOf(await endless(1_073_741_824))).toEqual([413, 'BLOG_BODY_TOO_LARGE'])
-    expect(poured).toBe(0)
-    expect(await codeOf(await endless())).toEqual([413, 'BLOG_BODY_TOO_LARGE'])
-    expect(poured).toBeLessThanOrEqual(limits.mediaBytesMax + 2 * 1_048_576)
+    expect(await statusAndCode(await endless(1_073_741_824))).toEqual([413, 'BLOG_BODY_TOO_LARGE'])
+    expect(bytesSent).toBe(0)
+    expect(await statusAndCode(await endless())).toEqual([413, 'BLOG_BODY_TOO_LARGE'])
+    expect(bytesSent).toBeLessThanOrEqual(limits.mediaBytesMax + 2 * 1_048_576)
   })
 
   test('returns 503 while the upload memory budget is exhausted, then recovers', async () => {
@@ -166,24 +173,24 @@ describe('POST /api/media', () => {
           } as RequestInit),
         ),
       )
-    const under = Array.from({ length: uploadsHeldBytesMax / limits.mediaBytesMax }, slow)
-    await expect.poll(() => waiting.length).toBe(under.length)
+    const inFlight = Array.from({ length: uploadsHeldBytesMax / limits.mediaBytesMax }, slow)
+    await expect.poll(() => waiting.length).toBe(inFlight.length)
     const late = await upload(png)
     expect([late.status, late.headers.get('retry-after')]).toEqual([503, '5'])
     for (const controller of waiting) {
       controller.enqueue(Uint8Array.from(png))
       controller.close()
     }
-    for (const answer of await Promise.all(under)) expect(answer.status).toBeLessThan(300)
+    for (const response of await Promise.all(inFlight)) expect(response.status).toBeLessThan(300)
     expect((await upload(png)).status).toBe(200)
   })
 })
 
 describe.each(Object.entries(hostileFiles))('%s, uploaded as an image', (_, bytes) => {
   test('is rejected or served in a sandbox', async () => {
-    const answer = await upload(formOf(['a.png', bytes, 'image/png']))
-    if (answer.status === 415) return
-    const file = (await answer.json()) as Answer
+    const response = await upload(buildForm(['a.png', bytes, 'image/png']))
+    if (response.status === 415) return
+    const file = (await response.json()) as FileJson
     const shown = await app.get(file.url)
     const headers = (name: string): string => shown.headers.get(name) ?? ''
     expect(headers('x-content-type-options')).toBe('nosniff')
@@ -192,16 +199,16 @@ describe.each(Object.entries(hostileFiles))('%s, uploaded as an image', (_, byte
     expect(policy).toMatch(/^default-src 'none'.*; sandbox/)
     expect(policy).not.toContain('script-src')
     // Safari's built-in player is a script. If it is blocked, videos render at thumbnail size.
-    const isFilm = headers('content-type').startsWith('video/')
-    expect(policy.includes('sandbox allow-same-origin allow-scripts')).toBe(isFilm)
+    const isVideo = headers('content-type').startsWith('video/')
+    expect(policy.includes('sandbox allow-same-origin allow-scripts')).toBe(isVideo)
   })
 })
 
 describe('GET /api/media', () => {
   test('paginates and searches uploads, and requires a read token', async () => {
-    await upload(formOf(['a.png', png]))
-    await upload(formOf(['b.gif', gif]))
-    const read = async (query: string): Promise<{ media: Answer[]; next: string | null }> =>
+    await upload(buildForm(['a.png', png]))
+    await upload(buildForm(['b.gif', gif]))
+    const read = async (query: string): Promise<{ media: FileJson[]; next: string | null }> =>
       (await (await app.get(`/api/media${query}`, { authorization: 'Bearer R' })).json()) as never
     const first = await read('?limit=1')
     expect(first.media.map(({ name }) => name)).toEqual(['b.gif'])

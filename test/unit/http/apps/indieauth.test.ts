@@ -49,19 +49,19 @@ test('an app discovers the IndieAuth endpoints and gets a token that is listed a
     authorization_endpoint: link('authorization_endpoint'),
     token_endpoint: link('token_endpoint'),
   })
-  const led = await server.request(
+  const redirect = await server.request(
     `${link('authorization_endpoint')}?${consentPath().split('?')[1]}`,
   )
-  expect(led.headers.get('location')).toBe(consentPath())
+  expect(redirect.headers.get('location')).toBe(consentPath())
   expect(await findHtmlErrors(await (await ann.get(consentPath())).text())).toEqual([])
 
-  const back = await consent(ann, { scope: 'create profile undelete' })
-  expect(Object.fromEntries(back.searchParams)).toMatchObject({
+  const callback = await consent(ann, { scope: 'create profile undelete' })
+  expect(Object.fromEntries(callback.searchParams)).toMatchObject({
     from: 'blog',
     state: 'a state & more',
     iss: metadata['issuer'],
   })
-  const granted = (await (await redeem(second, back)).json()) as { access_token: string }
+  const granted = (await (await redeem(second, callback)).json()) as { access_token: string }
   expect(granted).toMatchObject({
     token_type: 'Bearer',
     scope: 'create delete',
@@ -85,21 +85,21 @@ test('“Deny” gives the app no code', async () => {
 })
 
 test('reusing an authorization code revokes its token, and two servers cannot both redeem it', async () => {
-  const back = await consent(ann)
-  const { access_token: token } = (await (await redeem(server, back)).json()) as {
+  const callback = await consent(ann)
+  const { access_token: token } = (await (await redeem(server, callback)).json()) as {
     access_token: string
   }
-  expect((await redeem(second, back)).status).toBe(400)
+  expect((await redeem(second, callback)).status).toBe(400)
   expect(await statusWith(token)).toBe(401)
 
   const raced = await consent(ann)
-  const answers = await Promise.all([redeem(server, raced), redeem(second, raced)])
-  expect(answers.filter(({ ok }) => ok).length).toBeLessThan(2)
+  const responses = await Promise.all([redeem(server, raced), redeem(second, raced)])
+  expect(responses.filter(({ ok }) => ok).length).toBeLessThan(2)
 })
 
 test('an authorization code is bound to its client and verifier, and expires after ten minutes', async () => {
-  const back = await consent(ann)
-  const code = back.searchParams.get('code')!
+  const callback = await consent(ann)
+  const code = callback.searchParams.get('code')!
   for (const wrong of [
     { code_verifier: 'another' },
     { code_verifier: '' },
@@ -108,30 +108,30 @@ test('an authorization code is bound to its client and verifier, and expires aft
     { code: `${code}.again` },
     { code: `A${code}` },
   ]) {
-    expect(await (await redeem(server, back, wrong)).json()).toMatchObject({
+    expect(await (await redeem(server, callback, wrong)).json()).toMatchObject({
       error: 'invalid_grant',
     })
   }
   const later = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 601_000)
-  expect((await redeem(server, back).finally(() => later.mockRestore())).status).toBe(400)
-  expect((await redeem(server, back)).status).toBe(200)
+  expect((await redeem(server, callback).finally(() => later.mockRestore())).status).toBe(400)
+  expect((await redeem(server, callback)).status).toBe(200)
 })
 
 test('an app without PKCE can sign in', async () => {
-  const back = await consent(ann, { code_challenge: '', scope: 'post' })
-  expect((await redeem(server, back)).status).toBe(400)
-  expect(await (await redeem(server, back, { code_verifier: '' })).json()).toMatchObject({
+  const callback = await consent(ann, { code_challenge: '', scope: 'post' })
+  expect((await redeem(server, callback)).status).toBe(400)
+  expect(await (await redeem(server, callback, { code_verifier: '' })).json()).toMatchObject({
     scope: 'create',
   })
 })
 
 test('a code without scopes identifies a non-administrator once, by a personal profile URL', async () => {
   const eve = await writerAt(server, blog, 'eve', 'editor')
-  const back = await consent(eve, { scope: '' })
-  expect((await redeem(server, back)).status).toBe(400)
+  const callback = await consent(eve, { scope: '' })
+  expect((await redeem(server, callback)).status).toBe(400)
   const me = 'https://blog.example/?account=eve'
-  expect(await (await redeem(server, back, {}, '/indieauth/authorize')).json()).toEqual({ me })
-  expect((await redeem(server, back, {}, '/indieauth/authorize')).status).toBe(400)
+  expect(await (await redeem(server, callback, {}, '/indieauth/authorize')).json()).toEqual({ me })
+  expect((await redeem(server, callback, {}, '/indieauth/authorize')).status).toBe(400)
   expect(await (await server.request(me)).text()).toContain('rel="indieauth-metadata"')
 })
 
@@ -142,16 +142,16 @@ test.each([
   { code_challenge_method: 'plain' },
   { response_type: 'token' },
 ])('an authorization request with %o is rejected without a redirect', async (fields) => {
-  const answer = await ann.get(consentPath(fields))
-  expect(answer.status).toBe(400)
-  expect(await answer.text()).toContain(Object.keys(fields)[0])
+  const response = await ann.get(consentPath(fields))
+  expect(response.status).toBe(400)
+  expect(await response.text()).toContain(Object.keys(fields)[0])
 })
 
 test('the consent page warns when the redirect URI has a different origin than the app', async () => {
-  const words = async (redirect_uri: string): Promise<string> =>
+  const consentText = async (redirect_uri: string): Promise<string> =>
     plainText(await (await ann.get(consentPath({ redirect_uri }))).text())
-  expect(await words('writer://signed-in')).toContain('writer://signed-in')
-  expect(await words('https://app.example/back')).not.toContain('/back')
+  expect(await consentText('writer://signed-in')).toContain('writer://signed-in')
+  expect(await consentText('https://app.example/back')).not.toContain('/back')
 })
 
 test('an app token is limited to its scopes and rejected by the JSON API', async () => {
@@ -159,13 +159,13 @@ test('an app token is limited to its scopes and rejected by the JSON API', async
   const app = micropubClient(server, token)
   const url = await app.create('content=Only+a+draft&post-status=published')
   expect(url).toContain('/admin/posts/')
-  const refused = [
+  const rejected = [
     await app.send({ action: 'update', url, replace: { 'post-status': ['published'] } }),
     await app.send({ action: 'delete', url }),
     await app.query(`q=source&url=${url}`),
   ]
-  for (const answer of refused)
-    expect(await answer.json()).toMatchObject({ error: 'insufficient_scope' })
+  for (const response of rejected)
+    expect(await response.json()).toMatchObject({ error: 'insufficient_scope' })
   const editing = micropubClient(server, await appToken(server, ann, 'draft update'))
   const update = async (replace: object): Promise<number> =>
     (await editing.send({ action: 'update', url, replace })).status

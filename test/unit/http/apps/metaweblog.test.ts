@@ -121,10 +121,10 @@ test('MetaWeblog rejects account passwords and tokens with an insufficient scope
 })
 
 test('XML-RPC rejects entities, multicall, deep nesting and malformed documents', async () => {
-  const whole = xmlCall('metaWeblog.getUsersBlogs', xmlParams(['', '', token]))
+  const validCall = xmlCall('metaWeblog.getUsersBlogs', xmlParams(['', '', token]))
   for (const xml of [
-    `<!DOCTYPE methodCall [<!ENTITY a "b">]>${whole}`,
-    whole.slice(0, -30),
+    `<!DOCTYPE methodCall [<!ENTITY a "b">]>${validCall}`,
+    validCall.slice(0, -30),
     xmlCall('metaWeblog.getPost', '<value>'.repeat(1_000)),
     xmlCall('metaWeblog.getPost', '<param><value><string>a <b>tag</b></string></value></param>'),
   ]) {

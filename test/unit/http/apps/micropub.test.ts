@@ -8,7 +8,7 @@ import { apiToken, micropubClient, type MicropubClient } from '../../../support/
 import { blogOn, memoryRiak } from '../../../support/open-blog.ts'
 import { createBlogServer, type Server } from '../../../support/writers.ts'
 
-const pictures = {
+const images = {
   'image/jpeg': Buffer.from('ffd8ffe000104a46494600010100000100010000ffd9', 'hex'),
   'image/png': Buffer.from(
     'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
@@ -34,8 +34,8 @@ afterAll(() => blog.stop())
 
 const entry = (properties: object): object => ({ type: ['h-entry'], properties })
 const page = async (url: string): Promise<string> => (await server.request(url)).text()
-const refusal = async (answer: Response): Promise<string> =>
-  `${answer.status} ${((await answer.json()) as { error: string }).error}`
+const statusAndError = async (response: Response): Promise<string> =>
+  `${response.status} ${((await response.json()) as { error: string }).error}`
 
 async function stored(url: string): Promise<PostView> {
   const id = await blog.posts.findOwnerId({ slug: url.split('/').at(-1)! })
@@ -113,11 +113,11 @@ describe('Micropub creates a post', () => {
     ['300 with one file', 'photo', ['image/jpeg']],
     ['301 with two files', 'photo[]', ['image/png', 'image/gif']],
   ] as const)('%s', async (_, name, types) => {
-    const files = types.map((type): [string, Buffer] => [name, pictures[type]])
+    const files = types.map((type): [string, Buffer] => [name, images[type]])
     const url = await app.create(withFiles({ h: 'entry', content: 'Dusk' }, ...files))
     const sources = [...(await page(url)).matchAll(/<img src="(\/media\/[^"]+)"/g)]
-    const answers = await Promise.all(sources.map(async ([, path]) => server.request(path!)))
-    expect(answers.map(({ headers }) => headers.get('content-type'))).toEqual(types)
+    const responses = await Promise.all(sources.map(async ([, path]) => server.request(path!)))
+    expect(responses.map(({ headers }) => headers.get('content-type'))).toEqual(types)
   })
 })
 
@@ -159,7 +159,7 @@ describe('Micropub updates', () => {
   test('405 are rejected unless their values are arrays', async () => {
     const url = await app.create('content=Stays')
     for (const replace of ['words', { content: 'words' }, undefined]) {
-      expect(await refusal(await app.send({ action: 'update', url, replace }))).toBe(
+      expect(await statusAndError(await app.send({ action: 'update', url, replace }))).toBe(
         '400 invalid_request',
       )
     }
@@ -237,12 +237,12 @@ test('a Micropub draft stays hidden after undelete, and gets its public URL when
   expect(url).toMatch(/\/admin\/posts\/\w{26}$/)
   for (const action of ['delete', 'undelete']) await app.send({ action, url })
   expect((await server.request('/posts/next-summer')).status).toBe(404)
-  const answer = await app.send({
+  const response = await app.send({
     action: 'update',
     url,
     replace: { 'post-status': ['published'] },
   })
-  expect([answer.status, answer.headers.get('location')]).toEqual([
+  expect([response.status, response.headers.get('location')]).toEqual([
     201,
     'https://blog.example/posts/next-summer',
   ])
@@ -284,12 +284,12 @@ describe('Micropub queries', () => {
   })
 })
 
-test.each(Object.entries(pictures))(
+test.each(Object.entries(images))(
   '700 to 702 the media endpoint accepts %s',
   async (type, bytes) => {
-    const answer = await app.send(withFiles({}, ['file', bytes]), '/micropub/media')
-    expect(answer.status).toBe(201)
-    const file = await server.request(answer.headers.get('location')!)
+    const response = await app.send(withFiles({}, ['file', bytes]), '/micropub/media')
+    expect(response.status).toBe(201)
+    const file = await server.request(response.headers.get('location')!)
     expect([file.status, file.headers.get('content-type')]).toEqual([200, type])
   },
 )
@@ -306,7 +306,7 @@ describe('Micropub tokens', () => {
   test('803 to 805 must be present, valid, sufficient and unambiguous', async () => {
     const before = (await blog.adminPosts.page({ shelf: 'published', limit: 1 })).posts
     const sendAs = async (other: string): Promise<string> =>
-      refusal(await micropubClient(server, other).send('content=No'))
+      statusAndError(await micropubClient(server, other).send('content=No'))
     expect(await sendAs('')).toBe('401 unauthorized')
     expect(await sendAs(`${token.slice(0, -4)}AAAA`)).toBe('401 invalid_token')
     expect(await sendAs(await apiToken(blog, 'read'))).toBe('401 insufficient_scope')
@@ -318,9 +318,9 @@ describe('Micropub tokens', () => {
   test('are verified before a large body is read in full', async () => {
     const large: [string, Buffer] = [
       'file',
-      Buffer.concat([pictures['image/gif'], Buffer.alloc(limits.postFormBytesMax)]),
+      Buffer.concat([images['image/gif'], Buffer.alloc(limits.postFormBytesMax)]),
     ]
-    const stranger = micropubClient(server, '')
+    const anonymous = micropubClient(server, '')
     let sentBytes = 0
     const endless = new ReadableStream({
       pull(controller) {
@@ -333,7 +333,7 @@ describe('Micropub tokens', () => {
     expect((await server.request('/micropub/media', init)).status).toBe(401)
     expect(sentBytes).toBeLessThan(1.1 * limits.postFormBytesMax)
     expect(
-      (await stranger.send(withFiles({ access_token: token }, large), '/micropub/media')).status,
+      (await anonymous.send(withFiles({ access_token: token }, large), '/micropub/media')).status,
     ).toBe(201)
   })
 })
@@ -349,5 +349,5 @@ test.each([
   'action=delete&url=https://blog.example/posts/none-such',
   'action=burn',
 ])('Micropub rejects %s', async (body) => {
-  expect(await refusal(await app.send(body))).toBe('400 invalid_request')
+  expect(await statusAndError(await app.send(body))).toBe('400 invalid_request')
 })

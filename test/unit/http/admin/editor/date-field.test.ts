@@ -8,9 +8,13 @@ import {
   toFormValues,
 } from '../../../../../src/http/admin/editor/post-form.ts'
 
-const sent = (publishedAt: string | null, zone: string, at?: string): string | null | undefined => {
-  const typed = toFormValues({ ...defaultFields, title: 'A', publishedAt }, zone)
-  const form = new URLSearchParams({ ...typed, ...(at === undefined ? {} : { at }) })
+const submitDate = (
+  publishedAt: string | null,
+  zone: string,
+  at?: string,
+): string | null | undefined => {
+  const values = toFormValues({ ...defaultFields, title: 'A', publishedAt }, zone)
+  const form = new URLSearchParams({ ...values, ...(at === undefined ? {} : { at }) })
   return toPostInput(readFormValues(form), []).publishedAt
 }
 
@@ -29,17 +33,17 @@ describe('the editor’s date field', () => {
     ['Europe/Berlin', '2027-03-28T02:30', '2027-03-28T01:30:00.000Z'],
     ['Europe/Berlin', '2027-10-31T02:30', '2027-10-31T00:30:00.000Z'],
   ])('in %s parses %s as local time', (zone, at, publishedAt) => {
-    expect(Date.parse(sent(null, zone, at) ?? '')).toBe(Date.parse(publishedAt))
+    expect(Date.parse(submitDate(null, zone, at) ?? '')).toBe(Date.parse(publishedAt))
   })
 
   test('changes nothing when unmodified, even in an ambiguous DST hour', () => {
     for (const time of ['2027-10-31T00:30:20.000Z', '2027-10-31T01:30:20.000Z']) {
-      expect(sent(time, 'Europe/Berlin')).toBeUndefined()
+      expect(submitDate(time, 'Europe/Berlin')).toBeUndefined()
     }
   })
 
   test('yields null when cleared, and passes an invalid date on for validation', () => {
-    expect(sent('2027-10-31T00:30:20.000Z', 'Europe/Berlin', '')).toBeNull()
-    expect(Date.parse(sent(null, 'Europe/Berlin', '2027-13-45T99:00') ?? '')).toBeNaN()
+    expect(submitDate('2027-10-31T00:30:20.000Z', 'Europe/Berlin', '')).toBeNull()
+    expect(Date.parse(submitDate(null, 'Europe/Berlin', '2027-13-45T99:00') ?? '')).toBeNaN()
   })
 })

@@ -44,9 +44,9 @@ async function press(
   const form = sentForm(html, mark, { tick })
   for (const [name, value] of Object.entries(fields)) form.set(name, value)
   const action = new RegExp(`<form method="post" action="([^"]*)" ${mark}`).exec(html)?.[1] ?? ''
-  const answer = await app.form(unescapeHtml(action), form, headers)
-  expect(answer.status).toBe(303)
-  return show(answer.headers.get('location') ?? '')
+  const response = await app.form(unescapeHtml(action), form, headers)
+  expect(response.status).toBe(303)
+  return show(response.headers.get('location') ?? '')
 }
 const undo = (html: string): Promise<string> =>
   press(html, 'class="acts"', { undo: /name="undo" value="([^"]*)"/.exec(html)?.[1] ?? '' })

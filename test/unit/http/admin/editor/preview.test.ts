@@ -29,23 +29,23 @@ describe('the editor preview', () => {
     const page = await (await app.get('/posts/draft')).text()
     const prose = /<div class="prose e-content" dir="auto">.*?<\/div>/s.exec(page)![0]
     app.blog.calls.clear()
-    const answer = await app.form(
+    const response = await app.form(
       `/admin/preview/${post.id}`,
       { title: 'Draft', body: body.replaceAll('\n', '\r\n') },
       { ...headers, accept: 'application/json' },
     )
-    const { html } = (await answer.json()) as { html: string }
+    const { html } = (await response.json()) as { html: string }
     expect(html).toContain(prose)
     expect(html).not.toMatch(/alert|onclick/)
     expect([...app.blog.calls.keys()].filter((verb) => verb.startsWith('posts.'))).toEqual([])
   })
 
   test('is a full page with a not-saved notice when JavaScript is off', async () => {
-    const answer = await app.form(`/admin/preview/${post.id}`, { title: 'New', body }, headers)
-    const html = await answer.text()
+    const response = await app.form(`/admin/preview/${post.id}`, { title: 'New', body }, headers)
+    const html = await response.text()
     expect(html).toContain('Previewing does not save them')
     expect(html).toContain('<h1 class="title p-name" dir="auto">New</h1>')
-    expect(answer.headers.get('cache-control')).toBe('private, no-store')
+    expect(response.headers.get('cache-control')).toBe('private, no-store')
     expect(await findHtmlErrors(html)).toEqual([])
   })
 
@@ -55,8 +55,12 @@ describe('the editor preview', () => {
     expect(signedOut.status).toBe(401)
     expect(await signedOut.json()).toMatchObject({ code: 'BLOG_SIGNED_OUT' })
     app.blog.failure = new OperationError('BLOG_TIMEOUT', 'away')
-    const away = await app.form(`/admin/preview/${post.id}`, { body }, { ...headers, ...asked })
-    expect([away.status, away.headers.get('content-type')]).toEqual([
+    const unavailable = await app.form(
+      `/admin/preview/${post.id}`,
+      { body },
+      { ...headers, ...asked },
+    )
+    expect([unavailable.status, unavailable.headers.get('content-type')]).toEqual([
       503,
       'application/problem+json',
     ])
@@ -67,13 +71,13 @@ describe('a preview link', () => {
   const linkNow = (): string => previewLink(post.id, app.clock.nowMs(), 'a secret of tests').path
 
   test('shows the draft without login, and disables indexing, caching and referrers', async () => {
-    const answer = await app.get(linkNow())
-    expect(answer.status).toBe(200)
-    const html = await answer.text()
+    const response = await app.get(linkNow())
+    expect(response.status).toBe(200)
+    const html = await response.text()
     expect(html).toContain('Some <em>text</em>')
     expect(html).toContain('<meta name="robots" content="noindex">')
-    expect(answer.headers.get('cache-control')).toBe('private, no-store')
-    expect(answer.headers.get('referrer-policy')).toBe('no-referrer')
+    expect(response.headers.get('cache-control')).toBe('private, no-store')
+    expect(response.headers.get('referrer-policy')).toBe('no-referrer')
     expect(await findHtmlErrors(html)).toEqual([])
   })
 

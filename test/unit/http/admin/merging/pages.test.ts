@@ -30,23 +30,27 @@ beforeEach(async () => {
 const path = (post: PostView, page: string): string => `/admin/posts/${post.id}/${page}`
 const body = 'One.\n\nThe sky is blue.\n\nTwo.\n'
 
-async function created(input: PostInput = {}): Promise<PostView> {
+async function createPost(input: PostInput = {}): Promise<PostView> {
   const { post } = await blog.posts.create({ title: 'Sky', body, ...input }, { by: 'ana' })
   return post
 }
 
 /** Makes two concurrent saves on the same base revision. */
-async function apart(post: PostView, hers: PostInput, his: PostInput): Promise<PostView> {
-  const on = { ifMatch: [post.revision], mode: 'change' } as const
-  await blog.posts.save(post.id, hers, { ...on, by: 'ana' })
-  const saved = await blog.posts.save(post.id, his, { ...on, by: 'ben' })
+async function saveConcurrently(
+  post: PostView,
+  hers: PostInput,
+  his: PostInput,
+): Promise<PostView> {
+  const options = { ifMatch: [post.revision], mode: 'change' } as const
+  await blog.posts.save(post.id, hers, { ...options, by: 'ana' })
+  const saved = await blog.posts.save(post.id, his, { ...options, by: 'ben' })
   return saved!.post
 }
 
 async function page(writer: Writer, at: string): Promise<string> {
-  const answer = await writer.get(at)
-  expect(answer.status).toBe(200)
-  const html = await answer.text()
+  const response = await writer.get(at)
+  expect(response.status).toBe(200)
+  const html = await response.text()
   expect(await findHtmlErrors(html)).toEqual([])
   return html
 }
@@ -58,14 +62,16 @@ describe('open conflicts', () => {
   ] as const
 
   test('show each author’s changes against the base and can be resolved', async () => {
-    const post = await apart(await created(), ...skies)
+    const post = await saveConcurrently(await createPost(), ...skies)
     const html = await page(ben, path(post, 'conflicts'))
     expect(html).toContain('The sky is <del>blue</del><ins>red</ins>.')
     expect(html).toContain('The sky is <del>blue</del><ins>grey</ins>.')
     expect(plainText(html)).toContain('Ana Lind and ben changed the same passage')
     const [conflict] = post.conflicts
-    const answer = await ben.post(path(post, 'conflicts'), { [`answer-${conflict!.id}`]: 'hidden' })
-    expect(answer.headers.get('location')).toBe(`${path(post, 'conflicts')}?settled=1`)
+    const response = await ben.post(path(post, 'conflicts'), {
+      [`answer-${conflict!.id}`]: 'hidden',
+    })
+    expect(response.headers.get('location')).toBe(`${path(post, 'conflicts')}?settled=1`)
     const now = await blog.posts.read(post.id)
     expect([now?.body, now?.conflicts]).toEqual([skies[0].body, []])
     expect(plainText(await page(ben, `${path(post, 'conflicts')}?settled=1`))).toContain(
@@ -75,7 +81,7 @@ describe('open conflicts', () => {
   })
 
   test('never show conflict markers to readers', async () => {
-    const post = await apart(await created({ status: 'published' }), ...skies)
+    const post = await saveConcurrently(await createPost({ status: 'published' }), ...skies)
     const html = await (await ana.get('/posts/sky')).text()
     expect(post.conflicts).toHaveLength(1)
     expect(html).toContain('The sky is grey.')
@@ -83,30 +89,34 @@ describe('open conflicts', () => {
   })
 
   test('do not overwrite lines edited in the meantime, and preserve the submitted text', async () => {
-    const post = await apart(await created(), ...skies)
+    const post = await saveConcurrently(await createPost(), ...skies)
     const [conflict] = post.conflicts
     await blog.posts.save(
       post.id,
       { body: post.body.replace('grey', 'dark grey') },
       { ifMatch: [post.revision], mode: 'change', by: 'ana' },
     )
-    const answer = await ben.post(path(post, 'conflicts'), {
+    const response = await ben.post(path(post, 'conflicts'), {
       [`answer-${conflict!.id}`]: 'own',
       [`own-${conflict!.id}`]: 'The sky is <everything>.',
     })
-    expect(answer.status).toBe(200)
-    const html = await answer.text()
+    expect(response.status).toBe(200)
+    const html = await response.text()
     expect(await findHtmlErrors(html)).toEqual([])
     expect(html).toContain('The sky is &lt;everything&gt;.')
     expect((await blog.posts.read(post.id))?.body).toContain('dark grey')
   })
 
   test('produce a new conflict if the title changed after the page was rendered', async () => {
-    const post = await apart(await created(), { title: 'Red sky' }, { title: 'Grey sky' })
+    const post = await saveConcurrently(
+      await createPost(),
+      { title: 'Red sky' },
+      { title: 'Grey sky' },
+    )
     const form = sentForm(await page(ben, path(post, 'conflicts')), path(post, 'conflicts'))
     form.set(`answer-${post.conflicts[0]!.id}`, 'hidden')
-    const on = { ifMatch: [post.revision], mode: 'change', by: 'ana' } as const
-    await blog.posts.save(post.id, { title: 'Dark sky' }, on)
+    const options = { ifMatch: [post.revision], mode: 'change', by: 'ana' } as const
+    await blog.posts.save(post.id, { title: 'Dark sky' }, options)
     await ben.post(path(post, 'conflicts'), form)
     const titles = await blog.posts.conflicts(post.id)
     expect((await blog.posts.read(post.id))?.title).toBe('Red sky')
@@ -114,21 +124,21 @@ describe('open conflicts', () => {
   })
 
   test('preserve the submitted text if someone else resolved them first', async () => {
-    const post = await apart(await created(), ...skies)
+    const post = await saveConcurrently(await createPost(), ...skies)
     const [conflict] = post.conflicts
     await ana.post(path(post, 'conflicts'), { [`answer-${conflict!.id}`]: 'shown' })
-    const answer = await ben.post(path(post, 'conflicts'), {
+    const response = await ben.post(path(post, 'conflicts'), {
       [`answer-${conflict!.id}`]: 'own',
       [`own-${conflict!.id}`]: 'My own sky.',
     })
-    expect(plainText(await answer.text())).toContain(
+    expect(plainText(await response.text())).toContain(
       'Someone else has already resolved this conflict',
     )
   })
 
   test('are counted in the menu and listed only for users who may resolve them', async () => {
     expect(plainText(await page(ana, '/admin'))).not.toContain('Conflicts')
-    const post = await apart(await created(), ...skies)
+    const post = await saveConcurrently(await createPost(), ...skies)
     await blog.settle()
     const server = createBlogServer(blog)
     expect(plainText(await page(ana.at(server), '/admin'))).toContain('Conflicts 1')
@@ -138,7 +148,11 @@ describe('open conflicts', () => {
   })
 
   test('between a deletion and an edit keep the edit and offer to delete the post', async () => {
-    const post = await apart(await created(), { status: 'deleted' }, { title: 'My sky' })
+    const post = await saveConcurrently(
+      await createPost(),
+      { status: 'deleted' },
+      { title: 'My sky' },
+    )
     expect([post.status, post.title]).toEqual(['draft', 'My sky'])
     const html = plainText(await page(ana, path(post, 'conflicts')))
     expect(html).toContain('Ana Lind deleted this post while ben was editing it')
@@ -150,7 +164,7 @@ describe('open conflicts', () => {
 
 describe('the revision history', () => {
   test('shows each revision’s author, changed fields and parents', async () => {
-    const post = await apart(await created(), { title: 'Red sky' }, { tags: ['sky'] })
+    const post = await saveConcurrently(await createPost(), { title: 'Red sky' }, { tags: ['sky'] })
     const html = plainText(await page(ana, path(post, 'history')))
     expect(html).toContain('Merged two revisions, keeping all changes.')
     expect(html).toContain('Changed the title.')
@@ -159,8 +173,8 @@ describe('the revision history', () => {
   })
 
   test('explains a slug change caused by a collision', async () => {
-    await created({ slug: 'sky', status: 'published' })
-    const second = await created({ slug: 'sky', status: 'published' })
+    await createPost({ slug: 'sky', status: 'published' })
+    const second = await createPost({ slug: 'sky', status: 'published' })
     await blog.settle()
     const html = plainText(await page(ana, path(second, 'history')))
     expect(html).toContain(
@@ -169,8 +183,8 @@ describe('the revision history', () => {
   })
 
   test('is accompanied by a save notice when the requested slug is taken', async () => {
-    await created({ slug: 'sky', status: 'published' })
-    const second = await openEditorSession(ana, (await created({ title: 'Clouds' })).id)
+    await createPost({ slug: 'sky', status: 'published' })
+    const second = await openEditorSession(ana, (await createPost({ title: 'Clouds' })).id)
     second.type('slug', () => 'Sky')
     expect(await second.press('keep')).toContain(
       'Another post already uses the slug “sky”, so yours was changed to “sky-2”.',
@@ -178,7 +192,7 @@ describe('the revision history', () => {
   })
 
   test('compares two revisions inline and side by side', async () => {
-    const post = await created()
+    const post = await createPost()
     const { post: now } = (await blog.posts.save(
       post.id,
       { title: 'Red sky', body: body.replace('blue', 'red'), tags: ['sky'] },
@@ -194,9 +208,9 @@ describe('the revision history', () => {
   })
 
   test('restores an old revision as a new one, merged with later saves', async () => {
-    const post = await created()
-    const on = { ifMatch: [post.revision], mode: 'change', by: 'ben' } as const
-    const spoilt = (await blog.posts.save(post.id, { title: 'Oops', body: 'Gone.' }, on))!.post
+    const post = await createPost()
+    const options = { ifMatch: [post.revision], mode: 'change', by: 'ben' } as const
+    const spoilt = (await blog.posts.save(post.id, { title: 'Oops', body: 'Gone.' }, options))!.post
     const seen = await page(ana, `${path(post, 'compare')}?a=now&b=${post.revision}`)
     expect(seen).toContain(`name="restore" value="${post.revision}"`)
     // After Ana opened the page.
@@ -205,11 +219,11 @@ describe('the revision history', () => {
       { tags: ['new'] },
       { ifMatch: [spoilt.revision], mode: 'change', by: 'ben' },
     )
-    const answer = await ana.post(path(post, 'history'), {
+    const response = await ana.post(path(post, 'history'), {
       was: spoilt.revision,
       restore: post.revision,
     })
-    expect(answer.headers.get('location')).toBe(`${path(post, 'history')}?back`)
+    expect(response.headers.get('location')).toBe(`${path(post, 'history')}?back`)
     const now = await blog.posts.read(post.id)
     expect([now?.title, now?.body, now?.tags]).toEqual(['Sky', body, ['new']])
     const { revisions } = (await blog.posts.revisions(post.id, { limit: 9 }))!
@@ -220,8 +234,8 @@ describe('the revision history', () => {
 test.each(['history', 'compare', 'conflicts'])(
   'an author can open the %s page only for their own posts',
   async (name) => {
-    expect((await author.get(path(await created(), name))).status).toBe(403)
-    expect((await author.get(path(await created({ author: 'cleo' }), name))).status).toBe(200)
+    expect((await author.get(path(await createPost(), name))).status).toBe(403)
+    expect((await author.get(path(await createPost({ author: 'cleo' }), name))).status).toBe(200)
     expect((await ana.get(`/admin/posts/01HZZZZZZZ0000000000000009/${name}`)).status).toBe(404)
   },
 )
@@ -229,9 +243,9 @@ test.each(['history', 'compare', 'conflicts'])(
 test.each(['history', 'conflicts'])(
   'an author cannot change another user’s post through the %s page',
   async (name) => {
-    const post = await created()
-    const answer = await author.post(path(post, name), { restore: post.revision })
-    expect(answer.status).toBe(403)
+    const post = await createPost()
+    const response = await author.post(path(post, name), { restore: post.revision })
+    expect(response.status).toBe(403)
     expect((await blog.posts.read(post.id))?.revision).toBe(post.revision)
   },
 )
@@ -243,8 +257,8 @@ test('a user sees their own save on a server that reads a stale replica', async 
   const [here, there] = [await blogOn(riak), await blogOn(late)]
   const dora = await writerAt(createBlogServer(here), here, 'dora')
   const { post } = await here.posts.create({ title: 'Spoilt' }, { by: 'dora' })
-  const on = { ifMatch: [post.revision], mode: 'change', by: 'dora' } as const
-  const { revision } = (await here.posts.save(post.id, { title: 'Worse' }, on))!.post
+  const options = { ifMatch: [post.revision], mode: 'change', by: 'dora' } as const
+  const { revision } = (await here.posts.save(post.id, { title: 'Worse' }, options))!.post
   const at = { type: 'posts', bucket: 'blog', key: post.id }
   old.set(at.type, (await riak.get(at))!)
   await dora.post(path(post, 'history'), { was: revision, restore: post.revision })

@@ -53,7 +53,7 @@ const others: Required<EditableFields> = {
 /** The remaining fields are not editable; admin actions and imports set them. */
 const names = allFieldNames.filter((name): name is keyof EditableFields => name in written)
 
-const own = { 'sec-fetch-site': 'same-origin' }
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 let app: TestApp
 let headers: Record<string, string>
 let post: PostView
@@ -63,7 +63,7 @@ beforeEach(async () => {
   app = openTestApp()
   app.blog.addAccount('ed', 'admin')
   app.blog.addToken('A', 'admin')
-  headers = { ...own, ...(await app.blog.signIn('ed')) }
+  headers = { ...sameOrigin, ...(await app.blog.signIn('ed')) }
   const text = { type: 'string' } as const
   const properties = {
     fruit: { type: 'array', items: text },
@@ -79,7 +79,7 @@ beforeEach(async () => {
   path = `/admin/posts/${post.id}`
 })
 
-const show = async (address: string): Promise<string> => (await app.get(address, headers)).text()
+const show = async (url: string): Promise<string> => (await app.get(url, headers)).text()
 const stored = async (): Promise<PostView> => (await app.blog.posts.read(post.id)) as PostView
 const formIn = (html: string, button?: readonly [string, string]): URLSearchParams =>
   sentForm(html, 'id="writing"', button === undefined ? {} : { button })
@@ -88,19 +88,19 @@ const formIn = (html: string, button?: readonly [string, string]): URLSearchPara
 async function saveAndCompare(html: string, body: string): Promise<void> {
   const form = formIn(html, ['do', 'keep'])
   expect(form.get('body')).toBe(body.replaceAll('\n', '\r\n'))
-  const answer = await app.form(path, form, headers)
-  expect(answer.status).toBe(303)
+  const response = await app.form(path, form, headers)
+  expect(response.status).toBe(303)
   compare(await stored(), { ...post, body })
 }
 
-function compare(found: PostFields, expected: PostFields, but: readonly string[] = []): void {
+function compare(found: PostFields, expected: PostFields, except: readonly string[] = []): void {
   for (const name of names) {
-    if (!but.includes(name)) expect(found[name], name).toEqual(expected[name])
+    if (!except.includes(name)) expect(found[name], name).toEqual(expected[name])
   }
 }
 
 /** Edits the body and autosaves it, as the editor's script would. */
-async function typeWord(): Promise<string> {
+async function autosaveEdit(): Promise<string> {
   const form = formIn(await show(path))
   form.set('body', 'Boil it for two hours.\n')
   const script = { ...headers, accept: 'application/json' }
@@ -115,12 +115,12 @@ test('the fixture sets every editable field', () => {
 
 describe('every post field is preserved', () => {
   test('after reopening the editor with an autosave', async () => {
-    const typed = await typeWord()
+    const typed = await autosaveEdit()
     await saveAndCompare(await show(path), typed)
   })
 
   test('after discarding an autosave and recovering it from the history', async () => {
-    const typed = await typeWord()
+    const typed = await autosaveEdit()
     await app.form(path, formIn(await show(path), ['take', 'saved']), headers)
     const [, version = ''] = /draft=([0-9a-f]{64})/.exec(await show(`${path}/history`)) ?? []
     await saveAndCompare(await show(`${path}?draft=${version}`), typed)
@@ -129,9 +129,9 @@ describe('every post field is preserved', () => {
   test('after a rejected save', async () => {
     const form = formIn(await show(path), ['do', 'keep'])
     form.set('title', ' ')
-    const answer = await app.form(path, form, headers)
-    expect(answer.status).toBe(422)
-    const again = formIn(await answer.text(), ['do', 'keep'])
+    const response = await app.form(path, form, headers)
+    expect(response.status).toBe(422)
+    const again = formIn(await response.text(), ['do', 'keep'])
     again.set('title', written.title)
     expect((await app.form(path, again, headers)).status).toBe(303)
     compare(await stored(), post)
@@ -140,26 +140,26 @@ describe('every post field is preserved', () => {
   test('after the session expires', async () => {
     const form = formIn(await show(path), ['do', 'keep'])
     form.set('body', 'Typed while signed out.')
-    const answer = await app.form(path, form, own)
-    expect(answer.status).toBe(401)
-    const again = sentForm(await answer.text(), `action="${path}"`)
+    const response = await app.form(path, form, sameOrigin)
+    expect(response.status).toBe(401)
+    const again = sentForm(await response.text(), `action="${path}"`)
     expect((await app.form(path, again, headers)).status).toBe(303)
     compare(await stored(), { ...post, body: 'Typed while signed out.' })
   })
 
   test('after merging a concurrent save', async () => {
     const was = post.revision
-    const on = { ifMatch: [was], mode: 'change', by: 'ann' } as const
-    await app.blog.posts.save(post.id, { summary: 'Changed meanwhile.' }, on)
+    const options = { ifMatch: [was], mode: 'change', by: 'ann' } as const
+    await app.blog.posts.save(post.id, { summary: 'Changed meanwhile.' }, options)
     const form = formIn(await show(path))
     form.set('was', was)
     form.set('summary', written.summary)
     form.set('body', 'Typed on the older text.\n')
-    const answer = await app.form(`${path}/typing`, form, {
+    const response = await app.form(`${path}/typing`, form, {
       ...headers,
       accept: 'application/json',
     })
-    const { typed } = (await answer.json()) as { typed: Record<string, string> }
+    const { typed } = (await response.json()) as { typed: Record<string, string> }
     for (const [name, text] of Object.entries(typed)) form.set(name, text)
     form.set('was', (await stored()).revision)
     form.set('do', 'keep')
@@ -169,8 +169,8 @@ describe('every post field is preserved', () => {
   })
 
   test('after restoring a revision, which leaves the URL, visibility and byline unchanged', async () => {
-    const on = { ifMatch: [post.revision], mode: 'change', by: 'ed' } as const
-    await app.blog.posts.save(post.id, others, on)
+    const options = { ifMatch: [post.revision], mode: 'change', by: 'ed' } as const
+    await app.blog.posts.save(post.id, others, options)
     const changed = await stored()
     await app.form(`${path}/history`, { was: changed.revision, restore: post.revision }, headers)
     const stays = ['slug', 'status', 'author', 'publishedAt', 'aliases', 'pinned', 'unlisted']
@@ -182,8 +182,8 @@ describe('every post field is preserved', () => {
 
   test('after a partial autosave through the API', async () => {
     const body = 'Sent by a program.\n'
-    const address = `/api/posts/${post.id}/draft?author=ed`
-    const sent = await app.send('PUT', address, { fields: { body } }, { token: 'A' })
+    const url = `/api/posts/${post.id}/draft?author=ed`
+    const sent = await app.send('PUT', url, { fields: { body } }, { token: 'A' })
     const { versions } = (await sent.json()) as { versions: { fields: PostFields }[] }
     compare(versions[0]!.fields, { ...post, body })
     await saveAndCompare(await show(path), body)
@@ -192,9 +192,9 @@ describe('every post field is preserved', () => {
 
 test('the browser’s local backup covers every content field of the form', async () => {
   const html = await show(path)
-  const [, kept = ''] = /data-fields="([^"]*)"/.exec(html) ?? []
+  const [, backedUp = ''] = /data-fields="([^"]*)"/.exec(html) ?? []
   const inForm = [...new Set(formIn(html).keys())]
-  expect(inForm.filter((name) => !kept.split(' ').includes(name))).toEqual([
+  expect(inForm.filter((name) => !backedUp.split(' ').includes(name))).toEqual([
     'was',
     'writer',
     'held',
@@ -211,7 +211,7 @@ test('an autosave preserves an incomplete relation exactly as entered', async ()
 })
 
 test('saving a post preserves its data after its content type is removed', async () => {
-  await typeWord()
+  await autosaveEdit()
   await app.blog.changeSettings({ kinds: [{ name: 'preserve', schema: null }] }, 'ed')
   await saveAndCompare(await show(path), 'Boil it for two hours.\n')
 })

@@ -4,45 +4,43 @@ import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 import { testPassword } from '../../../support/watched-blog.ts'
 
-const own = { 'sec-fetch-site': 'same-origin' }
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 const password = 'another good password'
 
-const eventually = <T>(look: () => T) => expect.poll(look, { timeout: 30_000 })
+const eventually = <T>(poll: () => T) => expect.poll(poll, { timeout: 30_000 })
 
 let app: TestApp
-let letters: { readonly to: string; readonly text: string }[]
+let emails: { readonly to: string; readonly text: string }[]
 beforeEach(() => {
-  letters = []
+  emails = []
   app = openTestApp({
     trustProxy: 1,
-    sendLetter: ({ text }, to) => Promise.resolve(void letters.push({ to, text })),
+    sendLetter: ({ text }, to) => Promise.resolve(void emails.push({ to, text })),
   })
   app.blog.addAccount('ana', 'admin')
   app.blog.addAccount('bob', 'author')
 })
 
-const ask = (name: string, headers: Record<string, string> = {}) =>
-  app.form('/admin/forgotten', { name }, { ...own, ...headers })
+const requestReset = (name: string, headers: Record<string, string> = {}) =>
+  app.form('/admin/forgotten', { name }, { ...sameOrigin, ...headers })
 
 async function mailedKey(name = 'ana'): Promise<string> {
-  const before = letters.length
-  await ask(name, { host: 'other.example', 'x-forwarded-host': 'other.example' })
-  await eventually(() => letters.length).toBeGreaterThan(before)
-  const link = /^https:\/\/blog\.example\/admin\/reset\?key=(\S+)$/m.exec(
-    letters.at(-1)?.text ?? '',
-  )
+  const before = emails.length
+  await requestReset(name, { host: 'other.example', 'x-forwarded-host': 'other.example' })
+  await eventually(() => emails.length).toBeGreaterThan(before)
+  const link = /^https:\/\/blog\.example\/admin\/reset\?key=(\S+)$/m.exec(emails.at(-1)?.text ?? '')
   return link?.[1] ?? 'no link to the public address'
 }
 
 const reset = (key: string, path = '/admin/reset') =>
-  app.form(path, { key, password, again: password }, own)
+  app.form(path, { key, password, again: password }, sameOrigin)
 
 test.each(['Ana', 'ANA@example.org'])(
   'the reset link for %s works once and revokes other sessions',
   async (name) => {
     const session = await app.blog.signIn('ana')
     const key = await mailedKey(name)
-    expect(letters.map(({ to }) => to)).toEqual(['ana@example.org'])
+    expect(emails.map(({ to }) => to)).toEqual(['ana@example.org'])
     for (const path of ['/admin/forgotten', `/admin/reset?key=${key}`]) {
       expect(await findHtmlErrors(await (await app.get(path)).text())).toEqual([])
     }
@@ -70,29 +68,29 @@ test('a reset request gets the same response for every name, before the account 
   const opened = new Promise<void>((resolve) => gate.addEventListener('open', () => resolve()))
   app.blog.delay = () => opened
   for (const name of ['nobody', 'nobody@example.org', 'bob', 'ana']) {
-    const answer = await ask(name)
-    expect([answer.status, answer.headers.get('location')]).toEqual([
+    const response = await requestReset(name)
+    expect([response.status, response.headers.get('location')]).toEqual([
       303,
       '/admin/forgotten?done=sent',
     ])
   }
   gate.dispatchEvent(new Event('open'))
-  await eventually(() => letters.map(({ to }) => to)).toEqual(['ana@example.org'])
+  await eventually(() => emails.map(({ to }) => to)).toEqual(['ana@example.org'])
 })
 
 test('password resets are limited to five requests per IP address and three emails per account', async () => {
   const statuses: number[] = []
   for (let time = 0; time < 6; time++) {
-    statuses.push((await ask('ana', { 'x-forwarded-for': '192.0.2.1' })).status)
+    statuses.push((await requestReset('ana', { 'x-forwarded-for': '192.0.2.1' })).status)
   }
   expect(statuses).toEqual([303, 303, 303, 303, 303, 429])
-  await ask('bob')
-  await eventually(() => letters.at(-1)?.to).toBe('bob@example.org')
-  expect(letters).toHaveLength(4)
+  await requestReset('bob')
+  await eventually(() => emails.at(-1)?.to).toBe('bob@example.org')
+  expect(emails).toHaveLength(4)
 })
 
 test('changing the email address requires the password, but changing the display name does not', async () => {
-  const session = { ...own, ...(await app.blog.signIn('ana')) }
+  const session = { ...sameOrigin, ...(await app.blog.signIn('ana')) }
   const save = async (email: string, current: string) =>
     (await app.form('/admin/account', { displayName: 'Anna', email, current }, session)).status
   expect(await save('ana@example.org', '')).toBe(303)

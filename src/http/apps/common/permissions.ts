@@ -10,15 +10,15 @@ import { AppError } from './app-error.ts'
 /**
  * Any one of these scopes permits reading unpublished posts, or uploading, because apps need that to edit or create.
  */
-export const toRead: readonly Grant[] = ['read', 'update']
-export const toUpload: readonly Grant[] = ['media', 'create', 'draft']
+export const readGrants: readonly Grant[] = ['read', 'update']
+export const uploadGrants: readonly Grant[] = ['media', 'create', 'draft']
 
 export function bearerToken(headers: Headers): string | undefined {
   return /^Bearer +(\S+)$/i.exec(headers.get('authorization')?.trim() ?? '')?.[1]
 }
 
 /** @throws AppError */
-export async function demandHolder(
+export async function requireToken(
   { blog }: AppContext,
   token: string | undefined,
 ): Promise<TokenHolder> {
@@ -31,24 +31,24 @@ export async function demandHolder(
   throw new AppError('invalid_token', `This token is unknown or revoked. ${advice}`)
 }
 
-export function grantsOf({ app, scope }: TokenHolder): readonly string[] {
+export function getGrants({ app, scope }: TokenHolder): readonly string[] {
   return app?.grants ?? (scope === 'read' ? ['read'] : allGrants)
 }
 
 /** @throws AppError unless the token has one of the scopes. */
-export function demandGrant(holder: TokenHolder, anyOf: readonly Grant[]): void {
-  if (anyOf.some((grant) => grantsOf(holder).includes(grant))) return
+export function requireGrant(holder: TokenHolder, anyOf: readonly Grant[]): void {
+  if (anyOf.some((grant) => getGrants(holder).includes(grant))) return
   throw new AppError('insufficient_scope', `This request requires the scope ${anyOf.join(' or ')}.`)
 }
 
 /** A JSON API token has no account and may edit every post. */
-export function isOwnPost({ app, name }: TokenHolder, post: PostView): boolean {
+export function mayEditPost({ app, name }: TokenHolder, post: PostView): boolean {
   const role = app?.account.role ?? 'editor'
   return role !== 'none' && mayWrite({ role, name }, post)
 }
 
 /** Publishing, listing an unlisted post and giving a scheduled post an earlier date all need the scope `create`. */
-export function demandPublishGrant(
+export function requirePublishGrant(
   holder: TokenHolder,
   post: PostView,
   change: PostInput,
@@ -58,7 +58,7 @@ export function demandPublishGrant(
   if (next.status !== 'published') return
   const isEarlier = !isPublic(post, nowMs) && (next.publishedAt ?? '') < (post.publishedAt ?? '')
   const isNewlyListed = post.unlisted === true && next.unlisted !== true
-  if (post.status !== 'published' || isEarlier || isNewlyListed) demandGrant(holder, ['create'])
+  if (post.status !== 'published' || isEarlier || isNewlyListed) requireGrant(holder, ['create'])
 }
 
 /** Ignoring a password like other unknown fields would publish a private post. @throws AppError */

@@ -89,12 +89,12 @@ describe('rebasing patches over text typed during a save', () => {
     })
     fc.assert(
       fc.property(text, text, typing, (from, stored, { at, cut, put }) => {
-        const place = at % (from.length + 1)
-        const now = from.slice(0, place) + put + from.slice(place + cut)
+        const position = at % (from.length + 1)
+        const now = from.slice(0, position) + put + from.slice(position + cut)
         const patches = computePatches(from, stored)
-        const put2 = moved(from, now, patches)
-        if (put2 === undefined) return
-        const both = replay(now, put2)
+        const rebased = moved(from, now, patches)
+        if (rebased === undefined) return
+        const both = replay(now, rebased)
         const typed = (all: string): number => all.split('X').length - 1
         expect(typed(both)).toBe(typed(now))
         expect(both.length).toBe(stored.length + now.length - from.length)

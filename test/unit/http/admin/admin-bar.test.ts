@@ -23,8 +23,8 @@ async function barOn(path: string, name: string): Promise<string> {
 test('the admin bar offers “New post” everywhere and “Edit” on a post’s page', async () => {
   expect(await barOn('/', 'ann')).toContain('<a href="/admin/posts/new">New post</a>')
   expect(await barOn('/', 'ann')).not.toContain('Edit')
-  const answer = await app.blog.posts.bySlug('of-ann')
-  const id = answer.kind === 'post' ? answer.post.id : ''
+  const lookup = await app.blog.posts.bySlug('of-ann')
+  const id = lookup.kind === 'post' ? lookup.post.id : ''
   const edit = `<a href="/admin/posts/${id}">Edit</a>`
   expect(await barOn('/posts/of-ann', 'ann')).toContain(edit)
   expect(await barOn('/posts/of-ann', 'edna')).toContain(edit)

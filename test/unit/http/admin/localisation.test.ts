@@ -46,12 +46,12 @@ test('an untranslated page declares its language as English', async () => {
 
 test('validation errors are localised', async () => {
   const headers = { ...(await app.blog.signIn('ana')), 'accept-language': 'de' }
-  const own = { 'sec-fetch-site': 'same-origin', accept: 'application/json' }
+  const sameOrigin = { 'sec-fetch-site': 'same-origin', accept: 'application/json' }
   const fields = { title: 'x'.repeat(1_000), body: '', do: 'draft' }
   const begun = await app.get('/admin/posts/new', headers)
   const path = begun.headers.get('location')?.split('?')[0] ?? ''
-  const answer = await app.form(path, fields, { ...headers, ...own })
-  expect(await answer.json()).toMatchObject({
+  const response = await app.form(path, fields, { ...headers, ...sameOrigin })
+  expect(await response.json()).toMatchObject({
     errors: [{ field: 'title', message: 'Höchstens 300 Zeichen.' }],
   })
 })
@@ -75,8 +75,8 @@ test('lists of details use the locale’s comma', async () => {
 
 test('an erasure accepts the localised confirmation word', async () => {
   const { post } = await app.blog.posts.create({ title: 'Reiher' }, { by: 'ana' })
-  const own = { 'accept-language': 'de', 'sec-fetch-site': 'same-origin' }
-  const headers = { ...(await app.blog.signIn('ana')), ...own }
+  const sameOrigin = { 'accept-language': 'de', 'sec-fetch-site': 'same-origin' }
+  const headers = { ...(await app.blog.signIn('ana')), ...sameOrigin }
   const send = (sure: string): Promise<Response> =>
     app.form('/admin/erasing', { do: 'erase', kind: 'post', id: post.id, sure }, headers)
   expect(await (await send('ja')).text()).toContain('Tipp „löschen“')
@@ -85,8 +85,8 @@ test('an erasure accepts the localised confirmation word', async () => {
 })
 
 test('a built-in content type gets its labels in the language of the user who adds it', async () => {
-  const own = { 'accept-language': 'de', 'sec-fetch-site': 'same-origin' }
-  const headers = { ...(await app.blog.signIn('ana')), ...own }
+  const sameOrigin = { 'accept-language': 'de', 'sec-fetch-site': 'same-origin' }
+  const headers = { ...(await app.blog.signIn('ana')), ...sameOrigin }
   await app.form('/admin/kinds', { do: 'begin', kind: 'recipe' }, headers)
   const [recipe] = (await app.blog.settings()).kinds
   expect(recipe).toMatchObject({

@@ -12,18 +12,18 @@ const side = (text: string): ConflictSide => ({
   isUnreadable: false,
 })
 
-const conflict = (id: string, about: Partial<ConflictView>): ConflictView => ({
+const conflict = (id: string, overrides: Partial<ConflictView>): ConflictView => ({
   id,
   field: 'body',
   base: null,
   hidden: side('Hers.\n'),
   shown: side('His.\n'),
-  ...about,
+  ...overrides,
 })
 
-const chosen = (answers: Record<string, Resolution | Choice>): ReadonlyMap<string, Choice> =>
+const chosen = (resolutions: Record<string, Resolution | Choice>): ReadonlyMap<string, Choice> =>
   new Map(
-    Object.entries(answers).map(([id, each]) => [
+    Object.entries(resolutions).map(([id, each]) => [
       id,
       typeof each === 'string' ? { answer: each, own: '' } : each,
     ]),
@@ -40,8 +40,12 @@ describe('applyResolutions', () => {
     ['both', 'One.\n\nHers.\n\nHis.\n\nTwo.'],
     [{ answer: 'own', own: 'Ours.' }, 'One.\n\nOurs.\n\nTwo.'],
     [{ answer: 'own', own: '' }, 'One.\n\n\nTwo.'],
-  ])('changes only the conflicting lines for %o', (answer, text) => {
-    const { input, resolves } = applyResolutions(post, [conflict('a', here)], chosen({ a: answer }))
+  ])('changes only the conflicting lines for %o', (resolution, text) => {
+    const { input, resolves } = applyResolutions(
+      post,
+      [conflict('a', here)],
+      chosen({ a: resolution }),
+    )
     expect(resolves).toEqual(['a'])
     expect(input.body ?? body).toBe(text)
   })
@@ -63,8 +67,8 @@ describe('applyResolutions', () => {
 
   test('applies several resolutions at their own positions', () => {
     const last = conflict('b', { at: [4, 5], shown: side('Two.'), hidden: side('Two, and three.') })
-    const answers = chosen({ a: 'hidden', b: 'hidden' })
-    const { input, resolves } = applyResolutions(post, [conflict('a', here), last], answers)
+    const resolutions = chosen({ a: 'hidden', b: 'hidden' })
+    const { input, resolves } = applyResolutions(post, [conflict('a', here), last], resolutions)
     expect(input.body).toBe('One.\n\nHers.\n\nTwo, and three.')
     expect(new Set(resolves)).toEqual(new Set(['a', 'b']))
   })
@@ -99,8 +103,8 @@ describe('applyResolutions', () => {
   })
 
   test('does not treat an unreadable version as empty', () => {
-    const away = { ...side(''), isUnreadable: true }
-    const one = conflict('a', { ...here, hidden: away })
+    const unavailable = { ...side(''), isUnreadable: true }
+    const one = conflict('a', { ...here, hidden: unavailable })
     expect(applyResolutions(post, [one], chosen({ a: 'hidden' })).resolves).toEqual([])
     expect(applyResolutions(post, [one], chosen({ a: 'both' })).resolves).toEqual([])
   })

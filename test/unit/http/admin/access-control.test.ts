@@ -7,7 +7,7 @@ import type { Role } from '../../../../src/store/blog/blog.ts'
 import { findHtmlErrors } from '../../../support/validate-html.ts'
 import { openTestApp, type TestApp } from '../../../support/test-app.ts'
 
-const own = { 'sec-fetch-site': 'same-origin' }
+const sameOrigin = { 'sec-fetch-site': 'same-origin' }
 const roles: readonly Role[] = ['author', 'editor', 'admin']
 
 /** The post used for routes with an `:id`. */
@@ -27,7 +27,7 @@ const as = (role: Role): Promise<{ readonly cookie: string }> => app.blog.signIn
 function writes(): readonly string[] {
   const reading =
     /\.(?:read|list|authenticate|verify|page|tags|months|queue|queueCount|counts?|of|others|older|namesOf|bySlug|revisions?|conflicts|open|bytes|start|freshId|exportedAtMs)$|^(?:settings|spamReport|health)$/
-  return [...app.blog.calls.keys()].filter((verb) => !reading.test(verb))
+  return [...app.blog.calls.keys()].filter((operation) => !reading.test(operation))
 }
 
 /** The routes, with `:id` replaced by a real post id. */
@@ -41,22 +41,23 @@ const uploads = routes.filter(({ upload }) => upload !== undefined)
 
 describe.each(gets)('GET $path', ({ path, role: needed }) => {
   test('redirects to the login page without a session', async () => {
-    const answer = await app.get(path)
-    expect(answer.status).toBe(303)
-    expect(answer.headers.get('location')).toMatch(/^\/admin\/login/)
-    expect(answer.headers.get('cache-control')).toBe('private, no-store')
+    const response = await app.get(path)
+    expect(response.status).toBe(303)
+    expect(response.headers.get('location')).toMatch(/^\/admin\/login/)
+    expect(response.headers.get('cache-control')).toBe('private, no-store')
   })
 
   test.each(roles)('returns the page or 403 as appropriate for the role %s', async (role) => {
     const session = await as(role)
-    let answer = await app.get(path, session)
+    let response = await app.get(path, session)
     // Some routes redirect, such as the one for a new post.
-    if (answer.status === 303) answer = await app.get(answer.headers.get('location')!, session)
-    expect(answer.status).toBe(hasRole(role, needed) ? 200 : 403)
-    expect(answer.headers.get('cache-control')).toBe('private, no-store')
+    if (response.status === 303)
+      response = await app.get(response.headers.get('location')!, session)
+    expect(response.status).toBe(hasRole(role, needed) ? 200 : 403)
+    expect(response.headers.get('cache-control')).toBe('private, no-store')
     // Some routes serve scripts and do not return HTML.
-    if (answer.headers.get('content-type')?.startsWith('text/html') !== true) return
-    const html = await answer.text()
+    if (response.headers.get('content-type')?.startsWith('text/html') !== true) return
+    const html = await response.text()
     expect(await findHtmlErrors(html)).toEqual([])
     expect(html).toContain('<meta name="robots" content="noindex">')
   })
@@ -81,17 +82,21 @@ describe.each(posts)('POST $path', ({ path, role: needed }) => {
       { origin: 'https://evil.example' },
       { origin: 'null' },
     ]) {
-      const answer = await app.form(path, { x: '1' }, { ...session, ...headers })
-      expect(answer.status).toBe(403)
+      const response = await app.form(path, { x: '1' }, { ...session, ...headers })
+      expect(response.status).toBe(403)
     }
     expect(writes()).toEqual([])
     expect(app.blog.calls.get('sessions.authenticate')).toBeUndefined()
   })
 
   test('preserves the input and writes nothing without a session', async () => {
-    const answer = await app.form(path, { about: 'long & <dear>', 'data.event.tokens': '3' }, own)
-    expect(answer.status).toBe(401)
-    const html = await answer.text()
+    const response = await app.form(
+      path,
+      { about: 'long & <dear>', 'data.event.tokens': '3' },
+      sameOrigin,
+    )
+    expect(response.status).toBe(401)
+    const html = await response.text()
     expect(html).toContain('name="about" value="long &amp; &lt;dear&gt;"')
     expect(html).toContain(`action="${path}"`)
     expect(await findHtmlErrors(html)).toEqual([])
@@ -100,7 +105,7 @@ describe.each(posts)('POST $path', ({ path, role: needed }) => {
 
   test('never echoes a password', async () => {
     const typed = { old: 'secret 1', password: 'secret 2', again: 'secret 3' }
-    const html = await (await app.form(path, typed, own)).text()
+    const html = await (await app.form(path, typed, sameOrigin)).text()
     expect(html).toContain('re-enter the passwords')
     expect(html).not.toContain('secret')
     expect(await findHtmlErrors(html)).toEqual([])
@@ -109,8 +114,8 @@ describe.each(posts)('POST $path', ({ path, role: needed }) => {
   test.each(roles.filter((role) => !hasRole(role, needed)))(
     'returns 403 for the role %s',
     async (role) => {
-      const answer = await app.form(path, {}, { ...own, ...(await as(role)) })
-      expect(answer.status).toBe(403)
+      const response = await app.form(path, {}, { ...sameOrigin, ...(await as(role)) })
+      expect(response.status).toBe(403)
       expect(writes()).toEqual([])
     },
   )
@@ -118,9 +123,9 @@ describe.each(posts)('POST $path', ({ path, role: needed }) => {
   test('preserves the input when the store is unavailable', async () => {
     const session = await as('admin')
     app.blog.failing.set('sessions.authenticate', new OperationError('BLOG_TIMEOUT', 'no answer'))
-    const answer = await app.form(path, { about: 'long' }, { ...own, ...session })
-    expect([answer.status, answer.headers.get('retry-after')]).toEqual([503, '5'])
-    expect(await answer.text()).toContain('name="about" value="long"')
+    const response = await app.form(path, { about: 'long' }, { ...sameOrigin, ...session })
+    expect([response.status, response.headers.get('retry-after')]).toEqual([503, '5'])
+    expect(await response.text()).toContain('name="about" value="long"')
   })
 })
 
@@ -145,7 +150,7 @@ describe.each(uploads)('POST $path, with files', ({ path }) => {
     const session = await as('admin')
     const [forged, wasRead] = await send({ ...session, 'sec-fetch-site': 'cross-site' })
     expect([forged.status, wasRead]).toEqual([403, false])
-    const [page, isRead] = await send(own)
+    const [page, isRead] = await send(sameOrigin)
     expect([page.status, isRead]).toEqual([401, false])
     const html = await page.text()
     expect(html).toContain('select them again')
@@ -154,8 +159,8 @@ describe.each(uploads)('POST $path, with files', ({ path }) => {
   })
 
   test('returns problem+json to an unauthenticated script', async () => {
-    const [answer] = await send({ ...own, accept: 'application/json' })
-    expect([answer.status, answer.headers.get('content-type')]).toEqual([
+    const [response] = await send({ ...sameOrigin, accept: 'application/json' })
+    expect([response.status, response.headers.get('content-type')]).toEqual([
       401,
       'application/problem+json',
     ])
@@ -164,16 +169,16 @@ describe.each(uploads)('POST $path, with files', ({ path }) => {
   test('returns 503 with Retry-After when the store is unavailable', async () => {
     const session = await as('admin')
     app.blog.failing.set('sessions.authenticate', new OperationError('BLOG_TIMEOUT', 'no answer'))
-    const [answer] = await send({ ...own, ...session })
-    expect([answer.status, answer.headers.get('retry-after')]).toEqual([503, '5'])
-    expect(await findHtmlErrors(await answer.text())).toEqual([])
+    const [response] = await send({ ...sameOrigin, ...session })
+    expect([response.status, response.headers.get('retry-after')]).toEqual([503, '5'])
+    expect(await findHtmlErrors(await response.text())).toEqual([])
   })
 })
 
 describe('admin access control', () => {
   test('also applies to unknown admin paths', async () => {
-    const answer = await app.form('/admin/nothing', {}, { 'sec-fetch-site': 'cross-site' })
-    expect(answer.status).toBe(403)
+    const response = await app.form('/admin/nothing', {}, { 'sec-fetch-site': 'cross-site' })
+    expect(response.status).toBe(403)
     const missing = await app.get('/admin/nothing')
     expect([missing.status, missing.headers.get('cache-control')]).toEqual([
       404,
@@ -194,15 +199,15 @@ describe('admin access control', () => {
 
   test('rejects API tokens, just as the API rejects sessions', async () => {
     expect((await app.get('/admin', { authorization: 'Bearer W' })).status).toBe(303)
-    const answer = await app.send(
+    const response = await app.send(
       'POST',
       '/api/posts',
       { title: 'x' },
       {
         token: '',
-        headers: { ...own, ...(await as('admin')) },
+        headers: { ...sameOrigin, ...(await as('admin')) },
       },
     )
-    expect(answer.status).toBe(401)
+    expect(response.status).toBe(401)
   })
 })

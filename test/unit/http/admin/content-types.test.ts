@@ -16,7 +16,8 @@ beforeEach(async () => {
 const send = (path: string, fields: Record<string, string>): Promise<Response> =>
   app.form(path, fields, { ...session, 'sec-fetch-site': 'same-origin' })
 const read = async (path: string): Promise<string> => (await app.get(path, session)).text()
-const begin = (kind: string): Promise<Response> => send('/admin/kinds', { do: 'begin', kind })
+const addStarterType = (kind: string): Promise<Response> =>
+  send('/admin/kinds', { do: 'begin', kind })
 
 const recipeRows = {
   'title-0': 'Makes',
@@ -40,7 +41,7 @@ const jsonLdIn = (html: string) => {
 
 describe('the content types page', () => {
   test('adds a built-in type, whose fields then appear in the editor', async () => {
-    expect((await begin('recipe')).headers.get('location')).toBe(
+    expect((await addStarterType('recipe')).headers.get('location')).toBe(
       '/admin/kinds?kind=recipe&done=saved',
     )
     const page = await read('/admin/kinds?kind=recipe')
@@ -86,20 +87,20 @@ describe('the content types page', () => {
   })
 
   test('merges concurrent changes to a type, even after a validation error', async () => {
-    await begin('recipe')
+    await addStarterType('recipe')
     const mine = sentForm(await read('/admin/kinds?kind=recipe'), 'class="narrow"')
     const theirs = new URLSearchParams(mine)
     mine.set('title-1', 'Minutes')
     theirs.set('title-5', 'Stars')
     theirs.set('template', 'Of {{stars}}')
     await send('/admin/kinds', { ...Object.fromEntries(theirs), do: 'save' })
-    const refused = await send('/admin/kinds', {
+    const rejected = await send('/admin/kinds', {
       ...Object.fromEntries(mine),
       title: '',
       do: 'save',
     })
-    expect(refused.status).toBe(422)
-    const again = sentForm(await refused.text(), 'class="narrow"')
+    expect(rejected.status).toBe(422)
+    const again = sentForm(await rejected.text(), 'class="narrow"')
     await send('/admin/kinds', { ...Object.fromEntries(again), title: 'Dish', do: 'save' })
     const [kind] = (await app.blog.settings()).kinds
     expect(kind?.schema).toMatchObject({ title: 'Dish', 'x-template': 'Of {{stars}}' })
@@ -109,12 +110,12 @@ describe('the content types page', () => {
   })
 
   test('accepts a non-Latin type name', async () => {
-    const made = await send('/admin/kinds', { do: 'make', title: '本' })
-    expect(made.headers.get('location')).toBe('/admin/kinds?kind=kind-1&done=saved')
+    const created = await send('/admin/kinds', { do: 'make', title: '本' })
+    expect(created.headers.get('location')).toBe('/admin/kinds?kind=kind-1&done=saved')
   })
 
   test('preserves post data when a type is removed', async () => {
-    await begin('recipe')
+    await addStarterType('recipe')
     const data = { cookTime: 20 }
     const { post } = await app.blog.posts.create(
       { title: 'Soup', type: 'recipe', data },
@@ -134,7 +135,7 @@ describe('a post with a custom content type', () => {
   const form = { was: '', writer: 'ann', kind: 'recipe', title: 'Soup', zone: 'UTC', do: 'publish' }
 
   test('exposes its fields in the page, JSON-LD, feed and API', async () => {
-    await begin('recipe')
+    await addStarterType('recipe')
     const id = app.blog.posts.freshId()
     const saved = await send(`/admin/posts/${id}`, {
       ...form,
@@ -154,25 +155,25 @@ describe('a post with a custom content type', () => {
       recipeIngredient: ['a leek', '<b>salt</b>'],
     })
     expect(await read('/feed.json')).toContain('<li dir=\\"auto\\">a leek</li>')
-    const answer = (await (await app.get(`/api/posts/${id}`)).json()) as object
-    expect(answer).toMatchObject({
+    const response = (await (await app.get(`/api/posts/${id}`)).json()) as object
+    expect(response).toMatchObject({
       type: 'recipe',
       data: { cookTime: 20, recipeIngredient: ['a leek', '<b>salt</b>'] },
     })
   })
 
   test('shows a field error and preserves the input for an invalid value', async () => {
-    await begin('recipe')
+    await addStarterType('recipe')
     const id = app.blog.posts.freshId()
-    const refused = await send(`/admin/posts/${id}`, { ...form, 'data.recipe.cookTime': 'long' })
-    const html = await refused.text()
-    expect(refused.status).toBe(422)
+    const rejected = await send(`/admin/posts/${id}`, { ...form, 'data.recipe.cookTime': 'long' })
+    const html = await rejected.text()
+    expect(rejected.status).toBe(422)
     expect(html).toContain('id="data.recipe.cookTime-error">Must be a number.')
     expect(html).toContain('value="long"')
   })
 
   test('is unchanged by an unmodified form, even in a non-UTC time zone', async () => {
-    await begin('event')
+    await addStarterType('event')
     await app.blog.changeSettings({ timeZone: 'Asia/Tokyo' }, 'ann')
     const { post } = await app.blog.posts.create(
       { title: 'Party', type: 'event', data: { startDate: '2026-12-24T09:00:00.000Z' } },
@@ -205,10 +206,10 @@ describe('a post with a custom content type', () => {
   })
 
   test('is rendered with its type’s template, which escapes field values', async () => {
-    await begin('recipe')
+    await addStarterType('recipe')
     const kind = { do: 'save', kind: 'recipe', title: 'Recipe', ...recipeRows }
-    const refused = await send('/admin/kinds', { ...kind, template: 'In {{time}}' })
-    expect(await refused.text()).toContain('{{time}} in the template does not match any field')
+    const rejected = await send('/admin/kinds', { ...kind, template: 'In {{time}}' })
+    expect(await rejected.text()).toContain('{{time}} in the template does not match any field')
     const template = [
       '## Ready in {{cookTime}} minutes',
       'From {{cookTime}} to {{recipeYield}}',
@@ -237,7 +238,7 @@ describe('a post with a custom content type', () => {
   })
 
   test('gets a resolvable conflict from concurrent changes to one field', async () => {
-    await begin('recipe')
+    await addStarterType('recipe')
     const first = { title: 'Soup', type: 'recipe', data: { cookTime: 20, recipeYield: '2' } }
     const { post } = await app.blog.posts.create(first, { by: 'ann' })
     const save = (cookTime: number, by: string) => {

@@ -36,7 +36,8 @@ async function published(body = paragraphs.join('\n\n')): Promise<PostView> {
   return (await blogs[0].posts.create(input, { by: 'ana' })).post
 }
 
-const now = async (post: PostView): Promise<PostView> => (await blogs[1].posts.read(post.id))!
+const readCurrent = async (post: PostView): Promise<PostView> =>
+  (await blogs[1].posts.read(post.id))!
 
 test('TryGhost/Ghost#4769: six concurrent edits of one post all survive', async () => {
   const post = await published()
@@ -47,18 +48,18 @@ test('TryGhost/Ghost#4769: six concurrent edits of one post all survive', async 
   )
   const writers = [ana, ben, ...others]
   const texts = await Promise.all(writers.map((writer) => openEditorSession(writer, post.id)))
-  let said = ''
+  let notice = ''
   for (const [at, text] of texts.entries()) {
     text.type('body', (body) =>
       body.replace(paragraphs[at]!, `${paragraphs[at]!} ${writers[at]!.name}`),
     )
-    said = await text.press('keep')
+    notice = await text.press('keep')
   }
-  expect((await now(post)).body).toBe(
+  expect((await readCurrent(post)).body).toBe(
     paragraphs.map((each, at) => `${each} ${writers[at]!.name}`).join('\n\n'),
   )
   // The last author's notice names the others.
-  for (const { name } of writers.slice(1, 5)) expect(said).toContain(name)
+  for (const { name } of writers.slice(1, 5)) expect(notice).toContain(name)
 })
 
 describe('TryGhost/Ghost#8328 and #8898: a save based on an old revision', () => {
@@ -72,8 +73,8 @@ describe('TryGhost/Ghost#8328 and #8898: a save based on an old revision', () =>
     his.type('title', () => 'All together')
     await hers.press('keep')
     expect(await his.press('keep')).toContain('saved this post after you opened it')
-    expect(await now(post)).toMatchObject({ title: 'All together', conflicts: [] })
-    expect((await now(post)).body).toContain('First.')
+    expect(await readCurrent(post)).toMatchObject({ title: 'All together', conflicts: [] })
+    expect((await readCurrent(post)).body).toContain('First.')
   })
 
   test('returns 200 from the API instead of 500 or 409', async () => {
@@ -90,8 +91,8 @@ describe('TryGhost/Ghost#8328 and #8898: a save based on an old revision', () =>
         body: JSON.stringify(change),
       })
     await send(servers[0], { title: 'Hers' })
-    const answer = await send(servers[1], { tags: ['his'] })
-    expect([answer.status, answer.headers.get('ringpost-merge')]).toEqual([200, 'clean'])
+    const response = await send(servers[1], { tags: ['his'] })
+    expect([response.status, response.headers.get('ringpost-merge')]).toEqual([200, 'clean'])
   })
 })
 
@@ -105,7 +106,7 @@ test('TryGhost/Ghost#30514: a conflicting save preserves both versions', async (
   his.type('body', (body) => body.replace('One.', 'His.'))
   await hers.press('keep')
   expect(await his.press('keep')).toContain('saved conflicting changes')
-  expect((await now(post)).body).toMatch(/^His\./)
+  expect((await readCurrent(post)).body).toMatch(/^His\./)
   const page = await (await ana.get(`/admin/posts/${post.id}/conflicts`)).text()
   expect(plainText(page)).toContain('Her long and careful beginning')
 })
@@ -118,7 +119,7 @@ test('WordPress/gutenberg#16854: a second editor does not lock out the first', a
   second.type('body', (body) => body.replace('One.', 'Written while she wrote.'))
   await second.press('keep')
   await first.press('keep')
-  const { body, conflicts } = await now(post)
+  const { body, conflicts } = await readCurrent(post)
   expect(conflicts).toEqual([])
   expect(body).toMatch(/^Written while she wrote\..*Written before he came\.$/s)
 })
@@ -135,7 +136,7 @@ test('linuxfoundation/lfevents#962: a stale editor does not overwrite newer chan
   await forgotten.press('keep')
   forgotten.type('body', (body) => body.replace('Six.', 'Half a dozen.'))
   await forgotten.press('keep')
-  expect((await now(post)).body).toBe(
+  expect((await readCurrent(post)).body).toBe(
     'One. Corrected.\n\nTwo. Corrected.\n\nThree. Corrected.\n\nFour.\n\nFive.\n\nHalf a dozen.',
   )
 })
@@ -152,7 +153,7 @@ test('decaporg/decap-cms#1500: publishing concurrently preserves both edits', as
   hers.type('body', (body) => body.replace('Two.', 'Two, by her.'))
   his.type('body', (body) => body.replace('Five.', 'Five, by him.'))
   await Promise.all([hers.press('publish'), his.press('publish')])
-  const { body, status } = await now(post)
+  const { body, status } = await readCurrent(post)
   expect(status).toBe('published')
   expect(body).toContain('Two, by her.')
   expect(body).toContain('Five, by him.')
@@ -179,12 +180,12 @@ test('TryGhost/Ghost#10691: the API accepts a returned ETag or * in If-Match', a
 
 describe('a partitioned cluster', () => {
   test('accepts edits on both sides and converges without losing any', async () => {
-    const apart = [await blogOn(memoryRiak()), await blogOn(memoryRiak())] as const
-    const dora = await writerAt(createBlogServer(apart[0]), apart[0], 'dora')
-    const emil = await writerAt(createBlogServer(apart[1]), apart[1], 'emil')
+    const sides = [await blogOn(memoryRiak()), await blogOn(memoryRiak())] as const
+    const dora = await writerAt(createBlogServer(sides[0]), sides[0], 'dora')
+    const emil = await writerAt(createBlogServer(sides[1]), sides[1], 'emil')
     const input = { title: 'Together', body: paragraphs.join('\n\n'), status: 'published' } as const
-    const { post } = await apart[0].posts.create(input, { by: 'dora' })
-    await replicateAll(apart[0], apart[1])
+    const { post } = await sides[0].posts.create(input, { by: 'dora' })
+    await replicateAll(sides[0], sides[1])
 
     const hers = await openEditorSession(dora, post.id)
     hers.type('body', (body) => body.replace('One.', 'One, she says.').replace('Six.', 'Seven.'))
@@ -195,9 +196,9 @@ describe('a partitioned cluster', () => {
     const gone = await openEditorSession(emil, post.id)
     await gone.press('delete')
 
-    await replicateAll(apart[0], apart[1])
-    await replicateAll(apart[1], apart[0])
-    const [one, two] = await Promise.all(apart.map((blog) => blog.posts.read(post.id)))
+    await replicateAll(sides[0], sides[1])
+    await replicateAll(sides[1], sides[0])
+    const [one, two] = await Promise.all(sides.map((blog) => blog.posts.read(post.id)))
     expect(one?.revision).toBe(two?.revision)
     expect(one?.body).toBe('One, she says.\n\nTwo.\n\nThree, he says.\n\nFour.\n\nFive.\n\nEight.')
     expect(one?.status).toBe('draft')
